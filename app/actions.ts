@@ -1,10 +1,10 @@
 'use server'
 
+import { type FormState, formValues } from '#components/desk/form-state.ts'
 import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
 import { markAction } from '#lib/notes/actions/commands'
 import { actionChange } from '#lib/notes/actions/schema'
-import { type FormState, formValues } from '../components/desk/form-state.ts'
 
 /** Checks off an action, or opens it again. The list is not refreshed, so that a slip can be undone. */
 export async function checkOff(before: FormState, form: FormData): Promise<FormState> {

@@ -1,9 +1,9 @@
 'use client'
 
 import { type ReactNode, useEffect, useState } from 'react'
-import { ErrorView } from '#components/layout/error-view'
-import { Button } from '#components/ui/button'
-import { keepTyped, type TypedField, watchForms } from '../components/layout/typed-text.ts'
+import { ErrorView } from '#components/layout/error-view.tsx'
+import { keepTyped, type TypedField, watchForms } from '#components/layout/typed-text.ts'
+import { Button } from '#components/ui/button.tsx'
 
 // Every page loads this file, so it is the place to remember submitted forms: if one causes an error, its text can be
 // restored.

@@ -10,10 +10,10 @@ import { sendMessages } from './events/messages/commands.ts'
 import { messageMails } from './events/messages/mail.ts'
 import { remindGuests } from './events/reminders/commands.ts'
 import { reminderMails } from './events/reminders/mail.ts'
-import { helperMails } from './events/reminders/mail-helpers.ts'
+import { roleHolderMails } from './events/reminders/mail-role-holders.ts'
 import { eventRoleMails } from './events/roles/mail.ts'
 import { approvalMails, askOrganizers } from './events/rsvp/approval.ts'
-import { renewInvitations } from './events/rsvp/commands-address.ts'
+import { renewInvitations } from './events/rsvp/commands-new-address.ts'
 import { postHeldTopics } from './events/rsvp/held-topics.ts'
 import { eventMails, seatMails } from './events/rsvp/mail.ts'
 import { reconcileSeats } from './events/seats/commands.ts'
@@ -49,7 +49,7 @@ export const mailTemplates: MailTemplates = {
   'series-changed': (payload, to) => seriesMail(mailTemplates, payload, to),
   ...announcementMails,
   ...reminderMails,
-  ...helperMails,
+  ...roleHolderMails,
   ...eventRoleMails,
   ...messageMails,
   ...approvalMails,

@@ -43,9 +43,10 @@ describe('the file tree', () => {
 
   it('wraps every handler under app/api', () => expect(all(check.unwrappedHandlers)).toEqual([]))
   it('keeps clock, random numbers and environment out of pure files', () => expect(all(check.impurities)).toEqual([]))
-  it('keeps Prisma in the stores', () => expect(all(check.strayQueries)).toEqual([]))
+  it('queries the database only from server files in lib/', () => expect(all(check.strayQueries)).toEqual([]))
   it('never sets raw HTML', () => expect(all(check.dangerousHtml)).toEqual([]))
   it('documents the exported functions of lib/', () => expect(all(check.undocumented)).toEqual([]))
+  it('imports by name in app/, not by climbing out', () => expect(all(check.climbingImports)).toEqual([]))
   it('has no barrel files', () => expect(all(check.barrels)).toEqual([]))
 })
 
@@ -86,9 +87,9 @@ describe('the checks', () => {
     ['app/x/page.tsx', "import { a } from '../y/actions'"],
     ['app/x/error.tsx', "'use client'\nimport { a } from '#lib/events/queries'"],
     ['app/x/error.tsx', "'use client'\nimport { a } from 'node:fs'"],
-    ['components/ui/a.tsx', "import { a } from '#components/events/seats'"],
+    ['components/ui/a.tsx', "import { a } from '#components/events/seats.tsx'"],
     ['components/ui/a.tsx', "import { a } from '#lib/events/view'"],
-    ['components/events/a.tsx', "import { a } from '#components/notes/notes-list'"],
+    ['components/events/a.tsx', "import { a } from '#components/notes/notes-list.tsx'"],
     ['components/events/a.tsx', "import { getEvent } from '#lib/events/queries'"],
     ['components/events/a.tsx', "import { headers } from 'next/headers'"],
     ['components/events/a.tsx', "import type { Row } from '#lib/events/store'"],
@@ -104,7 +105,7 @@ describe('the checks', () => {
     ['lib/people/commands.ts', "import { sendQueuedMail } from '../mail/send.ts'"],
     ['lib/events/commands.ts', "import { site } from '#prisma/seed/site'"],
     ['lib/http/handler/handle.ts', "import { getSite } from '../../site/queries.ts'"],
-    ['lib/http/handler/handle.ts', "import { Button } from '#components/ui/button'"],
+    ['lib/http/handler/handle.ts', "import { Button } from '#components/ui/button.tsx'"],
     ['lib/db/client.ts', "import { currentContext } from '../http/context.ts'"],
     ['lib/jobs/worker.ts', "import { workers } from '../wire.ts'"],
     ['lib/jobs/worker.ts', "import { anEvent } from '#tests/support/factories'"],
@@ -155,11 +156,12 @@ describe('the checks', () => {
     [check.impurities, 'lib/events/rules.ts', 'const now = Date.now()'],
     [check.impurities, 'lib/board/model/state.ts', 'const now = new Date()'],
     [check.impurities, 'lib/events/view.ts', 'if (process.env.X) Math.random()'],
-    [check.strayQueries, 'lib/events/commands.ts', 'await tx.rsvp.findUnique({})'],
-    [check.strayQueries, 'lib/events/queries.ts', 'await db().$queryRaw`SELECT 1`'],
+    [check.strayQueries, 'lib/events/rules.ts', 'await tx.rsvp.findUnique({})'],
+    [check.strayQueries, 'app/x/page.tsx', 'await db().$queryRaw`SELECT 1`'],
     [check.dangerousHtml, 'components/ui/a.tsx', '<p dangerouslySetInnerHTML={{ __html: text }} />'],
     [check.undocumented, 'lib/events/rules.ts', '/** Said. */\nexport function a() {}\n\nexport async function b() {}'],
     [check.undocumented, 'lib/events/rules.ts', 'export function a() {}'],
+    [check.climbingImports, 'app/a/b/page.tsx', "import { a } from '../../../components/a.ts'"],
     [check.barrels, 'lib/events/rules.ts', "export * from './a.ts'"],
   ])('report a violation: %o %s', (judge, path, text) => expect(judge(source(path, text)).length).toBeGreaterThan(0))
 

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { SiteShell } from '#components/layout/site-shell'
+import { SiteShell } from '#components/layout/site-shell.tsx'
 import { currentActor, currentTheme } from '#lib/auth/current'
 import { currentSite } from '#lib/site/current'
 

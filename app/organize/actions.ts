@@ -2,10 +2,10 @@
 
 import { refresh } from 'next/cache'
 import { redirect } from 'next/navigation'
+import type { FormState } from '#components/desk/form-state.ts'
 import { runAction } from '#lib/http/run-action'
 import { paths } from '#lib/paths'
 import { hideFirstSteps } from '#lib/sample/first-steps'
-import type { FormState } from '../../components/desk/form-state.ts'
 
 /** Hides the checklist of a new community. */
 export async function hideChecklist(): Promise<FormState> {

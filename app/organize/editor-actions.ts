@@ -2,7 +2,8 @@
 
 import type { Root } from 'hast'
 import type { z } from 'zod'
-import type { LinkOffer } from '#components/editor/editor-actions'
+import { formValues } from '#components/desk/form-state.ts'
+import type { LinkOffer } from '#components/editor/editor-actions.tsx'
 import type { Actor } from '#lib/auth/actor'
 import { parse } from '#lib/http/handler/parse'
 import { runAction, runActionWithFile } from '#lib/http/run-action'
@@ -11,7 +12,6 @@ import { listLinkOffers, previewText } from '#lib/notes/editor/queries'
 import { autosaveBody, type TextRef, textRef, typedName, typedText } from '#lib/notes/editor/schema'
 import type { Result } from '#lib/result'
 import { readUpload } from '#lib/site/pictures/queries'
-import { formValues } from '../../components/desk/form-state.ts'
 
 function onText<S extends z.ZodType, T>(
   form: FormData,

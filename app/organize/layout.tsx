@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { EditorActionsProvider } from '#components/editor/editor-actions'
-import { SiteShell } from '#components/layout/site-shell'
+import { EditorActionsProvider } from '#components/editor/editor-actions.tsx'
+import { SiteShell } from '#components/layout/site-shell.tsx'
 import { currentActor, currentTheme } from '#lib/auth/current'
 import { currentSite } from '#lib/site/current'
 import { autosave, findLinks, preview, upload } from './editor-actions.ts'

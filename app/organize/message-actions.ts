@@ -1,6 +1,7 @@
 'use server'
 
 import { redirect } from 'next/navigation'
+import { type FormState, formValues } from '#components/desk/form-state.ts'
 import { currentActor } from '#lib/auth/current'
 import { stopMessage, writeMessage } from '#lib/events/messages/commands'
 import { getMessage } from '#lib/events/messages/queries'
@@ -8,7 +9,6 @@ import { messageBody, messageChoice } from '#lib/events/messages/schema'
 import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
 import { paths } from '#lib/paths'
-import { type FormState, formValues } from '../../components/desk/form-state.ts'
 
 // The timestamp gives each success its own URL, so that the page resets the form.
 const done = (eventId: string | null, id: string, what: string) =>

@@ -1,5 +1,7 @@
 import { refresh } from 'next/cache'
 import { redirect } from 'next/navigation'
+import type { FormValues } from '#components/desk/form-state.ts'
+import { seenOf, type TextFormState } from '#components/editor/text-state.ts'
 import { currentActor } from '#lib/auth/current'
 import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
@@ -8,8 +10,6 @@ import { getVersion, mergeWithSaved, previewText } from '#lib/notes/editor/queri
 import { autosaveBody, ownAutosaves, type TextRef, typedText } from '#lib/notes/editor/schema'
 import { type Failure, ok, type Result } from '#lib/result'
 import { compareTexts, mergeFields } from '#lib/site/versions/rules'
-import type { FormValues } from '../../components/desk/form-state.ts'
-import { seenOf, type TextFormState } from '../../components/editor/text-state.ts'
 
 // What the actions for notes and for library pages share.
 

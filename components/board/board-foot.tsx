@@ -1,9 +1,9 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useBoard } from '#components/board/live/context'
-import { useDialog } from '#components/board/parts/board-dialogs'
-import { Button } from '#components/ui/button'
+import { useBoard } from '#components/board/live/context.tsx'
+import { useDialog } from '#components/board/parts/board-dialogs.tsx'
+import { Button } from '#components/ui/button.tsx'
 
 /** Opens the moderator log. Hidden while it is empty. */
 export function ActLogButton({ timeZone }: { timeZone: string }): ReactNode {

@@ -1,10 +1,10 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useBoard, useBoardLive } from '#components/board/live/context'
-import { useDialog } from '#components/board/parts/board-dialogs'
-import { ClockFold } from '#components/board/stage/clock-fold'
-import { Button, ButtonLink } from '#components/ui/button'
+import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { useDialog } from '#components/board/parts/board-dialogs.tsx'
+import { ClockFold } from '#components/board/stage/clock-fold.tsx'
+import { Button, ButtonLink } from '#components/ui/button.tsx'
 import { paths } from '#lib/paths'
 import { votesSeen } from './voting/use-voting.ts'
 

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
-import { Card } from '#components/ui/card'
-import { TextInput } from '#components/ui/field'
-import { SubmitButton } from '#components/ui/submit-button'
+import { Card } from '#components/ui/card.tsx'
+import { TextInput } from '#components/ui/field.tsx'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { paths } from '#lib/paths'
 
 /** Finds a board by its short code. Works without JavaScript. */

@@ -1,9 +1,9 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useBoard } from '#components/board/live/context'
-import { NewcomerForm } from '#components/board/topics/newcomer-form'
-import { Notice } from '#components/ui/notice'
+import { useBoard } from '#components/board/live/context.tsx'
+import { NewcomerForm } from '#components/board/topics/newcomer-form.tsx'
+import { Notice } from '#components/ui/notice.tsx'
 import { toNewcomer } from '#lib/board/decide/people'
 import { paths } from '#lib/paths'
 

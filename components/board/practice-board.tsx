@@ -1,8 +1,8 @@
 'use client'
 
 import { type ReactNode, useState } from 'react'
-import { Board } from '#components/board/board'
-import type { BoardEvent } from '#components/board/board-header'
+import { Board } from '#components/board/board.tsx'
+import type { BoardEvent } from '#components/board/board-header.tsx'
 import type { Instant, Settings } from '#lib/board/model/state'
 import { rehearsalBoard, rehearsingId } from '#lib/board/view/rehearsal'
 import { privateView, view } from '#lib/board/view/view'

@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useActionState } from 'react'
-import { FormErrors } from '#components/ui/form-errors'
+import { FormErrors } from '#components/ui/form-errors.tsx'
 import { type FormAction, untouched } from './form-state.ts'
 
 /** A form with one button and hidden fields. Shows errors above the button. Works without JavaScript. */

@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useRef, useState, useSyncExternalStore } from 'react'
-import { Button } from '#components/ui/button'
+import { Button } from '#components/ui/button.tsx'
 import { cx } from '../ui/cx.ts'
 
 const watchNothing = () => () => undefined

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { TimeText } from '#components/ui/time-text'
+import { TimeText } from '#components/ui/time-text.tsx'
 import { formatTimestamp } from '#lib/date-format'
 
 /** A date and time in a table: "Thu, Dec 10, 2026, 6:00 PM". */

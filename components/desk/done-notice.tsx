@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { SaidOnce } from '#components/ui/said-once'
+import { SaidOnce } from '#components/ui/said-once.tsx'
 import { newId } from '#lib/ids'
 
 const words = {

@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useEffect, useRef } from 'react'
-import { FormErrors } from '#components/ui/form-errors'
+import { FormErrors } from '#components/ui/form-errors.tsx'
 import type { Failure } from '#lib/result'
 
 /** The errors of a long form. Takes the focus, since the submit button may be a screen away. */

@@ -1,6 +1,6 @@
 import Link from 'next/link'
 import type { ReactNode } from 'react'
-import { LinkHint } from '#components/ui/nav-link'
+import { LinkHint } from '#components/ui/nav-link.tsx'
 import { buttonClass } from '../ui/button-class.ts'
 
 export type FilterLink = { label: string; href: string; current: boolean; count?: number | undefined }

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { ButtonLink } from '#components/ui/button'
+import { ButtonLink } from '#components/ui/button.tsx'
 
 /** Links to the previous and next page. Nothing if there is only one. */
 export function Pager({

@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react'
-import { DeskTime } from '#components/desk/desk-time'
-import { Badge } from '#components/ui/badge'
-import { Empty } from '#components/ui/empty'
-import { Table } from '#components/ui/table'
-import { TextLink } from '#components/ui/text-link'
+import { DeskTime } from '#components/desk/desk-time.tsx'
+import { Badge } from '#components/ui/badge.tsx'
+import { Empty } from '#components/ui/empty.tsx'
+import { Table } from '#components/ui/table.tsx'
+import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
-import type { DeskPerson } from '#lib/people/view-desk'
+import type { DeskPerson } from '#lib/people/view-organizers'
 
 /** Everyone with an account. */
 export function PeopleTable({

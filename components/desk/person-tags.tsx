@@ -1,10 +1,10 @@
 'use client'
 
 import { type ReactNode, useActionState, useState } from 'react'
-import { ErrorSummary } from '#components/desk/error-summary'
-import { TextInput } from '#components/ui/field'
-import { SubmitButton } from '#components/ui/submit-button'
-import type { DeskPerson } from '#lib/people/view-desk'
+import { ErrorSummary } from '#components/desk/error-summary.tsx'
+import { TextInput } from '#components/ui/field.tsx'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
+import type { DeskPerson } from '#lib/people/view-organizers'
 import { type FormAction, untouched } from './form-state.ts'
 
 /** Changes a person's tags. */

@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useEffect, useRef, useState } from 'react'
-import { Field, type FieldProps } from '#components/ui/field'
+import { Field, type FieldProps } from '#components/ui/field.tsx'
 import { mostPictureBytes, pictureTooLarge } from '#lib/site/pictures/rules'
 
 /** A field to choose a picture from the device. */

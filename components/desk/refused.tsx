@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
-import { NotFoundView } from '#components/layout/not-found-view'
-import { Page } from '#components/layout/page'
-import { ButtonLink } from '#components/ui/button'
-import { EmptyCup } from '#components/ui/empty'
+import { NotFoundView } from '#components/layout/not-found-view.tsx'
+import { Page } from '#components/layout/page.tsx'
+import { ButtonLink } from '#components/ui/button.tsx'
+import { EmptyCup } from '#components/ui/empty.tsx'
 import { paths } from '#lib/paths'
 import type { Failure } from '#lib/result'
 

@@ -2,7 +2,7 @@
 
 import type { Root } from 'hast'
 import { type ClipboardEvent, type DragEvent, type ReactNode, useEffect, useRef, useState } from 'react'
-import { Field, type FieldProps, fieldId } from '#components/ui/field'
+import { Field, type FieldProps, fieldId } from '#components/ui/field.tsx'
 import { pictureMarkdown } from '#lib/markdown/links'
 import type { TextRef } from '#lib/notes/editor/schema'
 import { cx } from '../ui/cx.ts'

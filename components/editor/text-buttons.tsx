@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { SubmitButton } from '#components/ui/submit-button'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
 
 /** The value of the button that only saves. The server refuses `draft` if the text was published in the meantime. */
 export const saveIntentOf = (isPublished: boolean): string => (isPublished ? 'save' : 'draft')

@@ -1,6 +1,6 @@
 import type { Root } from 'hast'
 import type { ReactNode } from 'react'
-import { Markdown, topHeading } from '#components/ui/markdown'
+import { Markdown, topHeading } from '#components/ui/markdown.tsx'
 
 /** A text the way people will read it. */
 export function TextPreview({ tree }: { tree: Root }): ReactNode {

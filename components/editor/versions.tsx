@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { DeskTime } from '#components/desk/desk-time'
-import { FormFold } from '#components/ui/form-fold'
+import { DeskTime } from '#components/desk/desk-time.tsx'
+import { FormFold } from '#components/ui/form-fold.tsx'
 import type { TextHistory, VersionItem } from '#lib/site/versions/view'
 
 /** When a version was saved, and by whom. */

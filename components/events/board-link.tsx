@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { ButtonLink } from '#components/ui/button'
+import { ButtonLink } from '#components/ui/button.tsx'
 import { paths } from '#lib/paths'
 
 /** What the label of the link depends on. Null until someone has opened the board. */

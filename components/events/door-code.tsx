@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { QrCode } from '#components/ui/qr-code'
+import { QrCode } from '#components/ui/qr-code.tsx'
 
 /** The code that a host scans at the door with any phone camera. */
 export function DoorCode({ address }: { address: string }): ReactNode {

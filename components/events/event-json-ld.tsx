@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { JsonLd } from '#components/ui/json-ld'
+import { JsonLd } from '#components/ui/json-ld.tsx'
 import { dayOf, withOffset } from '#lib/dates'
 import { describeEvent, type EventPageView } from '#lib/events/view'
 import { paths } from '#lib/paths'

@@ -1,4 +1,4 @@
-import type { PictureFacts } from '#components/ui/picture'
+import type { PictureFacts } from '#components/ui/picture.tsx'
 import { formatDay, formatTime, formatUpcomingDay, shortZoneName } from '#lib/date-format'
 import { isFull, people, rsvps, seatsNote } from '#lib/events/seats/view'
 import { type EventView, modeLabel } from '#lib/events/view'

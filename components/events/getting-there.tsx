@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { UploadedPicture } from '#components/events/uploaded-picture'
+import { UploadedPicture } from '#components/events/uploaded-picture.tsx'
 import { type EventAccess, mapUrl } from '#lib/events/venue/view'
 import type { PictureView } from '#lib/site/pictures/view'
 

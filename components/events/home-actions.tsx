@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { ButtonLink } from '#components/ui/button'
+import { ButtonLink } from '#components/ui/button.tsx'
 import { formatShortDay } from '#lib/date-format'
 import { isExpected } from '#lib/events/guests/rules'
 import { isFull } from '#lib/events/seats/view'

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { Pips } from '#components/ui/pips'
+import { Pips } from '#components/ui/pips.tsx'
 import { seatModes } from '#lib/events/schema'
 import { isFull, seatRule, seatsLeft, seatsTaken } from '#lib/events/seats/view'
 import { modeNames, type Pools, type PoolView } from '#lib/events/view'

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
-import type { TopicLine } from '#components/events/topic-list'
-import { Card } from '#components/ui/card'
-import { Pips } from '#components/ui/pips'
+import type { TopicLine } from '#components/events/topic-list.tsx'
+import { Card } from '#components/ui/card.tsx'
+import { Pips } from '#components/ui/pips.tsx'
 
 export function TopicCards({ topics }: { topics: readonly TopicLine[] }): ReactNode {
   return (

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { Pips } from '#components/ui/pips'
+import { Pips } from '#components/ui/pips.tsx'
 
 export type TopicLine = { id: string; title: string; votes?: number; mine: boolean }
 

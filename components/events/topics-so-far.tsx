@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
-import { BoardLink } from '#components/events/board-link'
-import { type TopicLine, TopicList } from '#components/events/topic-list'
-import { Section } from '#components/layout/page'
-import { Empty } from '#components/ui/empty'
+import { BoardLink } from '#components/events/board-link.tsx'
+import { type TopicLine, TopicList } from '#components/events/topic-list.tsx'
+import { Section } from '#components/layout/page.tsx'
+import { Empty } from '#components/ui/empty.tsx'
 
 export type TopicsView = {
   stage: 'before' | 'running' | 'closed'

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { LocalTime } from '#components/ui/local-time'
-import { TimeText } from '#components/ui/time-text'
+import { LocalTime } from '#components/ui/local-time.tsx'
+import { TimeText } from '#components/ui/time-text.tsx'
 import { formatEventTime, formatRange, isFarAhead, showsSameTime, timeForReader } from '#lib/date-format'
 import { sameTime } from '../ui/local-time-text.ts'
 

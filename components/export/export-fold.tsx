@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { ButtonLink } from '#components/ui/button'
-import { FormFold } from '#components/ui/form-fold'
+import { ButtonLink } from '#components/ui/button.tsx'
+import { FormFold } from '#components/ui/form-fold.tsx'
 import { paths } from '#lib/paths'
 
 /** The download of the whole community, on the settings page. */

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { TextArea, TextInput } from '#components/ui/field'
+import { TextArea, TextInput } from '#components/ui/field.tsx'
 import type { ImportOptions } from '#lib/import/schema'
 
 const choices = [

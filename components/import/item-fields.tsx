@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { FoldedList } from '#components/import/item-lists'
-import { Checkbox, Select } from '#components/ui/field'
+import { FoldedList } from '#components/import/item-lists.tsx'
+import { Checkbox, Select } from '#components/ui/field.tsx'
 import { cityOf, formatDay } from '#lib/date-format'
 import type { ImportOptions } from '#lib/import/schema'
 import { placeOf, type Report, type TextKind, textKindLabels, textKinds } from '#lib/import/view'

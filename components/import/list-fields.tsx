@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react'
-import { Formats } from '#components/import/formats'
-import { Button } from '#components/ui/button'
-import { TextArea, TextInput } from '#components/ui/field'
+import { Formats } from '#components/import/formats.tsx'
+import { Button } from '#components/ui/button.tsx'
+import { TextArea, TextInput } from '#components/ui/field.tsx'
 
 const peopleFiles = {
   hint: 'CSV or Excel, from Google Forms, Luma, Meetup, or Eventbrite. Up to 50,000 rows.',

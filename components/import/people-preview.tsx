@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
-import { ConsentFields } from '#components/import/consent-fields'
-import { ColumnFields, Outcomes } from '#components/import/preview'
-import { Select } from '#components/ui/field'
-import { Notice } from '#components/ui/notice'
+import { ConsentFields } from '#components/import/consent-fields.tsx'
+import { ColumnFields, Outcomes } from '#components/import/preview.tsx'
+import { Select } from '#components/ui/field.tsx'
+import { Notice } from '#components/ui/notice.tsx'
 import type { ImportOptions } from '#lib/import/schema'
 import type { Report } from '#lib/import/view'
 

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
-import { FoldedList } from '#components/import/item-lists'
-import { Select } from '#components/ui/field'
-import { Notice } from '#components/ui/notice'
+import { FoldedList } from '#components/import/item-lists.tsx'
+import { Select } from '#components/ui/field.tsx'
+import { Notice } from '#components/ui/notice.tsx'
 import {
   type ColumnChoice,
   columnKinds,

@@ -1,12 +1,12 @@
 'use client'
 
 import { lazy, type MouseEvent, type ReactNode, Suspense, useRef, useState } from 'react'
-import { Icon } from '#components/ui/icon'
-import { NavLink } from '#components/ui/nav-link'
+import { Icon } from '#components/ui/icon.tsx'
+import { NavLink } from '#components/ui/nav-link.tsx'
 import { paths } from '#lib/paths'
 
 // Loaded when the pointer or focus reaches the button.
-const fetchMenu = () => import('#components/ui/link-menu')
+const fetchMenu = () => import('#components/ui/link-menu.tsx')
 const LinkMenu = lazy(fetchMenu)
 
 export type MenuLink = { label: string; href: string }

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { Page, PageHeader } from '#components/layout/page'
+import { Page, PageHeader } from '#components/layout/page.tsx'
 
 /** The page of an emailed link that does not work. `children` lead on from there. */
 export function BrokenLink({

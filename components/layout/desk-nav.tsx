@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { NavLink } from '#components/ui/nav-link'
+import { NavLink } from '#components/ui/nav-link.tsx'
 import { paths } from '#lib/paths'
 
 /** The main tabs, each with its pages. The first of them is the tab's own. */

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
-import { Page } from '#components/layout/page'
-import { ButtonLink } from '#components/ui/button'
-import { EmptyCup } from '#components/ui/empty'
+import { Page } from '#components/layout/page.tsx'
+import { ButtonLink } from '#components/ui/button.tsx'
+import { EmptyCup } from '#components/ui/empty.tsx'
 import { paths } from '#lib/paths'
 
 /** The page for a 404. The caller has set the status. `children` replaces the general explanation. */

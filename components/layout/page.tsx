@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { contentId } from '#components/layout/skip-link'
+import { contentId } from '#components/layout/skip-link.tsx'
 import { cx } from '../ui/cx.ts'
 
 /**

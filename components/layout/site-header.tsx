@@ -1,10 +1,10 @@
 import Link from 'next/link'
 import type { ReactNode } from 'react'
-import { AccountMenu } from '#components/layout/account-menu'
-import { ButtonLink } from '#components/ui/button'
-import { CommunityLogo } from '#components/ui/community-logo'
-import { Icon } from '#components/ui/icon'
-import { LinkHint, NavLink } from '#components/ui/nav-link'
+import { AccountMenu } from '#components/layout/account-menu.tsx'
+import { ButtonLink } from '#components/ui/button.tsx'
+import { CommunityLogo } from '#components/ui/community-logo.tsx'
+import { Icon } from '#components/ui/icon.tsx'
+import { LinkHint, NavLink } from '#components/ui/nav-link.tsx'
 import { paths } from '#lib/paths'
 
 const ownLinks = [

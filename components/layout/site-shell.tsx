@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
-import { SiteFooter } from '#components/layout/site-footer'
-import { SiteHeader } from '#components/layout/site-header'
-import type { ThemeName } from '#components/layout/theme-switch'
-import { Toaster } from '#components/ui/toaster'
+import { SiteFooter } from '#components/layout/site-footer.tsx'
+import { SiteHeader } from '#components/layout/site-header.tsx'
+import type { ThemeName } from '#components/layout/theme-switch.tsx'
+import { Toaster } from '#components/ui/toaster.tsx'
 import type { Actor } from '#lib/auth/actor'
 import { paths } from '#lib/paths'
 

@@ -2,8 +2,8 @@
 
 import { useRouter } from 'next/navigation'
 import { type ReactNode, type SubmitEvent, useState } from 'react'
-import { Icon } from '#components/ui/icon'
-import { Tips } from '#components/ui/tips'
+import { Icon } from '#components/ui/icon.tsx'
+import { Tips } from '#components/ui/tips.tsx'
 import { paths } from '#lib/paths'
 
 export type ThemeName = 'light' | 'dark' | 'system'

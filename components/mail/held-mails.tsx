@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { Notice } from '#components/ui/notice'
+import { Notice } from '#components/ui/notice.tsx'
 
 /** Why emails wait for another try, and what to fix. Nothing where none do. */
 export function HeldMails({ held }: { held: readonly { count: number; reason: string }[] }): ReactNode {

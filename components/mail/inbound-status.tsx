@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { DeskTime } from '#components/desk/desk-time'
-import { Notice } from '#components/ui/notice'
+import { DeskTime } from '#components/desk/desk-time.tsx'
+import { Notice } from '#components/ui/notice.tsx'
 import type { InboundStatus as Status } from '#lib/mail/inbound/view'
 
 /** Whether replies from calendars and bounces reach the site, and what the mail provider last posted. */

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
-import { Badge } from '#components/ui/badge'
-import { Card } from '#components/ui/card'
-import { Empty } from '#components/ui/empty'
+import { Badge } from '#components/ui/badge.tsx'
+import { Card } from '#components/ui/card.tsx'
+import { Empty } from '#components/ui/empty.tsx'
 
 export type LocalMailView = {
   id: string

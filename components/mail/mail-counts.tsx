@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { Table } from '#components/ui/table'
+import { Table } from '#components/ui/table.tsx'
 import { mailKindLabel } from '../desk/mail-kinds.ts'
 
 type Count = { kind: string; sent: number; failed: number; dropped: number; waiting: number }

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { Notice } from '#components/ui/notice'
-import { TextLink } from '#components/ui/text-link'
+import { Notice } from '#components/ui/notice.tsx'
+import { TextLink } from '#components/ui/text-link.tsx'
 import type { FollowedMail } from '#lib/mail/queries'
 
 const words = {

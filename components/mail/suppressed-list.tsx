@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
-import { ActionForm } from '#components/desk/action-form'
-import { DeskTime } from '#components/desk/desk-time'
-import { SubmitButton } from '#components/ui/submit-button'
-import { Table } from '#components/ui/table'
+import { ActionForm } from '#components/desk/action-form.tsx'
+import { DeskTime } from '#components/desk/desk-time.tsx'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { Table } from '#components/ui/table.tsx'
 import type { Suppressed } from '#lib/mail/queries'
 import type { FormAction } from '../desk/form-state.ts'
 

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { TextLink } from '#components/ui/text-link'
+import { TextLink } from '#components/ui/text-link.tsx'
 import { formatDay } from '#lib/date-format'
 import type { NotesListItem } from '#lib/notes/view'
 import { paths } from '#lib/paths'

@@ -1,9 +1,9 @@
 'use client'
 
 import { type ReactNode, useActionState } from 'react'
-import { FormErrors } from '#components/ui/form-errors'
-import { SubmitButton } from '#components/ui/submit-button'
-import { TextLink } from '#components/ui/text-link'
+import { FormErrors } from '#components/ui/form-errors.tsx'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { TextLink } from '#components/ui/text-link.tsx'
 import { formatShortDay } from '#lib/date-format'
 import type { OpenAction } from '#lib/notes/actions/schema'
 import { paths } from '#lib/paths'

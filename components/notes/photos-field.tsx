@@ -1,8 +1,8 @@
 'use client'
 
 import { type ReactNode, useEffect, useRef, useState } from 'react'
-import { Button } from '#components/ui/button'
-import { Field, type FieldProps, TextArea } from '#components/ui/field'
+import { Button } from '#components/ui/button.tsx'
+import { Field, type FieldProps, TextArea } from '#components/ui/field.tsx'
 import { pictureMarkdown, picturesIn } from '#lib/markdown/links'
 import type { TextRef } from '#lib/notes/editor/schema'
 import { typeInto, watchField } from '../editor/field-value.ts'

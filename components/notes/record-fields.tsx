@@ -1,9 +1,9 @@
 'use client'
 
 import { type ReactNode, useDeferredValue, useEffect, useRef, useState } from 'react'
-import { Checkbox } from '#components/ui/field'
-import { Notice } from '#components/ui/notice'
-import type { BoardRecord } from '#lib/notes/record'
+import { Checkbox } from '#components/ui/field.tsx'
+import { Notice } from '#components/ui/notice.tsx'
+import type { BoardRecord } from '#lib/notes/board-privacy'
 import { namesIn } from '#lib/notes/rules-names'
 import type { FormValues } from '../desk/form-state.ts'
 import { chathamHouseBox, notesHiddenBox } from '../site/board-boxes.ts'

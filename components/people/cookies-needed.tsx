@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useSyncExternalStore } from 'react'
-import { Notice } from '#components/ui/notice'
+import { Notice } from '#components/ui/notice.tsx'
 
 const watchNothing = () => () => undefined
 

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { Notice } from '#components/ui/notice'
-import { TextLink } from '#components/ui/text-link'
+import { Notice } from '#components/ui/notice.tsx'
+import { TextLink } from '#components/ui/text-link.tsx'
 
 /** Says that a link was sent. `children` says what it does. Must be the same for every email address. */
 export function MailSent({

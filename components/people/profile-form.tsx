@@ -1,11 +1,11 @@
 'use client'
 
 import { type ReactNode, useActionState } from 'react'
-import { TextInput } from '#components/ui/field'
-import { FormErrors } from '#components/ui/form-errors'
-import { SaidOnce } from '#components/ui/said-once'
-import { SubmitButton } from '#components/ui/submit-button'
-import { SuggestInput, type Suggestion } from '#components/ui/suggest-input'
+import { TextInput } from '#components/ui/field.tsx'
+import { FormErrors } from '#components/ui/form-errors.tsx'
+import { SaidOnce } from '#components/ui/said-once.tsx'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { SuggestInput, type Suggestion } from '#components/ui/suggest-input.tsx'
 import type { Failure } from '#lib/result'
 
 export type ProfileState = {

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { SubmitButton } from '#components/ui/submit-button'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { paths } from '#lib/paths'
 
 /** A button for each sign-in provider. */

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
-import { Badge } from '#components/ui/badge'
-import { ConfirmButton } from '#components/ui/confirm-button'
-import { SubmitButton } from '#components/ui/submit-button'
-import { TimeText } from '#components/ui/time-text'
+import { Badge } from '#components/ui/badge.tsx'
+import { ConfirmButton } from '#components/ui/confirm-button.tsx'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { TimeText } from '#components/ui/time-text.tsx'
 import { formatShortDay, formatTime } from '#lib/date-format'
 import type { SessionView } from '#lib/people/view'
 

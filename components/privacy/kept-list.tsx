@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { Table } from '#components/ui/table'
+import { Table } from '#components/ui/table.tsx'
 import { inWords, type Kept } from '#lib/privacy/rules-retention'
 import type { KnownCookie } from '#lib/privacy/view'
 

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import type { Lasting } from '#lib/privacy/rules-lasting'
+import type { Lasting } from '#lib/privacy/rules-after-deletion'
 
 /** Lists the data that stays. */
 export function LastingList({ lasting }: { lasting: readonly Pick<Lasting, 'what'>[] }): ReactNode {

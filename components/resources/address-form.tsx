@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
-import { Button } from '#components/ui/button'
-import { TextInput } from '#components/ui/field'
-import { Notice } from '#components/ui/notice'
-import { TextLink } from '#components/ui/text-link'
+import { Button } from '#components/ui/button.tsx'
+import { TextInput } from '#components/ui/field.tsx'
+import { Notice } from '#components/ui/notice.tsx'
+import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import type { LookUp } from '#lib/resources/suggestions/view'
 

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
-import { Empty } from '#components/ui/empty'
-import { Table } from '#components/ui/table'
-import { TextLink } from '#components/ui/text-link'
+import { Empty } from '#components/ui/empty.tsx'
+import { Table } from '#components/ui/table.tsx'
+import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import type { BrokenLink } from '#lib/resources/mentions/view'
 

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { Section } from '#components/layout/page'
-import { TextLink } from '#components/ui/text-link'
+import { Section } from '#components/layout/page.tsx'
+import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import type { EntrySource, EntryView } from '#lib/resources/view-entry'
 

@@ -1,6 +1,6 @@
 import type { Root } from 'hast'
 import type { ComponentProps, ReactNode } from 'react'
-import { Markdown } from '#components/ui/markdown'
+import { Markdown } from '#components/ui/markdown.tsx'
 
 type Heading = 'h2' | 'h3' | 'h4'
 

@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react'
-import { FilterLinks } from '#components/desk/filter-links'
-import { ListFilter } from '#components/search/list-filter'
-import { Button } from '#components/ui/button'
-import { Checkbox, Select } from '#components/ui/field'
-import { FormFold } from '#components/ui/form-fold'
-import { TextLink } from '#components/ui/text-link'
+import { FilterLinks } from '#components/desk/filter-links.tsx'
+import { ListFilter } from '#components/search/list-filter.tsx'
+import { Button } from '#components/ui/button.tsx'
+import { Checkbox, Select } from '#components/ui/field.tsx'
+import { FormFold } from '#components/ui/form-fold.tsx'
+import { TextLink } from '#components/ui/text-link.tsx'
 import { tagSlug } from '#lib/paths'
 import {
   type Library,

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { TextLink } from '#components/ui/text-link'
+import { TextLink } from '#components/ui/text-link.tsx'
 import { type LibraryLink, pathOf } from '#lib/resources/mentions/view'
 import { isResourceKind, resourceKinds } from '#lib/resources/view'
 import { entryKinds, isEntryKind } from '#lib/resources/view-entry'

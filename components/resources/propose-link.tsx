@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { ButtonLink } from '#components/ui/button'
-import { TextLink } from '#components/ui/text-link'
+import { ButtonLink } from '#components/ui/button.tsx'
+import { TextLink } from '#components/ui/text-link.tsx'
 import { formatUpcomingDay } from '#lib/date-format'
 import { paths } from '#lib/paths'
 import { asTopic, type NextBoard } from '#lib/resources/mentions/view'

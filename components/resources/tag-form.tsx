@@ -1,10 +1,10 @@
 'use client'
 
 import { type ReactNode, useActionState } from 'react'
-import { ErrorSummary } from '#components/desk/error-summary'
-import { Select, TextArea, TextInput } from '#components/ui/field'
-import { SubmitButton } from '#components/ui/submit-button'
-import { UnsavedDraft } from '#components/ui/unsaved-draft'
+import { ErrorSummary } from '#components/desk/error-summary.tsx'
+import { Select, TextArea, TextInput } from '#components/ui/field.tsx'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import { curveStages, stageOrder } from '#lib/resources/tags/view'
 import { type FormAction, type FormValues, untouched } from '../desk/form-state.ts'
 

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { TextLink } from '#components/ui/text-link'
+import { TextLink } from '#components/ui/text-link.tsx'
 import { formatMonth } from '#lib/date-format'
 import { paths } from '#lib/paths'
 import type { Discussion, TagView } from '#lib/resources/tags/view'

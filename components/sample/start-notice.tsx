@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { TextLink } from '#components/ui/text-link'
+import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import type { SiteStage } from '#lib/site/view'
 import { cx } from '../ui/cx.ts'

@@ -1,8 +1,8 @@
 import Link from 'next/link'
 import type { ReactNode } from 'react'
-import { Button } from '#components/ui/button'
-import { TextInput } from '#components/ui/field'
-import { Notice } from '#components/ui/notice'
+import { Button } from '#components/ui/button.tsx'
+import { TextInput } from '#components/ui/field.tsx'
+import { Notice } from '#components/ui/notice.tsx'
 import type { Filter } from '#lib/search/queries'
 import { longestQuery } from '#lib/search/rules'
 

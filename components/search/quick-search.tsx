@@ -3,7 +3,7 @@
 import { type ReactNode, useEffect, useState } from 'react'
 import { opensSearch } from './search-key.ts'
 
-type Dialog = typeof import('#components/search/search-dialog')['SearchDialog']
+type Dialog = typeof import('#components/search/search-dialog.tsx')['SearchDialog']
 
 /** Opens the search with Ctrl+K, on every page. The dialog is loaded with the first press. */
 export function QuickSearch(): ReactNode {
@@ -14,7 +14,7 @@ export function QuickSearch(): ReactNode {
       if (!opensSearch(event, navigator.platform)) return
       event.preventDefault()
       // If it cannot be loaded, the next press tries again.
-      import('#components/search/search-dialog').then(
+      import('#components/search/search-dialog.tsx').then(
         ({ SearchDialog }) => {
           setDialog(() => SearchDialog)
           setOpen(true)

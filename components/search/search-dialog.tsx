@@ -1,8 +1,8 @@
 'use client'
 
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react'
-import { factsOf } from '#components/search/search-results'
-import { Button } from '#components/ui/button'
+import { factsOf } from '#components/search/search-results.tsx'
+import { Button } from '#components/ui/button.tsx'
 import { paths } from '#lib/paths'
 import { longestQuery } from '#lib/search/rules'
 import { type Suggestion, useSuggestions } from './use-suggestions.ts'

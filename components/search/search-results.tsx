@@ -1,6 +1,6 @@
 import Link from 'next/link'
 import type { ReactNode } from 'react'
-import { Badge } from '#components/ui/badge'
+import { Badge } from '#components/ui/badge.tsx'
 import { formatDay, formatMonth } from '#lib/date-format'
 import type { Excerpt, SearchResult } from '#lib/search/schema'
 

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { Markdown, topHeading } from '#components/ui/markdown'
+import { Markdown, topHeading } from '#components/ui/markdown.tsx'
 import type { SiteText } from '#lib/site/view'
 
 /** One of the site’s longer texts; nothing if it is empty. `under` is the level of the heading above. */

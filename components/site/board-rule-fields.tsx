@@ -1,5 +1,5 @@
 import type { ComponentProps, ReactNode } from 'react'
-import { Checkbox, type FieldProps, Select, TextInput } from '#components/ui/field'
+import { Checkbox, type FieldProps, Select, TextInput } from '#components/ui/field.tsx'
 import type { Admission } from '#lib/site/view'
 import { boardBoxes } from './board-boxes.ts'
 

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { CommunityLogo } from '#components/ui/community-logo'
-import { TextLink } from '#components/ui/text-link'
+import { CommunityLogo } from '#components/ui/community-logo.tsx'
+import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import type { SiteView } from '#lib/site/view'
 import { cx } from '../ui/cx.ts'

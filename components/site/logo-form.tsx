@@ -1,12 +1,12 @@
 'use client'
 
 import { type ReactNode, useActionState } from 'react'
-import { ActionForm } from '#components/desk/action-form'
-import { PictureField } from '#components/desk/picture-field'
-import { ConfirmButton } from '#components/ui/confirm-button'
-import { FormErrors } from '#components/ui/form-errors'
-import { FormFold } from '#components/ui/form-fold'
-import { SubmitButton } from '#components/ui/submit-button'
+import { ActionForm } from '#components/desk/action-form.tsx'
+import { PictureField } from '#components/desk/picture-field.tsx'
+import { ConfirmButton } from '#components/ui/confirm-button.tsx'
+import { FormErrors } from '#components/ui/form-errors.tsx'
+import { FormFold } from '#components/ui/form-fold.tsx'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { paths } from '#lib/paths'
 import { type FormAction, untouched } from '../desk/form-state.ts'
 

@@ -1,4 +1,4 @@
-import { admissionWords } from '#components/site/board-rule-fields'
+import { admissionWords } from '#components/site/board-rule-fields.tsx'
 import type { HourCycle } from '#lib/date-format'
 import { defaultAccent } from '#lib/site/rules-accent'
 import { type Admission, type SiteTexts, type SiteView, siteTextKeys } from '#lib/site/view'

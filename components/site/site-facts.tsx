@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { Card } from '#components/ui/card'
-import { Facts } from '#components/ui/facts'
+import { Card } from '#components/ui/card.tsx'
+import { Facts } from '#components/ui/facts.tsx'
 import { zoneName } from '#lib/date-format'
 import type { SiteView } from '#lib/site/view'
 

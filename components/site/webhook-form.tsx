@@ -1,9 +1,9 @@
 'use client'
 
 import { type ReactNode, useActionState } from 'react'
-import { Checkbox, Select, TextInput } from '#components/ui/field'
-import { FormErrors } from '#components/ui/form-errors'
-import { SubmitButton } from '#components/ui/submit-button'
+import { Checkbox, Select, TextInput } from '#components/ui/field.tsx'
+import { FormErrors } from '#components/ui/form-errors.tsx'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { formatLabels, kindLabel, webhookFormats, webhookKinds } from '#lib/site/webhooks/view'
 import { type FormAction, untouched } from '../desk/form-state.ts'
 

@@ -1,6 +1,6 @@
 import Link from 'next/link'
 import type { ComponentProps, ReactNode } from 'react'
-import { LinkHint } from '#components/ui/nav-link'
+import { LinkHint } from '#components/ui/nav-link.tsx'
 import { type ButtonLook, buttonClass } from './button-class.ts'
 import { cx } from './cx.ts'
 

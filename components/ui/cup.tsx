@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { mostDots } from '#components/ui/pips'
-import { Ring } from '#components/ui/ring'
+import { mostDots } from '#components/ui/pips.tsx'
+import { Ring } from '#components/ui/ring.tsx'
 
 /**
  * A full cup from above, with a dot for each person around it. `label` is the text for screen readers. Never use it as

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { fieldId } from '#components/ui/field'
-import { Notice } from '#components/ui/notice'
+import { fieldId } from '#components/ui/field.tsx'
+import { Notice } from '#components/ui/notice.tsx'
 
 /** The errors of a refused form, with links to the fields. Renders nothing without errors. */
 export function FormErrors({

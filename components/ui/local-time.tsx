@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useSyncExternalStore } from 'react'
-import { useHourCycle } from '#components/ui/hour-cycle'
+import { useHourCycle } from '#components/ui/hour-cycle.tsx'
 import { timeForReader } from '#lib/date-format'
 import { sameTime } from './local-time-text.ts'
 

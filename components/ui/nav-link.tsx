@@ -3,7 +3,7 @@
 import Link, { useLinkStatus } from 'next/link'
 import { usePathname } from 'next/navigation'
 import type { MouseEvent, ReactNode } from 'react'
-import { AtWork } from '#components/ui/at-work'
+import { AtWork } from '#components/ui/at-work.tsx'
 
 /** Shows progress inside a link while its page loads. The link must be `relative`. */
 export function LinkHint(): ReactNode {

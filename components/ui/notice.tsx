@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { Icon } from '#components/ui/icon'
+import { Icon } from '#components/ui/icon.tsx'
 import { cx } from './cx.ts'
 
 /**

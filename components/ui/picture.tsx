@@ -1,6 +1,6 @@
 import type { CSSProperties, ReactElement, ReactNode } from 'react'
-import { mostDots } from '#components/ui/pips'
-import { ringDots } from '#components/ui/ring'
+import { mostDots } from '#components/ui/pips.tsx'
+import { ringDots } from '#components/ui/ring.tsx'
 import { drawable, titleSize } from './picture-text.ts'
 
 // The light colors of tokens.css as hex codes: the image library supports neither oklch nor stylesheets.

@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useEffect, useState } from 'react'
-import { Notice } from '#components/ui/notice'
+import { Notice } from '#components/ui/notice.tsx'
 import { forgetSent } from './drafts.ts'
 import { say } from './toasts.ts'
 import { useHydrated } from './use-hydrated.ts'

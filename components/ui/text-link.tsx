@@ -1,6 +1,6 @@
 import Link from 'next/link'
 import type { ReactNode } from 'react'
-import { LinkHint } from '#components/ui/nav-link'
+import { LinkHint } from '#components/ui/nav-link.tsx'
 import { cx } from './cx.ts'
 
 /** A link within the site that shows progress while its page loads. */

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { ByHourCycle } from '#components/ui/hour-cycle'
+import { ByHourCycle } from '#components/ui/hour-cycle.tsx'
 import type { HourCycle } from '#lib/date-format'
 
 /** A text with a time in it, in the reader's hour cycle. Server components do not know that, so they send both texts. */

@@ -1,8 +1,8 @@
 'use client'
 
 import { type ReactNode, useState } from 'react'
-import { mostDots } from '#components/ui/pips'
-import { Ring } from '#components/ui/ring'
+import { mostDots } from '#components/ui/pips.tsx'
+import { Ring } from '#components/ui/ring.tsx'
 
 /** A step of this many thousandths is seen as a jump. A second is less, even of one minute. */
 const jump = 50

@@ -2,7 +2,7 @@
 
 import { Toast } from '@base-ui/react/toast'
 import { type ReactNode, useEffect, useRef } from 'react'
-import { Icon } from '#components/ui/icon'
+import { Icon } from '#components/ui/icon.tsx'
 import type { Said } from './toasts.ts'
 
 /** Renders toasts. Loaded on demand. */

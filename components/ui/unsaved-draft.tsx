@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useEffect, useRef, useState } from 'react'
-import { Notice } from '#components/ui/notice'
+import { Notice } from '#components/ui/notice.tsx'
 import { buttonClass } from './button-class.ts'
 import { draftAt, draftName, keepDraft, markSent } from './drafts.ts'
 

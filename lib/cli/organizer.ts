@@ -14,7 +14,7 @@ await runCommand(async (stops) => {
   insistOnSite(await checkEnvironment())
   await stops.open(ensureClient)
   await openDatabase(stops)
-  const { makeOrganizer } = await import('#lib/people/commands-organizer')
+  const { makeOrganizer } = await import('#lib/people/commands-make-organizer')
   const made = await stops.open(() => makeOrganizer(address.data))
   if (!made.ok) throw new Refusal(made.failure.message)
   step(`${made.value.email} is an organizer. This link signs in, once, within ten minutes:`)

@@ -1,7 +1,7 @@
 import type { Actor } from '../auth/actor.ts'
 import { getDeskPerson } from '../people/queries.ts'
 import { countReaders } from '../people/reports/queries.ts'
-import type { DeskPerson } from '../people/view-desk.ts'
+import type { DeskPerson } from '../people/view-organizers.ts'
 import { ok, type Result } from '../result.ts'
 import type { PastSeat } from './guests/store.ts'
 import { listPastSeats } from './guests/store.ts'

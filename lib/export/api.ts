@@ -1,5 +1,5 @@
 import { boardParams } from '../board/model/schema.ts'
-import { eventParams } from '../events/schema-desk.ts'
+import { eventParams } from '../events/schema-organizers.ts'
 import { operation } from '../http/handler/operation.ts'
 import { boardCopy, excelType, exportQuery, guestsExportQuery } from './schema.ts'
 

@@ -7,6 +7,7 @@ import { importCommunity } from './community/commands.ts'
 import { importItems } from './content/commands.ts'
 import { openUpload } from './files/open.ts'
 import { orRefusal } from './files/refusal.ts'
+import type { Source } from './model.ts'
 import { importPeople } from './people/commands.ts'
 import { judgeConsent } from './people/rules.ts'
 import { type Plan, readPlan } from './plan.ts'
@@ -14,7 +15,6 @@ import { type Compared, reportOf } from './report.ts'
 import type { ImportOptions } from './schema.ts'
 import { beginImport } from './store.ts'
 import { type Progress, placeOf, type Report } from './view.ts'
-import type { Source } from './view-plan.ts'
 
 type OnProgress = (progress: Progress) => void
 

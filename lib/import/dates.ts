@@ -1,7 +1,7 @@
 import * as chrono from 'chrono-node'
 import { Temporal } from 'temporal-polyfill'
 import { isDate, isTimeZone, readZone } from '../dates.ts'
-import type { PlannedEvent, Reading } from './view-plan.ts'
+import type { PlannedEvent, Reading } from './model.ts'
 
 /** A date in a text. `dates` is empty if there's no such day, and has two if the day or the month can come first. */
 export type Written = { text: string; dates: string[] }

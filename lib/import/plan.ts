@@ -7,11 +7,11 @@ import { orRefusal, refusalAt } from './files/refusal.ts'
 import { formatOf } from './formats/choose.ts'
 import { findExport } from './formats/quorum.ts'
 import { decodeText } from './formats/text.ts'
+import type { Problem, Question, Source, SourceFile, Verdict } from './model.ts'
 import type { PeopleList } from './people/list.ts'
 import { readPeople } from './people/read.ts'
 import type { ImportOptions } from './schema.ts'
 import type { Progress, Report } from './view.ts'
-import type { Problem, Question, Source, SourceFile, Verdict } from './view-plan.ts'
 
 /** What files hold: a list of people, a site's export, or items. It's made without the database. */
 export type Plan = {

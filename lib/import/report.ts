@@ -2,10 +2,10 @@ import { patternWords } from '../events/series/rules.ts'
 import { entryKinds } from '../resources/view-entry.ts'
 import type { ExportRow } from './community/view.ts'
 import { dateInWords } from './dates.ts'
+import type { Item, ItemKind, Problem, Verdict } from './model.ts'
 import type { Entry } from './people/rules.ts'
 import type { Plan } from './plan.ts'
 import { itemKinds, listedRows, outcomes, type Report, type ReportItem } from './view.ts'
-import type { Item, ItemKind, Problem, Verdict } from './view-plan.ts'
 
 const mostProblems = 1000
 

@@ -1,4 +1,4 @@
-import type { ItemKind, PlannedText, Problem, Question } from './view-plan.ts'
+import type { ItemKind, PlannedText, Problem, Question } from './model.ts'
 
 export const mostRows = 50_000
 /** In base64, this still passes the proxies in lib/cli/deploy. */

@@ -8,7 +8,7 @@ import { farewells, type MailKind, type MailTemplates, type RenderedMail } from 
 import { cleanResponse } from './rules-bounce.ts'
 import { adviceFor, causeOf, type DeliveryError, isFinal } from './rules-delivery.ts'
 import { beginTry, deleteMail, markMail } from './store.ts'
-import { reserveTurn } from './store-pace.ts'
+import { reserveTurn } from './store-rate-limit.ts'
 import { isAskedFor, suppressRecipient } from './store-suppressed.ts'
 import { sendMessage } from './transport.ts'
 

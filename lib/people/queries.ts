@@ -6,8 +6,8 @@ import { isId } from '../ids.ts'
 import { ok, organizersOnly, type Result } from '../result.ts'
 import { isOpenRequest, noSuchPerson, signInScope } from './rules.ts'
 import { findByRole, findPersonByEmail, findSignInRequest } from './store.ts'
-import { readDeskPerson, searchPeople } from './store-desk.ts'
-import type { DeskPerson, PeoplePage, PeopleWish } from './view-desk.ts'
+import { readDeskPerson, searchPeople } from './store-organizers.ts'
+import type { DeskPerson, PeoplePage, PeopleWish } from './view-organizers.ts'
 
 /** Who a sign-in link will sign in; `name` is null for someone new. Null if the link no longer works. */
 export async function getSignInLink(

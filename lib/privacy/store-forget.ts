@@ -33,7 +33,7 @@ export async function deleteRsvp(tx: Tx, id: string): Promise<void> {
 
 /**
  * Deletes the person's row, with sessions, RSVPs, roles and address changes, and all other rows with one of their addresses.
- * `afterDeletion` (rules-lasting.ts) lists what stays.
+ * `afterDeletion` (rules-after-deletion.ts) lists what stays.
  */
 export async function deleteEverywhere(tx: Tx, { id, email }: Person): Promise<void> {
   const addresses = await addressesOf(tx, id, email)

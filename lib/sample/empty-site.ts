@@ -3,7 +3,7 @@ import type { Tx } from '../db/client.ts'
 import { mustRender } from '../markdown/render.ts'
 import { createSite, createTexts } from '../site/store.ts'
 import { type SiteTextKey, type SiteTexts, siteTextKeys } from '../site/view.ts'
-import { firstTexts } from '../site/view-first-texts.ts'
+import { firstTexts } from '../site/view-default-texts.ts'
 
 /** Creates the settings and default texts of a community. Returns false if there is one already. */
 export async function createEmptySite(tx: Tx, name: string): Promise<boolean> {

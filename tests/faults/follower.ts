@@ -1,3 +1,5 @@
+import { type Connection, createConnection, type FrameName } from '#components/board/live/connection.ts'
+import { type BoardStore, createBoardStore } from '#components/board/live/store.ts'
 import type { Frames } from '#lib/board/live/frames'
 import type { Id } from '#lib/board/model/state'
 import type { BoardPage } from '#lib/board/queries'
@@ -5,8 +7,6 @@ import { placeText } from '#lib/board/view/place'
 import { paths } from '#lib/paths'
 import type { Arrival } from '#tests/faults/history'
 import { type OpenSource, openSource } from '#tests/faults/source'
-import { type Connection, createConnection, type FrameName } from '../../components/board/live/connection.ts'
-import { type BoardStore, createBoardStore } from '../../components/board/live/store.ts'
 
 /** A viewer without a session, for whom the page shows nothing before the server sends it. */
 const viewer = { member: null, moderator: false, going: false }

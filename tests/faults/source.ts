@@ -1,6 +1,6 @@
 import { type IncomingMessage, request } from 'node:http'
+import type { Source } from '#components/board/live/connection.ts'
 import { noteFailure } from '#tests/faults/broken'
-import type { Source } from '../../components/board/live/connection.ts'
 
 /** A Server-Sent Events stream with the interface of EventSource, which can stop reading for a while. */
 export type OpenSource = Source & { deafen(ms: number): void }

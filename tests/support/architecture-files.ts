@@ -43,5 +43,5 @@ export function importsOf({ path, text }: Source): Import[] {
 function resolve(path: string, specifier: string): string {
   if (specifier.startsWith('.')) return normalize(join(dirname(path), specifier))
   if (!specifier.startsWith('#')) return specifier
-  return `${specifier.slice(1)}${specifier.startsWith('#components/') ? '.tsx' : '.ts'}`
+  return specifier.startsWith('#components/') ? specifier.slice(1) : `${specifier.slice(1)}.ts`
 }

@@ -47,7 +47,8 @@ export function judgeImport(from: Source, to: Import, read: (path: string) => st
 
 /** Files that may import tests: the npm scripts that run them, and config files in the root. */
 const mayRunTests = /^(?:lib\/cli\/|[^/]+$)/
-const isPure = (path: string) => browserKernel.test(path) || placeOf(path)?.room === 'pure'
+/** Whether a file in lib/ also runs in browsers. */
+export const isPure = (path: string) => browserKernel.test(path) || placeOf(path)?.room === 'pure'
 
 function reasonAgainst(from: Source, to: Import, read: (path: string) => string): string | null {
   const { path } = from

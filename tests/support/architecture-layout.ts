@@ -38,7 +38,7 @@ export type Room = 'pure' | 'store' | 'queries' | 'commands' | 'mail' | 'inner' 
 /** Names that say nothing about a subject. */
 export const vagueName = /^(?:helpers?|utils?|common|shared|misc|index|types)$/
 
-/** The kind of a file by its name, or by the part before a hyphen, as in commands-desk.ts. */
+/** The kind of a file by its name, or by the part before a hyphen, as in commands-tags.ts. */
 export const rooms: Readonly<Record<string, Room>> = {
   schema: 'pure',
   api: 'pure',
@@ -57,6 +57,7 @@ const all = (room: Room, names: string): Record<string, Room> =>
 /** Additional names in some domains. */
 export const furtherRooms: Readonly<Partial<Record<Domain, Readonly<Record<string, Room>>>>> = {
   site: { current: 'queries' },
+  import: { model: 'pure' },
 
   mail: { kinds: 'pure', layout: 'pure', outbox: 'commands', send: 'inner', transport: 'inner' },
   board: all('queries', 'identity server-time stream'),
@@ -90,10 +91,6 @@ export const kernelLike = /^lib\/(?:mail\/(?:outbox|kinds|layout)|search\/store)
 
 /** Parts of the kernel that app/ must not import; it uses queries and commands. */
 export const notForApp = /^lib\/(?:db|jobs\/(?!health)|realtime|cli)\//
-
-/** Files that may use Prisma and raw SQL: stores, and kernel files with tables of their own. */
-export const mayTouchPrisma =
-  /^lib\/(?:[a-z]+\/(?:[a-z-]+\/)?(?:[a-z]+-)?store(?:-[a-z]+)*|[a-z]+\/store\/[a-z-]+|db\/.+|auth\/(?:session|audit|access-token)|http\/handler\/drafts|jobs\/(?:queue|health)|realtime\/port|mail\/outbox|cli\/.+)\.ts$/
 
 /** Files exempt from the checks for raw HTML (escaped JSON-LD) and for local paths. */
 export const mayName = { dangerousHtml: ['components/ui/json-ld.tsx'] }

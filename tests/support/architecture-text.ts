@@ -1,6 +1,6 @@
 import type { Source } from '#tests/support/architecture-files'
-import { placeOf } from '#tests/support/architecture-imports'
-import { mayName, mayTouchPrisma } from '#tests/support/architecture-layout'
+import { isPure, placeOf } from '#tests/support/architecture-imports'
+import { mayName } from '#tests/support/architecture-layout'
 
 // Each check returns one line per violation.
 
@@ -26,14 +26,13 @@ export function impurities({ path, text }: Source): string[] {
   return found.map((what) => `${path}: ${what}`)
 }
 
-/** Only stores, and subjects in one file, may use Prisma. */
+/** Only server files in lib/ may query the database. */
 export function strayQueries({ path, text }: Source): string[] {
-  if (!path.startsWith('lib/') && !path.startsWith('app/')) return []
-  if (mayTouchPrisma.test(path) || placeOf(path)?.room === 'subject') return []
+  if (!/^(?:app|components)\//.test(path) && !isPure(path)) return []
   const found = bare(text).match(
     /\b(?:tx|db\(\)|boardDb\(\))\.(?:\$(?:query|execute)Raw\w*|\w+\.(?:find|create|update|upsert|delete|count|aggregate|groupBy)\w*)/g,
   )
-  return (found ?? []).map((what) => `${path}: ${what} outside of a store`)
+  return (found ?? []).map((what) => `${path}: ${what} outside of a server file in lib/`)
 }
 
 /** User text must never become HTML. */
@@ -52,4 +51,10 @@ export function undocumented({ path, text }: Source): string[] {
 /** Barrel files hide where code is. */
 export function barrels({ path, text }: Source): string[] {
   return /^export \* from/m.test(text) ? [`${path}: export *`] : []
+}
+
+/** Routes are nested deeply, so they import by `#name` instead of climbing out. */
+export function climbingImports({ path, text }: Source): string[] {
+  if (!path.startsWith('app/')) return []
+  return (text.match(/'(?:\.\.\/){3}[^']*'/g) ?? []).map((specifier) => `${path}: ${specifier}`)
 }

@@ -9,7 +9,7 @@ import {
   removeGuest,
   seatGuest,
 } from '#lib/events/guests/commands'
-import { assignRole, removeRole } from '#lib/events/roles/commands-desk'
+import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
 import { saveVenue } from '#lib/events/venue/commands'
 import { newId } from '#lib/ids'
 import type { Case } from '#tests/support/desk-commands'

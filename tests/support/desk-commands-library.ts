@@ -1,9 +1,15 @@
 import type { Actor } from '#lib/auth/actor'
-import { hideName } from '#lib/board/commands-desk'
+import { hideName } from '#lib/board/commands-hide-name'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
-import { createEntry, saveEntry } from '#lib/resources/commands'
-import { addResource, declineAddress, editResource, mergeResource, removeResource } from '#lib/resources/commands-shelf'
+import { createEntry, saveEntry } from '#lib/resources/commands-entries'
+import {
+  addResource,
+  declineAddress,
+  editResource,
+  mergeResource,
+  removeResource,
+} from '#lib/resources/commands-resources'
 import { startLinkCheck, stopLinkCheck } from '#lib/resources/link-check/commands'
 import { entryBody, resourceBody } from '#lib/resources/schema'
 import { approveSuggestion, suggestResource } from '#lib/resources/suggestions/commands'

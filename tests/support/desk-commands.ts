@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { hideName } from '#lib/board/commands-desk'
+import { hideName } from '#lib/board/commands-hide-name'
 import { db } from '#lib/db/client'
 import { announceEvent } from '#lib/events/announcements/commands'
 import {
@@ -11,7 +11,7 @@ import {
   restoreEvent,
   withdrawEvent,
 } from '#lib/events/commands'
-import { blockPerson, reinstatePerson } from '#lib/events/commands-people'
+import { blockPerson, reinstatePerson } from '#lib/events/commands-block'
 import { stopMessage, writeMessage } from '#lib/events/messages/commands'
 import { messageBody } from '#lib/events/messages/schema'
 import { chooseModerator, releaseModerator, withdrawInvitation } from '#lib/events/moderators/commands'
@@ -24,13 +24,19 @@ import { newId } from '#lib/ids'
 import { allowAddress, sendAgain, sendAllAgain, sendTestMail } from '#lib/mail/commands'
 import { publishNotes, saveDraft, saveNotes, startNotes, unpublishNotes } from '#lib/notes/commands'
 import { setRole } from '#lib/people/commands'
-import { setTags } from '#lib/people/commands-desk'
-import { answerOffer, deleteOfferNote, matchOffers, noteOffer, publishTopic } from '#lib/people/offers/commands-desk'
+import { setTags } from '#lib/people/commands-tags'
+import {
+  answerOffer,
+  deleteOfferNote,
+  matchOffers,
+  noteOffer,
+  publishTopic,
+} from '#lib/people/offers/commands-organizers'
 import { answerReport } from '#lib/people/reports/commands'
 import { removeSubscriber } from '#lib/people/subscriptions/commands'
 import { forgetPerson } from '#lib/privacy/commands'
-import { createEntry, saveEntry } from '#lib/resources/commands'
-import { addResource, editResource, removeResource } from '#lib/resources/commands-shelf'
+import { createEntry, saveEntry } from '#lib/resources/commands-entries'
+import { addResource, editResource, removeResource } from '#lib/resources/commands-resources'
 import { entryBody, resourceBody } from '#lib/resources/schema'
 import type { Result } from '#lib/result'
 import { removeLogo, saveLogo, saveSiteSettings } from '#lib/site/commands'

@@ -1,10 +1,10 @@
 import { join } from 'node:path'
 import { strToU8, zipSync } from 'fflate'
 import { openUpload } from '#lib/import/files/open'
+import type { Item, ItemKind, Source } from '#lib/import/model'
 import { readPlan } from '#lib/import/plan'
 import { reportOf } from '#lib/import/report'
 import type { ImportOptions } from '#lib/import/schema'
-import type { Item, ItemKind, Source } from '#lib/import/view-plan'
 import type { Result } from '#lib/result'
 
 /** Real files of other communities, which are not in the repository. Tests that need them are skipped without it. */

@@ -3,7 +3,8 @@
 import { refresh } from 'next/cache'
 import { cookies } from 'next/headers'
 import { redirect } from 'next/navigation'
-import type { ProfileState } from '#components/people/profile-form'
+import { type FormState, formValues } from '#components/desk/form-state.ts'
+import type { ProfileState } from '#components/people/profile-form.tsx'
 import { currentActor } from '#lib/auth/current'
 import { countMeIn } from '#lib/events/series/commands-regulars'
 import { regularSwitch } from '#lib/events/series/schema'
@@ -20,7 +21,6 @@ import { endOtherSessions, endSession } from '#lib/people/commands-sessions'
 import { addressBody, findableBody, profileBody, sessionBody } from '#lib/people/schema'
 import { switchSubscription } from '#lib/people/subscriptions/commands'
 import { subscriptionSwitch } from '#lib/people/subscriptions/schema'
-import { type FormState, formValues } from '../../../components/desk/form-state.ts'
 
 /** Saves name and time zone. After an error, returns the form's values. */
 export async function saveProfileForm(_before: ProfileState, form: FormData): Promise<ProfileState> {

@@ -1,6 +1,6 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { NotFoundView } from '#components/layout/not-found-view'
+import { NotFoundView } from '#components/layout/not-found-view.tsx'
 import { setStatus } from '#lib/http/context'
 
 export const metadata: Metadata = { title: 'Not found' }

@@ -1,8 +1,8 @@
 import type { Metadata } from 'next'
 import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
-import { FindBoard } from '#components/board/find-board'
-import { Page, PageHeader } from '#components/layout/page'
+import { FindBoard } from '#components/board/find-board.tsx'
+import { Page, PageHeader } from '#components/layout/page.tsx'
 import { paths } from '#lib/paths'
 
 export const metadata: Metadata = { title: 'Join a board', robots: { index: false } }

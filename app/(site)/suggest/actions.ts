@@ -1,13 +1,13 @@
 'use server'
 
 import { redirect } from 'next/navigation'
+import { type FormState, formValues } from '#components/desk/form-state.ts'
 import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
 import { showDone } from '#lib/http/show-done'
 import { paths } from '#lib/paths'
 import { suggestionBody } from '#lib/resources/schema'
 import { suggestResource } from '#lib/resources/suggestions/commands'
-import { type FormState, formValues } from '../../../components/desk/form-state.ts'
 
 /** Suggests a resource. If it is in the library, the page for its URL links to it. */
 export async function suggest(_before: FormState, form: FormData): Promise<FormState> {

@@ -3,6 +3,7 @@
 import { refresh } from 'next/cache'
 import { cookies, headers } from 'next/headers'
 import { redirect } from 'next/navigation'
+import { type FormState, formValues } from '#components/desk/form-state.ts'
 import { sessionToken } from '#lib/auth/session'
 import { sessionSeconds } from '#lib/auth/session-length'
 import { cookieName } from '#lib/http/cookies'
@@ -13,7 +14,6 @@ import { paths } from '#lib/paths'
 import { newCommunity } from '#lib/sample/schema'
 import { startCommunity } from '#lib/sample/welcome'
 import { readUpload } from '#lib/site/pictures/queries'
-import { type FormState, formValues } from '../../../components/desk/form-state.ts'
 
 /** Starts the community, and opens Organize as its organizer. */
 export async function start(_before: FormState, form: FormData): Promise<FormState> {

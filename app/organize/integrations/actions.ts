@@ -1,8 +1,9 @@
 'use server'
 
 import { refresh } from 'next/cache'
-import type { Done } from '#components/desk/done-notice'
-import type { TokenState } from '#components/people/token-form'
+import type { Done } from '#components/desk/done-notice.tsx'
+import { type FormState, formValues } from '#components/desk/form-state.ts'
+import type { TokenState } from '#components/people/access-tokens/token-form.tsx'
 import type { Actor } from '#lib/auth/actor'
 import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
@@ -13,7 +14,6 @@ import { tokenBody, tokenChoice } from '#lib/people/access-tokens/schema'
 import type { Result } from '#lib/result'
 import { addWebhook, removeWebhook, resendWebhook, testWebhook } from '#lib/site/webhooks/commands'
 import { webhookBody, webhookChoice } from '#lib/site/webhooks/schema'
-import { type FormState, formValues } from '../../../components/desk/form-state.ts'
 
 /** Makes an access token. The page shows it this once. */
 export async function makeToken(_before: TokenState, form: FormData): Promise<TokenState> {

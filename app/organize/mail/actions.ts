@@ -1,13 +1,13 @@
 'use server'
 
 import { redirect } from 'next/navigation'
+import { type FormState, formValues } from '#components/desk/form-state.ts'
 import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
 import { showDone } from '#lib/http/show-done'
 import { allowAddress, sendAgain, sendAllAgain, sendTestMail } from '#lib/mail/commands'
 import { addressChoice, mailChoice } from '#lib/mail/schema'
 import { paths } from '#lib/paths'
-import { type FormState, formValues } from '../../../components/desk/form-state.ts'
 
 /** Resends a failed email and shows its status. */
 export async function again(_before: FormState, form: FormData): Promise<FormState> {

@@ -1,13 +1,13 @@
 'use server'
 
 import { redirect } from 'next/navigation'
+import { type FormState, formValues } from '#components/desk/form-state.ts'
 import { changeOffer } from '#lib/events/roles/planned-offers'
 import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
 import { paths } from '#lib/paths'
-import { matchOffers } from '#lib/people/offers/commands-desk'
+import { matchOffers } from '#lib/people/offers/commands-organizers'
 import { offerChange, offerPair, offerWish } from '#lib/people/offers/schema'
-import { type FormState, formValues } from '../../../components/desk/form-state.ts'
 
 /** Moves an offer to another state, and shows the same part of the list again. `shown` is its state before. */
 export async function move(_before: FormState, form: FormData): Promise<FormState> {

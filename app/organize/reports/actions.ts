@@ -1,6 +1,7 @@
 'use server'
 
 import { redirect } from 'next/navigation'
+import { type FormState, formValues } from '#components/desk/form-state.ts'
 import { currentActor } from '#lib/auth/current'
 import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
@@ -8,7 +9,6 @@ import { paths } from '#lib/paths'
 import { answerReport } from '#lib/people/reports/commands'
 import { getReport } from '#lib/people/reports/queries'
 import { reportAnswer } from '#lib/people/reports/schema'
-import { type FormState, formValues } from '../../../components/desk/form-state.ts'
 
 /** Saves the note on a report, and closes or reopens it. */
 export async function saveReport(_before: FormState, form: FormData): Promise<FormState> {

@@ -2,6 +2,8 @@
 
 import { refresh } from 'next/cache'
 import { redirect } from 'next/navigation'
+import { type FormState, formValues } from '#components/desk/form-state.ts'
+import { settingsDifferences, settingsValues } from '#components/site/settings-values.ts'
 import { currentActor } from '#lib/auth/current'
 import { switchReminder } from '#lib/events/reminders/commands'
 import { reminderSwitch } from '#lib/events/reminders/schema'
@@ -13,8 +15,6 @@ import { readUpload } from '#lib/site/pictures/queries'
 import { getSite, getSiteTexts } from '#lib/site/queries'
 import { prepareLogo } from '#lib/site/queries-logo'
 import { siteSettings } from '#lib/site/schema'
-import { type FormState, formValues } from '../../../components/desk/form-state.ts'
-import { settingsDifferences, settingsValues } from '../../../components/site/settings-values.ts'
 
 function done(what: string): never {
   // The layouts show name, logo and color.

@@ -1,12 +1,12 @@
 'use server'
 
+import { type FormState, formValues } from '#components/desk/form-state.ts'
 import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
 import { showDone } from '#lib/http/show-done'
 import { paths } from '#lib/paths'
 import { removeSubscriber } from '#lib/people/subscriptions/commands'
 import { subscriberChoice } from '#lib/people/subscriptions/schema'
-import { type FormState, formValues } from '../../../components/desk/form-state.ts'
 
 /** Deletes a subscriber, with their proof of consent. */
 export async function remove(_before: FormState, form: FormData): Promise<FormState> {

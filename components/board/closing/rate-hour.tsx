@@ -1,9 +1,9 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useBoard, useBoardLive } from '#components/board/live/context'
-import { Said } from '#components/board/parts/said'
-import { Card } from '#components/ui/card'
+import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { Said } from '#components/board/parts/said.tsx'
+import { Card } from '#components/ui/card.tsx'
 import { RATING_MS } from '#lib/board/rules/end'
 import { ratingText } from '../live/rating-words.ts'
 

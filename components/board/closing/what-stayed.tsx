@@ -1,9 +1,9 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useBoard } from '#components/board/live/context'
-import { ActButton } from '#components/board/parts/act-button'
-import { Said } from '#components/board/parts/said'
+import { useBoard } from '#components/board/live/context.tsx'
+import { ActButton } from '#components/board/parts/act-button.tsx'
+import { Said } from '#components/board/parts/said.tsx'
 import { stays } from '#lib/board/rules/end'
 import type { TopicView } from '#lib/board/view/view'
 import { sameItems } from '../live/index.ts'

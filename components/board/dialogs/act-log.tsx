@@ -1,10 +1,10 @@
 'use client'
 
 import { type ReactNode, useEffect, useRef } from 'react'
-import { useBoard } from '#components/board/live/context'
-import { Said } from '#components/board/parts/said'
-import { UndoButton } from '#components/board/stage/undo-button'
-import { useHourCycle } from '#components/ui/hour-cycle'
+import { useBoard } from '#components/board/live/context.tsx'
+import { Said } from '#components/board/parts/said.tsx'
+import { UndoButton } from '#components/board/stage/undo-button.tsx'
+import { useHourCycle } from '#components/ui/hour-cycle.tsx'
 import { formatTime } from '#lib/date-format'
 import { actText, undoneText } from '../live/act-words.ts'
 

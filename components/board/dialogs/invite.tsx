@@ -1,11 +1,11 @@
 'use client'
 
 import { type ReactNode, useState } from 'react'
-import { useBoard } from '#components/board/live/context'
-import { ActButton } from '#components/board/parts/act-button'
-import { Said } from '#components/board/parts/said'
-import { Button } from '#components/ui/button'
-import { QrCode } from '#components/ui/qr-code'
+import { useBoard } from '#components/board/live/context.tsx'
+import { ActButton } from '#components/board/parts/act-button.tsx'
+import { Said } from '#components/board/parts/said.tsx'
+import { Button } from '#components/ui/button.tsx'
+import { QrCode } from '#components/ui/qr-code.tsx'
 import { paths } from '#lib/paths'
 import { withoutScheme } from '../live/words.ts'
 

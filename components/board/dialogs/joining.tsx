@@ -1,9 +1,9 @@
 'use client'
 
 import { type ReactNode, useEffect } from 'react'
-import { JoinForm } from '#components/board/join-form'
-import { useBoard } from '#components/board/live/context'
-import { Button } from '#components/ui/button'
+import { JoinForm } from '#components/board/join-form.tsx'
+import { useBoard } from '#components/board/live/context.tsx'
+import { Button } from '#components/ui/button.tsx'
 
 /** Asks visitors to join where they tried to take part. What they did is sent right after. */
 export function Joining({

@@ -1,8 +1,8 @@
 'use client'
 
 import { type ReactNode, useState } from 'react'
-import { useBoard } from '#components/board/live/context'
-import { Checkbox } from '#components/ui/field'
+import { useBoard } from '#components/board/live/context.tsx'
+import { Checkbox } from '#components/ui/field.tsx'
 import { boardKeys, keyCaps, keyGroups, keysAreOn, turnKeys } from './keys.ts'
 
 /** All keyboard shortcuts, and the switch that turns them off. */

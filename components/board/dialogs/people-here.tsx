@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useEffect } from 'react'
-import { useBoard, useBoardLive } from '#components/board/live/context'
+import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 
 /** Refreshes who is here when opened, and whenever someone joins or leaves. */
 export function PeopleHere({ children }: { children: ReactNode }): ReactNode {

@@ -1,11 +1,11 @@
 'use client'
 
 import { type FormEvent, type ReactNode, useState } from 'react'
-import { useBoard, useBoardLive } from '#components/board/live/context'
-import { useBusy } from '#components/board/parts/act-button'
-import { BoardRuleFields } from '#components/site/board-rule-fields'
-import { AtWork } from '#components/ui/at-work'
-import { Button } from '#components/ui/button'
+import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { useBusy } from '#components/board/parts/act-button.tsx'
+import { BoardRuleFields } from '#components/site/board-rule-fields.tsx'
+import { AtWork } from '#components/ui/at-work.tsx'
+import { Button } from '#components/ui/button.tsx'
 import { boardRuleValues } from '../../site/board-rule-values.ts'
 import { type FieldErrors, judgeSettings, settingsChanged, settingsErrors } from './settings-change.ts'
 

@@ -1,8 +1,8 @@
 'use client'
 
 import { type ReactNode, useEffect } from 'react'
-import { useDialog } from '#components/board/parts/board-dialogs'
-import { Button } from '#components/ui/button'
+import { useDialog } from '#components/board/parts/board-dialogs.tsx'
+import { Button } from '#components/ui/button.tsx'
 import { pressKey } from './press-key.ts'
 
 /** Handles the board's keyboard shortcuts (keys.ts). The button to list them is hidden on touch-only devices. */

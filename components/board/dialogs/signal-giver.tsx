@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useEffect, useRef } from 'react'
-import { useBoard, useBoardLive } from '#components/board/live/context'
+import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { onGesture } from '../live/gestures.ts'
 import { keepScreenOn } from '../live/screen-on.ts'
 import { give, wakeSound } from '../live/signals.ts'

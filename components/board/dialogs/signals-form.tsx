@@ -1,8 +1,8 @@
 'use client'
 
 import { type ReactNode, useState } from 'react'
-import { Button } from '#components/ui/button'
-import { Checkbox } from '#components/ui/field'
+import { Button } from '#components/ui/button.tsx'
+import { Checkbox } from '#components/ui/field.tsx'
 import { canGive, give, type Signal, signalIsOn, signals, turnSignal } from '../live/signals.ts'
 
 const words: Record<Signal, { label: string; hint: string; cannot: string }> = {

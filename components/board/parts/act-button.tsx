@@ -1,9 +1,9 @@
 'use client'
 
 import { type ComponentProps, type ReactNode, useState } from 'react'
-import { useBoard, useBoardLive } from '#components/board/live/context'
-import { AtWork } from '#components/ui/at-work'
-import { Button } from '#components/ui/button'
+import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { AtWork } from '#components/ui/at-work.tsx'
+import { Button } from '#components/ui/button.tsx'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { CommandDraft } from '../live/live-board.ts'
 

@@ -1,9 +1,9 @@
 'use client'
 
 import { createContext, type ReactNode, use, useCallback, useRef, useState } from 'react'
-import type { BoardDialog, DialogKind } from '#components/board/dialogs/dialog'
-import { useBoardLive } from '#components/board/live/context'
-import { contentId } from '#components/layout/skip-link'
+import type { BoardDialog, DialogKind } from '#components/board/dialogs/dialog.tsx'
+import { useBoardLive } from '#components/board/live/context.tsx'
+import { contentId } from '#components/layout/skip-link.tsx'
 
 const OpenContext = createContext<(dialog: DialogKind) => void>(() => undefined)
 
@@ -35,7 +35,7 @@ export function BoardDialogs({ children }: { children: ReactNode }): ReactNode {
       // If a dialog opens another one, the focus returns to the opener of the first.
       const from = document.activeElement
       if (!from?.closest('dialog')) opener.current = from
-      import('#components/board/dialogs/dialog').then(
+      import('#components/board/dialogs/dialog.tsx').then(
         (loaded) => show({ dialog, Dialog: loaded.BoardDialog }),
         () =>
           store.refuse('board', {

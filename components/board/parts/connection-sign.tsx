@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useBoard } from '#components/board/live/context'
+import { useBoard } from '#components/board/live/context.tsx'
 import type { LinkState } from '../live/connection.ts'
 import { counted } from '../live/words.ts'
 

@@ -1,7 +1,7 @@
 'use client'
 
 import { type ComponentProps, type ReactNode, useMemo } from 'react'
-import { Anchor, Markdown } from '#components/ui/markdown'
+import { Anchor, Markdown } from '#components/ui/markdown.tsx'
 import { renderMarkdown } from '#lib/markdown/render'
 
 /** Heading levels to add: card titles are level 3. */

@@ -1,7 +1,7 @@
 'use client'
 
 import { lazy, type ReactNode, Suspense } from 'react'
-import { LinkedText } from '#components/board/parts/linked-text'
+import { LinkedText } from '#components/board/parts/linked-text.tsx'
 import { useOpened } from '../live/use-opened.ts'
 
 /** Markdown syntax. Text without any needs no parser. */
@@ -10,7 +10,7 @@ const marks = /[*_`~#>|[\]\\]|^[ \t]*(?:[-+]|\d+[.)])[ \t]/m
 type Props = { details: string; plain: ReactNode }
 /** Shown if the parser cannot be loaded. */
 const asTyped = { default: ({ plain }: Props): ReactNode => plain }
-const Marked = lazy(() => import('#components/board/parts/details-markdown').catch(() => asTyped))
+const Marked = lazy(() => import('#components/board/parts/details-markdown.tsx').catch(() => asTyped))
 
 /** A topic's details. Markdown is rendered after hydration, by a parser loaded on demand; not while `folded`. */
 export function DetailsText({ details, folded = false }: { details: string; folded?: boolean }): ReactNode {

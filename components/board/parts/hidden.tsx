@@ -1,9 +1,9 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useBoard } from '#components/board/live/context'
-import { ActButton } from '#components/board/parts/act-button'
-import { More } from '#components/board/parts/more'
+import { useBoard } from '#components/board/live/context.tsx'
+import { ActButton } from '#components/board/parts/act-button.tsx'
+import { More } from '#components/board/parts/more.tsx'
 import type { Hideable, Id } from '#lib/board/model/state'
 
 /** For moderators: hides someone's words from participants, or shows them again. */

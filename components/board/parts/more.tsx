@@ -1,7 +1,7 @@
 'use client'
 
 import { type MouseEvent, type ReactNode, useEffect, useRef, useState } from 'react'
-import { Icon } from '#components/ui/icon'
+import { Icon } from '#components/ui/icon.tsx'
 
 /**
  * The “More” button of a card or note, with its actions. `name` says what they are about. Not a native popover: iOS has

@@ -1,8 +1,8 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useBoard } from '#components/board/live/context'
-import { Badge } from '#components/ui/badge'
+import { useBoard } from '#components/board/live/context.tsx'
+import { Badge } from '#components/ui/badge.tsx'
 import type { PersonView } from '#lib/board/view/view'
 
 /**

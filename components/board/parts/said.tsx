@@ -2,9 +2,9 @@
 
 import { type ReactNode, useEffect, useState } from 'react'
 import { createPortal } from 'react-dom'
-import { useBoard, useBoardLive } from '#components/board/live/context'
-import { useVoicePlace } from '#components/board/parts/board-dialogs'
-import { Icon } from '#components/ui/icon'
+import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { useVoicePlace } from '#components/board/parts/board-dialogs.tsx'
+import { Icon } from '#components/ui/icon.tsx'
 import { createCrier } from '../live/crier.ts'
 
 /** Why the last command from this place was refused. The live region announces it. */

@@ -1,8 +1,8 @@
 'use client'
 
 import type { ComponentProps, ReactNode } from 'react'
-import { AtWork } from '#components/ui/at-work'
-import { Button } from '#components/ui/button'
+import { AtWork } from '#components/ui/at-work.tsx'
+import { Button } from '#components/ui/button.tsx'
 import { useHydrated } from '../../ui/use-hydrated.ts'
 
 type Props = Pick<ComponentProps<typeof Button>, 'variant' | 'children'> & { busy: boolean }

@@ -1,7 +1,7 @@
 'use client'
 
 import { type RefObject, useEffect } from 'react'
-import { useBoard } from '#components/board/live/context'
+import { useBoard } from '#components/board/live/context.tsx'
 import { draftAt, draftName, keepDraft } from '../../ui/drafts.ts'
 import { whoIsHere } from '../live/store.ts'
 

@@ -1,7 +1,7 @@
 'use client'
 
 import { type RefObject, useEffect } from 'react'
-import { useBoardLive } from '#components/board/live/context'
+import { useBoardLive } from '#components/board/live/context.tsx'
 
 /**
  * When the focused element is removed from the board, moves the focus to the nearest home: the element whose id the closest

@@ -1,10 +1,10 @@
 'use client'
 
 import { type FormEvent, type ReactNode, useId, useRef, useState } from 'react'
-import { useBoard, useBoardLive } from '#components/board/live/context'
-import { ActButton } from '#components/board/parts/act-button'
-import { Button } from '#components/ui/button'
-import { TextInput } from '#components/ui/field'
+import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { ActButton } from '#components/board/parts/act-button.tsx'
+import { Button } from '#components/ui/button.tsx'
+import { TextInput } from '#components/ui/field.tsx'
 
 const lengths = [1, 2, 3, 5]
 

@@ -1,8 +1,8 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useBoard } from '#components/board/live/context'
-import { HourRing } from '#components/ui/hour-ring'
+import { useBoard } from '#components/board/live/context.tsx'
+import { HourRing } from '#components/ui/hour-ring.tsx'
 import { sameItems } from '../live/index.ts'
 
 /** The discussed topics as a ring, each with the time that it took. */

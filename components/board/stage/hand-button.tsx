@@ -1,10 +1,10 @@
 'use client'
 
 import { type ReactNode, useEffect, useRef } from 'react'
-import { useBoard, useBoardLive } from '#components/board/live/context'
-import { ActButton } from '#components/board/parts/act-button'
-import { NoteButton } from '#components/board/stage/notes'
-import { ThumbBar } from '#components/board/stage/thumb-bar'
+import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { ActButton } from '#components/board/parts/act-button.tsx'
+import { NoteButton } from '#components/board/stage/notes.tsx'
+import { ThumbBar } from '#components/board/stage/thumb-bar.tsx'
 import type { Id } from '#lib/board/model/state'
 import { counted } from '../live/words.ts'
 

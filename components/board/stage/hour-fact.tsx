@@ -1,8 +1,8 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useBoard } from '#components/board/live/context'
-import { useHourCycle } from '#components/ui/hour-cycle'
+import { useBoard } from '#components/board/live/context.tsx'
+import { useHourCycle } from '#components/ui/hour-cycle.tsx'
 import { formatTime } from '#lib/date-format'
 import { useMinute } from './use-countdown.ts'
 import { type MeetingEnd, useUntil } from './use-finish-line.ts'

@@ -1,11 +1,11 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useBoard } from '#components/board/live/context'
-import { LineForm } from '#components/board/topics/line-form'
-import { TopicLines } from '#components/board/topics/lines'
-import { Button } from '#components/ui/button'
-import { Card } from '#components/ui/card'
+import { useBoard } from '#components/board/live/context.tsx'
+import { LineForm } from '#components/board/topics/line-form.tsx'
+import { TopicLines } from '#components/board/topics/lines.tsx'
+import { Button } from '#components/ui/button.tsx'
+import { Card } from '#components/ui/card.tsx'
 
 const sectionId = 'stage-notes'
 

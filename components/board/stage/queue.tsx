@@ -1,9 +1,9 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useBoard } from '#components/board/live/context'
-import { TopicList } from '#components/board/topics/list'
-import { useHourCycle } from '#components/ui/hour-cycle'
+import { useBoard } from '#components/board/live/context.tsx'
+import { TopicList } from '#components/board/topics/list.tsx'
+import { useHourCycle } from '#components/ui/hour-cycle.tsx'
 import type { Instant } from '#lib/board/model/state'
 import { formatTime } from '#lib/date-format'
 import { sameItems } from '../live/index.ts'

@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { Button } from '#components/ui/button'
+import { Button } from '#components/ui/button.tsx'
 import { turnSignal } from '../live/signals.ts'
 import { useSignal } from '../live/use-signal.ts'
 

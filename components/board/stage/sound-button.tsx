@@ -1,8 +1,8 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { Button } from '#components/ui/button'
-import { Icon } from '#components/ui/icon'
+import { Button } from '#components/ui/button.tsx'
+import { Icon } from '#components/ui/icon.tsx'
 import { give, turnSignal } from '../live/signals.ts'
 import { useSignal } from '../live/use-signal.ts'
 

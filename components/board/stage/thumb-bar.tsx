@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useBoard, useBoardLive } from '#components/board/live/context'
+import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { resultText } from '../live/round-words.ts'
 import { thumbs } from '../live/words.ts'
 import { useSecondsLeft, useSecondsTo } from './use-countdown.ts'

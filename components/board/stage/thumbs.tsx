@@ -1,8 +1,8 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useBoard, useBoardLive } from '#components/board/live/context'
-import { Said } from '#components/board/parts/said'
+import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { Said } from '#components/board/parts/said.tsx'
 import type { Id } from '#lib/board/model/state'
 import type { RoundView, Tally } from '#lib/board/view/view'
 import { answeredText, inSeconds, resultText, ruleText } from '../live/round-words.ts'

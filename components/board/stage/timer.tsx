@@ -1,8 +1,8 @@
 'use client'
 
 import { type ReactNode, useEffect, useRef } from 'react'
-import { useBoard, useBoardLive } from '#components/board/live/context'
-import { TimerCup } from '#components/ui/timer-cup'
+import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { TimerCup } from '#components/ui/timer-cup.tsx'
 import type { Current, Timebox } from '#lib/board/model/state'
 import { clockWord } from '../live/clock-words.ts'
 import { clockText, spokenTime } from '../live/words.ts'

@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { ActButton } from '#components/board/parts/act-button'
+import { ActButton } from '#components/board/parts/act-button.tsx'
 import type { Id } from '#lib/board/model/state'
 
 /** Undoes an entry of the moderator log; `text` describes it. A refusal shows at the place "undo". */

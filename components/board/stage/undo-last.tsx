@@ -1,9 +1,9 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useBoard } from '#components/board/live/context'
-import { Said } from '#components/board/parts/said'
-import { UndoButton } from '#components/board/stage/undo-button'
+import { useBoard } from '#components/board/live/context.tsx'
+import { Said } from '#components/board/parts/said.tsx'
+import { UndoButton } from '#components/board/stage/undo-button.tsx'
 import { actText } from '../live/act-words.ts'
 import { useSecondsTo } from './use-countdown.ts'
 

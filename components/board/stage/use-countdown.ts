@@ -1,7 +1,7 @@
 'use client'
 
 import { useCallback, useSyncExternalStore } from 'react'
-import { useBoardLive } from '#components/board/live/context'
+import { useBoardLive } from '#components/board/live/context.tsx'
 import type { Instant, Timebox } from '#lib/board/model/state'
 
 /** How long after each full second to draw, in ms: timers can fire early, and would show the same second twice. */

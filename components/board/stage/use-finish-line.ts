@@ -1,8 +1,8 @@
 'use client'
 
 import { useCallback, useRef, useSyncExternalStore } from 'react'
-import type { BoardEvent } from '#components/board/board-header'
-import { useBoard, useBoardLive } from '#components/board/live/context'
+import type { BoardEvent } from '#components/board/board-header.tsx'
+import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import type { Instant, Meeting } from '#lib/board/model/state'
 import { type FinishLine, finishLine } from '#lib/board/view/finish-line'
 

@@ -1,9 +1,9 @@
 'use client'
 
 import { type ReactNode, useEffect, useRef } from 'react'
-import { useBoard, useBoardLive } from '#components/board/live/context'
-import { Button } from '#components/ui/button'
-import { Icon } from '#components/ui/icon'
+import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { Button } from '#components/ui/button.tsx'
+import { Icon } from '#components/ui/icon.tsx'
 
 const shownMs = 10_000
 

@@ -1,7 +1,7 @@
 'use client'
 
 import { createContext, type ReactNode, use, useCallback, useEffect, useMemo, useState } from 'react'
-import { useBoard, useBoardLive } from '#components/board/live/context'
+import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { authorsAreHidden } from '#lib/board/model/state'
 import { sourceKey } from '#lib/board/rules/carry'
 import type { Earlier, EarlierTopic, Origin } from '#lib/board/view/carry'

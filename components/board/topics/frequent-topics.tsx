@@ -1,9 +1,9 @@
 'use client'
 
 import { type ReactNode, useMemo } from 'react'
-import { useBoard } from '#components/board/live/context'
-import { isSecond } from '#components/board/parts/act-button'
-import { useFrequent } from '#components/board/topics/suggestions'
+import { useBoard } from '#components/board/live/context.tsx'
+import { isSecond } from '#components/board/parts/act-button.tsx'
+import { useFrequent } from '#components/board/topics/suggestions.tsx'
 import { isSameTopic } from '#lib/search/rules'
 
 const most = 5

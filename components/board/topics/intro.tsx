@@ -1,8 +1,8 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useBoard } from '#components/board/live/context'
-import { ActButton } from '#components/board/parts/act-button'
+import { useBoard } from '#components/board/live/context.tsx'
+import { ActButton } from '#components/board/parts/act-button.tsx'
 import { type Id, isSecret } from '#lib/board/model/state'
 import type { TopicView } from '#lib/board/view/view'
 import type { BoardState } from '../live/store.ts'

@@ -1,8 +1,8 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useBoard } from '#components/board/live/context'
-import { Icon } from '#components/ui/icon'
+import { useBoard } from '#components/board/live/context.tsx'
+import { Icon } from '#components/ui/icon.tsx'
 import type { Id } from '#lib/board/model/state'
 import type { LineView } from '#lib/board/view/view'
 import { assignedText } from '../live/words.ts'

@@ -1,9 +1,9 @@
 'use client'
 
 import { Fragment, type ReactNode, use, useRef } from 'react'
-import { useBoard } from '#components/board/live/context'
-import { TopicCard } from '#components/board/topics/card'
-import { Empty } from '#components/ui/empty'
+import { useBoard } from '#components/board/live/context.tsx'
+import { TopicCard } from '#components/board/topics/card.tsx'
+import { Empty } from '#components/ui/empty.tsx'
 import { isSecret, type TopicStatus } from '#lib/board/model/state'
 import { cx } from '../../ui/cx.ts'
 import { sameItems } from '../live/index.ts'

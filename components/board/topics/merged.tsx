@@ -1,9 +1,9 @@
 'use client'
 
 import { type ReactNode, useEffect, useRef } from 'react'
-import { useBoard, useBoardLive } from '#components/board/live/context'
-import { ActButton } from '#components/board/parts/act-button'
-import { DetailsText } from '#components/board/parts/details-text'
+import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { ActButton } from '#components/board/parts/act-button.tsx'
+import { DetailsText } from '#components/board/parts/details-text.tsx'
 import type { Id } from '#lib/board/model/state'
 import type { Me, TopicView } from '#lib/board/view/view'
 import type { BoardState } from '../live/store.ts'

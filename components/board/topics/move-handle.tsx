@@ -1,7 +1,7 @@
 'use client'
 
 import { type KeyboardEvent, type PointerEvent, type ReactNode, useRef } from 'react'
-import { useBoard } from '#components/board/live/context'
+import { useBoard } from '#components/board/live/context.tsx'
 import type { Id } from '#lib/board/model/state'
 import { beginDrag, type Drag } from './drag.ts'
 import type { Move } from './moves.ts'

@@ -1,10 +1,10 @@
 'use client'
 
 import { type FormEvent, type ReactNode, useEffect, useRef, useState, useSyncExternalStore } from 'react'
-import { useBoardLive } from '#components/board/live/context'
-import { SendButton } from '#components/board/parts/send-button'
-import { TextInput } from '#components/ui/field'
-import { Notice } from '#components/ui/notice'
+import { useBoardLive } from '#components/board/live/context.tsx'
+import { SendButton } from '#components/board/parts/send-button.tsx'
+import { TextInput } from '#components/ui/field.tsx'
+import { Notice } from '#components/ui/notice.tsx'
 import { apart } from '../live/words.ts'
 
 const watchNothing = () => () => undefined

@@ -1,8 +1,8 @@
 'use client'
 
 import { type ReactNode, useState } from 'react'
-import { useBoard } from '#components/board/live/context'
-import { TopicLines } from '#components/board/topics/lines'
+import { useBoard } from '#components/board/live/context.tsx'
+import { TopicLines } from '#components/board/topics/lines.tsx'
 import type { Id } from '#lib/board/model/state'
 
 /** The folded notes of a topic in a list. Without notes, only discussed topics offer the form. */

@@ -1,8 +1,8 @@
 'use client'
 
 import { Fragment, type ReactNode } from 'react'
-import { useEarlier } from '#components/board/topics/earlier'
-import { TextLink } from '#components/ui/text-link'
+import { useEarlier } from '#components/board/topics/earlier.tsx'
+import { TextLink } from '#components/ui/text-link.tsx'
 import { sourceKey } from '#lib/board/rules/carry'
 import type { Origin } from '#lib/board/view/carry'
 import type { TopicView } from '#lib/board/view/view'

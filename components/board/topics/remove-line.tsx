@@ -1,11 +1,11 @@
 'use client'
 
 import { type ReactNode, useEffect, useRef, useState } from 'react'
-import { useBoardLive } from '#components/board/live/context'
-import { useBusy } from '#components/board/parts/act-button'
-import { useDialog } from '#components/board/parts/board-dialogs'
-import { AtWork } from '#components/ui/at-work'
-import { Button } from '#components/ui/button'
+import { useBoardLive } from '#components/board/live/context.tsx'
+import { useBusy } from '#components/board/parts/act-button.tsx'
+import { useDialog } from '#components/board/parts/board-dialogs.tsx'
+import { AtWork } from '#components/ui/at-work.tsx'
+import { Button } from '#components/ui/button.tsx'
 import type { LineView } from '#lib/board/view/view'
 import { apart } from '../live/words.ts'
 

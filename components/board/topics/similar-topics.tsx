@@ -1,8 +1,8 @@
 'use client'
 
 import type { MouseEvent, ReactNode } from 'react'
-import { useBoard, useBoardLive } from '#components/board/live/context'
-import { Button } from '#components/ui/button'
+import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { Button } from '#components/ui/button.tsx'
 import { formatMonth } from '#lib/date-format'
 import type { SimilarTopics as Found } from '#lib/notes/schema-similar'
 import type { BoardState } from '../live/store.ts'

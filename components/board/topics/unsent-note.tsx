@@ -1,9 +1,9 @@
 'use client'
 
 import { type ReactNode, useEffect, useRef, useState } from 'react'
-import { useBoard, useBoardLive } from '#components/board/live/context'
-import { LineForm } from '#components/board/topics/line-form'
-import { Button } from '#components/ui/button'
+import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { LineForm } from '#components/board/topics/line-form.tsx'
+import { Button } from '#components/ui/button.tsx'
 import type { Id } from '#lib/board/model/state'
 import { draftAt, draftName, keepDraft } from '../../ui/drafts.ts'
 import { whoIsHere } from '../live/store.ts'

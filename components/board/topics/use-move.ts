@@ -1,6 +1,6 @@
 'use client'
 
-import { useBoardLive } from '#components/board/live/context'
+import { useBoardLive } from '#components/board/live/context.tsx'
 import type { Id } from '#lib/board/model/state'
 import { apart } from '../live/words.ts'
 import { type Move, moveOf, waiting } from './moves.ts'

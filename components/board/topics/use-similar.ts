@@ -1,7 +1,7 @@
 'use client'
 
 import { useEffect, useRef, useState } from 'react'
-import { useBoardLive } from '#components/board/live/context'
+import { useBoardLive } from '#components/board/live/context.tsx'
 import type { SimilarTopics } from '#lib/notes/schema-similar'
 import { paths } from '#lib/paths'
 import { wordsToFind } from '#lib/search/rules'

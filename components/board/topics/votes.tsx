@@ -1,9 +1,9 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useBoard } from '#components/board/live/context'
-import { ownVotes } from '#components/board/voting/vote-button'
-import { Pips } from '#components/ui/pips'
+import { useBoard } from '#components/board/live/context.tsx'
+import { ownVotes } from '#components/board/voting/vote-button.tsx'
+import { Pips } from '#components/ui/pips.tsx'
 import type { Id } from '#lib/board/model/state'
 import { sameItems } from '../live/index.ts'
 import { apart, counted } from '../live/words.ts'

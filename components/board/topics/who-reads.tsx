@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useBoard } from '#components/board/live/context'
+import { useBoard } from '#components/board/live/context.tsx'
 import type { Privacy } from '#lib/board/model/state'
 
 /** Tells someone who writes a note who will read it. */

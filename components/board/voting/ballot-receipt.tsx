@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useBoard } from '#components/board/live/context'
+import { useBoard } from '#components/board/live/context.tsx'
 import type { Id } from '#lib/board/model/state'
 import type { BoardState } from '../live/store.ts'
 import { counted } from '../live/words.ts'

@@ -1,8 +1,8 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useBoard, useBoardLive } from '#components/board/live/context'
-import { Button } from '#components/ui/button'
+import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { Button } from '#components/ui/button.tsx'
 import { counted } from '../live/words.ts'
 
 /** What resetting votes does, and the button for it. */

@@ -1,9 +1,9 @@
 'use client'
 
 import { type FormEvent, type ReactNode, useState } from 'react'
-import { useBoard, useBoardLive } from '#components/board/live/context'
-import { Button } from '#components/ui/button'
-import { TextInput } from '#components/ui/field'
+import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { Button } from '#components/ui/button.tsx'
+import { TextInput } from '#components/ui/field.tsx'
 import { sameItems } from '../live/index.ts'
 import { paperTyped } from '../live/paper-orders.ts'
 

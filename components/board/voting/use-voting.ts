@@ -1,6 +1,6 @@
 'use client'
 
-import { useBoardLive } from '#components/board/live/context'
+import { useBoardLive } from '#components/board/live/context.tsx'
 import type { Id } from '#lib/board/model/state'
 import type { BoardLive } from '../live/live-board.ts'
 import type { BoardState } from '../live/store.ts'

@@ -1,9 +1,9 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useBoard } from '#components/board/live/context'
-import { DoneButton } from '#components/board/voting/voting-progress'
-import { Pips } from '#components/ui/pips'
+import { useBoard } from '#components/board/live/context.tsx'
+import { DoneButton } from '#components/board/voting/voting-progress.tsx'
+import { Pips } from '#components/ui/pips.tsx'
 import { counted } from '../live/words.ts'
 
 /** Your remaining votes, always in sight while voting is open: beside the topics, or at the bottom of a phone. */

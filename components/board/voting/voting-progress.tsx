@@ -1,11 +1,11 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useBoard, useBoardLive } from '#components/board/live/context'
-import { isSecond, useBusy } from '#components/board/parts/act-button'
-import { Said } from '#components/board/parts/said'
-import { AtWork } from '#components/ui/at-work'
-import { Button } from '#components/ui/button'
+import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { isSecond, useBusy } from '#components/board/parts/act-button.tsx'
+import { Said } from '#components/board/parts/said.tsx'
+import { AtWork } from '#components/ui/at-work.tsx'
+import { Button } from '#components/ui/button.tsx'
 import type { BoardState } from '../live/store.ts'
 
 /** How many people are done voting, of those who are here. People who were done and have left still count. */

@@ -1,8 +1,8 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useBoard } from '#components/board/live/context'
-import { Pips } from '#components/ui/pips'
+import { useBoard } from '#components/board/live/context.tsx'
+import { Pips } from '#components/ui/pips.tsx'
 import { isSecret } from '#lib/board/model/state'
 import { sameItems } from '../live/index.ts'
 import { waitingIn } from '../live/waiting.ts'

@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useEffect, useState } from 'react'
-import { useBoard, useBoardLive } from '#components/board/live/context'
+import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import type { LineView } from '#lib/board/view/view'
 import { fetchBoard } from '../live/api.ts'
 import { sameItems } from '../live/index.ts'

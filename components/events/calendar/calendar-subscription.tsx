@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { CopyBox } from '#components/desk/copy-box'
-import { ButtonLink } from '#components/ui/button'
+import { CopyBox } from '#components/desk/copy-box.tsx'
+import { ButtonLink } from '#components/ui/button.tsx'
 import type { CalendarLinks } from '#lib/calendar/subscribe'
 
 /** The ways to subscribe to a calendar, below a sentence that says what is in it. */

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
-import { ActionForm } from '#components/desk/action-form'
-import { CalendarSubscription } from '#components/events/calendar/calendar-subscription'
-import { SubmitButton } from '#components/ui/submit-button'
+import { ActionForm } from '#components/desk/action-form.tsx'
+import { CalendarSubscription } from '#components/events/calendar/calendar-subscription.tsx'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { CalendarLinks } from '#lib/calendar/subscribe'
 import type { FormAction } from '../../desk/form-state.ts'
 

@@ -1,7 +1,7 @@
 import { type ReactNode, type SubmitEvent, useEffect, useRef, useState } from 'react'
-import { Button } from '#components/ui/button'
-import { TextInput } from '#components/ui/field'
-import { Notice } from '#components/ui/notice'
+import { Button } from '#components/ui/button.tsx'
+import { TextInput } from '#components/ui/field.tsx'
+import { Notice } from '#components/ui/notice.tsx'
 import type { Arrival } from '#lib/events/check-in/view'
 
 /** When hosts can add people. `now` is the answer when the page was made, so that server and browser agree on it. */

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { Select } from '#components/ui/field'
+import { Select } from '#components/ui/field.tsx'
 import type { Fields } from './form-fields.ts'
 
 /** A select with pairs of value and label. */

@@ -1,8 +1,8 @@
 'use client'
 
 import { type ReactNode, useEffect, useRef } from 'react'
-import { Checkbox, Select, TextArea } from '#components/ui/field'
-import { Notice } from '#components/ui/notice'
+import { Checkbox, Select, TextArea } from '#components/ui/field.tsx'
+import { Notice } from '#components/ui/notice.tsx'
 import type { Confirmation } from '#lib/events/changes/view'
 import type { FormState } from '../../desk/form-state.ts'
 

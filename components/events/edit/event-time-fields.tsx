@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react'
-import { type FieldProps, TextInput } from '#components/ui/field'
-import { SuggestInput, type Suggestion } from '#components/ui/suggest-input'
+import { type FieldProps, TextInput } from '#components/ui/field.tsx'
+import { SuggestInput, type Suggestion } from '#components/ui/suggest-input.tsx'
 import { endHint } from './event-end.ts'
 
 /**

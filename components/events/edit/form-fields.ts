@@ -1,4 +1,4 @@
-import type { FieldProps } from '#components/ui/field'
+import type { FieldProps } from '#components/ui/field.tsx'
 import { questionRows } from '#lib/events/form/rules'
 import type { FormState, FormValues } from '../../desk/form-state.ts'
 

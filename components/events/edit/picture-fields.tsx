@@ -1,9 +1,9 @@
 'use client'
 
 import { type ReactNode, useState } from 'react'
-import { PictureField } from '#components/desk/picture-field'
-import { UploadedPicture } from '#components/events/uploaded-picture'
-import { Checkbox, TextInput } from '#components/ui/field'
+import { PictureField } from '#components/desk/picture-field.tsx'
+import { UploadedPicture } from '#components/events/uploaded-picture.tsx'
+import { Checkbox, TextInput } from '#components/ui/field.tsx'
 import type { PictureView } from '#lib/site/pictures/view'
 import type { Fields } from './form-fields.ts'
 

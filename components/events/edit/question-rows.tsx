@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { Choice } from '#components/events/edit/choice'
-import { Checkbox, TextArea, TextInput } from '#components/ui/field'
+import { Choice } from '#components/events/edit/choice.tsx'
+import { Checkbox, TextArea, TextInput } from '#components/ui/field.tsx'
 import { questionSlots } from '#lib/events/rules-questions'
 import type { Fields } from './form-fields.ts'
 

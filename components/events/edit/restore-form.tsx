@@ -1,9 +1,9 @@
 'use client'
 
 import { type ReactNode, useActionState } from 'react'
-import { ConfirmChange } from '#components/events/edit/confirm-change'
-import { FormErrors } from '#components/ui/form-errors'
-import { SubmitButton } from '#components/ui/submit-button'
+import { ConfirmChange } from '#components/events/edit/confirm-change.tsx'
+import { FormErrors } from '#components/ui/form-errors.tsx'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { Confirmation } from '#lib/events/changes/view'
 import { type FormAction, untouched } from '../../desk/form-state.ts'
 

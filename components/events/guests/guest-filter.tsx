@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { FilterLinks } from '#components/desk/filter-links'
-import { ListFilter } from '#components/search/list-filter'
+import { FilterLinks } from '#components/desk/filter-links.tsx'
+import { ListFilter } from '#components/search/list-filter.tsx'
 import {
   type GuestSort,
   type GuestsPage,

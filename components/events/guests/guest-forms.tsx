@@ -1,11 +1,11 @@
 'use client'
 
 import { type ReactNode, useActionState } from 'react'
-import { ErrorSummary } from '#components/desk/error-summary'
-import { ButtonLink } from '#components/ui/button'
-import { Select, TextArea, TextInput } from '#components/ui/field'
-import { SubmitButton } from '#components/ui/submit-button'
-import { UnsavedDraft } from '#components/ui/unsaved-draft'
+import { ErrorSummary } from '#components/desk/error-summary.tsx'
+import { ButtonLink } from '#components/ui/button.tsx'
+import { Select, TextArea, TextInput } from '#components/ui/field.tsx'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import { type FormAction, untouched } from '../../desk/form-state.ts'
 
 /** Adds a guest by hand. */

@@ -1,10 +1,10 @@
 'use client'
 
 import { type ReactNode, useActionState } from 'react'
-import { ErrorSummary } from '#components/desk/error-summary'
-import { TextArea, TextInput } from '#components/ui/field'
-import { SubmitButton } from '#components/ui/submit-button'
-import { UnsavedDraft } from '#components/ui/unsaved-draft'
+import { ErrorSummary } from '#components/desk/error-summary.tsx'
+import { TextArea, TextInput } from '#components/ui/field.tsx'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import { type FormAction, type FormValues, untouched } from '../../desk/form-state.ts'
 import { subscribersWords } from './announce-words.ts'
 

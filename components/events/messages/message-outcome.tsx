@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
-import { Pager } from '#components/desk/pager'
-import { Empty } from '#components/ui/empty'
-import { Table } from '#components/ui/table'
-import { TextLink } from '#components/ui/text-link'
+import { Pager } from '#components/desk/pager.tsx'
+import { Empty } from '#components/ui/empty.tsx'
+import { Table } from '#components/ui/table.tsx'
+import { TextLink } from '#components/ui/text-link.tsx'
 import type { MessageView } from '#lib/events/messages/queries'
 import { paths } from '#lib/paths'
 

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { CopyBox } from '#components/desk/copy-box'
-import { ButtonLink } from '#components/ui/button'
+import { CopyBox } from '#components/desk/copy-box.tsx'
+import { ButtonLink } from '#components/ui/button.tsx'
 import { paths } from '#lib/paths'
 
 /** A post for LinkedIn, with a picture in the size that it shows. By default, that of the event. */

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { Badge } from '#components/ui/badge'
+import { Badge } from '#components/ui/badge.tsx'
 
 /** The status of an event: draft, published, live or canceled. Times are ISO strings. */
 export function StatusBadge({

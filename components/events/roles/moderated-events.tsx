@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { TextLink } from '#components/ui/text-link'
-import { TimeText } from '#components/ui/time-text'
+import { TextLink } from '#components/ui/text-link.tsx'
+import { TimeText } from '#components/ui/time-text.tsx'
 import { formatTime, formatUpcomingDay, shortZoneName } from '#lib/date-format'
 import { paths } from '#lib/paths'
 

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { type FieldProps, TextInput } from '#components/ui/field'
+import { type FieldProps, TextInput } from '#components/ui/field.tsx'
 import { eventRoles, wantedFields } from '#lib/events/roles/rules'
 import { roleNames } from '#lib/events/roles/view'
 

@@ -1,8 +1,8 @@
 'use client'
 
 import { type ReactNode, useActionState } from 'react'
-import { Select, TextInput } from '#components/ui/field'
-import { SubmitButton } from '#components/ui/submit-button'
+import { Select, TextInput } from '#components/ui/field.tsx'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { eventRoles } from '#lib/events/roles/rules'
 import { roleNames } from '#lib/events/roles/view'
 import { type FormAction, untouched } from '../../desk/form-state.ts'

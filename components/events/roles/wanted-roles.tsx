@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { Section } from '#components/layout/page'
-import { TextLink } from '#components/ui/text-link'
+import { Section } from '#components/layout/page.tsx'
+import { TextLink } from '#components/ui/text-link.tsx'
 import { formatUpcomingDay } from '#lib/date-format'
 import type { WantingView } from '#lib/events/roles/view'
 import { paths } from '#lib/paths'

@@ -1,8 +1,8 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useHourCycle } from '#components/ui/hour-cycle'
-import { useDeviceZone } from '#components/ui/local-time'
+import { useHourCycle } from '#components/ui/hour-cycle.tsx'
+import { useDeviceZone } from '#components/ui/local-time.tsx'
 import { deadlineWords } from '#lib/events/seats/view'
 
 /**

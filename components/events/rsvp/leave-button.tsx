@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { ConfirmButton } from '#components/ui/confirm-button'
+import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import type { GuestState } from '#lib/events/guests/rules'
 import type { EventRole } from '#lib/events/roles/rules'
 import { doingWords } from '#lib/events/roles/view'

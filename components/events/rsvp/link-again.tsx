@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
-import { TextInput } from '#components/ui/field'
-import { FormErrors } from '#components/ui/form-errors'
-import { SubmitButton } from '#components/ui/submit-button'
+import { TextInput } from '#components/ui/field.tsx'
+import { FormErrors } from '#components/ui/form-errors.tsx'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { Draft } from '#lib/http/handler/drafts'
 import { paths } from '#lib/paths'
 

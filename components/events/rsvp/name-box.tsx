@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { Checkbox } from '#components/ui/field'
+import { Checkbox } from '#components/ui/field.tsx'
 
 /** Lets a guest choose whether the event’s page shows their name. */
 export function NameBox({ checked }: { checked: boolean }): ReactNode {

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { Select } from '#components/ui/field'
+import { Select } from '#components/ui/field.tsx'
 import { freeOf } from '#lib/events/seats/view'
 import type { EventView } from '#lib/events/view'
 

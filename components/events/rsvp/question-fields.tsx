@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { Select, TextInput } from '#components/ui/field'
+import { Select, TextInput } from '#components/ui/field.tsx'
 import { type Answer, answerTo, hasWording, type Question, questionSlots } from '#lib/events/rules-questions'
 import type { Draft } from '#lib/http/handler/drafts'
 

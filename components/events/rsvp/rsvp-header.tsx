@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { When } from '#components/events/when'
+import { When } from '#components/events/when.tsx'
 import type { EventView } from '#lib/events/view'
 
 /** The event in a few lines, so that a phone's first screen has room for what the guest came to do. */

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { SubmitButton } from '#components/ui/submit-button'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { SeatMode } from '#lib/events/schema'
 import { isFull } from '#lib/events/seats/view'
 import { type EventPageView, modeLabel } from '#lib/events/view'

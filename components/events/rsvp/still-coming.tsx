@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { ConfirmButton } from '#components/ui/confirm-button'
-import { SubmitButton } from '#components/ui/submit-button'
+import { ConfirmButton } from '#components/ui/confirm-button.tsx'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { EventRole } from '#lib/events/roles/rules'
 import { doingWords } from '#lib/events/roles/view'
 import { paths } from '#lib/paths'

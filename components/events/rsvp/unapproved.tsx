@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { Notice } from '#components/ui/notice'
+import { Notice } from '#components/ui/notice.tsx'
 import type { GuestState } from '#lib/events/guests/rules'
 
 /** Tells a guest that an organizer still has to approve their RSVP. */

@@ -1,11 +1,11 @@
 'use client'
 
 import { type ReactNode, useActionState } from 'react'
-import { ErrorSummary } from '#components/desk/error-summary'
-import { CheckFirst, ConfirmChange } from '#components/events/edit/confirm-change'
-import { TextArea, TextInput } from '#components/ui/field'
-import { SubmitButton } from '#components/ui/submit-button'
-import { UnsavedDraft } from '#components/ui/unsaved-draft'
+import { ErrorSummary } from '#components/desk/error-summary.tsx'
+import { CheckFirst, ConfirmChange } from '#components/events/edit/confirm-change.tsx'
+import { TextArea, TextInput } from '#components/ui/field.tsx'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import { type FormAction, untouched } from '../../desk/form-state.ts'
 
 const scope = 'end'

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
-import { ActionForm } from '#components/desk/action-form'
-import { Notice } from '#components/ui/notice'
-import { SubmitButton } from '#components/ui/submit-button'
+import { ActionForm } from '#components/desk/action-form.tsx'
+import { Notice } from '#components/ui/notice.tsx'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { SeriesDate } from '#lib/events/series/view'
 import type { FormAction } from '../../desk/form-state.ts'
 

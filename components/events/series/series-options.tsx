@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { Choice } from '#components/events/edit/choice'
-import { TextInput } from '#components/ui/field'
+import { Choice } from '#components/events/edit/choice.tsx'
+import { TextInput } from '#components/ui/field.tsx'
 import { mostAhead } from '#lib/events/series/rules'
 import type { FormValues } from '../../desk/form-state.ts'
 import type { Fields } from '../edit/form-fields.ts'

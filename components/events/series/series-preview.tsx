@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { CheckFirst } from '#components/events/edit/confirm-change'
-import { TimeText } from '#components/ui/time-text'
+import { CheckFirst } from '#components/events/edit/confirm-change.tsx'
+import { TimeText } from '#components/ui/time-text.tsx'
 import { formatDay, formatEventTime } from '#lib/date-format'
 import { settingWords } from '#lib/events/series/rules-settings'
 import { planMark, type SeriesPlan } from '#lib/events/series/view'

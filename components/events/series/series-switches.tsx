@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { ActionForm } from '#components/desk/action-form'
-import { SubmitButton } from '#components/ui/submit-button'
+import { ActionForm } from '#components/desk/action-form.tsx'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { RegularView } from '#lib/events/queries'
 import type { FormAction } from '../../desk/form-state.ts'
 

@@ -28,7 +28,7 @@ export async function fillSite(env: Env): Promise<void> {
   const { keepUids } = await import('#lib/events/uids')
   await keepUids()
   if (env.organizerEmail) {
-    const { ensureFirstOrganizer } = await import('#lib/people/commands-organizer')
+    const { ensureFirstOrganizer } = await import('#lib/people/commands-make-organizer')
     await ensureFirstOrganizer(env.organizerEmail)
   }
 }

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { operation } from '../../http/handler/operation.ts'
 import { mailPreview } from '../../mail/schema.ts'
-import { eventParams } from '../schema-desk.ts'
+import { eventParams } from '../schema-organizers.ts'
 import { announcementBody, invitationBody } from './schema.ts'
 
 const count = z.int().min(0)

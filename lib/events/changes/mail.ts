@@ -2,7 +2,7 @@ import { visitor } from '../../auth/actor.ts'
 import { db } from '../../db/client.ts'
 import type { EventBefore, MailPart, MailPayloads, MailTemplates, RenderedMail } from '../../mail/kinds.ts'
 import { isolate, layMail, type MailBlock } from '../../mail/layout.ts'
-import { readUnheard } from '../../mail/store-unheard.ts'
+import { readUnheard } from '../../mail/store-unsent.ts'
 import { getSite } from '../../site/queries.ts'
 import { eventUrl, manageLink } from '../calendar/queries.ts'
 import { guestState } from '../guests/rules.ts'
@@ -18,13 +18,13 @@ import {
   withWithdrawal,
   zoneOf,
 } from '../mail-parts.ts'
-import { findHelper } from '../reminders/store-helpers.ts'
+import { findRoleHolder } from '../reminders/store-role-holders.ts'
 import { doingWords } from '../roles/view.ts'
 import { joinLink } from '../rules.ts'
 import { seriesName } from '../series/rules-titles.ts'
 import { findEvent } from '../store.ts'
 import { wayThere } from '../venue/mail.ts'
-import { changeWords } from './rules-news.ts'
+import { changeWords } from './rules-notices.ts'
 
 const becauseOfRole = 'You got this email because of your role at this event.'
 
@@ -113,7 +113,7 @@ export const changeMails: Pick<
       becauseOfRole,
     ),
   'role-news': async ({ eventId, news, before, note }, to) => {
-    const found = await findHelper(eventId, to)
+    const found = await findRoleHolder(eventId, to)
     if (!found || isOver(found.event) || (found.event.status === 'published') === (news === 'cancelled')) return null
     const { event, roles, invited } = found
     const site = await getSite(visitor)

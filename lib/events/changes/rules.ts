@@ -6,7 +6,7 @@ import { newDate, type Reminder, reminders } from '../reminders/rules.ts'
 import type { EventRole } from '../roles/rules.ts'
 import { sequenceAfter } from '../rules.ts'
 import type { EventRow } from '../store.ts'
-import { beforeEdit, changesOf, type EventChange, newsFor, type Told } from './rules-news.ts'
+import { beforeEdit, changesOf, type EventChange, newsFor, type Told } from './rules-notices.ts'
 import { modeAfter, type SeatChanges, seatChangesOf } from './rules-seats.ts'
 import type { Choices } from './schema.ts'
 

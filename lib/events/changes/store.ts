@@ -5,7 +5,7 @@ import { notify } from '../../realtime/port.ts'
 import { moderatorAddresses } from '../moderators/store-roles.ts'
 import { listToTell } from '../roles/store.ts'
 import { questionsOf, reviseQuestions } from '../rules-questions.ts'
-import { listExpected } from '../seats/store-expected.ts'
+import { listExpected } from '../seats/store-rsvps.ts'
 import type { Change, Helper, Situation, Version } from './rules.ts'
 
 /** Everyone with a role at an event, also moderators who have not signed in yet. */

@@ -2,7 +2,7 @@ import type { HourCycle } from '../../date-format.ts'
 import { isolate } from '../../mail/layout.ts'
 import { people } from '../seats/view.ts'
 import { asKnown, type Consequences, type Notice } from './rules.ts'
-import { beforeEdit, changeWords } from './rules-news.ts'
+import { beforeEdit, changeWords } from './rules-notices.ts'
 
 /** What an organizer confirms before a change is saved. */
 export type Confirmation = {

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { operation } from '../../http/handler/operation.ts'
-import { eventParams } from '../schema-desk.ts'
+import { eventParams } from '../schema-organizers.ts'
 import { seriesParams } from '../series/schema.ts'
 import { coverBody } from './schema.ts'
 

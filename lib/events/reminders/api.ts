@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { operation } from '../../http/handler/operation.ts'
-import { eventParams } from '../schema-desk.ts'
+import { eventParams } from '../schema-organizers.ts'
 import { switchedMails } from './rules.ts'
 import { reminderBody } from './schema.ts'
 

@@ -10,7 +10,7 @@ import { sendDueInvitations } from '../series/commands-regulars.ts'
 import { type Reminder, reminders } from './rules.ts'
 import type { ReminderSwitch } from './schema.ts'
 import * as store from './store.ts'
-import { takeHelpers } from './store-helpers.ts'
+import { claimRoleReminders } from './store-role-holders.ts'
 
 /** The job `remind-guests`, every few minutes: sends the invitations and reminders that are due. Idempotent, also with two workers. */
 export async function remindGuests(): Promise<void> {
@@ -28,7 +28,7 @@ const canWait = (reminder: Reminder) => reminder !== 'hour'
 /** Reminds people who have a role at an event but no seat. */
 function remindHelpers(reminder: Reminder): Promise<number> {
   return transaction(async (tx) => {
-    const helpers = await takeHelpers(tx, reminder, mailBatch)
+    const helpers = await claimRoleReminders(tx, reminder, mailBatch)
     const mails = helpers.map(({ eventId, startsAt, email: to }) => ({
       kind: 'role-reminder' as const,
       to,

@@ -14,7 +14,7 @@ import { admitGuest } from '../rsvp/commands-admit.ts'
 import { judgeOpen, noSuchEvent } from '../rules.ts'
 import type { LockedSeats } from '../seats/commands.ts'
 import { lockSeats, removeModerator } from '../store.ts'
-import { tellOrganizers } from './commands-free.ts'
+import { tellOrganizers } from './commands-give-back.ts'
 import { type EventRole, noSuchRole, openRoles, roleNeedsSeat, roleTaken } from './rules.ts'
 import * as store from './store.ts'
 

@@ -16,7 +16,7 @@ import { setRsvpStatus } from '../rsvp/store.ts'
 import { judgeOpen, nextSequence } from '../rules.ts'
 import type { LockedSeats } from '../seats/commands.ts'
 import { createRsvps, findRsvp, lockSeats } from '../store.ts'
-import { giveRole, takeRole } from './commands-desk.ts'
+import { giveRole, takeRole } from './commands-assign.ts'
 
 /** An offer, and what the organizer's page showed of it. `seenEvent` is empty for no event. */
 type Seen = { id: string; seenState?: OfferState | undefined; seenEvent?: string | undefined }

@@ -15,7 +15,7 @@ import { lockSeats } from '../store.ts'
 import { openRsvpLink } from './commands.ts'
 import { admitGuests, type Guest, type OwnWish } from './commands-admit.ts'
 import { batchByEvent } from './commands-batch.ts'
-import { type Answers, nothing, type RsvpDone, speakFor, type Visit } from './commands-visit.ts'
+import { type Answers, nothing, type RsvpDone, speakFor, type Visit } from './commands-link-holder.ts'
 import { confirmRequests, findRequests, hasRole } from './store.ts'
 
 type Confirmed = Answers & OwnWish & { subscribe?: boolean | undefined }

@@ -11,7 +11,7 @@ import type { RsvpAction } from '../schema.ts'
 import { cancelByLink, openRsvpLink, undoCancelByLink } from './commands.ts'
 import { acceptOffer, answerQuestions, changeParty, keepByLink, saveChoices, switchByLink } from './commands-choices.ts'
 import { confirmRsvp } from './commands-confirm.ts'
-import { type Answers, notApproved, nothing, type RsvpDone, speakFor, type Visit } from './commands-visit.ts'
+import { type Answers, notApproved, nothing, type RsvpDone, speakFor, type Visit } from './commands-link-holder.ts'
 import { hasRole } from './store.ts'
 
 /** Runs the action that a person chose on the page of their RSVP link. Idempotent. */

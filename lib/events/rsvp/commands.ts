@@ -8,7 +8,7 @@ import { enqueueMail } from '../../mail/outbox.ts'
 import { removedPerson } from '../../people/rules.ts'
 import { lockPerson } from '../../people/store.ts'
 import { fail, ok, type Result, signInFirst } from '../../result.ts'
-import { freeRoles, restoreRoles } from '../roles/commands-free.ts'
+import { freeRoles, restoreRoles } from '../roles/commands-give-back.ts'
 import {
   badLink,
   judgeInTime,

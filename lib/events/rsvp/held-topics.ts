@@ -6,7 +6,7 @@ import { lockPerson } from '../../people/store.ts'
 import { fail, ok, type Result } from '../../result.ts'
 import { guestState, isOnWaitlist } from '../guests/rules.ts'
 import { lockSeats } from '../store.ts'
-import type { GuestTopics } from './commands-visit.ts'
+import type { GuestTopics } from './commands-link-holder.ts'
 
 const mostHeld = 3
 

@@ -4,7 +4,7 @@ import { layMail } from '../../mail/layout.ts'
 import { getSite } from '../../site/queries.ts'
 import { manageLink, withdrawalOf } from '../calendar/queries.ts'
 import { newsForRole } from '../changes/mail.ts'
-import { changeWords } from '../changes/rules-news.ts'
+import { changeWords } from '../changes/rules-notices.ts'
 import { guestState } from '../guests/rules.ts'
 import {
   type Ask,

@@ -7,8 +7,8 @@ import { releaseTopics } from '../rsvp/held-topics.ts'
 import { judgeOpen, sequenceAfter } from '../rules.ts'
 import * as store from '../store.ts'
 import { admitInTurn, offerDeadline, reconcile, type Waiting } from './rules.ts'
-import { endOffers, offerSeats, readExpected, seatWaiting } from './store-expected.ts'
 import { markApproved } from './store-pools.ts'
+import { endOffers, offerSeats, readExpected, seatWaiting } from './store-rsvps.ts'
 
 /** An event whose row is locked, with its seats. */
 export type LockedSeats = store.Seats

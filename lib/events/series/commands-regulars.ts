@@ -10,7 +10,7 @@ import { ok, type Result, signInFirst } from '../../result.ts'
 import { reminderTimes } from '../reminders/rules.ts'
 import { admitGuest } from '../rsvp/commands-admit.ts'
 import { nextSequence, noSuchSeries } from '../rules.ts'
-import { setSequences } from '../seats/store-expected.ts'
+import { setSequences } from '../seats/store-rsvps.ts'
 import { findRsvp, lockSeats } from '../store.ts'
 import * as store from './store-regulars.ts'
 

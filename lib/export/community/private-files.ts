@@ -9,7 +9,7 @@ import * as store from './store-private.ts'
 import { listEvents, listPages } from './store-public.ts'
 import { type ExportFile, inPieces, logoFile } from './view.ts'
 import { markdownOf } from './view-markdown.ts'
-import { eventSheet, fileNameOf, pageSheet, type Sheet } from './view-sheets.ts'
+import { eventSheet, fileNameOf, pageSheet, type Sheet } from './view-pages.ts'
 import { peopleCsv, rsvpsCsv, subscriptionsCsv } from './view-spreadsheets.ts'
 
 const pretty = (value: unknown) => `${JSON.stringify(value, null, 2)}\n`

@@ -25,7 +25,7 @@ import {
   pageSheet,
   type Sheet,
   smallPrintSheets,
-} from './view-sheets.ts'
+} from './view-pages.ts'
 import { styleOf } from './view-style.ts'
 
 /** The files of public/: a static site with what visitors see. */

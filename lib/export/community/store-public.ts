@@ -1,7 +1,7 @@
 import type { Tx } from '../../db/client.ts'
 import { Prisma } from '../../db/generated/client.ts'
 import { inBatches, readAll } from './store.ts'
-import type { EventItem, EventRow, PageItem, PageRow, ResourceRow, TagRow } from './view-sheets.ts'
+import type { EventItem, EventRow, PageItem, PageRow, ResourceRow, TagRow } from './view-pages.ts'
 
 // Each query names its columns, so that a new one never becomes public by itself.
 

@@ -4,7 +4,7 @@ import { h } from 'hastscript'
 import { pictureIdOf } from '../../markdown/links.ts'
 import { wikiNameOf } from '../../markdown/wiki.ts'
 import { pictureFile } from './schema.ts'
-import { filledSections, type Item, type Picture, type Section, type Sheet, upFrom } from './view-sheets.ts'
+import { filledSections, type Item, type Picture, type Section, type Sheet, upFrom } from './view-pages.ts'
 
 // Pages are built as trees and then written out, so that user text never becomes HTML (rule 11).
 

@@ -3,7 +3,7 @@ import { withoutHiddenComments } from '../../markdown/comments.ts'
 import { escapeMarkdown } from '../../markdown/escape.ts'
 import { pictureMarkdown } from '../../markdown/links.ts'
 import { pictureFile } from './schema.ts'
-import { filledSections, type Item, type Picture, type Section, type Sheet, upFrom } from './view-sheets.ts'
+import { filledSections, type Item, type Picture, type Section, type Sheet, upFrom } from './view-pages.ts'
 
 const label = (text: string) => text.replace(/\s+/g, ' ').replace(/[\\[\]*_`<&~]/g, '\\$&')
 

@@ -3,7 +3,7 @@ import { escapeMarkdown } from '../../markdown/escape.ts'
 import { dateInWords } from '../dates.ts'
 import { whereOf } from '../formats/gathering.ts'
 import { htmlToMarkdown, linkTo } from '../markdown/html.ts'
-import type { PlannedEvent, Reading } from '../view-plan.ts'
+import type { PlannedEvent, Reading } from '../model.ts'
 import { type Moment, momentsOf, wallTimeOf, type Zones } from './moments.ts'
 
 /** A VEVENT, with the line on which it begins. */

@@ -1,7 +1,7 @@
 import type { Tx } from '../../db/client.ts'
 import { formerRank, type Lists } from '../../export/community/schema.ts'
 import { newId } from '../../ids.ts'
-import { findResources } from '../../resources/store-many.ts'
+import { findResources } from '../../resources/store-batch.ts'
 import { describeTags } from '../../resources/tags/store.ts'
 import { wordsIn } from '../../resources/view-entry.ts'
 import { ok, type Result } from '../../result.ts'

@@ -4,7 +4,7 @@ import { type Bytes, convertPicture } from '../../site/pictures/queries.ts'
 import { type PictureType, pictureTypeOf } from '../../site/pictures/rules.ts'
 import { createPicture, hasPicture } from '../../site/pictures/store.ts'
 import { refusalAt } from '../files/refusal.ts'
-import type { SourceFile } from '../view-plan.ts'
+import type { SourceFile } from '../model.ts'
 import type { Community } from './view.ts'
 
 type Picture = { bytes: Bytes; type: PictureType }

@@ -1,9 +1,9 @@
 import { fail, ok, type Result } from '../../result.ts'
 import { skipper } from '../content/settle.ts'
 import { readExport } from '../formats/quorum.ts'
+import type { Problem, Source } from '../model.ts'
 import type { ImportOptions } from '../schema.ts'
 import { peopleCount } from '../view.ts'
-import type { Problem, Source } from '../view-plan.ts'
 import type { ExportPlan } from './view.ts'
 
 /** The plan for the export in the folder `root`, and what else the organizer should know before importing it. */

@@ -1,8 +1,8 @@
 import { patternOf, patternWords } from '../../events/series/rules.ts'
 import type { ListName, Lists, RecordOf, SiteRecord } from '../../export/community/schema.ts'
-import { dayInWords } from '../../export/community/view-sheets.ts'
+import { dayInWords } from '../../export/community/view-pages.ts'
+import type { ItemKind, Origin } from '../model.ts'
 import { textLabels } from '../view.ts'
-import type { ItemKind, Origin } from '../view-plan.ts'
 import { type ExportRow, keyOf } from './view.ts'
 
 const statusWords = { draft: 'Draft', cancelled: 'Canceled', published: null }

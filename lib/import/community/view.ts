@@ -1,5 +1,5 @@
 import type { Lists, RecordOf, SiteRecord } from '../../export/community/schema.ts'
-import type { Exported, SourceFile, Verdict } from '../view-plan.ts'
+import type { Exported, SourceFile, Verdict } from '../model.ts'
 
 /** A row of the preview. `detail` is its date, its address or the like. */
 export type ExportRow = Exported & { detail: string }

@@ -8,9 +8,9 @@ import { createEvent, publishEventRow } from '../../events/store.ts'
 import { newId } from '../../ids.ts'
 import { renderMarkdown } from '../../markdown/render.ts'
 import { putNotes } from '../../notes/commands.ts'
+import type { PlannedEvent, PlannedSeries, Verdict } from '../model.ts'
 import { type KnownEvent, listEventsOn, markCancelled } from '../store.ts'
 import { seriesAhead } from '../view.ts'
-import type { PlannedEvent, PlannedSeries, Verdict } from '../view-plan.ts'
 import { accepted, type Writing } from './writing.ts'
 
 /** The event that each planned one is saved as. With `isThere`, that event exists or comes earlier, and only gets the notes. */

@@ -2,8 +2,8 @@ import { dayOf, isDate } from '../../dates.ts'
 import { timesOf } from '../../events/rules-row.ts'
 import { costsTooMuch } from '../../markdown/limits.ts'
 import { hasWords, prose, webAddress } from '../../text.ts'
+import type { Gathering, Item, PlannedEvent } from '../model.ts'
 import { limits } from '../view.ts'
-import type { Gathering, Item, PlannedEvent } from '../view-plan.ts'
 
 /** An item that the site can't take. */
 class Unfit extends Error {}

@@ -5,7 +5,7 @@ import { preparePicture } from '../../site/pictures/queries.ts'
 import { mostPictureBytes } from '../../site/pictures/rules.ts'
 import { createPicture } from '../../site/pictures/store.ts'
 import { plannedPicture } from '../markdown/tidy.ts'
-import type { Item, Problem, Source } from '../view-plan.ts'
+import type { Item, Problem, Source } from '../model.ts'
 import { changeTexts } from './titles.ts'
 
 /** Makes a function that saves the pictures in an item's texts, each once, and puts in their addresses. */

@@ -5,6 +5,7 @@ import { Unreadable } from '../files/refusal.ts'
 import { formatOf, hasKnownEnding } from '../formats/choose.ts'
 import { decodeText } from '../formats/text.ts'
 import { pictureFile, textFile } from '../markdown/tidy.ts'
+import type { Item, Problem, Question, Reading, Source } from '../model.ts'
 import { giveWay } from '../pace.ts'
 import type { ImportOptions } from '../schema.ts'
 import {
@@ -17,7 +18,6 @@ import {
   type Report,
   tooManyBytes,
 } from '../view.ts'
-import type { Item, Problem, Question, Reading, Source } from '../view-plan.ts'
 
 /** What readers need to know of the site. */
 export type Surroundings = { now: Date; timeZone: string }

@@ -1,7 +1,7 @@
+import type { Exported, Item, Problem, Verdict } from '../model.ts'
 import { giveWay } from '../pace.ts'
 import type { ImportOptions } from '../schema.ts'
 import { kindNames, placeOf } from '../view.ts'
-import type { Exported, Item, Problem, Verdict } from '../view-plan.ts'
 import { fitToSite } from './fit.ts'
 import { linkPages, namePages } from './titles.ts'
 

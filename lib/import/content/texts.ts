@@ -2,8 +2,8 @@ import type { Tx } from '../../db/client.ts'
 import { renderMarkdown } from '../../markdown/render.ts'
 import { createSite, readSite, readTexts, saveSite, saveText } from '../../site/store.ts'
 import { siteTextKind, unnamedSite } from '../../site/view.ts'
-import { firstTexts } from '../../site/view-first-texts.ts'
-import type { PlannedText, Verdict } from '../view-plan.ts'
+import { firstTexts } from '../../site/view-default-texts.ts'
+import type { PlannedText, Verdict } from '../model.ts'
 import { accepted, type Writing } from './writing.ts'
 
 const words = (text: string) => text.replace(/\s+/g, ' ').trim()

@@ -1,8 +1,8 @@
 import { entryKinds } from '../../resources/view-entry.ts'
 import { outsideCode } from '../markdown/dialects.ts'
 import { wikiLink } from '../markdown/tidy.ts'
+import type { Item, PlannedEntry } from '../model.ts'
 import { giveWay } from '../pace.ts'
-import type { Item, PlannedEntry } from '../view-plan.ts'
 
 /** Gives each page its key, and a title that no other has, since `[[links]]` go by title. */
 export function namePages(pages: readonly PlannedEntry[]): void {

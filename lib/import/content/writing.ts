@@ -1,7 +1,7 @@
 import type { Tx } from '../../db/client.ts'
 import type { Result } from '../../result.ts'
 import { Unreadable } from '../files/refusal.ts'
-import type { Item } from '../view-plan.ts'
+import type { Item } from '../model.ts'
 
 /** What each part of the writer works with. */
 export type Writing = { tx: Tx; now: Date; draft: boolean }

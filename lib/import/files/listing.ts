@@ -1,5 +1,5 @@
+import type { Problem, Source, SourceFile } from '../model.ts'
 import { limits, megabytes } from '../view.ts'
-import type { Problem, Source, SourceFile } from '../view-plan.ts'
 import { Unreadable } from './refusal.ts'
 
 /** What systems and programs leave in folders. */

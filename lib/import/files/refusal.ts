@@ -1,6 +1,6 @@
 import { type Failure, fail, type Result } from '../../result.ts'
+import type { Problem } from '../model.ts'
 import { placeOf } from '../view.ts'
-import type { Problem } from '../view-plan.ts'
 
 /** A refusal that knows its place in the files. */
 export type Located = Failure & { problem?: Problem }

@@ -2,9 +2,9 @@ import ical from 'ical.js'
 import { type Entry, eventsOf, textIn } from '../calendar/event.ts'
 import { momentsOf, Zones } from '../calendar/moments.ts'
 import { readRepeating } from '../calendar/series.ts'
+import type { Item, Reading } from '../model.ts'
 import { giveWay } from '../pace.ts'
 import { limits } from '../view.ts'
-import type { Item, Reading } from '../view-plan.ts'
 
 /** The events and series of an iCalendar file (RFC 5545). Guests and alarms are not imported. */
 export async function readCalendar(text: string, reading: Reading): Promise<Item[]> {

@@ -1,6 +1,6 @@
 import { textFile } from '../markdown/tidy.ts'
+import type { Item, Reading } from '../model.ts'
 import { limits, megabytes, type TextKind } from '../view.ts'
-import type { Item, Reading } from '../view-plan.ts'
 import { readCalendar } from './calendar.ts'
 import { readLinkJson, readOpml } from './link-data.ts'
 import { readMarkdown } from './markdown.ts'

@@ -4,8 +4,8 @@ import { type Document, lineOf, nameOf, type Section, sectionsIn, textOf } from 
 import { take } from '../markdown/front-matter.ts'
 import { hasLink, isPointer, linesIn, resourceIn, wordsOf } from '../markdown/links.ts'
 import { fileAt, tidy } from '../markdown/tidy.ts'
+import type { Item, PlannedText } from '../model.ts'
 import { textLabels } from '../view.ts'
-import type { Item, PlannedText } from '../view-plan.ts'
 import { isDated, meetingOfLine, meetingOfSection } from './meeting.ts'
 import { kindNamed } from './resource.ts'
 

@@ -1,5 +1,5 @@
 import type { EventMode } from '../../events/schema.ts'
-import type { Gathering } from '../view-plan.ts'
+import type { Gathering } from '../model.ts'
 
 const meetingUrl =
   /https:\/\/(?:[\w-]+\.)*(?:zoom\.us\/(?:j|my|w)|meet\.google\.com|teams\.(?:microsoft|live)\.com\/(?:l\/meetup-join|meet)|meet\.jit\.si|whereby\.com|webex\.com)\/[^\s<>")\]]+/i

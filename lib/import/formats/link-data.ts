@@ -1,6 +1,6 @@
 import { Parser } from 'htmlparser2'
+import type { PlannedResource, Reading } from '../model.ts'
 import { giveWay } from '../pace.ts'
-import type { PlannedResource, Reading } from '../view-plan.ts'
 import { resourceOf } from './resource.ts'
 
 const deepest = 20

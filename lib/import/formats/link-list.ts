@@ -1,7 +1,7 @@
 import { type Document, type Section, sectionsIn } from '../markdown/document.ts'
 import { hasLink, isPointer, linesIn, resourceIn, wordsOf } from '../markdown/links.ts'
+import type { PlannedResource } from '../model.ts'
 import { giveWay } from '../pace.ts'
-import type { PlannedResource } from '../view-plan.ts'
 import { kindNamed } from './resource.ts'
 
 /** Sections about the list itself. */

@@ -1,6 +1,6 @@
 import { type Document, nameOf, parseDocument, sectionsIn } from '../markdown/document.ts'
+import type { Item, Reading } from '../model.ts'
 import type { TextKind } from '../view.ts'
-import type { Item, Reading } from '../view-plan.ts'
 import { partNamed, readCommunity } from './community.ts'
 import { isLinkList, readLinkList } from './link-list.ts'
 import { dateOfFile, isDated, meetingWords, readMeeting, readMeetings } from './meeting.ts'

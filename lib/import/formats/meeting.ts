@@ -7,9 +7,9 @@ import { blocksIn, type Document, lineOf, nameOf, type Section, sectionsIn, text
 import { listOfRest, take, takeDraft } from '../markdown/front-matter.ts'
 import { type Line, linesIn, wordsOf } from '../markdown/links.ts'
 import { tidy } from '../markdown/tidy.ts'
+import type { Link, PlannedEvent } from '../model.ts'
 import { giveWay } from '../pace.ts'
 import { limits } from '../view.ts'
-import type { Link, PlannedEvent } from '../view-plan.ts'
 import { modeIn, whereOf } from './gathering.ts'
 
 type Said = { text: string; line: number | null }

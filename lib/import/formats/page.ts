@@ -5,7 +5,7 @@ import { type Document, nameOf, textOf } from '../markdown/document.ts'
 import { type FrontMatter, listOfRest, take, takeDraft } from '../markdown/front-matter.ts'
 import { hasLink, linesIn, resourceIn, wordsOf } from '../markdown/links.ts'
 import { tidy } from '../markdown/tidy.ts'
-import type { Item, PlannedEntry } from '../view-plan.ts'
+import type { Item, PlannedEntry } from '../model.ts'
 
 /** A text with its first sentences only, up to this length. */
 export function firstSentences(text: string, most: number): string {

@@ -14,8 +14,8 @@ import { ok, type Result } from '../../result.ts'
 import { findFlaw, rowsOf } from '../community/rules.ts'
 import type { Community } from '../community/view.ts'
 import { refusalAt } from '../files/refusal.ts'
+import type { Origin, SourceFile } from '../model.ts'
 import { giveWay } from '../pace.ts'
-import type { Origin, SourceFile } from '../view-plan.ts'
 
 // This site's own export. Only its folder private/ is read, since that has everything.
 

@@ -1,5 +1,5 @@
 import type { ResourceKind } from '../../resources/view.ts'
-import type { Origin, PlannedResource } from '../view-plan.ts'
+import type { Origin, PlannedResource } from '../model.ts'
 
 const kinds: readonly [RegExp, ResourceKind][] = [
   [/^(?:(?:recommended|e-?) ?)?books?$/i, 'book'],

@@ -4,7 +4,7 @@ import type { ResourceKind } from '../../resources/view.ts'
 import { type Document, lineOf, nameOf, textOf } from '../markdown/document.ts'
 import { take } from '../markdown/front-matter.ts'
 import { type Line, linesIn, resourceIn, wordsOf } from '../markdown/links.ts'
-import type { Item } from '../view-plan.ts'
+import type { Item } from '../model.ts'
 import { afterLead, entryOf, firstSentences } from './page.ts'
 import { kindNamed } from './resource.ts'
 

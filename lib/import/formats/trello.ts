@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { escapeMarkdown } from '../../markdown/escape.ts'
 import { linkTo } from '../markdown/html.ts'
-import type { PlannedTopic, Reading } from '../view-plan.ts'
+import type { PlannedTopic, Reading } from '../model.ts'
 
 const text = z.string().catch('')
 const number = z.coerce.number().catch(0)

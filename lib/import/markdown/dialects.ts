@@ -1,5 +1,5 @@
 import { findDate } from '../dates.ts'
-import type { Reading } from '../view-plan.ts'
+import type { Reading } from '../model.ts'
 
 const code = /(^ {0,3}(?:```|~~~)[\s\S]*?(?:^ {0,3}(?:```|~~~)|(?![\s\S]))|`[^`\n]{1,500}`)/m
 

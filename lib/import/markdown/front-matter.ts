@@ -1,5 +1,5 @@
 import { parseDocument } from 'yaml'
-import type { Reading } from '../view-plan.ts'
+import type { Reading } from '../model.ts'
 
 /** The values at the top of a file by their names in lower case, each with its line. A single value is a list of one. */
 export type FrontMatter = Map<string, { name: string; values: string[]; line: number }>

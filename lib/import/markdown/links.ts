@@ -1,7 +1,7 @@
 import type { Nodes, RootContent } from 'mdast'
 import type { ResourceKind } from '../../resources/view.ts'
 import { resourceOf } from '../formats/resource.ts'
-import type { PlannedResource } from '../view-plan.ts'
+import type { PlannedResource } from '../model.ts'
 import { type Document, lineOf, targetOf, textOf } from './document.ts'
 import { outerUrl } from './tidy.ts'
 

@@ -1,7 +1,7 @@
 import type { Actor } from '../../auth/actor.ts'
 import { db } from '../../db/client.ts'
 import { ok, type Result } from '../../result.ts'
-import { notYours } from '../commands.ts'
+import { notYours } from '../commands-entries.ts'
 import { mayEditLibrary } from '../policy.ts'
 import * as store from './store.ts'
 import type { LinkReport } from './view.ts'

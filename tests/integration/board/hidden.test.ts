@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { Actor } from '#lib/auth/actor'
 import { runBoardCommand } from '#lib/board/commands'
-import { hideName } from '#lib/board/commands-desk'
+import { hideName } from '#lib/board/commands-hide-name'
 import { replay, withoutWords } from '#lib/board/decide/replay'
 import { type Board, newBoard } from '#lib/board/model/state'
 import { getBoard, getTopicsOf } from '#lib/board/queries'

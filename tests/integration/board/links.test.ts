@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import type { Actor } from '#lib/auth/actor'
 import { getPastedAddresses } from '#lib/board/queries-links'
 import { db } from '#lib/db/client'
-import { declineAddress } from '#lib/resources/commands-shelf'
+import { declineAddress } from '#lib/resources/commands-resources'
 import { aBoard, accepted, aMember, aTopic, run } from '#tests/support/board'
 
 const actorOf = (id: string, role: 'member' | 'organizer'): Actor => ({

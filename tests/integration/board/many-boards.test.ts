@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { hideName } from '#lib/board/commands-desk'
+import { hideName } from '#lib/board/commands-hide-name'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { forgetMe, forgetPerson } from '#lib/privacy/commands'

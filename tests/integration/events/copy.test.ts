@@ -1,5 +1,6 @@
 import sharp from 'sharp'
 import { expect, it } from 'vitest'
+import { copyValues } from '#components/events/edit/event-values.ts'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { createEvent, publishEvent } from '#lib/events/commands'
@@ -15,7 +16,6 @@ import { eventBody } from '#lib/events/schema'
 import { saveVenue } from '#lib/events/venue/commands'
 import { getAccess, getDirections } from '#lib/events/venue/queries'
 import { aMember, anEvent, codeOf, valued } from '#tests/support/factories'
-import { copyValues } from '../../../components/events/edit/event-values.ts'
 
 const typed = {
   title: 'Coffee Chat #07',

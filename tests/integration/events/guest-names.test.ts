@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
-import { hideName } from '#lib/board/commands-desk'
+import { hideName } from '#lib/board/commands-hide-name'
 import { db } from '#lib/db/client'
 import { getGuestNames } from '#lib/events/guests/queries'
 import { getRsvpLink } from '#lib/events/queries'

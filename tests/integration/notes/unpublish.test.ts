@@ -1,4 +1,6 @@
 import { afterAll, describe, expect, it, vi } from 'vitest'
+import type { FormValues } from '#components/desk/form-state.ts'
+import type { TextFormAction } from '#components/editor/text-state.ts'
 import { sessionCookie } from '#lib/auth/session'
 import { db } from '#lib/db/client'
 import { stopLimits } from '#lib/http/limits'
@@ -6,8 +8,6 @@ import { aMember } from '#tests/support/factories'
 import { aPage, notesOn } from '#tests/support/mentions'
 import { writeNotes } from '../../../app/organize/events/[id]/notes/actions.ts'
 import { writeEntry } from '../../../app/organize/library/entries/[id]/actions.ts'
-import type { FormValues } from '../../../components/desk/form-state.ts'
-import type { TextFormAction } from '../../../components/editor/text-state.ts'
 
 // "Save and unpublish", tested with the real server actions.
 

@@ -10,7 +10,7 @@ import { getHistory, getVersion, mergeWithSaved, previewText } from '#lib/notes/
 import type { TextRef } from '#lib/notes/editor/schema'
 import { entryRef } from '#lib/notes/editor/view'
 import { cleanUp } from '#lib/privacy/clean-up'
-import { createEntry, putEntry, saveEntry } from '#lib/resources/commands'
+import { createEntry, putEntry, saveEntry } from '#lib/resources/commands-entries'
 import { aClosedMeeting, aMeeting } from '#tests/support/closed-meeting'
 import { anEntry } from '#tests/support/desk-commands-library'
 import { aMember, codeOf, valued } from '#tests/support/factories'

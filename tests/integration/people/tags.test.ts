@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
-import { setTags } from '#lib/people/commands-desk'
+import { setTags } from '#lib/people/commands-tags'
 import { getDeskPerson, getPeople } from '#lib/people/queries'
-import { peopleWish, tagsBody } from '#lib/people/schema-desk'
+import { peopleWish, tagsBody } from '#lib/people/schema-organizers'
 import { getOwnData } from '#lib/privacy/queries'
 import { aMember, codeOf, valued } from '#tests/support/factories'
 

@@ -1,7 +1,7 @@
 import { beforeEach, expect, it } from 'vitest'
 import { type Member, visitor } from '#lib/auth/actor'
 import { db, transaction } from '#lib/db/client'
-import { blockPerson, reinstatePerson } from '#lib/events/commands-people'
+import { blockPerson, reinstatePerson } from '#lib/events/commands-block'
 import { countAddressees } from '#lib/events/messages/store'
 import { newId } from '#lib/ids'
 import { allowAddress } from '#lib/mail/commands'

@@ -3,7 +3,7 @@ import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { changeOffer } from '#lib/events/roles/planned-offers'
 import { newId } from '#lib/ids'
-import { publishTopic } from '#lib/people/offers/commands-desk'
+import { publishTopic } from '#lib/people/offers/commands-organizers'
 import { getWantedTopics } from '#lib/people/offers/queries'
 import { aMember, codeOf, fromNow, valued } from '#tests/support/factories'
 

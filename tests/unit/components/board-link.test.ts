@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { boardAct } from '#components/events/board-link'
+import { boardAct } from '#components/events/board-link.tsx'
 
 const board = { stage: 'before', proposing: true, voting: true, topics: [{}] } as const
 

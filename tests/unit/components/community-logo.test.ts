@@ -1,15 +1,15 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { afterAll, expect, it, vi } from 'vitest'
-import { SiteFooter } from '#components/layout/site-footer'
-import { SiteHeader } from '#components/layout/site-header'
+import { SiteFooter } from '#components/layout/site-footer.tsx'
+import { SiteHeader } from '#components/layout/site-header.tsx'
 
 // Other files have loaded these modules without the mock, or load them after this one.
 vi.hoisted(() => vi.resetModules())
 afterAll(() => void vi.resetModules())
 
 // It needs the router of a page.
-vi.mock('#components/layout/theme-switch', () => ({ ThemeSwitch: () => null }))
+vi.mock('#components/layout/theme-switch.tsx', () => ({ ThemeSwitch: () => null }))
 
 const site = { name: 'Tea Chat', contactEmail: null, theme: 'system', member: false, person: null } as const
 const parts = {

@@ -1,7 +1,7 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
-import { EventJsonLd } from '#components/events/event-json-ld'
+import { EventJsonLd } from '#components/events/event-json-ld.tsx'
 import type { EventPageView } from '#lib/events/view'
 import { mustRender } from '#lib/markdown/render'
 

@@ -1,7 +1,7 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
-import { EventList } from '#components/events/event-list'
+import { EventList } from '#components/events/event-list.tsx'
 import type { EventView } from '#lib/events/view'
 
 const day = 24 * 3600_000

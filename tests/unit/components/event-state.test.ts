@@ -1,7 +1,7 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
-import { EventState } from '#components/events/overview/event-standing'
+import { EventState } from '#components/events/overview/event-standing.tsx'
 import type { DeskEvent } from '#lib/events/queries'
 
 const act = async () => ({ failure: null, values: {} })

@@ -1,7 +1,7 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
-import { EventSummary } from '#components/events/overview/event-summary'
+import { EventSummary } from '#components/events/overview/event-summary.tsx'
 import type { DeskEvent } from '#lib/events/queries'
 
 it('counts RSVPs, and the people whom guests bring apart from them', () => {

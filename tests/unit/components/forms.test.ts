@@ -1,8 +1,8 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { describe, expect, it } from 'vitest'
-import { Checkbox, TextInput } from '#components/ui/field'
-import { FormErrors } from '#components/ui/form-errors'
+import { Checkbox, TextInput } from '#components/ui/field.tsx'
+import { FormErrors } from '#components/ui/form-errors.tsx'
 
 describe('a field', () => {
   it('connects hint and error to its control', () => {

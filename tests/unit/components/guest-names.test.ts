@@ -1,7 +1,7 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
-import { GuestNames } from '#components/events/guests/guest-names'
+import { GuestNames } from '#components/events/guests/guest-names.tsx'
 
 const html = (names: string[], going: number) => renderToStaticMarkup(createElement(GuestNames, { names, going }))
 const text = (names: string[], going: number) => html(names, going).replace(/<[^>]*>/g, '')

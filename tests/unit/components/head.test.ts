@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { titled, titlePattern } from '../../../components/layout/head.ts'
+import { titled, titlePattern } from '#components/layout/head.ts'
 
 // Combines title and pattern as Next does.
 const inNext = (title: string, siteName: string) => titlePattern(siteName).replace(/%s/g, titled(title))

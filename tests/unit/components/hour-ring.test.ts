@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { hourArcs, hourMinutes } from '#components/ui/hour-ring'
+import { hourArcs, hourMinutes } from '#components/ui/hour-ring.tsx'
 
 const minute = 60_000
 const part = (minutes: number, extensions = 0) => ({ label: 'x', ms: minutes * minute, extensions })

@@ -1,7 +1,7 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
-import { Markdown } from '#components/ui/markdown'
+import { Markdown } from '#components/ui/markdown.tsx'
 import { mustRender } from '#lib/markdown/render'
 
 function draw(markdown: string, shift?: number): string {

@@ -1,9 +1,9 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
-import { HomeActions } from '#components/events/home-actions'
-import { HomeRsvp } from '#components/events/rsvp/home-rsvp'
-import { RsvpCard } from '#components/events/rsvp/rsvp-card'
+import { HomeActions } from '#components/events/home-actions.tsx'
+import { HomeRsvp } from '#components/events/rsvp/home-rsvp.tsx'
+import { RsvpCard } from '#components/events/rsvp/rsvp-card.tsx'
 import type { EventPageView } from '#lib/events/view'
 
 const event = (change: object) =>

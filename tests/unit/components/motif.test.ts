@@ -1,10 +1,10 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { describe, expect, it } from 'vitest'
-import { Cup } from '#components/ui/cup'
-import { Pips } from '#components/ui/pips'
-import { ringDots } from '#components/ui/ring'
-import { TimerCup } from '#components/ui/timer-cup'
+import { Cup } from '#components/ui/cup.tsx'
+import { Pips } from '#components/ui/pips.tsx'
+import { ringDots } from '#components/ui/ring.tsx'
+import { TimerCup } from '#components/ui/timer-cup.tsx'
 
 function count(html: string, part: string): number {
   return html.split(part).length - 1

@@ -1,7 +1,7 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { describe, expect, it } from 'vitest'
-import { MyRsvps } from '#components/people/my-rsvps'
+import { MyRsvps } from '#components/people/my-rsvps.tsx'
 
 const going = {
   slug: 'a',

@@ -1,8 +1,8 @@
 import { inflateSync } from 'node:zlib'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { Picture, type PictureFacts } from '#components/ui/picture'
+import { Picture, type PictureFacts } from '#components/ui/picture.tsx'
+import { drawable } from '#components/ui/picture-text.ts'
 import { drawPicture } from '#lib/images/link-preview'
-import { drawable } from '../../../components/ui/picture-text.ts'
 
 const facts: PictureFacts = {
   kicker: 'Distributed Systems Coffee Chat',

@@ -1,7 +1,7 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
-import { ReminderSwitches } from '#components/events/messages/reminder-switches'
+import { ReminderSwitches } from '#components/events/messages/reminder-switches.tsx'
 
 const hour = 3600_000
 

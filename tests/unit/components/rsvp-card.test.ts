@@ -1,7 +1,7 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
-import { RsvpCard, type RsvpCardProps } from '#components/events/rsvp/rsvp-card'
+import { RsvpCard, type RsvpCardProps } from '#components/events/rsvp/rsvp-card.tsx'
 
 const event = { id: 'e', slug: 'chat', status: 'published', capacity: null, going: 1, mine: null, questions: [] }
 const nothing = async () => undefined

@@ -1,7 +1,7 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
-import { RsvpLinkCard, type RsvpLinkCardProps } from '#components/events/rsvp/rsvp-link-card'
+import { RsvpLinkCard, type RsvpLinkCardProps } from '#components/events/rsvp/rsvp-link-card.tsx'
 
 const event = {
   id: 'e',

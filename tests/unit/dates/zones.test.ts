@@ -1,8 +1,8 @@
 import { timeZonesNames } from '@vvo/tzdb'
 import { expect, it } from 'vitest'
+import { suits } from '#components/ui/suggest-input.tsx'
 import { currentZoneName, zoneName } from '#lib/date-format'
 import { readZone, timeZone, zoneOptions } from '#lib/dates'
-import { suits } from '../../../components/ui/suggest-input.tsx'
 
 it.each([
   ['Europe/Kiev', 'Europe/Kyiv'],

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { autosaver } from '#components/editor/autosaver.ts'
 import { fail, ok, type Result } from '#lib/result'
-import { autosaver } from '../../../components/editor/autosaver.ts'
 
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())

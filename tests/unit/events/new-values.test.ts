@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
+import { copyValues, newValues } from '#components/events/edit/event-values.ts'
 import type { DeskEvent } from '#lib/events/queries'
 import type { EventView } from '#lib/events/view'
-import { copyValues, newValues } from '../../../components/events/edit/event-values.ts'
 
 const last = {
   ...{ startsAt: '2027-01-14T02:00:00Z', endsAt: '2027-01-14T03:30:00Z', timeZone: 'America/Los_Angeles' },

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { entrySlug } from '#lib/resources/commands'
+import { entrySlug } from '#lib/resources/commands-entries'
 import { slugFrom } from '#lib/slugs'
 
 it.each([

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
+import { eventPicture } from '#components/events/event-picture.ts'
+import { expectedWords } from '#components/events/guests/expected.ts'
 import { isFull, seatsInvite, seatsLeft, seatsTaken } from '#lib/events/seats/view'
-import { eventPicture } from '../../../components/events/event-picture.ts'
-import { expectedWords } from '../../../components/events/guests/expected.ts'
 
 const mine = { state: 'going' } as const
 

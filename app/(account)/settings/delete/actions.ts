@@ -2,13 +2,13 @@
 
 import { cookies } from 'next/headers'
 import { redirect } from 'next/navigation'
+import { type FormState, formValues } from '#components/desk/form-state.ts'
 import { cookieName } from '#lib/http/cookies'
 import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
 import { paths } from '#lib/paths'
 import { forgetMe } from '#lib/privacy/commands'
 import { forgetMeBody } from '#lib/privacy/schema'
-import { type FormState, formValues } from '../../../../components/desk/form-state.ts'
 
 /** Deletes the signed-in person's account. */
 export async function deleteMe(_before: FormState, form: FormData): Promise<FormState> {

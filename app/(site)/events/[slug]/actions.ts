@@ -3,6 +3,7 @@
 import { refresh } from 'next/cache'
 import { redirect } from 'next/navigation'
 import { z } from 'zod'
+import { type FormState, formValues } from '#components/desk/form-state.ts'
 import type { Actor } from '#lib/auth/actor'
 import { currentBrowser } from '#lib/auth/current'
 import { timeZone } from '#lib/dates'
@@ -20,7 +21,6 @@ import { paths } from '#lib/paths'
 import { switchSubscription } from '#lib/people/subscriptions/commands'
 import type { Result } from '#lib/result'
 import { choice, id, optional } from '#lib/text'
-import { type FormState, formValues } from '../../../../components/desk/form-state.ts'
 
 const Form = z.object({
   eventId: id,

@@ -1,4 +1,4 @@
-import { createEvent } from '#lib/events/api-desk'
+import { createEvent } from '#lib/events/api-organizers'
 import * as commands from '#lib/events/commands'
 import { handle } from '#lib/http/handler/handle'
 import { runForActor } from '#lib/http/run-action'

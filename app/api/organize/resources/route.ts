@@ -1,7 +1,7 @@
 import { handle } from '#lib/http/handler/handle'
 import { runForActor } from '#lib/http/run-action'
 import { createResource } from '#lib/resources/api'
-import { addResource } from '#lib/resources/commands-shelf'
+import { addResource } from '#lib/resources/commands-resources'
 
 /** Adds a resource. */
 export const POST = handle(createResource, ({ actor, body }) =>

@@ -1,6 +1,6 @@
 import { handle } from '#lib/http/handler/handle'
 import { runForActor } from '#lib/http/run-action'
-import { changeSubscribers, listSubscribers } from '#lib/people/api-desk'
+import { changeSubscribers, listSubscribers } from '#lib/people/api-subscribers'
 import { removeSubscriber } from '#lib/people/subscriptions/commands'
 import { getSubscribers } from '#lib/people/subscriptions/queries'
 

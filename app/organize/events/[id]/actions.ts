@@ -2,6 +2,7 @@
 
 import { redirect } from 'next/navigation'
 import { z } from 'zod'
+import { type FormState, formValues } from '#components/desk/form-state.ts'
 import { announceEvent } from '#lib/events/announcements/commands'
 import { choiceFields } from '#lib/events/changes/schema'
 import { deleteDraft, publishEvent, restoreEvent, withdrawEvent } from '#lib/events/commands'
@@ -10,7 +11,6 @@ import { runAction } from '#lib/http/run-action'
 import { showDone } from '#lib/http/show-done'
 import { paths } from '#lib/paths'
 import { id } from '#lib/text'
-import { type FormState, formValues } from '../../../../components/desk/form-state.ts'
 
 const Which = z.object({ id })
 

@@ -1,6 +1,9 @@
 'use server'
 
 import { redirect } from 'next/navigation'
+import { type FormState, formValues } from '#components/desk/form-state.ts'
+import type { SeriesState } from '#components/events/series/series-values.ts'
+import { isRepeating, patternFrom } from '#components/events/series/series-values.ts'
 import { createEvent } from '#lib/events/commands'
 import { createSeenSeries, readEventForm } from '#lib/events/form/submit'
 import { copiedFrom } from '#lib/events/pictures/schema'
@@ -9,9 +12,6 @@ import { anyEventBody } from '#lib/events/schema'
 import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
 import { paths } from '#lib/paths'
-import { type FormState, formValues } from '../../../../components/desk/form-state.ts'
-import type { SeriesState } from '../../../../components/events/series/series-values.ts'
-import { isRepeating, patternFrom } from '../../../../components/events/series/series-values.ts'
 
 /** Saves a new event as a draft and opens it. One that repeats becomes a series. */
 export async function saveNewEvent(_before: FormState, form: FormData): Promise<SeriesState> {

@@ -1,10 +1,10 @@
 'use server'
 
+import { type FormState, formValues } from '#components/desk/form-state.ts'
 import { runAction } from '#lib/http/run-action'
 import { showDone } from '#lib/http/show-done'
 import { paths } from '#lib/paths'
 import { startLinkCheck, stopLinkCheck } from '#lib/resources/link-check/commands'
-import { type FormState, formValues } from '../../../../components/desk/form-state.ts'
 
 /** Starts or stops the check for dead links. */
 export async function switchCheck(_before: FormState, form: FormData): Promise<FormState> {

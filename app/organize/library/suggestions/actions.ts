@@ -1,13 +1,13 @@
 'use server'
 
+import { type FormState, formValues } from '#components/desk/form-state.ts'
 import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
 import { showDone } from '#lib/http/show-done'
 import { paths } from '#lib/paths'
-import { declineAddress } from '#lib/resources/commands-shelf'
+import { declineAddress } from '#lib/resources/commands-resources'
 import { addressBody } from '#lib/resources/schema'
 import { approveSuggestion } from '#lib/resources/suggestions/commands'
-import { type FormState, formValues } from '../../../../components/desk/form-state.ts'
 
 /** Adds a member's suggestion to the library. */
 export async function approve(_before: FormState, form: FormData): Promise<FormState> {

@@ -3,12 +3,19 @@
 import { refresh } from 'next/cache'
 import { redirect } from 'next/navigation'
 import type { z } from 'zod'
+import { type FormState, formValues } from '#components/desk/form-state.ts'
 import type { Actor } from '#lib/auth/actor'
 import { changeOffer, planOffer } from '#lib/events/roles/planned-offers'
 import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
 import { paths } from '#lib/paths'
-import { answerOffer, deleteOfferNote, matchOffers, noteOffer, publishTopic } from '#lib/people/offers/commands-desk'
+import {
+  answerOffer,
+  deleteOfferNote,
+  matchOffers,
+  noteOffer,
+  publishTopic,
+} from '#lib/people/offers/commands-organizers'
 import {
   offerAnswer,
   offerChange,
@@ -20,7 +27,6 @@ import {
 } from '#lib/people/offers/schema'
 import type { Result } from '#lib/result'
 import { id } from '#lib/text'
-import { type FormState, formValues } from '../../../../components/desk/form-state.ts'
 
 /** Runs a command with the values of a form, and shows the offer again. */
 async function run<S extends z.ZodType<{ id: string }>>(

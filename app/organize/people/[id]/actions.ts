@@ -1,19 +1,19 @@
 'use server'
 
 import { redirect } from 'next/navigation'
+import { type FormState, formValues } from '#components/desk/form-state.ts'
 import { currentActor } from '#lib/auth/current'
-import { hideName } from '#lib/board/commands-desk'
-import { blockPerson, reinstatePerson } from '#lib/events/commands-people'
+import { hideName } from '#lib/board/commands-hide-name'
+import { blockPerson, reinstatePerson } from '#lib/events/commands-block'
 import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
 import { showDone } from '#lib/http/show-done'
 import { paths } from '#lib/paths'
 import { setRole } from '#lib/people/commands'
-import { setTags } from '#lib/people/commands-desk'
+import { setTags } from '#lib/people/commands-tags'
 import { getDeskPerson } from '#lib/people/queries'
 import { nameBody, roleBody } from '#lib/people/schema'
-import { removalBody, tagsBody } from '#lib/people/schema-desk'
-import { type FormState, formValues } from '../../../../components/desk/form-state.ts'
+import { removalBody, tagsBody } from '#lib/people/schema-organizers'
 
 /** Makes a person an organizer or a member. Organizers who step down leave the area. */
 export async function changeRole(_before: FormState, form: FormData): Promise<FormState> {

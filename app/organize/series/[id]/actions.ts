@@ -2,6 +2,9 @@
 
 import { redirect } from 'next/navigation'
 import { z } from 'zod'
+import { type FormState, type FormValues, formValues } from '#components/desk/form-state.ts'
+import { afterStaleSave } from '#components/events/edit/event-values.ts'
+import { type SeriesState, seriesValues, seriesWords } from '#components/events/series/series-values.ts'
 import { currentActor } from '#lib/auth/current'
 import { choicesBody } from '#lib/events/changes/schema'
 import { getExtras } from '#lib/events/form/queries'
@@ -17,9 +20,6 @@ import { showDone } from '#lib/http/show-done'
 import { paths } from '#lib/paths'
 import type { Failure } from '#lib/result'
 import { id, revisionNumber } from '#lib/text'
-import { type FormState, type FormValues, formValues } from '../../../../components/desk/form-state.ts'
-import { afterStaleSave } from '../../../../components/events/edit/event-values.ts'
-import { type SeriesState, seriesValues, seriesWords } from '../../../../components/events/series/series-values.ts'
 
 const Edit = z.object({ id, revision: revisionNumber })
 

@@ -1,10 +1,10 @@
 'use server'
 
 import { redirect } from 'next/navigation'
+import { formValues } from '#components/desk/form-state.ts'
+import type { SeriesState } from '#components/events/series/series-values.ts'
 import { createSeenSeries, readEventForm } from '#lib/events/form/submit'
 import { paths } from '#lib/paths'
-import { formValues } from '../../../../components/desk/form-state.ts'
-import type { SeriesState } from '../../../../components/events/series/series-values.ts'
 
 /** Previews the dates of a new series. Creates it with its first events once the organizer has seen them. */
 export async function saveNewSeries(_before: SeriesState, form: FormData): Promise<SeriesState> {

@@ -1,11 +1,11 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
+import { actText, hasActWords } from '#components/board/live/act-words.ts'
+import { indexBoard } from '#components/board/live/index.ts'
 import type { BoardView } from '#lib/board/view/view'
 import { view } from '#lib/board/view/view'
 import { act, by, discussingTea } from '#tests/unit/board/boards'
 import { aHistory, play } from '#tests/unit/board/histories'
-import { actText, hasActWords } from '../../../../components/board/live/act-words.ts'
-import { indexBoard } from '../../../../components/board/live/index.ts'
 
 const spoken = (shown: BoardView, meId?: string) =>
   shown.acts.map((one) => actText(one, indexBoard(shown), meId).replace(/[\u2068\u2069]/g, ''))

@@ -1,9 +1,9 @@
 import { afterEach, expect, it, vi } from 'vitest'
+import { createBoardLive } from '#components/board/live/live-board.ts'
 import { apply, decide } from '#lib/board/decide/decide'
 import { type Board, type Id, participantOf } from '#lib/board/model/state'
 import { privateView, view } from '#lib/board/view/view'
 import { act, by, discussingTea, minutes, noon, seconds, site, votingOnTea, withTopics } from '#tests/unit/board/boards'
-import { createBoardLive } from '../../../../components/board/live/live-board.ts'
 
 afterEach(() => void vi.unstubAllGlobals())
 

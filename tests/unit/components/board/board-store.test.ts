@@ -1,10 +1,10 @@
 import { describe, expect, it, vi } from 'vitest'
+import type { Pending } from '#components/board/live/outbox.ts'
+import { createBoardStore, type Viewer } from '#components/board/live/store.ts'
 import type { Board } from '#lib/board/model/state'
 import { diff } from '#lib/board/view/patch'
 import { privateView, view } from '#lib/board/view/view'
 import { aBoard, act, by, discussingTea, noon, site, withTopics } from '#tests/unit/board/boards'
-import type { Pending } from '../../../../components/board/live/outbox.ts'
-import { createBoardStore, type Viewer } from '../../../../components/board/live/store.ts'
 
 const member = { member: { id: 'person-bo', name: 'Bo' }, moderator: false, going: false }
 const visitor = { member: null, moderator: false, going: false }

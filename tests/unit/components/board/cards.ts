@@ -1,6 +1,6 @@
 import { createElement, type FunctionComponent, type ReactNode } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
-import { BoardProvider } from '#components/board/live/context'
+import { BoardProvider } from '#components/board/live/context.tsx'
 import type { Board } from '#lib/board/model/state'
 import { privateView, view } from '#lib/board/view/view'
 import { noon } from '#tests/unit/board/boards'

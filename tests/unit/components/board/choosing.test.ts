@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest'
-import { ChoosingCup } from '#components/board/stage/clock'
-import { readLength } from '#components/board/stage/clock-fold'
-import { VotesLeft } from '#components/board/voting/votes-left'
-import { progressOf } from '#components/board/voting/voting-progress'
+import { clockWord } from '#components/board/live/clock-words.ts'
+import { newsOf } from '#components/board/live/news.ts'
+import { ChoosingCup } from '#components/board/stage/clock.tsx'
+import { readLength } from '#components/board/stage/clock-fold.tsx'
+import { VotesLeft } from '#components/board/voting/votes-left.tsx'
+import { progressOf } from '#components/board/voting/voting-progress.tsx'
 import { view } from '#lib/board/view/view'
 import { act, by, withTopics } from '#tests/unit/board/boards'
-import { clockWord } from '../../../../components/board/live/clock-words.ts'
-import { newsOf } from '../../../../components/board/live/news.ts'
 import { shownTo, wordsOf } from './cards.ts'
 
 const voting = act(withTopics(), by('mo'), { type: 'set-phase', phase: 'voting' })

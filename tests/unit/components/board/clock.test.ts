@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest'
-import { createClock, offsetOf } from '../../../../components/board/live/clock.ts'
+import { createClock, offsetOf } from '#components/board/live/clock.ts'
 
 const noon = Date.UTC(2026, 10, 12, 12)
 

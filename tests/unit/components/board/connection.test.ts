@@ -1,10 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import {
-  createConnection,
-  type LinkState,
-  type Source,
-  silenceMs,
-} from '../../../../components/board/live/connection.ts'
+import { createConnection, type LinkState, type Source, silenceMs } from '#components/board/live/connection.ts'
 
 type Heard = Parameters<Source['addEventListener']>[1]
 

@@ -1,8 +1,8 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
-import DetailsMarkdown from '#components/board/parts/details-markdown'
-import { DetailsText } from '#components/board/parts/details-text'
+import DetailsMarkdown from '#components/board/parts/details-markdown.tsx'
+import { DetailsText } from '#components/board/parts/details-text.tsx'
 
 const drawn = (details: string) =>
   renderToStaticMarkup(createElement(DetailsMarkdown, { details, plain: createElement('p', null, 'as typed') }))

@@ -1,6 +1,6 @@
 import { createElement } from 'react'
 import { expect, it } from 'vitest'
-import { BoardDialog, type DialogKind } from '#components/board/dialogs/dialog'
+import { BoardDialog, type DialogKind } from '#components/board/dialogs/dialog.tsx'
 import { withTopics } from '#tests/unit/board/boards'
 import { drawn } from './drawn.ts'
 

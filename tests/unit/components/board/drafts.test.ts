@@ -1,11 +1,11 @@
 import { createElement, type ReactElement, type ReactNode, useRef } from 'react'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { Stage } from '#components/board/stage/stage'
+import { createBoardStore } from '#components/board/live/store.ts'
+import { useDraft } from '#components/board/parts/use-draft.ts'
+import { Stage } from '#components/board/stage/stage.tsx'
 import type { Board } from '#lib/board/model/state'
 import { privateView, view } from '#lib/board/view/view'
 import { act, by, discussingTea, noon, withTopics } from '#tests/unit/board/boards'
-import { createBoardStore } from '../../../../components/board/live/store.ts'
-import { useDraft } from '../../../../components/board/parts/use-draft.ts'
 import { shownTo } from './cards.ts'
 
 /** A tab's storage. As in a browser, entries are properties of it. */

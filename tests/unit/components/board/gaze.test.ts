@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { createGaze } from '../../../../components/board/live/gaze.ts'
+import { createGaze } from '#components/board/live/gaze.ts'
 
 type Tab = { heard: string[]; show(): void; hide(): void }
 

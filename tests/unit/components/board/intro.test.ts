@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { Stage } from '#components/board/stage/stage'
-import { TopicCard } from '#components/board/topics/card'
+import { Stage } from '#components/board/stage/stage.tsx'
+import { TopicCard } from '#components/board/topics/card.tsx'
 import type { Board } from '#lib/board/model/state'
 import { aBoard, act, by, withTopics } from '#tests/unit/board/boards'
 import { shownTo, wordsOf } from './cards.ts'

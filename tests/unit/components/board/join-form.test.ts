@@ -1,6 +1,6 @@
 import { createElement } from 'react'
 import { expect, it } from 'vitest'
-import { JoinForm } from '#components/board/join-form'
+import { JoinForm } from '#components/board/join-form.tsx'
 import { paths } from '#lib/paths'
 import { returnPath } from '#lib/people/schema'
 import { withTopics } from '#tests/unit/board/boards'

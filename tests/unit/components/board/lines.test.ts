@@ -1,14 +1,14 @@
 import { createElement, type ReactElement, type ReactNode } from 'react'
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { useBoardLive } from '#components/board/live/context'
-import { LineForm } from '#components/board/topics/line-form'
-import { TopicLines } from '#components/board/topics/lines'
+import { useBoardLive } from '#components/board/live/context.tsx'
+import type { Outcome } from '#components/board/live/outbox.ts'
+import { assignedIn } from '#components/board/topics/assigned.ts'
+import { LineForm } from '#components/board/topics/line-form.tsx'
+import { TopicLines } from '#components/board/topics/lines.tsx'
 import type { Board } from '#lib/board/model/state'
 import { type LineView, view } from '#lib/board/view/view'
 import { act, by, discussingTea } from '#tests/unit/board/boards'
 import { drawn, wordsOf } from '#tests/unit/components/board/drawn'
-import type { Outcome } from '../../../../components/board/live/outbox.ts'
-import { assignedIn } from '../../../../components/board/topics/assigned.ts'
 
 const lines = (board: Board, who: 'ana' | 'bo' | 'mo' | null) =>
   wordsOf(drawn(board, who, createElement(TopicLines, { topicId: 'tea', title: 'Tea', bare: true })))

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
+import { createMembership } from '#components/board/live/membership.ts'
+import type { Outcome } from '#components/board/live/outbox.ts'
+import { createBoardStore } from '#components/board/live/store.ts'
 import { privateView, view } from '#lib/board/view/view'
 import { aBoard, noon } from '#tests/unit/board/boards'
-import { createMembership } from '../../../../components/board/live/membership.ts'
-import type { Outcome } from '../../../../components/board/live/outbox.ts'
-import { createBoardStore } from '../../../../components/board/live/store.ts'
 
 const unreachable: Outcome = { ok: false, refusal: { code: 'unreachable', message: 'Not now.' } }
 const justCame = { code: 'join-first', message: 'Join first.' }

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
+import { createGap, type Missed, missedBetween } from '#components/board/live/missed.ts'
+import { createBoardStore } from '#components/board/live/store.ts'
 import { lastAct } from '#lib/board/evolve/rewind'
 import type { Board } from '#lib/board/model/state'
 import { privateView, view } from '#lib/board/view/view'
 import { act, by, discussingTea, noon, seconds, withTopics } from '#tests/unit/board/boards'
-import { createGap, type Missed, missedBetween } from '../../../../components/board/live/missed.ts'
-import { createBoardStore } from '../../../../components/board/live/store.ts'
 
 const [ana, bo, mo] = [by('ana'), by('bo'), by('mo')]
 const plain = (lines: readonly Missed[]) => lines.map(({ text }) => text.replace(/[\u2068\u2069]/g, ''))

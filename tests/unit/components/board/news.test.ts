@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { createCrier, paceMs } from '#components/board/live/crier.ts'
+import { newsOf } from '#components/board/live/news.ts'
+import { createBoardStore } from '#components/board/live/store.ts'
 import type { Board } from '#lib/board/model/state'
 import { privateView, view } from '#lib/board/view/view'
 import { aBoard, act, by, discussingTea, noon, site, votingOnTea, withTopics } from '#tests/unit/board/boards'
-import { createCrier, paceMs } from '../../../../components/board/live/crier.ts'
-import { newsOf } from '../../../../components/board/live/news.ts'
-import { createBoardStore } from '../../../../components/board/live/store.ts'
 
 const told = (before: Board, after: Board) => newsOf(view(before, 'participant'), view(after, 'participant'))
 const phase = (board: Board, to: 'collecting' | 'voting' | 'discussing' | 'closed') =>

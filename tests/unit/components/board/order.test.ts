@@ -1,14 +1,14 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { TopicCard } from '#components/board/topics/card'
-import { TopicList } from '#components/board/topics/list'
-import { MoveHandle } from '#components/board/topics/move-handle'
+import { TopicCard } from '#components/board/topics/card.tsx'
+import { TopicList } from '#components/board/topics/list.tsx'
+import { MoveHandle } from '#components/board/topics/move-handle.tsx'
+import { type Move, moveOf, waiting } from '#components/board/topics/moves.ts'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Board } from '#lib/board/model/state'
 import { project } from '#lib/board/view/optimism'
 import { privateView, view } from '#lib/board/view/view'
 import { aBoard, act, by, noon, withTopics } from '#tests/unit/board/boards'
-import { type Move, moveOf, waiting } from '../../../../components/board/topics/moves.ts'
 import { shownTo, wordsOf } from './cards.ts'
 
 const more = ['cats', 'dogs', 'emus'].reduce(

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { type Answer, createOutbox, type OutboxPort, type Pending } from '#components/board/live/outbox.ts'
 import type { BoardCommand } from '#lib/board/model/schema'
-import { type Answer, createOutbox, type OutboxPort, type Pending } from '../../../../components/board/live/outbox.ts'
 
 const vote = (id: string): BoardCommand => ({ id, type: 'vote', topicId: 'tea' })
 const saved = (version: number): Answer => ({ kind: 'saved', version })

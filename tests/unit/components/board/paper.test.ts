@@ -1,11 +1,11 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { PhaseBar } from '#components/board/phase-bar'
-import { FreshBallots } from '#components/board/voting/fresh-ballots'
+import { paperOrders, paperTyped } from '#components/board/live/paper-orders.ts'
+import { PhaseBar } from '#components/board/phase-bar.tsx'
+import { FreshBallots } from '#components/board/voting/fresh-ballots.tsx'
 import type { Board } from '#lib/board/model/state'
 import { view } from '#lib/board/view/view'
 import { aBoard, act, by, withTopics } from '#tests/unit/board/boards'
-import { paperOrders, paperTyped } from '../../../../components/board/live/paper-orders.ts'
 import { shownTo, wordsOf } from './cards.ts'
 
 const voting = act(withTopics(), by('mo'), { type: 'set-phase', phase: 'voting' })

@@ -1,7 +1,7 @@
 import { createElement, type ReactNode } from 'react'
 import { expect, it } from 'vitest'
-import { PeopleList } from '#components/board/dialogs/people-list'
-import { useBoardLive } from '#components/board/live/context'
+import { PeopleList } from '#components/board/dialogs/people-list.tsx'
+import { useBoardLive } from '#components/board/live/context.tsx'
 import { aBoard, act, site } from '#tests/unit/board/boards'
 import { drawn, wordsOf } from '#tests/unit/components/board/drawn'
 

@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { practiceServer } from '#components/board/live/practice-server.ts'
 import type { BoardCommand } from '#lib/board/model/schema'
 import { applyPatch, type ViewPatch } from '#lib/board/view/patch'
 import { rehearsalBoard } from '#lib/board/view/rehearsal'
 import type { BoardView } from '#lib/board/view/view'
 import { newId } from '#lib/ids'
 import { defaultBoard } from '#lib/site/view'
-import { practiceServer } from '../../../../components/board/live/practice-server.ts'
 
 beforeEach(() => vi.useFakeTimers({ now: Date.UTC(2026, 3, 1, 12) }))
 afterEach(() => vi.useRealTimers())

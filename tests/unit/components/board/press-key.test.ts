@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { turnKeys } from '../../../../components/board/dialogs/keys.ts'
-import { pressKey } from '../../../../components/board/dialogs/press-key.ts'
+import { turnKeys } from '#components/board/dialogs/keys.ts'
+import { pressKey } from '#components/board/dialogs/press-key.ts'
 
 /** The parts of an element that a key press uses. */
 class AnElement {

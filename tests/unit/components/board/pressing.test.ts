@@ -1,17 +1,17 @@
 import { type ComponentProps, createElement, type FunctionComponent, type ReactNode } from 'react'
 import { afterAll, expect, it, vi } from 'vitest'
-import { Invite } from '#components/board/dialogs/invite'
-import { PeopleList } from '#components/board/dialogs/people-list'
-import { useBoardLive } from '#components/board/live/context'
-import { PhaseBar } from '#components/board/phase-bar'
-import { Speakers } from '#components/board/stage/speakers'
-import { TimeboxButtons } from '#components/board/stage/timebox-buttons'
-import { VoteButton } from '#components/board/voting/vote-button'
-import { DoneButton } from '#components/board/voting/voting-progress'
+import { Invite } from '#components/board/dialogs/invite.tsx'
+import { PeopleList } from '#components/board/dialogs/people-list.tsx'
+import { useBoardLive } from '#components/board/live/context.tsx'
+import type { BoardLive, CommandDraft } from '#components/board/live/live-board.ts'
+import { PhaseBar } from '#components/board/phase-bar.tsx'
+import { Speakers } from '#components/board/stage/speakers.tsx'
+import { TimeboxButtons } from '#components/board/stage/timebox-buttons.tsx'
+import { VoteButton } from '#components/board/voting/vote-button.tsx'
+import { DoneButton } from '#components/board/voting/voting-progress.tsx'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Board } from '#lib/board/model/state'
 import { aBoard, act, by, discussingTea, site, withTopics } from '#tests/unit/board/boards'
-import type { BoardLive, CommandDraft } from '../../../../components/board/live/live-board.ts'
 import { shownTo } from './cards.ts'
 
 type Props = ComponentProps<'button'>
@@ -21,7 +21,7 @@ const buttons: Props[] = []
 vi.hoisted(() => vi.resetModules())
 afterAll(() => void vi.resetModules())
 
-vi.mock('#components/ui/button', () => ({
+vi.mock('#components/ui/button.tsx', () => ({
   Button: (props: Props) => {
     buttons.push(props)
     return createElement('button', { type: 'button', 'aria-busy': props['aria-busy'] })

@@ -1,10 +1,10 @@
 import { createElement, type ReactNode } from 'react'
 import { expect, it } from 'vitest'
-import { BoardHeader } from '#components/board/board-header'
-import { Queue } from '#components/board/stage/queue'
+import { BoardHeader } from '#components/board/board-header.tsx'
+import { Queue } from '#components/board/stage/queue.tsx'
+import { useUntil } from '#components/board/stage/use-finish-line.ts'
 import { act, by, discussingTea, minutes, noon, withTopics } from '#tests/unit/board/boards'
 import { drawn, wordsOf } from '#tests/unit/components/board/drawn'
-import { useUntil } from '../../../../components/board/stage/use-finish-line.ts'
 
 const event = {
   ...{ slug: 'chat', timeZone: 'Europe/Vienna' },

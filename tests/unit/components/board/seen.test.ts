@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { createGap } from '#components/board/live/missed.ts'
+import { createSeen } from '#components/board/live/seen.ts'
 import { view } from '#lib/board/view/view'
 import { act, by, discussingTea, noon, seconds, withTopics } from '#tests/unit/board/boards'
-import { createGap } from '../../../../components/board/live/missed.ts'
-import { createSeen } from '../../../../components/board/live/seen.ts'
 
 const shown = (board: Parameters<typeof view>[0]) => view(board, 'participant')
 const [before, after] = [

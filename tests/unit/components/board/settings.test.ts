@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest'
-import { SettingsForm } from '#components/board/dialogs/settings-form'
+import { judgeSettings, settingsChanged, settingsErrors } from '#components/board/dialogs/settings-change.ts'
+import { SettingsForm } from '#components/board/dialogs/settings-form.tsx'
+import type { CommandDraft } from '#components/board/live/live-board.ts'
 import { boardCommand } from '#lib/board/model/schema'
 import { parse } from '#lib/http/handler/parse'
 import { newId } from '#lib/ids'
 import { boardRules } from '#lib/site/schema-board'
 import { aBoard, settings } from '#tests/unit/board/boards'
-import { judgeSettings, settingsChanged, settingsErrors } from '../../../../components/board/dialogs/settings-change.ts'
-import type { CommandDraft } from '../../../../components/board/live/live-board.ts'
 import { shownTo } from './cards.ts'
 
 /** What a form with these initial settings would send after these changes. */

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { createCaller, type Timed } from '../../../../components/board/dialogs/signal-caller.ts'
+import { createCaller, type Timed } from '#components/board/dialogs/signal-caller.ts'
 import {
   callsFromBehind,
   give,
@@ -7,7 +7,7 @@ import {
   signalIsOn,
   subscribeSignals,
   turnSignal,
-} from '../../../../components/board/live/signals.ts'
+} from '#components/board/live/signals.ts'
 
 afterEach(() => vi.unstubAllGlobals())
 

@@ -1,7 +1,7 @@
 import { afterEach, expect, it, vi } from 'vitest'
-import { keysAreOn, turnKeys } from '../../../../components/board/dialogs/keys.ts'
-import { tabStorage } from '../../../../components/board/live/browser-storage.ts'
-import { give, turnSignal } from '../../../../components/board/live/signals.ts'
+import { keysAreOn, turnKeys } from '#components/board/dialogs/keys.ts'
+import { tabStorage } from '#components/board/live/browser-storage.ts'
+import { give, turnSignal } from '#components/board/live/signals.ts'
 
 afterEach(() => vi.unstubAllGlobals())
 

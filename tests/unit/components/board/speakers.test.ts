@@ -1,6 +1,6 @@
 import { createElement } from 'react'
 import { describe, expect, it } from 'vitest'
-import { Speakers } from '#components/board/stage/speakers'
+import { Speakers } from '#components/board/stage/speakers.tsx'
 import type { Board } from '#lib/board/model/state'
 import { act, by, discussingTea, noon, seconds } from '#tests/unit/board/boards'
 import { drawn, wordsOf } from '#tests/unit/components/board/drawn'

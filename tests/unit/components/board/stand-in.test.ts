@@ -1,7 +1,7 @@
 import { createElement, type ReactNode } from 'react'
 import { expect, it } from 'vitest'
-import { useBoardLive } from '#components/board/live/context'
-import { StandIn } from '#components/board/stage/stand-in'
+import { useBoardLive } from '#components/board/live/context.tsx'
+import { StandIn } from '#components/board/stage/stand-in.tsx'
 import { aBoard, act, by } from '#tests/unit/board/boards'
 import { drawn, wordsOf } from '#tests/unit/components/board/drawn'
 

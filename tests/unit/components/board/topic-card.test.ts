@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { TopicCard } from '#components/board/topics/card'
+import { TopicCard } from '#components/board/topics/card.tsx'
 import type { Board, Settings } from '#lib/board/model/state'
 import { aBoard, act, by, discussingTea, minutes, noon, seconds, withTopics } from '#tests/unit/board/boards'
 import { shownTo, wordsOf } from './cards.ts'

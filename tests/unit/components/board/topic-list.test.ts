@@ -1,8 +1,8 @@
 import { createElement } from 'react'
 import { expect, it } from 'vitest'
-import { TopicList } from '#components/board/topics/list'
+import { AskedWhole } from '#components/board/parts/asked-whole.ts'
+import { TopicList } from '#components/board/topics/list.tsx'
 import { aBoard, act, by } from '#tests/unit/board/boards'
-import { AskedWhole } from '../../../../components/board/parts/asked-whole.ts'
 import { shownTo, wordsOf } from './cards.ts'
 
 const titles = Array.from({ length: 20 }, (_, at) => `What topic ${at + 1} is about`)

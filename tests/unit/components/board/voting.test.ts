@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest'
+import type { CommandDraft } from '#components/board/live/live-board.ts'
+import type { Pending } from '#components/board/live/outbox.ts'
+import { createBoardStore } from '#components/board/live/store.ts'
+import { giveVote, takeVoteBack } from '#components/board/voting/use-voting.ts'
 import type { Board } from '#lib/board/model/state'
 import { privateView, view } from '#lib/board/view/view'
 import { aBoard, act, by, noon, withTopics } from '#tests/unit/board/boards'
-import type { CommandDraft } from '../../../../components/board/live/live-board.ts'
-import type { Pending } from '../../../../components/board/live/outbox.ts'
-import { createBoardStore } from '../../../../components/board/live/store.ts'
-import { giveVote, takeVoteBack } from '../../../../components/board/voting/use-voting.ts'
 
 /** Ana's browser. Her commands show immediately, and `sent` lists them. */
 function hands(board: Board, answers: boolean[] = []) {

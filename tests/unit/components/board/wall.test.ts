@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
-import { type WallEvent, WallScreen } from '#components/board/wall/screen'
+import { type WallEvent, WallScreen } from '#components/board/wall/screen.tsx'
+import { wallSize } from '#components/board/wall/title.tsx'
 import { lastAct } from '#lib/board/evolve/rewind'
 import type { Board } from '#lib/board/model/state'
 import { view } from '#lib/board/view/view'
@@ -15,7 +16,6 @@ import {
   votingOnTea,
   withTopics,
 } from '#tests/unit/board/boards'
-import { wallSize } from '../../../../components/board/wall/title.tsx'
 import { shownTo, wordsOf } from './cards.ts'
 
 const event = {

@@ -1,12 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import {
-  clockText,
-  lengthText,
-  lineToSend,
-  spokenTime,
-  whoSeesVotes,
-  withLinks,
-} from '../../../../components/board/live/words.ts'
+import { clockText, lengthText, lineToSend, spokenTime, whoSeesVotes, withLinks } from '#components/board/live/words.ts'
 
 describe('words for times', () => {
   it('rounds up to the next second', () => {

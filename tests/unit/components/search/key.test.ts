@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { opensSearch } from '../../../../components/search/search-key.ts'
+import { opensSearch } from '#components/search/search-key.ts'
 
 const none = { ctrlKey: false, metaKey: false, altKey: false, shiftKey: false, repeat: false, defaultPrevented: false }
 const ctrl = { ...none, key: 'k', ctrlKey: true }

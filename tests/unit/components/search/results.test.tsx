@@ -1,6 +1,6 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
-import { SearchResults } from '#components/search/search-results'
+import { SearchResults } from '#components/search/search-results.tsx'
 import { kindInQuery, withKind } from '#lib/search/view-kinds'
 
 const paper = {

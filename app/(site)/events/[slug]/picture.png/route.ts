@@ -1,4 +1,5 @@
-import { Picture } from '#components/ui/picture'
+import { eventPicture } from '#components/events/event-picture.ts'
+import { Picture } from '#components/ui/picture.tsx'
 import { visitor } from '#lib/auth/actor'
 import { getCoverCopy } from '#lib/events/pictures/queries'
 import { getEvent } from '#lib/events/queries'
@@ -8,7 +9,6 @@ import { unexpected } from '#lib/http/handler/handle'
 import { answerWithPicture, noPicture, pictureSize, postSize } from '#lib/images/link-preview'
 import { getSite } from '#lib/site/queries'
 import { getPreviewLogo } from '#lib/site/queries-logo'
-import { eventPicture } from '../../../../../components/events/event-picture.ts'
 
 type Context = { params: Promise<{ slug: string }> }
 

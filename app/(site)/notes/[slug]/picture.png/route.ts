@@ -1,4 +1,5 @@
-import { Picture } from '#components/ui/picture'
+import { notesPicture } from '#components/events/event-picture.ts'
+import { Picture } from '#components/ui/picture.tsx'
 import { visitor } from '#lib/auth/actor'
 import { getEvent } from '#lib/events/queries'
 import { slugParams } from '#lib/events/schema'
@@ -7,7 +8,6 @@ import { answerWithPicture, noPicture, pictureSize, postSize } from '#lib/images
 import { getNotes, getPhotoCopy } from '#lib/notes/queries'
 import { getSite } from '#lib/site/queries'
 import { getPreviewLogo } from '#lib/site/queries-logo'
-import { notesPicture } from '../../../../../components/events/event-picture.ts'
 
 type Context = { params: Promise<{ slug: string }> }
 

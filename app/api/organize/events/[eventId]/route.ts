@@ -1,6 +1,6 @@
-import { editEvent, readWrittenEvent } from '#lib/events/api-desk'
+import { editEvent, readWrittenEvent } from '#lib/events/api-organizers'
 import * as commands from '#lib/events/commands'
-import { getWrittenEvent } from '#lib/events/queries-desk'
+import { getWrittenEvent } from '#lib/events/queries-organizers'
 import { handle } from '#lib/http/handler/handle'
 import { runForActor } from '#lib/http/run-action'
 

@@ -1,7 +1,7 @@
 import { handle } from '#lib/http/handler/handle'
 import { runForActor } from '#lib/http/run-action'
 import { editResource } from '#lib/resources/api'
-import * as commands from '#lib/resources/commands-shelf'
+import * as commands from '#lib/resources/commands-resources'
 
 /** Replaces the fields of a resource. */
 export const POST = handle(editResource, ({ actor, params, body: { revision, ...resource } }) =>

@@ -1,6 +1,7 @@
 'use server'
 
 import { redirect } from 'next/navigation'
+import { type FormState, formValues } from '#components/desk/form-state.ts'
 import { announceEvent } from '#lib/events/announcements/commands'
 import { announcementBody } from '#lib/events/announcements/schema'
 import { parse } from '#lib/http/handler/parse'
@@ -8,7 +9,6 @@ import { runAction } from '#lib/http/run-action'
 import { showDone } from '#lib/http/show-done'
 import { paths } from '#lib/paths'
 import { id } from '#lib/text'
-import { type FormState, formValues } from '../../../../../components/desk/form-state.ts'
 
 /** Announces the event to subscribers, or saves the invitation for later. */
 export async function announce(_before: FormState, form: FormData): Promise<FormState> {

@@ -2,6 +2,7 @@
 
 import { redirect } from 'next/navigation'
 import { z } from 'zod'
+import { type FormState, formValues } from '#components/desk/form-state.ts'
 import { choiceFields } from '#lib/events/changes/schema'
 import { cancelEvent } from '#lib/events/commands'
 import { cancelBody } from '#lib/events/schema'
@@ -9,7 +10,6 @@ import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
 import { paths } from '#lib/paths'
 import { id } from '#lib/text'
-import { type FormState, formValues } from '../../../../../components/desk/form-state.ts'
 
 const Which = z.object({ id }).extend(cancelBody.shape).extend(choiceFields)
 

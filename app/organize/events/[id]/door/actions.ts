@@ -1,12 +1,12 @@
 'use server'
 
 import { redirect } from 'next/navigation'
+import { type FormState, formValues } from '#components/desk/form-state.ts'
 import { checkIn } from '#lib/events/check-in/commands'
 import { checkInForm } from '#lib/events/check-in/schema'
 import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
 import { paths } from '#lib/paths'
-import { type FormState, formValues } from '../../../../../components/desk/form-state.ts'
 
 /** Checks in the guest whose code was scanned, or takes that back. */
 export async function tick(_before: FormState, form: FormData): Promise<FormState> {

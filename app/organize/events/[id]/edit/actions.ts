@@ -2,6 +2,8 @@
 
 import { redirect } from 'next/navigation'
 import { z } from 'zod'
+import { type FormState, type FormValues, formValues } from '#components/desk/form-state.ts'
+import { afterStaleSave, eventValues } from '#components/events/edit/event-values.ts'
 import { currentActor } from '#lib/auth/current'
 import { previewRequest } from '#lib/events/changes/queries'
 import { choicesBody } from '#lib/events/changes/schema'
@@ -15,8 +17,6 @@ import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
 import { paths } from '#lib/paths'
 import { id, revisionNumber } from '#lib/text'
-import { type FormState, type FormValues, formValues } from '../../../../../components/desk/form-state.ts'
-import { afterStaleSave, eventValues } from '../../../../../components/events/edit/event-values.ts'
 
 const Edit = z.object({ id, revision: revisionNumber })
 

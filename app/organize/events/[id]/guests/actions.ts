@@ -1,5 +1,6 @@
 'use server'
 
+import { type FormState, formValues } from '#components/desk/form-state.ts'
 import { addGuest, approveGuests, declineGuest, removeGuest, seatGuest } from '#lib/events/guests/commands'
 import { isExpected, type RsvpState } from '#lib/events/guests/rules'
 import { guestAddition, guestApproval, guestRemoval } from '#lib/events/guests/schema'
@@ -7,7 +8,6 @@ import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
 import { showDone } from '#lib/http/show-done'
 import { paths } from '#lib/paths'
-import { type FormState, formValues } from '../../../../../components/desk/form-state.ts'
 
 /** Adds a guest by hand. */
 export async function add(_before: FormState, form: FormData): Promise<FormState> {

@@ -1,5 +1,6 @@
 'use server'
 
+import { type FormState, formValues } from '#components/desk/form-state.ts'
 import { switchReminder } from '#lib/events/reminders/commands'
 import { reminderSwitch } from '#lib/events/reminders/schema'
 import { parse } from '#lib/http/handler/parse'
@@ -7,7 +8,6 @@ import { runAction } from '#lib/http/run-action'
 import { showDone } from '#lib/http/show-done'
 import { paths } from '#lib/paths'
 import { id } from '#lib/text'
-import { type FormState, formValues } from '../../../../../components/desk/form-state.ts'
 
 /** Switches a reminder of this event on or off. */
 export async function remind(_before: FormState, form: FormData): Promise<FormState> {

@@ -1,8 +1,9 @@
 'use server'
 
 import { z } from 'zod'
+import { type FormState, formValues } from '#components/desk/form-state.ts'
 import { withdrawInvitation } from '#lib/events/moderators/commands'
-import { assignRole, removeRole } from '#lib/events/roles/commands-desk'
+import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
 import { roleAssignment, roleRemoval } from '#lib/events/roles/schema'
 import { moderatorBody } from '#lib/events/schema'
 import { parse } from '#lib/http/handler/parse'
@@ -10,7 +11,6 @@ import { runAction } from '#lib/http/run-action'
 import { showDone } from '#lib/http/show-done'
 import { paths } from '#lib/paths'
 import { id } from '#lib/text'
-import { type FormState, formValues } from '../../../../../components/desk/form-state.ts'
 
 const Which = z.object({ id })
 const Choice = Which.extend(roleAssignment.shape)

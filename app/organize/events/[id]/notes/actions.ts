@@ -3,6 +3,11 @@
 import { refresh } from 'next/cache'
 import { redirect } from 'next/navigation'
 import { z } from 'zod'
+import { afterConflict, afterUnpublishing, finishText, textStep } from '#app/organize/text-steps'
+import { type FormState, type FormValues, formValues } from '#components/desk/form-state.ts'
+import type { TextFormState } from '#components/editor/text-state.ts'
+import { notesDifferences, notesValues } from '#components/notes/notes-values.ts'
+import { privacyChanged } from '#components/notes/record-values.ts'
 import { currentActor } from '#lib/auth/current'
 import { parse } from '#lib/http/handler/parse'
 import { runAction, runActionWithFile } from '#lib/http/run-action'
@@ -15,11 +20,6 @@ import { notesBody, notesIntent } from '#lib/notes/schema'
 import { paths } from '#lib/paths'
 import type { Failure } from '#lib/result'
 import { id } from '#lib/text'
-import { type FormState, type FormValues, formValues } from '../../../../../components/desk/form-state.ts'
-import type { TextFormState } from '../../../../../components/editor/text-state.ts'
-import { notesDifferences, notesValues } from '../../../../../components/notes/notes-values.ts'
-import { privacyChanged } from '../../../../../components/notes/record-values.ts'
-import { afterConflict, afterUnpublishing, finishText, textStep } from '../../../text-steps.ts'
 
 const Which = z.object({ eventId: id })
 const acts = { draft: saveDraft, save: saveNotes, publish: publishNotes, unpublish: unpublishNotes }

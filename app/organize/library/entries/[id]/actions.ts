@@ -1,20 +1,20 @@
 'use server'
 
 import { refresh } from 'next/cache'
+import { afterConflict, afterUnpublishing, finishText, textStep } from '#app/organize/text-steps'
+import { type FormValues, formValues } from '#components/desk/form-state.ts'
+import type { TextFormState } from '#components/editor/text-state.ts'
+import { entryValues, libraryDifferences } from '#components/resources/library-values.ts'
 import { currentActor } from '#lib/auth/current'
 import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
 import { entryRef } from '#lib/notes/editor/view'
 import { paths } from '#lib/paths'
-import { createEntry, saveEntry } from '#lib/resources/commands'
+import { createEntry, saveEntry } from '#lib/resources/commands-entries'
 import { getEntryForDesk } from '#lib/resources/queries'
 import { entryBody, entryIntent } from '#lib/resources/schema'
 import type { Failure } from '#lib/result'
 import { revisionNumber } from '#lib/text'
-import { type FormValues, formValues } from '../../../../../components/desk/form-state.ts'
-import type { TextFormState } from '../../../../../components/editor/text-state.ts'
-import { entryValues, libraryDifferences } from '../../../../../components/resources/library-values.ts'
-import { afterConflict, afterUnpublishing, finishText, textStep } from '../../../text-steps.ts'
 
 const done = { draft: 'saved', save: 'saved', publish: 'entry-published', withdraw: 'entry-withdrawn' }
 

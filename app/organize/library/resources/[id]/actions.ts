@@ -1,17 +1,17 @@
 'use server'
 
 import { redirect } from 'next/navigation'
+import { type FormState, formValues } from '#components/desk/form-state.ts'
+import { libraryDifferences, resourceValues } from '#components/resources/library-values.ts'
 import { currentActor } from '#lib/auth/current'
 import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
 import { paths } from '#lib/paths'
-import { addResource, editResource, mergeResource, removeResource } from '#lib/resources/commands-shelf'
+import { addResource, editResource, mergeResource, removeResource } from '#lib/resources/commands-resources'
 import { getResourceForDesk } from '#lib/resources/queries'
 import { getResourceAt } from '#lib/resources/queries-library'
 import { resourceBody } from '#lib/resources/schema'
 import { revisionNumber } from '#lib/text'
-import { type FormState, formValues } from '../../../../../components/desk/form-state.ts'
-import { libraryDifferences, resourceValues } from '../../../../../components/resources/library-values.ts'
 
 /** Adds or changes a resource. */
 export async function writeResource(_before: FormState, form: FormData): Promise<FormState> {

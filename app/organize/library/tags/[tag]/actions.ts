@@ -1,5 +1,7 @@
 'use server'
 
+import { type FormState, formValues } from '#components/desk/form-state.ts'
+import { tagDifferences, tagValues } from '#components/resources/tag-values.ts'
 import { currentActor } from '#lib/auth/current'
 import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
@@ -8,8 +10,6 @@ import { paths } from '#lib/paths'
 import { saveTag } from '#lib/resources/tags/commands'
 import { getTag } from '#lib/resources/tags/queries'
 import { tagBody } from '#lib/resources/tags/schema'
-import { type FormState, formValues } from '../../../../../components/desk/form-state.ts'
-import { tagDifferences, tagValues } from '../../../../../components/resources/tag-values.ts'
 
 /** Saves a tag's definition and place, and shows its page. */
 export async function writeTag(_before: FormState, form: FormData): Promise<FormState> {

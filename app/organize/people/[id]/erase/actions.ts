@@ -1,12 +1,12 @@
 'use server'
 
 import { redirect } from 'next/navigation'
+import { type FormState, formValues } from '#components/desk/form-state.ts'
 import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
 import { paths } from '#lib/paths'
 import { forgetPerson } from '#lib/privacy/commands'
 import { forgetPersonBody } from '#lib/privacy/schema'
-import { type FormState, formValues } from '../../../../../components/desk/form-state.ts'
 
 /** Deletes a person's data on their request. */
 export async function forget(_before: FormState, form: FormData): Promise<FormState> {

@@ -1,9 +1,9 @@
 import type { Metadata } from 'next'
 import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
-import { WallScreen } from '#components/board/wall/screen'
-import { NotFoundView } from '#components/layout/not-found-view'
-import { SiteShell } from '#components/layout/site-shell'
+import { WallScreen } from '#components/board/wall/screen.tsx'
+import { NotFoundView } from '#components/layout/not-found-view.tsx'
+import { SiteShell } from '#components/layout/site-shell.tsx'
 import { currentActor, currentTheme } from '#lib/auth/current'
 import { getBoard } from '#lib/board/queries'
 import { env } from '#lib/env'
@@ -13,7 +13,7 @@ import { sharedUrl } from '#lib/http/shared-url'
 import { getNextDate } from '#lib/notes/requests/queries'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/current'
-import '../../../../../../components/board/wall/screen.css'
+import '#components/board/wall/screen.css'
 
 export const metadata: Metadata = { title: 'Big screen', robots: { index: false } }
 

@@ -1,6 +1,6 @@
-import { changeEventGuests, listEventGuests } from '#lib/events/api-desk'
+import { changeEventGuests, listEventGuests } from '#lib/events/api-organizers'
 import { addGuest, approveGuest, removeGuest, seatGuest } from '#lib/events/guests/commands'
-import { getGuestList } from '#lib/events/queries-desk'
+import { getGuestList } from '#lib/events/queries-organizers'
 import { handle } from '#lib/http/handler/handle'
 import { runForActor } from '#lib/http/run-action'
 

@@ -1,5 +1,5 @@
 import { listMessages } from '#lib/events/messages/api'
-import { getWrittenMessages } from '#lib/events/messages/queries-written'
+import { getWrittenMessages } from '#lib/events/messages/queries-api'
 import { handle } from '#lib/http/handler/handle'
 
 /** The messages about an event, and whom a new one could reach. */

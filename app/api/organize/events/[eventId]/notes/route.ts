@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { handle } from '#lib/http/handler/handle'
 import { runForActor } from '#lib/http/run-action'
-import { changeNotes, readNotes } from '#lib/notes/api-desk'
+import { changeNotes, readNotes } from '#lib/notes/api-organizers'
 import { publishNotes, saveNotes, startNotes, unpublishNotes } from '#lib/notes/commands'
 import { getNotesForDesk } from '#lib/notes/queries'
 import type { NotesAction } from '#lib/notes/schema'

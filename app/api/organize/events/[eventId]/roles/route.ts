@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { withdrawInvitation } from '#lib/events/moderators/commands'
 import { changeEventRoles, listEventRoles } from '#lib/events/roles/api'
-import { assignRole, removeRole } from '#lib/events/roles/commands-desk'
+import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
 import { getDeskRoles } from '#lib/events/roles/queries'
 import type { RoleAction } from '#lib/events/roles/schema'
 import { handle } from '#lib/http/handler/handle'

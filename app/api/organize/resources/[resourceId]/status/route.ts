@@ -1,7 +1,7 @@
 import { handle } from '#lib/http/handler/handle'
 import { runForActor } from '#lib/http/run-action'
 import { changeResourceStatus } from '#lib/resources/api'
-import { mergeResource, removeResource } from '#lib/resources/commands-shelf'
+import { mergeResource, removeResource } from '#lib/resources/commands-resources'
 
 /** Deletes a resource, or merges it into another one. */
 export const POST = handle(changeResourceStatus, ({ actor, params: { resourceId }, body }) =>

@@ -1,9 +1,10 @@
 import type { Metadata } from 'next'
 import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
-import { Refused } from '#components/desk/refused'
-import { MessageEditor } from '#components/events/messages/message-editor'
-import { EventFrame } from '#components/events/overview/event-frame'
+import { stop, write } from '#app/organize/message-actions'
+import { Refused } from '#components/desk/refused.tsx'
+import { MessageEditor } from '#components/events/messages/message-editor.tsx'
+import { EventFrame } from '#components/events/overview/event-frame.tsx'
 import { currentActor } from '#lib/auth/current'
 import { getMessage } from '#lib/events/messages/queries'
 import { getDeskEvent } from '#lib/events/queries'
@@ -11,7 +12,6 @@ import { setStatus } from '#lib/http/context'
 import { paths } from '#lib/paths'
 import { statusOfKind } from '#lib/result'
 import { pageNumber } from '#lib/text'
-import { stop, write } from '../../../../message-actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: message to guests', robots: { index: false } }
 

@@ -1,6 +1,6 @@
 import { changeMessage, readMessage } from '#lib/events/messages/api'
 import { actOnMessage } from '#lib/events/messages/commands'
-import { getWrittenMessage } from '#lib/events/messages/queries-written'
+import { getWrittenMessage } from '#lib/events/messages/queries-api'
 import { handle } from '#lib/http/handler/handle'
 import { runForActor } from '#lib/http/run-action'
 

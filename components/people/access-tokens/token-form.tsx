@@ -1,0 +1,46 @@
+'use client'
+
+import { type ReactNode, useActionState } from 'react'
+import { CopyBox } from '#components/desk/copy-box.tsx'
+import { TextInput } from '#components/ui/field.tsx'
+import { Notice } from '#components/ui/notice.tsx'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { type FormState, untouched } from '../../desk/form-state.ts'
+
+/** `token` is the new access token, which is shown this once. */
+export type TokenState = FormState & { token: string | null }
+
+/** Makes an access token and shows it. */
+export function TokenForm({
+  action,
+}: {
+  action: (before: TokenState, form: FormData) => Promise<TokenState>
+}): ReactNode {
+  const [{ failure, values, token }, submit] = useActionState(action, { ...untouched, token: null })
+  return (
+    <>
+      {token ? (
+        <Notice tone="success" title="Copy your new token now." className="mb-6">
+          <p>We only show it once.</p>
+          <CopyBox key={token} label="New access token" text={token} short />
+        </Notice>
+      ) : null}
+      <form action={submit} className="grid max-w-[28rem] gap-3">
+        <TextInput
+          key={token}
+          scope="token"
+          name="name"
+          label="New token"
+          hint="What is it for? You’ll see this name in the list."
+          autoComplete="off"
+          required
+          defaultValue={values.name}
+          errors={failure ? (failure.fields?.name ?? [failure.message]) : undefined}
+        />
+        <div>
+          <SubmitButton variant="secondary">Create token</SubmitButton>
+        </div>
+      </form>
+    </>
+  )
+}

@@ -1,0 +1,52 @@
+import type { ReactNode } from 'react'
+import { ActionForm } from '#components/desk/action-form.tsx'
+import { DeskTime } from '#components/desk/desk-time.tsx'
+import { ConfirmButton } from '#components/ui/confirm-button.tsx'
+import { Empty } from '#components/ui/empty.tsx'
+import { Table } from '#components/ui/table.tsx'
+import type { TokenView } from '#lib/people/access-tokens/view'
+import type { FormAction } from '../../desk/form-state.ts'
+
+/** The access tokens of all organizers, with their last use. */
+export function TokenTable({
+  tokens,
+  zone,
+  revoke,
+}: {
+  tokens: readonly TokenView[]
+  zone: string
+  revoke: FormAction
+}): ReactNode {
+  return (
+    <Table
+      caption="Access tokens"
+      empty={<Empty>No access tokens yet. Create one to let a program organize events.</Empty>}
+      columns={[{ label: 'Name' }, { label: 'Created' }, { label: 'Last used' }, { label: 'Revoke', hideLabel: true }]}
+      rows={tokens.map(({ id, name, owner, createdAt, usedAt }) => ({
+        key: id,
+        cells: [
+          <span key="name" dir="auto" className="font-semibold wrap-anywhere">
+            {name}
+          </span>,
+          <span key="created">
+            <DeskTime at={createdAt} zone={zone} />
+            <span className="block text-fine text-muted wrap-anywhere">by {owner}</span>
+          </span>,
+          usedAt ? <DeskTime key="used" at={usedAt} zone={zone} /> : 'Never',
+          <ActionForm key="revoke" action={revoke} fields={{ id }} className="grid justify-items-start gap-2">
+            <ConfirmButton
+              variant="quiet"
+              size="small"
+              question="Revoke this token?"
+              text={`Programs that use “${name}” stop working right away.`}
+              yes="Revoke"
+            >
+              Revoke
+              <span className="sr-only">: {name}</span>
+            </ConfirmButton>
+          </ActionForm>,
+        ],
+      }))}
+    />
+  )
+}

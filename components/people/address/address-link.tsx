@@ -1,0 +1,77 @@
+import type { ReactNode } from 'react'
+import { PageHeader } from '#components/layout/page.tsx'
+import { Card } from '#components/ui/card.tsx'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { paths } from '#lib/paths'
+
+type Link = {
+  side: 'old' | 'new'
+  state: 'open' | 'waiting' | 'done' | 'ended' | 'taken'
+  newEmail: string
+  oldEmail: string | null
+}
+
+/** The page that the old or the new email address gets a link to, to confirm a change. */
+export function AddressLink({ link, token }: { link: Link; token: string }): ReactNode {
+  const { title, lead } = wordsOf(link)
+  return (
+    <>
+      <PageHeader title={title} lead={lead} />
+      {link.state === 'open' || link.state === 'waiting' ? (
+        <Card>
+          <form method="post" action={paths.api.addressChange()} className="flex flex-wrap gap-3">
+            <input type="hidden" name="token" value={token} />
+            {link.state === 'open' ? (
+              <SubmitButton name="action" value="confirm">
+                {link.side === 'old' ? 'Change my email address' : 'Yes, use this address'}
+              </SubmitButton>
+            ) : null}
+            <SubmitButton name="action" value="refuse" variant="secondary">
+              {link.state === 'open' ? 'No' : 'Cancel the change'}
+            </SubmitButton>
+          </form>
+        </Card>
+      ) : null}
+    </>
+  )
+}
+
+function wordsOf({ side, state, newEmail, oldEmail }: Link): { title: string; lead: ReactNode } {
+  const address = <strong className="wrap-anywhere">{newEmail}</strong>
+  switch (state) {
+    case 'open':
+      return side === 'old'
+        ? {
+            title: 'Change your email address?',
+            lead: (
+              <>
+                We’ll change it from <strong className="wrap-anywhere">{oldEmail}</strong> to {address}, once you’ve
+                confirmed from both addresses. You’ll stay signed in only in the browser where you asked for this.
+              </>
+            ),
+          }
+        : {
+            title: 'Is this your email address?',
+            lead: (
+              <>Someone wants to use {address} for their account. It changes once the old address has confirmed, too.</>
+            ),
+          }
+    case 'waiting':
+      return {
+        title: 'One more step',
+        lead: `Now confirm from your ${side === 'old' ? 'new' : 'old'} address. We emailed you there, too. Nothing changes until you do.`,
+      }
+    case 'done':
+      return { title: 'Your email address has changed', lead: <>From now on, sign in with {address}.</> }
+    case 'taken':
+      return {
+        title: 'This email address already has an account',
+        lead: <>Nothing changed. To use that account, sign in with {address}.</>,
+      }
+    case 'ended':
+      return {
+        title: 'This link no longer works',
+        lead: 'Nothing changed. You can start over in Settings.',
+      }
+  }
+}

@@ -1,0 +1,66 @@
+'use client'
+
+import { type ReactNode, useActionState } from 'react'
+import { Select } from '#components/ui/field.tsx'
+import { FormErrors } from '#components/ui/form-errors.tsx'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
+import type { OfferState } from '#lib/people/offers/view'
+import { type FormAction, untouched } from '../../desk/form-state.ts'
+
+/** Names the event that an offer is planned for. */
+export function OfferEventForm({
+  id,
+  state,
+  speaks,
+  chosen,
+  events,
+  action,
+}: {
+  id: string
+  state: OfferState
+  /** Whether the offer is to give a talk. */
+  speaks: boolean
+  /** The id of the event; empty for none. */
+  chosen: string
+  events: readonly { id: string; label: string }[]
+  action: FormAction
+}): ReactNode {
+  const [{ failure, values }, submit] = useActionState(action, untouched)
+  // After a refusal it stays, also if someone else has moved the offer.
+  if (state !== 'planned' && !failure) return null
+  return (
+    <form action={submit} className="mt-6 grid max-w-[28rem] gap-4">
+      <FormErrors failure={failure} scope="plan" />
+      <input type="hidden" name="id" value={id} />
+      <input type="hidden" name="seenState" value={state} />
+      <input type="hidden" name="seenEvent" value={chosen} />
+      <Select
+        key={values.eventId ?? chosen}
+        scope="plan"
+        name="eventId"
+        label="Planned for"
+        hint={
+          failure
+            ? `Saved now: ${events.find((event) => event.id === chosen)?.label ?? 'no event'}`
+            : speaks
+              ? 'They become its speaker and get a seat, even if it’s full. We’ll email them.'
+              : undefined
+        }
+        defaultValue={values.eventId ?? chosen}
+        errors={failure?.fields?.eventId}
+      >
+        <option value="">No event yet</option>
+        {events.map((event) => (
+          <option key={event.id} value={event.id}>
+            {event.label}
+          </option>
+        ))}
+      </Select>
+      <div>
+        <SubmitButton variant="secondary" size="small">
+          Save event
+        </SubmitButton>
+      </div>
+    </form>
+  )
+}

@@ -1,0 +1,96 @@
+import type { ReactNode } from 'react'
+import { FilterLinks } from '#components/desk/filter-links.tsx'
+import { Button } from '#components/ui/button.tsx'
+import { Checkbox, Select, TextInput } from '#components/ui/field.tsx'
+import { formatMonth } from '#lib/date-format'
+import { paths } from '#lib/paths'
+import type { OfferWish } from '#lib/people/offers/schema'
+import { type OfferPage, offerStateNames, offerStates } from '#lib/people/offers/view'
+import { offerFilters } from '#lib/people/offers/view-forms'
+
+const kinds = { all: 'All', volunteer: 'Volunteers', speaker: 'Talks', learn: 'Talks wanted', host: 'Rooms' }
+
+/** Filters the list of offers. Plain links and a plain form, which work without JavaScript. */
+export function OfferFilter({
+  wish,
+  counts,
+  now,
+}: {
+  wish: OfferWish
+  counts: OfferPage['counts']
+  now: Date
+}): ReactNode {
+  const { page: _page, ...kept } = wish
+  return (
+    <details className="fold mb-4" open={wish.state !== 'new' || wish.kind !== 'all'}>
+      <summary className="mb-2">
+        Filter: {offerStateNames[wish.state]}, {kinds[wish.kind].toLowerCase()}
+      </summary>
+      <FilterLinks
+        label="Where they stand"
+        links={offerStates.map((state) => ({
+          label: offerStateNames[state],
+          href: paths.organizeOffers({ ...kept, state: state === 'new' ? '' : state }),
+          current: state === wish.state,
+          count: counts[state],
+        }))}
+      />
+      <FilterLinks
+        label="What they offer"
+        links={offerFilters.map((kind) => ({
+          label: kinds[kind],
+          href: paths.organizeOffers({ state: wish.state === 'new' ? '' : wish.state, kind }),
+          current: kind === wish.kind,
+        }))}
+      />
+      {wish.kind === 'host' ? <RoomFilter wish={wish} now={now} /> : null}
+    </details>
+  )
+}
+
+/** Finds rooms by what an event needs. */
+function RoomFilter({ wish: { state, people, month, stepFree }, now }: { wish: OfferWish; now: Date }): ReactNode {
+  return (
+    <search>
+      <form method="get" action={paths.organizeOffers()} className="mb-6 flex flex-wrap items-end gap-x-4 gap-y-4">
+        <input type="hidden" name="state" value={state} />
+        <input type="hidden" name="kind" value="host" />
+        <div className="w-32">
+          <TextInput
+            scope="room"
+            name="people"
+            label="People"
+            inputMode="numeric"
+            maxLength={6}
+            autoComplete="off"
+            defaultValue={people ?? ''}
+          />
+        </div>
+        <div className="w-48">
+          <Select scope="room" name="month" label="Free in" defaultValue={month ?? ''}>
+            <option value="">Any month</option>
+            {nextMonths(now).map(({ value, label }) => (
+              <option key={value} value={value}>
+                {label}
+              </option>
+            ))}
+          </Select>
+        </div>
+        <div className="py-3">
+          <Checkbox scope="room" name="stepFree" label="No steps" defaultChecked={stepFree} />
+        </div>
+        <Button type="submit" variant="secondary">
+          Find rooms
+        </Button>
+      </form>
+    </search>
+  )
+}
+
+/** This month and the eleven after it. */
+function nextMonths(now: Date): { value: string; label: string }[] {
+  return Array.from({ length: 12 }, (_, at) => {
+    const first = new Date(Date.UTC(now.getUTCFullYear(), now.getUTCMonth() + at, 1, 12))
+    return { value: first.toISOString().slice(0, 7), label: formatMonth(first, 'UTC') }
+  })
+}

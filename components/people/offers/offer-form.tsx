@@ -1,0 +1,91 @@
+import type { ReactNode } from 'react'
+import { Checkbox, TextArea, TextInput } from '#components/ui/field.tsx'
+import { FormErrors } from '#components/ui/form-errors.tsx'
+import { FormFold } from '#components/ui/form-fold.tsx'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { TextLink } from '#components/ui/text-link.tsx'
+import type { Draft } from '#lib/http/handler/drafts'
+import { paths } from '#lib/paths'
+import { formFor, type OfferField, type OfferKind } from '#lib/people/offers/view-forms'
+
+/** The form for an offer. A plain form, which works without JavaScript. */
+export function OfferForm({
+  kind,
+  side,
+  topic,
+  draft,
+  own,
+}: {
+  kind: OfferKind
+  /** For someone who asks for a talk. */
+  side: 'learn' | undefined
+  /** Fills in the topic of a talk. */
+  topic: string | undefined
+  draft: Draft | null
+  /** The signed-in member, whose email address needs no confirmation. */
+  own: { name: string; email: string } | null
+}): ReactNode {
+  const { fields, button } = formFor(kind, { side })
+  // The draft may be from another kind of offer.
+  const kept = draft?.values.kind === kind ? draft : null
+  const tie = (name: string) => ({
+    scope: 'offer',
+    name,
+    defaultValue: kept?.values[name] ?? (name === 'topic' ? topic : undefined),
+    errors: kept?.failure.fields?.[name],
+  })
+  const asked = (field: OfferField) => <Asked key={field.name} field={field} tie={tie(field.name)} />
+  const folded = kind === 'host' ? fields.filter(({ optional }) => optional) : []
+  return (
+    <form method="post" action={paths.api.offers()} className="grid gap-6">
+      <FormErrors failure={kept?.failure} scope="offer" />
+      <input type="hidden" name="kind" value={kind} />
+      {side ? <input type="hidden" name="side" value={side} /> : null}
+      {fields.filter((field) => !folded.includes(field)).map(asked)}
+      {folded.length > 0 ? (
+        <FormFold title="Access, dates, and equipment" summary="Optional" open={kept !== null}>
+          {folded.map(asked)}
+        </FormFold>
+      ) : null}
+      <TextInput
+        {...tie('name')}
+        label="Your name"
+        autoComplete="name"
+        maxLength={60}
+        required
+        defaultValue={kept?.values.name ?? own?.name}
+      />
+      <TextInput
+        {...tie('email')}
+        type="email"
+        label="Email"
+        hint={own ? undefined : 'So we can answer. We’ll email you a link to confirm.'}
+        autoComplete="email"
+        required
+        defaultValue={kept?.values.email ?? own?.email}
+      />
+      <div className="flex flex-wrap items-center gap-x-6 gap-y-3">
+        <SubmitButton>{button}</SubmitButton>
+        <p className="max-w-[26rem] text-fine text-muted">
+          Only organizers read this.{' '}
+          {kind === 'speaker' ? 'They may pass on the topic, but never your name or email address. ' : null}
+          <TextLink href={paths.privacy()}>What we keep, and for how long</TextLink>
+        </p>
+      </div>
+    </form>
+  )
+}
+
+type Tie = { scope: string; name: string; defaultValue: string | undefined; errors: string[] | undefined }
+
+function Asked({ field, tie }: { field: OfferField; tie: Tie }): ReactNode {
+  const { label, hint, long, count, day, tick, optional = false, max } = field
+  if (tick) {
+    const { defaultValue, ...same } = tie
+    return <Checkbox {...same} label={label} hint={hint} defaultChecked={defaultValue !== undefined} />
+  }
+  const shared = { ...tie, label, hint, optional, required: !optional, maxLength: max }
+  if (day) return <TextInput {...shared} type="date" min="1900-01-01" max="2999-12-31" />
+  if (long) return <TextArea {...shared} rows={4} />
+  return <TextInput {...shared} autoComplete="off" {...(count && { inputMode: 'numeric' as const })} />
+}

@@ -1,0 +1,31 @@
+import type { ReactNode } from 'react'
+import { DeskTime } from '#components/desk/desk-time.tsx'
+import type { OfferMessage } from '#lib/people/offers/view'
+
+/** Emails or notes about an offer, each with its author. `children` adds something to each, such as a button. */
+export function OfferMessages({
+  messages,
+  zone,
+  children,
+}: {
+  messages: readonly OfferMessage[]
+  zone: string
+  children?: (message: OfferMessage) => ReactNode
+}): ReactNode {
+  if (messages.length === 0) return null
+  return (
+    <ol className="mb-8 grid gap-6">
+      {messages.map((message) => (
+        <li key={message.id} className="grid gap-2 border-line border-b pb-6">
+          <p className="fact text-muted">
+            <bdi>{message.by ?? 'A deleted account'}</bdi>, <DeskTime at={message.at} zone={zone} />
+          </p>
+          <p dir="auto" className="whitespace-pre-line wrap-anywhere">
+            {message.text}
+          </p>
+          {children?.(message)}
+        </li>
+      ))}
+    </ol>
+  )
+}

@@ -1,0 +1,31 @@
+import type { ReactNode } from 'react'
+import { MailSent } from '#components/people/mail-sent.tsx'
+import { Notice } from '#components/ui/notice.tsx'
+import { paths } from '#lib/paths'
+import type { OfferKind } from '#lib/people/offers/view-forms'
+
+/** Shown after a visitor’s offer, whose email address must be confirmed. Must be the same for every email address. */
+export function OfferSent({
+  kind,
+  side,
+  mailbox,
+}: {
+  kind: OfferKind
+  side: string | undefined
+  mailbox: string | null
+}): ReactNode {
+  return (
+    <MailSent mailbox={mailbox} again={paths.getInvolvedAs(kind, { side })}>
+      Open the link we sent you and confirm. The organizers see your offer once you do.
+    </MailSent>
+  )
+}
+
+/** Shown after a member’s offer, which organizers already see. */
+export function OfferKept(): ReactNode {
+  return (
+    <Notice tone="success" title="Thank you. The organizers have it.">
+      They’ll email you an answer.
+    </Notice>
+  )
+}

@@ -1,0 +1,53 @@
+import type { ReactNode } from 'react'
+import { ActionForm } from '#components/desk/action-form.tsx'
+import { Badge } from '#components/ui/badge.tsx'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { type OfferState, offerStateNames, offerStates } from '#lib/people/offers/view'
+import type { FormAction } from '../../desk/form-state.ts'
+
+const tones = { new: 'now', talking: 'rim', planned: 'yes', done: 'quiet', declined: 'quiet' } as const
+
+export function OfferBadge({ state }: { state: OfferState }): ReactNode {
+  return <Badge tone={tones[state]}>{offerStateNames[state]}</Badge>
+}
+
+/** Moves an offer to any other state with one click. */
+export function OfferStates({ id, state, action }: { id: string; state: OfferState; action: FormAction }): ReactNode {
+  return (
+    <ActionForm action={action} fields={{ id, seenState: state }}>
+      <fieldset className="flex flex-wrap items-center gap-2">
+        <legend className="fact mb-2 text-muted">Move to</legend>
+        {offerStates
+          .filter((each) => each !== state)
+          .map((each) => (
+            <SubmitButton key={each} name="state" value={each} variant="secondary" size="small">
+              {offerStateNames[each]}
+            </SubmitButton>
+          ))}
+      </fieldset>
+    </ActionForm>
+  )
+}
+
+const next: Partial<Record<OfferState, OfferState>> = { new: 'talking', talking: 'planned', planned: 'done' }
+
+/** Moves an offer in the list to its next state. `shown` are the filters of the list, which stay. */
+export function NextState({
+  offer: { id, name, state },
+  shown,
+  action,
+}: {
+  offer: { id: string; name: string; state: OfferState }
+  shown: Record<string, string>
+  action: FormAction
+}): ReactNode {
+  const to = next[state]
+  if (!to) return null
+  return (
+    <ActionForm action={action} fields={{ ...shown, id, state: to, shown: state, seenState: state }}>
+      <SubmitButton variant="secondary" size="small" aria-label={`Move to ${offerStateNames[to]}: ${name}`}>
+        Move to {offerStateNames[to]}
+      </SubmitButton>
+    </ActionForm>
+  )
+}

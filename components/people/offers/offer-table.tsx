@@ -1,0 +1,53 @@
+import { Fragment, type ReactNode } from 'react'
+import { DeskTime } from '#components/desk/desk-time.tsx'
+import { OfferNoun } from '#components/people/offers/offer-said.tsx'
+import { Empty } from '#components/ui/empty.tsx'
+import { Table } from '#components/ui/table.tsx'
+import { TextLink } from '#components/ui/text-link.tsx'
+import { paths } from '#lib/paths'
+import type { ListedOffer } from '#lib/people/offers/view'
+import { inShort } from '#lib/people/offers/view-forms'
+
+export function OfferTable({
+  caption,
+  offers,
+  zone,
+  next,
+}: {
+  caption: string
+  offers: readonly ListedOffer[]
+  zone: string
+  /** The button that moves an offer on. */
+  next: (offer: ListedOffer) => ReactNode
+}): ReactNode {
+  return (
+    <Table
+      caption={caption}
+      empty={<Empty>Nothing here. People can offer help on the “Get involved” page.</Empty>}
+      columns={[
+        { label: 'From' },
+        { label: 'What' },
+        { label: 'Message' },
+        { label: 'When' },
+        { label: 'Next', hideLabel: true },
+      ]}
+      rows={offers.map((offer) => ({
+        key: offer.id,
+        cells: [
+          <span key="from">
+            <TextLink href={paths.organizeOffer(offer.id)} className="font-semibold wrap-anywhere">
+              <bdi>{offer.name}</bdi>
+            </TextLink>
+            <span className="block text-fine wrap-anywhere text-muted">{offer.email}</span>
+          </span>,
+          <OfferNoun key="what" kind={offer.kind} answers={offer.answers} />,
+          <bdi key="says" className="line-clamp-2 max-w-[24rem] wrap-anywhere">
+            {inShort(offer.kind, offer.answers)}
+          </bdi>,
+          <DeskTime key="when" at={offer.confirmedAt} zone={zone} />,
+          <Fragment key="next">{next(offer)}</Fragment>,
+        ],
+      }))}
+    />
+  )
+}

@@ -1,0 +1,25 @@
+import type { ReactNode } from 'react'
+import { Section } from '#components/layout/page.tsx'
+import { TextLink } from '#components/ui/text-link.tsx'
+import { paths } from '#lib/paths'
+import type { ListedOffer } from '#lib/people/offers/view'
+import { inShort } from '#lib/people/offers/view-forms'
+
+/** The offers that are planned for an event. Renders nothing if there are none. */
+export function PlannedOffers({ offers }: { offers: readonly ListedOffer[] }): ReactNode {
+  if (offers.length === 0) return null
+  return (
+    <Section title="Offers for this event">
+      <ul className="grid gap-2">
+        {offers.map(({ id, name, kind, answers }) => (
+          <li key={id} className="wrap-anywhere">
+            <TextLink href={paths.organizeOffer(id)}>
+              <bdi>{name}</bdi>
+            </TextLink>
+            : <bdi>{inShort(kind, answers)}</bdi>
+          </li>
+        ))}
+      </ul>
+    </Section>
+  )
+}

@@ -1,0 +1,69 @@
+import type { ReactNode } from 'react'
+import { ActionForm } from '#components/desk/action-form.tsx'
+import { DeskTime } from '#components/desk/desk-time.tsx'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { TextLink } from '#components/ui/text-link.tsx'
+import { paths } from '#lib/paths'
+import type { MatchedTalk, TalkMatch } from '#lib/people/offers/view'
+import type { FormAction } from '../../desk/form-state.ts'
+
+/** People who want to learn, next to those who can explain. One click writes to both. */
+export function TalkMatches({
+  matches,
+  fields,
+  zone,
+  action,
+}: {
+  matches: readonly TalkMatch[]
+  /** What the page adds to the form. */
+  fields: Record<string, string>
+  zone: string
+  action: FormAction
+}): ReactNode {
+  return (
+    <>
+      <p className="mb-4 text-muted">
+        Each gets an email with the other’s topic, without their name or email address. Replies come to you.
+      </p>
+      <ul className="border-line border-t">
+        {matches.map(({ learn, explain, introducedAt }) => (
+          <li
+            key={`${learn.id} ${explain.id}`}
+            className="flex flex-wrap items-center justify-between gap-x-6 gap-y-3 border-line border-b py-4"
+          >
+            <div className="grid min-w-0 gap-1">
+              <Side talk={learn}>wants to learn</Side>
+              <Side talk={explain}>can explain</Side>
+            </div>
+            {introducedAt ? (
+              <p className="text-fine text-muted">
+                Both got an email, <DeskTime at={introducedAt} zone={zone} />
+              </p>
+            ) : (
+              <ActionForm action={action} fields={{ ...fields, learnId: learn.id, explainId: explain.id }}>
+                <SubmitButton
+                  variant="secondary"
+                  size="small"
+                  aria-label={`Write to both: ${learn.name}, ${explain.name}`}
+                >
+                  Write to both
+                </SubmitButton>
+              </ActionForm>
+            )}
+          </li>
+        ))}
+      </ul>
+    </>
+  )
+}
+
+function Side({ talk: { id, name, topic }, children }: { talk: MatchedTalk; children: string }): ReactNode {
+  return (
+    <p className="wrap-anywhere">
+      <bdi>{name}</bdi> {children}{' '}
+      <TextLink href={paths.organizeOffer(id)}>
+        <bdi>{topic}</bdi>
+      </TextLink>
+    </p>
+  )
+}

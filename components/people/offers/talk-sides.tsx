@@ -1,0 +1,16 @@
+import type { ReactNode } from 'react'
+import { FilterLinks } from '#components/desk/filter-links.tsx'
+import { paths } from '#lib/paths'
+
+/** The choice between offering a talk and asking for one. Plain links, since the forms differ. */
+export function TalkSides({ side }: { side: 'learn' | undefined }): ReactNode {
+  return (
+    <FilterLinks
+      label="What would you like to do?"
+      links={[
+        { label: 'I can explain', href: paths.getInvolvedAs('speaker'), current: !side },
+        { label: 'I want to learn', href: paths.getInvolvedAs('speaker', { side: 'learn' }), current: Boolean(side) },
+      ]}
+    />
+  )
+}

@@ -1,0 +1,74 @@
+'use client'
+
+import { type ReactNode, useActionState } from 'react'
+import { Section } from '#components/layout/page.tsx'
+import { TextInput } from '#components/ui/field.tsx'
+import { FormErrors } from '#components/ui/form-errors.tsx'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { type FormAction, untouched } from '../../desk/form-state.ts'
+
+const places = {
+  topic: {
+    title: 'On “Get involved”',
+    label: 'Topic',
+    hint: 'Everyone can read it on the “Get involved” page, until the talk is planned or closed. Leave names out.',
+  },
+  talk: {
+    title: 'On the event’s page',
+    label: 'Talk',
+    hint: 'Everyone can read it. Ask the speaker before you publish their name.',
+  },
+}
+
+/** Publishes a topic that someone wants to learn about, or a planned talk, or withdraws it. */
+export function TopicForm({
+  id,
+  kind,
+  isOpen,
+  topic,
+  published,
+  action,
+}: {
+  id: string
+  kind: keyof typeof places
+  /** Whether it can be published now. After a refusal, the form stays anyway. */
+  isOpen: boolean
+  topic: string
+  /** The topic as published; null if it is not. */
+  published: string | null
+  action: FormAction
+}): ReactNode {
+  const [{ failure, values }, submit] = useActionState(action, untouched)
+  if (!isOpen && !failure) return null
+  const { title, label, hint } = places[kind]
+  return (
+    <Section title={title}>
+      <form action={submit} className="grid max-w-[36rem] gap-4">
+        <FormErrors failure={failure} scope="topic" />
+        <input type="hidden" name="id" value={id} />
+        <input type="hidden" name="seen" value={published ?? ''} />
+        <TextInput
+          key={published}
+          scope="topic"
+          name="topic"
+          label={label}
+          hint={hint}
+          maxLength={210}
+          autoComplete="off"
+          defaultValue={values.topic ?? published ?? topic}
+          errors={failure?.fields?.topic}
+        />
+        <div className="flex flex-wrap gap-3">
+          <SubmitButton name="intent" value="publish" variant="secondary">
+            {published === null ? `Publish ${kind}` : `Save ${kind}`}
+          </SubmitButton>
+          {published === null ? null : (
+            <SubmitButton name="intent" value="withdraw" variant="secondary">
+              Unpublish
+            </SubmitButton>
+          )}
+        </div>
+      </form>
+    </Section>
+  )
+}

@@ -1,0 +1,87 @@
+'use client'
+
+import { type ReactNode, useActionState } from 'react'
+import { DeskTime } from '#components/desk/desk-time.tsx'
+import { Badge } from '#components/ui/badge.tsx'
+import { Card } from '#components/ui/card.tsx'
+import { TextArea } from '#components/ui/field.tsx'
+import { FormErrors } from '#components/ui/form-errors.tsx'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
+import type { ReportView } from '#lib/people/reports/queries'
+import { type FormAction, untouched } from '../../desk/form-state.ts'
+import { mailtoLink } from '../../ui/mail-halves.ts'
+
+/** A report with the organizers’ note. */
+export function ReportCard({
+  who,
+  report,
+  zone,
+  save,
+}: {
+  /** The id of the signed-in organizer, for the draft. */
+  who: string
+  report: ReportView
+  zone: string
+  save: FormAction
+}): ReactNode {
+  const [state, submit] = useActionState(save, untouched)
+  const typed = state.failure ? state.values : { note: report.note, revision: String(report.revision) }
+  const scope = `report-${report.id}`
+  return (
+    <Card as="article" tone={report.closedAt ? 'faded' : 'plain'} className="grid gap-4">
+      <header className="flex flex-wrap items-baseline justify-between gap-x-6 gap-y-1">
+        <h2 className="heading text-lead">
+          <DeskTime at={report.createdAt} zone={zone} />
+        </h2>
+        <Badge tone={report.closedAt ? 'quiet' : 'rim'}>{report.closedAt ? 'closed' : 'open'}</Badge>
+      </header>
+      <p dir="auto" className="whitespace-pre-wrap wrap-anywhere">
+        {report.what}
+      </p>
+      {report.place ? (
+        <p dir="auto" className="fact text-muted wrap-anywhere">
+          {report.place}
+        </p>
+      ) : null}
+      <p className="text-muted wrap-anywhere">
+        {report.contact ? (
+          <>
+            Reply to <a href={mailtoLink(report.contact)}>{report.contact}</a>
+          </>
+        ) : (
+          'Sent without an email address, so you can’t reply.'
+        )}
+      </p>
+      <form action={submit} className="grid gap-4 border-line border-t pt-4">
+        <UnsavedDraft who={who} name={`report ${report.id}`} answer={state} />
+        <FormErrors failure={state.failure} scope={scope} />
+        <input type="hidden" name="id" value={report.id} />
+        <input key={typed.revision} type="hidden" name="revision" value={typed.revision} readOnly />
+        <TextArea
+          key={`note ${typed.note}`}
+          scope={scope}
+          name="note"
+          label="Note"
+          optional
+          hint="Only organizers see this. Who talked to whom, and what did you decide?"
+          rows={3}
+          defaultValue={typed.note}
+          errors={state.failure?.fields?.note}
+        />
+        <div className="flex flex-wrap gap-3">
+          <SubmitButton name="state" value={report.closedAt ? 'closed' : 'open'} variant="secondary">
+            Save note
+          </SubmitButton>
+          <SubmitButton
+            name="state"
+            value={report.closedAt ? 'open' : 'closed'}
+            variant={report.closedAt ? 'secondary' : 'primary'}
+          >
+            {report.closedAt ? 'Save and reopen' : 'Save and close'}
+          </SubmitButton>
+        </div>
+      </form>
+    </Card>
+  )
+}

@@ -1,0 +1,43 @@
+import type { ReactNode } from 'react'
+import { TextArea, TextInput } from '#components/ui/field.tsx'
+import { FormErrors } from '#components/ui/form-errors.tsx'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { paths } from '#lib/paths'
+import type { Failure } from '#lib/result'
+
+type Draft = { values: Record<string, string>; failure: Failure } | null
+
+/** Reports an incident to the organizers. Name and email address are optional. Works without JavaScript. */
+export function ReportForm({ draft }: { draft: Draft }): ReactNode {
+  const field = (name: string) => ({
+    scope: 'report',
+    name,
+    defaultValue: draft?.values[name],
+    errors: draft?.failure.fields?.[name],
+  })
+  return (
+    <form method="post" action={paths.api.reports()} className="grid gap-5">
+      <FormErrors failure={draft?.failure} scope="report" />
+      <TextArea
+        {...field('what')}
+        label="What happened?"
+        hint="In your own words. You don’t need every detail."
+        rows={7}
+        maxLength={4000}
+        required
+      />
+      <TextInput {...field('place')} label="Where and when" optional maxLength={300} />
+      <TextInput
+        {...field('contact')}
+        type="email"
+        label="Email"
+        optional
+        hint="Leave blank to stay anonymous. Then we can’t ask questions or tell you what we did."
+        autoComplete="email"
+      />
+      <div>
+        <SubmitButton>Send report</SubmitButton>
+      </div>
+    </form>
+  )
+}

@@ -1,0 +1,22 @@
+import type { ReactNode } from 'react'
+import { ActionForm } from '#components/desk/action-form.tsx'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
+import type { FormAction } from '../../desk/form-state.ts'
+
+export function InvitationSwitch({ subscribed, action }: { subscribed: boolean; action: FormAction }): ReactNode {
+  return (
+    <ActionForm
+      key={String(subscribed)}
+      action={action}
+      fields={{ to: subscribed ? 'off' : 'on' }}
+      className="grid justify-items-start gap-4"
+    >
+      <p>
+        {subscribed
+          ? 'On. We email you when we announce a new event.'
+          : 'Off. Want an email when we announce a new event?'}
+      </p>
+      <SubmitButton variant="secondary">{subscribed ? 'Turn off' : 'Invite me to future events'}</SubmitButton>
+    </ActionForm>
+  )
+}

@@ -1,0 +1,47 @@
+import type { ReactNode } from 'react'
+import { FilterLinks } from '#components/desk/filter-links.tsx'
+import { Button } from '#components/ui/button.tsx'
+import { TextInput } from '#components/ui/field.tsx'
+import { paths } from '#lib/paths'
+import { type SubscribersShown, type SubscribersWish, subscribersShown } from '#lib/people/subscriptions/view'
+
+const words: Record<SubscribersShown, string> = { subscribed: 'Subscribed', ended: 'Unsubscribed' }
+
+/** Searches subscribers by part of an email address. A plain form, which works without JavaScript. */
+export function SubscriberSearch({
+  wish: { search, show },
+  counts,
+}: {
+  wish: SubscribersWish
+  counts: Record<SubscribersShown, number>
+}): ReactNode {
+  const links = subscribersShown.map((each) => ({
+    label: words[each],
+    href: paths.organizeSubscribers({ q: search, show: each === 'subscribed' ? '' : each }),
+    current: each === show,
+    count: counts[each],
+  }))
+  return (
+    <>
+      <search>
+        <form method="get" action={paths.organizeSubscribers()} className="mb-6 flex items-end gap-3">
+          {show === 'subscribed' ? null : <input type="hidden" name="show" value={show} />}
+          <div className="min-w-0 max-w-[20rem] flex-1">
+            <TextInput
+              scope="subscribers"
+              name="q"
+              type="search"
+              label="Email address"
+              defaultValue={search}
+              maxLength={100}
+            />
+          </div>
+          <Button type="submit" variant="secondary">
+            Find
+          </Button>
+        </form>
+      </search>
+      <FilterLinks label="Show" links={links} />
+    </>
+  )
+}

@@ -1,0 +1,84 @@
+import type { ReactNode } from 'react'
+import { ActionForm } from '#components/desk/action-form.tsx'
+import { DeskTime } from '#components/desk/desk-time.tsx'
+import { ConfirmButton } from '#components/ui/confirm-button.tsx'
+import { Empty } from '#components/ui/empty.tsx'
+import { Table } from '#components/ui/table.tsx'
+import { type Subscriber, type SubscribersWish, sourceLabel } from '#lib/people/subscriptions/view'
+import type { FormAction } from '../../desk/form-state.ts'
+
+/** Subscribers with their proof of consent: when, in which form, and from which IP address. */
+export function SubscriberTable({
+  subscribers,
+  wish: { search, show },
+  found,
+  zone,
+  remove,
+}: {
+  subscribers: readonly Subscriber[]
+  wish: SubscribersWish
+  found: number
+  zone: string
+  remove: FormAction
+}): ReactNode {
+  const ended = show === 'ended'
+  const people = `${found} ${ended ? 'unsubscribed' : found === 1 ? 'subscriber' : 'subscribers'}`
+  const nobody = ended
+    ? 'No one has unsubscribed.'
+    : 'No subscribers yet. Import your list, or share your site: the form is at the end of every page.'
+  return (
+    <Table
+      caption={search ? `${people} with “${search}”` : people}
+      showCaption={found > 0}
+      empty={<Empty>{search ? 'No email address matches.' : nobody}</Empty>}
+      columns={[
+        { label: 'Email' },
+        { label: 'Confirmed' },
+        { label: 'Signed up on' },
+        ...(ended ? [{ label: 'Ended' }] : []),
+        { label: 'Remove', hideLabel: true },
+      ]}
+      rows={subscribers.map((one) => ({
+        key: one.id,
+        cells: [
+          <span key="email" className="inline-block font-semibold wrap-anywhere md:min-w-[12rem]">
+            {one.email}
+            {one.name ? <bdi className="block w-fit text-fine font-normal text-muted">{one.name}</bdi> : null}
+          </span>,
+          <span key="confirmed">
+            <DeskTime at={one.confirmedAt} zone={zone} />
+            {one.confirmedFrom ? (
+              <span className="block text-fine text-muted wrap-anywhere">from {one.confirmedFrom}</span>
+            ) : null}
+          </span>,
+          <span key="source">
+            {sourceLabel(one.source)}
+            {one.importedFrom ? (
+              <span className="block text-fine text-muted wrap-anywhere">{one.importedFrom}</span>
+            ) : null}
+          </span>,
+          ...(one.endedAt
+            ? [
+                <span key="ended">
+                  <DeskTime at={one.endedAt} zone={zone} />
+                  {one.undeliverable ? <span className="block text-fine text-muted">Email bounced</span> : null}
+                </span>,
+              ]
+            : []),
+          <ActionForm key="remove" action={remove} fields={{ id: one.id }} className="grid justify-items-start gap-2">
+            <ConfirmButton
+              variant="quiet"
+              size="small"
+              question="Remove this subscriber?"
+              text={`This deletes ${one.email} and the record that they agreed. They get no emails about new events unless they sign up again.`}
+              yes="Remove"
+            >
+              Remove
+              <span className="sr-only">: {one.email}</span>
+            </ConfirmButton>
+          </ActionForm>,
+        ],
+      }))}
+    />
+  )
+}

@@ -1,0 +1,68 @@
+import type { ReactNode } from 'react'
+import { ButtonLink } from '#components/ui/button.tsx'
+import { Card } from '#components/ui/card.tsx'
+import { FormErrors } from '#components/ui/form-errors.tsx'
+import { Notice } from '#components/ui/notice.tsx'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { paths } from '#lib/paths'
+import type { UnsubscribeLink } from '#lib/people/subscriptions/queries'
+import type { Failure } from '#lib/result'
+
+/** The buttons Unsubscribe and Undo. Plain forms, which work without JavaScript. */
+export function UnsubscribeCard({
+  token,
+  link,
+  failure,
+}: {
+  token: string
+  link: UnsubscribeLink
+  failure: Failure | undefined
+}): ReactNode {
+  return (
+    <Card as="section" className="grid gap-5">
+      <FormErrors failure={failure} />
+      {link.state === 'subscribed' ? (
+        <Act token={token} action="unsubscribe" label="Unsubscribe">
+          <p>
+            We email <strong className="wrap-anywhere">{link.email}</strong> when we announce an event. Want us to stop?
+          </p>
+        </Act>
+      ) : (
+        <>
+          <Notice tone="success" title="You’re unsubscribed.">
+            We won’t email you about new events. Emails about your own RSVPs still reach you.
+          </Notice>
+          {link.state === 'ended' && link.undo ? (
+            <Act token={token} action="undo" label="Undo" />
+          ) : (
+            <ButtonLink href={paths.subscribe()} variant="secondary" wide>
+              Sign up again
+            </ButtonLink>
+          )}
+        </>
+      )}
+    </Card>
+  )
+}
+
+function Act({
+  token,
+  action,
+  label,
+  children,
+}: {
+  token: string
+  action: 'unsubscribe' | 'undo'
+  label: string
+  children?: ReactNode
+}): ReactNode {
+  return (
+    <form method="post" action={paths.api.subscription(token)} className="grid gap-5">
+      <input type="hidden" name="action" value={action} />
+      {children}
+      <SubmitButton wide variant={action === 'undo' ? 'secondary' : 'primary'}>
+        {label}
+      </SubmitButton>
+    </form>
+  )
+}

@@ -1,0 +1,176 @@
+import { z } from 'zod'
+import { operation } from '../http/handler/operation.ts'
+import { rsvpStates } from './guests/rules.ts'
+import { wantedCounts } from './roles/schema.ts'
+import { eventModes, seatModes } from './schema.ts'
+import { eventEditBody, eventParams, eventStatusBody, guestActionBody, newEventBody } from './schema-organizers.ts'
+
+const count = z.int().min(0)
+const organizers = { 403: ['organizers-only'] } as const
+
+const written = z.strictObject({
+  id: z.uuid(),
+  slug: z.string(),
+  status: z.enum(['draft', 'published', 'cancelled']),
+  revision: count,
+  title: z.string(),
+  summary: z.string(),
+  date: z.string(),
+  startTime: z.string().optional(),
+  endTime: z.string().optional(),
+  timeZone: z.string(),
+  mode: z.enum(eventModes),
+  place: z.string().optional(),
+  joinUrl: z.string().optional(),
+  joinDetails: z.string().optional(),
+  capacity: count.optional(),
+  separateSeats: z.boolean().optional(),
+  onlineSeats: count.optional(),
+  plusOnes: count.optional(),
+  rsvpHours: count.optional(),
+  approves: z.boolean().optional(),
+  questions: z.string().optional(),
+  ...wantedCounts,
+  links: z.string(),
+  cancelReason: z.string().optional(),
+})
+
+const example = {
+  title: 'An hour by API',
+  summary: 'One hour, no agenda.',
+  date: '2099-01-08',
+  startTime: '18:00',
+  endTime: '19:00',
+  timeZone: 'America/Los_Angeles',
+  mode: 'hybrid',
+  place: 'Room 5, 12 Main Street',
+  joinUrl: 'https://meet.example.org/coffee-chat',
+  joinDetails: 'Passcode: mocha',
+  capacity: 20,
+  links: 'Agenda https://example.org/agenda',
+}
+
+export const createEvent = operation({
+  method: 'POST',
+  path: '/api/organize/events',
+  tag: 'organizing',
+  summary:
+    'Creates an event as a draft. Start and end are local times in `timeZone`, the site’s unless set. A past event needs only `title` and `date`. `questions` has one per line, such as `Lunch? Yes | No` or `Size :: S | M [required]`. `links` has one link per line. In a copy, `copyOf` is the id of the event whose cover picture it gets.',
+  byToken: true,
+  body: newEventBody,
+  examples: [example],
+  answers: { 200: z.strictObject({ id: z.uuid(), slug: z.string() }) },
+  refusals: { ...organizers, 429: ['too-many'] },
+})
+
+export const readWrittenEvent = operation({
+  method: 'GET',
+  path: '/api/organize/events/{eventId}',
+  tag: 'organizing',
+  summary: 'Returns an event with the fields of an edit, including the link to join.',
+  byToken: true,
+  params: eventParams,
+  answers: { 200: written },
+  refusals: { ...organizers, 404: ['no-such-event'] },
+})
+
+export const editEvent = operation({
+  method: 'POST',
+  path: '/api/organize/events/{eventId}',
+  tag: 'organizing',
+  summary:
+    'Replaces the fields of an event. Send the `revision` that you read. Guests and people with a role get an email with your `note` if the title, time or place changes, unless `emailGuests` is false. Their personal link follows a new link to join. A new `place` keeps directions and door code only with `samePlace`. A new start makes scheduled messages drafts. A new date or title changes the `slug`.',
+  byToken: true,
+  params: eventParams,
+  body: eventEditBody,
+  examples: [{ ...example, revision: 0 }],
+  answers: { 200: z.null() },
+  refusals: { ...organizers, 404: ['no-such-event'], 409: ['edited-meanwhile'], 429: ['too-many'] },
+})
+
+export const changeEventStatus = operation({
+  method: 'POST',
+  path: '/api/organize/events/{eventId}/status',
+  tag: 'organizing',
+  summary:
+    'Publishes an event, makes it a draft again, cancels it, restores a canceled one, or deletes a draft. Canceling emails the `reason` to everyone with an RSVP or a role, unless `emailGuests` is false. Scheduled messages of an event that is canceled or unpublished become drafts.',
+  byToken: true,
+  params: eventParams,
+  body: eventStatusBody,
+  examples: [
+    { action: 'publish' },
+    { action: 'unpublish' },
+    { action: 'cancel', reason: 'The speaker is ill.' },
+    { action: 'restore' },
+    { action: 'delete' },
+  ],
+  answers: { 200: z.null() },
+  refusals: {
+    ...organizers,
+    404: ['no-such-event'],
+    409: ['event-draft', 'event-cancelled', 'event-over', 'people-come', 'not-a-draft'],
+    429: ['too-many'],
+  },
+})
+
+export const listEventGuests = operation({
+  method: 'GET',
+  path: '/api/organize/events/{eventId}/guests',
+  tag: 'organizing',
+  summary: 'Lists the RSVPs to an event: guests with a seat, then the waitlist in order, then cancellations.',
+  byToken: true,
+  params: eventParams,
+  answers: {
+    200: z.strictObject({
+      guests: z.array(
+        z.strictObject({
+          personId: z.uuid(),
+          name: z.string(),
+          /** Null for the event's moderators: only organizers see it. */
+          email: z.string().nullable(),
+          status: z.enum(['going', 'waitlisted', 'cancelled']),
+          state: z.enum(rsvpStates),
+          /** How they join, if the event has separate seats. */
+          mode: z.enum(seatModes).nullable(),
+          /** The other of these, if they have a seat and wait to switch. */
+          wanted: z.enum(seatModes).nullable(),
+          plusOnes: count,
+          answers: z.array(z.strictObject({ question: z.string(), answer: z.string() })),
+          /** Whether an organizer still has to approve them. Their status is `waitlisted` until then. */
+          awaitsApproval: z.boolean(),
+          /** Until when they can accept the seat that they wait for. */
+          offeredUntil: z.iso.datetime().nullable(),
+        }),
+      ),
+    }),
+  },
+  refusals: { 401: ['sign-in-first'], ...organizers, 404: ['no-such-event'] },
+})
+
+export const changeEventGuests = operation({
+  method: 'POST',
+  path: '/api/organize/events/{eventId}/guests',
+  tag: 'organizing',
+  summary:
+    'Adds a guest, or approves one who waits for that. They get a seat, or a place on the waitlist if the event is full. Gives someone on the waitlist a free seat. Or removes a guest, and their seat goes to the waitlist; someone who waits for approval is declined. Each emails the guest, a removal with your `reason` if you give one.',
+  byToken: true,
+  params: eventParams,
+  body: guestActionBody,
+  examples: [
+    { action: 'add', name: 'Ana', email: 'a-guest-by-api@example.org' },
+    { action: 'remove', personId: '4f9d8f52-0a4c-4a3e-9d43-6a2b8f6f1c11' },
+  ],
+  answers: {
+    200: z.strictObject({
+      personId: z.uuid(),
+      status: z.enum(['going', 'waitlisted', 'cancelled']),
+      state: z.enum(rsvpStates),
+    }),
+  },
+  refusals: {
+    403: ['organizers-only', 'removed'],
+    404: ['no-such-event'],
+    409: ['event-cancelled', 'event-over', 'event-full'],
+    429: ['too-many', 'too-many-changes'],
+  },
+})

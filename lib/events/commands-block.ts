@@ -1,0 +1,72 @@
+import { type Actor, isOrganizer } from '../auth/actor.ts'
+import { recordAct } from '../auth/audit.ts'
+import { clockTimestamp, type Tx, transaction } from '../db/client.ts'
+import { judgeRoleChange, noSuchPerson } from '../people/rules.ts'
+import { deleteSessions, lockOrganizers, lockPerson, setRemoved } from '../people/store.ts'
+import { deleteSubscriptionsOf } from '../people/subscriptions/store.ts'
+import { notify } from '../realtime/port.ts'
+import { fail, ok, organizersOnly, type Result } from '../result.ts'
+import { takeInvitations } from './moderators/store.ts'
+import { freeRoles } from './roles/commands-give-back.ts'
+import { cancelLocked } from './rsvp/commands.ts'
+import { listExpectedAt } from './seats/store-rsvps.ts'
+import { removeRegularEverywhere } from './series/store-regulars.ts'
+import * as store from './store.ts'
+
+/**
+ * Blocks a person. Ends their sessions and open streams, cancels their RSVPs to upcoming events, and removes their
+ * subscription and their roles, also over boards. What they wrote stays. Idempotent. Organizers can block neither themselves
+ * nor the last organizer.
+ */
+export async function blockPerson(actor: Actor, personId: string): Promise<Result<null>> {
+  if (!isOrganizer(actor)) return organizersOnly('block people')
+  if (actor.id === personId) return fail('conflict', 'not-yourself', 'You can’t block yourself. Ask another organizer.')
+  return transaction(async (tx) => {
+    const organizers = await lockOrganizers(tx)
+    if (!organizers.includes(actor.id)) return organizersOnly('block people')
+    const person = await lockPerson(tx, personId)
+    if (!person) return noSuchPerson()
+    if (person.removedAt) return ok(null)
+    const verdict = judgeRoleChange(organizers, { personId, role: 'member' })
+    if (!verdict.ok) return verdict
+    await setRemoved(tx, personId, await clockTimestamp(tx))
+    await deleteSessions(tx, personId)
+    await deleteSubscriptionsOf(tx, [person.email])
+    await freeSeatsOf(tx, personId, person.email)
+    await freeRoles(tx, person, { notOverAt: await clockTimestamp(tx) })
+    await removeRegularEverywhere(tx, personId)
+    const moderated = await store.removeModeratorEverywhere(tx, personId)
+    for (const eventId of new Set([...moderated, ...(await takeInvitations(tx, person.email))]))
+      await recordAct(tx, actor, {
+        act: 'moderator-released',
+        subject: 'event',
+        subjectId: eventId,
+        detail: { personId },
+      })
+    await notify(tx, 'quorum_person', personId)
+    await recordAct(tx, actor, { act: 'person-removed', subject: 'person', subjectId: personId })
+    return ok(null)
+  })
+}
+
+/** Unblocks a person, as a member without moderator roles. Their canceled RSVPs stay canceled. Idempotent. */
+export async function reinstatePerson(actor: Actor, personId: string): Promise<Result<null>> {
+  if (!isOrganizer(actor)) return organizersOnly('block people')
+  return transaction(async (tx) => {
+    const person = await lockPerson(tx, personId)
+    if (!person) return noSuchPerson()
+    if (!person.removedAt) return ok(null)
+    await setRemoved(tx, personId, null)
+    await recordAct(tx, actor, { act: 'person-reinstated', subject: 'person', subjectId: personId })
+    return ok(null)
+  })
+}
+
+/** Cancels a person's RSVPs to events that are not over. Locks the events in id order, to avoid deadlocks. */
+async function freeSeatsOf(tx: Tx, personId: string, to: string): Promise<void> {
+  for (const eventId of await listExpectedAt(tx, personId)) {
+    const seats = await store.lockSeats(tx, eventId)
+    const rsvp = seats && (await store.findRsvp(tx, eventId, personId))
+    if (rsvp) await cancelLocked(tx, seats, rsvp, to, { byDesk: true })
+  }
+}

@@ -1,0 +1,49 @@
+import type { Actor } from '../auth/actor.ts'
+import { ok, organizersOnly, type Result } from '../result.ts'
+import { getAllGuests } from './guests/queries.ts'
+import type { DeskGuest } from './guests/view.ts'
+import { mayEditEvents } from './policy.ts'
+import { noSuchEvent } from './rules.ts'
+import { findEvent } from './store.ts'
+import { type WrittenEvent, writtenEvent } from './view-api.ts'
+
+/** An event for the API, with the field names of an edit. For organizers. */
+export async function getWrittenEvent(actor: Actor, id: string): Promise<Result<WrittenEvent>> {
+  if (!mayEditEvents(actor)) return organizersOnly('manage events')
+  const event = await findEvent(id)
+  return event ? ok(writtenEvent(event)) : noSuchEvent()
+}
+
+type ListedGuest = Omit<
+  DeskGuest,
+  'id' | 'askedAt' | 'cameAt' | 'cameOnline' | 'stillComing' | 'heldTopics' | 'offeredUntil'
+> & {
+  awaitsApproval: boolean
+  personId: string
+  offeredUntil: string | null
+}
+
+/** The guest list for the API. For organizers, and without email addresses for the event's moderators. */
+export async function getGuestList(actor: Actor, id: string): Promise<Result<{ guests: ListedGuest[] }>> {
+  const all = await getAllGuests(actor, id)
+  if (!all.ok) return all
+  return ok({
+    guests: all.value.guests.map(
+      ({
+        id: personId,
+        askedAt: _asked,
+        cameAt: _came,
+        cameOnline: _online,
+        stillComing: _stillComing,
+        heldTopics: _topics,
+        offeredUntil,
+        ...guest
+      }) => ({
+        personId,
+        ...guest,
+        awaitsApproval: guest.state === 'to-approve',
+        offeredUntil: offeredUntil?.toISOString() ?? null,
+      }),
+    ),
+  })
+}

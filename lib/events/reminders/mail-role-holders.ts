@@ -1,0 +1,47 @@
+import { visitor } from '../../auth/actor.ts'
+import { env } from '../../env.ts'
+import type { MailTemplates } from '../../mail/kinds.ts'
+import { layMail, type MailBlock } from '../../mail/layout.ts'
+import { paths } from '../../paths.ts'
+import { getSite } from '../../site/queries.ts'
+import { aboutEvent, subjectOf } from '../mail-parts.ts'
+import { doingWords } from '../roles/view.ts'
+import { joinLink } from '../rules.ts'
+import { wayThere } from '../venue/mail.ts'
+import { isReminderDue } from './rules.ts'
+import { findRoleHolder } from './store-role-holders.ts'
+
+/** The reminders of a role, for people who have no seat. Not sent if the event was moved or canceled meanwhile. */
+export const roleHolderMails: Pick<MailTemplates, 'role-reminder'> = {
+  'role-reminder': async ({ eventId, reminder }, to) => {
+    const found = await findRoleHolder(eventId, to)
+    if (found?.event.status !== 'published' || !isReminderDue(reminder, found.event.startsAt, new Date())) return null
+    const { event, roles, invited } = found
+    const site = await getSite(visitor)
+    const url = env().siteUrl
+    // Moderators need no seat. They get here what guests get with theirs.
+    const moderates = roles.includes('moderator') && !invited
+    const next: MailBlock[] = moderates
+      ? [...(await wayThere(event)), { link: { label: 'Open the board', url: url + paths.board(event.slug) } }]
+      : invited
+        ? [
+            { text: 'Sign in with this email address, so you can run its board.' },
+            { link: { label: 'Sign in to moderate', url: url + paths.signIn(paths.board(event.slug)) } },
+          ]
+        : [
+            { text: 'You don’t have a seat yet. Save one, so you get the details.' },
+            { link: { label: 'Save a seat', url: url + paths.event(event.slug) } },
+          ]
+    return layMail(
+      subjectOf(reminder === 'hour' ? 'Starting soon' : 'Coming up', event),
+      site,
+      [
+        { text: `You’re ${doingWords(roles)} at this event. Thank you!` },
+        aboutEvent(event, site, moderates && joinLink(event)),
+        ...next,
+        { small: 'Can’t do it? Reply to this email, so we can ask someone else.' },
+      ],
+      'You got this email because of your role at this event.',
+    )
+  },
+}

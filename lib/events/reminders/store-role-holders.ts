@@ -1,0 +1,52 @@
+import { db, type Tx } from '../../db/client.ts'
+import type { Event } from '../../db/generated/client.ts'
+import type { EventRole } from '../roles/rules.ts'
+import { rolesOf } from '../roles/store.ts'
+import { freshSeat, newDate, type Reminder, reminderTimes } from './rules.ts'
+import { isDue, ms } from './store.ts'
+
+/** Someone with a role at an event but no seat, who gets a reminder now. */
+export type Reminded = { eventId: string; startsAt: Date; email: string }
+
+/**
+ * Finds people with a role but no seat who need a reminder now, also moderators who were invited and have not signed in yet. The
+ * outbox tells who got one, or has just heard of their role. Until the emails are written, other workers wait.
+ */
+export async function claimRoleReminders(tx: Tx, reminder: Reminder, limit: number): Promise<Reminded[]> {
+  await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtextextended('remind-helpers', 0))`
+  return tx.$queryRaw<Reminded[]>`
+    SELECT e."id" AS "eventId", e."startsAt", h."email" FROM "Event" e JOIN (
+        SELECT r."eventId", p."email" FROM (
+            SELECT "eventId", "personId" FROM "EventModerator"
+            UNION SELECT "eventId", "personId" FROM "EventRole" WHERE "role" <> 'moderator') r
+          JOIN "Person" p ON p."id" = r."personId" AND p."removedAt" IS NULL
+        UNION SELECT "eventId", "email" FROM "ModeratorInvitation") h ON h."eventId" = e."id"
+     WHERE ${isDue(reminder)}
+       AND NOT EXISTS (
+         SELECT 1 FROM "Rsvp" r JOIN "Person" p ON p."id" = r."personId"
+          WHERE r."eventId" = e."id" AND r."status" = 'going' AND p."email" = h."email")
+       AND NOT EXISTS (
+         SELECT 1 FROM "OutgoingMail" m
+          WHERE m."recipient" = h."email" AND m."payload"->>'eventId' = e."id"::text AND m."droppedAt" IS NULL
+            AND CASE m."kind" WHEN 'role-reminder' THEN m."payload"->>'reminder' = ${reminder}
+                AND (m."payload"->>'startsAt')::timestamptz > e."startsAt" - ${ms(newDate[reminder])}
+              ELSE m."kind" IN ('event-role-assigned', 'moderator-chosen')
+                AND m."createdAt" > e."startsAt" - ${ms(reminderTimes[reminder].from + freshSeat[reminder])} END)
+     ORDER BY e."id", h."email" LIMIT ${limit}`
+}
+
+/** An event and what the person with this address does there. Null if they have no role, or a seat: guests get other reminders. */
+export async function findRoleHolder(
+  eventId: string,
+  email: string,
+): Promise<{ event: Event; roles: EventRole[]; invited: boolean } | null> {
+  const event = await db().event.findUnique({ where: { id: eventId }, include: { invited: { where: { email } } } })
+  if (!event) return null
+  const seat = { where: { eventId, status: 'going' as const }, select: { id: true } }
+  const person = await db().person.findUnique({ where: { email }, select: { id: true, removedAt: true, rsvps: seat } })
+  if (person?.removedAt || (person?.rsvps.length ?? 0) > 0) return null
+  const roles = person ? await rolesOf(eventId, person.id) : []
+  const invited = event.invited.length > 0
+  if (roles.length > 0) return { event, roles, invited: false }
+  return invited ? { event, roles: ['moderator'], invited } : null
+}

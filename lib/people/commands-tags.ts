@@ -1,0 +1,33 @@
+import { type Actor, isOrganizer } from '../auth/actor.ts'
+import { recordAct } from '../auth/audit.ts'
+import { transaction } from '../db/client.ts'
+import { fail, ok, organizersOnly, type Result } from '../result.ts'
+import { noSuchPerson } from './rules.ts'
+import { lockPerson } from './store.ts'
+import { saveTags } from './store-organizers.ts'
+
+/**
+ * Replaces a person’s tags, by which organizers find people and choose who gets a message. Idempotent.
+ * @param change.seen - the tags that it replaces, joined by commas. Refuses if they have changed since.
+ */
+export async function setTags(
+  actor: Actor,
+  change: { personId: string; tags: string[]; seen?: string },
+): Promise<Result<null>> {
+  if (!isOrganizer(actor)) return organizersOnly('give people tags')
+  const { personId, tags, seen = '' } = change
+  return transaction(async (tx) => {
+    const person = await lockPerson(tx, personId)
+    if (!person) return noSuchPerson()
+    if (person.tags.join() === tags.join()) return ok(null)
+    if (person.tags.join() !== seen)
+      return fail(
+        'conflict',
+        'edited-meanwhile',
+        'Someone else just changed these tags. Saving again replaces theirs with yours.',
+      )
+    await saveTags(tx, personId, tags)
+    await recordAct(tx, actor, { act: 'person-tagged', subject: 'person', subjectId: personId })
+    return ok(null)
+  })
+}

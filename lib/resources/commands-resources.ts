@@ -1,0 +1,118 @@
+import type { Actor } from '../auth/actor.ts'
+import { recordAct } from '../auth/audit.ts'
+import { type Tx, transaction } from '../db/client.ts'
+import { isId, newId } from '../ids.ts'
+import { fail, ok, type Result } from '../result.ts'
+import { notYours } from './commands-entries.ts'
+import { findResourceByUrl, mergeMentions, urlKeys } from './mentions/store.ts'
+import { mayEditLibrary } from './policy.ts'
+import { mergedFields } from './rules-merge.ts'
+import type { ResourceInput } from './schema.ts'
+import * as store from './store.ts'
+import { resourceSlug } from './store-batch.ts'
+import { deleteSuggestionsAt } from './suggestions/store.ts'
+
+export const noSuchResource = () => fail('not-found', 'no-such-resource', 'We can’t find that in the library.')
+const editedMeanwhile = () =>
+  fail(
+    'conflict',
+    'edited-meanwhile',
+    'Someone else just saved this resource. Check the marked fields: saving again replaces theirs with yours.',
+  )
+
+/** The columns for what a form says. */
+export const resourceRow = ({ url, author, year, ...rest }: ResourceInput) => ({
+  ...rest,
+  url: url ?? null,
+  author: author ?? null,
+  year: year ?? null,
+})
+
+/** Locks the library until commit, so that no one else adds the URL. Refuses if it leads to a resource other than `ownId`. */
+export async function claimAddress(tx: Tx, url: string, ownId?: string): Promise<Result<null>> {
+  await store.lockLibrary(tx)
+  const found = await findResourceByUrl(tx, url)
+  if (!found || found.id === ownId) return ok(null)
+  const message = `That’s already in the library, as “${found.title}”.`
+  return fail('conflict', 'already-in-library', message, { fields: { url: [message] } })
+}
+
+/** Adds a resource, unless its URL is in the library. That settles a member's suggestion of the same URL. */
+export async function addResource(actor: Actor, input: ResourceInput): Promise<Result<{ id: string; slug: string }>> {
+  if (!mayEditLibrary(actor)) return notYours()
+  return transaction(async (tx) => {
+    if (input.url) {
+      const claimed = await claimAddress(tx, input.url)
+      if (!claimed.ok) return claimed
+      await deleteSuggestionsAt(tx, input.url)
+    }
+    const wanted = resourceSlug(input.title)
+    for (let number = 1; ; number++) {
+      const id = newId()
+      const slug = number === 1 ? wanted : `${wanted}-${number}`
+      if (!(await store.addResource(tx, { id, slug, ...resourceRow(input) }))) continue
+      await recordAct(tx, actor, { act: 'resource-added', subject: 'library', subjectId: id })
+      return ok({ id, slug })
+    }
+  })
+}
+
+/** Changes a resource, unless it was changed since `revision`, or its new URL is that of another one. */
+export async function editResource(
+  actor: Actor,
+  id: string,
+  input: ResourceInput,
+  revision = 0,
+): Promise<Result<null>> {
+  if (!mayEditLibrary(actor)) return notYours()
+  if (!isId(id)) return noSuchResource()
+  return transaction(async (tx) => {
+    const before = await store.readResource(tx, id)
+    if (!before) return noSuchResource()
+    // Earlier releases allowed the same URL twice, and such resources stay editable.
+    const [key, keyBefore] = await urlKeys(tx, [input.url ?? '', before.url ?? ''])
+    const claimed = input.url && key !== keyBefore ? await claimAddress(tx, input.url, id) : ok(null)
+    if (!claimed.ok) return claimed
+    if (!(await store.updateResource(tx, id, revision, resourceRow(input)))) return editedMeanwhile()
+    await recordAct(tx, actor, { act: 'resource-edited', subject: 'library', subjectId: id })
+    return ok(null)
+  })
+}
+
+/** Makes one resource of two. The page, URLs and mentions of `id` lead to `intoId` from then on. */
+export async function mergeResource(actor: Actor, id: string, intoId: string): Promise<Result<null>> {
+  if (!mayEditLibrary(actor)) return notYours()
+  if (!isId(id) || !isId(intoId)) return noSuchResource()
+  return transaction(async (tx) => {
+    await store.lockLibrary(tx)
+    const [from, into] = [await store.readResource(tx, id), await store.readResource(tx, intoId)]
+    if (!from || !into) return noSuchResource()
+    if (from.id === into.id) return fail('conflict', 'same-resource', 'Choose another resource to merge this into.')
+    await mergeMentions(tx, from.id, into.id)
+    await store.removeResource(tx, from.id)
+    await store.updateResource(tx, into.id, into.revision, mergedFields(from, into))
+    await recordAct(tx, actor, { act: 'resource-merged', subject: 'library', subjectId: into.id })
+    return ok(null)
+  })
+}
+
+/** Dismisses a suggested URL. Boards and notes don't suggest it again. Idempotent. */
+export async function declineAddress(actor: Actor, url: string): Promise<Result<null>> {
+  if (!mayEditLibrary(actor)) return notYours()
+  return transaction(async (tx) => {
+    const changes = [await deleteSuggestionsAt(tx, url), await store.declineAddress(tx, url)]
+    if (changes.includes(true)) await recordAct(tx, actor, { act: 'address-declined', subject: 'library' })
+    return ok(null)
+  })
+}
+
+/** Deletes a resource. Idempotent. */
+export async function removeResource(actor: Actor, id: string): Promise<Result<null>> {
+  if (!mayEditLibrary(actor)) return notYours()
+  if (!isId(id)) return noSuchResource()
+  return transaction(async (tx) => {
+    if (await store.removeResource(tx, id))
+      await recordAct(tx, actor, { act: 'resource-removed', subject: 'library', subjectId: id })
+    return ok(null)
+  })
+}
