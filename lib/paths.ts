@@ -31,6 +31,9 @@ export function tagSlug(name: string): string {
   return name.replace(/[ /-]+/g, '-').replace(/[A-Z]+/g, (capitals) => capitals.toLowerCase())
 }
 
+/** Browsers resolve `.` and `..` in a path, even if encoded. These tags get a trailing space, which the lookup trims. */
+const tagPart = (name: string) => part(tagSlug(name).replace(/^\.\.?$/, '$& '))
+
 /** A parameter of a page's path, which Next does not decode. Empty if it is malformed. */
 export function decodedPart(text: string): string {
   try {
@@ -79,13 +82,13 @@ export const paths = {
   notesPicture: (slug: string) => `/notes/${part(slug)}/picture.png`,
   resources: (kind?: string, list: LibraryList = {}) => `/resources${libraryQuery({ ...list, kind })}`,
   tags: (page = 1) => `/tags${query({ page })}`,
-  tag: (name: string) => `/tags/${part(tagSlug(name))}`,
+  tag: (name: string) => `/tags/${tagPart(name)}`,
   suggest: (url?: string) => `/suggest${query({ url })}`,
   entry: (slug: string) => `/resources/${part(slug)}`,
   organizeLibrary: (list: LibraryList = {}) => `/organize/library${libraryQuery(list)}`,
   organizeSuggestions: () => '/organize/library/suggestions',
   organizeDeadLinks: (page = 1) => `/organize/library/dead-links${query({ page })}`,
-  organizeTag: (name: string) => `/organize/library/tags/${part(tagSlug(name))}`,
+  organizeTag: (name: string) => `/organize/library/tags/${tagPart(name)}`,
   organizeEntry: (id: string) => `/organize/library/entries/${part(id)}`,
   organizeResource: (id: string) => `/organize/library/resources/${part(id)}`,
   organizeNewResource: (url: string, title?: string) => `/organize/library/resources/new${query({ url, title })}`,

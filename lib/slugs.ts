@@ -1,11 +1,57 @@
 import { slugify } from 'transliteration'
+import { z } from 'zod'
 
 /**
- * A URL slug from a title in any script: "Zürich Café Größe" becomes `zurich-cafe-grosse`. Empty if the title has
- * neither letters nor digits.
+ * Lowercase ASCII letters and digits, joined by single hyphens: "Zürich Café 2.0" becomes `zurich-cafe-2-0`. Safe in URLs,
+ * headers and file names. Empty if the text has neither letters nor digits.
  */
-export function slugFrom(title: string, max: number): string {
+export function slugFrom(text: string, max: number): string {
   // In lower case first, because the library drops some capitals, such as ẞ.
-  const words = slugify(title.toLowerCase().normalize('NFC').replace(/['’]/g, ''))
-  return words.length <= max ? words : words.slice(0, max).replace(/(?<!-)-+$/, '')
+  const plain = text.slice(0, 1000).normalize('NFKC').toLowerCase().replace(/['’]/g, '')
+  const words = slugify(plain).match(/[a-z\d]+/g) ?? []
+  return words.join('-').slice(0, max).replace(/-$/, '')
 }
+
+/** The slug of an event and its notes. */
+export function eventSlugOf({ date, title }: { date: string; title: string }): string {
+  return [date, slugFrom(title, 50)].filter(Boolean).join('-')
+}
+
+/** The slug of a library page or resource. */
+export const librarySlugOf = (title: string): string => slugFrom(title, 80) || 'entry'
+
+/** The slug of a topic within its notes. */
+export const topicSlugOf = (title: string): string => slugFrom(title, 60) || 'topic'
+
+/** The slug to try at this attempt, from 1: `tea`, `tea-2`, `tea-3`. */
+export const numberedSlug = (wanted: string, attempt: number): string =>
+  attempt === 1 ? wanted : `${wanted}-${attempt}`
+
+/** A function that hands out each slug once: the wanted one, or the same with a number. */
+export function slugDispenser(isTaken: (slug: string) => boolean): (wanted: string) => string {
+  const given = new Set<string>()
+  // Resumes at the last attempt, so that many equal titles take linear time.
+  const attempts = new Map<string, number>()
+  return (wanted) => {
+    for (let attempt = attempts.get(wanted) ?? 1; ; attempt++) {
+      const slug = numberedSlug(wanted, attempt)
+      if (given.has(slug) || isTaken(slug)) continue
+      attempts.set(wanted, attempt)
+      given.add(slug)
+      return slug
+    }
+  }
+}
+
+/**
+ * A slug in a request or an export: any one segment of a path. Earlier releases also stored periods, `_`, `~` and letters of
+ * any script, so only a lookup can tell whether a slug exists.
+ */
+export const storedSlug = z
+  .string()
+  .min(1)
+  .max(200)
+  .refine((slug) => !/[\s/\\?#%\p{Cc}\p{Cs}]/u.test(slug), 'It can’t be part of a web address.')
+
+/** The parameters of a route with `[slug]`. */
+export const slugParams = z.object({ slug: storedSlug })

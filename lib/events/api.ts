@@ -1,8 +1,9 @@
 import { z } from 'zod'
 import { operation } from '../http/handler/operation.ts'
+import { slugParams } from '../slugs.ts'
 import { feedbackBody } from './feedback/schema.ts'
 import { wantedCounts } from './roles/schema.ts'
-import { eventListQuery, eventModes, linkAgainBody, rsvpActionBody, rsvpBody, slugParams } from './schema.ts'
+import { eventListQuery, eventModes, linkAgainBody, rsvpActionBody, rsvpBody } from './schema.ts'
 import { repeats, weekdays } from './series/rules.ts'
 import { ownParts, settingNames } from './series/rules-settings.ts'
 import {

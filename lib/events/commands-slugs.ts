@@ -1,17 +1,13 @@
 import type { Tx } from '../db/client.ts'
-import { slugFrom } from '../slugs.ts'
+import { eventSlugOf, numberedSlug } from '../slugs.ts'
 import * as store from './store-slugs.ts'
 
 /** A slug from the date and the title, with a number added if another event has it or had it before. */
-export async function freeSlug(
-  tx: Tx,
-  eventId: string,
-  { title, date }: { title: string; date: string },
-): Promise<string> {
+export async function freeSlug(tx: Tx, eventId: string, event: { title: string; date: string }): Promise<string> {
   await store.lockSlugs(tx)
-  const wanted = [date, slugFrom(title, 50)].filter(Boolean).join('-')
-  for (let number = 1; ; number++) {
-    const slug = number === 1 ? wanted : `${wanted}-${number}`
+  const wanted = eventSlugOf(event)
+  for (let attempt = 1; ; attempt++) {
+    const slug = numberedSlug(wanted, attempt)
     if (await store.isSlugFree(tx, slug, eventId)) return slug
   }
 }

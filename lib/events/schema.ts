@@ -12,13 +12,6 @@ export const seatModes = ['in-person', 'online'] as const
 export type SeatMode = (typeof seatModes)[number]
 const seatMode = z.enum(seatModes, 'Choose how you’ll join.')
 
-export const eventSlug = z
-  .string()
-  .regex(/^[a-z0-9]+(?:-[a-z0-9]+)*$/, 'Use lowercase letters, numbers, and single hyphens.')
-  .max(80)
-
-export const slugParams = z.object({ slug: eventSlug })
-
 /** The most people that a guest can bring along to any event. */
 const mostPlusOnes = 20
 const plusOnesError = `Enter a number from 0 to ${mostPlusOnes}.`

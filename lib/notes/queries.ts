@@ -3,13 +3,13 @@ import { db } from '../db/client.ts'
 import { env } from '../env.ts'
 import { countAttendance } from '../events/check-in/store.ts'
 import { getPicture } from '../events/pictures/queries.ts'
-import { eventSlug } from '../events/schema.ts'
 import { isId } from '../ids.ts'
 import { excerptOf } from '../markdown/excerpt.ts'
 import { pictureIdOf } from '../markdown/links.ts'
 import { paths } from '../paths.ts'
 import { fail, ok, type Result, signInFirst } from '../result.ts'
 import { copyPicture, type PictureCopy } from '../site/pictures/queries.ts'
+import { storedSlug } from '../slugs.ts'
 import { mayEditNotes, mayPublishNotes, mayReadNotes } from './policy.ts'
 import { judgeStart } from './rules.ts'
 import { recapOf } from './rules-recap.ts'
@@ -40,7 +40,7 @@ export async function getNotesPage(_actor: Actor, page: number): Promise<NotesPa
 
 /** The notes of an event; null if there are none that the actor may read. */
 export async function getNotes(actor: Actor, slug: string): Promise<NotesView | null> {
-  if (!eventSlug.safeParse(slug).success) return null
+  if (!storedSlug.safeParse(slug).success) return null
   const meeting = await store.readMeeting(db(), { slug })
   if (!meeting?.notes) return null
   const { event, moderatorIds, notes } = meeting

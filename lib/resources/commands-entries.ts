@@ -6,13 +6,11 @@ import { renderArticle } from '../markdown/article.ts'
 import type { Rendered } from '../markdown/render.ts'
 import { fail, ok, organizersOnly, type Result } from '../result.ts'
 import { keepVersion } from '../site/versions/store.ts'
-import { slugFrom } from '../slugs.ts'
+import { librarySlugOf, numberedSlug } from '../slugs.ts'
 import { mayEditLibrary } from './policy.ts'
 import type { EntryInput } from './schema.ts'
 import * as store from './store-entries.ts'
 import type { DeskEntry, EntryStatus } from './view-entry.ts'
-
-export const entrySlug = (title: string): string => slugFrom(title, 80) || 'entry'
 
 export const notYours = () => organizersOnly('edit the library')
 const noSuchEntry = () => fail('not-found', 'no-such-entry', 'We can’t find that page.')
@@ -89,9 +87,10 @@ const versionsOf = (entryId: string) => ({ notesId: null, entryId })
 
 /** Adds an entry under the first free slug, and returns that. */
 async function add(tx: Tx, entry: WholeEntry, authorId: string | null): Promise<string> {
-  const wanted = entry.slug ?? entrySlug(entry.title)
+  const wanted = entry.slug ?? librarySlugOf(entry.title)
   let slug = wanted
-  for (let number = 2; !(await store.createEntry(tx, { ...entry, slug })); number++) slug = `${wanted}-${number}`
+  for (let attempt = 2; !(await store.createEntry(tx, { ...entry, slug })); attempt++)
+    slug = numberedSlug(wanted, attempt)
   const first = { markdown: entry.text.markdown, revision: 0, updatedAt: await clockTimestamp(tx) }
   await keepVersion(tx, versionsOf(entry.id), first, authorId)
   return slug

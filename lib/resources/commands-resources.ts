@@ -3,13 +3,13 @@ import { recordAct } from '../auth/audit.ts'
 import { type Tx, transaction } from '../db/client.ts'
 import { isId, newId } from '../ids.ts'
 import { fail, ok, type Result } from '../result.ts'
+import { librarySlugOf, numberedSlug } from '../slugs.ts'
 import { notYours } from './commands-entries.ts'
 import { findResourceByUrl, mergeMentions, urlKeys } from './mentions/store.ts'
 import { mayEditLibrary } from './policy.ts'
 import { mergedFields } from './rules-merge.ts'
 import type { ResourceInput } from './schema.ts'
 import * as store from './store.ts'
-import { resourceSlug } from './store-batch.ts'
 import { deleteSuggestionsAt } from './suggestions/store.ts'
 
 export const noSuchResource = () => fail('not-found', 'no-such-resource', 'We can’t find that in the library.')
@@ -46,10 +46,10 @@ export async function addResource(actor: Actor, input: ResourceInput): Promise<R
       if (!claimed.ok) return claimed
       await deleteSuggestionsAt(tx, input.url)
     }
-    const wanted = resourceSlug(input.title)
-    for (let number = 1; ; number++) {
+    const wanted = librarySlugOf(input.title)
+    for (let attempt = 1; ; attempt++) {
       const id = newId()
-      const slug = number === 1 ? wanted : `${wanted}-${number}`
+      const slug = numberedSlug(wanted, attempt)
       if (!(await store.addResource(tx, { id, slug, ...resourceRow(input) }))) continue
       await recordAct(tx, actor, { act: 'resource-added', subject: 'library', subjectId: id })
       return ok({ id, slug })

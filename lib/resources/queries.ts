@@ -2,10 +2,10 @@ import type { Actor } from '../auth/actor.ts'
 import { db } from '../db/client.ts'
 import { isId } from '../ids.ts'
 import { fail, ok, type Result } from '../result.ts'
+import { storedSlug } from '../slugs.ts'
 import { notYours } from './commands-entries.ts'
 import { resolveLinks } from './mentions/queries.ts'
 import { mayEditLibrary, mayReadEntry } from './policy.ts'
-import { librarySlug } from './schema.ts'
 import * as store from './store.ts'
 import * as entries from './store-entries.ts'
 import { readNeighbours } from './store-neighbors.ts'
@@ -19,7 +19,7 @@ export async function listEntries(actor: Actor): Promise<EntryItem[]> {
 
 /** An entry by its slug; null if there is none that the actor may read. */
 export async function getEntry(actor: Actor, slug: string): Promise<EntryView | null> {
-  if (!librarySlug.safeParse(slug).success) return null
+  if (!storedSlug.safeParse(slug).success) return null
   const found = await entries.readEntry(db(), { slug })
   if (!found || !mayReadEntry(actor, found)) return null
   const { markdown: _markdown, revision: _revision, updatedAt, ...entry } = found

@@ -3,8 +3,6 @@ import { hasWords, label, optional, prose, tagList, webAddress } from '../text.t
 import { kindOrder, type ResourceKind } from './view.ts'
 import { type EntryKind, entryKinds } from './view-entry.ts'
 
-export const librarySlug = z.string().regex(/^[\p{L}\p{M}\p{N}_-]{1,120}$/u)
-
 const linesOf = (text: string) =>
   text
     .split('\n')

@@ -1,7 +1,7 @@
 import type { Tx } from '../db/client.ts'
 import { newId } from '../ids.ts'
 import { paths } from '../paths.ts'
-import { slugFrom } from '../slugs.ts'
+import { librarySlugOf, slugDispenser } from '../slugs.ts'
 import { lockLibrary } from './store.ts'
 import type { ResourceKind } from './view.ts'
 
@@ -51,7 +51,7 @@ export async function addManyResources(tx: Tx, items: readonly NewResource[]): P
     const { same = '', known = null } = found[at] ?? {}
     const before = known ?? added.get(same)
     if (before) return { ...before, added: false }
-    const made = { id: newId(), slug: freeSlug(item.slug ?? resourceSlug(item.title)) }
+    const made = { id: newId(), slug: freeSlug(item.slug ?? librarySlugOf(item.title)) }
     added.set(same, made)
     rows.push({ ...item, ...made })
     return { ...made, added: true }
@@ -64,11 +64,6 @@ export async function addManyResources(tx: Tx, items: readonly NewResource[]): P
   return answers
 }
 
-/** The slug that a resource with this title gets if it is free. */
-export function resourceSlug(title: string): string {
-  return slugFrom(title, 80) || 'entry'
-}
-
 /** A function that hands out free slugs: the wanted one, or the same with a number. */
 async function slugMaker(tx: Tx): Promise<(wanted: string) => string> {
   // The keys also have the addresses of resources that were merged into others.
@@ -77,15 +72,5 @@ async function slugMaker(tx: Tx): Promise<(wanted: string) => string> {
     select: { key: true },
   })
   const taken = new Set(keys.map(({ key }) => key))
-  const numbers = new Map<string, number>()
-  return (wanted) => {
-    let slug = wanted
-    while (taken.has(paths.resource(slug))) {
-      const number = (numbers.get(wanted) ?? 1) + 1
-      numbers.set(wanted, number)
-      slug = `${wanted}-${number}`
-    }
-    taken.add(paths.resource(slug))
-    return slug
-  }
+  return slugDispenser((slug) => taken.has(paths.resource(slug)))
 }

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { operation } from '../../http/handler/operation.ts'
-import { slugParams } from '../schema.ts'
+import { slugParams } from '../../slugs.ts'
 import { eventParams } from '../schema-organizers.ts'
 import { eventRole, ownRoleBody, roleActionBody } from './schema.ts'
 

@@ -16,7 +16,7 @@ const record = (actor: Actor | null) =>
 export async function exportAsZip(actor: Actor): Promise<Result<{ name: string; body: ReadableStream }>> {
   if (actor.kind === 'visitor') return signInFirst()
   if (!isOrganizer(actor)) return organizersOnly('export the community')
-  const community = slugFrom((await getSite(actor)).name, 40).replace(/[^a-z\d-]/g, '') || 'community'
+  const community = slugFrom((await getSite(actor)).name, 40) || 'community'
   await record(actor)
   const name = `${community}-${new Date().toISOString().slice(0, 10)}.zip`
   return ok({ name, body: NodeStream.from(zipOf(writeFiles)) as ReadableStream })

@@ -1,15 +1,15 @@
 import { z } from 'zod'
 import { isTimeZone } from '../../dates.ts'
 import { eventRoles } from '../../events/roles/rules.ts'
-import { eventModes, eventSlug, seatModes } from '../../events/schema.ts'
+import { eventModes, seatModes } from '../../events/schema.ts'
 import { mostAhead } from '../../events/series/rules.ts'
 import { storedPictureUrl } from '../../markdown/links.ts'
-import { librarySlug } from '../../resources/schema.ts'
 import { stageOrder } from '../../resources/tags/view.ts'
 import { kindOrder } from '../../resources/view.ts'
 import { type EntryKind, entryKinds } from '../../resources/view-entry.ts'
 import { boardRules } from '../../site/schema-board.ts'
 import { siteTextKeys } from '../../site/view.ts'
+import { storedSlug } from '../../slugs.ts'
 import { emailAddress as email, id } from '../../text.ts'
 
 // The files in private/, which an import reads back. A field is named like its column, and a person is named by email
@@ -147,8 +147,8 @@ export const records = {
   regulars: z.object({ seriesId: id, email, createdAt: instant }),
   events: z.object({
     ...gathering,
-    slug: eventSlug,
-    formerSlugs: z.array(eventSlug),
+    slug: storedSlug,
+    formerSlugs: z.array(storedSlug),
     status: z.enum(['draft', 'published', 'cancelled']),
     date: day,
     startTime: time.nullable(),
@@ -261,7 +261,7 @@ export const records = {
   }),
   resources: z.object({
     id,
-    slug: librarySlug,
+    slug: storedSlug,
     title: words,
     url: url.nullable(),
     kind: z.enum(kindOrder),
@@ -275,7 +275,7 @@ export const records = {
   }),
   pages: z.object({
     id,
-    slug: librarySlug,
+    slug: storedSlug,
     kind: z.enum(Object.keys(entryKinds) as EntryKind[]),
     status,
     title: words,

@@ -112,13 +112,16 @@ export function findFlaw(lists: Lists): { list: ListName; at: number; cause: str
   return null
 }
 
-/** The records with slugs that the site doesn't use yet: their own, or else with the start of their id. */
+/**
+ * The records with slugs that the site doesn't use yet: their own, or else with the start of their id. Earlier releases could
+ * store `.` and `..`, which no browser can request.
+ */
 export function withFreeSlugs<Named extends { id: string; slug: string }>(
   records: readonly Named[],
   taken: ReadonlySet<string>,
 ): Named[] {
   return records.map((record) =>
-    taken.has(record.slug)
+    taken.has(record.slug) || /^\.\.?$/.test(record.slug)
       ? { ...record, slug: `${[...record.slug].slice(0, 70).join('').replace(/-$/, '')}-${record.id.slice(0, 8)}` }
       : record,
   )

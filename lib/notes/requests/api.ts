@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { slugParams } from '../../events/schema.ts'
 import { operation } from '../../http/handler/operation.ts'
+import { slugParams } from '../../slugs.ts'
 import { choice, emailAddress } from '../../text.ts'
 
 export const askForNotes = operation({

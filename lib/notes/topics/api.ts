@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { eventSlug } from '../../events/schema.ts'
 import { operation } from '../../http/handler/operation.ts'
+import { storedSlug } from '../../slugs.ts'
 import { id, pageNumber } from '../../text.ts'
 
 const pageQuery = z.object({ page: pageNumber.default(1) })
@@ -54,7 +54,7 @@ export const readPublishedNotes = operation({
   tag: 'notes',
   byToken: true,
   summary: 'Returns the published notes of the event with this slug, with their Markdown.',
-  params: z.object({ notesSlug: eventSlug }),
+  params: z.object({ notesSlug: storedSlug }),
   answers: { 200: notes.extend({ markdown: z.string() }) },
   refusals: { 404: ['no-notes'] },
 })

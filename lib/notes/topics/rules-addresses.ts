@@ -1,3 +1,4 @@
+import { slugDispenser, topicSlugOf } from '../../slugs.ts'
 import type { Section } from './rules.ts'
 
 /** A topic as it was saved. Its `formerSlugs` redirect to `slug`. */
@@ -14,27 +15,16 @@ const mostCompared = 100
  * Gives the topics of edited notes their addresses. A topic is recognized after it was moved, renamed or rewritten. Its slug
  * follows its title, so that a name that was edited out leaves the address too.
  */
-export function addressTopics(
-  sections: readonly Section[],
-  saved: readonly SavedTopic[],
-  slugOf: (title: string) => string,
-): AddressedTopic[] {
+export function addressTopics(sections: readonly Section[], saved: readonly SavedTopic[]): AddressedTopic[] {
   const earlier = recognize(sections, saved)
   const keptSlug = (section: Section) => {
     const before = earlier.get(section)
-    return before?.slug && slugOf(before.title) === slugOf(section.title) ? before.slug : null
+    return before?.slug && topicSlugOf(before.title) === topicSlugOf(section.title) ? before.slug : null
   }
-  const taken = new Set(sections.map(keptSlug))
-  const numbers = new Map<string, number>()
-  const freeSlug = (wanted: string) => {
-    let slug = wanted
-    for (let number = numbers.get(wanted) ?? 2; taken.has(slug); numbers.set(wanted, ++number))
-      slug = `${wanted}-${number}`
-    taken.add(slug)
-    return slug
-  }
+  const kept = new Set(sections.map(keptSlug))
+  const freeSlug = slugDispenser((slug) => kept.has(slug))
   return sections.map((section) => {
-    const slug = keptSlug(section) ?? freeSlug(slugOf(section.title))
+    const slug = keptSlug(section) ?? freeSlug(topicSlugOf(section.title))
     const before = earlier.get(section)
     if (!before) return { ...section, slug, formerSlugs: [] }
     const formerSlugs = [...before.formerSlugs, before.slug].filter((former) => former !== '' && former !== slug)

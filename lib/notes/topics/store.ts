@@ -1,17 +1,14 @@
 import type { Root } from 'hast'
 import type { Tx } from '../../db/client.ts'
-import { slugFrom } from '../../slugs.ts'
 import { sectionsOf } from './rules.ts'
 import { addressTopics } from './rules-addresses.ts'
-
-const slugOf = (title: string) => slugFrom(title.slice(0, 200), 60) || 'topic'
 
 /** Saves the topics of notes and, if those are public, their mentions. Call it after each change of the text. */
 export async function keepTopics(tx: Tx, eventId: string, { tree }: { tree: Root }): Promise<void> {
   // First, because deleting topics changes the counts of resources.
   await tx.$executeRaw`SELECT mentions_lock() WHERE notes_day(${eventId}::uuid) IS NOT NULL`
   const saved = await tx.notesTopic.findMany({ where: { eventId }, orderBy: { position: 'asc' } })
-  const topics = addressTopics(sectionsOf(tree), saved, slugOf)
+  const topics = addressTopics(sectionsOf(tree), saved)
   await tx.notesTopic.deleteMany({ where: { eventId } })
   await tx.notesTopic.createMany({ data: topics.map((topic, at) => ({ ...topic, eventId, position: at + 1 })) })
   await tx.$executeRaw`SELECT mentions_of_notes(${eventId}::uuid) WHERE notes_day(${eventId}::uuid) IS NOT NULL`

@@ -175,3 +175,18 @@ it('refuses a damaged export with file, line and cause, and saves nothing', asyn
   }
   expect(await fingerprint(databaseUrl)).toEqual(before)
 })
+
+it('keeps the slugs of earlier releases, unless no browser can request them', async () => {
+  const { id } = await anEvent({ slug: '2026-01-08-node.js-night...' })
+  await db().formerSlug.create({ data: { slug: '2026-01-08-snake_case~', eventId: id } })
+  const paper = { title: 'A paper', kind: 'paper', line: '' }
+  const dots = { ...paper, id: newId(), slug: '..' }
+  await db().resource.createMany({ data: [{ ...paper, id: newId(), slug: 'vue.js', title: 'Vue.js' }, dots] })
+  valued(await tryImport(await movedOut()))
+  expect(await db().event.findUnique({ where: { id }, include: { formerSlugs: true } })).toMatchObject({
+    slug: '2026-01-08-node.js-night...',
+    formerSlugs: [{ slug: '2026-01-08-snake_case~' }],
+  })
+  const slugs = (await db().resource.findMany()).map(({ slug }) => slug)
+  expect(slugs.toSorted()).toEqual([`..-${dots.id.slice(0, 8)}`, 'vue.js'])
+})

@@ -29,10 +29,12 @@ it('counts the uses of a tag in all its spellings, but not in drafts', async () 
 })
 
 it('gives each tag an address of its own', async () => {
-  const names = ['C', 'C++', 'C#', 'CI/CD', '100%', 'Größe', '分散', 'a?b', '.NET']
+  const names = ['C', 'C++', 'C#', 'CI/CD', '100%', 'Größe', '分散', 'a?b', '.NET', '.', '..']
   await aPaper('All', null, names)
   const found = names.map(
-    async (name) => (await getTag(visitor, decodedPart(paths.tag(name).split('/')[2] ?? '')))?.name,
+    async (name) =>
+      (await getTag(visitor, decodedPart(new URL(paths.tag(name), 'http://example.org').pathname.split('/')[2] ?? '')))
+        ?.name,
   )
   expect(await Promise.all(found)).toEqual(names)
   for (const name of ['', 'a\0b', decodedPart('%')]) expect(await getTag(visitor, name)).toBeNull()

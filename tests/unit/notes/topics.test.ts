@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest'
 import { mustRender } from '#lib/markdown/render'
 import { sectionsOf } from '#lib/notes/topics/rules'
 import { addressTopics, type SavedTopic } from '#lib/notes/topics/rules-addresses'
-import { slugFrom } from '#lib/slugs'
 
 const sections = (markdown: string) => sectionsOf(mustRender(markdown).tree)
 
@@ -25,7 +24,7 @@ describe('the address of a topic', () => {
   /** Saves the versions in turn. A topic’s id is its first slug. */
   function addresses(...versions: string[]): string[] {
     const save = (saved: SavedTopic[], markdown: string) =>
-      addressTopics(sections(markdown), saved, (title) => slugFrom(title, 60)).map((topic) => ({
+      addressTopics(sections(markdown), saved).map((topic) => ({
         id: topic.slug,
         ...topic,
       }))

@@ -12,7 +12,7 @@ import { claimRole, nameInRole, returnRole } from '#lib/events/roles/commands'
 import { eventRole } from '#lib/events/roles/schema'
 import { cancelAsMember, rsvpAsMember, undoCancelAsMember } from '#lib/events/rsvp/commands'
 import type { SeatWish } from '#lib/events/rsvp/commands-admit'
-import { answers, eventSlug, plusOnes, seatModes } from '#lib/events/schema'
+import { answers, plusOnes, seatModes } from '#lib/events/schema'
 import { countMeIn } from '#lib/events/series/commands-regulars'
 import { keepDraft } from '#lib/http/handler/drafts'
 import { parse } from '#lib/http/handler/parse'
@@ -20,11 +20,12 @@ import { runAction } from '#lib/http/run-action'
 import { paths } from '#lib/paths'
 import { switchSubscription } from '#lib/people/subscriptions/commands'
 import type { Result } from '#lib/result'
+import { storedSlug } from '#lib/slugs'
 import { choice, id, optional } from '#lib/text'
 
 const Form = z.object({
   eventId: id,
-  slug: eventSlug,
+  slug: storedSlug,
   mode: z.enum(seatModes).optional(),
   plusOnes: plusOnes.optional(),
   ...answers,
@@ -88,7 +89,7 @@ async function answer(
   redirect(paths.eventAnswered(slug, !done.ok && done.failure.kind === 'limited' ? 'later' : said))
 }
 
-const Role = z.object({ eventId: id, slug: eventSlug, role: eventRole, named: z.enum(['on', 'off']).optional() })
+const Role = z.object({ eventId: id, slug: storedSlug, role: eventRole, named: z.enum(['on', 'off']).optional() })
 type Role = z.output<typeof Role>
 
 /** Claims a role at the event. */

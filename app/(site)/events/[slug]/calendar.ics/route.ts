@@ -1,7 +1,7 @@
 import { actorOf } from '#lib/auth/session'
 import { getEventCalendar } from '#lib/events/queries'
-import { slugParams } from '#lib/events/schema'
 import { plainAnswer, retryLater } from '#lib/http/feed'
+import { slugParams } from '#lib/slugs'
 
 type Context = { params: Promise<{ slug: string }> }
 

@@ -3,12 +3,12 @@ import { Picture } from '#components/ui/picture.tsx'
 import { visitor } from '#lib/auth/actor'
 import { getCoverCopy } from '#lib/events/pictures/queries'
 import { getEvent } from '#lib/events/queries'
-import { slugParams } from '#lib/events/schema'
 import { isPast } from '#lib/events/view'
 import { unexpected } from '#lib/http/handler/handle'
 import { answerWithPicture, noPicture, pictureSize, postSize } from '#lib/images/link-preview'
 import { getSite } from '#lib/site/queries'
 import { getPreviewLogo } from '#lib/site/queries-logo'
+import { slugParams } from '#lib/slugs'
 
 type Context = { params: Promise<{ slug: string }> }
 

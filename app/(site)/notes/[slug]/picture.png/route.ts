@@ -2,12 +2,12 @@ import { notesPicture } from '#components/events/event-picture.ts'
 import { Picture } from '#components/ui/picture.tsx'
 import { visitor } from '#lib/auth/actor'
 import { getEvent } from '#lib/events/queries'
-import { slugParams } from '#lib/events/schema'
 import { unexpected } from '#lib/http/handler/handle'
 import { answerWithPicture, noPicture, pictureSize, postSize } from '#lib/images/link-preview'
 import { getNotes, getPhotoCopy } from '#lib/notes/queries'
 import { getSite } from '#lib/site/queries'
 import { getPreviewLogo } from '#lib/site/queries-logo'
+import { slugParams } from '#lib/slugs'
 
 type Context = { params: Promise<{ slug: string }> }
 
