@@ -1,9 +1,8 @@
 import type { Metadata } from 'next'
-import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
+import { forbiddenPage, requireMember } from '#app/guard'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
 import { Pager } from '#components/desk/pager.tsx'
-import { Refused } from '#components/desk/refused.tsx'
 import { EventTable } from '#components/events/overview/event-table.tsx'
 import { UpNext } from '#components/events/overview/up-next.tsx'
 import { SeriesTable } from '#components/events/series/series-table.tsx'
@@ -15,13 +14,11 @@ import { ListFilter } from '#components/search/list-filter.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Empty } from '#components/ui/empty.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { currentActor } from '#lib/auth/current'
 import { mayEditEvents } from '#lib/events/policy'
 import { getEventsPage } from '#lib/events/queries-lists'
 import { getApprovalCounts } from '#lib/events/rsvp/approval'
 import { listSeries } from '#lib/events/series/queries'
 import { getAnnounced, getToDos } from '#lib/events/to-do'
-import { setStatus } from '#lib/http/context'
 import { getOpenActions } from '#lib/notes/actions/queries'
 import { paths } from '#lib/paths'
 import { countWaitingSuggestions } from '#lib/resources/suggestions/queries'
@@ -34,12 +31,8 @@ import { GettingStarted } from './getting-started.tsx'
 export const metadata: Metadata = { title: 'Organize: events', robots: { index: false } }
 
 export default async function DeskPage({ searchParams }: PageProps<'/organize'>): Promise<ReactNode> {
-  const actor = await currentActor()
-  if (actor.kind === 'visitor') redirect(paths.signIn(paths.organize()))
-  if (!mayEditEvents(actor)) {
-    setStatus(403)
-    return <Refused message="Only organizers can manage events." />
-  }
+  const actor = await requireMember(paths.organize())
+  if (!mayEditEvents(actor)) return forbiddenPage('Only organizers can manage events.')
   const wish = await searchParams
   const [aheadPage, pastPage] = [pageNumber.parse(wish.upcoming), pageNumber.parse(wish.page)]
   const { q } = searchQuery.parse({ q: [wish.q].flat()[0] })

@@ -4,7 +4,7 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { EmptyCup } from '#components/ui/empty.tsx'
 import { paths } from '#lib/paths'
 
-/** The page for a 404. The caller has set the status. `children` replaces the general explanation. */
+/** The page for a 404. `children` replaces the general explanation. */
 export function NotFoundView({ children }: { children?: ReactNode }): ReactNode {
   return (
     <Page width="narrow">

@@ -1,6 +1,6 @@
 import type { Metadata } from 'next'
-import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
+import { requireMember } from '#app/guard'
 import { OwnCalendar } from '#components/events/calendar/own-calendar.tsx'
 import { ModeratedEvents } from '#components/events/roles/moderated-events.tsx'
 import { SeriesSwitches } from '#components/events/series/series-switches.tsx'
@@ -14,7 +14,6 @@ import { Sessions } from '#components/people/sessions.tsx'
 import { InvitationSwitch } from '#components/people/subscriptions/invitation-switch.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { currentActor } from '#lib/auth/current'
 import { calendarLinks } from '#lib/calendar/subscribe'
 import { currentZoneName } from '#lib/date-format'
 import { zoneOptions } from '#lib/dates'
@@ -42,8 +41,7 @@ import {
 export const metadata: Metadata = { title: 'Settings', robots: { index: false } }
 
 export default async function SettingsPage(): Promise<ReactNode> {
-  const actor = await currentActor()
-  if (actor.kind !== 'member') redirect(paths.signIn(paths.settings()))
+  const actor = await requireMember(paths.settings())
   const [rsvps, series, moderated, sessions, waiting, subscribed, findable, site, token] = await Promise.all([
     getMyRsvps(actor),
     getRegularSeries(actor),

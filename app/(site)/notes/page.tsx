@@ -1,12 +1,11 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { NotFoundView } from '#components/layout/not-found-view.tsx'
+import { notFoundPage } from '#app/guard'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { NotesList } from '#components/notes/notes-list.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Empty } from '#components/ui/empty.tsx'
 import { currentActor } from '#lib/auth/current'
-import { setStatus } from '#lib/http/context'
 import { getNotesPage } from '#lib/notes/queries'
 import { paths } from '#lib/paths'
 
@@ -21,10 +20,8 @@ export default async function AllNotesPage({ searchParams }: PageProps<'/notes'>
   const { page: asked = '1' } = await searchParams
   const number = typeof asked === 'string' && /^[1-9]\d{0,4}$/.test(asked) ? Number(asked) : null
   const { notes, page, hasOlder } = await getNotesPage(await currentActor(), number ?? 1)
-  if (number === null || (number > 1 && notes.length === 0)) {
-    setStatus(404)
-    return <NotFoundView>There are no more notes. You’ve seen the oldest ones.</NotFoundView>
-  }
+  if (number === null || (number > 1 && notes.length === 0))
+    return notFoundPage('There are no more notes. You’ve seen the oldest ones.')
   return (
     <Page>
       <PageHeader title="Notes" lead={lead} />

@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
+import { notFoundPage } from '#app/guard'
 import { Pager } from '#components/desk/pager.tsx'
-import { NotFoundView } from '#components/layout/not-found-view.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { ItemList } from '#components/resources/item-list.tsx'
 import { LibraryFilter } from '#components/resources/library-filter.tsx'
@@ -9,7 +9,7 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { Empty } from '#components/ui/empty.tsx'
 import type { Actor } from '#lib/auth/actor'
 import { currentActor } from '#lib/auth/current'
-import { requestContext, setStatus } from '#lib/http/context'
+import { requestContext } from '#lib/http/context'
 import { limitLookups } from '#lib/http/lookups'
 import { paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/policy'
@@ -33,10 +33,7 @@ export async function generateMetadata({ searchParams }: Props): Promise<Metadat
 
 export default async function ResourcesPage({ searchParams }: Props): Promise<ReactNode> {
   const wish = wishFrom(await searchParams)
-  if (!wish) {
-    setStatus(404)
-    return <NotFoundView>Our library has no section like that.</NotFoundView>
-  }
+  if (!wish) return notFoundPage('Our library has no section like that.')
   const actor = await currentActor()
   const search = await searchFor(actor, wish.q ?? '')
   const [library, choices] = await Promise.all([getLibrary(actor, wish, search?.ids), getLibraryChoices(actor)])

@@ -1,13 +1,12 @@
 import type { Metadata } from 'next'
-import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
+import { requireMember } from '#app/guard'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { AddressForm, LookUpNotice } from '#components/resources/address-form.tsx'
 import { ResourceForm } from '#components/resources/resource-form.tsx'
 import { OwnSuggestions } from '#components/resources/suggestion-lists.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { currentActor } from '#lib/auth/current'
 import { paths } from '#lib/paths'
 import { getOwnSuggestions, lookUpAddress } from '#lib/resources/suggestions/queries'
 import { suggest } from './actions.ts'
@@ -17,8 +16,7 @@ export const metadata: Metadata = { title: 'Suggest a link', robots: { index: fa
 export default async function SuggestPage({ searchParams }: PageProps<'/suggest'>): Promise<ReactNode> {
   const { url, done } = await searchParams
   const typed = typeof url === 'string' ? url : ''
-  const actor = await currentActor()
-  if (actor.kind === 'visitor') redirect(paths.signIn(paths.suggest(typed)))
+  const actor = await requireMember(paths.suggest(typed))
   const [found, waiting] = await Promise.all([typed ? lookUpAddress(actor, typed) : null, getOwnSuggestions(actor)])
   return (
     <Page width="text" className="group/desk">

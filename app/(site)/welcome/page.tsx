@@ -1,12 +1,11 @@
 import type { Metadata } from 'next'
 import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
-import { Refused } from '#components/desk/refused.tsx'
+import { forbiddenPage, requireMember } from '#app/guard'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { WelcomeForm } from '#components/sample/welcome-form.tsx'
 import { currentActor } from '#lib/auth/current'
 import { zoneOptions } from '#lib/dates'
-import { setStatus } from '#lib/http/context'
 import { localOnly } from '#lib/http/local'
 import { paths } from '#lib/paths'
 import { getWelcome } from '#lib/sample/welcome'
@@ -19,9 +18,8 @@ export default async function WelcomePage(): Promise<ReactNode> {
   const welcome = await getWelcome(actor, localOnly().ok)
   if (!welcome.ok) {
     if (welcome.failure.code === 'already-started') redirect(paths.organize())
-    if (actor.kind === 'visitor') redirect(paths.signIn(paths.welcome()))
-    setStatus(403)
-    return <Refused message="Only the organizer can set up this site. Sign in with the address in ORGANIZER_EMAIL." />
+    await requireMember(paths.welcome())
+    return forbiddenPage('Only the organizer can set up this site. Sign in with the address in ORGANIZER_EMAIL.')
   }
   const { name, organizer, backupFolder } = welcome.value
   return (

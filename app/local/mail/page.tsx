@@ -1,10 +1,10 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
+import { notFoundPage } from '#app/guard'
 import { Pager } from '#components/desk/pager.tsx'
-import { NotFoundView } from '#components/layout/not-found-view.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { LocalMailbox } from '#components/mail/local-mailbox.tsx'
-import { markTokenPage, setStatus } from '#lib/http/context'
+import { markTokenPage } from '#lib/http/context'
 import { localOnly } from '#lib/http/local'
 import { getLocalMailPage } from '#lib/mail/queries'
 import { paths } from '#lib/paths'
@@ -14,10 +14,7 @@ export const metadata: Metadata = { title: 'Mailbox' }
 
 /** The local mailbox: all emails that the site would have sent. Only in local mode, and on the same machine. */
 export default async function LocalMailPage({ searchParams }: PageProps<'/local/mail'>): Promise<ReactNode> {
-  if (!localOnly().ok) {
-    setStatus(404)
-    return <NotFoundView />
-  }
+  if (!localOnly().ok) return notFoundPage()
   markTokenPage()
   const { mails, page, pages } = await getLocalMailPage(pageNumber.parse((await searchParams).page))
   return (

@@ -1,34 +1,26 @@
 import type { Metadata } from 'next'
-import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
+import { refusedPage, requireMember } from '#app/guard'
 import { AuditTable } from '#components/desk/audit-table.tsx'
 import { subjectWords } from '#components/desk/audit-words.ts'
 import { FilterLinks } from '#components/desk/filter-links.tsx'
 import { Pager } from '#components/desk/pager.tsx'
-import { Refused } from '#components/desk/refused.tsx'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
-import { currentActor } from '#lib/auth/current'
 import { zoneName } from '#lib/date-format'
 import { getAudit } from '#lib/events/audit/queries'
 import { auditWish } from '#lib/events/audit/schema'
 import { auditSubjects } from '#lib/events/audit/view'
-import { setStatus } from '#lib/http/context'
 import { paths } from '#lib/paths'
-import { statusOfKind } from '#lib/result'
 import { currentSite } from '#lib/site/current'
 
 export const metadata: Metadata = { title: 'Organize: audit log', robots: { index: false } }
 
 export default async function AuditPage({ searchParams }: PageProps<'/organize/audit'>): Promise<ReactNode> {
-  const actor = await currentActor()
-  if (actor.kind === 'visitor') redirect(paths.signIn(paths.organizeAudit()))
+  const actor = await requireMember(paths.organizeAudit())
   const { of, page } = auditWish.parse(await searchParams)
   const log = await getAudit(actor, { subject: of, page })
-  if (!log.ok) {
-    setStatus(statusOfKind[log.failure.kind])
-    return <Refused {...log.failure} />
-  }
+  if (!log.ok) return refusedPage(log.failure)
   const zone = actor.timeZone ?? (await currentSite()).timeZone
   const { rows, pages, total } = log.value
   const filters = [null, ...auditSubjects].map((subject) => ({

@@ -1,8 +1,7 @@
 import type { Metadata } from 'next'
-import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
+import { refusedPage, requireMember } from '#app/guard'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
-import { Refused } from '#components/desk/refused.tsx'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { TokenForm } from '#components/people/access-tokens/token-form.tsx'
@@ -10,11 +9,8 @@ import { TokenTable } from '#components/people/access-tokens/token-table.tsx'
 import { DeliveryTable } from '#components/site/delivery-table.tsx'
 import { WebhookForm } from '#components/site/webhook-form.tsx'
 import { WebhookList } from '#components/site/webhook-list.tsx'
-import { currentActor } from '#lib/auth/current'
-import { setStatus } from '#lib/http/context'
 import { paths } from '#lib/paths'
 import { getTokens } from '#lib/people/access-tokens/queries'
-import { statusOfKind } from '#lib/result'
 import { currentSite } from '#lib/site/current'
 import { getWebhooks } from '#lib/site/webhooks/queries'
 import { addHook, makeToken, removeHook, resendMessage, revokeToken, testHook } from './actions.ts'
@@ -24,15 +20,11 @@ export const metadata: Metadata = { title: 'Organize: integrations', robots: { i
 export default async function IntegrationsPage({
   searchParams,
 }: PageProps<'/organize/integrations'>): Promise<ReactNode> {
-  const actor = await currentActor()
-  if (actor.kind === 'visitor') redirect(paths.signIn(paths.organizeIntegrations()))
+  const actor = await requireMember(paths.organizeIntegrations())
   const tokens = await getTokens(actor)
   const told = await getWebhooks(actor)
-  if (!tokens.ok || !told.ok) {
-    const { failure } = tokens.ok ? (told as Extract<typeof told, { ok: false }>) : tokens
-    setStatus(statusOfKind[failure.kind])
-    return <Refused {...failure} />
-  }
+  if (!tokens.ok) return refusedPage(tokens.failure)
+  if (!told.ok) return refusedPage(told.failure)
   const { webhooks, deliveries } = told.value
   const zone = actor.timeZone ?? (await currentSite()).timeZone
   return (

@@ -1,9 +1,8 @@
 import type { Metadata } from 'next'
-import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
+import { forbiddenPage, requireMember } from '#app/guard'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
 import { Pager } from '#components/desk/pager.tsx'
-import { Refused } from '#components/desk/refused.tsx'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { LibraryFilter } from '#components/resources/library-filter.tsx'
@@ -11,8 +10,6 @@ import { ItemTable } from '#components/resources/library-tables.tsx'
 import { WaitingSuggestions } from '#components/resources/suggestion-lists.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Empty } from '#components/ui/empty.tsx'
-import { currentActor } from '#lib/auth/current'
-import { setStatus } from '#lib/http/context'
 import { paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/policy'
 import { getLibrary, getLibraryChoices } from '#lib/resources/queries-library'
@@ -26,12 +23,8 @@ export const metadata: Metadata = { title: 'Organize: library', robots: { index:
 const href = paths.organizeLibrary
 
 export default async function LibraryDeskPage({ searchParams }: PageProps<'/organize/library'>): Promise<ReactNode> {
-  const actor = await currentActor()
-  if (actor.kind === 'visitor') redirect(paths.signIn(paths.organizeLibrary()))
-  if (!mayEditLibrary(actor)) {
-    setStatus(403)
-    return <Refused message="Only organizers can edit the library." />
-  }
+  const actor = await requireMember(paths.organizeLibrary())
+  if (!mayEditLibrary(actor)) return forbiddenPage('Only organizers can edit the library.')
   const asked = await searchParams
   const wish = wishFrom(asked) ?? {}
   const search = await filterList(actor, wish.q ?? '', ['resource', 'page'])

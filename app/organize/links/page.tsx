@@ -1,26 +1,18 @@
 import type { Metadata } from 'next'
-import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
-import { Refused } from '#components/desk/refused.tsx'
+import { refusedPage, requireMember } from '#app/guard'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { BrokenLinkTable } from '#components/resources/broken-link-table.tsx'
-import { currentActor } from '#lib/auth/current'
-import { setStatus } from '#lib/http/context'
 import { paths } from '#lib/paths'
 import { getBrokenLinks } from '#lib/resources/mentions/queries'
-import { statusOfKind } from '#lib/result'
 
 export const metadata: Metadata = { title: 'Organize: broken links', robots: { index: false } }
 
 export default async function BrokenLinksPage(): Promise<ReactNode> {
-  const actor = await currentActor()
-  if (actor.kind === 'visitor') redirect(paths.signIn(paths.organizeBrokenLinks()))
+  const actor = await requireMember(paths.organizeBrokenLinks())
   const broken = await getBrokenLinks(actor)
-  if (!broken.ok) {
-    setStatus(statusOfKind[broken.failure.kind])
-    return <Refused {...broken.failure} />
-  }
+  if (!broken.ok) return refusedPage(broken.failure)
   const { links, hasMore } = broken.value
   return (
     <Page>

@@ -1,10 +1,9 @@
 import type { Metadata } from 'next'
-import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
+import { refusedPage, requireMember } from '#app/guard'
 import { ActionForm } from '#components/desk/action-form.tsx'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
 import { Pager } from '#components/desk/pager.tsx'
-import { Refused } from '#components/desk/refused.tsx'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { FailedMails, ResendAll } from '#components/mail/failed-mails.tsx'
@@ -13,12 +12,9 @@ import { InboundStatus } from '#components/mail/inbound-status.tsx'
 import { MailCounts } from '#components/mail/mail-counts.tsx'
 import { SuppressedList } from '#components/mail/suppressed-list.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import { currentActor } from '#lib/auth/current'
-import { setStatus } from '#lib/http/context'
 import { getInboundStatus } from '#lib/mail/inbound/queries'
 import { getFailedMails, getHeldMails, getMailCounts, getSuppressed } from '#lib/mail/queries'
 import { paths } from '#lib/paths'
-import { statusOfKind } from '#lib/result'
 import { currentSite } from '#lib/site/current'
 import { pageNumber } from '#lib/text'
 import { again, allAgain, allow, tryOut } from './actions.ts'
@@ -26,8 +22,7 @@ import { again, allAgain, allow, tryOut } from './actions.ts'
 export const metadata: Metadata = { title: 'Organize: email', robots: { index: false } }
 
 export default async function MailPage({ searchParams }: PageProps<'/organize/mail'>): Promise<ReactNode> {
-  const actor = await currentActor()
-  if (actor.kind === 'visitor') redirect(paths.signIn(paths.organizeMail()))
+  const actor = await requireMember(paths.organizeMail())
   const query = await searchParams
   const wanted = pageNumber.parse(query.page)
   const [mails, counts, held] = await Promise.all([
@@ -35,14 +30,8 @@ export default async function MailPage({ searchParams }: PageProps<'/organize/ma
     getMailCounts(actor),
     getHeldMails(actor),
   ])
-  if (!mails.ok) {
-    setStatus(statusOfKind[mails.failure.kind])
-    return <Refused {...mails.failure} />
-  }
-  if (!counts.ok) {
-    setStatus(statusOfKind[counts.failure.kind])
-    return <Refused {...counts.failure} />
-  }
+  if (!mails.ok) return refusedPage(mails.failure)
+  if (!counts.ok) return refusedPage(counts.failure)
   const [suppressed, inbound] = await Promise.all([getSuppressed(actor), getInboundStatus(actor)])
   const zone = actor.timeZone ?? (await currentSite()).timeZone
   return (

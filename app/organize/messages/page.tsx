@@ -1,14 +1,11 @@
 import type { Metadata } from 'next'
-import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
-import { Refused } from '#components/desk/refused.tsx'
+import { forbiddenPage, requireMember } from '#app/guard'
 import { MessageList } from '#components/events/messages/message-list.tsx'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { isOrganizer } from '#lib/auth/actor'
-import { currentActor } from '#lib/auth/current'
 import { getMessages } from '#lib/events/messages/queries'
-import { setStatus } from '#lib/http/context'
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/current'
@@ -16,12 +13,8 @@ import { currentSite } from '#lib/site/current'
 export const metadata: Metadata = { title: 'Organize: messages to subscribers', robots: { index: false } }
 
 export default async function SubscriberMessagesPage(): Promise<ReactNode> {
-  const actor = await currentActor()
-  if (actor.kind === 'visitor') redirect(paths.signIn(paths.organizeMessages(null)))
-  if (!isOrganizer(actor)) {
-    setStatus(403)
-    return <Refused message="Only organizers can email subscribers." />
-  }
+  const actor = await requireMember(paths.organizeMessages(null))
+  if (!isOrganizer(actor)) return forbiddenPage('Only organizers can email subscribers.')
   const [{ timeZone }, messages] = await Promise.all([currentSite(), getMessages(actor, null)])
   return (
     <Page>

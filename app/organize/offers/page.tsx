@@ -1,37 +1,29 @@
 import type { Metadata } from 'next'
-import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
+import { refusedPage, requireMember } from '#app/guard'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
 import { Pager } from '#components/desk/pager.tsx'
-import { Refused } from '#components/desk/refused.tsx'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { OfferFilter } from '#components/people/offers/offer-filter.tsx'
 import { NextState } from '#components/people/offers/offer-state.tsx'
 import { OfferTable } from '#components/people/offers/offer-table.tsx'
 import { TalkMatches } from '#components/people/offers/talk-matches.tsx'
-import { currentActor } from '#lib/auth/current'
-import { setStatus } from '#lib/http/context'
 import { paths } from '#lib/paths'
 import { getMatches, getOffers } from '#lib/people/offers/queries'
 import { offerWish } from '#lib/people/offers/schema'
 import { offerStateNames } from '#lib/people/offers/view'
-import { statusOfKind } from '#lib/result'
 import { currentSite } from '#lib/site/current'
 import { match, move } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: offers', robots: { index: false } }
 
 export default async function OffersPage({ searchParams }: PageProps<'/organize/offers'>): Promise<ReactNode> {
-  const actor = await currentActor()
-  if (actor.kind === 'visitor') redirect(paths.signIn(paths.organizeOffers()))
+  const actor = await requireMember(paths.organizeOffers())
   const asked = await searchParams
   const wish = offerWish.parse(asked)
   const found = await getOffers(actor, wish)
-  if (!found.ok) {
-    setStatus(statusOfKind[found.failure.kind])
-    return <Refused {...found.failure} />
-  }
+  if (!found.ok) return refusedPage(found.failure)
   const { offers, counts, pages, unconfirmed } = found.value
   const zone = actor.timeZone ?? (await currentSite()).timeZone
   const matches = await getMatches(actor)

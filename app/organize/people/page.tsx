@@ -1,34 +1,26 @@
 import type { Metadata } from 'next'
-import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
+import { refusedPage, requireMember } from '#app/guard'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
 import { Pager } from '#components/desk/pager.tsx'
 import { PeopleTable } from '#components/desk/people-table.tsx'
-import { Refused } from '#components/desk/refused.tsx'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { PeopleSearch } from '#components/search/people-search.tsx'
-import { currentActor } from '#lib/auth/current'
-import { setStatus } from '#lib/http/context'
 import { paths } from '#lib/paths'
 import { getPeople } from '#lib/people/queries'
 import { peopleWish } from '#lib/people/schema-organizers'
 import type { PeoplePage as Found, PeopleWish } from '#lib/people/view-organizers'
-import { statusOfKind } from '#lib/result'
 import { currentSite } from '#lib/site/current'
 
 export const metadata: Metadata = { title: 'Organize: people', robots: { index: false } }
 
 export default async function PeoplePage({ searchParams }: PageProps<'/organize/people'>): Promise<ReactNode> {
-  const actor = await currentActor()
-  if (actor.kind === 'visitor') redirect(paths.signIn(paths.organizePeople()))
+  const actor = await requireMember(paths.organizePeople())
   const asked = await searchParams
   const wish = peopleWish.parse(asked)
   const people = await getPeople(actor, wish)
-  if (!people.ok) {
-    setStatus(statusOfKind[people.failure.kind])
-    return <Refused {...people.failure} />
-  }
+  if (!people.ok) return refusedPage(people.failure)
   const { timeZone } = await currentSite()
   const { counts, page, pages } = people.value
   const { search: q, show } = wish

@@ -1,18 +1,14 @@
 import type { Metadata } from 'next'
-import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
+import { refusedPage, requireMember } from '#app/guard'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
 import { Pager } from '#components/desk/pager.tsx'
-import { Refused } from '#components/desk/refused.tsx'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { ReportCard } from '#components/people/reports/report-card.tsx'
 import { Empty } from '#components/ui/empty.tsx'
-import { currentActor } from '#lib/auth/current'
-import { setStatus } from '#lib/http/context'
 import { paths } from '#lib/paths'
 import { getReports } from '#lib/people/reports/queries'
-import { statusOfKind } from '#lib/result'
 import { currentSite } from '#lib/site/current'
 import { pageNumber } from '#lib/text'
 import { saveReport } from './actions.ts'
@@ -20,14 +16,10 @@ import { saveReport } from './actions.ts'
 export const metadata: Metadata = { title: 'Organize: reports', robots: { index: false } }
 
 export default async function ReportsPage({ searchParams }: PageProps<'/organize/reports'>): Promise<ReactNode> {
-  const actor = await currentActor()
-  if (actor.kind === 'visitor') redirect(paths.signIn(paths.organizeReports()))
+  const actor = await requireMember(paths.organizeReports())
   const asked = await searchParams
   const reports = await getReports(actor, pageNumber.parse(asked.page))
-  if (!reports.ok) {
-    setStatus(statusOfKind[reports.failure.kind])
-    return <Refused {...reports.failure} />
-  }
+  if (!reports.ok) return refusedPage(reports.failure)
   const zone = actor.timeZone ?? (await currentSite()).timeZone
   return (
     <Page className="group/desk">

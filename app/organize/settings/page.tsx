@@ -1,7 +1,6 @@
 import type { Metadata } from 'next'
-import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
-import { Refused } from '#components/desk/refused.tsx'
+import { forbiddenPage, requireMember } from '#app/guard'
 import { ReminderSwitches } from '#components/events/messages/reminder-switches.tsx'
 import { ExportFold } from '#components/export/export-fold.tsx'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
@@ -11,10 +10,8 @@ import { SettingsForm } from '#components/site/settings-form.tsx'
 import { settingsValues } from '#components/site/settings-values.ts'
 import { FormFold } from '#components/ui/form-fold.tsx'
 import { SaidOnce } from '#components/ui/said-once.tsx'
-import { currentActor } from '#lib/auth/current'
 import { zoneOptions } from '#lib/dates'
 import { getReminders } from '#lib/events/reminders/queries'
-import { setStatus } from '#lib/http/context'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/current'
 import { mayEditSite } from '#lib/site/policy'
@@ -31,12 +28,8 @@ const words: Record<string, string> = {
 }
 
 export default async function SiteSettingsPage({ searchParams }: PageProps<'/organize/settings'>): Promise<ReactNode> {
-  const actor = await currentActor()
-  if (actor.kind === 'visitor') redirect(paths.signIn(paths.organizeSettings()))
-  if (!mayEditSite(actor)) {
-    setStatus(403)
-    return <Refused message="Only organizers can change site settings." />
-  }
+  const actor = await requireMember(paths.organizeSettings())
+  if (!mayEditSite(actor)) return forbiddenPage('Only organizers can change site settings.')
   const { done, at } = await searchParams
   const [site, texts] = await Promise.all([currentSite(), getSiteTexts(actor)])
   const said = typeof done === 'string' && Object.hasOwn(words, done) ? words[done] : null

@@ -1,20 +1,16 @@
 import type { Metadata } from 'next'
-import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
+import { refusedPage, requireMember } from '#app/guard'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
 import { Pager } from '#components/desk/pager.tsx'
-import { Refused } from '#components/desk/refused.tsx'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { SubscriberSearch } from '#components/people/subscriptions/subscriber-search.tsx'
 import { SubscriberTable } from '#components/people/subscriptions/subscriber-table.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
-import { currentActor } from '#lib/auth/current'
-import { setStatus } from '#lib/http/context'
 import { paths } from '#lib/paths'
 import { getAsked, getSubscribers } from '#lib/people/subscriptions/queries'
 import { subscribersWish } from '#lib/people/subscriptions/schema'
-import { statusOfKind } from '#lib/result'
 import { currentSite } from '#lib/site/current'
 import { remove } from './actions.ts'
 
@@ -23,15 +19,11 @@ export const metadata: Metadata = { title: 'Organize: subscribers', robots: { in
 export default async function SubscribersPage({
   searchParams,
 }: PageProps<'/organize/subscribers'>): Promise<ReactNode> {
-  const actor = await currentActor()
-  if (actor.kind === 'visitor') redirect(paths.signIn(paths.organizeSubscribers()))
+  const actor = await requireMember(paths.organizeSubscribers())
   const asked = await searchParams
   const wish = subscribersWish.parse(asked)
   const found = await getSubscribers(actor, wish)
-  if (!found.ok) {
-    setStatus(statusOfKind[found.failure.kind])
-    return <Refused {...found.failure} />
-  }
+  if (!found.ok) return refusedPage(found.failure)
   const { subscribers, counts, unconfirmed, page, pages } = found.value
   const { search: q, show } = wish
   const waiting = await getAsked(actor, q)

@@ -3,7 +3,6 @@ import type { ReactNode } from 'react'
 import { BrokenLink } from '#components/layout/broken-link.tsx'
 import { Page } from '#components/layout/page.tsx'
 import { AddressLink } from '#components/people/address/address-link.tsx'
-import { ButtonLink } from '#components/ui/button.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { currentActor, currentDraft } from '#lib/auth/current'
 import { markTokenPage } from '#lib/http/context'
@@ -19,9 +18,10 @@ export default async function AddressPage({ params, searchParams }: PageProps<'/
   const draft = await currentDraft('address-change', (await searchParams).draft)
   if (!link)
     return (
-      <BrokenLink lead="Part of it may be missing. Open it from the email again, or ask for a new one in Settings.">
-        <ButtonLink href={paths.settings()}>Open Settings</ButtonLink>
-      </BrokenLink>
+      <BrokenLink
+        lead="Part of it may be missing. Open it from the email again, or ask for a new one in Settings."
+        next={{ href: paths.settings(), label: 'Open Settings' }}
+      />
     )
   return (
     <Page width="narrow">

@@ -1,13 +1,11 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
+import { brokenLinkPage } from '#app/guard'
 import { FeedbackCard } from '#components/events/feedback-card.tsx'
-import { BrokenLink } from '#components/layout/broken-link.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
-import { ButtonLink } from '#components/ui/button.tsx'
 import { currentActor, currentDraft } from '#lib/auth/current'
-import { markTokenPage, setStatus } from '#lib/http/context'
+import { markTokenPage } from '#lib/http/context'
 import { getFeedbackLink } from '#lib/notes/feedback'
-import { paths } from '#lib/paths'
 
 export const metadata: Metadata = { title: 'Your feedback' }
 
@@ -19,14 +17,10 @@ export default async function FeedbackPage({
   markTokenPage()
   const { token } = await params
   const link = await getFeedbackLink(await currentActor(), token)
-  if (!link) {
-    setStatus(404)
-    return (
-      <BrokenLink lead="Feedback links work for 90 days after the event. If yours is newer, part of it may be missing.">
-        <ButtonLink href={paths.events()}>See upcoming events</ButtonLink>
-      </BrokenLink>
-    )
-  }
+  if (!link)
+    return brokenLinkPage({
+      lead: 'Feedback links work for 90 days after the event. If yours is newer, part of it may be missing.',
+    })
   const draft = await currentDraft('feedback-link', (await searchParams).draft)
   return (
     <Page width="narrow">

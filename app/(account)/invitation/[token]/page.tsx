@@ -1,19 +1,17 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
+import { brokenLinkPage } from '#app/guard'
 import { InvitationCard } from '#components/events/rsvp/invitation-card.tsx'
 import { RsvpHeader } from '#components/events/rsvp/rsvp-header.tsx'
-import { BrokenLink } from '#components/layout/broken-link.tsx'
 import { Page, Section } from '#components/layout/page.tsx'
-import { ButtonLink } from '#components/ui/button.tsx'
 import { Markdown } from '#components/ui/markdown.tsx'
 import { readerZone } from '#lib/auth/actor'
 import { currentActor, currentDraft } from '#lib/auth/current'
 import { getTopicsOf } from '#lib/board/queries'
 import { getInvitation } from '#lib/events/announcements/invitation'
 import { isPast, placeInWords } from '#lib/events/view'
-import { markTokenPage, setStatus } from '#lib/http/context'
+import { markTokenPage } from '#lib/http/context'
 import { statusOf } from '#lib/http/handler/problem'
-import { paths } from '#lib/paths'
 import { resolveLinks } from '#lib/resources/mentions/queries'
 
 export const metadata: Metadata = { title: 'Your invitation' }
@@ -27,14 +25,7 @@ export default async function InvitationPage({
   const { token } = await params
   const actor = await currentActor()
   const found = await getInvitation(actor, token)
-  if (!found.ok) {
-    setStatus(statusOf(found.failure))
-    return (
-      <BrokenLink lead={found.failure.message}>
-        <ButtonLink href={paths.events()}>See upcoming events</ButtonLink>
-      </BrokenLink>
-    )
-  }
+  if (!found.ok) return brokenLinkPage({ lead: found.failure.message }, statusOf(found.failure))
   const { event } = found.value
   return (
     <Page width="narrow">

@@ -1,14 +1,14 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
+import { brokenLinkPage } from '#app/guard'
 import { JoinCard } from '#components/events/join-card.tsx'
 import { When } from '#components/events/when.tsx'
-import { BrokenLink } from '#components/layout/broken-link.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Facts } from '#components/ui/facts.tsx'
 import { currentActor, currentDraft } from '#lib/auth/current'
 import { getJoinLink } from '#lib/events/join/queries'
-import { markTokenPage, setStatus } from '#lib/http/context'
+import { markTokenPage } from '#lib/http/context'
 import { paths } from '#lib/paths'
 
 export const metadata: Metadata = { title: 'Join online' }
@@ -21,14 +21,7 @@ export default async function JoinPage({ params, searchParams }: PageProps<'/j/[
   markTokenPage()
   const { token } = await params
   const link = await getJoinLink(await currentActor(), token)
-  if (!link) {
-    setStatus(404)
-    return (
-      <BrokenLink lead="Part of it may be missing. Open it from our last email about the event.">
-        <ButtonLink href={paths.events()}>See upcoming events</ButtonLink>
-      </BrokenLink>
-    )
-  }
+  if (!link) return brokenLinkPage({ lead: 'Part of it may be missing. Open it from our last email about the event.' })
   const draft = await currentDraft('join-link', (await searchParams).draft)
   const { title, startsAt, endsAt, timeZone, readerZone, barrier } = link
   return (

@@ -1,6 +1,6 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { BrokenLink } from '#components/layout/broken-link.tsx'
+import { brokenLinkPage } from '#app/guard'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
@@ -9,7 +9,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { currentActor, currentDraft } from '#lib/auth/current'
-import { markTokenPage, setStatus } from '#lib/http/context'
+import { markTokenPage } from '#lib/http/context'
 import { getNotesLink } from '#lib/notes/requests/queries'
 import { paths } from '#lib/paths'
 
@@ -23,14 +23,12 @@ export default async function NotesRequestPage({
   markTokenPage()
   const { token } = await params
   const link = await getNotesLink(await currentActor(), token)
-  if (!link) {
-    setStatus(404)
-    return (
-      <BrokenLink expires lead="Links work for 7 days. You can read published notes on the event’s page.">
-        <ButtonLink href={paths.events()}>See events</ButtonLink>
-      </BrokenLink>
-    )
-  }
+  if (!link)
+    return brokenLinkPage({
+      lead: 'Links work for 7 days. You can read published notes on the event’s page.',
+      expires: true,
+      next: { href: paths.events(), label: 'See events' },
+    })
   const { subscribe, confirmed, published, event } = link
   const draft = await currentDraft('notes-link', (await searchParams).draft)
   const promise = (

@@ -1,15 +1,14 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { BrokenLink } from '#components/layout/broken-link.tsx'
+import { brokenLinkPage } from '#app/guard'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { OfferSaid } from '#components/people/offers/offer-said.tsx'
-import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { currentActor, currentDraft } from '#lib/auth/current'
-import { markTokenPage, setStatus } from '#lib/http/context'
+import { markTokenPage } from '#lib/http/context'
 import { paths } from '#lib/paths'
 import { getOfferLink } from '#lib/people/offers/queries'
 import { formFor } from '#lib/people/offers/view-forms'
@@ -21,17 +20,12 @@ export default async function OfferLinkPage({ params, searchParams }: PageProps<
   markTokenPage()
   const { token } = await params
   const offer = await getOfferLink(await currentActor(), token)
-  if (!offer) {
-    setStatus(404)
-    return (
-      <BrokenLink
-        expires
-        lead="Links work for 7 days, and part of this one may be missing. You can send your offer again."
-      >
-        <ButtonLink href={paths.getInvolved()}>Get involved</ButtonLink>
-      </BrokenLink>
-    )
-  }
+  if (!offer)
+    return brokenLinkPage({
+      lead: 'Links work for 7 days, and part of this one may be missing. You can send your offer again.',
+      expires: true,
+      next: { href: paths.getInvolved(), label: 'Get involved' },
+    })
   const draft = await currentDraft('offer-link', (await searchParams).draft)
   const { kind, name, email, answers, done } = offer
   return (

@@ -1,13 +1,12 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
+import { brokenLinkPage } from '#app/guard'
 import { StillInterested } from '#components/board/topics/still-interested.tsx'
 import { AddToCalendar } from '#components/events/calendar/add-to-calendar.tsx'
 import { accessFacts, Directions, Where } from '#components/events/getting-there.tsx'
 import { RsvpHeader } from '#components/events/rsvp/rsvp-header.tsx'
 import { RsvpLinkCard } from '#components/events/rsvp/rsvp-link-card.tsx'
-import { BrokenLink } from '#components/layout/broken-link.tsx'
 import { Page } from '#components/layout/page.tsx'
-import { ButtonLink } from '#components/ui/button.tsx'
 import { Facts } from '#components/ui/facts.tsx'
 import { readerZone } from '#lib/auth/actor'
 import { currentActor, currentDraft } from '#lib/auth/current'
@@ -21,7 +20,7 @@ import { reminderTime } from '#lib/events/reminders/rules'
 import { getDirections, getLinkAccess } from '#lib/events/venue/queries'
 import { whereLabel } from '#lib/events/venue/view'
 import { asAttended, isPast, placeInWords } from '#lib/events/view'
-import { markTokenPage, setStatus } from '#lib/http/context'
+import { markTokenPage } from '#lib/http/context'
 import { statusOf } from '#lib/http/handler/problem'
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
@@ -35,14 +34,7 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
   const { done, draft: draftId, change } = await searchParams
   const actor = await currentActor()
   const link = await getRsvpLink(actor, token)
-  if (!link.ok) {
-    setStatus(statusOf(link.failure))
-    return (
-      <BrokenLink lead={link.failure.message}>
-        <ButtonLink href={paths.events()}>See upcoming events</ButtonLink>
-      </BrokenLink>
-    )
-  }
+  if (!link.ok) return brokenLinkPage({ lead: link.failure.message }, statusOf(link.failure))
   const { event } = link.value
   const attended = asAttended(event)
   const past = isPast(event, new Date())

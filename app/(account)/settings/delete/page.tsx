@@ -1,6 +1,6 @@
 import type { Metadata } from 'next'
-import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
+import { requireMember } from '#app/guard'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { ForgetForm } from '#components/privacy/forget-form.tsx'
 import { Prose } from '#components/privacy/privacy-text.tsx'
@@ -16,8 +16,8 @@ import { deleteMe } from './actions.ts'
 export const metadata: Metadata = { title: 'Delete my account', robots: { index: false } }
 
 export default async function DeletePage({ searchParams }: PageProps<'/settings/delete'>): Promise<ReactNode> {
-  const actor = await currentActor()
-  if (actor.kind !== 'member') return (await searchParams).done ? <Deleted /> : redirect(paths.signIn(paths.forgetMe()))
+  if ((await currentActor()).kind === 'visitor' && (await searchParams).done) return <Deleted />
+  const actor = await requireMember(paths.forgetMe())
   const { recent, lastOrganizer } = await getForgetting(actor)
   return (
     <Page width="text">

@@ -1,6 +1,6 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { BrokenLink } from '#components/layout/broken-link.tsx'
+import { brokenLinkPage } from '#app/guard'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
@@ -9,7 +9,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { currentActor, currentDraft } from '#lib/auth/current'
-import { markTokenPage, setStatus } from '#lib/http/context'
+import { markTokenPage } from '#lib/http/context'
 import { paths } from '#lib/paths'
 import { getSubscribeLink } from '#lib/people/subscriptions/queries'
 import { currentSite } from '#lib/site/current'
@@ -24,14 +24,12 @@ export default async function ConfirmPage({
   markTokenPage()
   const { token } = await params
   const [link, site] = await Promise.all([getSubscribeLink(await currentActor(), token), currentSite()])
-  if (!link) {
-    setStatus(404)
-    return (
-      <BrokenLink expires lead="Links work for 7 days. Sign up again to get a new one.">
-        <ButtonLink href={paths.subscribe()}>Sign up again</ButtonLink>
-      </BrokenLink>
-    )
-  }
+  if (!link)
+    return brokenLinkPage({
+      lead: 'Links work for 7 days. Sign up again to get a new one.',
+      expires: true,
+      next: { href: paths.subscribe(), label: 'Sign up again' },
+    })
   const draft = await currentDraft('subscription-link', (await searchParams).draft)
   const email = <strong className="wrap-anywhere">{link.email}</strong>
   return (

@@ -1,11 +1,10 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { BrokenLink } from '#components/layout/broken-link.tsx'
+import { brokenLinkPage } from '#app/guard'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { UnsubscribeCard } from '#components/people/subscriptions/unsubscribe-card.tsx'
-import { ButtonLink } from '#components/ui/button.tsx'
 import { currentActor, currentDraft } from '#lib/auth/current'
-import { markTokenPage, setStatus } from '#lib/http/context'
+import { markTokenPage } from '#lib/http/context'
 import { paths } from '#lib/paths'
 import { getUnsubscribeLink } from '#lib/people/subscriptions/queries'
 import { currentSite } from '#lib/site/current'
@@ -23,14 +22,11 @@ export default async function UnsubscribePage({
   markTokenPage()
   const { token } = await params
   const [link, site] = await Promise.all([getUnsubscribeLink(await currentActor(), token), currentSite()])
-  if (!link) {
-    setStatus(404)
-    return (
-      <BrokenLink lead="Part of it may be missing. Open it from the email again, or copy the whole address.">
-        <ButtonLink href={paths.home()}>Go to the home page</ButtonLink>
-      </BrokenLink>
-    )
-  }
+  if (!link)
+    return brokenLinkPage({
+      lead: 'Part of it may be missing. Open it from the email again, or copy the whole address.',
+      next: { href: paths.home(), label: 'Go to the home page' },
+    })
   const draft = await currentDraft('subscription-link', (await searchParams).draft)
   return (
     <Page width="narrow">

@@ -1,6 +1,7 @@
 import type { Metadata } from 'next'
 import { redirect } from 'next/navigation'
 import { cache, type ReactNode } from 'react'
+import { notFoundPage } from '#app/guard'
 import { BoardLink } from '#components/events/board-link.tsx'
 import { CancelReason } from '#components/events/cancel-reason.tsx'
 import { EventJsonLd } from '#components/events/event-json-ld.tsx'
@@ -15,7 +16,6 @@ import { TopicsSoFar } from '#components/events/topics-so-far.tsx'
 import { UploadedPicture } from '#components/events/uploaded-picture.tsx'
 import { When } from '#components/events/when.tsx'
 import { pictured, titled } from '#components/layout/head.ts'
-import { NotFoundView } from '#components/layout/not-found-view.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { SubscribeOffer } from '#components/layout/subscribe-form.tsx'
 import { HostedBy } from '#components/site/hosted-by.tsx'
@@ -38,7 +38,6 @@ import { people } from '#lib/events/seats/view'
 import { getAccess, getDirections } from '#lib/events/venue/queries'
 import { whereLabel } from '#lib/events/venue/view'
 import { asAttended, asPublished, describeEvent, type EventPageView, isPast, modeLabel } from '#lib/events/view'
-import { setStatus } from '#lib/http/context'
 import { keepQuery } from '#lib/http/kept-query'
 import { paths } from '#lib/paths'
 import { getSubscribed } from '#lib/people/subscriptions/queries'
@@ -88,10 +87,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
   const actor = await currentActor()
   const { slug } = await params
   const found = await readEvent(slug)
-  if (!found) {
-    setStatus(404)
-    return <NotFoundView>We can’t find that event. It may have moved or been removed.</NotFoundView>
-  }
+  if (!found) return notFoundPage('We can’t find that event. It may have moved or been removed.')
   if (found.slug !== slug) redirect(keepQuery(paths.event(found.slug), await searchParams))
   // Only organizers get a draft, and see it as guests will.
   const draftEvent = found.status === 'draft' ? await getDeskEvent(actor, found.id) : null

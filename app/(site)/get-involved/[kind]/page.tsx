@@ -1,6 +1,6 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { NotFoundView } from '#components/layout/not-found-view.tsx'
+import { notFoundPage } from '#app/guard'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { OfferForm } from '#components/people/offers/offer-form.tsx'
 import { OfferKept, OfferSent } from '#components/people/offers/offer-sent.tsx'
@@ -9,7 +9,6 @@ import { Card } from '#components/ui/card.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { currentActor, currentDraft } from '#lib/auth/current'
 import { env } from '#lib/env'
-import { setStatus } from '#lib/http/context'
 import { paths } from '#lib/paths'
 import { asksForTalk, formFor, isOfferKind } from '#lib/people/offers/view-forms'
 
@@ -22,10 +21,7 @@ export async function generateMetadata({ params, searchParams }: Props): Promise
 
 export default async function OfferPage({ params, searchParams }: Props): Promise<ReactNode> {
   const { kind } = await params
-  if (!isOfferKind(kind)) {
-    setStatus(404)
-    return <NotFoundView>We can’t find that page. You can volunteer, speak, or lend a room.</NotFoundView>
-  }
+  if (!isOfferKind(kind)) return notFoundPage('We can’t find that page. You can volunteer, speak, or lend a room.')
   const asked = await searchParams
   const { draft: draftId, said } = asked
   const side = asksForTalk(kind, asked) ? 'learn' : undefined

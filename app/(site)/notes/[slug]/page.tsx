@@ -1,9 +1,9 @@
 import type { Metadata } from 'next'
 import { redirect } from 'next/navigation'
 import { cache, type ReactNode } from 'react'
+import { notFoundPage } from '#app/guard'
 import { When } from '#components/events/when.tsx'
 import { pictured, titled } from '#components/layout/head.ts'
-import { NotFoundView } from '#components/layout/not-found-view.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { NotesAside } from '#components/notes/notes-aside.tsx'
 import { NotesPhotos } from '#components/notes/notes-photos.tsx'
@@ -14,7 +14,6 @@ import { Notice } from '#components/ui/notice.tsx'
 import { currentActor } from '#lib/auth/current'
 import { getHourOf } from '#lib/board/queries'
 import { formatDay } from '#lib/date-format'
-import { setStatus } from '#lib/http/context'
 import { getNotes } from '#lib/notes/queries'
 import { getLinkedNotes } from '#lib/notes/topics/queries'
 import { excerptOf, headingShift } from '#lib/notes/view'
@@ -45,10 +44,7 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
 export default async function NotesPage({ params, searchParams }: Props): Promise<ReactNode> {
   const { slug } = await params
   const notes = await notesOf(slug)
-  if (!notes) {
-    setStatus(404)
-    return <NotFoundView>We can’t find those notes. They may not be published yet.</NotFoundView>
-  }
+  if (!notes) return notFoundPage('We can’t find those notes. They may not be published yet.')
   if (notes.event.slug !== slug) redirect(paths.notes(notes.event.slug))
   const actor = await currentActor()
   const { event, status, mayEdit } = notes

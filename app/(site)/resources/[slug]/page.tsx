@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import { cache, type ReactNode } from 'react'
+import { notFoundPage } from '#app/guard'
 import { titled } from '#components/layout/head.ts'
-import { NotFoundView } from '#components/layout/not-found-view.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { BacklinkSection, dayInWords } from '#components/resources/backlinks.tsx'
 import { EntryContents } from '#components/resources/entry-contents.tsx'
@@ -13,7 +13,6 @@ import { JsonLd } from '#components/ui/json-ld.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { currentActor } from '#lib/auth/current'
 import { env } from '#lib/env'
-import { setStatus } from '#lib/http/context'
 import { paths } from '#lib/paths'
 import { getBacklinks, getNextBoard } from '#lib/resources/mentions/queries'
 import { getEntry } from '#lib/resources/queries'
@@ -41,10 +40,7 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
 export default async function EntryPage({ params, searchParams }: Props): Promise<ReactNode> {
   const actor = await currentActor()
   const entry = await entryOf((await params).slug)
-  if (!entry) {
-    setStatus(404)
-    return <NotFoundView>We can’t find that page in our library. It may have been taken down.</NotFoundView>
-  }
+  if (!entry) return notFoundPage('We can’t find that page in our library. It may have been taken down.')
   const { kind, title, description, author, day, words, status, tree, ideas, sources, newer, older } = entry
   const [next, backlinks] = await Promise.all([
     ideas.length > 0 ? getNextBoard(actor) : null,

@@ -1,8 +1,8 @@
 import type { Metadata } from 'next'
 import { cache, type ReactNode } from 'react'
+import { notFoundPage } from '#app/guard'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
 import { titled } from '#components/layout/head.ts'
-import { NotFoundView } from '#components/layout/not-found-view.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { CurvePlace } from '#components/resources/adoption-curve.tsx'
 import { ItemList } from '#components/resources/item-list.tsx'
@@ -10,7 +10,6 @@ import { DiscussionList, TagDefinition } from '#components/resources/tag-parts.t
 import { ButtonLink } from '#components/ui/button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { currentActor } from '#lib/auth/current'
-import { setStatus } from '#lib/http/context'
 import { decodedPart, paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/policy'
 import { getTag, getTagPage } from '#lib/resources/tags/queries'
@@ -33,10 +32,7 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
 export default async function TagPage({ params, searchParams }: Props): Promise<ReactNode> {
   const actor = await currentActor()
   const tag = await tagOf((await params).tag)
-  if (!tag) {
-    setStatus(404)
-    return <NotFoundView>Nothing in our library has that tag.</NotFoundView>
-  }
+  if (!tag) return notFoundPage('Nothing in our library has that tag.')
   const { discussions, shelves } = await getTagPage(actor, tag)
   const mayEdit = mayEditLibrary(actor)
   return (

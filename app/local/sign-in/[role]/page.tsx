@@ -1,11 +1,11 @@
 import type { Metadata } from 'next'
 import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
-import { NotFoundView } from '#components/layout/not-found-view.tsx'
+import { notFoundPage } from '#app/guard'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { markTokenPage, setStatus } from '#lib/http/context'
+import { markTokenPage } from '#lib/http/context'
 import { localOnly } from '#lib/http/local'
 import { paths } from '#lib/paths'
 import { getLocalPerson } from '#lib/people/queries'
@@ -16,10 +16,7 @@ export const metadata: Metadata = { title: 'Sign in' }
 /** The sign-in links that `npm start` prints. Only in local mode, and on the same machine. */
 export default async function LocalSignInPage({ params }: PageProps<'/local/sign-in/[role]'>): Promise<ReactNode> {
   const { role } = await params
-  if (!localOnly().ok || (role !== 'organizer' && role !== 'member')) {
-    setStatus(404)
-    return <NotFoundView />
-  }
+  if (!localOnly().ok || (role !== 'organizer' && role !== 'member')) return notFoundPage()
   const person = await getLocalPerson(role)
   const site = await currentSite()
   if (!person && role === 'organizer' && site.stage === 'empty') redirect(paths.welcome())

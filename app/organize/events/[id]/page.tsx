@@ -1,8 +1,7 @@
 import type { Metadata } from 'next'
-import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
+import { refusedPage, requireMember } from '#app/guard'
 import { ratingText } from '#components/board/live/rating-words.ts'
-import { Refused } from '#components/desk/refused.tsx'
 import { AnnounceOffer } from '#components/events/messages/announce-offer.tsx'
 import { EventFrame } from '#components/events/overview/event-frame.tsx'
 import { EventLead, NextStep } from '#components/events/overview/event-lead.tsx'
@@ -10,18 +9,15 @@ import { CallOff, EventState } from '#components/events/overview/event-standing.
 import { EventSummary } from '#components/events/overview/event-summary.tsx'
 import { PlannedOffers } from '#components/people/offers/planned-offers.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
-import { currentActor } from '#lib/auth/current'
 import { getAnnouncementState } from '#lib/events/announcements/queries'
 import { eventUrl } from '#lib/events/calendar/queries'
 import { previewRequest } from '#lib/events/changes/queries'
 import { getLatestGuests } from '#lib/events/guests/queries'
 import { mayEditEvents } from '#lib/events/policy'
 import { getDeskEvent } from '#lib/events/queries'
-import { setStatus } from '#lib/http/context'
 import { getEventRatings } from '#lib/notes/feedback'
 import { paths } from '#lib/paths'
 import { getPlannedOffers } from '#lib/people/offers/queries'
-import { statusOfKind } from '#lib/result'
 import { invite, publish, remove, restore, withdraw } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: event', robots: { index: false } }
@@ -31,13 +27,9 @@ export default async function DeskEventPage({
   searchParams,
 }: PageProps<'/organize/events/[id]'>): Promise<ReactNode> {
   const { id } = await params
-  const actor = await currentActor()
-  if (actor.kind === 'visitor') redirect(paths.signIn(paths.organizeEvent(id)))
+  const actor = await requireMember(paths.organizeEvent(id))
   const found = await getDeskEvent(actor, id)
-  if (!found.ok) {
-    setStatus(statusOfKind[found.failure.kind])
-    return <Refused {...found.failure} />
-  }
+  if (!found.ok) return refusedPage(found.failure)
   const event = found.value
   const edits = mayEditEvents(actor)
   const now = new Date()

@@ -1,19 +1,16 @@
 import type { Metadata } from 'next'
-import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
+import { forbiddenPage, requireMember } from '#app/guard'
 import type { FormValues } from '#components/desk/form-state.ts'
-import { Refused } from '#components/desk/refused.tsx'
 import { EventForm } from '#components/events/edit/event-form.tsx'
 import { copyValues, newValues } from '#components/events/edit/event-values.ts'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
-import { currentActor } from '#lib/auth/current'
 import { zoneOptions } from '#lib/dates'
 import { getExtras } from '#lib/events/form/queries'
 import { mayEditEvents } from '#lib/events/policy'
 import { getDeskEvent } from '#lib/events/queries'
 import { getCopyTitle, getLatestEvent } from '#lib/events/queries-lists'
-import { setStatus } from '#lib/http/context'
 import { isId } from '#lib/ids'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/current'
@@ -22,12 +19,8 @@ import { saveNewEvent } from './actions.ts'
 export const metadata: Metadata = { title: 'Organize: new event', robots: { index: false } }
 
 export default async function NewEventPage({ searchParams }: PageProps<'/organize/events/new'>): Promise<ReactNode> {
-  const actor = await currentActor()
-  if (actor.kind === 'visitor') redirect(paths.signIn(paths.organizeNewEvent()))
-  if (!mayEditEvents(actor)) {
-    setStatus(403)
-    return <Refused message="Only organizers can manage events." />
-  }
+  const actor = await requireMember(paths.organizeNewEvent())
+  if (!mayEditEvents(actor)) return forbiddenPage('Only organizers can manage events.')
   const { from } = await searchParams
   const copied = typeof from === 'string' && isId(from) ? await getDeskEvent(actor, from) : null
   const [site, last] = await Promise.all([currentSite(), getLatestEvent(actor)])

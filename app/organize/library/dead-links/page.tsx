@@ -1,22 +1,18 @@
 import type { Metadata } from 'next'
-import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
+import { refusedPage, requireMember } from '#app/guard'
 import { ActionForm } from '#components/desk/action-form.tsx'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
 import { Pager } from '#components/desk/pager.tsx'
-import { Refused } from '#components/desk/refused.tsx'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { DeadLinkTable } from '#components/resources/library-tables.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Empty } from '#components/ui/empty.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import { currentActor } from '#lib/auth/current'
 import { formatDay } from '#lib/date-format'
-import { setStatus } from '#lib/http/context'
 import { paths } from '#lib/paths'
 import { getLinkReport } from '#lib/resources/link-check/queries'
-import { statusOfKind } from '#lib/result'
 import { currentSite } from '#lib/site/current'
 import { pageNumber } from '#lib/text'
 import { switchCheck } from './actions.ts'
@@ -28,14 +24,10 @@ const links = (count: number) => (count === 1 ? '1 link' : `${count.toLocaleStri
 export default async function DeadLinksPage({
   searchParams,
 }: PageProps<'/organize/library/dead-links'>): Promise<ReactNode> {
-  const actor = await currentActor()
-  if (actor.kind === 'visitor') redirect(paths.signIn(paths.organizeDeadLinks()))
+  const actor = await requireMember(paths.organizeDeadLinks())
   const asked = await searchParams
   const report = await getLinkReport(actor, pageNumber.parse(asked.page))
-  if (!report.ok) {
-    setStatus(statusOfKind[report.failure.kind])
-    return <Refused {...report.failure} />
-  }
+  if (!report.ok) return refusedPage(report.failure)
   const { total, checked, lastAt, dead, page, pages } = report.value
   const isRunning = checked < total
   const lead = isRunning

@@ -1,19 +1,15 @@
 import type { Metadata } from 'next'
-import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
+import { refusedPage, requireMember } from '#app/guard'
 import { PastedAddresses } from '#components/board/dialogs/pasted-addresses.tsx'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
-import { Refused } from '#components/desk/refused.tsx'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { MemberSuggestions, NotesLinks } from '#components/resources/suggestion-lists.tsx'
 import { Empty } from '#components/ui/empty.tsx'
-import { currentActor } from '#lib/auth/current'
 import { getPastedAddresses } from '#lib/board/queries-links'
-import { setStatus } from '#lib/http/context'
 import { paths } from '#lib/paths'
 import { getSuggestions } from '#lib/resources/suggestions/queries'
-import { statusOfKind } from '#lib/result'
 import { approve, setAside } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: suggestions', robots: { index: false } }
@@ -21,13 +17,9 @@ export const metadata: Metadata = { title: 'Organize: suggestions', robots: { in
 export default async function SuggestionsPage({
   searchParams,
 }: PageProps<'/organize/library/suggestions'>): Promise<ReactNode> {
-  const actor = await currentActor()
-  if (actor.kind === 'visitor') redirect(paths.signIn(paths.organizeSuggestions()))
+  const actor = await requireMember(paths.organizeSuggestions())
   const suggestions = await getSuggestions(actor)
-  if (!suggestions.ok) {
-    setStatus(statusOfKind[suggestions.failure.kind])
-    return <Refused {...suggestions.failure} />
-  }
+  if (!suggestions.ok) return refusedPage(suggestions.failure)
   const { waiting, ofMembers, ofNotes } = suggestions.value
   const pasted = await getPastedAddresses(actor)
   const ofBoards = pasted.ok ? pasted.value : []

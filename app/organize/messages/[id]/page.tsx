@@ -1,18 +1,14 @@
 import type { Metadata } from 'next'
-import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
+import { refusedPage, requireMember } from '#app/guard'
 import { stop, write } from '#app/organize/message-actions'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
-import { Refused } from '#components/desk/refused.tsx'
 import { MessageEditor } from '#components/events/messages/message-editor.tsx'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { currentActor } from '#lib/auth/current'
 import { getMessage } from '#lib/events/messages/queries'
-import { setStatus } from '#lib/http/context'
 import { paths } from '#lib/paths'
-import { statusOfKind } from '#lib/result'
 import { pageNumber } from '#lib/text'
 
 export const metadata: Metadata = { title: 'Organize: message to subscribers', robots: { index: false } }
@@ -22,14 +18,10 @@ export default async function SubscriberMessagePage({
   searchParams,
 }: PageProps<'/organize/messages/[id]'>): Promise<ReactNode> {
   const { id } = await params
-  const actor = await currentActor()
-  if (actor.kind === 'visitor') redirect(paths.signIn(paths.organizeMessage(null, id)))
+  const actor = await requireMember(paths.organizeMessage(null, id))
   const { done, at, page } = await searchParams
   const found = await getMessage(actor, { eventId: null, id, page: pageNumber.parse(page) })
-  if (!found.ok) {
-    setStatus(statusOfKind[found.failure.kind])
-    return <Refused {...found.failure} />
-  }
+  if (!found.ok) return refusedPage(found.failure)
   return (
     <Page className="group/desk">
       <DeskNav active="subscribers" />

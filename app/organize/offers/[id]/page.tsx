@@ -1,10 +1,9 @@
 import type { Metadata } from 'next'
-import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
+import { refusedPage, requireMember } from '#app/guard'
 import { ActionForm } from '#components/desk/action-form.tsx'
 import { DeskTime } from '#components/desk/desk-time.tsx'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
-import { Refused } from '#components/desk/refused.tsx'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { OfferAnswer } from '#components/people/offers/offer-answer.tsx'
@@ -18,17 +17,14 @@ import { TopicForm } from '#components/people/offers/topic-form.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { Actor } from '#lib/auth/actor'
-import { currentActor } from '#lib/auth/current'
 import { formatShortDay } from '#lib/date-format'
 import { env } from '#lib/env'
 import { getEventsPage } from '#lib/events/queries-lists'
-import { setStatus } from '#lib/http/context'
 import { paths } from '#lib/paths'
 import { getMatches, getOffer } from '#lib/people/offers/queries'
 import { explains } from '#lib/people/offers/rules'
 import type { OfferView } from '#lib/people/offers/view'
 import { asksForTalk } from '#lib/people/offers/view-forms'
-import { statusOfKind } from '#lib/result'
 import { currentSite } from '#lib/site/current'
 import { answer, change, deleteNote, match, note, plan, publish } from './actions.ts'
 
@@ -39,13 +35,9 @@ export default async function OfferDeskPage({
   searchParams,
 }: PageProps<'/organize/offers/[id]'>): Promise<ReactNode> {
   const { id } = await params
-  const actor = await currentActor()
-  if (actor.kind === 'visitor') redirect(paths.signIn(paths.organizeOffer(id)))
+  const actor = await requireMember(paths.organizeOffer(id))
   const found = await getOffer(actor, id)
-  if (!found.ok) {
-    setStatus(statusOfKind[found.failure.kind])
-    return <Refused {...found.failure} />
-  }
+  if (!found.ok) return refusedPage(found.failure)
   const offer = found.value
   const site = await currentSite()
   const zone = actor.timeZone ?? site.timeZone

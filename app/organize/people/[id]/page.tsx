@@ -1,12 +1,11 @@
 import type { Metadata } from 'next'
-import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
+import { refusedPage, requireMember } from '#app/guard'
 import { DeskTime } from '#components/desk/desk-time.tsx'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
 import { NameForm } from '#components/desk/person-name.tsx'
 import { RoleForm } from '#components/desk/person-role.tsx'
 import { TagsForm } from '#components/desk/person-tags.tsx'
-import { Refused } from '#components/desk/refused.tsx'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { MyRsvps } from '#components/people/my-rsvps.tsx'
@@ -14,12 +13,9 @@ import { RemovalForm } from '#components/people/removal-form.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Facts } from '#components/ui/facts.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { currentActor } from '#lib/auth/current'
 import { isExpected } from '#lib/events/guests/rules'
 import { getPersonAtDesk } from '#lib/events/queries-people'
-import { setStatus } from '#lib/http/context'
 import { paths } from '#lib/paths'
-import { statusOfKind } from '#lib/result'
 import { currentSite } from '#lib/site/current'
 import { changeName, changeRole, changeTags, remove } from './actions.ts'
 
@@ -30,13 +26,9 @@ export default async function PersonPage({
   searchParams,
 }: PageProps<'/organize/people/[id]'>): Promise<ReactNode> {
   const { id } = await params
-  const actor = await currentActor()
-  if (actor.kind === 'visitor') redirect(paths.signIn(paths.organizePerson(id)))
+  const actor = await requireMember(paths.organizePerson(id))
   const found = await getPersonAtDesk(actor, id)
-  if (!found.ok) {
-    setStatus(statusOfKind[found.failure.kind])
-    return <Refused {...found.failure} />
-  }
+  if (!found.ok) return refusedPage(found.failure)
   const { person, onlyOrganizer, rsvps, past } = found.value
   const zone = actor.timeZone ?? (await currentSite()).timeZone
   const since = <DeskTime at={person.createdAt} zone={zone} hours={false} />

@@ -1,9 +1,8 @@
 import type { Metadata } from 'next'
-import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
+import { refusedPage, requireMember } from '#app/guard'
 import { ActionForm } from '#components/desk/action-form.tsx'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
-import { Refused } from '#components/desk/refused.tsx'
 import { EndForm } from '#components/events/series/end-form.tsx'
 import { SeriesDates } from '#components/events/series/series-dates.tsx'
 import { SeriesDrafts } from '#components/events/series/series-drafts.tsx'
@@ -12,16 +11,13 @@ import { seriesValues } from '#components/events/series/series-values.ts'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
-import { currentActor } from '#lib/auth/current'
 import { formatDay } from '#lib/date-format'
 import { zoneOptions } from '#lib/dates'
 import { getExtras } from '#lib/events/form/queries'
 import { getDeskSeries } from '#lib/events/series/queries'
 import { patternOf, patternWords } from '#lib/events/series/rules'
 import { seriesName } from '#lib/events/series/rules-titles'
-import { setStatus } from '#lib/http/context'
 import { paths } from '#lib/paths'
-import { statusOfKind } from '#lib/result'
 import { end, publish, remove, restore, saveSeries, skip } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: series', robots: { index: false } }
@@ -31,13 +27,9 @@ export default async function SeriesPage({
   searchParams,
 }: PageProps<'/organize/series/[id]'>): Promise<ReactNode> {
   const { id } = await params
-  const actor = await currentActor()
-  if (actor.kind === 'visitor') redirect(paths.signIn(paths.organizeSeries(id)))
+  const actor = await requireMember(paths.organizeSeries(id))
   const found = await getDeskSeries(actor, id)
-  if (!found.ok) {
-    setStatus(statusOfKind[found.failure.kind])
-    return <Refused {...found.failure} />
-  }
+  if (!found.ok) return refusedPage(found.failure)
   const series = found.value
   const { done, at } = await searchParams
   const pattern = patternOf(series.rule)

@@ -1,18 +1,15 @@
 import type { Metadata } from 'next'
-import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
-import { Refused } from '#components/desk/refused.tsx'
+import { forbiddenPage, requireMember } from '#app/guard'
 import { SeriesForm } from '#components/events/series/series-form.tsx'
 import { newSeriesValues } from '#components/events/series/series-values.ts'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
-import { currentActor } from '#lib/auth/current'
 import { dayOf, zoneOptions } from '#lib/dates'
 import { getExtras } from '#lib/events/form/queries'
 import { mayEditEvents } from '#lib/events/policy'
 import { getDeskEvent } from '#lib/events/queries'
 import { getCopyTitle, getLatestEvent } from '#lib/events/queries-lists'
-import { setStatus } from '#lib/http/context'
 import { isId } from '#lib/ids'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/current'
@@ -21,12 +18,8 @@ import { saveNewSeries } from './actions.ts'
 export const metadata: Metadata = { title: 'Organize: new series', robots: { index: false } }
 
 export default async function NewSeriesPage({ searchParams }: PageProps<'/organize/series/new'>): Promise<ReactNode> {
-  const actor = await currentActor()
-  if (actor.kind === 'visitor') redirect(paths.signIn(paths.organizeNewSeries()))
-  if (!mayEditEvents(actor)) {
-    setStatus(403)
-    return <Refused message="Only organizers can manage events." />
-  }
+  const actor = await requireMember(paths.organizeNewSeries())
+  if (!mayEditEvents(actor)) return forbiddenPage('Only organizers can manage events.')
   const { from } = await searchParams
   const found = typeof from === 'string' && isId(from) ? await getDeskEvent(actor, from) : null
   const repeated = found?.ok ? { ...found.value, nextTitle: await getCopyTitle(actor, found.value.title) } : null

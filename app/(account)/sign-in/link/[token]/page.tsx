@@ -3,7 +3,6 @@ import type { ReactNode } from 'react'
 import { BrokenLink } from '#components/layout/broken-link.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { CookiesNeeded } from '#components/people/cookies-needed.tsx'
-import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
@@ -28,9 +27,11 @@ export default async function SignInLinkPage({
   const offered = await currentDraft('provider-name', draftId)
   if (!link)
     return (
-      <BrokenLink expires lead="Sign-in links work once, for 10 minutes. Get a new one below.">
-        <ButtonLink href={paths.signIn()}>Get a new link</ButtonLink>
-      </BrokenLink>
+      <BrokenLink
+        expires
+        lead="Sign-in links work once, for 10 minutes. Get a new one below."
+        next={{ href: paths.signIn(), label: 'Get a new link' }}
+      />
     )
   return (
     <Page width="narrow">

@@ -1,8 +1,8 @@
 import type { Metadata } from 'next'
 import { redirect } from 'next/navigation'
 import { cache, type ReactNode } from 'react'
+import { notFoundPage } from '#app/guard'
 import { Board } from '#components/board/board.tsx'
-import { NotFoundView } from '#components/layout/not-found-view.tsx'
 import { SiteShell } from '#components/layout/site-shell.tsx'
 import { NotesRequestForm } from '#components/notes/notes-request-form.tsx'
 import { OpenActions } from '#components/notes/open-actions.tsx'
@@ -14,7 +14,6 @@ import { getEarlierOf } from '#lib/board/queries-carry'
 import { env } from '#lib/env'
 import { getMyJoinPath } from '#lib/events/join/queries'
 import { getCallUrl, getEvent } from '#lib/events/queries'
-import { setStatus } from '#lib/http/context'
 import { keepQuery } from '#lib/http/kept-query'
 import { sharedUrl } from '#lib/http/shared-url'
 import { getActionsForBoard } from '#lib/notes/actions/queries'
@@ -43,14 +42,12 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
   if (event && event.slug !== asked) redirect(keepQuery(paths.board(event.slug), await searchParams))
   const claim = event ? await claimOf(await currentCookies(), event.id) : null
   const board = event && claim ? await getBoard(claim, event.id) : null
-  if (!event || !claim || !board?.ok) {
-    setStatus(404)
+  if (!event || !claim || !board?.ok)
     return (
       <SiteShell actor={actor} site={await currentSite()} theme={await currentTheme()}>
-        <NotFoundView>We can’t find that board. Its event may have moved.</NotFoundView>
+        {notFoundPage('We can’t find that board. Its event may have moved.')}
       </SiteShell>
     )
-  }
   const { me, kind, present, here: _here, now, going, joinCode, ...view } = board.value
   const member = actor.kind === 'member' ? { id: actor.id, name: actor.name } : null
   const organizer = isOrganizer(actor)

@@ -1,8 +1,8 @@
 import type { Metadata } from 'next'
 import { redirect } from 'next/navigation'
 import { cache, type ReactNode } from 'react'
+import { notFoundPage } from '#app/guard'
 import { pictured, titled } from '#components/layout/head.ts'
-import { NotFoundView } from '#components/layout/not-found-view.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { BacklinkSection, dayInWords, PlaceList } from '#components/resources/backlinks.tsx'
 import { LibraryLinks } from '#components/resources/library-links.tsx'
@@ -10,7 +10,6 @@ import { ProposeLink } from '#components/resources/propose-link.tsx'
 import { Markdown, topHeading } from '#components/ui/markdown.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { currentActor } from '#lib/auth/current'
-import { setStatus } from '#lib/http/context'
 import { getTopic } from '#lib/notes/topics/queries'
 import { anchorOf, type TopicItem } from '#lib/notes/topics/view'
 import { excerptOf } from '#lib/notes/view'
@@ -46,13 +45,12 @@ export default async function TopicPage(props: Props): Promise<ReactNode> {
   const [actor, asked] = await Promise.all([currentActor(), props.params])
   const [topic, next] = await Promise.all([topicOf(props), getNextBoard(actor)])
   if (!topic) {
-    setStatus(404)
     const notes = await getNamedPath(actor, paths.notes(asked.slug))
-    return (
-      <NotFoundView>
+    return notFoundPage(
+      <>
         We can’t find that topic.{' '}
         {notes ? <TextLink href={notes}>Read the notes of its event</TextLink> : 'Its notes may not be published yet.'}
-      </NotFoundView>
+      </>,
     )
   }
   const { slug, title, day, event, tree } = topic

@@ -1,8 +1,8 @@
 import type { Metadata } from 'next'
 import { redirect } from 'next/navigation'
 import { cache, type ReactNode } from 'react'
+import { notFoundPage } from '#app/guard'
 import { titled } from '#components/layout/head.ts'
-import { NotFoundView } from '#components/layout/not-found-view.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { BacklinkSection } from '#components/resources/backlinks.tsx'
 import { LibraryLinks } from '#components/resources/library-links.tsx'
@@ -10,7 +10,6 @@ import { ProposeLink } from '#components/resources/propose-link.tsx'
 import { TagLinks } from '#components/resources/tag-links.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { currentActor } from '#lib/auth/current'
-import { setStatus } from '#lib/http/context'
 import { paths } from '#lib/paths'
 import { getNextBoard, getResourcePage } from '#lib/resources/mentions/queries'
 import { resourceKinds } from '#lib/resources/view'
@@ -37,10 +36,7 @@ export async function generateMetadata(props: Props): Promise<Metadata> {
 
 export default async function ResourcePage(props: Props): Promise<ReactNode> {
   const [resource, next] = await Promise.all([resourceOf(props), getNextBoard(await currentActor())])
-  if (!resource) {
-    setStatus(404)
-    return <NotFoundView>We can’t find that in our library. It may have been removed.</NotFoundView>
-  }
+  if (!resource) return notFoundPage('We can’t find that in our library. It may have been removed.')
   const { id, slug, kind, title, author, year, line, url, tags, mentions, related } = resource
   if (slug !== decoded((await props.params).slug)) redirect(paths.resource(slug))
   return (

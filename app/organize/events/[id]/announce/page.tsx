@@ -1,19 +1,15 @@
 import type { Metadata } from 'next'
-import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
+import { refusedPage, requireMember } from '#app/guard'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
-import { Refused } from '#components/desk/refused.tsx'
 import { AnnounceCard } from '#components/events/messages/announce-card.tsx'
 import { announcementWords } from '#components/events/messages/announce-words.ts'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { MailPreview } from '#components/mail/mail-preview.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { currentActor } from '#lib/auth/current'
 import { getAnnouncement } from '#lib/events/announcements/queries'
-import { setStatus } from '#lib/http/context'
 import { paths } from '#lib/paths'
-import { statusOfKind } from '#lib/result'
 import { announce } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: tell subscribers', robots: { index: false } }
@@ -23,13 +19,9 @@ export default async function AnnouncePage({
   searchParams,
 }: PageProps<'/organize/events/[id]/announce'>): Promise<ReactNode> {
   const { id } = await params
-  const actor = await currentActor()
-  if (actor.kind === 'visitor') redirect(paths.signIn(paths.organizeAnnounce(id)))
+  const actor = await requireMember(paths.organizeAnnounce(id))
   const found = await getAnnouncement(actor, id)
-  if (!found.ok) {
-    setStatus(statusOfKind[found.failure.kind])
-    return <Refused {...found.failure} />
-  }
+  if (!found.ok) return refusedPage(found.failure)
   const { event, standing, mail } = found.value
   const recipients = standing.state === 'open' ? standing.recipients : standing.state === 'sent' ? standing.late : 0
   return (

@@ -1,37 +1,26 @@
 import type { Metadata } from 'next'
-import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
-import { Refused } from '#components/desk/refused.tsx'
+import { forbiddenPage, refusedPage, requireMember } from '#app/guard'
 import { CancelForm } from '#components/events/edit/cancel-form.tsx'
 import { EventGlance } from '#components/events/overview/event-glance.tsx'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { currentActor } from '#lib/auth/current'
 import { previewRequest } from '#lib/events/changes/queries'
 import { mayEditEvents } from '#lib/events/policy'
 import { getDeskEvent } from '#lib/events/queries'
-import { setStatus } from '#lib/http/context'
 import { paths } from '#lib/paths'
-import { statusOfKind } from '#lib/result'
 import { cancel } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: cancel an event', robots: { index: false } }
 
 export default async function CancelPage({ params }: PageProps<'/organize/events/[id]/cancel'>): Promise<ReactNode> {
   const { id } = await params
-  const actor = await currentActor()
-  if (actor.kind === 'visitor') redirect(paths.signIn(paths.organizeCancel(id)))
-  if (!mayEditEvents(actor)) {
-    setStatus(403)
-    return <Refused message="Only organizers can manage events." />
-  }
+  const actor = await requireMember(paths.organizeCancel(id))
+  if (!mayEditEvents(actor)) return forbiddenPage('Only organizers can manage events.')
   const found = await getDeskEvent(actor, id)
-  if (!found.ok) {
-    setStatus(statusOfKind[found.failure.kind])
-    return <Refused {...found.failure} />
-  }
+  if (!found.ok) return refusedPage(found.failure)
   const event = found.value
   const now = new Date()
   const possible = await previewRequest(actor, id, { action: 'cancel', reason: '' })

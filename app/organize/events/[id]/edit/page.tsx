@@ -1,18 +1,14 @@
 import type { Metadata } from 'next'
-import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
-import { Refused } from '#components/desk/refused.tsx'
+import { forbiddenPage, refusedPage, requireMember } from '#app/guard'
 import { EventForm } from '#components/events/edit/event-form.tsx'
 import { eventValues } from '#components/events/edit/event-values.ts'
 import { EventFrame } from '#components/events/overview/event-frame.tsx'
-import { currentActor } from '#lib/auth/current'
 import { zoneOptions } from '#lib/dates'
 import { getExtras } from '#lib/events/form/queries'
 import { mayEditEvents } from '#lib/events/policy'
 import { type DeskEvent, getDeskEvent } from '#lib/events/queries'
-import { setStatus } from '#lib/http/context'
 import { paths } from '#lib/paths'
-import { statusOfKind } from '#lib/result'
 import { saveEvent } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: edit an event', robots: { index: false } }
@@ -22,17 +18,10 @@ export default async function EditEventPage({
   searchParams,
 }: PageProps<'/organize/events/[id]/edit'>): Promise<ReactNode> {
   const { id } = await params
-  const actor = await currentActor()
-  if (actor.kind === 'visitor') redirect(paths.signIn(paths.organizeEdit(id)))
-  if (!mayEditEvents(actor)) {
-    setStatus(403)
-    return <Refused message="Only organizers can manage events." />
-  }
+  const actor = await requireMember(paths.organizeEdit(id))
+  if (!mayEditEvents(actor)) return forbiddenPage('Only organizers can manage events.')
   const found = await getDeskEvent(actor, id)
-  if (!found.ok) {
-    setStatus(statusOfKind[found.failure.kind])
-    return <Refused {...found.failure} />
-  }
+  if (!found.ok) return refusedPage(found.failure)
   const event = found.value
   const now = new Date()
   const place = event.mode === 'online' ? null : event.place

@@ -1,9 +1,8 @@
 import type { Metadata } from 'next'
-import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
+import { refusedPage, requireMember } from '#app/guard'
 import { CopyBox } from '#components/desk/copy-box.tsx'
 import { Pager } from '#components/desk/pager.tsx'
-import { Refused } from '#components/desk/refused.tsx'
 import { Approvals } from '#components/events/guests/approvals.tsx'
 import { addressLines } from '#components/events/guests/guest-addresses.ts'
 import { GuestFilter } from '#components/events/guests/guest-filter.tsx'
@@ -13,7 +12,6 @@ import { EventFrame } from '#components/events/overview/event-frame.tsx'
 import { Section } from '#components/layout/page.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Empty } from '#components/ui/empty.tsx'
-import { currentActor } from '#lib/auth/current'
 import { getWalkIns } from '#lib/events/check-in/queries'
 import { getAllGuests, getGuests, getRemovable, getToApprove } from '#lib/events/guests/queries'
 import { guestsWish } from '#lib/events/guests/schema'
@@ -21,9 +19,7 @@ import { nameOf } from '#lib/events/guests/view'
 import { mayEditEvents, maySeeAddresses } from '#lib/events/policy'
 import { getDeskEvent } from '#lib/events/queries'
 import { people } from '#lib/events/seats/view'
-import { setStatus } from '#lib/http/context'
 import { paths } from '#lib/paths'
-import { statusOfKind } from '#lib/result'
 import { add, approve, decline, remove, seat } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: guests', robots: { index: false } }
@@ -36,16 +32,12 @@ export default async function GuestsPage({
   searchParams,
 }: PageProps<'/organize/events/[id]/guests'>): Promise<ReactNode> {
   const { id } = await params
-  const actor = await currentActor()
-  if (actor.kind === 'visitor') redirect(paths.signIn(paths.organizeGuests(id)))
+  const actor = await requireMember(paths.organizeGuests(id))
   const asked = await searchParams
   const wish = guestsWish.parse(asked)
   const [found, list] = await Promise.all([getDeskEvent(actor, id), getGuests(actor, id, wish)])
-  const refused = found.ok ? (list.ok ? null : list.failure) : found.failure
-  if (!found.ok || !list.ok) {
-    setStatus(refused ? statusOfKind[refused.kind] : 500)
-    return refused ? <Refused {...refused} /> : null
-  }
+  if (!found.ok) return refusedPage(found.failure)
+  if (!list.ok) return refusedPage(list.failure)
   const event = found.value
   const guests = list.value
   const leaving = await getRemovable(actor, id, asked.remove)

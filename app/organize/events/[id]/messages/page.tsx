@@ -1,16 +1,15 @@
 import type { Metadata } from 'next'
-import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
+import { requireMember } from '#app/guard'
 import { mailKindLabel } from '#components/desk/mail-kinds.ts'
-import { Refused } from '#components/desk/refused.tsx'
 import { announcementWords, subscribersWords } from '#components/events/messages/announce-words.ts'
 import { MessageList } from '#components/events/messages/message-list.tsx'
 import { MessagePost } from '#components/events/messages/message-post.tsx'
 import { ReminderSwitches } from '#components/events/messages/reminder-switches.tsx'
 import { EventFrame } from '#components/events/overview/event-frame.tsx'
+import { ForbiddenView } from '#components/layout/forbidden-view.tsx'
 import { Section } from '#components/layout/page.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { currentActor } from '#lib/auth/current'
 import { getAnnouncementState } from '#lib/events/announcements/queries'
 import { getEventPost } from '#lib/events/announcements/queries-post'
 import { getOutdatedMails } from '#lib/events/changes/queries'
@@ -32,12 +31,11 @@ export default async function MessagesPage({
   searchParams,
 }: PageProps<'/organize/events/[id]/messages'>): Promise<ReactNode> {
   const { id } = await params
-  const actor = await currentActor()
-  if (actor.kind === 'visitor') redirect(paths.signIn(paths.organizeMessages(id)))
+  const actor = await requireMember(paths.organizeMessages(id))
   const found = await getDeskEvent(actor, id)
   if (!found.ok || !mayEditEvents(actor)) {
     setStatus(found.ok ? 403 : statusOfKind[found.failure.kind])
-    return <Refused message={found.ok ? 'Only organizers can email guests.' : found.failure.message} />
+    return <ForbiddenView>{found.ok ? 'Only organizers can email guests.' : found.failure.message}</ForbiddenView>
   }
   const event = found.value
   const { reminders, kept } = await getReminders(actor, event)

@@ -1,7 +1,6 @@
 import type { Metadata } from 'next'
-import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
-import { Refused } from '#components/desk/refused.tsx'
+import { refusedPage, requireMember } from '#app/guard'
 import { ResetOnSave } from '#components/editor/reset-on-save.tsx'
 import { MessagePost } from '#components/events/messages/message-post.tsx'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
@@ -11,16 +10,13 @@ import { Badge } from '#components/ui/badge.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SaidOnce } from '#components/ui/said-once.tsx'
-import { currentActor } from '#lib/auth/current'
 import { formatDay } from '#lib/date-format'
 import { getThanksDue } from '#lib/events/reminders/queries'
 import { isPast } from '#lib/events/view'
-import { setStatus } from '#lib/http/context'
 import { getBoardRecord } from '#lib/notes/board-privacy'
 import { getHistory } from '#lib/notes/editor/queries'
 import { getNotesForDesk } from '#lib/notes/queries'
 import { paths } from '#lib/paths'
-import { statusOfKind } from '#lib/result'
 import { begin, writeNotes } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: notes', robots: { index: false } }
@@ -37,13 +33,9 @@ export default async function NotesDeskPage({
   searchParams,
 }: PageProps<'/organize/events/[id]/notes'>): Promise<ReactNode> {
   const { id } = await params
-  const actor = await currentActor()
+  const actor = await requireMember(paths.organizeNotes(id))
   const desk = await getNotesForDesk(actor, id)
-  if (actor.kind === 'visitor') redirect(paths.signIn(paths.organizeNotes(id)))
-  if (!desk.ok) {
-    setStatus(statusOfKind[desk.failure.kind])
-    return <Refused {...desk.failure} />
-  }
+  if (!desk.ok) return refusedPage(desk.failure)
   const { event, notes, mayPublish, hiddenWords, recap } = desk.value
   const { done, at } = await searchParams
   const said = typeof done === 'string' && Object.hasOwn(words, done) ? words[done] : null

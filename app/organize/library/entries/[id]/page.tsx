@@ -1,8 +1,7 @@
 import type { Metadata } from 'next'
-import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
+import { forbiddenPage, refusedPage, requireMember } from '#app/guard'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
-import { Refused } from '#components/desk/refused.tsx'
 import { ResetOnSave } from '#components/editor/reset-on-save.tsx'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
@@ -10,15 +9,12 @@ import { EntryForm } from '#components/resources/entry-form.tsx'
 import { entryValues, newEntryValues } from '#components/resources/library-values.ts'
 import { Badge } from '#components/ui/badge.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
-import { currentActor } from '#lib/auth/current'
 import { dayOf } from '#lib/dates'
-import { setStatus } from '#lib/http/context'
 import { getHistory } from '#lib/notes/editor/queries'
 import { entryRef } from '#lib/notes/editor/view'
 import { paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/policy'
 import { getEntryForDesk } from '#lib/resources/queries'
-import { statusOfKind } from '#lib/result'
 import { currentSite } from '#lib/site/current'
 import { writeEntry } from './actions.ts'
 
@@ -29,12 +25,8 @@ export default async function EntryDeskPage({
   searchParams,
 }: PageProps<'/organize/library/entries/[id]'>): Promise<ReactNode> {
   const { id } = await params
-  const actor = await currentActor()
-  if (actor.kind === 'visitor') redirect(paths.signIn(paths.organizeEntry(id)))
-  if (!mayEditLibrary(actor)) {
-    setStatus(403)
-    return <Refused message="Only organizers can edit the library." />
-  }
+  const actor = await requireMember(paths.organizeEntry(id))
+  if (!mayEditLibrary(actor)) return forbiddenPage('Only organizers can edit the library.')
   const { done, at } = await searchParams
   const history = await getHistory(actor, entryRef(id))
   if (id === 'new') {
@@ -57,10 +49,7 @@ export default async function EntryDeskPage({
     )
   }
   const entry = await getEntryForDesk(actor, id)
-  if (!entry.ok) {
-    setStatus(statusOfKind[entry.failure.kind])
-    return <Refused {...entry.failure} />
-  }
+  if (!entry.ok) return refusedPage(entry.failure)
   const { title, status, slug } = entry.value
   return (
     <Page className="group/desk">

@@ -1,9 +1,8 @@
 import type { Metadata } from 'next'
-import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
+import { forbiddenPage, refusedPage, requireMember } from '#app/guard'
 import { ActionForm } from '#components/desk/action-form.tsx'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
-import { Refused } from '#components/desk/refused.tsx'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { AddressForm, LookUpNotice } from '#components/resources/address-form.tsx'
@@ -14,14 +13,11 @@ import { ListFilter } from '#components/search/list-filter.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import type { Member } from '#lib/auth/actor'
-import { currentActor } from '#lib/auth/current'
-import { setStatus } from '#lib/http/context'
 import { paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/policy'
 import { getResourceForDesk } from '#lib/resources/queries'
 import { getLookalikes } from '#lib/resources/queries-library'
 import { lookUpAddress } from '#lib/resources/suggestions/queries'
-import { statusOfKind } from '#lib/result'
 import { searchText } from '#lib/text'
 import { mergeInto, takeAway, writeResource } from './actions.ts'
 
@@ -32,19 +28,12 @@ export default async function ResourceDeskPage({
   searchParams,
 }: PageProps<'/organize/library/resources/[id]'>): Promise<ReactNode> {
   const { id } = await params
-  const actor = await currentActor()
-  if (actor.kind === 'visitor') redirect(paths.signIn(paths.organizeResource(id)))
-  if (!mayEditLibrary(actor)) {
-    setStatus(403)
-    return <Refused message="Only organizers can edit the library." />
-  }
+  const actor = await requireMember(paths.organizeResource(id))
+  if (!mayEditLibrary(actor)) return forbiddenPage('Only organizers can edit the library.')
   const asked = await searchParams
   if (id === 'new') return <NewResource actor={actor} url={asked.url} title={searchText.parse(asked.title)} />
   const resource = await getResourceForDesk(actor, id)
-  if (!resource.ok) {
-    setStatus(statusOfKind[resource.failure.kind])
-    return <Refused {...resource.failure} />
-  }
+  if (!resource.ok) return refusedPage(resource.failure)
   const like = searchText.parse(asked.q) || resource.value.title
   const lookalikes = await getLookalikes(actor, id, like)
   return (

@@ -1,13 +1,10 @@
 import type { Metadata } from 'next'
-import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
-import { Refused } from '#components/desk/refused.tsx'
+import { forbiddenPage, notFoundPage, requireMember } from '#app/guard'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { TagForm } from '#components/resources/tag-form.tsx'
 import { tagValues } from '#components/resources/tag-values.ts'
-import { currentActor } from '#lib/auth/current'
-import { setStatus } from '#lib/http/context'
 import { decodedPart, paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/policy'
 import { getTag } from '#lib/resources/tags/queries'
@@ -17,17 +14,10 @@ export const metadata: Metadata = { title: 'Organize: tag', robots: { index: fal
 
 export default async function TagDeskPage({ params }: PageProps<'/organize/library/tags/[tag]'>): Promise<ReactNode> {
   const name = decodedPart((await params).tag)
-  const actor = await currentActor()
-  if (actor.kind === 'visitor') redirect(paths.signIn(paths.organizeTag(name)))
-  if (!mayEditLibrary(actor)) {
-    setStatus(403)
-    return <Refused message="Only organizers can edit the library." />
-  }
+  const actor = await requireMember(paths.organizeTag(name))
+  if (!mayEditLibrary(actor)) return forbiddenPage('Only organizers can edit the library.')
   const tag = await getTag(actor, name)
-  if (!tag) {
-    setStatus(404)
-    return <Refused kind="not-found" message="Nothing in the library has that tag." />
-  }
+  if (!tag) return notFoundPage('Nothing in the library has that tag.')
   return (
     <Page>
       <DeskNav active="library" />

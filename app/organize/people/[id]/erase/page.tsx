@@ -1,30 +1,22 @@
 import type { Metadata } from 'next'
-import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
+import { refusedPage, requireMember } from '#app/guard'
 import { ForgetPerson } from '#components/desk/forget-person.tsx'
-import { Refused } from '#components/desk/refused.tsx'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { currentActor } from '#lib/auth/current'
-import { setStatus } from '#lib/http/context'
 import { paths } from '#lib/paths'
 import { getDeskPerson } from '#lib/people/queries'
-import { statusOfKind } from '#lib/result'
 import { forget } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: erase data', robots: { index: false } }
 
 export default async function ErasePage({ params }: PageProps<'/organize/people/[id]/erase'>): Promise<ReactNode> {
   const { id } = await params
-  const actor = await currentActor()
-  if (actor.kind === 'visitor') redirect(paths.signIn(paths.organizeErase(id)))
+  const actor = await requireMember(paths.organizeErase(id))
   const person = await getDeskPerson(actor, id)
-  if (!person.ok) {
-    setStatus(statusOfKind[person.failure.kind])
-    return <Refused {...person.failure} />
-  }
+  if (!person.ok) return refusedPage(person.failure)
   const { name, email } = person.value
   return (
     <Page width="desk">

@@ -1,14 +1,13 @@
 import type { Metadata } from 'next'
 import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
+import { notFoundPage } from '#app/guard'
 import { WallScreen } from '#components/board/wall/screen.tsx'
-import { NotFoundView } from '#components/layout/not-found-view.tsx'
 import { SiteShell } from '#components/layout/site-shell.tsx'
 import { currentActor, currentTheme } from '#lib/auth/current'
 import { getBoard } from '#lib/board/queries'
 import { env } from '#lib/env'
 import { getEvent } from '#lib/events/queries'
-import { setStatus } from '#lib/http/context'
 import { sharedUrl } from '#lib/http/shared-url'
 import { getNextDate } from '#lib/notes/requests/queries'
 import { paths } from '#lib/paths'
@@ -24,14 +23,12 @@ export default async function WallScreenPage({ params }: PageProps<'/events/[slu
   const event = await getEvent(visitor, asked)
   if (event && event.slug !== asked) redirect(paths.wallScreen(event.slug))
   const board = event ? await getBoard({ sessionId: null, guest: null }, event.id) : null
-  if (!event || !board?.ok) {
-    setStatus(404)
+  if (!event || !board?.ok)
     return (
       <SiteShell actor={await currentActor()} site={await currentSite()} theme={await currentTheme()}>
-        <NotFoundView>We can’t find that board. Its event may have moved.</NotFoundView>
+        {notFoundPage('We can’t find that board. Its event may have moved.')}
       </SiteShell>
     )
-  }
   const { me: _me, kind: _kind, going: _going, here: _here, present, now, joinCode, ...view } = board.value
   const viewer = { member: null, moderator: false, going: false }
   const address = sharedUrl(env()) + (joinCode ? paths.joinBoard(joinCode) : paths.board(event.slug))

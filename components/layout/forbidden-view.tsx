@@ -1,17 +1,11 @@
 import type { ReactNode } from 'react'
-import { NotFoundView } from '#components/layout/not-found-view.tsx'
 import { Page } from '#components/layout/page.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { EmptyCup } from '#components/ui/empty.tsx'
 import { paths } from '#lib/paths'
-import type { Failure } from '#lib/result'
 
-/**
- * The page shown instead, if the visitor may not see the requested one or it does not exist. The caller has set the status
- * (403 or 404).
- */
-export function Refused({ kind = 'forbidden', message }: Partial<Failure> & { message: string }): ReactNode {
-  if (kind === 'not-found') return <NotFoundView>{message}</NotFoundView>
+/** The page for a 403. `children` says who may see the requested page. */
+export function ForbiddenView({ children }: { children?: ReactNode }): ReactNode {
   return (
     <Page width="narrow">
       <div className="grid justify-items-center gap-6 py-8 text-center sm:py-14">
@@ -19,7 +13,7 @@ export function Refused({ kind = 'forbidden', message }: Partial<Failure> & { me
         <p className="fact text-muted">403</p>
         <h1 className="heading-tight text-display">This table is taken.</h1>
         <p className="text-lead text-balance text-muted">
-          {message} If that should include you, ask an organizer to add you.
+          {children} If that should include you, ask an organizer to add you.
         </p>
         <div className="flex flex-wrap justify-center gap-3">
           <ButtonLink href={paths.events()}>See upcoming events</ButtonLink>

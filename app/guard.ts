@@ -1,0 +1,41 @@
+import { redirect } from 'next/navigation'
+import { type ComponentProps, createElement, type ReactNode } from 'react'
+import { BrokenLink } from '#components/layout/broken-link.tsx'
+import { ForbiddenView } from '#components/layout/forbidden-view.tsx'
+import { NotFoundView } from '#components/layout/not-found-view.tsx'
+import type { Member } from '#lib/auth/actor'
+import { currentActor } from '#lib/auth/current'
+import { setStatus } from '#lib/http/context'
+import { paths } from '#lib/paths'
+import { type Failure, statusOfKind } from '#lib/result'
+
+// What a page returns instead of its content. Each sets the status too, and works without JavaScript.
+
+/** The signed-in member. Redirects a visitor to sign in, and from there to `returnTo`. */
+export async function requireMember(returnTo: string): Promise<Member> {
+  const actor = await currentActor()
+  return actor.kind === 'member' ? actor : redirect(paths.signIn(returnTo))
+}
+
+/** The page for a query that was refused. */
+export function refusedPage({ kind, message }: Pick<Failure, 'kind' | 'message'>): ReactNode {
+  setStatus(statusOfKind[kind])
+  return createElement(kind === 'not-found' ? NotFoundView : ForbiddenView, null, message)
+}
+
+/** The page for a 403. */
+export function forbiddenPage(message: string): ReactNode {
+  return refusedPage({ kind: 'forbidden', message })
+}
+
+/** The page for a 404. */
+export function notFoundPage(explanation?: ReactNode): ReactNode {
+  setStatus(404)
+  return createElement(NotFoundView, null, explanation)
+}
+
+/** The page for an emailed link that does not work. */
+export function brokenLinkPage(props: ComponentProps<typeof BrokenLink>, status = 404): ReactNode {
+  setStatus(status)
+  return createElement(BrokenLink, props)
+}
