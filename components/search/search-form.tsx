@@ -4,16 +4,13 @@ import { Button } from '#components/ui/button.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { paths } from '#lib/paths'
 import { longestQuery } from '#lib/search/rules'
+import { kinds } from '#lib/search/rules-kinds'
 import { kindInQuery, withKind } from '#lib/search/view-kinds'
 
 const filters = [
-  ['', 'Everything'],
-  ['event', 'Events'],
-  ['topic', 'Topics'],
-  ['notes', 'Notes'],
-  ['page', 'Pages'],
-  ['resource', 'Resources'],
-] as const
+  ['', 'Everything'] as const,
+  ...Object.entries(kinds).flatMap(([kind, { filter }]) => (filter ? [[kind, filter] as const] : [])),
+]
 
 /** The search field and its filters. A plain form and links, which work without JavaScript. */
 export function SearchForm({ typed, error }: { typed: string; error: string | null }): ReactNode {

@@ -2,9 +2,9 @@ import Link from 'next/link'
 import type { ReactNode } from 'react'
 import { Badge } from '#components/ui/badge.tsx'
 import { formatDay, formatMonth } from '#lib/date-format'
+import { kinds } from '#lib/search/rules-kinds'
 import type { Excerpt, SearchResult } from '#lib/search/schema'
 
-const kinds = { event: 'Event', topic: 'Topic', notes: 'Notes', page: 'Page', resource: 'Resource', person: 'Member' }
 const labels: Readonly<Record<string, string>> = {
   cancelled: 'Canceled',
   organizer: 'Organizer',
@@ -49,7 +49,7 @@ function ResultLink({ href, title }: Pick<SearchResult, 'href' | 'title'>): Reac
 
 /** The facts of a result: its kind, event and date, and when a resource came up. */
 export function factsOf({ kind, label, event, date, mentioned }: SearchResult): string {
-  const what = label === null || label === 'member' ? kinds[kind] : (labels[label] ?? capital(label))
+  const what = label === null || label === 'member' ? kinds[kind].name : (labels[label] ?? capital(label))
   const day = date && (kind === 'resource' ? date.slice(0, 4) : formatDay(startOf(date), 'UTC'))
   return [what, event, day, mentionsOf(mentioned)].filter(Boolean).join(' · ')
 }

@@ -7,7 +7,7 @@ import { Refusal } from './refusal.ts'
 import { ensureClient } from './serve/build.ts'
 import { runCommand, step } from './steps.ts'
 
-// npm run db:diff -- name: writes a migration for the changes in prisma/schema, and generates the Prisma client again.
+// npm run db:diff -- name: writes a migration for the changes in prisma/schema and prisma/sql, and regenerates the Prisma client.
 
 await runCommand(async (stops) => {
   const [name = ''] = process.argv.slice(2)
@@ -23,7 +23,7 @@ await runCommand(async (stops) => {
     (database) => database.stop(),
   )
   const sql = await stops.open(() => diffSchema(scratch.url))
-  if (sql === null) return step('no changes: prisma/migrations already match prisma/schema')
+  if (sql === null) return step('no changes: prisma/migrations already match prisma/schema and prisma/sql')
   step(`prisma/migrations/${await writeMigration(name, sql, new Date())}/migration.sql is ready for your review`)
   await ensureClient()
 })

@@ -1,6 +1,7 @@
 // What people say around the thing that they look for: “that paper somebody mentioned”.
 
 import { isCommonWord } from './rules.ts'
+import { indexedAs, itemKinds, kinds } from './rules-kinds.ts'
 
 const fillers = new Set(
   `again ago am anybody anyone anything because before after being between but during find forget forgot guess he her here
@@ -37,7 +38,7 @@ export function withoutFiller(text: string): string[] {
   return words.filter((word) => word !== '' && !fillers.has(word) && (alsoNames.has(word) || !isCommonWord(word)))
 }
 
-/** Words for a kind of result, by the kinds that they can mean. People mix up talks and videos. */
+/** Words for subtypes, with the subtypes that they can mean. People mix up talks and videos. */
 const kindWords: readonly (readonly [words: string, kinds: readonly string[]])[] = [
   ['paper whitepaper', ['paper']],
   ['book textbook', ['book']],
@@ -51,16 +52,12 @@ const kindWords: readonly (readonly [words: string, kinds: readonly string[]])[]
   ['problem', ['problem']],
   ['thread', ['discussion']],
   ['discussion conversation', ['topic', 'discussion']],
-  ['topic', ['topic']],
-  ['notes recap', ['notes']],
-  ['event meetup meeting', ['event']],
-  ['page', ['page', 'about']],
-  ['resource link', ['resource']],
 ]
 
-const kindsByWord = new Map(
-  kindWords.flatMap(([words, kinds]) => words.split(' ').map((word) => [word, kinds] as const)),
-)
+const kindsByWord = new Map([
+  ...kindWords.flatMap(([words, named]) => words.split(' ').map((word) => [word, named] as const)),
+  ...itemKinds.flatMap((kind) => kinds[kind].words.map((word) => [word, indexedAs(kind)] as const)),
+])
 
 /** The kinds that a folded word names, in the singular or plural. */
 export function kindsNamed(word: string): readonly string[] {

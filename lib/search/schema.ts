@@ -1,9 +1,6 @@
 import { z } from 'zod'
 import { pageNumber } from '../text.ts'
-
-/** The kinds of items in the search, in the order of the filters. */
-export const itemKinds = ['event', 'topic', 'notes', 'page', 'resource', 'person'] as const
-export type ItemKind = (typeof itemKinds)[number]
+import { itemKinds } from './rules-kinds.ts'
 
 /** A typed search. Accepts any text; `readQuery` explains what is wrong with it. */
 export const searchQuery = z.object({ q: z.string().default(''), page: pageNumber.default(1) })

@@ -1,5 +1,6 @@
 import type { Tx } from '../db/client.ts'
 import { Prisma } from '../db/generated/client.ts'
+import { type ItemKind, indexedAs, kindsWhere } from './rules-kinds.ts'
 import type { Query } from './rules-query.ts'
 import type { Calendar } from './rules-time.ts'
 import { type Hint, oneOf, type Term } from './rules-words.ts'
@@ -54,6 +55,9 @@ export const anyOf = joined(' | ')
 const textArray = (list: readonly Prisma.Sql[]) =>
   Prisma.sql`ARRAY[${list.length > 0 ? Prisma.join(list) : Prisma.empty}]::text[]`
 
+/** SQL condition: row `s` of the index is of one of these kinds. Literals, so that the planner knows them. */
+const isOf = (kinds: readonly ItemKind[]) => Prisma.raw(`s."kind" IN (${kinds.map((kind) => `'${kind}'`).join(', ')})`)
+
 /** SQL condition: row `s` of the index matches a query. */
 function has(query: string): Prisma.Sql {
   return Prisma.sql`s."words" @@ ${query}::tsquery`
@@ -103,7 +107,7 @@ const isSecret = Prisma.sql`(s."kind" = 'topic' AND (s."ownerId", s."id") IN (
  */
 const visible = ({ organizer, member }: Seer) => Prisma.sql`
   ${organizer ? Prisma.sql`true` : Prisma.sql`s."public" AND (e."id" IS NULL OR e."status" <> 'draft') AND NOT ${isSecret}`}
-  AND ${member ? Prisma.sql`true` : Prisma.sql`s."kind" <> 'person'`}`
+  AND ${member ? Prisma.sql`true` : Prisma.sql`NOT ${isOf(kindsWhere(({ seenBy }) => seenBy !== 'everyone'))}`}`
 
 /** SQL condition: a date is within the limits of the query. */
 const within = ({ before, after }: Query, date: Prisma.Sql) => Prisma.sql`
@@ -116,7 +120,7 @@ const mentionWithin = (query: Query) => Prisma.sql`CASE WHEN s."mentioned" <> '{
 
 /** SQL: the rows `s` of the index, with their events `e`, that meet a condition and the limits of query and searcher. */
 function matching(query: Query, who: Seer, where: Prisma.Sql): Prisma.Sql {
-  // The planner takes an equality for rare. It would otherwise read the table, hoping for early matches of the dates.
+  // `= 1` gets a low selectivity estimate. Otherwise the planner would scan the table, hoping for early matches of the dates.
   const date = Prisma.sql`coalesce(e."date", ${mentionWithin(query)}, s."day")`
   return Prisma.sql`
     FROM "SearchItem" s LEFT JOIN "Event" e ON e."id" = s."ownerId" WHERE ${where} AND ${visible(who)} AND (${within(query, date)})::int = 1`
@@ -125,15 +129,13 @@ function matching(query: Query, who: Seer, where: Prisma.Sql): Prisma.Sql {
 /** The most matches of a kind that are scored, so that a common word costs little more than a rare one. */
 export const ranked = 300
 
-/**
- * Kinds that are looked up together, and how many of them are scored. Each lookup reads the index for all words again, and
- * the start of a common word has many entries. Topics and resources come by the thousand, and would crowd out the rest.
- */
-const lookups: readonly (readonly [kinds: string, most: number])[] = [
-  [oneOf(['event', 'notes', 'page', 'person', 'about'].map((kind) => `kind:${kind}`)), 4 * ranked],
-  [oneOf(['kind:topic']), ranked],
-  [oneOf(['kind:resource']), ranked],
+/** Kinds that are looked up together, and how many matches are scored. Each lookup reads the index for all words again. */
+const lookups = [
+  [kindsWhere(({ numerous }) => !numerous), 4 * ranked] as const,
+  ...kindsWhere(({ numerous }) => numerous).map((kind) => [[kind], ranked] as const),
 ]
+
+const marksOf = (kinds: readonly ItemKind[]) => oneOf(kinds.flatMap(indexedAs).map((kind) => `kind:${kind}`))
 
 /** SQL query: some matches of a query, for a score that picks the best. */
 export function someOf(query: Query, who: Seer, asked: string, most: number): Prisma.Sql {
@@ -158,7 +160,7 @@ function newestOf(query: Query, who: Seer, most: number): Prisma.Sql[] {
     FROM (${events}) e,
       LATERAL (
         SELECT ${columns} FROM "SearchItem" s
-        WHERE s."kind" IN ('event', 'notes', 'topic') AND s."ownerId" = e."id" AND ${visible(who)}
+        WHERE ${isOf(kindsWhere(({ date }) => date === 'event'))} AND s."ownerId" = e."id" AND ${visible(who)}
         ORDER BY s."kind", s."id" LIMIT ${most}) s
     ORDER BY e."date" DESC, s."kind", s."id" LIMIT ${most})`
   const mentioned = Prisma.sql`(
@@ -167,11 +169,11 @@ function newestOf(query: Query, who: Seer, most: number): Prisma.Sql[] {
   // As the index sorts them.
   const date = Prisma.sql`s."day" COLLATE "C"`
   const { after } = query
-  const ofTheirOwn = [Prisma.sql`'page'`, Prisma.sql`'resource'`].map(
+  const ofTheirOwn = kindsWhere((kind) => kind.date === 'own').map(
     (kind) => Prisma.sql`(
     SELECT ${columns}, s."day" AS "date"
     FROM "SearchItem" s, (SELECT NULL::uuid AS "id", NULL::"EventStatus" AS "status") e
-    WHERE s."kind" = ${kind} AND ${visible(who)} AND ${within(query, Prisma.sql`s."day"`)}
+    WHERE ${isOf([kind])} AND ${visible(who)} AND ${within(query, Prisma.sql`s."day"`)}
       AND (s."mentioned" = '{}' OR ${mentionWithin(query)} IS NULL)
       AND ${after === null ? Prisma.sql`true` : Prisma.sql`${date} > ${after}`}
     ORDER BY ${date} DESC NULLS LAST, s."id" LIMIT ${most})`,
@@ -249,7 +251,7 @@ async function findAsked(tx: Tx, query: Query, asked: Asked, who: Seer, page: Pa
   const words = allOf([...terms.map(queryOf), phrases])
   if (!words && !marks)
     return read(tx, asked, { matches: newestOf(query, who, page[0] + page[1]), score: Prisma.sql`0` }, page)
-  const matches = lookups.map(([kinds, most]) => someOf(query, who, allOf([words, marks, kinds]), most))
+  const matches = lookups.map(([kinds, most]) => someOf(query, who, allOf([words, marks, marksOf(kinds)]), most))
   // PostgreSQL’s rank also knows how often and how close together words are, but nothing of hints.
   const rank = words ? Prisma.sql`ts_rank(s."words", ${words}::tsquery)` : Prisma.sql`0`
   const score = terms.some(({ hints }) => hints.length > 0) ? Prisma.join(terms.map(worthOf), ' + ') : rank

@@ -1,6 +1,7 @@
 import { paths } from '../paths.ts'
+import type { ItemKind } from './rules-kinds.ts'
 import { fold, unspaced } from './rules-words.ts'
-import type { Excerpt, ItemKind, SearchResult } from './schema.ts'
+import type { Excerpt, SearchResult } from './schema.ts'
 
 /** A row of the index, with the event that a topic or notes belong to. */
 export type FoundItem = {

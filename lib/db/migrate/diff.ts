@@ -1,12 +1,13 @@
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { migrationTo, readDefinitions } from './definitions.ts'
 import { applyMigrations } from './migrate.ts'
 import { migrationsFolder, readMigrations, readSchema } from './migrations.ts'
 import { everything, withSchemaEngine } from './schema-engine.ts'
 
 /**
- * The SQL that turns prisma/migrations into prisma/schema; null if they match.
- * @param scratchUrl - an empty database, which is migrated and left that way
+ * The SQL that turns prisma/migrations into prisma/schema and prisma/sql; null if they match.
+ * @param scratchUrl - an empty database to try the SQL in
  */
 export async function diffSchema(scratchUrl: string): Promise<string | null> {
   await applyMigrations(scratchUrl)
@@ -20,7 +21,7 @@ export async function diffSchema(scratchUrl: string): Promise<string | null> {
       filters: { ...everything, externalTables: ['public._prisma_migrations'] },
     }),
   )
-  return exitCode === 0 ? null : stdout
+  return (await migrationTo(scratchUrl, await readDefinitions(), exitCode === 0 ? '' : (stdout ?? ''))) || null
 }
 
 /** Writes a new migration, dated after the last one. Returns its folder's name. */

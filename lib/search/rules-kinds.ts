@@ -1,0 +1,43 @@
+/** The kinds of items in the search, in the order of the filters. `search_item` in prisma/sql/search.sql indexes them. */
+export const itemKinds = ['event', 'topic', 'notes', 'page', 'resource', 'person'] as const
+export type ItemKind = (typeof itemKinds)[number]
+
+type Kind = {
+  /** The name on a result, and on its filter if it has one. */
+  name: string
+  filter: string | null
+  /** The words by which people ask for it. */
+  words: readonly string[]
+  seenBy: 'everyone' | 'members'
+  /** Whose date it has. */
+  date: 'event' | 'own' | null
+  /** There are thousands, so it gets a lookup of its own and cannot crowd out the other kinds. */
+  numerous?: true
+}
+
+/** What the search needs to know of each kind. */
+export const kinds: Readonly<Record<ItemKind, Kind>> = {
+  event: { name: 'Event', filter: 'Events', words: ['event', 'meetup', 'meeting'], seenBy: 'everyone', date: 'event' },
+  topic: { name: 'Topic', filter: 'Topics', words: ['topic'], seenBy: 'everyone', date: 'event', numerous: true },
+  notes: { name: 'Notes', filter: 'Notes', words: ['notes', 'recap'], seenBy: 'everyone', date: 'event' },
+  page: { name: 'Page', filter: 'Pages', words: ['page'], seenBy: 'everyone', date: 'own' },
+  resource: {
+    name: 'Resource',
+    filter: 'Resources',
+    words: ['resource', 'link'],
+    seenBy: 'everyone',
+    date: 'own',
+    numerous: true,
+  },
+  person: { name: 'Member', filter: null, words: [], seenBy: 'members', date: null },
+}
+
+/** The kinds that pass a test. */
+export function kindsWhere(test: (kind: Kind) => unknown): ItemKind[] {
+  return itemKinds.filter((kind) => test(kinds[kind]))
+}
+
+/** The kinds under which the index has a kind. The site's own pages are `about` there, and pages in results. */
+export function indexedAs(kind: ItemKind): string[] {
+  return kind === 'page' ? [kind, 'about'] : [kind]
+}

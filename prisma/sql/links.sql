@@ -1,0 +1,137 @@
+-- The keys of URLs and [[names]], and where they lead. Indexes and stored keys depend on the IMMUTABLE functions.
+
+-- Normalizes percent-escapes: printable ASCII is unescaped unless it is a delimiter, and everything else is escaped.
+CREATE FUNCTION url_escapes(url text) RETURNS text LANGUAGE plpgsql IMMUTABLE STRICT PARALLEL SAFE SET search_path = pg_catalog AS $$
+BEGIN
+  IF url !~ '%|[^!-~]' THEN RETURN url; END IF;
+  RETURN (SELECT string_agg(CASE
+      WHEN part[1] ~* '^%(?!2[0356bf]|3[df]|7f)[2-7][0-9a-f]$' THEN chr(get_byte(decode(substr(part[1], 2), 'hex'), 0))
+      WHEN part[1] ~ '^%' THEN upper(part[1])
+      WHEN part[1] ~ '^[!-~]' THEN part[1]
+      ELSE regexp_replace(upper(encode(convert_to(part[1], 'UTF8'), 'hex')), '..', '%\&', 'g') END, '' ORDER BY nth)
+    FROM regexp_matches(url, '%[0-9a-fA-F]{2}|%|[!-$&-~]+|[^!-~]+', 'g') WITH ORDINALITY AS parts(part, nth));
+END $$;
+
+-- The key of a web address, such as `example.org/a?b=c`; null for anything else. Addresses of the same thing share a key.
+CREATE FUNCTION url_key(url text) RETURNS text LANGUAGE plpgsql IMMUTABLE STRICT PARALLEL SAFE SET search_path = pg_catalog, public AS $$
+DECLARE
+  rest text := url_escapes(trim(url));
+  host text; path text; query text; fragment text; key text;
+BEGIN
+  IF rest !~* '^https?://[^/?#]' THEN RETURN NULL; END IF;
+  fragment := regexp_replace(split_part(rest, '#', 2), ':~:.*|^(?:readme|top|utm_.*)$', '');
+  rest := regexp_replace(split_part(rest, '#', 1), '^[^/]*//(?:[^/?]*@)?', '');
+  host := substring(rest FROM '^[^/?]*');
+  path := split_part(substr(rest, length(host) + 1), '?', 1);
+  query := substr(rest, length(host || path) + 2);
+  host := regexp_replace(lower(host), '^www\.|:(?:80|443)$', '', 'g');
+  path := rtrim(path, '/');
+  IF host = 'youtu.be' THEN
+    query := 'v=' || ltrim(path, '/'); host := 'youtube.com'; path := '/watch';
+  ELSIF host IN ('youtube.com', 'm.youtube.com') AND path = '/watch' THEN
+    query := coalesce(substring('&' || query FROM '&(v=[^&]*)'), query); host := 'youtube.com';
+  ELSIF host = 'arxiv.org' THEN
+    path := regexp_replace(regexp_replace(path, '^/pdf/', '/abs/'), '(?:v\d+)?(?:\.pdf)?$', '');
+  END IF;
+  query := (SELECT string_agg(pair, '&' ORDER BY pair COLLATE "C") FROM unnest(string_to_array(query, '&')) pair
+    WHERE pair <> '' AND split_part(pair, '=', 1) !~*
+      '^(?:utm_.*|(?:fb|g|d|ms|tw|tt|y)cli?k?id|[gw]braid|mc_[ce]id|_hs(?:enc|mi)|_g[al]|igsh(?:id)?|si|mkt_tok|ref_src|trk|trackingid|li_fat_id)$');
+  key := host || path || coalesce('?' || query, '') || coalesce('#' || nullif(fragment, ''), '');
+  -- An index entry has room for 2,700 bytes.
+  RETURN CASE WHEN length(key) > 600 THEN left(key, 500) || md5(key) ELSE key END;
+END $$;
+
+-- The key of a name, such as `[[tail-latency]]`, whatever its case and punctuation; or of a path of this site.
+CREATE FUNCTION name_key(name text) RETURNS text LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE SET search_path = pg_catalog, public AS $$
+  SELECT CASE WHEN name ~ '^/(?:resources|notes|events)/' THEN left(url_escapes(rtrim(substring(name FROM '^[^?#]*'), '/')), 600)
+    ELSE '[[' || coalesce(nullif(trim('-' FROM regexp_replace(
+      regexp_replace(replace(lower(normalize(left(name, 200), NFC)), '#', 'sharp'), '[''\u2019]', '', 'g'),
+      '[\u0001-\u002a\u002c-\u002f\u003a-\u0040\u005b-\u0060\u007b-\u00bf\u2000-\u206f\u3000-\u3004]+', '-', 'g')), ''), md5(name)) || ']]' END
+$$;
+
+-- The keys of the [[names]] in a tree.
+CREATE FUNCTION name_keys(tree jsonb) RETURNS text[] LANGUAGE sql IMMUTABLE PARALLEL SAFE SET search_path = pg_catalog, public AS $$
+  SELECT ARRAY(SELECT name_key(name #>> '{}') FROM jsonb_path_query(tree, 'strict $.**.dataWiki', silent => true) name)
+$$;
+
+-- The stems of a title, sorted, without filler. "Tail latency, again" has the subject of "What about tail latencies?".
+CREATE FUNCTION topic_subject(title text) RETURNS text LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE SET search_path = pg_catalog, public AS $$
+  SELECT array_to_string(tsvector_to_array(ts_delete(
+    to_tsvector('english', translate(replace(trim('[]' FROM name_key(regexp_replace(left(title, 200),
+      '^\s*(?:topic\s*)?\d{1,2}[.):]\s|\m(?:part|round)\s+(?:\d+|i+|one|two|three)\M|\(\d+ votes?\)|\(continued\)|, continued', ' ', 'gi'))),
+      '+', 'plus'), '-', ' ')),
+    ARRAY['revisit', 'vs', 'versus'])), ' ')
+$$;
+
+-- The resource or page of a key. A link to a part of a web page counts for the whole, unless that part is a resource.
+CREATE FUNCTION library_target(wanted text, OUT "resourceId" uuid, OUT "entryId" uuid) LANGUAGE plpgsql STABLE
+SET search_path = pg_catalog, public AS $$
+BEGIN
+  SELECT k."resourceId", k."entryId" INTO "resourceId", "entryId" FROM "LibraryKey" k
+   WHERE k."key" IN (wanted, split_part(wanted, '#', 1)) ORDER BY k."key" <> wanted, k."rank", k."createdAt", k."id" LIMIT 1;
+END $$;
+
+-- What a name or path leads to, if it is public: a page or resource, else notes or their event, else the first
+-- discussion of a topic. For a topic, `slug` is that of its event.
+CREATE FUNCTION link_target(wanted text) RETURNS TABLE ("kind" text, "id" uuid, "title" text, "slug" text, "topic" text)
+LANGUAGE plpgsql STABLE ROWS 1 SET search_path = pg_catalog, public SET enable_seqscan = off SET jit = off AS $$
+DECLARE
+  target record := library_target(wanted);
+  path text[] := regexp_match(wanted, '^/(notes|events)/([^/]+)(?:/([^/]+))?$');
+  event_slug text := coalesce(path[2], trim('[]' FROM wanted));
+  event_id uuid;
+BEGIN
+  RETURN QUERY SELECT 'page', p."id", p."title", p."slug", NULL FROM "Entry" p WHERE p."id" = target."entryId"
+    UNION ALL SELECT 'resource', r."id", r."title", r."slug", NULL FROM "Resource" r WHERE r."id" = target."resourceId";
+  IF FOUND THEN RETURN; END IF;
+
+  event_id := coalesce((SELECT e."id" FROM "Event" e WHERE e."slug" = event_slug),
+    (SELECT f."eventId" FROM "FormerSlug" f WHERE f."slug" = event_slug));
+  IF path[3] IS NOT NULL THEN
+    RETURN QUERY SELECT 'topic', t."id", t."title", e."slug", t."slug" FROM "NotesTopic" t JOIN "Event" e ON e."id" = t."eventId"
+      WHERE t."eventId" = event_id AND t."day" IS NOT NULL AND (t."slug" = path[3] OR path[3] = ANY (t."formerSlugs"))
+      ORDER BY t."slug" <> path[3], t."position" LIMIT 1;
+    RETURN;
+  END IF;
+
+  RETURN QUERY SELECT CASE WHEN n."eventId" IS NULL THEN 'event' ELSE 'notes' END, e."id", e."title", e."slug", NULL
+    FROM "Event" e LEFT JOIN "Notes" n ON n."eventId" = e."id" AND n."status" = 'published' AND path[1] IS DISTINCT FROM 'events'
+    WHERE (e."id" = event_id OR name_key(e."title") = wanted) AND e."status" <> 'draft'
+      AND (n."eventId" IS NOT NULL OR path[1] IS DISTINCT FROM 'notes')
+    ORDER BY n."eventId" IS NULL, e."startsAt" DESC, e."id" LIMIT 1;
+  IF FOUND THEN RETURN; END IF;
+
+  RETURN QUERY SELECT 'topic', t."id", t."title", e."slug", t."slug" FROM "NotesTopic" t JOIN "Event" e ON e."id" = t."eventId"
+    WHERE name_key(t."title") = wanted AND t."day" IS NOT NULL AND t."slug" <> '' ORDER BY t."day", t."id" LIMIT 1;
+END $$;
+
+-- The text of a node of a Markdown tree.
+CREATE FUNCTION tree_words(node jsonb) RETURNS text LANGUAGE sql IMMUTABLE PARALLEL SAFE SET search_path = pg_catalog AS $$
+  SELECT trim(regexp_replace(coalesce(string_agg(value #>> '{}', '' ORDER BY nth), ''), '\s+', ' ', 'g'))
+    FROM jsonb_path_query(node, 'strict $.**?(@.type == "text").value') WITH ORDINALITY AS found(value, nth)
+$$;
+
+-- The links of a tree. `block` counts its children from 0, and `said` is the paragraph, list item or cell around a link.
+CREATE FUNCTION tree_links(tree jsonb) RETURNS TABLE ("block" int, "position" int, "url" text, "name" text, "key" text, "label" text, "said" text)
+LANGUAGE sql IMMUTABLE PARALLEL SAFE ROWS 20 SET search_path = pg_catalog, public AS $$
+  WITH holders AS MATERIALIZED (
+    SELECT blocks.nth AS block, holders.nth, holder, tree_words(holder) AS said
+      FROM jsonb_path_query(tree, '$.children[*]') WITH ORDINALITY AS blocks(node, nth),
+           jsonb_path_query(node, 'strict $.**?(@.tagName like_regex "^(p|li|td|th|h[1-6])$")') WITH ORDINALITY AS holders(holder, nth)
+     WHERE jsonb_path_exists(node, 'strict $.**?(@.tagName == "a")') AND jsonb_path_exists(holder, 'strict $.**?(@.tagName == "a")')
+  ), links AS MATERIALIZED (
+    SELECT block, row_number() OVER (ORDER BY block, holders.nth, links.nth) AS nth, tree_words(link) AS label,
+           CASE WHEN length(said) > 300 THEN regexp_replace(left(said, 299), ' \S*$', '') || '…' ELSE said END AS said,
+           CASE WHEN href ~* '^https?://' THEN href END AS url,
+           coalesce(link #>> '{properties,dataWiki}', substring(href FROM '^/(?:resources|notes)/[^.?#]+(?=$|[?#])'),
+             '/resources/' || substring(href FROM '^(?:\./)?([^/:.?#]+)(?:#.*)?$')) AS name
+      FROM holders,
+           -- Without nested lists and paragraphs, which hold their own links.
+           jsonb_path_query(jsonb_path_query_array(holder,
+             '$.children[*]?(!(@.tagName like_regex "^(p|ul|ol|blockquote|table|h[1-6])$"))'),
+             'strict $.**?(@.tagName == "a")') WITH ORDINALITY AS links(link, nth),
+           jsonb_extract_path_text(link, 'properties', 'href') AS href
+  )
+  SELECT block::int - 1, nth::int, url, name, coalesce(name_key(name), url_key(url)), left(label, 200), said
+    FROM links WHERE coalesce(name, url) IS NOT NULL
+$$;

@@ -1,0 +1,20 @@
+-- Tells all servers to drop the pages that they keep for visitors (lib/http/server/page-cache.ts). PostgreSQL sends one
+-- notification for a transaction, however many statements it has.
+CREATE FUNCTION pages_changed() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+  PERFORM pg_notify('quorum_pages', '');
+  RETURN NULL;
+END $$;
+
+DO $$
+DECLARE name text;
+BEGIN
+  FOREACH name IN ARRAY ARRAY[
+    'Board', 'Entry', 'Event', 'EventModerator', 'EventRole', 'FormerSlug', 'LibraryKey', 'ModeratorInvitation',
+    'Notes', 'NotesTopic', 'Offer', 'OfferMatch', 'Person', 'Resource', 'Rsvp', 'Series', 'Site', 'SiteText', 'Topic',
+    'Venue', 'Vote', 'WalkIn'
+  ] LOOP
+    EXECUTE format('CREATE TRIGGER pages_changed AFTER INSERT OR UPDATE OR DELETE OR TRUNCATE ON %I
+      FOR EACH STATEMENT EXECUTE FUNCTION pages_changed()', name);
+  END LOOP;
+END $$;

@@ -1,0 +1,46 @@
+-- One key for all spellings of a tag: "Peer to peer" and "peer-to-peer" are the same.
+CREATE FUNCTION tag_key(name text) RETURNS text LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE AS $$
+  SELECT left(regexp_replace(lower(name), '[ /-]+', '-', 'g'), 80)
+$$;
+
+-- The tags of a draft are not public, so it has no keys.
+CREATE FUNCTION tag_keep_keys() RETURNS trigger LANGUAGE plpgsql SET search_path = pg_catalog, public AS $$
+BEGIN
+  NEW."tagKeys" := ARRAY(SELECT DISTINCT tag_key(tag) FROM unnest(NEW."tags") tag);
+  IF TG_TABLE_NAME = 'Entry' THEN
+    IF NEW."status" <> 'published' THEN NEW."tagKeys" := '{}'; END IF;
+  END IF;
+  RETURN NEW;
+END $$;
+CREATE TRIGGER tag_keys BEFORE INSERT OR UPDATE OF "tags" ON "Resource" FOR EACH ROW EXECUTE FUNCTION tag_keep_keys();
+CREATE TRIGGER tag_keys BEFORE INSERT OR UPDATE OF "tags", "status" ON "Entry" FOR EACH ROW EXECUTE FUNCTION tag_keep_keys();
+
+-- Keeps a row in "Tag" for each tag in use, with its count. Once per statement, so that an import updates each tag once.
+CREATE FUNCTION tag_count() RETURNS trigger LANGUAGE plpgsql SET search_path = pg_catalog, public AS $$
+DECLARE
+  came text[];
+  went text[];
+BEGIN
+  IF TG_OP <> 'DELETE' THEN
+    came := ARRAY(
+      SELECT (SELECT min(tag) FROM unnest(r."tags") tag WHERE tag_key(tag) = k) FROM new_rows r, unnest(r."tagKeys") k);
+  END IF;
+  IF TG_OP <> 'INSERT' THEN
+    went := ARRAY(SELECT unnest("tagKeys") FROM old_rows);
+  END IF;
+  INSERT INTO "Tag" AS t ("key", "name", "uses")
+  SELECT "key", min("name"), sum("step")
+    FROM (SELECT tag_key(tag), tag, 1 FROM unnest(came) tag UNION ALL SELECT k, k, -1 FROM unnest(went) k) change("key", "name", "step")
+   GROUP BY "key" HAVING sum("step") <> 0 ORDER BY "key"
+  ON CONFLICT ("key") DO UPDATE SET "uses" = t."uses" + excluded."uses";
+  IF FOUND THEN
+    DELETE FROM "Tag" WHERE "key" = ANY(went) AND "uses" <= 0 AND "definition" = '' AND "stage" IS NULL;
+  END IF;
+  RETURN NULL;
+END $$;
+CREATE TRIGGER tag_inserts AFTER INSERT ON "Resource" REFERENCING NEW TABLE AS new_rows EXECUTE FUNCTION tag_count();
+CREATE TRIGGER tag_updates AFTER UPDATE ON "Resource" REFERENCING OLD TABLE AS old_rows NEW TABLE AS new_rows EXECUTE FUNCTION tag_count();
+CREATE TRIGGER tag_deletes AFTER DELETE ON "Resource" REFERENCING OLD TABLE AS old_rows EXECUTE FUNCTION tag_count();
+CREATE TRIGGER tag_inserts AFTER INSERT ON "Entry" REFERENCING NEW TABLE AS new_rows EXECUTE FUNCTION tag_count();
+CREATE TRIGGER tag_updates AFTER UPDATE ON "Entry" REFERENCING OLD TABLE AS old_rows NEW TABLE AS new_rows EXECUTE FUNCTION tag_count();
+CREATE TRIGGER tag_deletes AFTER DELETE ON "Entry" REFERENCING OLD TABLE AS old_rows EXECUTE FUNCTION tag_count();
