@@ -161,15 +161,28 @@ export const emailAddress = z
   .max(254, 'That email address is too long.')
   .pipe(z.email({ pattern: mailPattern, error: 'That doesn’t look like an email address.' }))
 
+const longestUrl = 2000
+
 /** A URL that a browser may open. */
 export const webAddress = z
   .string('The web address is missing.')
   .overwrite((text) => withoutInvisible(withoutTypingMarks(text)))
   .trim()
-  .max(2000, 'That web address is too long.')
+  .max(longestUrl, 'That web address is too long.')
   .refine((text) => /^https?:\/\/\S+$/i.test(text) && URL.canParse(text), 'Start with https:// or http://.')
   // Phone keyboards write "Https://".
   .overwrite((text) => text.replace(/^https?:/i, (scheme) => scheme.toLowerCase()))
+
+/** Any text that PostgreSQL can store, unchanged. For data that was saved before, as in an export. */
+export function storable(max: number): z.ZodString {
+  return z
+    .string()
+    .max(max)
+    .refine((text) => text.isWellFormed() && !text.includes('\0'), 'It has a character that we can’t save.')
+}
+
+/** A `webAddress` that was saved before. */
+export const storableUrl = storable(longestUrl).regex(/^https?:\/\/\S+$/i, 'It must start with https:// or http://.')
 
 /** Tags separated by commas, without duplicates. */
 export const tagList = prose('The tags', 400, 'one')

@@ -1,9 +1,10 @@
 import { z } from 'zod'
 import { operation } from '../http/handler/operation.ts'
 import { rsvpStates } from './guests/rules.ts'
-import { wantedCounts } from './roles/schema.ts'
+import { wantedFields } from './roles/rules.ts'
 import { eventModes, seatModes } from './schema.ts'
 import { eventEditBody, eventParams, eventStatusBody, guestActionBody, newEventBody } from './schema-organizers.ts'
+import { eachSetting, pick } from './schema-settings.ts'
 
 const count = z.int().min(0)
 const organizers = { 403: ['organizers-only'] } as const
@@ -20,17 +21,8 @@ const written = z.strictObject({
   endTime: z.string().optional(),
   timeZone: z.string(),
   mode: z.enum(eventModes),
-  place: z.string().optional(),
-  joinUrl: z.string().optional(),
-  joinDetails: z.string().optional(),
-  capacity: count.optional(),
-  separateSeats: z.boolean().optional(),
-  onlineSeats: count.optional(),
-  plusOnes: count.optional(),
-  rsvpHours: count.optional(),
-  approves: z.boolean().optional(),
-  questions: z.string().optional(),
-  ...wantedCounts,
+  ...z.object(eachSetting('answer')).partial().shape,
+  ...pick(eachSetting('answer'), Object.values(wantedFields)),
   links: z.string(),
   cancelReason: z.string().optional(),
 })

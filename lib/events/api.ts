@@ -2,10 +2,10 @@ import { z } from 'zod'
 import { operation } from '../http/handler/operation.ts'
 import { slugParams } from '../slugs.ts'
 import { feedbackBody } from './feedback/schema.ts'
-import { wantedCounts } from './roles/schema.ts'
 import { eventListQuery, eventModes, linkAgainBody, rsvpActionBody, rsvpBody } from './schema.ts'
+import { eachSetting, pick, publicSettings, settingGroups } from './schema-settings.ts'
 import { repeats, weekdays } from './series/rules.ts'
-import { ownParts, settingNames } from './series/rules-settings.ts'
+import { ownSettingNames } from './series/rules-settings.ts'
 import {
   newSeriesBody,
   seriesDateActionBody,
@@ -41,10 +41,7 @@ const event = z.strictObject({
   pools: z.strictObject({ 'in-person': pool, online: pool }).nullable(),
   /** How many people came to a past event, if they were counted. */
   came: count.nullable(),
-  /** How many people a guest can bring along. They count in all numbers above. */
-  plusOnes: count,
-  /** Whether organizers approve each RSVP. */
-  approves: z.boolean(),
+  ...pick(eachSetting('answer'), publicSettings),
   /** When RSVPs close; null if they stay open until the end. */
   rsvpsUntil: z.iso.datetime().nullable(),
   hasNotes: z.boolean(),
@@ -187,8 +184,8 @@ const seriesDate = z.strictObject({
       status: z.enum(['draft', 'published', 'cancelled']),
       endsAt: time,
       going: count,
-      ownFields: z.array(z.enum(ownParts)),
-      ownSettings: z.array(z.enum(settingNames)),
+      ownFields: z.array(z.enum(settingGroups)),
+      ownSettings: z.array(z.enum(ownSettingNames)),
       begun: z.boolean(),
       unannounced: z.boolean(),
       invitesAt: time.nullable(),
@@ -209,17 +206,8 @@ const writtenSeries = z.strictObject({
   endTime: z.string(),
   timeZone: z.string(),
   mode: z.enum(eventModes),
-  place: z.string().optional(),
-  joinUrl: z.string().optional(),
-  joinDetails: z.string(),
-  capacity: count.optional(),
-  separateSeats: z.boolean(),
-  onlineSeats: count.optional(),
-  plusOnes: count,
+  ...eachSetting('answer'),
   rsvpHours: count.nullable(),
-  approves: z.boolean(),
-  questions: z.string(),
-  ...wantedCounts,
   ahead: count,
   publishes: z.boolean(),
   inviteDays: count.nullable(),
@@ -247,8 +235,8 @@ const seriesPlan = z.strictObject({
       title: z.string(),
       startsAt: time,
       timeZone: z.string(),
-      keeps: z.array(z.enum(ownParts)),
-      ownSettings: z.array(z.enum(settingNames)),
+      keeps: z.array(z.enum(settingGroups)),
+      ownSettings: z.array(z.enum(ownSettingNames)),
     }),
   ),
 })

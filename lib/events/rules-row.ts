@@ -2,10 +2,15 @@ import { clockTrouble, dayAfter, dayOf, instantOf } from '../dates.ts'
 import type { Event } from '../db/generated/client.ts'
 import { renderMarkdown } from '../markdown/render.ts'
 import { type Failure, fail, ok, type Result } from '../result.ts'
-import { newerRoles, noneWanted, type WantedRoles } from './roles/rules.ts'
-import type { EventRecord } from './schema.ts'
-import type { SeatFields } from './seats/rules.ts'
-import { seatFieldsOf } from './seats/rules.ts'
+import type { EventMode } from './schema.ts'
+import {
+  type EventSettings,
+  eachSetting,
+  mapSettings,
+  pick,
+  type SettingName,
+  settingNames,
+} from './schema-settings.ts'
 import type { EventRow } from './store.ts'
 
 /** A refusal at one field of a form. */
@@ -40,64 +45,32 @@ export function timesOf(event: WallTimes): { startsAt: Date; endsAt: Date } | nu
   return startsAt === 'gap' || endsAt === 'gap' ? null : { startsAt, endsAt }
 }
 
-/** The fields of an event's form, or of its row, in which blank fields are null. */
-export type Written = {
-  [Field in keyof EventRecord]: undefined extends EventRecord[Field] ? EventRecord[Field] | null : EventRecord[Field]
+/** The format of an event or a series, and those of its settings that a form or a program sent. */
+type SentSettings = { mode: EventMode } & { [Name in SettingName]?: EventSettings[Name] | undefined }
+
+/** The settings that an edit keeps if it leaves them out. It clears the other three, as it did in the first release. */
+type KeptSettings = Omit<EventSettings, 'place' | 'joinUrl' | 'capacity'>
+
+/** The sent settings on top of the saved ones, or of the initial ones. Resets those that the format does not have. */
+export function mergeSettings(sent: SentSettings, saved: KeptSettings = eachSetting('initial')): KeptSettings {
+  const before: Partial<EventSettings> = saved
+  const all = mapSettings((name) => (sent[name] === undefined ? before[name] : sent[name])) as EventSettings
+  const { place: _place, joinUrl: _link, capacity: _seats, ...merged } = all
+  return { ...merged, ...dividedSeats(sent, saved), ...(sent.mode === 'in-person' && { joinDetails: '' }) }
 }
 
-type NewSeats = Omit<SeatFields, 'capacity'>
-type SeparateSeats = Pick<SeatFields, 'separateSeats' | 'onlineSeats'>
-
-const oneForAll: SeparateSeats = { separateSeats: false, onlineSeats: null }
-
-type Newer =
-  | 'mode'
-  | 'separateSeats'
-  | 'onlineSeats'
-  | 'plusOnes'
-  | 'rsvpHours'
-  | 'approves'
-  | 'questions'
-  | 'joinDetails'
-
-const unsaid: NewSeats = {
-  ...oneForAll,
-  ...noneWanted,
-  plusOnes: 0,
-  rsvpHours: null,
-  approves: false,
-  questions: '',
-  joinDetails: '',
-}
-
-/** The fields that programs of an earlier release do not know. An edit without them leaves them as they were. */
-export function newerSeats(input: Pick<Written, Newer | keyof WantedRoles>, saved: NewSeats = unsaid): NewSeats {
-  const rsvpHours = input.rsvpHours === undefined ? saved.rsvpHours : input.rsvpHours
-  const { plusOnes, approves, questions } = saved
-  const rest = {
-    plusOnes: input.plusOnes ?? plusOnes,
-    approves: input.approves ?? approves,
-    questions: input.questions ?? questions,
-    joinDetails: input.mode === 'in-person' ? '' : (input.joinDetails ?? saved.joinDetails),
-  }
-  return { ...rest, rsvpHours, ...dividedSeats(input, saved), ...newerRoles(input, saved) }
-}
-
-/** How an input divides the seats of a hybrid event. */
-function dividedSeats(
-  input: Pick<Written, 'mode' | 'separateSeats' | 'onlineSeats'>,
-  saved: SeparateSeats,
-): SeparateSeats {
-  const { mode, separateSeats = null, onlineSeats = null } = input
-  if (mode !== 'hybrid' || separateSeats === false) return oneForAll
-  if (separateSeats === null && onlineSeats === null)
-    return { separateSeats: saved.separateSeats, onlineSeats: saved.onlineSeats }
+/** Whether a hybrid event has separate seats. The two settings change together, and a number of seats online turns them on. */
+function dividedSeats({ mode, separateSeats, onlineSeats = null }: SentSettings, saved: KeptSettings) {
+  if (mode !== 'hybrid' || separateSeats === false) return { separateSeats: false, onlineSeats: null }
+  if (separateSeats === undefined && onlineSeats === null) return pick(saved, ['separateSeats', 'onlineSeats'])
   return { separateSeats: true, onlineSeats }
 }
 
 /** The database row for a form's input: the start and end as instants, and the summary as a sanitized syntax tree. */
-export function toRow(input: Written): Result<EventRow> {
-  const { startTime = null, endTime = null } = input
+export function toRow(
+  input: SentSettings & WallTimes & Pick<EventRow, 'title' | 'summary' | 'links'>,
+): Result<EventRow> {
+  const { title, mode, links, date, timeZone, startTime = null, endTime = null } = input
   const times = timesOf(input)
   if (!times) return judgeClocks(input) ?? wrongField('startTime', 'Clocks skip that time. Choose another time.')
   if (startTime && times.endsAt <= times.startsAt) return wrongField('endTime', 'The event has to end after it starts.')
@@ -105,43 +78,18 @@ export function toRow(input: Written): Result<EventRow> {
   if (!summary.ok) return wrongField('summary', summary.failure.message)
   const { place = null, joinUrl = null, capacity = null } = input
   const { markdown, tree } = summary.value
-  const when = { startTime, endTime, ...times }
-  const seats = { capacity, ...newerSeats(input) }
-  return ok({ ...input, ...when, summary: markdown, summaryTree: tree, place, joinUrl, ...seats })
+  const when = { date, startTime, endTime, timeZone, ...times }
+  const settings = { place, joinUrl, capacity, ...mergeSettings(input) }
+  return ok({ title, summary: markdown, summaryTree: tree, mode, links, ...when, ...settings })
 }
+
+const timeColumns = ['date', 'startTime', 'endTime', 'timeZone', 'startsAt', 'endsAt'] as const
 
 /** The columns of a saved event that an edit replaces. */
 export function rowOf(event: Event): EventRow {
-  const {
-    title,
-    summary,
-    summaryTree,
-    mode,
-    date,
-    startTime,
-    endTime,
-    timeZone,
-    startsAt,
-    endsAt,
-    place,
-    joinUrl,
-    links,
-  } = event
-  const typed = { summaryTree, mode, links } as unknown as Pick<EventRow, 'summaryTree' | 'mode' | 'links'>
-  return {
-    title,
-    summary,
-    date,
-    startTime,
-    endTime,
-    timeZone,
-    startsAt,
-    endsAt,
-    place,
-    joinUrl,
-    ...typed,
-    ...seatFieldsOf(event),
-  }
+  const row = pick(event, ['title', 'summary', 'summaryTree', 'mode', 'links', ...timeColumns, ...settingNames])
+  // Prisma does not know the types of the JSON columns and of `mode`.
+  return row satisfies Record<keyof EventRow, unknown> as unknown as EventRow
 }
 
 /** The refusal for an event that lacks a time or a place; null if it has both, or its day is past. */

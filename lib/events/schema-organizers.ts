@@ -2,13 +2,13 @@ import { z } from 'zod'
 import { emailAddress, id, label, revisionNumber } from '../text.ts'
 import { choiceFields } from './changes/schema.ts'
 import { removalReason } from './guests/schema.ts'
-import { anyEventFields, cancelBody, fitting, hasBothTimes, seatWish, timeMissing } from './schema.ts'
+import { anyEventFields, cancelBody, hasBothTimes, seatWish, timeMissing, withoutUnusedFields } from './schema.ts'
 
 export const eventParams = z.object({ eventId: id })
 
 /** A new event by a program. It gets the cover picture of the event `copyOf`. */
 export const newEventBody = z.preprocess(
-  fitting,
+  withoutUnusedFields,
   z
     .object({
       ...anyEventFields,
@@ -21,7 +21,7 @@ export const newEventBody = z.preprocess(
 
 /** An edit of an event by a program: all its fields, and the revision that it read. */
 export const eventEditBody = z.preprocess(
-  fitting,
+  withoutUnusedFields,
   z.object({ ...anyEventFields, revision: revisionNumber, ...choiceFields }).refine(hasBothTimes, timeMissing),
 )
 

@@ -1,8 +1,7 @@
 import { z } from 'zod'
 import { isDate, timeZone } from '../dates.ts'
 import { choice, emailAddress, hasWords, id, label, optional, prose, webAddress } from '../text.ts'
-import { wantedRoles } from './roles/schema.ts'
-import { troubleWithQuestions } from './rules-questions.ts'
+import { eachSetting, plusOnes } from './schema-settings.ts'
 
 export const eventModes = ['in-person', 'online', 'hybrid'] as const
 export type EventMode = (typeof eventModes)[number]
@@ -11,15 +10,6 @@ export type EventMode = (typeof eventModes)[number]
 export const seatModes = ['in-person', 'online'] as const
 export type SeatMode = (typeof seatModes)[number]
 const seatMode = z.enum(seatModes, 'Choose how you’ll join.')
-
-/** The most people that a guest can bring along to any event. */
-const mostPlusOnes = 20
-const plusOnesError = `Enter a number from 0 to ${mostPlusOnes}.`
-export const plusOnes = z.coerce
-  .number(plusOnesError)
-  .int(plusOnesError)
-  .min(0, plusOnesError)
-  .max(mostPlusOnes, plusOnesError)
 
 /** The query of the API’s list of events. By default, the list starts with the latest. */
 export const eventListQuery = z.object({
@@ -128,8 +118,11 @@ export type RsvpAction = z.output<typeof rsvpActionBody>
 /** A time from a form. */
 export const hour = z.string('The time is missing.').regex(/^([01]\d|2[0-3]):[0-5]\d$/, 'Enter the time as 18:00.')
 
+/** The most characters in an event's links, and so in one label. */
+export const longestLinks = 4000
+
 /** One link per line: a label, then its URL. */
-const linkLines = prose('The links', 4000).transform((text, context) => {
+const linkLines = prose('The links', longestLinks).transform((text, context) => {
   const lines = text
     .split('\n')
     .map((line) => line.trim())
@@ -147,16 +140,6 @@ const linkLines = prose('The links', 4000).transform((text, context) => {
   })
 })
 
-const seatCount = optional(
-  z.coerce
-    .number('Enter a number.')
-    .int('Enter a whole number.')
-    .min(1, 'Enter at least 1 seat.')
-    .max(100_000, 'Enter a smaller number of seats.'),
-)
-
-const hoursError = 'Choose a number of hours from 0 to 720.'
-
 /** The fields of an event's form. */
 export const eventFields = z.object({
   title: label('The title', 120),
@@ -169,34 +152,7 @@ export const eventFields = z.object({
   endTime: hour,
   timeZone,
   mode: z.enum(eventModes, 'Choose a format.'),
-  place: optional(label('The place', 200)),
-  joinUrl: optional(webAddress),
-  /** What guests need to join online besides the link, such as a passcode. Without it, an edit does not change it. */
-  joinDetails: prose('How to join online', 1000).optional(),
-  capacity: seatCount,
-  /**
-   * Whether a hybrid event has separate seats in person (`capacity`) and online (`onlineSeats`). Without it, an edit changes
-   * neither that nor `onlineSeats`.
-   */
-  separateSeats: z.union([z.boolean(), z.stringbool()], 'Choose how seats are counted.').optional(),
-  onlineSeats: seatCount,
-  /** How many people a guest can bring along. Without it, an edit does not change it. */
-  plusOnes: optional(plusOnes),
-  /** How many hours before the start RSVPs close; `end` or null for the end of the event. Without it, as for `plusOnes`. */
-  rsvpHours: z.preprocess(
-    (value) => (value === 'end' ? null : value),
-    z.coerce.number(hoursError).int(hoursError).min(0, hoursError).max(720, hoursError).nullable().optional(),
-  ),
-  /** Whether organizers approve each RSVP. Without it, as for `plusOnes`. */
-  approves: z.union([z.boolean(), z.stringbool()], 'Choose whether you approve RSVPs.').optional(),
-  /** Questions for guests, one per line. As `questionsIn` reads them: `Lunch? Yes | No`. Without it, as for `plusOnes`. */
-  questions: prose('The questions', 2000)
-    .superRefine((text, context) => {
-      const trouble = troubleWithQuestions(text)
-      if (trouble) context.addIssue({ code: 'custom', message: trouble })
-    })
-    .optional(),
-  ...wantedRoles,
+  ...eachSetting('input'),
   links: linkLines.default([]),
 })
 
@@ -204,7 +160,7 @@ export const eventFields = z.object({
  * Drops the place of an online event, the link of an event in person, and online seats that do not apply. The form may
  * still hold them from before the format was changed.
  */
-export function fitting(typed: unknown): unknown {
+export function withoutUnusedFields(typed: unknown): unknown {
   if (typeof typed !== 'object' || typed === null || !('mode' in typed)) return typed
   if (typed.mode === 'online') return { ...typed, place: undefined, onlineSeats: undefined }
   if (typed.mode === 'in-person') return { ...typed, joinUrl: undefined, onlineSeats: undefined }
@@ -217,7 +173,7 @@ export const hasPlace = (event: { mode: EventMode; place?: string | undefined })
 export const placeMissing = { path: ['place'], error: 'Tell people where to go.' }
 
 /** The form of an event. If the end time is before the start time, it is on the next day. */
-export const eventBody = z.preprocess(fitting, eventFields.refine(hasPlace, placeMissing))
+export const eventBody = z.preprocess(withoutUnusedFields, eventFields.refine(hasPlace, placeMissing))
 export type EventInput = z.output<typeof eventBody>
 
 /** The fields of an event that may be past, so that time and place can be missing. `judgeComplete` knows today's date. */
@@ -229,7 +185,10 @@ export const hasBothTimes = (event: { startTime?: string | undefined; endTime?: 
 export const timeMissing = { path: ['endTime'], error: 'Enter both a start and an end. A past event can have neither.' }
 
 /** The form of such an event. */
-export const anyEventBody = z.preprocess(fitting, z.object(anyEventFields).refine(hasBothTimes, timeMissing))
+export const anyEventBody = z.preprocess(
+  withoutUnusedFields,
+  z.object(anyEventFields).refine(hasBothTimes, timeMissing),
+)
 export type EventRecord = z.output<typeof anyEventBody>
 
 export const cancelBody = z.object({

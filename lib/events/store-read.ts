@@ -8,37 +8,19 @@ import { onWaitlist, stateOf } from './guests/store-state.ts'
 import type { DeskGuest } from './guests/view.ts'
 import { coverJson } from './pictures/store.ts'
 import { type Answer, questionsOf } from './rules-questions.ts'
-import type { EventMode, SeatMode } from './schema.ts'
+import type { SeatMode } from './schema.ts'
+import { pick, publicSettings } from './schema-settings.ts'
 import { isAhead, isOffered, people, peopleWhere, poolsJson, totalSeats } from './seats/store-pools.ts'
-import { type EventCursor, type EventPageView, type EventView, type Pools, writeCursor } from './view.ts'
+import { type EventCursor, type EventPageView, type EventView, writeCursor } from './view.ts'
 
-type EventRow = {
-  id: string
-  slug: string
-  title: string
-  status: EventView['status']
-  mode: EventMode
+type ViewRow = Omit<EventView, 'startsAt' | 'endsAt' | 'hasTime' | 'rsvpsUntil'> & {
   startsAt: Date
   endsAt: Date
-  timeZone: string
   startTime: string | null
-  place: string | null
-  capacity: number | null
-  pools: Pools | null
-  came: number | null
-  plusOnes: number
-  approves: boolean
   rsvpsUntil: Date | null
-  sequence: number
-  links: EventView['links']
-  cover: EventView['cover']
-  going: number
-  waiting: number
-  offered: number
-  hasNotes: boolean
 }
 
-type PageRow = EventRow & {
+type PageRow = ViewRow & {
   summary: string
   summaryTree: Root
   cancelReason: string | null
@@ -60,11 +42,14 @@ type PageRow = EventRow & {
 /** When RSVPs to the event `e` close. */
 const rsvpsUntil = Prisma.sql`e."startsAt" - make_interval(hours => e."rsvpHours")`
 
+const settingColumns = Prisma.raw(publicSettings.map((name) => `e."${name}"`).join(', '))
+const settingsJson = Prisma.raw(publicSettings.map((name) => `'${name}', e."${name}"`).join(', '))
+
 // Subqueries use indexes, so a page of events needs only one query.
 const columns = Prisma.sql`
   e."id", e."slug", e."title", e."status"::text AS "status", e."mode", e."startsAt", e."endsAt", e."timeZone", e."startTime",
   e."place", ${totalSeats} AS "capacity", ${poolsJson} AS "pools", ${peopleWhoCame} AS "came", e."sequence", e."links",
-  ${coverJson} AS "cover", e."plusOnes", e."approves", ${rsvpsUntil} AS "rsvpsUntil",
+  ${coverJson} AS "cover", ${settingColumns}, ${rsvpsUntil} AS "rsvpsUntil",
   (SELECT ${people} FROM "Rsvp" q WHERE q."eventId" = e."id" AND q."status" = 'going') + ${walkIns} AS "going",
   (SELECT ${people} FROM "Rsvp" q WHERE q."eventId" = e."id" AND ${onWaitlist('q')}) AS "waiting",
   (SELECT ${people} FROM "Rsvp" q WHERE q."eventId" = e."id" AND ${isOffered}) AS "offered",
@@ -85,9 +70,9 @@ const pageColumns = (
     WHERE g."seriesId" = e."seriesId" AND g."personId" = ${personId}::uuid) AS "regular"
   FROM "Event" e LEFT JOIN "Rsvp" mine ON mine."eventId" = e."id" AND mine."personId" = ${personId}::uuid`
 
-function toView(row: EventRow): EventView {
+function toView(row: ViewRow): EventView {
   const { startTime, startsAt, endsAt, id, slug, title, status, mode, timeZone, place, capacity, sequence, links } = row
-  const { cover, going, waiting, offered, pools, came, plusOnes, approves, rsvpsUntil: until, hasNotes } = row
+  const { cover, going, waiting, offered, pools, came, rsvpsUntil: until, hasNotes } = row
   return {
     id,
     slug,
@@ -105,8 +90,7 @@ function toView(row: EventRow): EventView {
     offered,
     pools,
     came,
-    plusOnes,
-    approves,
+    ...pick(row, publicSettings),
     rsvpsUntil: until?.toISOString() ?? null,
     hasNotes,
     sequence,
@@ -169,7 +153,7 @@ function conditionOf({ ahead, drafts, among }: Which): Prisma.Sql {
 /** Upcoming events, soonest first; or past ones or all (`ahead: null`), latest first. */
 export async function listEvents(which: Which & { limit: number; offset?: number }): Promise<EventView[]> {
   const order = which.ahead ? Prisma.sql`ASC` : Prisma.sql`DESC`
-  const found = await db().$queryRaw<EventRow[]>`
+  const found = await db().$queryRaw<ViewRow[]>`
     SELECT ${columns} FROM "Event" e WHERE ${conditionOf(which)}
      ORDER BY e."startsAt" ${order}, e."id" LIMIT ${which.limit} OFFSET ${which.offset ?? 0}`
   return found.map(toView)
@@ -190,7 +174,7 @@ export async function countEvents(which: Which): Promise<number> {
 
 /** Published events that start after this one and are not over, soonest first. */
 export async function listLater(after: { id: string; startsAt: string }, limit: number): Promise<EventView[]> {
-  const found = await db().$queryRaw<EventRow[]>`
+  const found = await db().$queryRaw<ViewRow[]>`
     SELECT ${columns} FROM "Event" e
      WHERE e."status" = 'published' AND e."endsAt" > clock_timestamp()
        AND (e."startsAt", e."id") > (${new Date(after.startsAt)}::timestamptz, ${after.id}::uuid)
@@ -217,7 +201,7 @@ export async function readEventsJson(which: {
       'startsAt', ${iso(Prisma.sql`e."startsAt"`)}, 'endsAt', ${iso(Prisma.sql`e."endsAt"`)}, 'timeZone', e."timeZone",
       'hasTime', e."startTime" IS NOT NULL, 'place', CASE WHEN e."mode" <> 'online' THEN e."place" END,
       'capacity', ${totalSeats}, 'going', coalesce(r."going", 0) + ${walkIns}, 'waiting', coalesce(r."waiting", 0),
-      'offered', coalesce(r."offered", 0), 'pools', ${poolsJson}, 'came', ${peopleWhoCame}, 'plusOnes', e."plusOnes", 'approves', e."approves",
+      'offered', coalesce(r."offered", 0), 'pools', ${poolsJson}, 'came', ${peopleWhoCame}, ${settingsJson},
       'rsvpsUntil', ${iso(rsvpsUntil)},
       'hasNotes', n."eventId" IS NOT NULL, 'sequence', e."sequence", 'links', e."links",
       'cover', ${coverJson})::text AS "json"

@@ -6,7 +6,8 @@ import type { CoverColumns } from './pictures/store.ts'
 import { attended } from './rules.ts'
 import type { Answer } from './rules-questions.ts'
 import type { EventMode, SeatMode } from './schema.ts'
-import { type Pool, poolOf, type SeatFields, type SeatPlan, type SeatStatus } from './seats/rules.ts'
+import type { EventSettings } from './schema-settings.ts'
+import { type Pool, poolOf, type SeatPlan, type SeatStatus } from './seats/rules.ts'
 import { isSlugFree } from './store-slugs.ts'
 
 /**
@@ -136,10 +137,8 @@ export type EventRow = {
   timeZone: string
   startsAt: Date
   endsAt: Date
-  place: string | null
-  joinUrl: string | null
   links: { label: string; url: string }[]
-} & SeatFields
+} & EventSettings
 
 /** Creates an event. Returns false if another event has or had its slug. */
 export async function createEvent(

@@ -1,5 +1,6 @@
 import type { Event } from '../db/generated/client.ts'
-import { wantedRolesOf } from './roles/rules.ts'
+import { wantedFields } from './roles/rules.ts'
+import { type AnsweredSettings, eventSettings, mapSettings, pick } from './schema-settings.ts'
 
 /** An event with the field names of an edit, for programs. Blank fields are left out. */
 export type WrittenEvent = ReturnType<typeof writtenEvent>
@@ -8,6 +9,7 @@ export type WrittenEvent = ReturnType<typeof writtenEvent>
 export function writtenEvent(event: Event) {
   const { id, slug, status, revision, title, summary, date, timeZone, mode } = event
   const links = event.links as { label: string; url: string }[]
+  const changed = mapSettings((name) => (event[name] === eventSettings[name].initial ? undefined : event[name]))
   return {
     id,
     slug,
@@ -20,17 +22,8 @@ export function writtenEvent(event: Event) {
     endTime: event.endTime ?? undefined,
     timeZone,
     mode,
-    place: event.place ?? undefined,
-    joinUrl: event.joinUrl ?? undefined,
-    joinDetails: event.joinDetails || undefined,
-    capacity: event.capacity ?? undefined,
-    separateSeats: event.separateSeats || undefined,
-    onlineSeats: event.onlineSeats ?? undefined,
-    plusOnes: event.plusOnes || undefined,
-    rsvpHours: event.rsvpHours ?? undefined,
-    approves: event.approves || undefined,
-    questions: event.questions || undefined,
-    ...wantedRolesOf(event),
+    ...(changed as Partial<AnsweredSettings>),
+    ...pick(event, Object.values(wantedFields)),
     links: links.map(({ label, url }) => `${label} ${url}`).join('\n'),
     cancelReason: event.cancelReason ?? undefined,
   }

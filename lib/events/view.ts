@@ -4,6 +4,7 @@ import type { PictureView } from '../site/pictures/view.ts'
 import type { RsvpState } from './guests/rules.ts'
 import type { Answer, Question } from './rules-questions.ts'
 import type { EventMode, SeatMode } from './schema.ts'
+import type { PublicSettings } from './schema-settings.ts'
 
 /**
  * Seats in person or online, how many are taken, how many people are on their waitlist, and how many seats are held for some of
@@ -12,8 +13,8 @@ import type { EventMode, SeatMode } from './schema.ts'
 export type PoolView = { capacity: number | null; going: number; waiting: number; offered: number }
 export type Pools = Readonly<Record<SeatMode, PoolView>>
 
-/** An event as the API and pages show it. Times are ISO strings in UTC. */
-export type EventView = {
+/** An event as the API and pages show it. Times are ISO strings in UTC. Plus-ones count in all numbers. */
+export type EventView = PublicSettings & {
   id: string
   slug: string
   title: string
@@ -34,10 +35,6 @@ export type EventView = {
   pools: Pools | null
   /** How many people came to a past event; null if no one counted them. */
   came: number | null
-  /** How many people a guest can bring along. They count in all numbers. */
-  plusOnes: number
-  /** Whether organizers approve each RSVP. */
-  approves: boolean
   /** When RSVPs close; null if they stay open until the end. */
   rsvpsUntil: string | null
   hasNotes: boolean

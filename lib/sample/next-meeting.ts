@@ -6,7 +6,7 @@ import { dayOf } from '../dates.ts'
 import { clockTimestamp, type Tx, transaction } from '../db/client.ts'
 import type { Series } from '../db/generated/client.ts'
 import { env } from '../env.ts'
-import { newerSeats } from '../events/rules-row.ts'
+import { mergeSettings } from '../events/rules-row.ts'
 import { fillSeries, upcomingDays } from '../events/series/commands-occurrences.ts'
 import { createSeries, lockWhole } from '../events/series/store.ts'
 import { createRsvps } from '../events/store.ts'
@@ -82,7 +82,7 @@ async function startSeries(tx: Tx, soonest: Date): Promise<Series> {
     place: null,
     joinUrl: 'https://meet.example.org/coffee-chat',
     capacity: 20,
-    ...newerSeats({ mode: 'online' }),
+    ...mergeSettings({ mode: 'online' }),
     ahead: 1,
     inviteDays: null,
     publishes: true,

@@ -2,7 +2,7 @@ import { flowing } from '#prisma/seed/flowing'
 import type { SeedEvent } from '#prisma/seed/types'
 import { instantOf } from '../dates.ts'
 import { clockTimestamp, type Tx } from '../db/client.ts'
-import { newerSeats } from '../events/rules-row.ts'
+import { mergeSettings } from '../events/rules-row.ts'
 import { createEvent, publishEventRow } from '../events/store.ts'
 import { newId } from '../ids.ts'
 import { mustRender } from '../markdown/render.ts'
@@ -20,7 +20,7 @@ export async function loadEvent(tx: Tx, seed: Omit<SeedEvent, 'notes'>): Promise
     : new Date(startsAt.getTime() + dayMs - 60_000)
   const { markdown: summary, tree: summaryTree } = mustRender(flowing(seed.summary))
   const event = { id: newId(), startsAt, endsAt }
-  const seats = { joinUrl: null, capacity: null, ...newerSeats({ mode: seed.mode }) }
+  const seats = { joinUrl: null, capacity: null, ...mergeSettings({ mode: seed.mode }) }
   if (!(await createEvent(tx, { ...seed, ...event, ...seats, summary, summaryTree }))) return null
   await publishEventRow(tx, event.id, await clockTimestamp(tx))
   return event

@@ -1,53 +1,45 @@
 import { currentZoneName, formatTimeInput } from '#lib/date-format'
 import type { DeskEvent } from '#lib/events/queries'
-import { type WantedRoles, wantedRolesOf } from '#lib/events/roles/rules'
+import { wantedFields } from '#lib/events/roles/rules'
 import type { EventMode } from '#lib/events/schema'
+import { type EventSettings, eventSettings, mapSettings } from '#lib/events/schema-settings'
 import { type EventView, modeLabel } from '#lib/events/view'
 import type { Failure } from '#lib/result'
 import type { FormState, FormValues } from '../../desk/form-state.ts'
 import { differencesIn } from '../../desk/saved-values.ts'
 
+type Shared = Pick<DeskEvent, 'id' | 'revision' | 'title' | 'summary' | 'startTime' | 'endTime' | 'timeZone' | 'mode'>
+
+/** The values that the forms of an event and of a series share. */
+export function sharedValues(saved: Shared & EventSettings): FormValues {
+  return {
+    id: saved.id,
+    revision: String(saved.revision),
+    title: saved.title,
+    summary: saved.summary,
+    startTime: saved.startTime ?? '',
+    endTime: saved.endTime ?? '',
+    timeZone: currentZoneName(saved.timeZone),
+    mode: saved.mode,
+    ...mapSettings((name) => fieldValue(saved[name])),
+    ...Object.fromEntries(Object.values(wantedFields).map((name) => [name, String(saved[name] || '')])),
+    separateSeats: seatsChoice(saved.mode, saved.separateSeats),
+    rsvpHours: String(saved.rsvpHours ?? 'end'),
+  }
+}
+
+function fieldValue(value: string | number | boolean | null | undefined): string {
+  if (typeof value === 'boolean') return value ? 'on' : 'off'
+  return String(value ?? '')
+}
+
+/** An event of another format starts with separate seats when it becomes hybrid. */
+const seatsChoice = (mode: string | undefined, separate: boolean) => (separate || mode !== 'hybrid' ? 'yes' : 'no')
+
 /** The form’s values for an event. `links` has one link per line: a label, then its URL. */
 export function eventValues(event: DeskEvent): FormValues {
-  const links = event.links as { label: string; url: string }[]
-  return {
-    id: event.id,
-    revision: String(event.revision),
-    title: event.title,
-    summary: event.summary,
-    date: event.date,
-    startTime: event.startTime ?? '',
-    endTime: event.endTime ?? '',
-    timeZone: currentZoneName(event.timeZone),
-    mode: event.mode,
-    place: event.place ?? '',
-    joinUrl: event.joinUrl ?? '',
-    joinDetails: event.joinDetails,
-    capacity: event.capacity === null ? '' : String(event.capacity),
-    ...seatValues(event),
-    plusOnes: String(event.plusOnes),
-    rsvpHours: String(event.rsvpHours ?? 'end'),
-    approves: event.approves ? 'on' : 'off',
-    questions: event.questions,
-    ...roleValues(event),
-    links: links.map(({ label, url }) => `${label} ${url}`).join('\n'),
-  }
-}
-
-/** How many people an event or a series needs for each role; blank for none. */
-export function roleValues(from: WantedRoles): FormValues {
-  return Object.fromEntries(
-    Object.entries(wantedRolesOf(from)).map(([name, count]) => [name, count === 0 ? '' : String(count)]),
-  )
-}
-
-/** How the seats of a hybrid event are divided. A form for another format offers separate seats, once it is hybrid. */
-export function seatValues(event: { mode: string; separateSeats: boolean; onlineSeats: number | null }): FormValues {
-  const { mode, separateSeats, onlineSeats } = event
-  return {
-    separateSeats: separateSeats || mode !== 'hybrid' ? 'yes' : 'no',
-    onlineSeats: onlineSeats === null ? '' : String(onlineSeats),
-  }
+  const links = (event.links as { label: string; url: string }[]).map(({ label, url }) => `${label} ${url}`)
+  return { ...sharedValues(event), date: event.date, links: links.join('\n') }
 }
 
 /**
@@ -55,7 +47,7 @@ export function seatValues(event: { mode: string; separateSeats: boolean; online
  * may have no time.
  */
 export function copyValues(event: DeskEvent): FormValues {
-  const { id: copyOf = '', revision: _revision, date: _date, links: _links, ...values } = eventValues(event)
+  const { id: copyOf = '', revision: _revision, ...values } = sharedValues(event)
   return { ...values, startTime: event.startTime ?? '18:00', endTime: event.endTime ?? '19:00', copyOf }
 }
 
@@ -75,11 +67,8 @@ export function newValues(timeZone: string, last: EventView | null): FormValues 
     plusOnes: String(last?.plusOnes ?? 0),
     rsvpHours: 'end',
     approves: last?.approves ? 'on' : 'off',
-    ...seatValues({
-      mode: last?.mode ?? 'online',
-      separateSeats: last?.pools != null,
-      onlineSeats: last?.pools?.online.capacity ?? null,
-    }),
+    separateSeats: seatsChoice(last?.mode, last?.pools != null),
+    onlineSeats: fieldValue(last?.pools?.online.capacity),
   }
 }
 
@@ -92,20 +81,7 @@ export const fieldWords: Readonly<Record<string, string>> = {
   endTime: 'end',
   timeZone: 'zone',
   mode: 'format',
-  place: 'place',
-  joinUrl: 'link to join',
-  joinDetails: 'text on how to join online',
-  capacity: 'number of seats',
-  separateSeats: 'choice about separate seats',
-  onlineSeats: 'number of seats online',
-  rsvpHours: 'deadline for RSVPs',
-  approves: 'choice about approval',
-  questions: 'list of questions',
-  plusOnes: 'number of people that guests can bring',
-  wantedModerators: 'number of moderators',
-  wantedNoteTakers: 'number of note-takers',
-  wantedHosts: 'number of hosts',
-  wantedSpeakers: 'number of speakers',
+  ...mapSettings((name) => eventSettings[name].words.saved),
   links: 'list of links',
 }
 

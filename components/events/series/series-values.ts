@@ -1,4 +1,3 @@
-import { currentZoneName } from '#lib/date-format'
 import { dayAfter, dayOf } from '#lib/dates'
 import type { DeskEvent } from '#lib/events/queries'
 import type { DeskSeries } from '#lib/events/series/queries'
@@ -7,7 +6,7 @@ import { patternAt, patternOf, repeats } from '#lib/events/series/rules'
 import type { SeriesPlan } from '#lib/events/series/view'
 import type { EventView } from '#lib/events/view'
 import type { FormState, FormValues } from '../../desk/form-state.ts'
-import { copyValues, fieldWords, newValues, roleValues, seatValues } from '../edit/event-values.ts'
+import { copyValues, fieldWords, newValues, sharedValues } from '../edit/event-values.ts'
 
 /** What a series’ form shows: as other forms, or what saving would do, to confirm it. */
 export type SeriesState = FormState & { plan?: SeriesPlan | null }
@@ -31,28 +30,11 @@ export function patternFrom({ repeats: chosen, date = '' }: FormValues): Pick<Pa
 export function seriesValues(series: DeskSeries): FormValues {
   const { repeat, weekday, until } = patternOf(series.rule)
   return {
-    id: series.id,
-    revision: String(series.revision),
-    title: series.title,
-    summary: series.summary,
+    ...sharedValues(series),
     repeat,
     weekday,
     from: series.fromDate ?? series.firstDate,
     until: until ?? '',
-    startTime: series.startTime,
-    endTime: series.endTime,
-    timeZone: currentZoneName(series.timeZone),
-    mode: series.mode,
-    place: series.place ?? '',
-    joinUrl: series.joinUrl ?? '',
-    joinDetails: series.joinDetails,
-    capacity: series.capacity === null ? '' : String(series.capacity),
-    ...seatValues(series),
-    plusOnes: String(series.plusOnes),
-    rsvpHours: String(series.rsvpHours ?? 'end'),
-    approves: series.approves ? 'on' : 'off',
-    questions: series.questions,
-    ...roleValues(series),
     inviteDays: String(series.inviteDays ?? ''),
     ahead: String(series.ahead),
     publishes: String(series.publishes),

@@ -2,7 +2,7 @@ import type { Tx } from '../../db/client.ts'
 import type { Series } from '../../db/generated/client.ts'
 import { fail, ok, type Result } from '../../result.ts'
 import { noSuchEvent } from '../rules.ts'
-import { judgeClocks, judgeComplete, newerSeats, toRow, wrongField } from '../rules-row.ts'
+import { judgeClocks, judgeComplete, mergeSettings, toRow, wrongField } from '../rules-row.ts'
 import { judgeMove, judgeOnOff, judgeWithdrawal } from '../rules-status.ts'
 import type { EventInput, EventRecord } from '../schema.ts'
 import type { LockedSeats } from '../seats/commands.ts'
@@ -55,7 +55,7 @@ function editOf({ event, plan, now }: LockedSeats, { revision, input }: Edit): R
     (isMoved && judgeClocks(input)) ||
     judgeComplete(row.value, now) ||
     judgeMove(event, row.value, hasGuests(plan), now)
-  return possible.ok ? ok({ event, row: { ...row.value, ...newerSeats(input, event) } }) : possible
+  return possible.ok ? ok({ event, row: { ...row.value, ...mergeSettings(input, event) } }) : possible
 }
 
 function statusChangeOf(

@@ -15,35 +15,6 @@ export const wantedFields = {
 /** How many people an event or series needs for each role. */
 export type WantedRoles = Record<(typeof wantedFields)[EventRole], number>
 
-export const noneWanted: WantedRoles = {
-  wantedModerators: 0,
-  wantedNoteTakers: 0,
-  wantedHosts: 0,
-  wantedSpeakers: 0,
-}
-
-/** Only these fields, of an event or a series. */
-export function wantedRolesOf(from: WantedRoles): WantedRoles {
-  const { wantedModerators, wantedNoteTakers, wantedHosts, wantedSpeakers } = from
-  return { wantedModerators, wantedNoteTakers, wantedHosts, wantedSpeakers }
-}
-
-/**
- * How many people an edit wants for each role. Programs of an earlier release do not know these fields; an edit without them
- * leaves them as they were.
- */
-export function newerRoles(
-  input: { [Field in keyof WantedRoles]?: number | null | undefined },
-  saved: WantedRoles,
-): WantedRoles {
-  return {
-    wantedModerators: input.wantedModerators ?? saved.wantedModerators,
-    wantedNoteTakers: input.wantedNoteTakers ?? saved.wantedNoteTakers,
-    wantedHosts: input.wantedHosts ?? saved.wantedHosts,
-    wantedSpeakers: input.wantedSpeakers ?? saved.wantedSpeakers,
-  }
-}
-
 type Standing = { status: string; endsAt: Date }
 
 /** How many more people an event needs for each role; none once it is over or canceled. */

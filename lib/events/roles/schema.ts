@@ -2,27 +2,6 @@ import { z } from 'zod'
 import { choice, emailAddress, id } from '../../text.ts'
 import { eventRoles } from './rules.ts'
 
-const wantedError = 'Enter a number from 0 to 20.'
-const wanted = z.coerce.number(wantedError).int(wantedError).min(0, wantedError).max(20, wantedError).optional()
-
-/** How many people an event needs for each role. Without a field, an edit does not change it. Blank means none. */
-export const wantedRoles = {
-  wantedModerators: wanted,
-  wantedNoteTakers: wanted,
-  wantedHosts: wanted,
-  wantedSpeakers: wanted,
-}
-
-const count = z.int().min(0)
-
-/** The same in an answer of the API. */
-export const wantedCounts = {
-  wantedModerators: count,
-  wantedNoteTakers: count,
-  wantedHosts: count,
-  wantedSpeakers: count,
-}
-
 export const eventRole = z.enum(eventRoles, 'Choose a role.')
 
 /** Gives a role to someone by email address. `claimed` is sent by Accept and Decline, which answer a member's claim. */

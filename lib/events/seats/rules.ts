@@ -1,28 +1,8 @@
 import { formatTimeInput } from '../../date-format.ts'
-import { type WantedRoles, wantedRolesOf } from '../roles/rules.ts'
 import { judgeOpen } from '../rules.ts'
 import type { SeatMode } from '../schema.ts'
 
 export type SeatStatus = 'going' | 'waitlisted'
-
-/** The fields about seats, RSVPs and roles, and how to join online. */
-export type SeatFields = {
-  capacity: number | null
-  separateSeats: boolean
-  onlineSeats: number | null
-  plusOnes: number
-  rsvpHours: number | null
-  approves: boolean
-  questions: string
-  joinDetails: string
-} & WantedRoles
-
-/** Only these fields, of an event or a series. */
-export function seatFieldsOf(from: SeatFields): SeatFields {
-  const { capacity, separateSeats, onlineSeats, plusOnes, rsvpHours, approves, questions, joinDetails } = from
-  const seats = { capacity, separateSeats, onlineSeats, plusOnes, rsvpHours, approves, questions, joinDetails }
-  return { ...seats, ...wantedRolesOf(from) }
-}
 
 /** Seats that are counted together. `all` if an event does not separate guests in person from those online. */
 export type Pool = 'all' | SeatMode

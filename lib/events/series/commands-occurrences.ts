@@ -9,7 +9,6 @@ import { freeSlug } from '../commands-slugs.ts'
 import { numberIn } from '../rules-copy.ts'
 import { rowOf, toRow } from '../rules-row.ts'
 import type { EventMode } from '../schema.ts'
-import { seatFieldsOf } from '../seats/rules.ts'
 import { createEvent, publishEventRow } from '../store.ts'
 import { listTitles } from '../store-read.ts'
 import { fixUids } from '../uids.ts'
@@ -113,9 +112,7 @@ async function createOccurrence(
   { date, title }: { date: string; title: string },
   now: Date,
 ): Promise<string> {
-  const { summary, startTime, endTime, timeZone, place, joinUrl } = series
-  const same = { summary, startTime, endTime, timeZone, mode: series.mode as EventMode, place, joinUrl }
-  const row = toRow({ ...same, ...seatFieldsOf(series), title, date, links: [] })
+  const row = toRow({ ...series, mode: series.mode as EventMode, title, date, links: [] })
   if (!row.ok) throw new Error(`A series has an event that can’t be saved: ${row.failure.message}`)
   const id = newId()
   const slug = await freeSlug(tx, id, row.value)

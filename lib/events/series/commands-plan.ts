@@ -4,10 +4,10 @@ import type { Tx } from '../../db/client.ts'
 import type { Series } from '../../db/generated/client.ts'
 import { ok, type Result } from '../../result.ts'
 import type { Change } from '../changes/rules.ts'
-import { judgeClocks, newerSeats, toRow, wrongField } from '../rules-row.ts'
+import { judgeClocks, mergeSettings, toRow, wrongField } from '../rules-row.ts'
 import { listTitlesLike, missingDays, renumber } from './commands-occurrences.ts'
 import { addDays, dayInPeriod, movedDays, scheduleOf } from './rules-days.ts'
-import { editedSettings, followSeries, partsOf } from './rules-settings.ts'
+import { editedSettings, followSeries, groupsOf } from './rules-settings.ts'
 import type { SeriesInput } from './schema.ts'
 import * as store from './store.ts'
 import type { SeriesPlan } from './view.ts'
@@ -24,24 +24,24 @@ export const allPast = () => wrongField('until', 'All dates of this series have 
  */
 export function readSeries(input: SeriesInput, saved?: Series): Result<store.SeriesRow> {
   const { repeat, weekday, from, until = null, place = null, joinUrl = null, capacity = null, ...rest } = input
-  const said = { ...rest, ...newerSeats(input, saved) }
+  const fields = { ...rest, place, joinUrl, capacity, ...mergeSettings(input, saved) }
   const schedule = scheduleOf({ repeat, weekday, until }, from, saved)
   const { rule, firstDate } = schedule
   if (!dayInPeriod(schedule, firstDate))
     return wrongField('until', 'The series has no date before it ends. Choose a later last date.')
-  const today = dayOf(new Date(), said.timeZone)
+  const today = dayOf(new Date(), fields.timeZone)
   let last: string | undefined
   for (const date of daysOf(rule, firstDate)) {
     if (date < today) continue
     last ??= addDays(date, checkedDays)
     if (date > last) break
-    const trouble = judgeClocks({ ...said, date })
+    const trouble = judgeClocks({ ...fields, date })
     if (trouble) return trouble
   }
-  const event = toRow({ ...said, date: firstDate, place, joinUrl, capacity, links: [] })
+  const event = toRow({ ...fields, date: firstDate, links: [] })
   if (!event.ok) return event
   const { inviteDays = saved?.inviteDays ?? null } = input
-  return ok({ ...said, inviteDays, summary: event.value.summary, place, joinUrl, capacity, ...schedule })
+  return ok({ ...fields, inviteDays, summary: event.value.summary, ...schedule })
 }
 
 /** What an edit of a series does. */
@@ -114,7 +114,7 @@ export async function readChanges(
         title,
         startsAt: startsAt.toISOString(),
         timeZone,
-        keeps: partsOf(keeps),
+        keeps: groupsOf(keeps),
         ownSettings: keeps,
       })
     plan.events.push({ ...event, seriesDate, startsAt, endsAt })

@@ -14,7 +14,7 @@ import { readEnd } from './commands-end.ts'
 import { upcomingDays } from './commands-occurrences.ts'
 import { allPast, noChanges, readChanges, readSeries } from './commands-plan.ts'
 import { patternOf } from './rules.ts'
-import { ownSettingsOf, partsOf } from './rules-settings.ts'
+import { groupsOf, ownSettingsOf } from './rules-settings.ts'
 import type { SeriesEnd, SeriesInput } from './schema.ts'
 import * as store from './store.ts'
 import { type SeriesDate, type SeriesPlan, type SeriesView, type WrittenSeries, writtenSeries } from './view.ts'
@@ -60,7 +60,7 @@ export async function getDeskSeries(actor: Actor, id: string): Promise<Result<De
       status: event.status,
       endsAt: event.endsAt,
       going: going.get(event.id) ?? 0,
-      ownFields: partsOf(ownSettingsOf(event)),
+      ownFields: groupsOf(ownSettingsOf(event)),
       ownSettings: ownSettingsOf(event),
       begun: begun.has(event.id) || event.startsAt <= now,
       unannounced: unannounced.has(event.id),

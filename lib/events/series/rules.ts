@@ -1,5 +1,5 @@
 import type { EventMode } from '../schema.ts'
-import type { SeatFields } from '../seats/rules.ts'
+import type { EventSettings } from '../schema-settings.ts'
 
 /** The most events that a series creates ahead of time. */
 export const mostAhead = 12
@@ -70,6 +70,4 @@ export type SeriesFields = {
   endTime: string
   timeZone: string
   mode: EventMode
-  place: string | null
-  joinUrl: string | null
-} & SeatFields
+} & EventSettings

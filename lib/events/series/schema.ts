@@ -3,7 +3,7 @@ import { isDate } from '../../dates.ts'
 import { id, optional, revisionNumber } from '../../text.ts'
 import { inviteDays } from '../announcements/schema.ts'
 import { choiceFields } from '../changes/schema.ts'
-import { cancelBody, eventFields, fitting, hasPlace, placeMissing } from '../schema.ts'
+import { cancelBody, eventFields, hasPlace, placeMissing, withoutUnusedFields } from '../schema.ts'
 import { mostAhead, repeats, weekdays } from './rules.ts'
 
 const day = z.string().refine(isDate, 'Enter the date as 2026-12-10.')
@@ -20,9 +20,9 @@ const seriesFields = eventFields.omit({ date: true, links: true }).extend({
 })
 
 /** Adds the checks that involve several fields. */
-function whole<S extends z.ZodType<z.output<typeof seriesFields>>>(fields: S): z.ZodPreprocess<S> {
+function withChecks<S extends z.ZodType<z.output<typeof seriesFields>>>(fields: S): z.ZodPreprocess<S> {
   return z.preprocess(
-    fitting,
+    withoutUnusedFields,
     fields.refine(hasPlace, placeMissing).refine(({ from, until }) => !until || until >= from, {
       path: ['until'],
       error: 'The last date has to be after the first.',
@@ -31,7 +31,7 @@ function whole<S extends z.ZodType<z.output<typeof seriesFields>>>(fields: S): z
 }
 
 /** The form of a series: the fields of an event without a date, and how it repeats. */
-export const seriesBody = whole(seriesFields)
+export const seriesBody = withChecks(seriesFields)
 export type SeriesInput = z.output<typeof seriesBody>
 
 /** Makes a member a regular of a series, or no longer. */
@@ -41,13 +41,13 @@ export const regularSwitch = z.object({ seriesId: id, to: z.enum(['on', 'off']) 
 export const seriesDateBody = z.object({ id, date: day })
 
 /** A new series in the API. Its events get the cover picture of the event `copyOf`. */
-export const newSeriesBody = whole(seriesFields.extend({ copyOf: id.optional() }))
+export const newSeriesBody = withChecks(seriesFields.extend({ copyOf: id.optional() }))
 
 /** An edit of a series in the API, with the revision that it is based on. */
-export const seriesEditBody = whole(seriesFields.extend({ revision: revisionNumber, ...choiceFields }))
+export const seriesEditBody = withChecks(seriesFields.extend({ revision: revisionNumber, ...choiceFields }))
 
 /** A series to preview in the API. With an id, it is an edit of that series. */
-export const seriesPreviewBody = whole(seriesFields.extend({ id: optional(id) }))
+export const seriesPreviewBody = withChecks(seriesFields.extend({ id: optional(id) }))
 
 export const seriesParams = z.object({ seriesId: id })
 

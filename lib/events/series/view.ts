@@ -1,9 +1,9 @@
 import type { Series } from '../../db/generated/client.ts'
 import type { Confirmation } from '../changes/view.ts'
 import type { NewStart } from '../guests/rules-zones.ts'
-import { wantedRolesOf } from '../roles/rules.ts'
+import { type AnsweredSettings, mapSettings, type SettingGroup } from '../schema-settings.ts'
 import { type Pattern, patternOf } from './rules.ts'
-import type { OwnPart, Setting } from './rules-settings.ts'
+import type { OwnSetting } from './rules-settings.ts'
 
 /** The effects of saving a series, for a preview. Times are ISO strings in UTC. */
 export type SeriesPlan = {
@@ -24,8 +24,8 @@ export type SeriesPlan = {
     title: string
     startsAt: string
     timeZone: string
-    keeps: OwnPart[]
-    ownSettings: Setting[]
+    keeps: SettingGroup[]
+    ownSettings: OwnSetting[]
   }[]
   confirmation: Confirmation
 }
@@ -65,8 +65,8 @@ export type SeriesDate = {
     status: 'draft' | 'published' | 'cancelled'
     endsAt: Date
     going: number
-    ownFields: OwnPart[]
-    ownSettings: Setting[]
+    ownFields: SettingGroup[]
+    ownSettings: OwnSetting[]
     /** Whether people have a part in it, such as an RSVP. Then it can be canceled, but not skipped. */
     begun: boolean
     /** Whether it is published, and subscribers were not invited yet; and when they will be, if that is planned. */
@@ -95,17 +95,8 @@ export function writtenSeries(series: Series & { dates: SeriesDate[] }) {
     endTime,
     timeZone,
     mode,
-    place: series.place ?? undefined,
-    joinUrl: series.joinUrl ?? undefined,
-    joinDetails: series.joinDetails,
-    capacity: series.capacity ?? undefined,
-    separateSeats: series.separateSeats,
-    onlineSeats: series.onlineSeats ?? undefined,
-    plusOnes: series.plusOnes,
+    ...(mapSettings((name) => series[name] ?? undefined) as AnsweredSettings),
     rsvpHours: series.rsvpHours,
-    approves: series.approves,
-    questions: series.questions,
-    ...wantedRolesOf(series),
     ahead,
     publishes,
     inviteDays: series.inviteDays,

@@ -1,7 +1,8 @@
 import { z } from 'zod'
 import { isTimeZone } from '../../dates.ts'
 import { eventRoles } from '../../events/roles/rules.ts'
-import { eventModes, seatModes } from '../../events/schema.ts'
+import { eventModes, longestLinks, seatModes } from '../../events/schema.ts'
+import { type EachSetting, eventSettings, mapSettings } from '../../events/schema-settings.ts'
 import { mostAhead } from '../../events/series/rules.ts'
 import { storedPictureUrl } from '../../markdown/links.ts'
 import { stageOrder } from '../../resources/tags/view.ts'
@@ -10,7 +11,7 @@ import { type EntryKind, entryKinds } from '../../resources/view-entry.ts'
 import { boardRules } from '../../site/schema-board.ts'
 import { siteTextKeys } from '../../site/view.ts'
 import { storedSlug } from '../../slugs.ts'
-import { emailAddress as email, id } from '../../text.ts'
+import { emailAddress as email, id, storable, storableUrl as url } from '../../text.ts'
 
 // The files in private/, which an import reads back. A field is named like its column, and a person is named by email
 // address. The limits are wider than those of forms, since older data must pass too.
@@ -19,16 +20,9 @@ import { emailAddress as email, id } from '../../text.ts'
 export const manifest = { format: 'quorum-export', version: 1 } as const
 export const manifestFile = 'quorum.json'
 
-const storable = (most: number) =>
-  z
-    .string()
-    .max(most)
-    .refine((text) => text.isWellFormed() && !text.includes('\0'), 'It has a character that we can’t save.')
-
 const words = storable(600)
 const text = storable(200_000)
 const list = z.array(words).max(1000)
-const url = storable(2000).regex(/^https?:\/\/\S+$/i, 'It must start with https:// or http://.')
 const flag = z.boolean()
 const count = z.int32().min(0)
 const instant = z.iso.datetime({ offset: true }).regex(/^[12]/)
@@ -39,6 +33,17 @@ const status = z.enum(['draft', 'published'])
 const rsvpStatus = z.enum(['going', 'waitlisted', 'cancelled'])
 const seatMode = z.enum(seatModes).nullable()
 
+/** The settings that every export has. A later one gets its initial value if an export lacks it. */
+const firstSettings = [
+  ...['place', 'joinUrl', 'joinDetails', 'capacity', 'separateSeats', 'onlineSeats', 'plusOnes', 'rsvpHours'],
+  ...['approves', 'questions', 'wantedModerators', 'wantedNoteTakers', 'wantedHosts', 'wantedSpeakers'],
+]
+
+const settings = mapSettings((name) => {
+  const { stored, initial }: { stored: z.ZodType; initial: unknown } = eventSettings[name]
+  return firstSettings.includes(name) ? stored : stored.default(initial)
+}) as EachSetting<'stored'>
+
 /** What an event and a series have in common. */
 const gathering = {
   id,
@@ -46,20 +51,7 @@ const gathering = {
   summary: text,
   mode: z.enum(eventModes),
   timeZone,
-  place: words.nullable(),
-  joinUrl: url.nullable(),
-  joinDetails: text,
-  capacity: count.nullable(),
-  separateSeats: flag,
-  onlineSeats: count.nullable(),
-  plusOnes: count,
-  rsvpHours: count.max(100_000).nullable(),
-  approves: flag,
-  questions: text,
-  wantedModerators: count,
-  wantedNoteTakers: count,
-  wantedHosts: count,
-  wantedSpeakers: count,
+  ...settings,
   inviteDays: count.max(10_000).nullable(),
   coverId: id.nullable(),
   coverAlt: text,
@@ -156,7 +148,7 @@ export const records = {
     startsAt: instant,
     endsAt: instant,
     questionList: z.array(question),
-    links: z.array(z.object({ label: words, url })),
+    links: z.array(z.object({ label: storable(longestLinks), url })),
     uid: words.regex(/^[!-~]+$/),
     sequence: count,
     cancelReason: text.nullable(),

@@ -1,7 +1,7 @@
 import { dayOf } from '../../dates.ts'
 import type { Tx } from '../../db/client.ts'
 import { freeSlug } from '../../events/commands-slugs.ts'
-import { newerSeats, toRow } from '../../events/rules-row.ts'
+import { mergeSettings, toRow } from '../../events/rules-row.ts'
 import { ruleOf } from '../../events/series/rules.ts'
 import { createSeries, setSkipped } from '../../events/series/store.ts'
 import { createEvent, publishEventRow } from '../../events/store.ts'
@@ -68,22 +68,12 @@ export async function writeSeries(
   series: PlannedSeries,
   leftOut: readonly string[],
 ): Promise<string> {
-  const {
-    title,
-    summary,
-    startTime,
-    endTime,
-    timeZone,
-    mode = 'in-person',
-    place = null,
-    joinUrl = null,
-    joinDetails,
-    from,
-  } = series
+  const { title, summary, startTime, endTime, timeZone, from } = series
+  const { mode = 'in-person', place = null, joinUrl = null, joinDetails } = series
   const { id } = await createSeries(tx, {
     ...{ id: newId(), title, summary, startTime, endTime, timeZone, mode, place, joinUrl, capacity: null },
     ...{ rule: ruleOf(series.pattern), firstDate: from, fromDate: from, ahead: seriesAhead, inviteDays: null },
-    ...newerSeats({ mode, joinDetails }),
+    ...mergeSettings({ mode, joinDetails }),
     publishes: !draft && (mode === 'online' || place !== null),
   })
   await setSkipped(tx, id, [...series.skipped, ...leftOut])
@@ -100,35 +90,8 @@ export async function writeEvent(
   const { tx, now } = writing
   const { id } = place
   const isDraft = writing.draft || event.status === 'draft'
-  const {
-    title,
-    summary,
-    date,
-    startTime,
-    endTime,
-    timeZone,
-    mode = 'in-person',
-    joinUrl,
-    joinDetails,
-    links,
-    notes,
-  } = event
-  const row = accepted(
-    event,
-    toRow({
-      title,
-      summary,
-      date,
-      startTime,
-      endTime,
-      timeZone,
-      mode,
-      place: event.place,
-      joinUrl,
-      joinDetails,
-      links,
-    }),
-  )
+  const { mode = 'in-person', date, timeZone, notes } = event
+  const row = accepted(event, toRow({ ...event, mode }))
   // Dated back, so that feeds don't show old events and notes as news.
   const at = new Date(Math.min(row.endsAt.getTime(), now.getTime()))
   if (!place.isThere) {

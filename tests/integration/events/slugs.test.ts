@@ -4,7 +4,7 @@ import { db, transaction } from '#lib/db/client'
 import { createEvent, editEvent, publishEvent } from '#lib/events/commands'
 import { getEvent, getEventCalendar } from '#lib/events/queries'
 import { requestRsvp } from '#lib/events/rsvp/commands'
-import { newerSeats } from '#lib/events/rules-row'
+import { mergeSettings } from '#lib/events/rules-row'
 import { eventBody } from '#lib/events/schema'
 import { createEvent as insertEvent } from '#lib/events/store'
 import { newId } from '#lib/ids'
@@ -59,7 +59,7 @@ it('never reuses an old URL for another event, but for the same one', async () =
       insertEvent(tx, {
         ...sample,
         capacity: null,
-        ...newerSeats({ mode: 'online' }),
+        ...mergeSettings({ mode: 'online' }),
         links: [],
       }),
     ),

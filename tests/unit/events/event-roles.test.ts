@@ -1,9 +1,11 @@
 import { expect, it } from 'vitest'
-import { noneWanted, openRoles } from '#lib/events/roles/rules'
+import { openRoles } from '#lib/events/roles/rules'
 import { doingWords, neededWords } from '#lib/events/roles/view'
-import { newerSeats } from '#lib/events/rules-row'
+import { mergeSettings } from '#lib/events/rules-row'
 import { eventBody } from '#lib/events/schema'
 import { editedSettings, followSeries } from '#lib/events/series/rules-settings'
+
+const noneWanted = { wantedModerators: 0, wantedNoteTakers: 0, wantedHosts: 0, wantedSpeakers: 0 }
 
 const typed = {
   title: 'Chat',
@@ -15,9 +17,9 @@ const typed = {
 }
 
 it('reads a blank field as none, and keeps what an older program does not know', () => {
-  const saved = newerSeats(eventBody.parse({ ...typed, wantedHosts: '2', wantedSpeakers: '1' }))
+  const saved = mergeSettings(eventBody.parse({ ...typed, wantedHosts: '2', wantedSpeakers: '1' }))
   expect(saved).toMatchObject({ ...noneWanted, wantedHosts: 2, wantedSpeakers: 1 })
-  expect(newerSeats(eventBody.parse({ ...typed, wantedHosts: '' }), saved)).toMatchObject({
+  expect(mergeSettings(eventBody.parse({ ...typed, wantedHosts: '' }), saved)).toMatchObject({
     wantedHosts: 0,
     wantedSpeakers: 1,
   })
@@ -30,7 +32,7 @@ it('reads a blank field as none, and keeps what an older program does not know',
 it('follows the roles of a series, unless they were changed on the event', () => {
   const times = { startTime: '18:00', endTime: '19:00', timeZone: 'UTC', date: '2099-07-09' }
   const place = { mode: 'online' as const, place: null, joinUrl: null, capacity: null }
-  const event = { title: 'Chat', summary: '', ...times, ...place, ...newerSeats({ mode: 'online' }) }
+  const event = { title: 'Chat', summary: '', ...times, ...place, ...mergeSettings({ mode: 'online' }) }
   const series = { ...event, wantedHosts: 2, wantedSpeakers: 1, rule: 'FREQ=WEEKLY;BYDAY=TH', firstDate: times.date }
   expect(editedSettings(event, series)).toEqual(['wantedHosts', 'wantedSpeakers'])
   const { row } = followSeries({ ...event, ownFields: ['wantedHosts'] } as never, series, times.date, new Date(0))

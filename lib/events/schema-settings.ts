@@ -1,0 +1,173 @@
+import { z } from 'zod'
+import { label, optional, prose, storable, storableUrl, webAddress } from '../text.ts'
+import { troubleWithQuestions } from './rules-questions.ts'
+
+// The settings of events and series. CONTRIBUTING.md has the steps for a new one.
+
+/** Groups of settings, as `ownFields` and `keeps` name them in the API. Events in person have none of the group `link`. */
+export const settingGroups = ['title', 'summary', 'time', 'place', 'link', 'seats', 'roles', 'cover'] as const
+export type SettingGroup = (typeof settingGroups)[number]
+
+type Definition = {
+  /** What forms and the API accept. It must be optional, since programs for an earlier release don't send it. */
+  input: z.ZodType
+  /** The value in answers of the API. */
+  answer: z.ZodType
+  /** The column's value, as an export has it. At least as wide as `input` is or ever was. */
+  stored: z.ZodType
+  /** The value until someone sets it: the column's default. */
+  initial: unknown
+  /**
+   * `public` adds the value to `EventView`, for everyone. Of a `derived` one, visitors see only what a view makes of it, such
+   * as the sum of seats. A `private` one is for organizers, and for others only through a query that checks who they are.
+   */
+  visibility: 'public' | 'derived' | 'private'
+  group: SettingGroup
+  /** Its name in "The saved … is", and in "Has its own …". */
+  words: { saved: string; own: string }
+}
+
+// The types of columns.
+const text = { answer: z.string(), stored: storable(200_000), initial: '' }
+const flag = { answer: z.boolean(), stored: z.boolean(), initial: false }
+const count = { answer: z.int().min(0), stored: z.int32().min(0), initial: 0 }
+const textOrNull = { answer: text.answer.optional(), stored: storable(600).nullable(), initial: null }
+const countOrNull = { answer: count.answer.optional(), stored: count.stored.nullable(), initial: null }
+
+const yesOrNo = (error: string) => z.union([z.boolean(), z.stringbool()], error).optional()
+const upTo = (most: number, error = `Enter a number from 0 to ${most}.`) =>
+  z.coerce.number(error).int(error).min(0, error).max(most, error)
+
+/** How many people a guest brings along, or can. */
+export const plusOnes = upTo(20)
+
+const seats = z.coerce
+  .number('Enter a number.')
+  .int('Enter a whole number.')
+  .min(1, 'Enter at least 1 seat.')
+  .max(100_000, 'Enter a smaller number of seats.')
+
+/** How many people an event needs for a role. A blank field means none. */
+function wanted(people: string) {
+  const words = { saved: `number of ${people}`, own: `number of ${people}` }
+  return { ...count, input: upTo(20).optional(), visibility: 'derived', group: 'roles', words } as const
+}
+
+/** Each setting is a column of both `Event` and `Series`. The Prisma schema says what it means. */
+export const eventSettings = {
+  place: {
+    ...textOrNull,
+    input: optional(label('The place', 200)),
+    visibility: 'derived',
+    group: 'place',
+    words: { saved: 'place', own: 'place' },
+  },
+  joinUrl: {
+    ...textOrNull,
+    input: optional(webAddress),
+    stored: storableUrl.nullable(),
+    visibility: 'private',
+    group: 'link',
+    words: { saved: 'link to join', own: 'link' },
+  },
+  joinDetails: {
+    ...text,
+    input: prose('How to join online', 1000).optional(),
+    visibility: 'private',
+    group: 'link',
+    words: { saved: 'text on how to join online', own: 'way to join online' },
+  },
+  capacity: {
+    ...countOrNull,
+    input: optional(seats),
+    visibility: 'derived',
+    group: 'seats',
+    words: { saved: 'number of seats', own: 'seats' },
+  },
+  separateSeats: {
+    ...flag,
+    input: yesOrNo('Choose how seats are counted.'),
+    visibility: 'derived',
+    group: 'seats',
+    words: { saved: 'choice about separate seats', own: 'online seats' },
+  },
+  onlineSeats: {
+    ...countOrNull,
+    input: optional(seats),
+    visibility: 'derived',
+    group: 'seats',
+    words: { saved: 'number of seats online', own: 'online seats' },
+  },
+  plusOnes: {
+    ...count,
+    input: optional(plusOnes),
+    visibility: 'public',
+    group: 'seats',
+    words: { saved: 'number of people that guests can bring', own: 'plus-ones' },
+  },
+  rsvpHours: {
+    ...countOrNull,
+    input: z.preprocess(
+      (value) => (value === 'end' ? null : value),
+      upTo(720, 'Choose a number of hours from 0 to 720.').nullable().optional(),
+    ),
+    stored: count.stored.max(100_000).nullable(),
+    visibility: 'derived',
+    group: 'seats',
+    words: { saved: 'deadline for RSVPs', own: 'RSVP deadline' },
+  },
+  approves: {
+    ...flag,
+    input: yesOrNo('Choose whether you approve RSVPs.'),
+    visibility: 'public',
+    group: 'seats',
+    words: { saved: 'choice about approval', own: 'approval setting' },
+  },
+  questions: {
+    ...text,
+    input: prose('The questions', 2000)
+      .superRefine((lines, context) => {
+        const trouble = troubleWithQuestions(lines)
+        if (trouble) context.addIssue({ code: 'custom', message: trouble })
+      })
+      .optional(),
+    visibility: 'derived',
+    group: 'seats',
+    words: { saved: 'list of questions', own: 'questions' },
+  },
+  wantedModerators: wanted('moderators'),
+  wantedNoteTakers: wanted('note-takers'),
+  wantedHosts: wanted('hosts'),
+  wantedSpeakers: wanted('speakers'),
+} satisfies Record<string, Definition>
+
+type Definitions = typeof eventSettings
+export type SettingName = keyof Definitions
+export const settingNames = Object.keys(eventSettings) as SettingName[]
+
+/** The settings of an event or a series, as its columns and as the API's answers have them. */
+export type EventSettings = { [Name in SettingName]: z.output<Definitions[Name]['stored']> }
+export type AnsweredSettings = { [Name in SettingName]: z.output<Definitions[Name]['answer']> }
+
+type PublicName = {
+  [Name in SettingName]: Definitions[Name]['visibility'] extends 'public' ? Name : never
+}[SettingName]
+export type PublicSettings = Pick<EventSettings, PublicName>
+export const publicSettings = settingNames.filter((name) => eventSettings[name].visibility === 'public') as PublicName[]
+
+/** An object with a value for each setting. */
+export function mapSettings<Value>(valueFor: (name: SettingName) => Value): Record<SettingName, Value> {
+  return Object.fromEntries(settingNames.map((name) => [name, valueFor(name)])) as Record<SettingName, Value>
+}
+
+export type EachSetting<Part extends keyof Definition> = { [Name in SettingName]: Definitions[Name][Part] }
+
+/** One part of each definition, by the setting's name: `eachSetting('input')` is the shape of a form's schema. */
+export function eachSetting<Part extends keyof Definition>(part: Part): EachSetting<Part> {
+  return mapSettings((name) => eventSettings[name][part]) as EachSetting<Part>
+}
+
+/** Only these fields of an object. */
+export function pick<From, Name extends keyof From>(from: From, names: readonly Name[]): Pick<From, Name> {
+  return Object.fromEntries(names.map((name) => [name, from[name]])) as Pick<From, Name>
+}

@@ -1,0 +1,49 @@
+import { createElement } from 'react'
+import { renderToStaticMarkup } from 'react-dom/server'
+import { expect, it } from 'vitest'
+import { z } from 'zod'
+import { EventForm } from '#components/events/edit/event-form.tsx'
+import { readEvent } from '#lib/events/api'
+import { eventFields, longestLinks } from '#lib/events/schema'
+import { eventSettings, settingNames } from '#lib/events/schema-settings'
+import { records } from '#lib/export/community/schema'
+
+it('has a field in the form for each setting', () => {
+  const form = createElement(EventForm, {
+    ...{ who: 'olga', values: {}, zones: [], button: 'Save', hint: '' },
+    action: async (state) => state,
+    extras: { cover: null, photo: null, values: {} },
+  })
+  const html = renderToStaticMarkup(form).replace('name="questionText1"', 'name="questions"')
+  expect(settingNames.filter((name) => !html.includes(`name="${name}"`))).toEqual([])
+})
+
+it('has no private setting in the public API', () => {
+  const secret = settingNames.filter((name) => eventSettings[name].visibility === 'private')
+  const shown = Object.keys((readEvent.answers[200] as z.ZodObject).shape)
+  expect(secret).toEqual(expect.arrayContaining(['joinUrl', 'joinDetails']))
+  expect(shown).toContain('approves')
+  expect(secret.filter((name) => shown.includes(name))).toEqual([])
+})
+
+/** The highest number or length that a schema accepts; undefined if it sets none. */
+function limitOf(schema: z.ZodType): number | undefined {
+  const json = z.toJSONSchema(schema)
+  const { maximum, maxLength } = json.anyOf?.[0] ?? json
+  return maximum ?? maxLength
+}
+
+it('accepts in an export the longest text and the highest number that the form accepts', () => {
+  const limits = (['title', 'summary', ...settingNames] as const).map((name) => ({
+    name,
+    form: limitOf(eventFields.shape[name]) ?? Infinity,
+    exported: limitOf(records.events.shape[name]) ?? Infinity,
+  }))
+  expect(limits).toContainEqual({ name: 'rsvpHours', form: 720, exported: 100_000 })
+  expect(limits.filter(({ form, exported }) => form > exported)).toEqual([])
+})
+
+it('accepts in an export the longest label of a link that the form accepts', () => {
+  const links = eventFields.shape.links.parse(' https://example.org'.padStart(longestLinks, 'a'))
+  expect(records.events.shape.links.parse(links)).toEqual(links)
+})
