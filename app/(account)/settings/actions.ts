@@ -3,6 +3,8 @@
 import { refresh } from 'next/cache'
 import { cookies } from 'next/headers'
 import { redirect } from 'next/navigation'
+import { z } from 'zod'
+import { runForm } from '#app/run-form'
 import { type FormState, formValues } from '#components/desk/form-state.ts'
 import type { ProfileState } from '#components/people/profile-form.tsx'
 import { currentActor } from '#lib/auth/current'
@@ -21,6 +23,12 @@ import { endOtherSessions, endSession } from '#lib/people/commands-sessions'
 import { addressBody, findableBody, profileBody, sessionBody } from '#lib/people/schema'
 import { switchSubscription } from '#lib/people/subscriptions/commands'
 import { subscriptionSwitch } from '#lib/people/subscriptions/schema'
+
+function showPart(part: string): never {
+  // A redirect that changes only the hash would show the old page.
+  refresh()
+  redirect(`${paths.settings()}#${part}`)
+}
 
 /** Saves name and time zone. After an error, returns the form's values. */
 export async function saveProfileForm(_before: ProfileState, form: FormData): Promise<ProfileState> {
@@ -53,44 +61,31 @@ export async function callOffAddress(): Promise<void> {
 
 /** Turns emails about future events on or off. */
 export async function switchInvitations(_before: FormState, form: FormData): Promise<FormState> {
-  const values = formValues(form)
-  const wish = parse(subscriptionSwitch, values)
-  if (!wish.ok) return { failure: wish.failure, values }
-  const done = await runAction((actor) => switchSubscription(actor, wish.value.to))
-  if (!done.ok) return { failure: done.failure, values }
-  // A redirect that changes only the hash would show the old page.
-  refresh()
-  redirect(`${paths.settings()}#invitations`)
+  return runForm(form, subscriptionSwitch, {
+    command: (actor, { to }) => switchSubscription(actor, to),
+    done: () => showPart('invitations'),
+  })
 }
 
 /** Makes the member a regular of a series, or no longer. */
 export async function switchRegular(_before: FormState, form: FormData): Promise<FormState> {
-  const values = formValues(form)
-  const wish = parse(regularSwitch, values)
-  if (!wish.ok) return { failure: wish.failure, values }
-  const done = await runAction((actor) => countMeIn(actor, wish.value.seriesId, wish.value.to))
-  if (!done.ok) return { failure: done.failure, values }
-  refresh()
-  redirect(`${paths.settings()}#series`)
+  return runForm(form, regularSwitch, {
+    command: (actor, { seriesId, to }) => countMeIn(actor, seriesId, to),
+    done: () => showPart('series'),
+  })
 }
 
 /** Lets other members find this person in the search, or no longer. */
 export async function switchFindable(_before: FormState, form: FormData): Promise<FormState> {
-  const values = formValues(form)
-  const wish = parse(findableBody, values)
-  if (!wish.ok) return { failure: wish.failure, values }
-  const done = await runAction((actor) => setFindable(actor, wish.value.to === 'on'))
-  if (!done.ok) return { failure: done.failure, values }
-  refresh()
-  redirect(`${paths.settings()}#search`)
+  return runForm(form, findableBody, {
+    command: (actor, { to }) => setFindable(actor, to === 'on'),
+    done: () => showPart('search'),
+  })
 }
 
 /** Gives the member's own calendar a new address. */
 export async function replaceCalendar(_before: FormState, form: FormData): Promise<FormState> {
-  const done = await runAction(replaceCalendarAddress)
-  if (!done.ok) return { failure: done.failure, values: formValues(form) }
-  refresh()
-  redirect(`${paths.settings()}#calendar`)
+  return runForm(form, z.object({}), { command: replaceCalendarAddress, done: () => showPart('calendar') })
 }
 
 /** Signs out one device. */

@@ -1,6 +1,7 @@
 'use server'
 
 import { refresh } from 'next/cache'
+import { runForm } from '#app/run-form'
 import type { Done } from '#components/desk/done-notice.tsx'
 import { type FormState, formValues } from '#components/desk/form-state.ts'
 import type { TokenState } from '#components/people/access-tokens/token-form.tsx'
@@ -27,12 +28,10 @@ export async function makeToken(_before: TokenState, form: FormData): Promise<To
 
 /** Revokes an access token. */
 export async function revokeToken(_before: FormState, form: FormData): Promise<FormState> {
-  const values = formValues(form)
-  const choice = parse(tokenChoice, values)
-  if (!choice.ok) return { failure: choice.failure, values }
-  const done = await runAction((actor) => revokeAccessToken(actor, choice.value.id))
-  if (!done.ok) return { failure: done.failure, values }
-  showDone(paths.organizeIntegrations(), 'token-revoked')
+  return runForm(form, tokenChoice, {
+    command: (actor, { id }) => revokeAccessToken(actor, id),
+    done: () => showDone(paths.organizeIntegrations(), 'token-revoked'),
+  })
 }
 
 /** Runs a command for the webhook or message that a form names, then says that it is done. */
@@ -41,22 +40,18 @@ async function forChosen(
   command: (actor: Actor, id: string) => Promise<Result<null>>,
   done: Done,
 ): Promise<FormState> {
-  const values = formValues(form)
-  const choice = parse(webhookChoice, values)
-  if (!choice.ok) return { failure: choice.failure, values }
-  const result = await runAction((actor) => command(actor, choice.value.id))
-  if (!result.ok) return { failure: result.failure, values }
-  showDone(paths.organizeIntegrations(), done, '#webhooks')
+  return runForm(form, webhookChoice, {
+    command: (actor, { id }) => command(actor, id),
+    done: () => showDone(paths.organizeIntegrations(), done, '#webhooks'),
+  })
 }
 
 /** Adds a webhook. */
 export async function addHook(_before: FormState, form: FormData): Promise<FormState> {
-  const values = formValues(form)
-  const wish = parse(webhookBody, values)
-  if (!wish.ok) return { failure: wish.failure, values }
-  const done = await runAction((actor) => addWebhook(actor, wish.value))
-  if (!done.ok) return { failure: done.failure, values }
-  showDone(paths.organizeIntegrations(), 'webhook-added', '#webhooks')
+  return runForm(form, webhookBody, {
+    command: addWebhook,
+    done: () => showDone(paths.organizeIntegrations(), 'webhook-added', '#webhooks'),
+  })
 }
 
 /** Removes a webhook. */

@@ -1,8 +1,8 @@
 'use server'
 
 import { redirect } from 'next/navigation'
-import { type FormState, formValues } from '#components/desk/form-state.ts'
-import { parse } from '#lib/http/handler/parse'
+import { runForm } from '#app/run-form'
+import type { FormState } from '#components/desk/form-state.ts'
 import { runAction } from '#lib/http/run-action'
 import { showDone } from '#lib/http/show-done'
 import { allowAddress, sendAgain, sendAllAgain, sendTestMail } from '#lib/mail/commands'
@@ -11,12 +11,10 @@ import { paths } from '#lib/paths'
 
 /** Resends a failed email and shows its status. */
 export async function again(_before: FormState, form: FormData): Promise<FormState> {
-  const values = formValues(form)
-  const choice = parse(mailChoice, values)
-  if (!choice.ok) return { failure: choice.failure, values }
-  const done = await runAction((actor) => sendAgain(actor, choice.value.mailId))
-  if (!done.ok) return { failure: done.failure, values }
-  redirect(paths.organizeMailFate(choice.value.mailId))
+  return runForm(form, mailChoice, {
+    command: (actor, { mailId }) => sendAgain(actor, mailId),
+    done: ({ mailId }) => redirect(paths.organizeMailFate(mailId)),
+  })
 }
 
 /** Resends all failed emails. */
@@ -35,10 +33,8 @@ export async function tryOut(): Promise<FormState> {
 
 /** Allows emails to an address again that had bounced. */
 export async function allow(_before: FormState, form: FormData): Promise<FormState> {
-  const values = formValues(form)
-  const choice = parse(addressChoice, values)
-  if (!choice.ok) return { failure: choice.failure, values }
-  const allowed = await runAction((actor) => allowAddress(actor, choice.value.email))
-  if (!allowed.ok) return { failure: allowed.failure, values }
-  showDone(paths.organizeMail(), 'address-allowed')
+  return runForm(form, addressChoice, {
+    command: (actor, { email }) => allowAddress(actor, email),
+    done: () => showDone(paths.organizeMail(), 'address-allowed'),
+  })
 }

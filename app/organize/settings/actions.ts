@@ -2,12 +2,11 @@
 
 import { refresh } from 'next/cache'
 import { redirect } from 'next/navigation'
+import { runForm } from '#app/run-form'
 import { type FormState, formValues } from '#components/desk/form-state.ts'
 import { settingsDifferences, settingsValues } from '#components/site/settings-values.ts'
-import { currentActor } from '#lib/auth/current'
 import { switchReminder } from '#lib/events/reminders/commands'
 import { reminderSwitch } from '#lib/events/reminders/schema'
-import { parse } from '#lib/http/handler/parse'
 import { runAction, runActionWithFile } from '#lib/http/run-action'
 import { paths } from '#lib/paths'
 import { removeLogo, saveLogo, saveSiteSettings } from '#lib/site/commands'
@@ -25,19 +24,14 @@ function done(what: string): never {
 
 /** Saves the site's settings. */
 export async function saveSettings(_before: FormState, form: FormData): Promise<FormState> {
-  const values = formValues(form)
-  const settings = parse(siteSettings, values)
-  if (!settings.ok) return { failure: settings.failure, values }
-  const saved = await runAction((actor) => saveSiteSettings(actor, settings.value))
-  if (saved.ok) return done('saved')
-  if (saved.failure.code !== 'edited-meanwhile') return { failure: saved.failure, values }
-  // The next save may replace the other organizer's changes, since this one has been warned.
-  const actor = await currentActor()
-  const theirs = settingsValues(await getSite(actor), await getSiteTexts(actor))
-  return {
-    failure: { ...saved.failure, fields: settingsDifferences(values, theirs) },
-    values: { ...values, revision: theirs.revision ?? '' },
-  }
+  return runForm(form, siteSettings, {
+    command: saveSiteSettings,
+    done: () => done('saved'),
+    stale: async (actor, _input, values) => {
+      const theirs = settingsValues(await getSite(actor), await getSiteTexts(actor))
+      return { fields: settingsDifferences(values, theirs), values: { revision: theirs.revision ?? '' } }
+    },
+  })
 }
 
 function seenLogo(form: FormData): number | undefined {
@@ -63,9 +57,5 @@ export async function takeLogoAway(_before: FormState, form: FormData): Promise<
 
 /** Switches a reminder on or off for all events. */
 export async function remind(_before: FormState, form: FormData): Promise<FormState> {
-  const values = formValues(form)
-  const wish = parse(reminderSwitch.omit({ id: true }), values)
-  if (!wish.ok) return { failure: wish.failure, values }
-  const switched = await runAction((actor) => switchReminder(actor, wish.value))
-  return switched.ok ? done('reminder') : { failure: switched.failure, values }
+  return runForm(form, reminderSwitch.omit({ id: true }), { command: switchReminder, done: () => done('reminder') })
 }

@@ -1,8 +1,7 @@
 'use server'
 
-import { type FormState, formValues } from '#components/desk/form-state.ts'
-import { parse } from '#lib/http/handler/parse'
-import { runAction } from '#lib/http/run-action'
+import { runForm } from '#app/run-form'
+import type { FormState } from '#components/desk/form-state.ts'
 import { showDone } from '#lib/http/show-done'
 import { paths } from '#lib/paths'
 import { removeSubscriber } from '#lib/people/subscriptions/commands'
@@ -10,10 +9,8 @@ import { subscriberChoice } from '#lib/people/subscriptions/schema'
 
 /** Deletes a subscriber, with their proof of consent. */
 export async function remove(_before: FormState, form: FormData): Promise<FormState> {
-  const values = formValues(form)
-  const choice = parse(subscriberChoice, values)
-  if (!choice.ok) return { failure: choice.failure, values }
-  const done = await runAction((actor) => removeSubscriber(actor, choice.value.id))
-  if (!done.ok) return { failure: done.failure, values }
-  showDone(paths.organizeSubscribers(), 'subscriber-removed')
+  return runForm(form, subscriberChoice, {
+    command: (actor, { id }) => removeSubscriber(actor, id),
+    done: () => showDone(paths.organizeSubscribers(), 'subscriber-removed'),
+  })
 }

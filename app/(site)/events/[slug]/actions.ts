@@ -3,7 +3,8 @@
 import { refresh } from 'next/cache'
 import { redirect } from 'next/navigation'
 import { z } from 'zod'
-import { type FormState, formValues } from '#components/desk/form-state.ts'
+import { runForm } from '#app/run-form'
+import type { FormState } from '#components/desk/form-state.ts'
 import type { Actor } from '#lib/auth/actor'
 import { currentBrowser } from '#lib/auth/current'
 import { timeZone } from '#lib/dates'
@@ -16,7 +17,6 @@ import { answers, seatModes } from '#lib/events/schema'
 import { plusOnes } from '#lib/events/schema-settings'
 import { countMeIn } from '#lib/events/series/commands-regulars'
 import { keepDraft } from '#lib/http/handler/drafts'
-import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
 import { paths } from '#lib/paths'
 import { switchSubscription } from '#lib/people/subscriptions/commands'
@@ -57,12 +57,10 @@ export async function undoCancel(form: FormData): Promise<void> {
 
 /** Publishes a draft from its preview. */
 export async function publishDraft(_before: FormState, form: FormData): Promise<FormState> {
-  const values = formValues(form)
-  const which = parse(z.object({ id }), values)
-  if (!which.ok) return { failure: which.failure, values }
-  const published = await runAction((actor) => publishEvent(actor, which.value.id))
-  if (!published.ok) return { failure: published.failure, values }
-  redirect(`${paths.organizeEvent(which.value.id)}?done=published`)
+  return runForm(form, z.object({ id }), {
+    command: (actor, { id }) => publishEvent(actor, id),
+    done: ({ id }) => redirect(`${paths.organizeEvent(id)}?done=published`),
+  })
 }
 
 /** Runs the command, then returns to the event's page, which shows the result or why it was refused. */
@@ -112,12 +110,12 @@ async function changeRole(
   form: FormData,
   command: (actor: Actor, wish: Role) => Promise<Result<null>>,
 ): Promise<FormState> {
-  const values = formValues(form)
-  const wish = parse(Role, values)
-  if (!wish.ok) return { failure: wish.failure, values }
-  const done = await runAction((actor) => command(actor, wish.value))
-  if (!done.ok) return { failure: done.failure, values }
-  // A redirect that changes only the hash would show the old page.
-  refresh()
-  redirect(`${paths.event(wish.value.slug)}#roles`)
+  return runForm(form, Role, {
+    command,
+    done: ({ slug }) => {
+      // A redirect that changes only the hash would show the old page.
+      refresh()
+      redirect(`${paths.event(slug)}#roles`)
+    },
+  })
 }

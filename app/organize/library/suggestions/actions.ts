@@ -1,8 +1,8 @@
 'use server'
 
-import { type FormState, formValues } from '#components/desk/form-state.ts'
-import { parse } from '#lib/http/handler/parse'
-import { runAction } from '#lib/http/run-action'
+import { z } from 'zod'
+import { runForm } from '#app/run-form'
+import type { FormState } from '#components/desk/form-state.ts'
 import { showDone } from '#lib/http/show-done'
 import { paths } from '#lib/paths'
 import { declineAddress } from '#lib/resources/commands-resources'
@@ -11,18 +11,16 @@ import { approveSuggestion } from '#lib/resources/suggestions/commands'
 
 /** Adds a member's suggestion to the library. */
 export async function approve(_before: FormState, form: FormData): Promise<FormState> {
-  const values = formValues(form)
-  const approved = await runAction((actor) => approveSuggestion(actor, values.id ?? ''))
-  if (!approved.ok) return { failure: approved.failure, values }
-  showDone(paths.organizeSuggestions(), 'suggestion-approved')
+  return runForm(form, z.object({ id: z.string().default('') }), {
+    command: (actor, { id }) => approveSuggestion(actor, id),
+    done: () => showDone(paths.organizeSuggestions(), 'suggestion-approved'),
+  })
 }
 
 /** Dismisses a suggestion, or a link from notes or a board. */
 export async function setAside(_before: FormState, form: FormData): Promise<FormState> {
-  const values = formValues(form)
-  const said = parse(addressBody, values)
-  if (!said.ok) return { failure: said.failure, values }
-  const declined = await runAction((actor) => declineAddress(actor, said.value.url))
-  if (!declined.ok) return { failure: declined.failure, values }
-  showDone(paths.organizeSuggestions(), 'set-aside')
+  return runForm(form, addressBody, {
+    command: (actor, { url }) => declineAddress(actor, url),
+    done: () => showDone(paths.organizeSuggestions(), 'set-aside'),
+  })
 }

@@ -3,11 +3,10 @@
 import { refresh } from 'next/cache'
 import { redirect } from 'next/navigation'
 import type { z } from 'zod'
-import { type FormState, formValues } from '#components/desk/form-state.ts'
+import { runForm } from '#app/run-form'
+import type { FormState } from '#components/desk/form-state.ts'
 import type { Actor } from '#lib/auth/actor'
 import { changeOffer, planOffer } from '#lib/events/roles/planned-offers'
-import { parse } from '#lib/http/handler/parse'
-import { runAction } from '#lib/http/run-action'
 import { paths } from '#lib/paths'
 import {
   answerOffer,
@@ -29,22 +28,23 @@ import type { Result } from '#lib/result'
 import { id } from '#lib/text'
 
 /** Runs a command with the values of a form, and shows the offer again. */
-async function run<S extends z.ZodType<{ id: string }>>(
+async function run<Input extends { id: string }>(
   form: FormData,
-  schema: S,
-  command: (actor: Actor, given: z.output<S>) => Promise<Result<null>>,
-  done: (given: z.output<S>) => string,
+  schema: z.ZodType<Input>,
+  command: (actor: Actor, input: Input) => Promise<Result<null>>,
+  done: (input: Input) => string,
 ): Promise<FormState> {
-  const values = formValues(form)
-  const given = parse(schema, values)
-  if (!given.ok) return { failure: given.failure, values }
-  const result = await runAction((actor) => command(actor, given.value))
-  // The timestamp gives each success its own URL, so that the page resets its forms. It must stay in the
-  // URL: otherwise the refresh below would reset them too, and lose what was typed.
-  if (result.ok) redirect(`${paths.organizeOffer(given.value.id)}?done=${done(given.value)}&round=${Date.now()}`)
-  // Shows what another organizer did in the meantime.
-  refresh()
-  return { failure: result.failure, values }
+  return runForm(form, schema, {
+    command,
+    // The timestamp gives each success its own URL, so that the page resets its forms. It must stay in the
+    // URL: otherwise the refresh below would reset them too, and lose what was typed.
+    done: (input) => redirect(`${paths.organizeOffer(input.id)}?done=${done(input)}&round=${Date.now()}`),
+    refused: (state) => {
+      // Shows what another organizer did in the meantime.
+      refresh()
+      return state
+    },
+  })
 }
 
 /** Emails the person who made the offer. */

@@ -2,6 +2,7 @@
 
 import { redirect } from 'next/navigation'
 import { z } from 'zod'
+import { runForm } from '#app/run-form'
 import { type FormState, type FormValues, formValues } from '#components/desk/form-state.ts'
 import { afterStaleSave } from '#components/events/edit/event-values.ts'
 import { type SeriesState, seriesValues, seriesWords } from '#components/events/series/series-values.ts'
@@ -21,7 +22,9 @@ import { paths } from '#lib/paths'
 import type { Failure } from '#lib/result'
 import { id, revisionNumber } from '#lib/text'
 
-const Edit = z.object({ id, revision: revisionNumber })
+const Which = z.object({ id })
+const Edit = Which.extend({ revision: revisionNumber })
+const End = seriesEndBody.extend({ id })
 
 /** Previews an edit of a series. Saves it once the organizer has seen the preview. */
 export async function saveSeries(_before: SeriesState, form: FormData): Promise<SeriesState> {
@@ -60,12 +63,10 @@ const showSaved = (id: string, done = 'series-saved') =>
 
 /** Publishes the upcoming drafts of a series. */
 export async function publish(_before: FormState, form: FormData): Promise<FormState> {
-  const values = formValues(form)
-  const which = parse(Edit.pick({ id: true }), values)
-  if (!which.ok) return { failure: which.failure, values }
-  const done = await runAction((actor) => publishDrafts(actor, which.value.id))
-  if (!done.ok) return { failure: done.failure, values }
-  showDone(paths.organizeSeries(which.value.id), 'published')
+  return runForm(form, Which, {
+    command: (actor, { id }) => publishDrafts(actor, id),
+    done: ({ id }) => showDone(paths.organizeSeries(id), 'published'),
+  })
 }
 
 /** Skips a date of a series. */
@@ -79,33 +80,30 @@ export async function restore(_before: FormState, form: FormData): Promise<FormS
 }
 
 async function changeDate(form: FormData, command: typeof skipSeriesDate, done: string): Promise<FormState> {
-  const values = formValues(form)
-  const which = parse(seriesDateBody, values)
-  if (!which.ok) return { failure: which.failure, values }
-  const changed = await runAction((actor) => command(actor, which.value.id, which.value.date))
-  if (!changed.ok) return { failure: changed.failure, values }
-  showDone(paths.organizeSeries(which.value.id), done)
+  return runForm(form, seriesDateBody, {
+    command: (actor, { id, date }) => command(actor, id, date),
+    done: ({ id }) => showDone(paths.organizeSeries(id), done),
+  })
 }
 
 /** Ends a series, once the organizer has seen what that does. */
 export async function end(_before: FormState, form: FormData): Promise<FormState> {
-  const values = formValues(form)
-  const wish = parse(seriesEndBody.extend({ id }), values)
-  if (!wish.ok) return { failure: wish.failure, values }
-  const preview = await runAction((actor) => previewEnd(actor, wish.value.id, wish.value))
-  if (!preview.ok) return { failure: preview.failure, values }
-  if (values.seen !== JSON.stringify(preview.value)) return { failure: null, values, confirmation: preview.value }
-  const ended = await runAction((actor) => endSeries(actor, wish.value.id, wish.value))
-  if (!ended.ok) return { failure: ended.failure, values }
-  return showSaved(wish.value.id, 'series-ended')
+  return runForm(form, End, {
+    command: (actor, input) => previewEnd(actor, input.id, input),
+    done: (_input, confirmation, values) => {
+      if (values.seen !== JSON.stringify(confirmation)) return { failure: null, values, confirmation }
+      return runForm(form, End, {
+        command: (actor, input) => endSeries(actor, input.id, input),
+        done: ({ id }) => showSaved(id, 'series-ended'),
+      })
+    },
+  })
 }
 
 /** Deletes a series without RSVPs. */
 export async function remove(_before: FormState, form: FormData): Promise<FormState> {
-  const values = formValues(form)
-  const which = parse(Edit.pick({ id: true }), values)
-  if (!which.ok) return { failure: which.failure, values }
-  const deleted = await runAction((actor) => deleteSeries(actor, which.value.id))
-  if (!deleted.ok) return { failure: deleted.failure, values }
-  showDone(paths.organize(), 'deleted')
+  return runForm(form, Which, {
+    command: (actor, { id }) => deleteSeries(actor, id),
+    done: () => showDone(paths.organize(), 'deleted'),
+  })
 }

@@ -4,6 +4,7 @@ import { refresh } from 'next/cache'
 import { redirect } from 'next/navigation'
 import { z } from 'zod'
 import { afterConflict, afterUnpublishing, finishText, textStep } from '#app/organize/text-steps'
+import { runForm } from '#app/run-form'
 import { type FormState, type FormValues, formValues } from '#components/desk/form-state.ts'
 import type { TextFormState } from '#components/editor/text-state.ts'
 import { notesDifferences, notesValues } from '#components/notes/notes-values.ts'
@@ -82,10 +83,8 @@ async function takenBack(
 
 /** Creates the notes of an event. */
 export async function begin(_before: FormState, form: FormData): Promise<FormState> {
-  const values = formValues(form)
-  const which = parse(Which, values)
-  if (!which.ok) return { failure: which.failure, values }
-  const begun = await runAction((actor) => startNotes(actor, which.value.eventId))
-  if (!begun.ok) return { failure: begun.failure, values }
-  redirect(paths.organizeNotes(which.value.eventId))
+  return runForm(form, Which, {
+    command: (actor, { eventId }) => startNotes(actor, eventId),
+    done: ({ eventId }) => redirect(paths.organizeNotes(eventId)),
+  })
 }

@@ -1,55 +1,56 @@
 'use server'
 
 import { redirect } from 'next/navigation'
+import { z } from 'zod'
+import { runForm } from '#app/run-form'
 import { type FormState, formValues } from '#components/desk/form-state.ts'
 import { libraryDifferences, resourceValues } from '#components/resources/library-values.ts'
 import { currentActor } from '#lib/auth/current'
-import { parse } from '#lib/http/handler/parse'
-import { runAction } from '#lib/http/run-action'
 import { paths } from '#lib/paths'
 import { addResource, editResource, mergeResource, removeResource } from '#lib/resources/commands-resources'
 import { getResourceForDesk } from '#lib/resources/queries'
 import { getResourceAt } from '#lib/resources/queries-library'
 import { resourceBody } from '#lib/resources/schema'
+import type { Result } from '#lib/result'
 import { revisionNumber } from '#lib/text'
+
+const Which = z.object({ id: z.string().default('') })
 
 /** Adds or changes a resource. */
 export async function writeResource(_before: FormState, form: FormData): Promise<FormState> {
-  const values = formValues(form)
-  const said = parse(resourceBody, values)
-  if (!said.ok) return { failure: said.failure, values }
-  const { id = '' } = values
-  const revision = revisionNumber.catch(0).parse(values.revision)
-  const saved = await runAction<unknown>((actor) =>
-    id === 'new' ? addResource(actor, said.value) : editResource(actor, id, said.value, revision),
-  )
-  if (saved.ok) redirect(`${paths.organizeLibrary()}?done=saved`)
-  if (saved.failure.code === 'already-in-library') {
-    const existing = await getResourceAt(await currentActor(), said.value.url ?? '')
-    return { failure: saved.failure, values: { ...values, existing: existing?.slug ?? '' } }
-  }
-  const theirs = saved.failure.code === 'edited-meanwhile' ? await getResourceForDesk(await currentActor(), id) : null
-  if (!theirs?.ok) return { failure: saved.failure, values }
-  // The next save may replace the other organizer's changes, since this one has seen them.
-  return {
-    failure: { ...saved.failure, fields: libraryDifferences(values, resourceValues(theirs.value)) },
-    values: { ...values, revision: String(theirs.value.revision) },
-  }
+  const { id = '', revision } = formValues(form)
+  return runForm(form, resourceBody, {
+    command: (actor, input): Promise<Result<unknown>> =>
+      id === 'new'
+        ? addResource(actor, input)
+        : editResource(actor, id, input, revisionNumber.catch(0).parse(revision)),
+    done: () => redirect(`${paths.organizeLibrary()}?done=saved`),
+    stale: async (actor, _input, values) => {
+      const theirs = await getResourceForDesk(actor, id)
+      if (!theirs.ok) return null
+      const fields = libraryDifferences(values, resourceValues(theirs.value))
+      return { fields, values: { revision: String(theirs.value.revision) } }
+    },
+    refused: async ({ failure, values }, { url }) => {
+      if (failure.code !== 'already-in-library') return { failure, values }
+      const existing = await getResourceAt(await currentActor(), url ?? '')
+      return { failure, values: { ...values, existing: existing?.slug ?? '' } }
+    },
+  })
 }
 
 /** Merges a resource into another one, and shows that one. */
 export async function mergeInto(_before: FormState, form: FormData): Promise<FormState> {
-  const values = formValues(form)
-  const { id = '', into = '' } = values
-  const merged = await runAction((actor) => mergeResource(actor, id, into))
-  if (!merged.ok) return { failure: merged.failure, values }
-  redirect(`${paths.organizeResource(into)}?done=resource-merged`)
+  return runForm(form, Which.extend({ into: z.string().default('') }), {
+    command: (actor, { id, into }) => mergeResource(actor, id, into),
+    done: ({ into }) => redirect(`${paths.organizeResource(into)}?done=resource-merged`),
+  })
 }
 
 /** Removes a resource. */
 export async function takeAway(_before: FormState, form: FormData): Promise<FormState> {
-  const values = formValues(form)
-  const removed = await runAction((actor) => removeResource(actor, values.id ?? ''))
-  if (!removed.ok) return { failure: removed.failure, values }
-  redirect(`${paths.organizeLibrary()}?done=resource-removed`)
+  return runForm(form, Which, {
+    command: (actor, { id }) => removeResource(actor, id),
+    done: () => redirect(`${paths.organizeLibrary()}?done=resource-removed`),
+  })
 }

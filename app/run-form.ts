@@ -1,0 +1,44 @@
+import type { z } from 'zod'
+import { type FormState, type FormValues, formValues } from '#components/desk/form-state.ts'
+import type { Actor } from '#lib/auth/actor'
+import { currentActor } from '#lib/auth/current'
+import { parse } from '#lib/http/handler/parse'
+import { runAction } from '#lib/http/run-action'
+import type { Failure, Result } from '#lib/result'
+
+/** What a form shows after a stale save: the differences by field, and the values that let the next save through. */
+type Conflict = { fields?: Record<string, string[]>; values: FormValues }
+
+type Steps<Input, Value> = {
+  command: (actor: Actor, input: Input) => Promise<Result<Value>>
+  /** Runs after a success. Usually redirects. */
+  done: (input: Input, value: Value, values: FormValues) => FormState | Promise<FormState>
+  /** Runs if someone else saved first. Null if their version is gone. */
+  stale?: (actor: Actor, input: Input, values: FormValues) => Promise<Conflict | null>
+  /** Runs after any other refusal of the command, and may change what the form shows. */
+  refused?: (state: FormState & { failure: Failure }, input: Input) => FormState | Promise<FormState>
+}
+
+/**
+ * The body of a server action: parses the form, and runs one command with a rate limit. After bad input or a refusal, the form
+ * gets the failure and keeps its values.
+ *
+ * Actions call this and stay functions. Next's id of an action encodes its parameters, so `export const` would change the id and
+ * break forms that were opened before an upgrade.
+ */
+export async function runForm<Input, Value>(
+  form: FormData,
+  schema: z.ZodType<Input>,
+  { command, done, stale, refused = (state) => state }: Steps<Input, Value>,
+): Promise<FormState> {
+  const values = formValues(form)
+  const input = parse(schema, values)
+  if (!input.ok) return { failure: input.failure, values }
+  const result = await runAction((actor) => command(actor, input.value))
+  if (result.ok) return done(input.value, result.value, values)
+  const { failure } = result
+  const conflict = failure.code === 'edited-meanwhile' && (await stale?.(await currentActor(), input.value, values))
+  if (!conflict) return refused({ failure, values }, input.value)
+  const { values: changed, ...differences } = conflict
+  return { failure: { ...failure, ...differences }, values: { ...values, ...changed } }
+}
