@@ -62,3 +62,11 @@ export function signInFirst(): { ok: false; failure: Failure } {
 export function organizersOnly(action: string): { ok: false; failure: Failure } {
   return fail('forbidden', 'organizers-only', `Only organizers can ${action}.`)
 }
+
+/** The refusal of a stale save. `did` is what someone else did first, such as "saved this event". */
+export function editedMeanwhile(
+  did: string,
+  advice = 'Check their changes, then save again.',
+): { ok: false; failure: Failure } {
+  return fail('conflict', 'edited-meanwhile', `Someone else just ${did}. ${advice}`)
+}

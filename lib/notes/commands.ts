@@ -9,7 +9,7 @@ import { enqueueMails } from '../mail/outbox.ts'
 import { pictureIdOf } from '../markdown/links.ts'
 import { mustRender, type Rendered, renderMarkdown } from '../markdown/render.ts'
 import { organizerAddresses } from '../people/reports/store.ts'
-import { fail, ok, organizersOnly, type Result } from '../result.ts'
+import { editedMeanwhile, fail, ok, organizersOnly, type Result } from '../result.ts'
 import { readSizes } from '../site/pictures/store.ts'
 import { keepVersion } from '../site/versions/store.ts'
 import { keepPrivacy } from './board-privacy.ts'
@@ -24,14 +24,6 @@ const noNotes = () => fail('not-found', 'no-notes', 'This event has no notes yet
 const notYours = () =>
   fail('forbidden', 'not-your-notes', 'Only organizers and this event’s moderators write its notes.')
 const notPublished = () => fail('conflict', 'not-published', 'These notes aren’t published.')
-const editedMeanwhile = () =>
-  fail('conflict', 'edited-meanwhile', 'Someone else just saved these notes. Check their changes, then save again.')
-const publishedMeanwhile = () =>
-  fail(
-    'conflict',
-    'edited-meanwhile',
-    'Someone else just published these notes. If you save now, everyone can read your changes.',
-  )
 
 /** The job that drafts the notes after a board is closed. Notes that someone has saved are not changed. */
 export async function draftFromBoard(boardId: string): Promise<void> {
@@ -159,8 +151,9 @@ async function write(
     const { notes } = meeting.value
     const allowed = mayWrite(actor, notes.status, status)
     if (!allowed.ok) return allowed
-    if (intent === 'draft' && notes.status === 'published') return publishedMeanwhile()
-    if (input.revision !== notes.revision) return editedMeanwhile()
+    if (intent === 'draft' && notes.status === 'published')
+      return editedMeanwhile('published these notes', 'If you save now, everyone can read your changes.')
+    if (input.revision !== notes.revision) return editedMeanwhile('saved these notes')
     const text = render(input.markdown)
     if (!text.ok) return text
     if (status === 'published' && text.value.markdown.trim() === '')
@@ -177,7 +170,7 @@ async function write(
       ...(status && { status, publishedAt: publishedAt(notes, status, now) }),
     }
     if (!(await reviseNotes(tx, eventId, notes, change, actor.kind === 'member' ? actor.id : null)))
-      return editedMeanwhile()
+      return editedMeanwhile('saved these notes')
     if (input.board) await keepPrivacy(tx, actor, eventId, input.board)
     if (status === 'published') await thankLater(tx, meeting.value.event)
     const act = status === 'published' ? 'notes-published' : status === 'draft' ? 'notes-withdrawn' : 'notes-saved'

@@ -1,7 +1,7 @@
 import { type Actor, isOrganizer } from '../auth/actor.ts'
 import { recordAct } from '../auth/audit.ts'
 import { transaction } from '../db/client.ts'
-import { fail, ok, organizersOnly, type Result } from '../result.ts'
+import { editedMeanwhile, ok, organizersOnly, type Result } from '../result.ts'
 import { noSuchPerson } from './rules.ts'
 import { lockPerson } from './store.ts'
 import { saveTags } from './store-organizers.ts'
@@ -21,11 +21,7 @@ export async function setTags(
     if (!person) return noSuchPerson()
     if (person.tags.join() === tags.join()) return ok(null)
     if (person.tags.join() !== seen)
-      return fail(
-        'conflict',
-        'edited-meanwhile',
-        'Someone else just changed these tags. Saving again replaces theirs with yours.',
-      )
+      return editedMeanwhile('changed these tags', 'Saving again replaces theirs with yours.')
     await saveTags(tx, personId, tags)
     await recordAct(tx, actor, { act: 'person-tagged', subject: 'person', subjectId: personId })
     return ok(null)

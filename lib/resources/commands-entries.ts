@@ -4,7 +4,7 @@ import { clockTimestamp, type Tx, transaction } from '../db/client.ts'
 import { isId, newId } from '../ids.ts'
 import { renderArticle } from '../markdown/article.ts'
 import type { Rendered } from '../markdown/render.ts'
-import { fail, ok, organizersOnly, type Result } from '../result.ts'
+import { editedMeanwhile, fail, ok, organizersOnly, type Result } from '../result.ts'
 import { keepVersion } from '../site/versions/store.ts'
 import { librarySlugOf, numberedSlug } from '../slugs.ts'
 import { mayEditLibrary } from './policy.ts'
@@ -15,14 +15,6 @@ import type { DeskEntry, EntryStatus } from './view-entry.ts'
 export const notYours = () => organizersOnly('edit the library')
 const noSuchEntry = () => fail('not-found', 'no-such-entry', 'We can’t find that page.')
 const notPublished = () => fail('conflict', 'not-published', 'This page isn’t published.')
-const editedMeanwhile = () =>
-  fail('conflict', 'edited-meanwhile', 'Someone else just saved this page. Check their changes, then save again.')
-const publishedMeanwhile = () =>
-  fail(
-    'conflict',
-    'edited-meanwhile',
-    'Someone else just published this page. If you save now, everyone can read your changes.',
-  )
 
 const acts = {
   draft: 'entry-saved',
@@ -131,8 +123,9 @@ export async function saveEntry(
   return transaction(async (tx) => {
     const entry = await store.readEntry(tx, { id: which.id })
     if (!entry) return noSuchEntry()
-    if (entry.status === 'published' && act === 'draft') return publishedMeanwhile()
-    if (entry.revision !== which.revision) return editedMeanwhile()
+    if (entry.status === 'published' && act === 'draft')
+      return editedMeanwhile('published this page', 'If you save now, everyone can read your changes.')
+    if (entry.revision !== which.revision) return editedMeanwhile('saved this page')
     if (entry.status === 'published' && act === 'save' && isEmpty(text.value)) return nothingToRead()
     const now = await clockTimestamp(tx)
     const status = statusAfter[act]
@@ -143,7 +136,7 @@ export async function saveEntry(
       ...(status && { status }),
       ...(isFirst && { publishedAt: now }),
     }
-    if (!(await revise(tx, entry, change, authorOf(actor)))) return editedMeanwhile()
+    if (!(await revise(tx, entry, change, authorOf(actor)))) return editedMeanwhile('saved this page')
     await recordAct(tx, actor, { act: acts[act], subject: 'library', subjectId: which.id })
     return ok({ slug: entry.slug })
   })

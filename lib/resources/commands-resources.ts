@@ -2,7 +2,7 @@ import type { Actor } from '../auth/actor.ts'
 import { recordAct } from '../auth/audit.ts'
 import { type Tx, transaction } from '../db/client.ts'
 import { isId, newId } from '../ids.ts'
-import { fail, ok, type Result } from '../result.ts'
+import { editedMeanwhile, fail, ok, type Result } from '../result.ts'
 import { librarySlugOf, numberedSlug } from '../slugs.ts'
 import { notYours } from './commands-entries.ts'
 import { findResourceByUrl, mergeMentions, urlKeys } from './mentions/store.ts'
@@ -13,12 +13,6 @@ import * as store from './store.ts'
 import { deleteSuggestionsAt } from './suggestions/store.ts'
 
 export const noSuchResource = () => fail('not-found', 'no-such-resource', 'We can’t find that in the library.')
-const editedMeanwhile = () =>
-  fail(
-    'conflict',
-    'edited-meanwhile',
-    'Someone else just saved this resource. Check the marked fields: saving again replaces theirs with yours.',
-  )
 
 /** The columns for what a form says. */
 export const resourceRow = ({ url, author, year, ...rest }: ResourceInput) => ({
@@ -73,7 +67,8 @@ export async function editResource(
     const [key, keyBefore] = await urlKeys(tx, [input.url ?? '', before.url ?? ''])
     const claimed = input.url && key !== keyBefore ? await claimAddress(tx, input.url, id) : ok(null)
     if (!claimed.ok) return claimed
-    if (!(await store.updateResource(tx, id, revision, resourceRow(input)))) return editedMeanwhile()
+    if (!(await store.updateResource(tx, id, revision, resourceRow(input))))
+      return editedMeanwhile('saved this resource', 'Check the marked fields: saving again replaces theirs with yours.')
     await recordAct(tx, actor, { act: 'resource-edited', subject: 'library', subjectId: id })
     return ok(null)
   })

@@ -2,7 +2,7 @@ import type { Actor } from '../auth/actor.ts'
 import { recordAct } from '../auth/audit.ts'
 import { clockTimestamp, transaction } from '../db/client.ts'
 import { renderMarkdown } from '../markdown/render.ts'
-import { type Failure, fail, ok, organizersOnly, type Result } from '../result.ts'
+import { editedMeanwhile, type Failure, fail, ok, organizersOnly, type Result } from '../result.ts'
 import { judgePicture } from './pictures/rules.ts'
 import { mayEditSite } from './policy.ts'
 import { defaultAccent } from './rules-accent.ts'
@@ -10,14 +10,7 @@ import type { SiteSettings } from './schema.ts'
 import * as store from './store.ts'
 import { type SiteTextKey, type SiteTexts, siteTextKeys, siteTextKind } from './view.ts'
 
-const editedMeanwhile = () =>
-  fail(
-    'conflict',
-    'edited-meanwhile',
-    'Someone else just saved the settings. Check the marked fields: saving again replaces theirs with yours.',
-  )
-const logoChanged = () =>
-  fail('conflict', 'edited-meanwhile', 'Someone else just changed the logo. Reload the page to see it, then try again.')
+const logoChanged = () => editedMeanwhile('changed the logo', 'Reload the page to see it, then try again.')
 const noSite = () => fail('conflict', 'no-site', 'Name the site first, then add a logo.')
 
 /** Renders all texts. Errors are listed by field. */
@@ -44,7 +37,8 @@ export async function saveSiteSettings(actor: Actor, input: SiteSettings): Promi
   const texts = renderTexts({ about, format, problems, credits, call, conduct, privacy, imprint })
   if (!texts.ok) return texts
   return transaction(async (tx) => {
-    if ((await store.lockSite(tx)) !== revision) return editedMeanwhile()
+    if ((await store.lockSite(tx)) !== revision)
+      return editedMeanwhile('saved the settings', 'Check the marked fields: saving again replaces theirs with yours.')
     await store.saveSite(tx, { ...row, contactEmail, accent }, await clockTimestamp(tx))
     for (const key of siteTextKeys) await store.saveText(tx, key, texts.value[key])
     await recordAct(tx, actor, { act: 'settings-saved', subject: 'site' })

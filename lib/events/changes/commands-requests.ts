@@ -1,6 +1,6 @@
 import type { Tx } from '../../db/client.ts'
 import type { Series } from '../../db/generated/client.ts'
-import { fail, ok, type Result } from '../../result.ts'
+import { editedMeanwhile, fail, ok, type Result } from '../../result.ts'
 import { noSuchEvent } from '../rules.ts'
 import { judgeClocks, judgeComplete, mergeSettings, toRow, wrongField } from '../rules-row.ts'
 import { judgeMove, judgeOnOff, judgeWithdrawal } from '../rules-status.ts'
@@ -40,12 +40,7 @@ export async function readRequest(tx: Tx, id: string, request: Request): Promise
 function editOf({ event, plan, now }: LockedSeats, { revision, input }: Edit): Result<Change> {
   const row = toRow(input)
   if (!row.ok) return row
-  if (event.revision !== revision)
-    return fail(
-      'conflict',
-      'edited-meanwhile',
-      'Someone else just saved this event. Check their changes, then save again.',
-    )
+  if (event.revision !== revision) return editedMeanwhile('saved this event')
   if (event.startTime && !input.startTime) return wrongField('startTime', 'The time is missing.')
   // An older event may have a time that is refused today. It can keep that time until someone changes it.
   const isMoved = (['date', 'startTime', 'endTime', 'timeZone'] as const).some(

@@ -1,6 +1,6 @@
 import { clockTimestamp, type Tx } from '../../db/client.ts'
 import { paths } from '../../paths.ts'
-import { fail, ok, type Result } from '../../result.ts'
+import { editedMeanwhile, ok, type Result } from '../../result.ts'
 import { hasPicture } from '../../site/pictures/store.ts'
 import { coverVersion } from '../../site/pictures/view.ts'
 import { writeCover } from '../pictures/commands.ts'
@@ -9,9 +9,6 @@ import { findCover } from '../pictures/store.ts'
 import { wrongField } from '../rules-row.ts'
 import { saveVenueRow } from '../venue/store.ts'
 import type { Extras } from './schema.ts'
-
-const stale = (what: string) =>
-  fail('conflict', 'edited-meanwhile', `Someone else just changed ${what}. Check their changes, then save again.`)
 
 /** Saves the cover and the details of the place, with their event or series, which must be locked. A refusal has to roll back both. */
 export async function saveExtras(
@@ -34,7 +31,7 @@ async function changeCover(tx: Tx, owner: CoverOwner, title: string, extras: Ext
   if (!extras.coverId && !extras.coverRemoved && extras.coverAlt === extras.coverAltWas) return ok(null)
   const before = await findCover(tx, owner)
   const saved = before.coverId ? { url: paths.storedPicture(before.coverId), alt: before.coverAlt } : null
-  if (extras.coverSeen !== coverVersion(saved)) return stale('the cover')
+  if (extras.coverSeen !== coverVersion(saved)) return editedMeanwhile('changed the cover')
   const coverId = extras.coverRemoved ? null : (extras.coverId ?? before.coverId)
   if (coverId || saved) await writeCover(tx, owner, { coverId, coverAlt: coverId ? (extras.coverAlt ?? title) : '' })
   return ok(null)
@@ -51,5 +48,7 @@ async function changeVenue(tx: Tx, place: string, extras: Extras): Promise<Resul
   }
   if (Object.keys(changed).length === 0) return ok(null)
   const revision = place === extras.placeSeen ? extras.placeRevision : undefined
-  return (await saveVenueRow(tx, place, changed, await clockTimestamp(tx), revision)) ? ok(null) : stale('this place')
+  return (await saveVenueRow(tx, place, changed, await clockTimestamp(tx), revision))
+    ? ok(null)
+    : editedMeanwhile('changed this place')
 }

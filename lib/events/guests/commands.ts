@@ -5,7 +5,7 @@ import type { Person, Rsvp } from '../../db/generated/client.ts'
 import { newId } from '../../ids.ts'
 import { removedPerson } from '../../people/rules.ts'
 import { lockPerson, lockPersonByEmail } from '../../people/store.ts'
-import { fail, ok, organizersOnly, type Result } from '../../result.ts'
+import { editedMeanwhile, fail, ok, organizersOnly, type Result } from '../../result.ts'
 import { mayEditEvents } from '../policy.ts'
 import { cancelLocked } from '../rsvp/commands.ts'
 import { admitGuest, type SeatWish } from '../rsvp/commands-admit.ts'
@@ -145,11 +145,7 @@ export async function declineGuest(
 ): Promise<Result<ChangedGuest>> {
   return withGuest(actor, eventId, personId, async (tx, guest) =>
     guest.state === 'going' || isOnWaitlist(guest.state)
-      ? fail(
-          'conflict',
-          'edited-meanwhile',
-          'Someone else just approved this RSVP. Reload the page to remove the guest.',
-        )
+      ? editedMeanwhile('approved this RSVP', 'Reload the page to remove the guest.')
       : turnAway(tx, actor, guest, reason),
   )
 }

@@ -5,7 +5,7 @@ import type { GuestMessage } from '../../db/generated/client.ts'
 import { enqueueJob } from '../../jobs/queue.ts'
 import { enqueueMail, enqueueMails, mailBatch } from '../../mail/outbox.ts'
 import { renderMarkdown } from '../../markdown/render.ts'
-import { fail, ok, organizersOnly, type Result } from '../../result.ts'
+import { editedMeanwhile, fail, ok, organizersOnly, type Result } from '../../result.ts'
 import { getSite } from '../../site/queries.ts'
 import { mayEditEvents } from '../policy.ts'
 import { noSuchEvent } from '../rules.ts'
@@ -63,7 +63,7 @@ export async function writeMessage(actor: Actor, input: MessageInput): Promise<R
       return isRepeat ? ok(null) : stateOf(known, now) === 'scheduled' ? isScheduled() : onItsWay()
     }
     if (known && known.revision !== revision)
-      return fail('conflict', 'edited-meanwhile', 'Someone else just saved this message. Saving again replaces theirs.')
+      return editedMeanwhile('saved this message', 'Saving again replaces theirs.')
     const audience = audienceOf(input)
     const possible =
       intent === 'send' ? judgeMessage(event, audience, await store.countAddressees(tx, eventId, audience)) : ok(null)

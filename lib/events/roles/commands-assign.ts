@@ -5,7 +5,7 @@ import { type Tx, transaction } from '../../db/client.ts'
 import type { Person } from '../../db/generated/client.ts'
 import { enqueueMail } from '../../mail/outbox.ts'
 import { lockKnownPerson, lockPerson } from '../../people/store.ts'
-import { fail, ok, organizersOnly, type Result } from '../../result.ts'
+import { editedMeanwhile, ok, organizersOnly, type Result } from '../../result.ts'
 import { chooseModerator, releaseModerator } from '../moderators/commands.ts'
 import { mayEditEvents } from '../policy.ts'
 import { noSuchEvent } from '../rules.ts'
@@ -56,7 +56,7 @@ export async function removeRole(
     if (!seats) return noSuchEvent()
     const { holders } = await store.readRoles(tx, eventId)
     if (claimed && holders.some((one) => one.personId === personId && one.role === role && !one.waits))
-      return fail('conflict', 'edited-meanwhile', 'Someone else just accepted them. Reload the page to remove them.')
+      return editedMeanwhile('accepted them', 'Reload the page to remove them.')
     return ok(person !== null && (await takeRole(tx, actor, seats, person, role)))
   })
   if (!done.ok) return done

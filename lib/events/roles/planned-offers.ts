@@ -4,7 +4,7 @@ import { allOrNothing, clockTimestamp, db, type Tx } from '../../db/client.ts'
 import type { Offer, Person } from '../../db/generated/client.ts'
 import { newId } from '../../ids.ts'
 import { enqueueMail } from '../../mail/outbox.ts'
-import { editedMeanwhile, explains, noSuchOffer, noSuchOfferEvent, speaksAt } from '../../people/offers/rules.ts'
+import { explains, noSuchOffer, noSuchOfferEvent, offerChanged, speaksAt } from '../../people/offers/rules.ts'
 import { stateOf, storedStates } from '../../people/offers/rules-states.ts'
 import { lockOffer, setOfferEvent, setOfferState } from '../../people/offers/store.ts'
 import { setPublicTopic } from '../../people/offers/store-wanted.ts'
@@ -56,7 +56,7 @@ async function moveOffer(actor: Actor, seen: Seen, planOf: (offer: Offer) => Pla
     const events = await lockEvents(tx, [read.eventId, plan.eventId])
     const offer = await lockOffer(tx, seen.id)
     if (!offer) return noSuchOffer()
-    if (offer.email !== read.email || !events.has(offer.eventId)) return editedMeanwhile('changed this offer')
+    if (offer.email !== read.email || !events.has(offer.eventId)) return offerChanged('changed this offer')
     const to = events.get(plan.eventId)
     if (plan.eventId && !to) return noSuchOfferEvent()
     if (speaks && person?.removedAt) return fail('conflict', 'removed', 'That person is blocked. Unblock them first.')
@@ -88,9 +88,8 @@ async function savePlan(
 ): Promise<Result<null>> {
   const was = stateOf(offer)
   if (was === state && offer.eventId === eventId) return ok(null)
-  if (seenState && seenState !== was) return editedMeanwhile(`moved this offer to ${offerStateNames[was]}`)
-  if (seenEvent !== undefined && seenEvent !== (offer.eventId ?? ''))
-    return editedMeanwhile('changed this offer’s event')
+  if (seenState && seenState !== was) return offerChanged(`moved this offer to ${offerStateNames[was]}`)
+  if (seenEvent !== undefined && seenEvent !== (offer.eventId ?? '')) return offerChanged('changed this offer’s event')
   await setOfferState(tx, id, state, await clockTimestamp(tx))
   await setOfferEvent(tx, id, eventId)
   // A talk is published for one event.

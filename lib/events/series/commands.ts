@@ -2,7 +2,7 @@ import type { Actor } from '../../auth/actor.ts'
 import { recordAct } from '../../auth/audit.ts'
 import { allOrNothing, clockTimestamp, transaction } from '../../db/client.ts'
 import { newId } from '../../ids.ts'
-import { fail, ok, organizersOnly, type Result } from '../../result.ts'
+import { editedMeanwhile, fail, ok, organizersOnly, type Result } from '../../result.ts'
 import { announceDue } from '../announcements/commands.ts'
 import { applyChanges, withManyGuests } from '../changes/commands.ts'
 import type { Choices } from '../changes/schema.ts'
@@ -60,12 +60,7 @@ export async function editSeries(
     const locked = await store.lockWhole(tx, id)
     if (!locked) return noSuchSeries()
     const { series, now } = locked
-    if (series.revision !== revision)
-      return fail(
-        'conflict',
-        'edited-meanwhile',
-        'Someone else just saved this series. Check their changes, then save again.',
-      )
+    if (series.revision !== revision) return editedMeanwhile('saved this series')
     const next = readSeries(input, series)
     if (!next.ok) return next
     const plan = await readChanges(tx, series, next.value, now)

@@ -1,7 +1,7 @@
 import type { Actor } from '../../auth/actor.ts'
 import { recordAct } from '../../auth/audit.ts'
 import { clockTimestamp, type Tx, transaction } from '../../db/client.ts'
-import { fail, ok, organizersOnly, type Result } from '../../result.ts'
+import { editedMeanwhile, fail, ok, organizersOnly, type Result } from '../../result.ts'
 import type { Bytes } from '../../site/pictures/queries.ts'
 import { createPicture, type NewPicture } from '../../site/pictures/store.ts'
 import { prepareUpload } from '../pictures/commands.ts'
@@ -29,20 +29,12 @@ export async function saveVenue(
   const { place, mode } = event
   if (!place || mode === 'online') return fail('conflict', 'no-place', 'This event has no place. Add one first.')
   if (input.revision !== undefined && input.place && input.place !== place)
-    return fail(
-      'conflict',
-      'edited-meanwhile',
-      `Someone else just moved this event to ${place}. Save again only if this is right for that place.`,
-    )
+    return editedMeanwhile(`moved this event to ${place}`, 'Save again only if this is right for that place.')
   const photo = await readChange(place, input, upload)
   if (!photo.ok) return photo
   return transaction(async (tx) => {
     if (!(await saveVenueRow(tx, place, { directions, doorCode }, await clockTimestamp(tx), input.revision)))
-      return fail(
-        'conflict',
-        'edited-meanwhile',
-        'Someone else just saved this place. Check their changes, then save again.',
-      )
+      return editedMeanwhile('saved this place')
     if (photo.value) await changePhoto(tx, place, photo.value)
     await recordAct(tx, actor, { act: 'event-edited', subject: 'event', subjectId: id, detail: { moved: false } })
     return ok(null)

@@ -4,7 +4,7 @@ import { clockTimestamp, type Tx, transaction } from '../../db/client.ts'
 import type { Offer } from '../../db/generated/client.ts'
 import { enqueueMail } from '../../mail/outbox.ts'
 import { fail, ok, organizersOnly, type Result } from '../../result.ts'
-import { editedMeanwhile, judgeEmail, judgeMatch, learns, matchTexts, noSuchOffer, speaksAt } from './rules.ts'
+import { judgeEmail, judgeMatch, learns, matchTexts, noSuchOffer, offerChanged, speaksAt } from './rules.ts'
 import * as store from './store.ts'
 import { addMatch } from './store-matches.ts'
 import { setPublicTopic } from './store-wanted.ts'
@@ -71,9 +71,7 @@ export async function publishTopic(
       )
     if (offer.publicTopic === topic) return ok(null)
     if (seen !== undefined && seen !== (offer.publicTopic ?? ''))
-      return editedMeanwhile(
-        offer.publicTopic === null ? 'unpublished this' : `published this as “${offer.publicTopic}”`,
-      )
+      return offerChanged(offer.publicTopic === null ? 'unpublished this' : `published this as “${offer.publicTopic}”`)
     await setPublicTopic(tx, id, topic)
     const act = topic === null ? 'topic-withdrawn' : 'topic-published'
     await recordAct(tx, actor, { act, subject: 'offer', subjectId: id })

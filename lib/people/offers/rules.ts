@@ -1,5 +1,5 @@
 import type { TokenScope } from '../../auth/token.ts'
-import { fail, ok, type Result } from '../../result.ts'
+import { editedMeanwhile, fail, ok, type Result } from '../../result.ts'
 import { type StoredState, stateOf } from './rules-states.ts'
 import { asksForTalk } from './view-forms.ts'
 
@@ -86,6 +86,6 @@ export function speaksAt(
 }
 
 /** The refusal for a form that was opened before another organizer did this. */
-export function editedMeanwhile(did: string): ReturnType<typeof fail> {
-  return fail('conflict', 'edited-meanwhile', `Someone else just ${did}. Check their change, then try again.`)
+export function offerChanged(did: string): ReturnType<typeof fail> {
+  return editedMeanwhile(did, 'Check their change, then try again.')
 }

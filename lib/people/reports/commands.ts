@@ -2,7 +2,7 @@ import { type Actor, isOrganizer } from '../../auth/actor.ts'
 import { recordAct } from '../../auth/audit.ts'
 import { clockTimestamp, transaction } from '../../db/client.ts'
 import { enqueueMail } from '../../mail/outbox.ts'
-import { fail, ok, organizersOnly, type Result } from '../../result.ts'
+import { editedMeanwhile, fail, ok, organizersOnly, type Result } from '../../result.ts'
 import type { ReportAnswer, ReportBody } from './schema.ts'
 import * as store from './store.ts'
 
@@ -32,11 +32,7 @@ export async function answerReport(actor: Actor, answer: ReportAnswer): Promise<
         'We can’t find that report. We delete reports a year after they’re closed.',
       )
     if (report.revision !== answer.revision)
-      return fail(
-        'conflict',
-        'edited-meanwhile',
-        'Someone else just saved this report. Saving again replaces their note with yours.',
-      )
+      return editedMeanwhile('saved this report', 'Saving again replaces their note with yours.')
     const { note, state } = answer
     const closedAt = state === 'closed' ? (report.closedAt ?? (await clockTimestamp(tx))) : null
     await store.saveReport(tx, report.id, { note, closedAt })

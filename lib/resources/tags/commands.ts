@@ -1,7 +1,7 @@
 import type { Actor } from '../../auth/actor.ts'
 import { recordAct } from '../../auth/audit.ts'
 import { transaction } from '../../db/client.ts'
-import { fail, ok, type Result } from '../../result.ts'
+import { editedMeanwhile, fail, ok, type Result } from '../../result.ts'
 import { searchText } from '../../text.ts'
 import { notYours } from '../commands-entries.ts'
 import { mayEditLibrary } from '../policy.ts'
@@ -16,11 +16,7 @@ export async function saveTag(actor: Actor, name: string, input: TagInput): Prom
     const tag = await store.readTag(tx, searchText.parse(name))
     if (!tag) return fail('not-found', 'no-such-tag', 'Nothing in the library has that tag anymore.')
     if (!(await store.updateTag(tx, tag.key, revision, { definition, source, stage })))
-      return fail(
-        'conflict',
-        'edited-meanwhile',
-        'Someone else just saved this tag. Check the marked fields: saving again replaces theirs with yours.',
-      )
+      return editedMeanwhile('saved this tag', 'Check the marked fields: saving again replaces theirs with yours.')
     await recordAct(tx, actor, { act: 'tag-saved', subject: 'library' })
     return ok(null)
   })
