@@ -34,7 +34,8 @@ const config: NextConfig = {
     // The largest limit of any page; the front checks the size by page (lib/http/server/judge.ts).
     serverActions: { bodySizeLimit: '26mb' },
     // Few large scripts instead of many small ones: each that arrives before the first frame costs a slow phone about 10 ms.
-    turbopackChunking: { requestCost: 2_000_000, minChunkSize: 400_000, maxMergeChunkSize: 1_000_000 },
+    // Sizes are in minified bytes.
+    turbopackChunking: { requestCost: 800_000, minChunkSize: 160_000, maxMergeChunkSize: 400_000, maxChunkSize: 0 },
   },
   // Types are checked by `npm run check`, not at each start.
   typescript: { ignoreBuildErrors: true, ...(build && { tsconfigPath: '.next/tsconfig.build.json' }) },

@@ -14,8 +14,9 @@ import { runCommand, step } from './steps.ts'
 
 const stage = join(root, packageFolder)
 
-/** Compilers, and programs for one system, which npm installs as dependencies of the package. */
-const notPacked = /node_modules\/(?:@next\/swc|@img\/sharp|caniuse-lite|prisma|typescript)\b/
+/** Compilers, Next's unused image optimizer, and programs for one system, which npm installs with the package. */
+const notPacked =
+  /node_modules\/(?:@next\/(?:swc|safe-image-optimization)|@img\/sharp|caniuse-lite|prisma|typescript)\b/
 /** What a running site does not read in the npm packages. A package inside another is copied by itself. */
 const notRun = [
   /\.(?:map|[cm]?ts|s?css|woff2|dev\.js|development\.js)$|(?:readme|changelog|history)\.md$|\.(?:npm|git)ignore$|.\/node_modules$/i,

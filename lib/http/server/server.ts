@@ -46,14 +46,13 @@ const tryEach = 5
 export async function startServer(options: ServerOptions): Promise<RunningServer> {
   const server = makeServer()
   const waiting = watchWaiting(server)
-  // Next requests the target of a server action's redirect from this URL; otherwise it would trust the request's
-  // headers.
-  const origin = ownOrigin(options.host, options.port)
-  process.env.__NEXT_PRIVATE_ORIGIN = origin
+  const hostname = reachableHost(options.host)
+  const origin = `http://${isIPv6(hostname) ? `[${hostname}]` : hostname}:${options.port}`
   const app = next({
     dev: options.dev,
     dir: process.cwd(),
-    hostname: options.host,
+    // Next requests the target of a server action's redirect from this host and port.
+    hostname,
     port: options.port,
     // Next listens for upgrades on this server, and leaves sockets of unknown ones open forever. In production it gets
     // an unused server; then Node treats an upgrade as a normal request, which the front checks.
@@ -125,9 +124,9 @@ async function listen(server: Server, { port, host }: ServerOptions, patience: n
   }
 }
 
-function ownOrigin(host: string, port: number): string {
-  const name = host === '0.0.0.0' ? '127.0.0.1' : host === '::' ? '::1' : host
-  return `http://${isIPv6(name) ? `[${name}]` : name}:${port}`
+/** The address at which the server reaches itself: loopback, if it listens on all interfaces. */
+function reachableHost(host: string): string {
+  return host === '0.0.0.0' ? '127.0.0.1' : host === '::' ? '::1' : host
 }
 
 function publicFiles(): Set<string> {
