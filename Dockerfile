@@ -1,4 +1,4 @@
-# Quorum as an image: docs/container.md. BASE is a Debian with Node 24 and a user named "node".
+# Quorum as an image: docs/container.md. BASE is a Debian with Node 24.16 or newer and a user named "node".
 ARG BASE=docker.io/library/node:24-bookworm-slim
 
 # The embedded PostgreSQL, as `npm start` installs it. It only runs at the path where it was installed.

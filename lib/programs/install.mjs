@@ -32,6 +32,9 @@ const programs = {
   geckodriver: { title: 'geckodriver', since: '0.37', before: '1', file: 'bin/geckodriver' },
 }
 
+/** The oldest Node that the site uses without installing its own. */
+export const wantedNode = programs.nodejs.since
+
 /** The major version of the PostgreSQL that is installed with the site. */
 export const postgresMajor = Number.parseInt(programs.postgresql.since, 10)
 

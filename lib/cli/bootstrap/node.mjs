@@ -2,28 +2,37 @@
 import { existsSync, mkdirSync, realpathSync, renameSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import process from 'node:process'
-import { ensureProgram } from '../../programs/install.mjs'
+import { ensureProgram, wantedNode } from '../../programs/install.mjs'
 import { giveUp, say } from '../../programs/say.mjs'
 
-const wanted = 24
 /** The oldest that loads TypeScript; used if the wanted one cannot be installed. */
-const oldest = [22, 18]
+const oldest = '22.18'
+
+const isSince = (version) => process.versions.node.localeCompare(version, 'en', { numeric: true }) >= 0
+
+/** Some releases of Node 22 to 25 decode Windows-1252 as Latin-1. */
+const readsWindows1252 = () => new TextDecoder('windows-1252').decode(Uint8Array.of(0x80)) === '€'
+
+/** Whether this process has the Node that the site needs. */
+export function isFitNode() {
+  return isSince(wantedNode) && readsWindows1252()
+}
 
 /** Returns the path of Node. Exits with a message if there is none. */
 export async function ensureNode() {
-  const [major, minor] = process.versions.node.split('.').map(Number)
   // Release 0.1.0 had Node as an npm package, and npm prefers it to the machine's own. `npm ci` deletes it.
   const stays = !/[\\/]node_modules[\\/]node-/.test(process.execPath)
-  if (major >= wanted && stays) return process.execPath
+  if (isFitNode() && stays) return process.execPath
   try {
     return await ensureProgram('nodejs')
   } catch (error) {
-    if (stays && (major > oldest[0] || (major === oldest[0] && minor >= oldest[1]))) {
+    if (stays && isSince(oldest)) {
       say(`using this machine's Node ${process.versions.node}`)
+      if (!readsWindows1252()) say('with this Node, imports of Windows-1252 files lose characters such as ’ and €')
       return process.execPath
     }
     return giveUp(
-      `${error.message}\n\nTo start without this download, install Node ${wanted} (this machine has ` +
+      `${error.message}\n\nTo start without this download, install Node ${wantedNode} or newer (this machine has ` +
         `${process.versions.node}). Also install PostgreSQL 13 or newer, or set DATABASE_URL.`,
     )
   }

@@ -1,10 +1,20 @@
 import { chmodSync, cpSync, globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { wantedNode } from '../../programs/install.mjs'
+import { isFitNode } from '../bootstrap/node.mjs'
 import { root } from '../data-folder.ts'
 import { noteFile, type PackedNote, packageFolder, unpackSite } from '../package/packed.ts'
 
 // The Dockerfile runs this after `pack`: node lib/cli/container/install.ts FOLDER. It does what npm and the first start do with
 // the package, so that a container has nothing left to do.
+
+// A container runs on the Node of its base image, and never installs another.
+if (!isFitNode()) {
+  console.error(
+    `The base image has Node ${process.versions.node}. Use the latest Node 24 (${wantedNode} or newer): build with --pull.`,
+  )
+  process.exit(1)
+}
 
 const [to = ''] = process.argv.slice(2)
 const from = join(root, packageFolder)
