@@ -1,27 +1,36 @@
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
+import { unzipSync } from 'fflate'
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { getBoard } from '#lib/board/queries'
+import { readWaiting } from '#lib/board/store/carry'
 import { restoreBackup } from '#lib/db/backup/restore'
 import { db } from '#lib/db/client'
+import { countRecipients } from '#lib/events/announcements/store'
 import { getAllGuests } from '#lib/events/guests/queries'
 import { editSeries } from '#lib/events/series/commands'
 import { getWrittenSeries } from '#lib/events/series/queries'
 import { seriesBody } from '#lib/events/series/schema'
+import { importFile } from '#lib/import/commands'
+import { getNotes } from '#lib/notes/queries'
 import { forgetPerson } from '#lib/privacy/commands'
+import { getBrokenLinks, getNamedPath, getResourcePage } from '#lib/resources/mentions/queries'
+import { seedEmpty } from '#lib/sample/seed'
 import { findEverywhere } from '#lib/search/queries'
 import { workers } from '#lib/wire'
 import { stranger } from '#tests/support/board'
+import { exported } from '#tests/support/community'
 import { runDueJobs } from '#tests/support/due-jobs'
 import { tablesThatHold } from '#tests/support/dump'
-import { aMember, valued } from '#tests/support/factories'
+import { aMember, anEvent, valued } from '#tests/support/factories'
 import { invitations } from '#tests/support/invitations'
+import { claimOf } from '#tests/support/life'
 import { mailbox } from '#tests/support/mails'
 import { emptyDatabase, switchDatabase } from '#tests/support/other-database'
 import { rowsOf } from '#tests/support/rows'
 
-// tests/fixtures/releases/README.md says what the backups hold.
+// tests/fixtures/releases/README.md says what the backups and exports hold.
 
 const fileOf = (release: string) => `tests/fixtures/releases/${release}.backup.gz`
 const eventCalled = (title: string) => db().event.findFirstOrThrow({ where: { title } })
@@ -46,13 +55,16 @@ function rowCounts(release: string): [table: string, rows: number][] {
   })
 }
 
-it.each(['0.1.0', '0.2.0'])('opens a backup of %s with all rows, and sends its queued emails', async (release) => {
-  const { url, organizer } = await open(release)
+it.each(['0.1.0', '0.2.0', '0.3.0'])('opens a backup of %s with all rows', async (release) => {
+  const { url } = await open(release)
   const tables = rowCounts(release).filter(([table, rows]) => rows > 0 && table !== 'public."Session"')
   expect(tables.length).toBeGreaterThan(15)
   for (const [table, rows] of tables)
     expect((await rowsOf(url, `SELECT FROM ${table}`)).length, table).toBeGreaterThanOrEqual(rows)
+})
 
+it.each(['0.1.0', '0.2.0'])('keeps the guests, board and notes of %s, and sends its queued emails', async (release) => {
+  const { organizer } = await open(release)
   const spring = await eventCalled('Spring coffee')
   expect(spring).toMatchObject({ seriesId: null, ownFields: [] })
   expect(valued(await getAllGuests(organizer, spring.id)).guests).toMatchObject([
@@ -134,4 +146,83 @@ it('ends open links in a restore, and still deletes a former address with its pe
   const { id: personId, email } = await db().person.findFirstOrThrow({ where: { name: 'Sam' } })
   valued(await forgetPerson(organizer, { personId, email, words: false }))
   expect(await tablesThatHold(url, 'sam@example.org')).toEqual({})
+})
+
+const exportFile = 'tests/fixtures/releases/0.3.0.export.zip'
+
+async function importExport() {
+  await seedEmpty('A new site')
+  valued(await importFile(null, { name: 'export.zip', bytes: readFileSync(exportFile) }, {}))
+  return { organizer: await aMember('Otto', 'organizer') }
+}
+
+it.each([
+  ['backup', () => open('0.3.0')],
+  ['export', importExport],
+])('keeps the records, links, privacy, series and invitation in the %s of 0.3.0', async (_, load) => {
+  const { organizer } = await load()
+
+  // Today's export has each record of that release's export, with each of its fields.
+  const today = await exported()
+  const lists = Object.entries(unzipSync(readFileSync(exportFile))).filter(([path]) =>
+    /^private\/(?!quorum).*\.json$/.test(path),
+  )
+  expect(lists).toHaveLength(23)
+  for (const [path, bytes] of lists) {
+    const [now, then] = [today.get(path), Buffer.from(bytes)].map((file) => JSON.parse(String(file)))
+    const withoutOtto = Array.isArray(now) ? now.filter(({ email }) => email !== organizer.email) : now
+    expect(withoutOtto, path).toMatchObject(then)
+  }
+
+  const slug = '2026-12-26-node.js-vs.-deno-2.0...'
+  expect(await getNotes(visitor, slug)).toMatchObject({ event: { title: 'Node.js vs. Deno 2.0…' } })
+  const names = ['Permission flags', 'Node.js vs. Deno 2.0…', 'Runtime checklist', 'Vue.js guide']
+  expect(await Promise.all(names.map((name) => getNamedPath(visitor, name)))).toEqual([
+    `/notes/${slug}/permission-flags`,
+    `/notes/${slug}`,
+    '/resources/runtime-checklist',
+    '/resources/item/vue.js-guide',
+  ])
+  expect(valued(await getBrokenLinks(organizer)).links).toEqual([])
+  const guide = JSON.stringify(await getResourcePage(visitor, 'vue.js-guide'))
+  for (const source of ['Our worst deploy', 'Reading list']) expect(guide).toContain(source)
+
+  const [salary, outage] = [await eventCalled('Salary night'), await eventCalled('Outage stories')]
+  expect(valued(await getBoard(stranger, salary.id)).lines).toEqual([])
+  expect(valued(await getBoard(claimOf(organizer), salary.id)).lines).toMatchObject([{ text: 'Bring three numbers' }])
+  const unnamed = valued(await getBoard(claimOf(organizer), outage.id))
+  expect(unnamed).toMatchObject({
+    topics: [{ title: 'Our worst deploy' }],
+    lines: [{ text: 'The rollback failed too' }],
+  })
+  expect(JSON.stringify([unnamed.topics, unnamed.lines])).not.toMatch(/Annika|Chidi/)
+
+  // The topic that was taken back is not carried over.
+  const next = await anEvent({ startsAt: new Date('2027-01-02T18:00Z'), endsAt: new Date('2027-01-02T19:00Z') })
+  const { id: boardId } = await eventCalled('Node.js vs. Deno 2.0…')
+  expect((await readWaiting(db(), next.id)).filter((topic) => topic.boardId === boardId)).toMatchObject([
+    { title: 'Lockfile formats' },
+  ])
+
+  await workers['extend-series']({}, { attempt: 1, last: false })
+  expect(await db().event.findMany({ where: { title: 'Thursday tea' }, orderBy: { date: 'asc' } })).toMatchObject(
+    ['2099-01-08', '2099-03-12', '2099-04-09'].map((date) => ({ date })),
+  )
+
+  // Sue is the only subscriber, and has her invitation.
+  expect(await countRecipients(db(), (await eventCalled('Summer picnic')).id)).toBe(0)
+  expect(await countRecipients(db(), (await eventCalled('Thursday tea')).id)).toBe(1)
+})
+
+it('keeps the participants and the open invitation to moderate of 0.3.0', async () => {
+  await open('0.3.0')
+  const namesOn = async (title: string) =>
+    (await db().participant.findMany({ where: { boardId: (await eventCalled(title)).id } }))
+      .map(({ name }) => name)
+      .sort()
+  expect(await namesOn('Salary night')).toEqual(['Annika', 'Olivia', 'Priya'])
+  expect(await namesOn('Outage stories')).toEqual(['Annika', 'Chidi', 'Olivia'])
+  expect(await db().moderatorInvitation.findMany()).toMatchObject([
+    { email: 'newcomer@example.org', eventId: (await eventCalled('Summer picnic')).id },
+  ])
 })
