@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import process from 'node:process'
 import { npm } from './npm.mjs'
 
-/** npm prefers a file of this name to the package-lock.json. */
+/** npm up to 11 prefers a file of this name to the package-lock.json. npm 12 ignores it. */
 const COPY = 'npm-shrinkwrap.json'
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP']
 

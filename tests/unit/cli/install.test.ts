@@ -6,7 +6,7 @@ import { expect, it, onTestFinished } from 'vitest'
 import { run } from '#lib/cli/run'
 import { serveLocally } from '#tests/support/serve-locally'
 
-const installer = new URL('../../../lib/cli/bootstrap/install.mjs', import.meta.url).href
+const bootstrap = new URL('../../../lib/cli/bootstrap', import.meta.url).href
 
 it('asks for a package at its usual address first, and for its versions only if it is elsewhere', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'quorum-install-'))
@@ -38,10 +38,16 @@ it('asks for a package at its usual address first, and for its versions only if 
     JSON.stringify({ ...own, lockfileVersion: 3, requires: true, packages }),
   )
 
-  const script = `import { ensureDependencies } from '${installer}'; await ensureDependencies('${root}', process.execPath)`
+  const script = `import { ensureDependencies } from '${bootstrap}/install.mjs'
+    import { npm } from '${bootstrap}/npm.mjs'
+    await ensureDependencies('${root}', process.execPath)
+    console.log((await npm(process.execPath, '${root}', ['--version'])).output)`
   const env = { npm_config_registry: url, npm_config_cache: join(folder, 'cache'), npm_config_loglevel: 'silent' }
-  expect(await run(process.execPath, ['--input-type=module', '-e', script], { env })).toMatchObject({ code: 0 })
+  const { code, output } = await run(process.execPath, ['--input-type=module', '-e', script], { env })
+  expect(code, output).toBe(0)
   expect(readFileSync(join(root, 'node_modules/@example/abacus/package.json'), 'utf8')).toBe(JSON.stringify(manifest))
-  expect(asked).toEqual(['/@example/abacus/-/abacus-1.2.0.tgz', '/@example/abacus', '/files/abacus.tgz'])
+  // npm 12 does not read the copy of the lockfile that has the addresses.
+  const usual = Number(/^(\d+)\.\d+\.\d+$/m.exec(output)?.[1]) >= 12 ? [] : ['/@example/abacus/-/abacus-1.2.0.tgz']
+  expect(asked).toEqual([...usual, '/@example/abacus', '/files/abacus.tgz'])
   expect(readdirSync(root).sort()).toEqual(['.data', 'node_modules', 'package-lock.json', 'package.json'])
 })
