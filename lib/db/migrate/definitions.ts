@@ -41,10 +41,10 @@ export async function migrationTo(scratchUrl: string, files: readonly Script[], 
   await client.connect()
   try {
     await client.query('BEGIN')
-    const before = (await client.query<Definition>(catalog)).rows.reverse()
+    const before = (await readCatalog(client)).reverse()
     for (const { drop } of before) await client.query(`${drop} CASCADE`)
     for (const script of [['prisma/schema', tableChanges] as const, ...files]) await run(client, script)
-    const after = (await client.query<Definition>(catalog)).rows
+    const after = await readCatalog(client)
     const removed = before.filter(({ identity }) => !after.some((other) => other.identity === identity))
     const written = after.filter(({ create }) => !before.some((other) => other.create === create))
     return [
@@ -58,6 +58,13 @@ export async function migrationTo(scratchUrl: string, files: readonly Script[], 
   } finally {
     await client.end()
   }
+}
+
+/** Recreates the triggers from their printed form first, because PostgreSQL prints a condition differently after that. */
+async function readCatalog(client: Client): Promise<Definition[]> {
+  const { rows } = await client.query<Definition>(catalog)
+  for (const { drop, create } of rows) if (drop.startsWith('DROP TRIGGER')) await client.query(`${drop}; ${create}`)
+  return (await client.query<Definition>(catalog)).rows
 }
 
 async function run(client: Client, [name, sql]: Script): Promise<void> {

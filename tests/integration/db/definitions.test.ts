@@ -61,6 +61,16 @@ it('writes new, changed and removed definitions around the changes to tables', a
   ])
 })
 
+it('finds no change after a trigger that compares rows was migrated', async () => {
+  const when = '(OLD."title", OLD."details", OLD."rank") IS DISTINCT FROM (NEW."title", NEW."details", NEW."rank")'
+  const trigger = `CREATE TRIGGER rows AFTER UPDATE ON "Topic" FOR EACH ROW WHEN (${when}) EXECUTE FUNCTION pages_changed()`
+  const wanted = [...files, ['rows.sql', trigger] as const]
+  await rowsOf(databaseUrl, await migrationTo(databaseUrl, wanted))
+  const again = await migrationTo(databaseUrl, wanted)
+  await rowsOf(databaseUrl, 'DROP TRIGGER rows ON "Topic"')
+  expect(again).toBe('')
+})
+
 it('finds a definition that only the database has', async () => {
   const others = files.filter(([name]) => !name.endsWith('pictures.sql'))
   expect(await migrationTo(databaseUrl, others)).toBe('DROP FUNCTION picture_ids(text);\n')
