@@ -1,4 +1,3 @@
-import { takenBack } from '../board/decide/forget.ts'
 import type { Tx } from '../db/client.ts'
 import { Prisma } from '../db/generated/client.ts'
 import type { Talked } from '../search/rules.ts'
@@ -46,7 +45,7 @@ const talked = (only: Prisma.Sql) => Prisma.sql`
   ) t
   JOIN "Notes" n ON n."eventId" = t."eventId" AND n.status = 'published'
   JOIN "Event" e ON e.id = t."eventId" AND e.status <> 'draft'
-  WHERE t.title <> ${takenBack} AND t.title <> ALL (ARRAY(SELECT h.title FROM "Topic" h WHERE h."boardId" = t."eventId" AND h.hidden))`
+  WHERE t.title <> ALL (ARRAY(SELECT h.title FROM "Topic" h WHERE h."boardId" = t."eventId" AND (h.hidden OR h."takenBack")))`
 
 /**
  * Earlier events with a topic similar to these words, the most similar first. Needs a transaction of its own, because it

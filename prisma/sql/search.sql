@@ -50,7 +50,7 @@ CREATE FUNCTION search_item(source "Topic") RETURNS "SearchItem" LANGUAGE plpgsq
 DECLARE item "SearchItem";
 BEGIN
   item."kind" := 'topic'; item."ownerId" := source."boardId"; item."id" := source."id";
-  IF source."hidden" OR source."status" IN ('removed', 'merged') OR source."title" = 'Taken back by its author'
+  IF source."hidden" OR source."status" IN ('removed', 'merged') OR source."takenBack"
     OR EXISTS (SELECT FROM "Notes" WHERE "eventId" = source."boardId" AND "status" = 'published') THEN RETURN item; END IF;
   item."title" := source."title"; item."body" := source."details"; item."public" := true; item."names" := search_fold(source."title");
   item."words" := search_marks('{topic}', '{}') || search_when((SELECT "date" FROM "Event" WHERE "id" = source."boardId"))
@@ -59,8 +59,8 @@ BEGIN
 END $$;
 CREATE TRIGGER search_rows AFTER INSERT OR DELETE ON "Topic" FOR EACH ROW EXECUTE FUNCTION search_write();
 CREATE TRIGGER search_changes AFTER UPDATE ON "Topic" FOR EACH ROW
-  WHEN ((OLD."title", OLD."details", OLD."hidden", OLD."status" IN ('removed', 'merged'))
-    IS DISTINCT FROM (NEW."title", NEW."details", NEW."hidden", NEW."status" IN ('removed', 'merged'))) EXECUTE FUNCTION search_write();
+  WHEN ((OLD."title", OLD."details", OLD."hidden", OLD."takenBack", OLD."status" IN ('removed', 'merged'))
+    IS DISTINCT FROM (NEW."title", NEW."details", NEW."hidden", NEW."takenBack", NEW."status" IN ('removed', 'merged'))) EXECUTE FUNCTION search_write();
 
 -- Topics of public notes. One that kept its title is also found by its details on the board, but its excerpt is from the notes.
 CREATE FUNCTION search_item(source "NotesTopic") RETURNS "SearchItem" LANGUAGE plpgsql STABLE SET search_path = pg_catalog, public AS $$

@@ -3,7 +3,7 @@ import { mergedWith } from '../model/order.ts'
 import { type Board, type Id, type Instant, topicIn } from '../model/state.ts'
 
 /** Replaces the title of a topic whose author deleted their texts. */
-export const takenBack = 'Taken back by its author'
+export const takenBackTitle = 'Taken back by its author'
 
 /**
  * Removes person and name from participants who left the community. With `words`, also deletes their lines and the
@@ -24,10 +24,9 @@ export function forget(
     ({ id, authorId, anonymous }) => !anonymous && (theirs.has(authorId) || copies.includes(id)),
   )
   const lines = [...board.lines.values()].filter((line) => theirs.has(line.authorId))
+  const placeholder = { title: takenBackTitle, details: '', takenBack: true } as const
   return [
-    ...topics.map(
-      ({ id: topicId }): BoardEvent => ({ type: 'topic-edited', topicId, title: takenBack, details: '', at }),
-    ),
+    ...topics.map(({ id: topicId }): BoardEvent => ({ type: 'topic-edited', topicId, ...placeholder, at })),
     ...lines.map(({ id: lineId }): BoardEvent => ({ type: 'line-removed', lineId, at })),
     ...left,
   ]

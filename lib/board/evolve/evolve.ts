@@ -23,7 +23,7 @@ export function evolve(board: Board, event: BoardEvent): Board {
     case 'acted':
       return keepAct(board, event)
     case 'undone':
-      return takenBack(board, event)
+      return undoAct(board, event)
 
     case 'settings-changed': {
       const settings = { ...board.settings, ...event.settings }
@@ -61,8 +61,10 @@ export function evolve(board: Board, event: BoardEvent): Board {
       // The topic's id stands for no author: it was imported, or is anonymous and its author was forgotten (store/forget.ts).
       return authorId === id ? withoutAuthor(next, topic) : next
     }
-    case 'topic-edited':
-      return withTopic(board, event.topicId, { title: event.title, details: event.details })
+    case 'topic-edited': {
+      const { topicId, title, details, takenBack = false } = event
+      return withTopic(board, topicId, { title, details, takenBack })
+    }
     case 'topic-removed':
       return withTopic(board, event.topicId, { status: 'removed' })
     case 'topic-dropped':
@@ -174,7 +176,7 @@ export function evolve(board: Board, event: BoardEvent): Board {
 }
 
 /** Undoing a pause ends it now: the time before the pause still counts, the pause itself does not. */
-function takenBack(board: Board, event: Extract<BoardEvent, { type: 'undone' }>): Board {
+function undoAct(board: Board, event: Extract<BoardEvent, { type: 'undone' }>): Board {
   const { actId, by = null, endsAt, at, whole = false } = event
   if (endsAt === undefined) return undone(board, actId, whole, by)
   return discuss(markUndone(board, actId, by), { type: 'timebox-resumed', endsAt, at })
@@ -187,6 +189,7 @@ const UNTOUCHED = {
   discussedOrder: null,
   discussedAt: null,
   hidden: false,
+  takenBack: false,
   mergedInto: null,
   rank: null,
   interest: 0,

@@ -26,7 +26,7 @@ type Happening =
   | { type: 'board-locked' | 'board-unlocked' | 'code-renewed' }
   | { type: 'settings-changed'; settings: Partial<Settings> }
   | TopicProposed
-  | { type: 'topic-edited'; topicId: Id; title: string; details: string }
+  | { type: 'topic-edited'; topicId: Id; title: string; details: string; takenBack?: true }
   | { type: 'topic-removed'; topicId: Id; withdrawn: boolean }
   | { type: 'topic-parked' | 'topic-unparked'; topicId: Id }
   | { type: 'intro-offered'; topicId: Id; participantId: Id }

@@ -49,6 +49,8 @@ export type Topic = {
   discussedAt: Instant | null
   /** A moderator has hidden its title and details. */
   hidden: boolean
+  /** Its author left and deleted their texts. The title is a placeholder. */
+  takenBack: boolean
   /** The topic that it is merged into. */
   mergedInto: Id | null
   /** Its place in the moderator's order; null if votes decide. */

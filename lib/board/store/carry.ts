@@ -1,6 +1,5 @@
 import type { Tx } from '../../db/client.ts'
 import { Prisma } from '../../db/generated/client.ts'
-import { takenBack } from '../decide/forget.ts'
 import type { Id } from '../model/state.ts'
 import { EARLIER, type Sources, sourceKey } from '../rules/carry.ts'
 import type { Step } from '../view/carry.ts'
@@ -17,7 +16,7 @@ const anonymous = Prisma.sql`(t."anonymous" OR b."chathamHouse") AS "anonymous"`
 /** SQL: topic `t` of board `b` and event `e` can be carried over to event `here`. */
 const waits = Prisma.sql`(b."stage" = 'closed' AND e."status" = 'published' AND e."startsAt" < here."startsAt"
   AND e."startsAt" > here."startsAt" - make_interval(months => ${EARLIER.months}::int)
-  AND t."status" IN ('open', 'parked') AND NOT t."dropped" AND NOT t."hidden" AND t."title" <> ${takenBack})`
+  AND t."status" IN ('open', 'parked') AND NOT t."dropped" AND NOT t."hidden" AND NOT t."takenBack")`
 
 /** SQL: the boards that topic `t` was carried over to, except those of canceled events. */
 const copies = Prisma.sql`FROM "Topic" c JOIN "Event" ce ON ce."id" = c."boardId"

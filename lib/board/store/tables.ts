@@ -70,6 +70,7 @@ export const topicColumns = {
   spentMs: 'int',
   continued: 'int',
   hidden: 'boolean',
+  takenBack: 'boolean',
   mergedInto: 'uuid',
   rank: 'int',
   interest: 'int',

@@ -239,6 +239,7 @@ export const records = {
     continued: count,
     mergedInto: id.nullable(),
     dropped: flag,
+    takenBack: flag.optional(),
     carriedBoardId: id.nullable(),
     carriedTopicId: id.nullable(),
   }),

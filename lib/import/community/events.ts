@@ -1,3 +1,4 @@
+import { takenBackTitle } from '../../board/decide/forget.ts'
 import { clockTimestamp, type Tx } from '../../db/client.ts'
 import { listUnannounced } from '../../events/announcements/store.ts'
 import { isReminderDue, reminders } from '../../events/reminders/rules.ts'
@@ -104,7 +105,10 @@ async function writeBoards(tx: Tx, { boards, topics, 'board-notes': lines }: Lis
   await insertRows(
     tx,
     'Topic',
-    topics.map(({ votes: _votes, ...topic }) => onBoard(topic)),
+    // Exports of 0.3.0 have no `takenBack`, only the placeholder.
+    topics.map(({ votes: _votes, takenBack, ...topic }) =>
+      onBoard({ ...topic, takenBack: takenBack ?? (topic.title === takenBackTitle && topic.details === '') }),
+    ),
   )
   const voted = topics.filter(({ votes }) => votes > 0)
   await insertRows(

@@ -1,5 +1,4 @@
 import type { Root, RootContent } from 'hast'
-import { takenBack } from '../../board/decide/forget.ts'
 import type { Tx } from '../../db/client.ts'
 import { Prisma } from '../../db/generated/client.ts'
 import { matchesOf } from './rules-subject.ts'
@@ -39,7 +38,7 @@ const mostLonger = 300
 
 /**
  * The nearest discussions of a topic’s subject before it, or after it, at other events. Leaves out what a moderator has
- * hidden on the board.
+ * hidden on the board, and topics that were taken back.
  */
 export async function listDiscussions(
   tx: Tx,
@@ -47,7 +46,7 @@ export async function listDiscussions(
   side: 'earlier' | 'later',
   limit: number,
 ): Promise<TopicItem[]> {
-  if (of.subject === '' || of.title === takenBack) return []
+  if (of.subject === '') return []
   const { stems, parts, longest } = matchesOf(of.subject)
   const [beyond, order] =
     side === 'earlier' ? [Prisma.raw('<'), Prisma.raw('DESC')] : [Prisma.raw('>'), Prisma.raw('ASC')]
@@ -64,7 +63,8 @@ export async function listDiscussions(
             AND cardinality(string_to_array("subject", ' ')) <= ${longest} LIMIT ${mostLonger})
       ) matching ORDER BY "day" ${order}, "id" LIMIT ${limit}
     ) t JOIN "Event" e ON e."id" = t."eventId"
-    WHERE t."title" <> ${takenBack} AND t."title" <> ALL (ARRAY(SELECT h."title" FROM "Topic" h WHERE h."boardId" = t."eventId" AND h."hidden"))
+    WHERE t."title" <> ALL (ARRAY(SELECT h."title" FROM "Topic" h WHERE h."boardId" = t."eventId" AND (h."hidden" OR h."takenBack")))
+      AND ${of.title} <> ALL (ARRAY(SELECT "title" FROM "Topic" WHERE "boardId" = ${of.event.id}::uuid AND "takenBack"))
     ORDER BY t."day" ${order}, t."id"`
 }
 

@@ -1,5 +1,6 @@
 import { zipSync } from 'fflate'
 import { expect, it } from 'vitest'
+import { takenBackTitle } from '#lib/board/decide/forget'
 import { getBoard } from '#lib/board/queries'
 import { db } from '#lib/db/client'
 import { listNames } from '#lib/export/community/schema'
@@ -103,6 +104,21 @@ it('leaves boards that work, and notes that the library knows', async () => {
   const { id: topicId } = await db().topic.findFirstOrThrow({ where: { boardId: next.id } })
   accepted(await run(await aGuest(next.id), next.id, { type: 'vote', topicId }))
   expect(await db().resource.findFirstOrThrow()).toMatchObject({ meetingCount: 1 })
+})
+
+it('keeps which topics were taken back, and tells it by the title in an export of 0.3.0', async () => {
+  const { next } = await aCommunity()
+  await db().topic.updateMany({ where: { boardId: next.id }, data: { title: takenBackTitle } })
+  const files = await movedOut()
+  const takenBack = () => db().topic.findMany({ where: { takenBack: true }, select: { boardId: true } })
+  valued(await tryImport(files))
+  expect(await takenBack()).toEqual([])
+
+  await movedOut()
+  const topics: object[] = JSON.parse(String(files.get('private/topics.json')))
+  const older = JSON.stringify(topics.map((topic) => ({ ...topic, takenBack: undefined })))
+  valued(await tryImport(new Map(files).set('private/topics.json', Buffer.from(older))))
+  expect(await takenBack()).toEqual([{ boardId: next.id }])
 })
 
 it('leaves what a site in use has, and who unsubscribed there', async () => {

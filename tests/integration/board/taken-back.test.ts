@@ -1,0 +1,76 @@
+import { expect, it } from 'vitest'
+import { visitor } from '#lib/auth/actor'
+import { forgetOnBoard } from '#lib/board/commands-forget'
+import { takenBackTitle as title } from '#lib/board/decide/forget'
+import { replay, withoutWords } from '#lib/board/decide/replay'
+import { getEarlier } from '#lib/board/queries-carry'
+import { readBoard } from '#lib/board/store/read'
+import { db, transaction } from '#lib/db/client'
+import { migrationNames, readScript } from '#lib/db/migrate/migrations'
+import { getFrequentTopics } from '#lib/notes/queries-similar'
+import { getTopic } from '#lib/notes/topics/queries'
+import { findEverywhere } from '#lib/search/queries'
+import { aBoard, accepted, aMember, aTopic, run } from '#tests/support/board'
+import { databaseUrl } from '#tests/support/database'
+import { day, fromNow } from '#tests/support/factories'
+import { notesOn } from '#tests/support/mentions'
+import { rowsOf } from '#tests/support/rows'
+
+const found = async () => accepted(await findEverywhere(visitor, 'taken author')).results.map(({ id }) => id)
+const takeBack = (boardId: string, personId: string) => transaction((tx) => forgetOnBoard(tx, boardId, personId, true))
+
+it('finds and carries over a topic with the placeholder as its title, until it is really taken back', async () => {
+  const [old, next, ana, mo] = [await aBoard(), await aBoard(), await aMember('Ana'), await aMember('Mo', 'organizer')]
+  await db().event.update({ where: { id: old }, data: { startsAt: fromNow(-30 * day) } })
+  await db().event.update({ where: { id: next }, data: { startsAt: fromNow(7 * day) } })
+  const topicId = await aTopic(ana.claim, old, title)
+  accepted(await run(mo.claim, old, { type: 'set-phase', phase: 'closed' }))
+  const waiting = async () => accepted(await getEarlier(mo.claim, next)).waiting.map((topic) => topic.topicId)
+  expect([await found(), await waiting()]).toEqual([[topicId], [topicId]])
+  await takeBack(old, ana.personId)
+  expect([await found(), await waiting()]).toEqual([[], []])
+})
+
+it('links notes with the placeholder as a heading, unless it stands for a topic that was taken back', async () => {
+  const ana = await aMember('Ana')
+  const [first] = [await notesOn('2026-01-08', `## ${title}`), await notesOn('2026-04-09', `## ${title}`)]
+  await aTopic(ana.claim, first.id, 'Tea')
+  const boardId = await aBoard()
+  const seen = async () => {
+    const [early, late] = await Promise.all(
+      ['2026-01-08', '2026-04-09'].map((eventSlug) =>
+        getTopic(visitor, { eventSlug, slug: 'taken-back-by-its-author' }),
+      ),
+    )
+    return [early?.later.length, late?.earlier.length, await getFrequentTopics(visitor, boardId)]
+  }
+  expect(await seen()).toEqual([1, 1, [title]])
+  await takeBack(first.id, ana.personId)
+  expect(await seen()).toEqual([0, 0, []])
+})
+
+it('migrates stored topics by the log, and by their texts if they have no log', async () => {
+  const [boardId, imported, ana, bo] = [await aBoard(), await aBoard(), await aMember('Ana'), await aMember('Bo')]
+  const [hers, his] = [await aTopic(ana.claim, boardId, 'Tea'), await aTopic(bo.claim, boardId, title)]
+  await takeBack(boardId, ana.personId)
+  const [bare, detailed] = [await aTopic(bo.claim, imported, title), await aTopic(bo.claim, imported, title)]
+  // The rows as 0.3.0 left them.
+  await rowsOf(
+    databaseUrl,
+    `DELETE FROM "BoardCommand" WHERE "boardId" = '${imported}';
+     UPDATE "BoardCommand" SET "events" = replace("events"::text, ', "takenBack": true', '')::jsonb;
+     UPDATE "Topic" SET "takenBack" = false, "details" = CASE "id" WHEN '${detailed}' THEN 'Why?' ELSE '' END;
+     DELETE FROM "SearchItem" WHERE "kind" = 'topic'`,
+  )
+  const readLog = () => db().boardCommand.findMany({ where: { boardId }, orderBy: { version: 'asc' } })
+  expect(JSON.stringify(await readLog())).not.toContain('takenBack')
+
+  const script = await readScript((await migrationNames()).find((name) => name.endsWith('_taken_back')) ?? '')
+  await rowsOf(databaseUrl, script.slice(script.indexOf('UPDATE "BoardCommand"')))
+  const takenBack = await db().topic.findMany({ where: { takenBack: true } })
+  expect(new Set(takenBack.map(({ id }) => id))).toEqual(new Set([hers, bare]))
+  expect(new Set(await found())).toEqual(new Set([his, detailed]))
+  const { board } = (await readBoard(db(), boardId)) ?? expect.unreachable()
+  const log = (await readLog()).map(({ at, events }) => ({ at: at.getTime(), events: events as never }))
+  expect(replay(board.settings, 0, log).topics).toEqual(withoutWords(board).topics)
+})
