@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { useDialog } from '#components/board/parts/board-dialogs.tsx'
+import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { Button } from '#components/ui/button.tsx'
 
 /** Opens the moderator log. Hidden while it is empty. */

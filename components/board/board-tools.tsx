@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { useDialog } from '#components/board/parts/board-dialogs.tsx'
+import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { ClockFold } from '#components/board/stage/clock-fold.tsx'
 import { Button, ButtonLink } from '#components/ui/button.tsx'
 import { paths } from '#lib/paths'

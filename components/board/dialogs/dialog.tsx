@@ -10,38 +10,13 @@ import { PeopleList } from '#components/board/dialogs/people-list.tsx'
 import { SettingsForm } from '#components/board/dialogs/settings-form.tsx'
 import { SignalsForm } from '#components/board/dialogs/signals-form.tsx'
 import { useBoardLive } from '#components/board/live/context.tsx'
+import type { DialogKind } from '#components/board/parts/dialog-context.ts'
 import { EarlierTopics } from '#components/board/topics/earlier-topics.tsx'
 import { TopicForm } from '#components/board/topics/form.tsx'
 import { MergeTopics } from '#components/board/topics/merge-topics.tsx'
 import { FreshBallots } from '#components/board/voting/fresh-ballots.tsx'
 import { PaperVotes } from '#components/board/voting/paper-votes.tsx'
 import { Button } from '#components/ui/button.tsx'
-import type { Id } from '#lib/board/model/state'
-import type { CommandDraft } from '../live/live-board.ts'
-
-/** A `confirm` runs the order of the chosen button. */
-export type DialogKind =
-  | { kind: 'propose'; idea?: string }
-  | { kind: 'join'; slug: string; idea: string; voting: boolean }
-  | { kind: 'edit'; topicId: Id }
-  | { kind: 'people' }
-  | { kind: 'acts'; timeZone: string }
-  | { kind: 'invite'; address: string; slug: string }
-  | { kind: 'keys' }
-  | { kind: 'signals' }
-  | { kind: 'settings' }
-  | { kind: 'paper' }
-  | { kind: 'merge'; topicId: Id }
-  | { kind: 'fresh' }
-  | {
-      kind: 'confirm'
-      title: string
-      text: string
-      choices: { yes: string; order: CommandDraft }[]
-      /** Where a refusal is shown. `askedAt`: where, if the command would be refused before asking. */
-      place: string
-      askedAt?: string
-    }
 
 const titles = {
   join: 'Join to take part',

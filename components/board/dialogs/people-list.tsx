@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { ActButton } from '#components/board/parts/act-button.tsx'
-import { useDialog } from '#components/board/parts/board-dialogs.tsx'
+import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { HideButton } from '#components/board/parts/hidden.tsx'
 import { PersonName } from '#components/board/parts/person-name.tsx'
 import { Said } from '#components/board/parts/said.tsx'

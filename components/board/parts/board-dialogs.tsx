@@ -1,22 +1,10 @@
 'use client'
 
-import { createContext, type ReactNode, use, useCallback, useRef, useState } from 'react'
-import type { BoardDialog, DialogKind } from '#components/board/dialogs/dialog.tsx'
+import { type ReactNode, useCallback, useRef, useState } from 'react'
+import type { BoardDialog } from '#components/board/dialogs/dialog.tsx'
 import { useBoardLive } from '#components/board/live/context.tsx'
+import { type DialogKind, OpenContext, VoiceContext } from '#components/board/parts/dialog-context.ts'
 import { contentId } from '#components/layout/skip-link.tsx'
-
-const OpenContext = createContext<(dialog: DialogKind) => void>(() => undefined)
-
-export function useDialog(): (dialog: DialogKind) => void {
-  return use(OpenContext)
-}
-
-const VoiceContext = createContext<Element | null>(null)
-
-/** The place for the live region inside the open dialog, because everything outside is inert. Null without a dialog. */
-export function useVoicePlace(): Element | null {
-  return use(VoiceContext)
-}
 
 /** Holds the board's one dialog. Its code is loaded when the first one opens. */
 export function BoardDialogs({ children }: { children: ReactNode }): ReactNode {

@@ -3,7 +3,7 @@
 import { type ReactNode, useEffect, useState } from 'react'
 import { createPortal } from 'react-dom'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { useVoicePlace } from '#components/board/parts/board-dialogs.tsx'
+import { useVoicePlace } from '#components/board/parts/dialog-context.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import { createCrier } from '../live/crier.ts'
 

@@ -1,7 +1,6 @@
 'use client'
 
 import { useCallback, useRef, useSyncExternalStore } from 'react'
-import type { BoardEvent } from '#components/board/board-header.tsx'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import type { Instant, Meeting } from '#lib/board/model/state'
 import { type FinishLine, finishLine } from '#lib/board/view/finish-line'
@@ -40,7 +39,7 @@ export function useFinishLine(until: Instant | null): FinishLine | null {
 }
 
 /** The fields of an event for finding out when it ends. */
-export type MeetingEnd = Pick<BoardEvent, 'slug' | 'endsAt' | 'hasTime' | 'timeZone'>
+export type MeetingEnd = Pick<Meeting, 'endsAt' | 'hasTime' | 'timeZone'> & { slug: string }
 
 /** The event with its latest title and time: an organizer may change them while the board is open. */
 export function useMeeting<E extends Meeting>(event: E): E {

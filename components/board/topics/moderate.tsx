@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { ActButton } from '#components/board/parts/act-button.tsx'
-import { useDialog } from '#components/board/parts/board-dialogs.tsx'
+import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { Button } from '#components/ui/button.tsx'
 import type { TopicView } from '#lib/board/view/view'
 import type { Move } from './moves.ts'

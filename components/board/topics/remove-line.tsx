@@ -3,7 +3,7 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { useBoardLive } from '#components/board/live/context.tsx'
 import { useBusy } from '#components/board/parts/act-button.tsx'
-import { useDialog } from '#components/board/parts/board-dialogs.tsx'
+import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { AtWork } from '#components/ui/at-work.tsx'
 import { Button } from '#components/ui/button.tsx'
 import type { LineView } from '#lib/board/view/view'

@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import { useDialog } from '#components/board/parts/board-dialogs.tsx'
+import { useDialog } from '#components/board/parts/dialog-context.ts'
 
 /**
  * Shows the topic that a link has brought along, as soon as its reader can propose. Phones hide the form beside the topics, so

@@ -13,7 +13,7 @@ import {
 import { linesLeft, shownOn, topicsLeft } from '../rules/caps.ts'
 import { stayedOf } from '../rules/end.ts'
 import { isDeputy } from '../rules/policy.ts'
-import type { Situation } from '../rules/rules.ts'
+import type { Situation } from '../rules/situation.ts'
 
 /** Collects the facts about a board that the rules need. */
 export function situationOf(board: Board, by: { id: Id; moderator: boolean }): Situation {

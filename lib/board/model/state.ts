@@ -130,6 +130,9 @@ export type Moved = { moved: number; released: number }
 /** A participant who moderates because no moderator is connected, and since when. */
 export type Deputy = { id: Id; at: Instant }
 
+/** The status of the board's event. */
+export type EventStatus = 'draft' | 'published' | 'cancelled'
+
 /** The board's event, as pages show it. Instants are ISO strings. */
 export type Meeting = {
   title: string

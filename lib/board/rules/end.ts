@@ -1,6 +1,6 @@
 import type { RefusalCode } from '../model/refusals.ts'
 import type { Id, Instant, TopicStatus } from '../model/state.ts'
-import type { Situation } from './rules.ts'
+import type { Situation } from './situation.ts'
 
 /** How long after closing a meeting can be rated, in ms. */
 export const RATING_MS = 7 * 86_400_000

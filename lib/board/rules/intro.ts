@@ -1,6 +1,6 @@
 import type { RefusalCode } from '../model/refusals.ts'
 import type { Id } from '../model/state.ts'
-import type { Situation } from './rules.ts'
+import type { Situation } from './situation.ts'
 import { toShown } from './timebox.ts'
 import { toOpen } from './votes.ts'
 

@@ -1,7 +1,7 @@
 import type { RefusalCode } from '../model/refusals.ts'
 import type { BoardCommand } from '../model/schema.ts'
 import type { Id } from '../model/state.ts'
-import type { Situation } from './rules.ts'
+import type { Situation } from './situation.ts'
 
 type CommandOf<T extends BoardCommand['type']> = Extract<BoardCommand, { type: T }>
 

@@ -1,68 +1,14 @@
 import type { Result } from '#lib/result'
 import { type RefusalCode, refuse } from '../model/refusals.ts'
 import type { BoardCommand } from '../model/schema.ts'
-import type { Current, Hideable, Id, Instant, Outcome, Phase, Stage, TopicStatus } from '../model/state.ts'
-import { overfull, overlong, type Shown } from './caps.ts'
+import type { Hideable, Id, Instant } from '../model/state.ts'
+import { overfull, overlong } from './caps.ts'
 import { stays, toRate, toStay } from './end.ts'
 import { toOfferIntro, toWithdrawIntro } from './intro.ts'
 import { toCallOn, toEndModerator, toHand, toMakeModerator, toRemoveParticipant } from './people.ts'
+import type { Situation } from './situation.ts'
 import { toShown, toStart, toTimebox } from './timebox.ts'
 import { toMerge, toOpen, toPark, toUnmerge, toUnpark, toUnvote, toVote } from './votes.ts'
-
-/**
- * The facts about a board that the rules need. The server takes them from the board, the browser from its view. Removed
- * topics, lines and participants are not found.
- */
-export type Situation = {
-  stage: Stage
-  phase: Phase
-  proposing: boolean
-  voting: boolean
-  votesHidden: boolean
-  stacking: boolean
-  selfVotes: boolean
-  locked: boolean
-  clock: { id: Id } | null
-  closedAt: Instant | null
-  /** How many topics remained when the board closed, by whether they are carried over or dropped. */
-  stayed: { carried: number; dropped: number }
-  current: Pick<Current, 'topicId' | 'timebox' | 'roundId'> | null
-  round: { open: boolean; outcome: Outcome | null; actsAt: Instant | null } | null
-  shown: Shown
-  moderator: boolean
-  me: Standing | null
-  lastAct: Id | null
-  /** `others`: another topic is merged into it. */
-  topic(id: Id):
-    | {
-        status: TopicStatus
-        mine: boolean
-        hidden: boolean
-        mergedInto: Id | null
-        others: boolean
-        dropped: boolean
-        introducerId: Id | null
-        secret: boolean
-      }
-    | undefined
-  line(id: Id): { mine: boolean; hidden: boolean } | undefined
-  person(id: Id): { mine: boolean; guest: boolean; moderates: boolean; handUp: boolean } | undefined
-  /** Whether a moderator has removed this participant. */
-  removed(id: Id): boolean
-  votesFor(topicId: Id): number
-}
-
-/** The facts about the sender that the rules need. */
-export type Standing = {
-  moderator: boolean
-  /** Only stands in for an absent moderator. */
-  deputy: boolean
-  guest: boolean
-  removed: boolean
-  votesLeft: number
-  topicsLeft: number
-  linesLeft: number
-}
 
 type CommandType = BoardCommand['type']
 

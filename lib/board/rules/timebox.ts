@@ -1,7 +1,7 @@
 import type { RefusalCode } from '../model/refusals.ts'
 import type { BoardCommand } from '../model/schema.ts'
 import type { Id, Instant } from '../model/state.ts'
-import type { Situation } from './rules.ts'
+import type { Situation } from './situation.ts'
 
 /** The most time that a timebox may have left. */
 export const LONGEST_TIMEBOX_MS = 60 * 60 * 1000

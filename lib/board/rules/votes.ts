@@ -1,7 +1,7 @@
 import type { RefusalCode } from '../model/refusals.ts'
 import type { BoardCommand } from '../model/schema.ts'
 import { type Board, type Id, type Settings, topicIn, votesSpent } from '../model/state.ts'
-import type { Situation } from './rules.ts'
+import type { Situation } from './situation.ts'
 import { toShown } from './timebox.ts'
 
 /** Server only: refuses a change that conflicts with hidden votes. Reveals that there are votes, never whose. */

@@ -1,6 +1,6 @@
 import type { Tx } from '../../db/client.ts'
 import { Prisma } from '../../db/generated/client.ts'
-import type { Board, Id, Instant, Meeting } from '../model/state.ts'
+import type { Board, EventStatus, Id, Instant, Meeting } from '../model/state.ts'
 import { boardFrom, type FoundRow } from './shape.ts'
 import { actTable, boardColumns, jsonOf, lineTable, ms, participants, roundTable, topicColumns } from './tables.ts'
 
@@ -16,8 +16,6 @@ export type Found = {
   /** Of the event. Changes with every edit, for example of the title or time. */
   revision: number
 }
-export type EventStatus = 'draft' | 'published' | 'cancelled'
-
 /** A signed-in person. `moderator` is true for organizers and for moderators of this event. */
 export type Identity = {
   personId: Id

@@ -2,6 +2,7 @@ import type {
   Act,
   Board,
   Current,
+  EventStatus,
   Id,
   Instant,
   Line,
@@ -13,7 +14,6 @@ import type {
   ThumbValue,
   Topic,
 } from '../model/state.ts'
-import type { EventStatus } from './read.ts'
 
 type InTables = 'topics' | 'ballots' | 'merged' | 'rounds' | 'lines' | 'participants' | 'acts'
 

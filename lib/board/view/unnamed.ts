@@ -1,5 +1,6 @@
 import type { Board, Id } from '../model/state.ts'
-import type { BoardView, Me } from './view.ts'
+import type { LineView } from './lines.ts'
+import type { TopicView } from './topics.ts'
 
 // Under the Chatham House Rule the shared views name no one. People still need to know what is theirs, to edit it.
 
@@ -19,7 +20,10 @@ function idsOf<T extends { id: Id }>(rows: ReadonlyMap<Id, T>, field: keyof T, p
 }
 
 /** Marks what is the viewer's own in a view without names. For their browser only, never for exports. */
-export function withOwnNames(view: BoardView, me: Pick<Me, 'id' | 'unnamed'> | null): BoardView {
+export function withOwnNames<View extends { lines: LineView[]; topics: TopicView[] }>(
+  view: View,
+  me: { id: Id; unnamed?: Id[] } | null,
+): View {
   if (!me?.unnamed) return view
   const own = new Set(me.unnamed)
   const lines = view.lines.map((line) => (own.has(line.id) ? { ...line, authorId: me.id } : line))

@@ -1,6 +1,7 @@
 import { createElement } from 'react'
 import { expect, it } from 'vitest'
-import { BoardDialog, type DialogKind } from '#components/board/dialogs/dialog.tsx'
+import { BoardDialog } from '#components/board/dialogs/dialog.tsx'
+import type { DialogKind } from '#components/board/parts/dialog-context.ts'
 import { withTopics } from '#tests/unit/board/boards'
 import { drawn } from './drawn.ts'
 

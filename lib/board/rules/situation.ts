@@ -1,0 +1,57 @@
+import type { Current, Id, Instant, Outcome, Phase, Stage, TopicStatus } from '../model/state.ts'
+import type { Shown } from './caps.ts'
+
+/**
+ * The facts about a board that the rules need. The server takes them from the board, the browser from its view. Removed
+ * topics, lines and participants are not found.
+ */
+export type Situation = {
+  stage: Stage
+  phase: Phase
+  proposing: boolean
+  voting: boolean
+  votesHidden: boolean
+  stacking: boolean
+  selfVotes: boolean
+  locked: boolean
+  clock: { id: Id } | null
+  closedAt: Instant | null
+  /** How many topics remained when the board closed, by whether they are carried over or dropped. */
+  stayed: { carried: number; dropped: number }
+  current: Pick<Current, 'topicId' | 'timebox' | 'roundId'> | null
+  round: { open: boolean; outcome: Outcome | null; actsAt: Instant | null } | null
+  shown: Shown
+  moderator: boolean
+  me: Standing | null
+  lastAct: Id | null
+  /** `others`: another topic is merged into it. */
+  topic(id: Id):
+    | {
+        status: TopicStatus
+        mine: boolean
+        hidden: boolean
+        mergedInto: Id | null
+        others: boolean
+        dropped: boolean
+        introducerId: Id | null
+        secret: boolean
+      }
+    | undefined
+  line(id: Id): { mine: boolean; hidden: boolean } | undefined
+  person(id: Id): { mine: boolean; guest: boolean; moderates: boolean; handUp: boolean } | undefined
+  /** Whether a moderator has removed this participant. */
+  removed(id: Id): boolean
+  votesFor(topicId: Id): number
+}
+
+/** The facts about the sender that the rules need. */
+export type Standing = {
+  moderator: boolean
+  /** Only stands in for an absent moderator. */
+  deputy: boolean
+  guest: boolean
+  removed: boolean
+  votesLeft: number
+  topicsLeft: number
+  linesLeft: number
+}
