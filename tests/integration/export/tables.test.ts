@@ -21,14 +21,14 @@ const onlyInBackups = words(`
 
 /** Columns that an export leaves out, or holds in another form. */
 const otherColumns: Record<string, string> = {
-  Site: 'id stage logoType logoVersion guestsAllowed timeboxSeconds extensionSeconds updatedAt',
+  Site: 'id stage logoType logoVersion updatedAt',
   Person: 'id calendarGeneration',
   Picture: 'large small createdAt fromEditor',
   Venue: 'updatedAt',
   Event: 'monthKey summaryTree',
   Rsvp: `freedRoles assignedRoles hasJoinLink weekReminder dayReminder hourReminder keptAt repliedAt repliedTo repliedLeft
     rating comment`,
-  Board: `id version sealed guestsAllowed timeboxSeconds extensionSeconds locked clockId clockLengthMs clockEndsAt joinCode
+  Board: `id version sealed locked clockId clockLengthMs clockEndsAt joinCode
     codeNumber lot paperVoters speakerId deputyId deputyAt lastAt currentTopicId timeboxId timeboxNumber timeboxLengthMs
     timeboxEndsAt timeboxLeftMs clockStartedAt roundId`,
   Topic: 'boardId authorId anonymous hidden sealedInterest paperVotes paperReleased introducerId carriedOwn',
