@@ -2,6 +2,7 @@ import { rawTimeZones, timeZonesNames } from '@vvo/tzdb'
 import { Temporal } from 'temporal-polyfill'
 import { z } from 'zod'
 import { currentZoneName, formatDay, formatTime, zoneNameAt } from './date-format.ts'
+import { withOr } from './wording.ts'
 import { zonePlaces } from './zone-places.ts'
 
 /** A local date and time in a zone. `time` is null if only the date was recorded. */
@@ -160,8 +161,6 @@ function best(groups: typeof rawTimeZones): string[] {
   return sorted.slice(0, 3).map(({ mainCities, name }) => mainCities[0] ?? cityPart(name))
 }
 
-const list = new Intl.ListFormat('en', { type: 'disjunction' })
-
 /** Parses a time zone from its name or a city, and returns its current name. */
 export const timeZone: z.ZodType<string, string> = z
   .string('The time zone is missing.')
@@ -172,7 +171,7 @@ export const timeZone: z.ZodType<string, string> = z
     if ('zone' in read) return read.zone
     const message =
       read.cities.length > 0
-        ? `“${typed}” isn’t a city. Choose one, like ${list.format(read.cities)}.`
+        ? `“${typed}” isn’t a city. Choose one, like ${withOr(read.cities)}.`
         : 'We don’t know that time zone. Choose a large city near you.'
     context.addIssue({ code: 'custom', message })
     return z.NEVER

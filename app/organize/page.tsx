@@ -25,6 +25,7 @@ import { countWaitingSuggestions } from '#lib/resources/suggestions/queries'
 import { filterList } from '#lib/search/queries'
 import { searchQuery } from '#lib/search/schema'
 import { pageNumber } from '#lib/text'
+import { counted } from '#lib/wording'
 import { checkOff } from '../actions.ts'
 import { GettingStarted } from './getting-started.tsx'
 
@@ -110,5 +111,5 @@ export default async function DeskPage({ searchParams }: PageProps<'/organize'>)
 
 function count(events: number): string | null {
   if (events === 0) return null
-  return events === 1 ? '1 event' : `${events.toLocaleString('en-US')} events`
+  return counted(events, 'event')
 }

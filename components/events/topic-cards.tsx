@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import type { TopicLine } from '#components/events/topic-list.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { Pips } from '#components/ui/pips.tsx'
+import { counted } from '#lib/wording'
 
 export function TopicCards({ topics }: { topics: readonly TopicLine[] }): ReactNode {
   return (
@@ -13,11 +14,7 @@ export function TopicCards({ topics }: { topics: readonly TopicLine[] }): ReactN
               <span className="heading text-title" aria-hidden="true">
                 {topic.votes}
               </span>
-              <Pips
-                filled={topic.votes}
-                own={topic.mine ? 1 : 0}
-                label={`${topic.votes} ${topic.votes === 1 ? 'vote' : 'votes'}`}
-              />
+              <Pips filled={topic.votes} own={topic.mine ? 1 : 0} label={counted(topic.votes, 'vote')} />
             </p>
           )}
           <h3 dir="auto" className="text-lead wrap-anywhere">

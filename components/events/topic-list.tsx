@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { Pips } from '#components/ui/pips.tsx'
+import { counted } from '#lib/wording'
 
 export type TopicLine = { id: string; title: string; votes?: number; mine: boolean }
 
@@ -22,7 +23,7 @@ export function TopicList({ topics }: { topics: readonly TopicLine[] }): ReactNo
             <Pips
               filled={topic.votes}
               own={topic.mine ? 1 : 0}
-              label={`${topic.votes} ${topic.votes === 1 ? 'vote' : 'votes'}${topic.mine ? ', one is yours' : ''}`}
+              label={`${counted(topic.votes, 'vote')}${topic.mine ? ', one is yours' : ''}`}
             />
           ) : null}
         </li>

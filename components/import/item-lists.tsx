@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react'
+import { outcomes } from '#lib/import/model'
 import {
   itemCount,
   itemKinds,
   listedRows,
   outcomeLabels,
-  outcomes,
   placeOf,
   type Report,
   type ReportItem,

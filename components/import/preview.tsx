@@ -2,15 +2,8 @@ import type { ReactNode } from 'react'
 import { FoldedList } from '#components/import/item-lists.tsx'
 import { Select } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
-import {
-  type ColumnChoice,
-  columnKinds,
-  columnLabels,
-  listedRows,
-  outcomeLabels,
-  outcomes,
-  type Report,
-} from '#lib/import/view'
+import { outcomes } from '#lib/import/model'
+import { type ColumnChoice, columnKinds, columnLabels, listedRows, outcomeLabels, type Report } from '#lib/import/view'
 
 /** Which column is what. Renders nothing for a list without columns. */
 export function ColumnFields({

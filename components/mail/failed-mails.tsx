@@ -7,6 +7,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { zoneName } from '#lib/date-format'
 import type { FailedMail } from '#lib/mail/queries'
+import { counted } from '#lib/wording'
 import type { FormAction } from '../desk/form-state.ts'
 import { mailKindLabel } from '../desk/mail-kinds.ts'
 
@@ -22,7 +23,7 @@ export function FailedMails({
 }): ReactNode {
   return (
     <Table
-      caption={`${mails.length === 1 ? '1 email' : `${mails.length} emails`}, latest first, in ${zoneName(zone)}`}
+      caption={`${counted(mails.length, 'email')}, latest first, in ${zoneName(zone)}`}
       showCaption
       empty={<Empty>No emails have failed. We’ll list the ones we can’t deliver, with the reason.</Empty>}
       columns={[

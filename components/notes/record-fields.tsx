@@ -5,10 +5,9 @@ import { Checkbox } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import type { BoardRecord } from '#lib/notes/board-privacy'
 import { namesIn } from '#lib/notes/rules-names'
+import { withAnd } from '#lib/wording'
 import type { FormValues } from '../desk/form-state.ts'
 import { chathamHouseBox, notesHiddenBox } from '../site/board-boxes.ts'
-
-const list = new Intl.ListFormat('en')
 
 /** What stays public beside the notes: the board's own notes, and names. `typed` has the form's values. */
 export function RecordFields({
@@ -79,7 +78,7 @@ export function RecordFields({
         {names.length > 0 ? (
           <Notice silent tone="warning" title="These notes may name people who took part.">
             <p>
-              Look for <bdi>{list.format(names)}</bdi>.
+              Look for <bdi>{withAnd(names)}</bdi>.
             </p>
           </Notice>
         ) : null}

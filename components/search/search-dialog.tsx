@@ -5,6 +5,7 @@ import { factsOf } from '#components/search/search-results.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { paths } from '#lib/paths'
 import { longestQuery } from '#lib/search/rules'
+import { counted } from '#lib/wording'
 import { type Suggestion, useSuggestions } from './use-suggestions.ts'
 
 /**
@@ -83,7 +84,7 @@ export function SearchDialog({ onClose }: { onClose: () => void }): ReactNode {
       </div>
       <p role="status" className={count > 0 ? 'sr-only' : 'mt-3 text-fine text-muted empty:hidden'}>
         {similar ? 'No exact match. ' : null}
-        {found && (count === 0 ? 'Nothing found.' : count === 1 ? '1 suggestion.' : `${count} suggestions.`)}
+        {found && (count === 0 ? 'Nothing found.' : counted(count, 'suggestion.', 'suggestions.'))}
       </p>
     </dialog>
   )

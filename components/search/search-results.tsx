@@ -4,6 +4,7 @@ import { Badge } from '#components/ui/badge.tsx'
 import { formatDay, formatMonth } from '#lib/date-format'
 import { kinds } from '#lib/search/rules-kinds'
 import type { Excerpt, SearchResult } from '#lib/search/schema'
+import { withAnd } from '#lib/wording'
 
 const labels: Readonly<Record<string, string>> = {
   cancelled: 'Canceled',
@@ -55,12 +56,11 @@ export function factsOf({ kind, label, event, date, mentioned }: SearchResult): 
 }
 
 const startOf = (day: string) => new Date(`${day}T00:00:00Z`)
-const inWords = new Intl.ListFormat('en-US')
 
 function mentionsOf(days: readonly string[]): string {
   const months = [...new Set(days.map((day) => formatMonth(startOf(day), 'UTC')))]
   if (months.length === 0) return ''
-  return `Mentioned in ${inWords.format(months.length > 3 ? [...months.slice(0, 2), 'earlier'] : months)}`
+  return `Mentioned in ${withAnd(months.length > 3 ? [...months.slice(0, 2), 'earlier'] : months)}`
 }
 
 const capital = (word: string) => word.charAt(0).toUpperCase() + word.slice(1)

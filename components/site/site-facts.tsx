@@ -3,13 +3,12 @@ import { Card } from '#components/ui/card.tsx'
 import { Facts } from '#components/ui/facts.tsx'
 import { zoneName } from '#lib/date-format'
 import type { SiteView } from '#lib/site/view'
+import { withAnd } from '#lib/wording'
 
 function duration(seconds: number): string {
   if (seconds % 60 !== 0) return `${seconds} seconds`
   return seconds === 60 ? '1 minute' : `${seconds / 60} minutes`
 }
-
-const inWords = new Intl.ListFormat('en-US')
 
 /** The community at a glance: how often it meets, its time zone, code of conduct and topics. */
 export function SiteFacts({ site }: { site: SiteView }): ReactNode {
@@ -28,7 +27,7 @@ export function SiteFacts({ site }: { site: SiteView }): ReactNode {
             label: 'Time per topic',
             value:
               more.length > 0
-                ? `${duration(first)}, then extensions of ${inWords.format(more.map(duration))}`
+                ? `${duration(first)}, then extensions of ${withAnd(more.map(duration))}`
                 : duration(first),
           },
         ]}

@@ -1,5 +1,5 @@
 import type { Tx } from '../db/client.ts'
-import type { GuestTopics } from '../events/rsvp/commands-link-holder.ts'
+import type { GuestTopics } from '../events/rsvp/held-topics.ts'
 import { newId } from '../ids.ts'
 import { ok, type Result } from '../result.ts'
 import { proposeForMember } from './commands.ts'

@@ -1,4 +1,5 @@
 import { newClient } from '#lib/db/connection'
+import { counted } from '#lib/wording'
 import { Refusal } from './refusal.ts'
 import { checkEnvironment, connectDatabase, insistOnSite } from './serve/site.ts'
 import { runCommand } from './steps.ts'
@@ -28,5 +29,5 @@ await runCommand(async (stops) => {
     throw new Refusal(`PostgreSQL says: ${message}${hint}`)
   })
   for (const row of rows) console.log(JSON.stringify(row))
-  console.log(`${rows.length} ${rows.length === 1 ? 'row' : 'rows'}`)
+  console.log(counted(rows.length, 'row'))
 })

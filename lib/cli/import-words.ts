@@ -1,3 +1,4 @@
+import { outcomes } from '#lib/import/model'
 import type { ImportOptions } from '#lib/import/schema'
 import {
   addedInWords,
@@ -7,7 +8,6 @@ import {
   itemKinds,
   listedRows,
   outcomeLabels,
-  outcomes,
   peopleCount,
   placeOf,
   type Report,

@@ -1,5 +1,6 @@
 import { resolve } from 'node:path'
 import { restoreBackup } from '#lib/db/backup/restore'
+import { counted } from '#lib/wording'
 import { call, home } from './data-folder.ts'
 import { Refusal } from './refusal.ts'
 import { checkEnvironment, connectDatabase } from './serve/site.ts'
@@ -14,7 +15,7 @@ await runCommand(async (stops) => {
   const env = await connectDatabase(stops)
   const { madeAt, rows, migrated, tokens } = await stops.open(() => restoreBackup(env.directUrl, resolve(home, file)))
   step(`${rows} rows are restored, as of ${madeAt}`)
-  if (migrated.length > 0) step(`applied ${migrated.length} ${migrated.length === 1 ? 'migration' : 'migrations'}`)
+  if (migrated.length > 0) step(`applied ${counted(migrated.length, 'migration')}`)
   if (tokens.length > 0) {
     console.log('\nThese access tokens work now. If one was revoked after the backup, revoke it again in Organize:')
     for (const { name, owner } of tokens) console.log(`  - ${name} (${owner})`)

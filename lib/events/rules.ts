@@ -1,5 +1,6 @@
 import type { TokenScope } from '../auth/token.ts'
 import { fail, ok, type Result } from '../result.ts'
+import { counted } from '../wording.ts'
 
 /** The refusal for an event that does not exist or that the actor may not see. */
 export function noSuchEvent(): ReturnType<typeof fail> {
@@ -40,7 +41,7 @@ export function judgeInTime(event: { startsAt: Date; rsvpHours: number | null },
 /** Whether a guest can bring this many people along. */
 export function judgeParty(event: { plusOnes: number }, plusOnes: number): Result<null> {
   if (plusOnes <= event.plusOnes) return ok(null)
-  const most = event.plusOnes === 1 ? '1 person' : `${event.plusOnes} people`
+  const most = counted(event.plusOnes, 'person', 'people')
   const message = event.plusOnes === 0 ? 'You can’t bring anyone along to this event.' : `You can bring up to ${most}.`
   return fail('invalid', 'invalid', message, { fields: { plusOnes: [message] } })
 }

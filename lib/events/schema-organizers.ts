@@ -42,4 +42,3 @@ export const guestActionBody = z.discriminatedUnion('action', [
   z.object({ action: z.literal('seat'), personId: id }),
   z.object({ action: z.literal('remove'), personId: id, reason: removalReason }),
 ])
-export type GuestAction = z.output<typeof guestActionBody>

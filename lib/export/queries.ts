@@ -1,7 +1,7 @@
 import type { Actor } from '../auth/actor.ts'
 import type { Claim } from '../board/identity.ts'
 import { getBoard } from '../board/queries.ts'
-import { db } from '../db/client.ts'
+import { db, type Tx } from '../db/client.ts'
 import { env } from '../env.ts'
 import { getWalkIns } from '../events/check-in/queries.ts'
 import { getAllGuests } from '../events/guests/queries.ts'
@@ -10,11 +10,10 @@ import { toExcel } from '../excel.ts'
 import { paths } from '../paths.ts'
 import { getAllSubscribers } from '../people/subscriptions/queries.ts'
 import { fail, ok, organizersOnly, type Result } from '../result.ts'
-import { copyOf, toCsv, toMarkdown } from './rules-board.ts'
+import { boardCopyOf, toCsv, toMarkdown } from './rules-board.ts'
 import { type GuestList, guestColumns, guestRows, guestsCsv } from './rules-guests.ts'
 import { subscribersCsv } from './rules-subscribers.ts'
 import type { ExportFormat } from './schema.ts'
-import { readMeetingOf } from './store.ts'
 
 export type BoardFile = { name: string; type: string; text: string }
 
@@ -25,7 +24,7 @@ export async function getBoardFile(claim: Claim, boardId: string, format: Export
   const meeting = await readMeetingOf(db(), boardId)
   if (!meeting) return fail('not-found', 'no-such-board', 'We can’t find this board.')
   const { title, date, slug } = meeting
-  const copy = copyOf(board.value, { title, date, address: env().siteUrl + paths.event(slug) })
+  const copy = boardCopyOf(board.value, { title, date, address: env().siteUrl + paths.event(slug) })
   const name = `${slug}-board.${format}`
   switch (format) {
     case 'md':
@@ -66,4 +65,9 @@ async function getList(actor: Actor, eventId: string): Promise<Result<GuestList 
 export async function getSubscribersFile(actor: Actor): Promise<Result<string>> {
   const all = await getAllSubscribers(actor)
   return all.ok ? ok(subscribersCsv(all.value)) : all
+}
+
+/** The event of a board; null if there is none. */
+async function readMeetingOf(tx: Tx, boardId: string): Promise<{ title: string; date: string; slug: string } | null> {
+  return tx.event.findUnique({ where: { id: boardId }, select: { title: true, date: true, slug: true } })
 }

@@ -12,7 +12,7 @@ type Seen = Pick<BoardView, 'stage' | 'phase' | 'settings' | 'topics' | 'lines' 
 }
 
 /** The exported copy of a board. Hidden content is left out even for moderators, because files are passed on. */
-export function copyOf(seen: Seen, event: BoardCopy['event']): BoardCopy {
+export function boardCopyOf(seen: Seen, event: BoardCopy['event']): BoardCopy {
   const names = new Map(seen.people.map((person) => [person.id, veiled(person, person.hidden === true, false).name]))
   const nameOf = (id: string | undefined) => names.get(id ?? '') || null
   const lines = Map.groupBy(seen.lines, ({ topicId }) => topicId)

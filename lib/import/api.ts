@@ -1,7 +1,8 @@
 import { z } from 'zod'
 import { operation } from '../http/handler/operation.ts'
+import { outcomes } from './model.ts'
 import { importBody } from './schema.ts'
-import { itemKinds, outcomes, progressType, type Report, textKinds } from './view.ts'
+import { itemKinds, progressType, type Report, textKinds } from './view.ts'
 
 const count = z.int().min(0)
 const text = z.string()

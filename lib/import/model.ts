@@ -4,7 +4,6 @@ import type { CurveStage } from '../resources/tags/view.ts'
 import type { ResourceKind } from '../resources/view.ts'
 import type { EntryKind } from '../resources/view-entry.ts'
 import type { SiteTextKey } from '../site/view.ts'
-import type { Outcome } from './view.ts'
 
 // What readers make of files, and what the writer takes. It knows no format and no database.
 
@@ -123,7 +122,7 @@ export type Reading = {
   now: Date
   /** Null if no one knows whether 02-03-2024 is in March. */
   dayFirst: boolean | null
-  /** The zone for times without one. If it's only a guess, a reader that needs it asks. */
+  /** The zone for times without one. If it's only a guess, a format reader that needs it asks the organizer. */
   timeZone: string
   /** The path of the file that a link in this file leads to; null if it's not part of the import. */
   find: (target: string) => string | null
@@ -134,3 +133,7 @@ export type Reading = {
 
 /** Where an item stands: whether it's imported, and why not. */
 export type Verdict<T = Item> = { item: T; outcome: Outcome; note: string }
+
+/** What becomes of a row. Only `new` ones are imported. */
+export const outcomes = ['new', 'known', 'repeated', 'excluded', 'unusable'] as const
+export type Outcome = (typeof outcomes)[number]

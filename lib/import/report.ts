@@ -1,11 +1,13 @@
 import { patternWords } from '../events/series/rules.ts'
 import { entryKinds } from '../resources/view-entry.ts'
+import { counted } from '../wording.ts'
 import type { ExportRow } from './community/view.ts'
 import { dateInWords } from './dates.ts'
 import type { Item, ItemKind, Problem, Verdict } from './model.ts'
+import { outcomes } from './model.ts'
 import type { Entry } from './people/rules.ts'
 import type { Plan } from './plan.ts'
-import { itemKinds, listedRows, outcomes, type Report, type ReportItem } from './view.ts'
+import { itemKinds, listedRows, type Report, type ReportItem } from './view.ts'
 
 const mostProblems = 1000
 
@@ -98,6 +100,6 @@ function detailsOf(item: Item): (string | false | undefined)[] {
     case 'tag':
       return ['With its definition']
     case 'topic':
-      return [item.list, item.votes > 0 && `${item.votes} ${item.votes === 1 ? 'vote' : 'votes'}`]
+      return [item.list, item.votes > 0 && counted(item.votes, 'vote')]
   }
 }

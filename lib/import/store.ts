@@ -19,7 +19,7 @@ export async function readImported(tx: Tx, keys: readonly string[]): Promise<Set
 }
 
 /** Remembers that these keys were imported. Idempotent. */
-export async function addImported(tx: Tx, keys: readonly string[]): Promise<void> {
+export async function recordImported(tx: Tx, keys: readonly string[]): Promise<void> {
   await tx.$executeRaw`INSERT INTO "ImportedItem" ("key") SELECT unnest(${keys.map(hashOf)}::text[]) ON CONFLICT DO NOTHING`
 }
 

@@ -1,4 +1,5 @@
-import type { ItemKind, PlannedText, Problem, Question } from './model.ts'
+import { counted, withAnd } from '../wording.ts'
+import type { ItemKind, Outcome, PlannedText, Problem, Question } from './model.ts'
 
 export const mostRows = 50_000
 /** In base64, this still passes the proxies in lib/cli/deploy. */
@@ -79,10 +80,6 @@ export const columnLabels: Record<ColumnKind, string> = {
   status: 'Status',
 }
 
-/** What becomes of a row. Only `new` ones are imported. */
-export const outcomes = ['new', 'known', 'repeated', 'excluded', 'unusable'] as const
-export type Outcome = (typeof outcomes)[number]
-
 export const outcomeLabels: Record<Outcome, string> = {
   new: 'New',
   known: 'Already here',
@@ -139,19 +136,17 @@ export const progressType = 'application/x-ndjson'
 
 /** Such as "1 person" or "1,200 people". */
 export function peopleCount(count: number): string {
-  return count === 1 ? '1 person' : `${count.toLocaleString('en-US')} people`
+  return counted(count, 'person', 'people')
 }
 
 /** Such as "1 page" or "1,200 pages". */
 export function itemCount(count: number, kind: ItemKind): string {
-  return `${count.toLocaleString('en-US')} ${kindNames[kind][count === 1 ? 'one' : 'many']}`
+  return counted(count, kindNames[kind].one, kindNames[kind].many)
 }
 
 /** Such as "3 events, 1 page, and 12 resources"; empty if there is nothing. */
 export function addedInWords(added: Report['added']): string {
-  return new Intl.ListFormat('en-US').format(
-    itemKinds.filter((kind) => added[kind] > 0).map((kind) => itemCount(added[kind], kind)),
-  )
+  return withAnd(itemKinds.filter((kind) => added[kind] > 0).map((kind) => itemCount(added[kind], kind)))
 }
 
 /** Such as "notes.md, line 3". */

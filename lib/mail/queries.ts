@@ -1,4 +1,5 @@
 import { type Actor, isOrganizer } from '../auth/actor.ts'
+import { db } from '../db/client.ts'
 import { env } from '../env.ts'
 import { isId } from '../ids.ts'
 import { fail, ok, organizersOnly, type Result } from '../result.ts'
@@ -13,7 +14,6 @@ import {
   listLocalMail,
   type MailCount,
 } from './store.ts'
-import { countHeldMails, type HeldMails } from './store-held.ts'
 import { listSuppressed, type Suppressed } from './store-suppressed.ts'
 
 export type FailedMail = FailedRow & { mayGoAgain: boolean }
@@ -96,4 +96,17 @@ export async function getLocalMailPage(wanted: number): Promise<{ mails: LocalMa
   const pages = Math.max(1, Math.ceil((await countLocalMail()) / localPage))
   const page = Math.min(wanted, pages)
   return { mails: await listLocalMail({ skip: (page - 1) * localPage, take: localPage }), page, pages }
+}
+
+export type HeldMails = { count: number; reason: string }
+
+/**
+ * How many emails are waiting for another attempt, by reason, the most frequent first. A server's own words often have an id
+ * for each email, so one of them stands for all.
+ */
+async function countHeldMails(): Promise<HeldMails[]> {
+  return db().$queryRaw<HeldMails[]>`
+    SELECT count(*)::int AS count, min("lastError") AS reason FROM "OutgoingMail"
+     WHERE "lastError" IS NOT NULL AND "sentAt" IS NULL AND "failedAt" IS NULL AND "droppedAt" IS NULL
+     GROUP BY split_part("lastError", ' It said: ', 1) ORDER BY count(*) DESC, reason LIMIT 5`
 }

@@ -1,10 +1,9 @@
 import { sameBytes, sign } from '../auth/key.ts'
-import { openPools } from '../db/client.ts'
+import { db, openPools } from '../db/client.ts'
 import { env } from '../env.ts'
 import { readHealth } from '../jobs/health.ts'
 import { openStreams } from '../realtime/streams.ts'
 import { type Meters, meters } from './meters.ts'
-import { countEmails } from './store.ts'
 
 /** Whether an Authorization header has METRICS_TOKEN. Needs no database, so that monitoring works during an outage. */
 export function hasMetricsToken(header: string | null): boolean {
@@ -43,4 +42,13 @@ async function measureSite({ database, worker, jobs, oldestJob, emails }: Meters
   if (queue) for (const state of ['waiting', 'failed'] as const) jobs.set({ state }, queue[state])
   emails.reset()
   for (const [state, count] of Object.entries<number>(counts)) emails.set({ state }, count)
+}
+
+/** How many emails of the last 24 hours are in each state. States without emails count 0. */
+async function countEmails(): Promise<Record<string, number>> {
+  const [counts = {}] = await db().$queryRaw<Record<string, number>[]>`
+    SELECT count(*) FILTER (WHERE num_nonnulls("sentAt", "failedAt", "droppedAt") = 0)::int AS "waiting",
+           count("sentAt")::int AS "sent", count("failedAt")::int AS "failed", count("droppedAt")::int AS "dropped"
+      FROM "OutgoingMail" WHERE "createdAt" > now() - interval '24 hours'`
+  return counts
 }

@@ -17,7 +17,7 @@ import { mayEditNotes, mayPublishNotes } from './policy.ts'
 import { type DraftTopic, draftMarkdown, fullDraft, judgeStart } from './rules.ts'
 import type { NotesInput } from './schema.ts'
 import * as store from './store.ts'
-import { withdrawNotes } from './store-withdraw.ts'
+import { withdrawNotes } from './store.ts'
 import type { NotesExtras, NotesStatus } from './view.ts'
 
 const noNotes = () => fail('not-found', 'no-notes', 'This event has no notes yet.')

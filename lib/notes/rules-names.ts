@@ -1,5 +1,5 @@
 /** Scripts without spaces between words. */
-const unspaced = /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Hangul}\p{Script=Thai}]/u
+const unspacedScripts = /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Hangul}\p{Script=Thai}]/u
 const particles = new Set('da de del der di do dr el la le mr mrs ms of the van von'.split(' '))
 
 /**
@@ -13,7 +13,7 @@ export function namesIn(text: string, names: readonly string[]): string[] {
   const spellings = parts
     .filter((part) => part.length > 1 && /\p{L}/u.test(part) && !particles.has(part.toLowerCase()))
     .flatMap((part) => [part, part.toUpperCase(), part.charAt(0).toUpperCase() + part.slice(1).toLowerCase()])
-  return [...new Set(spellings)].filter((part) => (unspaced.test(part) ? plain.includes(part) : words.has(part)))
+  return [...new Set(spellings)].filter((part) => (unspacedScripts.test(part) ? plain.includes(part) : words.has(part)))
 }
 
 const wordsOf = (text: string): string[] => text.match(/[\p{L}\p{M}\p{N}]+/gu) ?? []

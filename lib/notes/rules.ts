@@ -2,6 +2,7 @@ import { formatShortDay } from '../date-format.ts'
 import { escapeAllMarkdown, escapeMarkdown } from '../markdown/escape.ts'
 import { costsTooMuch } from '../markdown/limits.ts'
 import { fail, ok, type Result } from '../result.ts'
+import { counted } from '../wording.ts'
 
 /** An entry under a topic. An action can have an owner and a due date (YYYY-MM-DD). */
 export type DraftLine = {
@@ -36,11 +37,9 @@ const groups = [
 
 const cut = '*There was more than fits here. The rest is on the board.*'
 
-const plural = (count: number, one: string) => `${count} ${one}${count === 1 ? '' : 's'}`
-
 function timeSpent(ms: number): string {
   const minutes = Math.round(ms / 60_000)
-  return minutes < 1 ? 'less than a minute' : plural(minutes, 'minute')
+  return minutes < 1 ? 'less than a minute' : counted(minutes, 'minute')
 }
 
 const address = /https?:\/\/[^\s<>\p{Cc}]+/giu
@@ -114,7 +113,7 @@ function assigned({ owner, due }: DraftLine, words: Words): string {
 const together = (topic: DraftTopic, words: Words) =>
   topic.merged?.length ? `Together with: ${topic.merged.map(words).join('; ')}` : ''
 
-const votesOf = ({ votes }: DraftTopic) => (votes === null ? [] : [plural(votes, 'vote')])
+const votesOf = ({ votes }: DraftTopic) => (votes === null ? [] : [counted(votes, 'vote')])
 
 function discussed(topic: DraftTopic, words: Words): string[] {
   const of = (kind: DraftLine['kind']) => topic.lines.filter((line) => line.kind === kind)

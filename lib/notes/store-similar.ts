@@ -1,7 +1,7 @@
 import type { Tx } from '../db/client.ts'
 import { Prisma } from '../db/generated/client.ts'
 import type { Talked } from '../search/rules.ts'
-import { howLike, isLike, lookUpByIndex } from '../search/store.ts'
+import { isLike, lookUpByIndex, similarityOf } from '../search/store.ts'
 
 /** The status of a board’s event; null if there is none. */
 export async function readStatus(tx: Tx, boardId: string): Promise<'draft' | 'published' | 'cancelled' | null> {
@@ -26,7 +26,7 @@ export async function findOnBoard(
     WHERE "boardId" = ${boardId}::uuid AND NOT hidden AND status NOT IN ('removed', 'merged') AND ${isLike(title, words)}
       AND ("carriedTopicId" IS NOT NULL OR NOT EXISTS (
         SELECT 1 FROM "Board" b WHERE b.id = "boardId" AND b."topicsHidden" AND b.stage = 'before'))
-    ORDER BY ${howLike(title, words)} DESC, position LIMIT ${limit}`
+    ORDER BY ${similarityOf(title, words)} DESC, position LIMIT ${limit}`
 }
 
 /** A topic from an earlier event with published notes. `date` is the day of the event (YYYY-MM-DD). */
@@ -55,7 +55,7 @@ export async function findTalkedAbout(tx: Tx, but: string, words: string, limit:
   await lookUpByIndex(tx)
   return tx.$queryRaw<TalkedHit[]>`
     SELECT title, date, slug FROM (
-      SELECT DISTINCT ON ("eventId") *, ${howLike(title, words)} AS likeness
+      SELECT DISTINCT ON ("eventId") *, ${similarityOf(title, words)} AS likeness
       FROM (${talked(isLike(title, words))}) found
       WHERE "eventId" <> ${but}::uuid
       ORDER BY "eventId", likeness DESC, title

@@ -9,6 +9,7 @@ import { enqueueMail, wasDropped } from '../mail/outbox.ts'
 import { paths } from '../paths.ts'
 import { notify } from '../realtime/port.ts'
 import { fail, ok, organizersOnly, type Result, signInFirst } from '../result.ts'
+import { counted } from '../wording.ts'
 import {
   endedRequest,
   isOpenRequest,
@@ -188,7 +189,7 @@ export async function signInLocally(role: 'organizer' | 'member', userAgent: str
 
 function wrongCode(left: number): ReturnType<typeof fail> {
   if (left <= 0) return endedRequest()
-  const message = `That’s not the right code. ${left === 1 ? '1 try' : `${left} tries`} left.`
+  const message = `That’s not the right code. ${counted(left, 'try', 'tries')} left.`
   return fail('invalid', 'wrong-code', message, { fields: { code: [message] } })
 }
 
@@ -220,4 +221,24 @@ async function beginSession(
   await store.markSignedIn(tx, person.id)
   const sessionId = await store.createSession(tx, person.id, userAgent, now)
   return ok({ sessionId, email: person.email, to: returnTo ?? paths.home() })
+}
+
+/** Ends one of the actor's sessions and closes its streams. Idempotent. */
+export async function endSession(actor: Actor, sessionId: string): Promise<Result<null>> {
+  if (actor.kind !== 'member') return signInFirst()
+  return transaction(async (tx) => {
+    await store.deleteSessions(tx, actor.id, sessionId)
+    await notify(tx, 'quorum_person', actor.id)
+    return ok(null)
+  })
+}
+
+/** Ends the actor's other sessions. */
+export async function endOtherSessions(actor: Actor): Promise<Result<null>> {
+  if (actor.kind !== 'member') return signInFirst()
+  return transaction(async (tx) => {
+    await store.deleteOtherSessions(tx, actor.id, actor.sessionId)
+    await notify(tx, 'quorum_person', actor.id)
+    return ok(null)
+  })
 }

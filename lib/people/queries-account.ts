@@ -31,7 +31,7 @@ export async function getWaitingAddress(actor: Actor): Promise<WaitingAddress | 
 }
 
 /** What the page of an email-change link shows. `oldEmail` is null on the link that the new address got. */
-export type AddressLinkView = {
+export type AddressChangeView = {
   side: AddressSide
   state: 'open' | 'waiting' | 'done' | 'ended' | 'taken'
   newEmail: string
@@ -39,7 +39,7 @@ export type AddressLinkView = {
 }
 
 /** Null for a bad link. */
-export async function getAddressLink(_actor: Actor, token: string): Promise<AddressLinkView | null> {
+export async function getAddressChange(_actor: Actor, token: string): Promise<AddressChangeView | null> {
   const link = await openAddressLink(db(), token)
   if (!link) return null
   const { change, side } = link

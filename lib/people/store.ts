@@ -178,8 +178,6 @@ export async function endSignInRequest(tx: Tx, id: string, now: Date): Promise<v
   await tx.signInRequest.update({ where: { id }, data: { endedAt: now } })
 }
 
-export type PersonRow = Pick<Person, 'id' | 'name' | 'email' | 'role' | 'createdAt' | 'nameHidden'>
-
 /** Removes a person, or reinstates them. Either way they are no organizer afterward. */
 export async function setRemoved(tx: Tx, personId: string, removedAt: Date | null): Promise<void> {
   await tx.person.update({ where: { id: personId }, data: { removedAt, role: 'member' } })

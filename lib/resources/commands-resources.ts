@@ -7,10 +7,10 @@ import { librarySlugOf, numberedSlug } from '../slugs.ts'
 import { notYours } from './commands-entries.ts'
 import { findResourceByUrl, mergeMentions, urlKeys } from './mentions/store.ts'
 import { mayEditLibrary } from './policy.ts'
-import { mergedFields } from './rules-merge.ts'
 import type { ResourceInput } from './schema.ts'
 import * as store from './store.ts'
 import { deleteSuggestionsAt } from './suggestions/store.ts'
+import type { DeskResource } from './view.ts'
 
 export const noSuchResource = () => fail('not-found', 'no-such-resource', 'We can’t find that in the library.')
 
@@ -110,4 +110,21 @@ export async function removeResource(actor: Actor, id: string): Promise<Result<n
       await recordAct(tx, actor, { act: 'resource-removed', subject: 'library', subjectId: id })
     return ok(null)
   })
+}
+
+const mostTags = 10
+
+/** The fields of `into` after a merge: its own, those of `from` where it has none, and the tags of both. */
+function mergedFields(from: DeskResource, into: DeskResource): Omit<DeskResource, 'id' | 'slug'> {
+  const own = new Set(into.tags.map((tag) => tag.toLowerCase()))
+  const more = from.tags.filter((tag) => !own.has(tag.toLowerCase()))
+  return {
+    title: into.title,
+    kind: into.kind,
+    url: into.url ?? from.url,
+    author: into.author ?? from.author,
+    year: into.year ?? from.year,
+    line: into.line || from.line,
+    tags: [...into.tags, ...more.slice(0, Math.max(0, mostTags - into.tags.length))],
+  }
 }

@@ -1,8 +1,26 @@
 import type { Actor } from '../auth/actor.ts'
-import { db } from '../db/client.ts'
-import { findInLibrary, type LibraryHit } from './store-similar.ts'
+import { db, type Tx } from '../db/client.ts'
+import { Prisma } from '../db/generated/client.ts'
+import { isLike, similarityOf } from '../search/store.ts'
 
 /** Resources and published entries with a similar title. */
 export async function getSimilarInLibrary(_actor: Actor, words: string, limit: number): Promise<LibraryHit[]> {
   return findInLibrary(db(), words, limit)
+}
+
+/** A search result. `entry` is the slug of an entry; `url` is the URL of a resource, if it has one. */
+export type LibraryHit = { title: string; entry: string | null; url: string | null; kind: string }
+
+const title = Prisma.raw('title')
+
+/** Resources and published entries with a similar title, the most similar first. */
+async function findInLibrary(tx: Tx, words: string, limit: number): Promise<LibraryHit[]> {
+  return tx.$queryRaw<LibraryHit[]>`
+    SELECT title, entry, url, kind FROM (
+      SELECT title, slug AS entry, NULL AS url, kind FROM "Entry" WHERE status = 'published'
+      UNION ALL
+      SELECT title, NULL AS entry, url, kind FROM "Resource"
+    ) library
+    WHERE ${isLike(title, words)}
+    ORDER BY ${similarityOf(title, words)} DESC, title, entry, url LIMIT ${limit}`
 }

@@ -8,7 +8,7 @@ import { resolveLinks } from './mentions/queries.ts'
 import { mayEditLibrary, mayReadEntry } from './policy.ts'
 import * as store from './store.ts'
 import * as entries from './store-entries.ts'
-import { readNeighbours } from './store-neighbors.ts'
+import { readNeighbors } from './store-entries.ts'
 import type { SavedResource } from './view.ts'
 import type { DeskEntry, EntryItem, EntryView } from './view-entry.ts'
 
@@ -25,7 +25,7 @@ export async function getEntry(actor: Actor, slug: string): Promise<EntryView | 
   const { markdown: _markdown, revision: _revision, updatedAt, ...entry } = found
   const [tree, neighbours] = await Promise.all([
     resolveLinks(actor, entry.tree),
-    entry.status === 'published' ? readNeighbours(db(), entry) : { newer: null, older: null },
+    entry.status === 'published' ? readNeighbors(db(), entry) : { newer: null, older: null },
   ])
   return { ...entry, ...neighbours, tree, mayEdit: mayEditLibrary(actor), updatedAt: updatedAt.toISOString() }
 }

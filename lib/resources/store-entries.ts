@@ -3,7 +3,7 @@ import type { Tx } from '../db/client.ts'
 import type { Prisma } from '../db/generated/client.ts'
 import { json } from '../db/json.ts'
 import type { Rendered } from '../markdown/render.ts'
-import { type DeskEntry, type EntryItem, type EntrySource, isEntryKind, wordsIn } from './view-entry.ts'
+import { type DeskEntry, type EntryItem, type EntrySource, type EntryView, isEntryKind, wordsIn } from './view-entry.ts'
 
 const itemColumns = {
   id: true,
@@ -116,4 +116,25 @@ export async function updateEntry(tx: Tx, id: string, revision: number, change: 
     },
   })
   return saved.count === 1
+}
+
+/** The published entries before and after one, in the order of the library. */
+export async function readNeighbors(
+  tx: Tx,
+  { day, slug }: { day: string; slug: string },
+): Promise<Pick<EntryView, 'newer' | 'older'>> {
+  const select = { slug: true, title: true } as const
+  const [newer, older] = await Promise.all([
+    tx.entry.findFirst({
+      where: { status: 'published', day: { gte: day }, NOT: { day, slug: { gte: slug } } },
+      orderBy: [{ day: 'asc' }, { slug: 'desc' }],
+      select,
+    }),
+    tx.entry.findFirst({
+      where: { status: 'published', day: { lte: day }, NOT: { day, slug: { lte: slug } } },
+      orderBy: [{ day: 'desc' }, { slug: 'asc' }],
+      select,
+    }),
+  ])
+  return { newer, older }
 }

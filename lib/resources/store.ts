@@ -2,7 +2,7 @@ import type { Tx } from '../db/client.ts'
 import { Prisma } from '../db/generated/client.ts'
 import { newId } from '../ids.ts'
 import { paths } from '../paths.ts'
-import { howLike, isLike, lookUpByIndex } from '../search/store.ts'
+import { isLike, lookUpByIndex, similarityOf } from '../search/store.ts'
 import { type DeskResource, kindOf, type SavedResource } from './view.ts'
 
 const columns = { slug: true, title: true, url: true, kind: true, author: true, year: true, line: true } as const
@@ -82,7 +82,7 @@ export async function listLookalikes(tx: Tx, id: string, words: string, limit: n
   const rows = await tx.$queryRaw<DeskResource[]>`
     SELECT "id", "slug", "title", "url", "kind", "author", "year", "line", "tags" FROM "Resource" r
     WHERE r."id" <> ${id}::uuid AND (${isSame} OR ${isLike(title, words)})
-    ORDER BY (${isSame}) IS TRUE DESC, ${howLike(title, words)} DESC, r."id" LIMIT ${limit}`
+    ORDER BY (${isSame}) IS TRUE DESC, ${similarityOf(title, words)} DESC, r."id" LIMIT ${limit}`
   return rows.map((row) => ({ ...row, kind: kindOf(row.kind) }))
 }
 

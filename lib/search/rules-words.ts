@@ -58,10 +58,10 @@ export function oneOf(words: readonly string[], end = ''): string {
 }
 
 /** A character of Thai, Lao, Burmese, Khmer, Japanese, Chinese or Korean, as in the SQL function `search_words`. */
-export const unspaced =
+export const unspacedScripts =
   '[\\u0e00-\\u0eff\\u1000-\\u109f\\u1780-\\u17ff\\u3005\\u3041-\\u3096\\u30a1-\\u30fa\\u30fc-\\u30ff\\u3400-\\u9fff\\uac00-\\ud7af\\u{20000}-\\u{3134f}]'
 
-const unspacedRun = new RegExp(`${unspaced}+`, 'gu')
+const unspacedRun = new RegExp(`${unspacedScripts}+`, 'gu')
 
 /** Splits a text into its runs without spaces, and the rest. */
 export function splitUnspaced(text: string): { runs: string[]; rest: string } {

@@ -1,6 +1,6 @@
 import { paths } from '../paths.ts'
 import type { ItemKind } from './rules-kinds.ts'
-import { fold, unspaced } from './rules-words.ts'
+import { fold, unspacedScripts } from './rules-words.ts'
 import type { Excerpt, SearchResult } from './schema.ts'
 
 /** A row of the index, with the event that a topic or notes belong to. */
@@ -103,7 +103,7 @@ export function matcher(stems: readonly string[], needles: readonly string[] = [
     starts.some((start) => (start.length > 2 ? folded.startsWith(start) : folded === start))
   const literal = needles.map((needle) => needle.replace(/[.+]/g, '\\$&')).join('|') || '(?!)'
   // Each character of a script without spaces stands alone, so that a match can begin at any of them.
-  const pieces = new RegExp(`(${literal})|${unspaced}|(?:(?!${unspaced})[\\p{L}\\p{M}\\p{N}])+`, 'giu')
+  const pieces = new RegExp(`(${literal})|${unspacedScripts}|(?:(?!${unspacedScripts})[\\p{L}\\p{M}\\p{N}])+`, 'giu')
   return (text) =>
     [...text.matchAll(pieces)]
       .filter(([piece, needle]) => needle !== undefined || isMatch(fold(piece)))

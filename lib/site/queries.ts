@@ -1,8 +1,8 @@
 import type { Actor } from '../auth/actor.ts'
-import { db, type Tx } from '../db/client.ts'
+import { db } from '../db/client.ts'
 import { mustRender } from '../markdown/render.ts'
 import * as store from './store.ts'
-import { type BoardDefaults, defaultBoard, type SiteTexts, type SiteView, siteTextKind, unnamedSite } from './view.ts'
+import { type SiteTexts, type SiteView, siteTextKind, unnamedSite } from './view.ts'
 import { defaultConduct } from './view-conduct.ts'
 
 export type { SiteView } from './view.ts'
@@ -21,9 +21,4 @@ export async function getSiteTexts(_actor: Actor): Promise<SiteTexts> {
 /** The logo; null if there is none. */
 export async function getLogo(_actor: Actor): Promise<Awaited<ReturnType<typeof store.readLogo>>> {
   return store.readLogo(db())
-}
-
-/** The settings of a new board, read in the transaction that creates it. */
-export async function readBoardDefaults(tx: Tx): Promise<BoardDefaults> {
-  return (await store.readSite(tx))?.board ?? defaultBoard
 }

@@ -77,11 +77,11 @@ export const sharedByRooms = /^lib\/board\/(?:identity|server-time)\.ts$/
 
 /** Files and folders of lib/ that belong to the kernel. */
 export const kernel =
-  /^lib\/(?:env-rules\.mjs|programs\/\w+\.(?:mjs|d\.mts)|(?:result|ids|dates|date-format|zone-places|paths|env|html|log|text|excel|slugs|(?:db|http|images|auth|jobs|metrics|realtime|markdown|calendar)\/.+)\.ts)$/
+  /^lib\/(?:env-rules\.mjs|programs\/\w+\.(?:mjs|d\.mts)|(?:result|ids|dates|date-format|zone-places|paths|env|html|wording|log|text|excel|slugs|(?:db|http|images|auth|jobs|metrics|realtime|markdown|calendar)\/.+)\.ts)$/
 
 /** The part of the kernel that also runs in browsers: no clock, no IO. */
 export const browserKernel =
-  /^lib\/(?:result|ids|dates|date-format|zone-places|paths|html|text|slugs|auth\/actor|markdown\/(?:as-typed|comments|escape|excerpt|footnotes|limits|links|mail-html|plain|render|wiki)|http\/(?:handler\/operation|themes))\.ts$/
+  /^lib\/(?:result|ids|dates|date-format|zone-places|paths|html|wording|text|slugs|auth\/actor|markdown\/(?:as-typed|comments|escape|excerpt|footnotes|limits|links|mail-html|plain|render|wiki)|http\/(?:handler\/operation|themes))\.ts$/
 
 /**
  * Files of domains that all domains may use: the mail outbox, and the search SQL for pg_trgm. Sending and mail queries are

@@ -1,7 +1,7 @@
 import sharp from 'sharp'
 import { db, transaction } from '#lib/db/client'
 import { createSeries } from '#lib/events/series/commands'
-import { writeFiles } from '#lib/export/community/files'
+import { writeFiles } from '#lib/export/community/commands'
 import { newId } from '#lib/ids'
 import { mustRenderArticle } from '#lib/markdown/article'
 import { mustRender } from '#lib/markdown/render'

@@ -16,14 +16,13 @@ import { keptBackups, retention } from '#lib/privacy/rules-retention'
 import { cookies } from '#lib/privacy/view'
 import { getLinkedSiteTexts } from '#lib/resources/mentions/queries'
 import { currentSite } from '#lib/site/current'
+import { withOr } from '#lib/wording'
 
 export const metadata: Metadata = {
   title: 'Privacy',
   description: 'What we keep about you, how long and why, and who runs this site.',
   alternates: { canonical: paths.privacy() },
 }
-
-const oneOf = new Intl.ListFormat('en-US', { type: 'disjunction' })
 
 export default async function PrivacyPage(): Promise<ReactNode> {
   const actor = await currentActor()
@@ -114,8 +113,8 @@ export default async function PrivacyPage(): Promise<ReactNode> {
         <Section title="Signing in with another account">
           <Prose>
             <p>
-              If you sign in with {oneOf.format(providers)}, that service learns that you use this site, and tells us
-              your name and email address. We keep nothing more than when you sign in by email.
+              If you sign in with {withOr(providers)}, that service learns that you use this site, and tells us your
+              name and email address. We keep nothing more than when you sign in by email.
             </p>
           </Prose>
         </Section>

@@ -13,6 +13,7 @@ import { auditWish } from '#lib/events/audit/schema'
 import { auditSubjects } from '#lib/events/audit/view'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/current'
+import { counted } from '#lib/wording'
 
 export const metadata: Metadata = { title: 'Organize: audit log', robots: { index: false } }
 
@@ -37,7 +38,7 @@ export default async function AuditPage({ searchParams }: PageProps<'/organize/a
         rows={rows}
         of={of}
         zone={zone}
-        caption={`${total === 1 ? '1 entry' : `${total} entries`}, latest first, in ${zoneName(zone)}`}
+        caption={`${counted(total, 'entry', 'entries')}, latest first, in ${zoneName(zone)}`}
       />
       <Pager page={log.value.page} pages={pages} href={(to) => paths.organizeAudit({ of, page: to })} />
     </Page>

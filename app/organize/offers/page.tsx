@@ -14,6 +14,7 @@ import { getMatches, getOffers } from '#lib/people/offers/queries'
 import { offerWish } from '#lib/people/offers/schema'
 import { offerStateNames } from '#lib/people/offers/view'
 import { currentSite } from '#lib/site/current'
+import { counted } from '#lib/wording'
 import { match, move } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: offers', robots: { index: false } }
@@ -49,8 +50,8 @@ export default async function OffersPage({ searchParams }: PageProps<'/organize/
       ) : null}
       {unconfirmed > 0 ? (
         <p className="mt-8 text-fine text-muted">
-          {unconfirmed === 1 ? '1 more person hasn’t' : `${unconfirmed} more people haven’t`} confirmed their email
-          address yet. Unconfirmed offers expire after 7 days.
+          {counted(unconfirmed, 'more person hasn’t', 'more people haven’t')} confirmed their email address yet.
+          Unconfirmed offers expire after 7 days.
         </p>
       ) : null}
     </Page>

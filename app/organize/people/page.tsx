@@ -12,6 +12,7 @@ import { getPeople } from '#lib/people/queries'
 import { peopleWish } from '#lib/people/schema-organizers'
 import type { PeoplePage as Found, PeopleWish } from '#lib/people/view-organizers'
 import { currentSite } from '#lib/site/current'
+import { counted } from '#lib/wording'
 
 export const metadata: Metadata = { title: 'Organize: people', robots: { index: false } }
 
@@ -42,10 +43,10 @@ export default async function PeoplePage({ searchParams }: PageProps<'/organize/
 }
 
 function caption({ found, similar, counts }: Found, { search, show }: PeopleWish): string {
-  if (similar) return `${found === 1 ? '1 person' : `${found} people`} with a name like “${search}”`
-  if (search) return `${found === 1 ? '1 person' : `${found} people`} with “${search}”`
+  if (similar) return `${counted(found, 'person', 'people')} with a name like “${search}”`
+  if (search) return `${counted(found, 'person', 'people')} with “${search}”`
   if (show === 'removed') return `${found} blocked`
   const members = counts.everybody - counts.organizers
-  const organizers = counts.organizers === 1 ? '1 organizer' : `${counts.organizers} organizers`
-  return show === 'organizers' ? organizers : `${organizers}, ${members === 1 ? '1 member' : `${members} members`}`
+  const organizers = counted(counts.organizers, 'organizer')
+  return show === 'organizers' ? organizers : `${organizers}, ${counted(members, 'member')}`
 }

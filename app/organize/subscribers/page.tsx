@@ -12,6 +12,7 @@ import { paths } from '#lib/paths'
 import { getAsked, getSubscribers } from '#lib/people/subscriptions/queries'
 import { subscribersWish } from '#lib/people/subscriptions/schema'
 import { currentSite } from '#lib/site/current'
+import { counted } from '#lib/wording'
 import { remove } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: subscribers', robots: { index: false } }
@@ -75,8 +76,8 @@ export default async function SubscribersPage({
       />
       {unconfirmed > 0 ? (
         <p className="mt-4 text-fine text-muted">
-          {unconfirmed === 1 ? '1 more person hasn’t' : `${unconfirmed} more people haven’t`} confirmed yet. Requests
-          expire after 7 days.
+          {counted(unconfirmed, 'more person hasn’t', 'more people haven’t')} confirmed yet. Requests expire after 7
+          days.
         </p>
       ) : null}
       <Pager page={page} pages={pages} href={(to) => paths.organizeSubscribers({ q, show, page: to })} />

@@ -16,8 +16,8 @@ import { hourMinutes } from '#components/ui/hour-ring.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { LineKind } from '#lib/board/model/state'
 import { paths } from '#lib/paths'
+import { counted } from '#lib/wording'
 import { sameItems } from '../live/index.ts'
-import { counted } from '../live/words.ts'
 
 /** The closed board: rating, outcomes, the next date, and topics to carry over. `children` offer the notes by email. */
 export function ClosedSummary({ event, children }: { event: BoardEvent; children?: ReactNode }): ReactNode {

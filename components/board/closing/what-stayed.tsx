@@ -6,8 +6,8 @@ import { ActButton } from '#components/board/parts/act-button.tsx'
 import { Said } from '#components/board/parts/said.tsx'
 import { stays } from '#lib/board/rules/end'
 import type { TopicView } from '#lib/board/view/view'
+import { counted } from '#lib/wording'
 import { sameItems } from '../live/index.ts'
-import { counted } from '../live/words.ts'
 
 /** For moderators, on the closed board: open topics are carried over to the next event unless dropped here. */
 export function WhatStayed(): ReactNode {

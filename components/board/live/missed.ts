@@ -1,7 +1,8 @@
 import type { Id } from '#lib/board/model/state'
 import type { ActView } from '#lib/board/view/acts'
 import type { BoardView, Me, TopicView } from '#lib/board/view/view'
-import { apart, counted } from './words.ts'
+import { counted } from '#lib/wording'
+import { apart } from './words.ts'
 
 /** Shorter absences are not reported. */
 const worthMs = 20_000

@@ -1,8 +1,9 @@
 import { OVERRULE_MS } from '#lib/board/rules/roman'
 import type { BoardView, Me } from '#lib/board/view/view'
+import { counted } from '#lib/wording'
 import { votesWereReset } from './missed.ts'
 import { inSeconds, outcomeText } from './round-words.ts'
-import { apart, counted, lengthText, thumbs } from './words.ts'
+import { apart, lengthText, thumbs } from './words.ts'
 
 const phases = {
   collecting: 'We’re collecting topics.',

@@ -1,5 +1,5 @@
 import { averageOf, FEWEST_RATINGS, type Ratings } from '#lib/board/view/ratings'
-import { counted } from './words.ts'
+import { counted } from '#lib/wording'
 
 /** "Rated 4.1 out of 5 by 7 people". Below the minimum number of ratings there is no average. */
 export function ratingText(ratings: Ratings): string {

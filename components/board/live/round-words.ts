@@ -1,6 +1,7 @@
 import { type Outcome, rungSeconds } from '#lib/board/model/state'
 import type { BoardView, RoundView } from '#lib/board/view/view'
-import { counted, lengthText } from './words.ts'
+import { counted } from '#lib/wording'
+import { lengthText } from './words.ts'
 
 /** How many more thumbs a quorum needs: more than half of those present. */
 export function answersMissing({ thumbs, headCount }: Pick<RoundView, 'thumbs' | 'headCount'>): number {

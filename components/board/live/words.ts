@@ -2,11 +2,7 @@ import type { LineKind, Phase, ThumbValue } from '#lib/board/model/state'
 import { trimmed } from '#lib/board/view/links'
 import type { LineView } from '#lib/board/view/view'
 import { formatShortDay } from '#lib/date-format'
-
-/** "1 vote", "3 votes". */
-export function counted(count: number, one: string, many = `${one}s`): string {
-  return `${count} ${count === 1 ? one : many}`
-}
+import { counted } from '#lib/wording'
 
 /** Wraps user text in Unicode isolates, so that its direction does not affect the text around it. */
 export function apart(text: string): string {

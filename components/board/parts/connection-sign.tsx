@@ -2,8 +2,8 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
+import { counted } from '#lib/wording'
 import type { LinkState } from '../live/connection.ts'
-import { counted } from '../live/words.ts'
 
 const names: Record<LinkState, string> = {
   connecting: 'Connecting',

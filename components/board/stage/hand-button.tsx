@@ -6,7 +6,7 @@ import { ActButton } from '#components/board/parts/act-button.tsx'
 import { NoteButton } from '#components/board/stage/notes.tsx'
 import { ThumbBar } from '#components/board/stage/thumb-bar.tsx'
 import type { Id } from '#lib/board/model/state'
-import { counted } from '../live/words.ts'
+import { counted } from '#lib/wording'
 
 /**
  * Raises or lowers your hand, and tells you when it's your turn. On a phone it stays at the bottom of the screen, with the

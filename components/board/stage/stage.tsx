@@ -22,7 +22,8 @@ import { Button } from '#components/ui/button.tsx'
 import { EmptyCup } from '#components/ui/empty.tsx'
 import type { Current, Timebox } from '#lib/board/model/state'
 import type { TopicView } from '#lib/board/view/view'
-import { byHand, clockText, counted, lengthText, sentence } from '../live/words.ts'
+import { counted } from '#lib/wording'
+import { byHand, clockText, lengthText, sentence } from '../live/words.ts'
 import { useSecondsLeft } from './use-countdown.ts'
 
 /** The current topic, or the next one. */

@@ -15,8 +15,9 @@ import { TopicVoters, TopicVotes } from '#components/board/topics/votes.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { type Id, type Phase, votingHasEnded } from '#lib/board/model/state'
 import type { TopicView } from '#lib/board/view/view'
+import { counted } from '#lib/wording'
 import type { BoardState } from '../live/store.ts'
-import { apart, clockText, counted, gistOf, sentence } from '../live/words.ts'
+import { apart, clockText, gistOf, sentence } from '../live/words.ts'
 
 /** The author, if this viewer may know: "by Ana (guest)", "by you", "anonymous", or an empty string. */
 export function authorOf({ index, me }: BoardState, topicId: Id): string {

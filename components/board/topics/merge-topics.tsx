@@ -6,8 +6,9 @@ import { Said } from '#components/board/parts/said.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { Field } from '#components/ui/field.tsx'
 import type { Id } from '#lib/board/model/state'
+import { counted } from '#lib/wording'
 import { sameItems } from '../live/index.ts'
-import { apart, counted } from '../live/words.ts'
+import { apart } from '../live/words.ts'
 
 /** Longer lists get a search field. */
 const mostAtOnce = 7

@@ -6,8 +6,9 @@ import { ActButton } from '#components/board/parts/act-button.tsx'
 import { DetailsText } from '#components/board/parts/details-text.tsx'
 import type { Id } from '#lib/board/model/state'
 import type { Me, TopicView } from '#lib/board/view/view'
+import { counted } from '#lib/wording'
 import type { BoardState } from '../live/store.ts'
-import { apart, counted } from '../live/words.ts'
+import { apart } from '../live/words.ts'
 
 /** The topics merged into one, and what became of the viewer's votes for them. */
 export function TopicMerged({

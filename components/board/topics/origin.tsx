@@ -8,7 +8,8 @@ import type { Origin } from '#lib/board/view/carry'
 import type { TopicView } from '#lib/board/view/view'
 import { formatShortDay } from '#lib/date-format'
 import { paths } from '#lib/paths'
-import { apart, counted } from '../live/words.ts'
+import { counted } from '#lib/wording'
+import { apart } from '../live/words.ts'
 
 /** The origin of a carried topic, on its card. For a hidden topic, its earlier title is left out. */
 export function TopicOrigin({

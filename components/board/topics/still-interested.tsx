@@ -4,7 +4,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { CarryQuestions } from '#lib/board/queries-carry'
 import { paths } from '#lib/paths'
-import { counted } from '../live/words.ts'
+import { counted } from '#lib/wording'
 
 /**
  * On the RSVP page: the guest's open topics of earlier events, to bring back or drop. Works without JavaScript. `ids` are

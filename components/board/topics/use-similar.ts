@@ -5,7 +5,7 @@ import { useBoardLive } from '#components/board/live/context.tsx'
 import type { SimilarTopics } from '#lib/notes/schema-similar'
 import { paths } from '#lib/paths'
 import { wordsToFind } from '#lib/search/rules'
-import { counted } from '../live/words.ts'
+import { counted } from '#lib/wording'
 
 /** Delay between the last keystroke and the lookup. */
 const pauseMs = 350

@@ -5,8 +5,9 @@ import { useBoard } from '#components/board/live/context.tsx'
 import { ownVotes } from '#components/board/voting/vote-button.tsx'
 import { Pips } from '#components/ui/pips.tsx'
 import type { Id } from '#lib/board/model/state'
+import { counted } from '#lib/wording'
 import { sameItems } from '../live/index.ts'
-import { apart, counted } from '../live/words.ts'
+import { apart } from '../live/words.ts'
 
 /** With more votes than this, only their number fits beside a title. */
 const mostPips = 12

@@ -3,8 +3,8 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import type { Id } from '#lib/board/model/state'
+import { counted } from '#lib/wording'
 import type { BoardState } from '../live/store.ts'
-import { counted } from '../live/words.ts'
 
 /** Your votes per topic, in the order of the board. Null while you can still change them. */
 export function receiptOf({

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { Button } from '#components/ui/button.tsx'
-import { counted } from '../live/words.ts'
+import { counted } from '#lib/wording'
 
 /** What resetting votes does, and the button for it. */
 export function FreshBallots({ close }: { close: () => void }): ReactNode {

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { DoneButton } from '#components/board/voting/voting-progress.tsx'
 import { Pips } from '#components/ui/pips.tsx'
-import { counted } from '../live/words.ts'
+import { counted } from '#lib/wording'
 
 /** Your remaining votes, always in sight while voting is open: beside the topics, or at the bottom of a phone. */
 export function VotesLeft(): ReactNode {

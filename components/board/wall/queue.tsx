@@ -4,9 +4,10 @@ import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { Pips } from '#components/ui/pips.tsx'
 import { isSecret } from '#lib/board/model/state'
+import { counted } from '#lib/wording'
 import { sameItems } from '../live/index.ts'
 import { waitingIn } from '../live/waiting.ts'
-import { byHand, counted } from '../live/words.ts'
+import { byHand } from '../live/words.ts'
 import { type MeetingEnd, useFinishLine, useUntil } from '../stage/use-finish-line.ts'
 
 /** How many topics fit beside the cup, large enough to be read from the last row, and how many without it. */

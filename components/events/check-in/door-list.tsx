@@ -9,6 +9,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { type DoorGuest, doorAction, doorNote, findAtDoor, hereWords } from '#lib/events/check-in/view'
 import { nameOf } from '#lib/events/guests/view'
 import { paths } from '#lib/paths'
+import { counted } from '#lib/wording'
 import { useDoor } from './use-door.ts'
 import { type DoorTime, WalkInForm } from './walk-in-form.tsx'
 
@@ -120,5 +121,5 @@ function DoorButton({
 }
 
 function unsaved(waiting: number): string {
-  return waiting === 1 ? '1 check-in isn’t saved yet.' : `${waiting} check-ins aren’t saved yet.`
+  return counted(waiting, 'check-in isn’t saved yet.', 'check-ins aren’t saved yet.')
 }

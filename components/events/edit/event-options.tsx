@@ -8,6 +8,7 @@ import { FormFold } from '#components/ui/form-fold.tsx'
 import { eventRoles, wantedFields } from '#lib/events/roles/rules'
 import { questionSlots } from '#lib/events/rules-questions'
 import type { PictureView } from '#lib/site/pictures/view'
+import { counted } from '#lib/wording'
 import type { FormValues } from '../../desk/form-state.ts'
 import type { Fields } from './form-fields.ts'
 
@@ -157,5 +158,5 @@ function deadlineWords(hours: string): string {
   if (hours === 'end') return 'When the event ends'
   if (hours === '0') return 'When it starts'
   const [count, unit] = +hours % 24 === 0 ? [+hours / 24, 'day'] : [+hours, 'hour']
-  return `${count} ${unit}${count === 1 ? '' : 's'} before`
+  return `${counted(count, unit)} before`
 }

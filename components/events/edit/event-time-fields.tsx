@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react'
 import { type FieldProps, TextInput } from '#components/ui/field.tsx'
 import { SuggestInput, type Suggestion } from '#components/ui/suggest-input.tsx'
-import { endHint } from './event-end.ts'
+import { formatShortDay } from '#lib/date-format'
 
 /**
  * Date, times and time zone. Changing the zone keeps the local times. A past event needs no time.
@@ -71,4 +71,12 @@ export function EventTimeFields({
       </div>
     </div>
   )
+}
+
+/** The hint next to the end time: the event ends on the next day if the end is before the start. */
+export function endHint({ date, startTime, endTime }: { date: string; startTime: string; endTime: string }): string {
+  if (!startTime || !endTime || endTime >= startTime) return 'If it’s before the start, it’s the next day.'
+  const start = new Date(`${date}T12:00:00Z`)
+  if (Number.isNaN(start.getTime())) return 'The next day.'
+  return `The next day, ${formatShortDay(new Date(start.getTime() + 86_400_000), 'UTC')}.`
 }

@@ -1,5 +1,6 @@
 import type { RsvpState } from '#lib/events/guests/rules'
 import { people } from '#lib/events/seats/view'
+import { withAnd } from '#lib/wording'
 
 /** The people who get an email if the event is moved or canceled. */
 export type Expected = { going: number; waiting: number; toApprove: number }
@@ -26,5 +27,5 @@ export function expectedWords({ going, waiting, toApprove }: Expected): string |
     ([, count]) => count > 0,
   )
   const words = groups.map(([what, count], at) => `${at === 0 ? people(count) : count} ${what}`)
-  return new Intl.ListFormat('en-US').format(words) || null
+  return withAnd(words) || null
 }

@@ -1,16 +1,17 @@
 import { createElement, type ReactNode } from 'react'
+import { counted } from '#lib/wording'
 
 /** How many names are shown before the rest is folded away. */
 const mostShown = 5
 
-const list = new Intl.ListFormat('en-US', { type: 'conjunction' })
+const list = new Intl.ListFormat('en-US')
 
 /** The guests who chose to show their names, and how many others are going: "Ana, Bo, and 12 others are going." */
 export function GuestNames({ names, going }: { names: readonly string[]; going: number }): ReactNode {
   const shown = names.slice(0, mostShown)
   // A guest may have canceled between the two queries. People whom guests bring along are among the others.
   const others = Math.max(going, names.length) - shown.length
-  const rest = others === 0 ? [] : [others === 1 ? '1 other' : `${others} others`]
+  const rest = others === 0 ? [] : [counted(others, 'other')]
   const sentence = (
     <>
       {inLine([...shown, ...rest])} {shown.length + others === 1 ? 'is' : 'are'} going.

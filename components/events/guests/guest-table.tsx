@@ -11,6 +11,7 @@ import { type DeskGuest, type GuestsPage, type GuestsWish, nameOf, stateNames } 
 import { people } from '#lib/events/seats/view'
 import { modeNames } from '#lib/events/view'
 import { paths } from '#lib/paths'
+import { counted } from '#lib/wording'
 import type { FormAction } from '../../desk/form-state.ts'
 
 /** A page of an event's guests. */
@@ -135,7 +136,7 @@ function Status({
 }
 
 function caption({ found, similar }: GuestsPage, { search, show }: GuestsWish): string {
-  const rsvps = found === 1 ? '1 RSVP' : `${found.toLocaleString('en-US')} RSVPs`
+  const rsvps = counted(found, 'RSVP')
   if (search) return `${rsvps} with ${similar ? 'a name like ' : ''}“${search}”`
   if (show === 'waitlisted') return `${rsvps} on the waitlist, next first`
   if (show === 'came' || show === 'absent') return show === 'came' ? `${rsvps} checked in` : `${rsvps} not checked in`

@@ -1,9 +1,10 @@
 import { formatDay } from '#lib/date-format'
 import type { AnnouncementState } from '#lib/events/announcements/queries'
+import { counted } from '#lib/wording'
 
 /** "1 subscriber", "1,204 new subscribers". */
 export function subscribersWords(count: number, which?: 'new'): string {
-  return [count.toLocaleString('en-US'), which, count === 1 ? 'subscriber' : 'subscribers'].filter(Boolean).join(' ')
+  return counted(count, which ? `${which} subscriber` : 'subscriber')
 }
 
 /** Where an event's invitation stands. */

@@ -6,6 +6,7 @@ import { TimeText } from '#components/ui/time-text.tsx'
 import { formatTime, formatUpcomingDay, shortZoneName } from '#lib/date-format'
 import type { ReminderView } from '#lib/events/reminders/queries'
 import { paths } from '#lib/paths'
+import { counted } from '#lib/wording'
 import type { FormAction } from '../../desk/form-state.ts'
 
 const words = {
@@ -66,7 +67,7 @@ export function ReminderSwitches({
 }
 
 function standing({ at, over, sent, on, offForSite }: ReminderView, timeZone: string): ReactNode {
-  if (sent > 0) return `Sent to ${sent} ${sent === 1 ? 'guest' : 'guests'}.`
+  if (sent > 0) return `Sent to ${counted(sent, 'guest')}.`
   if (!on || offForSite) return 'Off.'
   if (!at) return 'Goes out with the notes.'
   if (over) return `Was due ${formatUpcomingDay(at, timeZone)}. No one got it.`

@@ -6,8 +6,7 @@ import { seatsTaken } from '#lib/events/seats/view'
 import type { ToDo } from '#lib/events/to-do'
 import type { EventView } from '#lib/events/view'
 import { paths } from '#lib/paths'
-
-const counted = (count: number, noun: string) => `${count.toLocaleString('en-US')} ${noun}${count === 1 ? '' : 's'}`
+import { counted } from '#lib/wording'
 
 const links: Record<ToDo['kind'], (count: number, eventId: string) => [words: string, href: string]> = {
   approve: (count, id) => [`Approve ${counted(count, 'RSVP')}`, paths.organizeGuests(id)],

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import { Select } from '#components/ui/field.tsx'
 import { freeOf } from '#lib/events/seats/view'
 import type { EventView } from '#lib/events/view'
+import { counted } from '#lib/wording'
 
 /** Asks a guest whom they bring along, if the event allows that. */
 export function PartyField({
@@ -33,5 +34,4 @@ export function PartyField({
   )
 }
 
-export const partyWords = (count: number) =>
-  count === 0 ? 'Just me' : `Me and ${count} ${count === 1 ? 'guest' : 'guests'}`
+export const partyWords = (count: number) => (count === 0 ? 'Just me' : `Me and ${counted(count, 'guest')}`)

@@ -3,6 +3,7 @@ import { ActionForm } from '#components/desk/action-form.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { SeriesDate } from '#lib/events/series/view'
+import { counted } from '#lib/wording'
 import type { FormAction } from '../../desk/form-state.ts'
 
 /** Publishes the drafts of a series at once. Nothing if there are none. */
@@ -18,7 +19,7 @@ export function SeriesDrafts({
   const drafts = dates.filter(({ event }) => event?.status === 'draft').length
   if (drafts === 0) return null
   return (
-    <Notice title={drafts === 1 ? '1 event is a draft.' : `${drafts} events are drafts.`} className="mb-8">
+    <Notice title={counted(drafts, 'event is a draft.', 'events are drafts.')} className="mb-8">
       <ActionForm action={publish} fields={{ id: seriesId }} className="grid justify-items-start gap-3">
         <p>Only organizers see drafts.</p>
         <SubmitButton variant="secondary">{drafts === 1 ? 'Publish it' : `Publish all ${drafts}`}</SubmitButton>

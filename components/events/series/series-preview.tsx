@@ -4,6 +4,7 @@ import { TimeText } from '#components/ui/time-text.tsx'
 import { formatDay, formatEventTime } from '#lib/date-format'
 import { settingWords } from '#lib/events/series/rules-settings'
 import { planMark, type SeriesPlan } from '#lib/events/series/view'
+import { withAnd } from '#lib/wording'
 
 /** What saving a series will do: its next dates, and what changes for events that are there already. */
 export function SeriesPreview({
@@ -51,7 +52,7 @@ export function SeriesPreview({
             {newStarts.map(({ startsAt, forGuests }) => (
               <li key={forGuests}>
                 <strong className="font-semibold">
-                  {list.format(startsAt.map((at) => formatDay(new Date(at), timeZone)))}:
+                  {withAnd(startsAt.map((at) => formatDay(new Date(at), timeZone)))}:
                 </strong>{' '}
                 {forGuests}
               </li>
@@ -64,17 +65,15 @@ export function SeriesPreview({
   )
 }
 
-const list = new Intl.ListFormat('en-US', { type: 'conjunction' })
-
-const counted = (count: number, one: string, more: string) => (count === 1 ? one : `${count} ${more}`)
+const spelledOut = (count: number, one: string, more: string) => (count === 1 ? one : `${count} ${more}`)
 
 /** What happens to events that are there already, a sentence for each effect. */
 function effects({ changed, removed, kept, emails }: SeriesPlan): string[] {
   return [
     changed > 0 &&
-      `${counted(changed, 'One event changes', 'events change')}. ${emails > 0 ? `We’ll send ${counted(emails, 'one email', 'emails')} about it.` : 'No one gets an email.'}`,
-    removed > 0 && `${counted(removed, 'One event without RSVPs goes', 'events without RSVPs go')} away.`,
+      `${spelledOut(changed, 'One event changes', 'events change')}. ${emails > 0 ? `We’ll send ${spelledOut(emails, 'one email', 'emails')} about it.` : 'No one gets an email.'}`,
+    removed > 0 && `${spelledOut(removed, 'One event without RSVPs goes', 'events without RSVPs go')} away.`,
     kept > 0 &&
-      `${counted(kept, 'One event keeps its date and time', 'events keep their dates and times')}, because people are already involved. Cancel ${kept === 1 ? 'it if it' : 'them if they'} shouldn’t happen, or use End series.`,
+      `${spelledOut(kept, 'One event keeps its date and time', 'events keep their dates and times')}, because people are already involved. Cancel ${kept === 1 ? 'it if it' : 'them if they'} shouldn’t happen, or use End series.`,
   ].filter((sentence) => sentence !== false)
 }

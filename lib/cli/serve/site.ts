@@ -5,6 +5,7 @@ import { isFree } from '#lib/db/embedded/port'
 import { migrate } from '#lib/db/migrate/migrate'
 import { insistOnDatabase, nameDatabase } from '#lib/db/migrate/preconditions'
 import { type Env, type EnvDefaults, modeOf, readEnv, setEnv } from '#lib/env'
+import { counted } from '#lib/wording'
 import { backupFolder, call, dataFolder, identityOf } from '../data-folder.ts'
 import { Refusal } from '../refusal.ts'
 import { step } from '../steps.ts'
@@ -75,7 +76,7 @@ export async function connectDatabase(stops: Stops): Promise<Env> {
 export async function openDatabase(stops: Stops): Promise<Env> {
   const env = await connectDatabase(stops)
   const applied = await stops.open(() => migrate(env.directUrl, ([next = '']) => backUp(env, next)))
-  if (applied.length > 0) step(`applied ${applied.length} ${applied.length === 1 ? 'migration' : 'migrations'}`)
+  if (applied.length > 0) step(`applied ${counted(applied.length, 'migration')}`)
   await stops.open(
     () => import('#lib/db/client'),
     (client) => client.disconnect(),

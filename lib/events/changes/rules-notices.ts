@@ -1,6 +1,7 @@
 import { formatEventTime, type HourCycle } from '../../date-format.ts'
 import type { EventBefore } from '../../mail/kinds.ts'
 import { isolate } from '../../mail/layout.ts'
+import { withAnd } from '../../wording.ts'
 import { attended, joinDetailsOf, joinLink } from '../rules.ts'
 import type { EventMode } from '../schema.ts'
 import { modeLabel } from '../view.ts'
@@ -130,8 +131,6 @@ function newsOf(before: EventBefore, now: Now, knowsLink: boolean, hourCycle: Ho
   return news
 }
 
-const inOneSentence = new Intl.ListFormat('en-US', { type: 'conjunction' })
-
 /** A headline and a sentence for each change. Null if later edits have undone them. */
 export function changeWords(
   before: EventBefore,
@@ -141,6 +140,6 @@ export function changeWords(
 ): { headline: string; details: string[] } | null {
   const news = newsOf(before, now, knowsLink, hourCycle)
   if (news.length === 0) return null
-  const names = inOneSentence.format(news.map(({ name }) => name))
+  const names = withAnd(news.map(({ name }) => name))
   return { headline: `The ${names} changed.`, details: news.map(({ detail }) => detail) }
 }

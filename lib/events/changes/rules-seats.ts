@@ -1,6 +1,6 @@
 import { attended } from '../rules.ts'
 import { admitInTurn, type Pool, poolOf, reconcile, type SeatPlan, waitlistCloses } from '../seats/rules.ts'
-import type { Guest, Situation, Version } from './rules.ts'
+import type { Guest, Situation, Version } from './rules-situation.ts'
 
 /** What a change does to seats. The lists hold the ids of RSVPs. */
 export type SeatChanges = {

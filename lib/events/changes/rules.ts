@@ -1,44 +1,17 @@
-import type { Event, Rsvp } from '../../db/generated/client.ts'
+import type { Event } from '../../db/generated/client.ts'
 import type { EventBefore } from '../../mail/kinds.ts'
 import type { PlainMail } from '../../mail/outbox.ts'
 import type { WebhookKind } from '../../site/webhooks/view.ts'
 import { newDate, type Reminder, reminders } from '../reminders/rules.ts'
-import type { EventRole } from '../roles/rules.ts'
 import { sequenceAfter } from '../rules.ts'
 import type { EventRow } from '../store.ts'
 import { beforeEdit, changesOf, type EventChange, newsFor, type Told } from './rules-notices.ts'
 import { modeAfter, type SeatChanges, seatChangesOf } from './rules-seats.ts'
+import type { Guest, RoleHolder, Situation, Version } from './rules-situation.ts'
 import type { Choices } from './schema.ts'
 
 /** A change to one event: new fields, a new status, or both. */
 export type Change = { event: Event; row?: EventRow; status?: Event['status']; cancelReason?: string }
-
-/** An event before or after a change. */
-export type Version = Omit<Event, 'summaryTree' | 'links'>
-
-/** An RSVP that is not canceled. */
-export type Guest = Rsvp & { person: { email: string } }
-
-/** One role of a person at the event. */
-export type Helper = { email: string; role: EventRole }
-
-/** Everything besides the event that its consequences depend on. */
-export type Situation = {
-  now: Date
-  /** In the order of the waitlist. */
-  guests: readonly Guest[]
-  walkIns: number
-  /** Without the organizer who makes the change. */
-  helpers: readonly Helper[]
-  /** Messages that have a time, and that no one has been sent yet. */
-  messages: readonly { id: string; subject: string; sendAt: Date | null }[]
-  /** Whether the notes are published, so that guests get them after the end. */
-  hasNotes: boolean
-  /** Those of the old and the new place that have directions, a door code or a photo. */
-  knownPlaces: readonly string[]
-  /** What at least one webhook asks for. */
-  webhookKinds: readonly string[]
-}
 
 /** An email about a change. `sequence` is the new SEQUENCE of the guest's calendar entry. */
 export type Notice = {
@@ -91,7 +64,7 @@ export function asKnown(event: Version): Told {
   return known ? { ...event, ...known, startsAt: new Date(known.startsAt), endsAt: new Date(known.endsAt) } : event
 }
 
-/** What people hear of a change. */
+/** The kind of change that emails and webhooks report. */
 type Headline = 'published' | 'changed' | 'cancelled' | 'restored'
 
 function headlineOf(before: Version, after: Version, now: Date): Headline | null {
@@ -165,7 +138,7 @@ function noticesOf(telling: Telling, { guests, helpers }: Situation): Notice[] {
   return [...toGuests, ...toHelpers]
 }
 
-function publishedMail(eventId: string, { email: to, role }: Helper): PlainMail {
+function publishedMail(eventId: string, { email: to, role }: RoleHolder): PlainMail {
   return role === 'moderator'
     ? { kind: 'moderator-chosen', to, payload: { eventId, published: true } }
     : { kind: 'event-role-assigned', to, payload: { eventId, role } }

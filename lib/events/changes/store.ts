@@ -6,10 +6,11 @@ import { moderatorAddresses } from '../moderators/store-roles.ts'
 import { listToTell } from '../roles/store.ts'
 import { questionsOf, reviseQuestions } from '../rules-questions.ts'
 import { listExpected } from '../seats/store-rsvps.ts'
-import type { Change, Helper, Situation, Version } from './rules.ts'
+import type { Change } from './rules.ts'
+import type { RoleHolder, Situation, Version } from './rules-situation.ts'
 
 /** Everyone with a role at an event, also moderators who have not signed in yet. */
-export async function listHelpers(tx: Tx, eventId: string): Promise<Helper[]> {
+export async function listHelpers(tx: Tx, eventId: string): Promise<RoleHolder[]> {
   const moderators = (await moderatorAddresses(tx, eventId)).map((email) => ({ email, role: 'moderator' as const }))
   return [...moderators, ...(await listToTell(tx, eventId))]
 }

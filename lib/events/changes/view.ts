@@ -1,5 +1,6 @@
 import type { HourCycle } from '../../date-format.ts'
 import { isolate } from '../../mail/layout.ts'
+import { counted, withAnd } from '../../wording.ts'
 import { people } from '../seats/view.ts'
 import { asKnown, type Consequences, type Notice } from './rules.ts'
 import { beforeEdit, changeWords } from './rules-notices.ts'
@@ -16,8 +17,6 @@ export type Confirmation = {
   place: { from: string; to: string } | null
 }
 
-const list = new Intl.ListFormat('en-US', { type: 'conjunction' })
-
 const groupWords: Record<Notice['group'], string> = {
   going: 'going',
   waiting: 'on the waitlist',
@@ -27,14 +26,14 @@ const groupWords: Record<Notice['group'], string> = {
 
 /** Each person counts once, in the first group that they are in. */
 function readersOf(notices: readonly Notice[]): string | null {
-  const counted = new Set<string>()
+  const seen = new Set<string>()
   const groups = Object.entries(groupWords).flatMap(([group, words]) => {
-    const earlier = counted.size
-    for (const notice of notices) if (notice.group === group) counted.add(notice.mail.to)
-    const count = counted.size - earlier
+    const earlier = seen.size
+    for (const notice of notices) if (notice.group === group) seen.add(notice.mail.to)
+    const count = seen.size - earlier
     return count === 0 ? [] : [`${earlier === 0 ? people(count) : count} ${words}`]
   })
-  return groups.length > 0 ? list.format(groups) : null
+  return groups.length > 0 ? withAnd(groups) : null
 }
 
 function seatEffects(plans: readonly Consequences[]): string[] {
@@ -42,7 +41,7 @@ function seatEffects(plans: readonly Consequences[]): string[] {
     const count = plans
       .map(({ seats }) => seats[what])
       .reduce<number>((sum, some) => sum + (Array.isArray(some) ? some.length : some), 0)
-    return count === 0 ? [] : [`${count.toLocaleString('en-US')} ${count === 1 ? one : several}`]
+    return count === 0 ? [] : [counted(count, one, several)]
   }
   return [
     ...say(

@@ -1,8 +1,8 @@
 import type { Actor } from '../../auth/actor.ts'
+import { db } from '../../db/client.ts'
 import { getSite } from '../../site/queries.ts'
 import { mayEditEvents } from '../policy.ts'
-import { type NewStart, startsForGuests } from './rules-zones.ts'
-import { countZones } from './store-zones.ts'
+import { type NewStart, startsForGuests, type ZoneCount } from './rules-zones.ts'
 
 /** What the new starts of several events mean in their guests' time zones. */
 export async function listNewStarts(
@@ -15,4 +15,18 @@ export async function listNewStarts(
     events.map((event) => ({ ...event, zones: zones.get(event.id) ?? [] })),
     hourCycle,
   )
+}
+
+/**
+ * The time zones of the guests of these events, with and without a seat, by event. A zone in someone's settings comes before
+ * their browser's.
+ */
+async function countZones(eventIds: readonly string[]): Promise<ReadonlyMap<string, ZoneCount[]>> {
+  const rows = await db().$queryRaw<(ZoneCount & { id: string })[]>`
+    SELECT r."eventId" AS "id", coalesce(p."timeZone", r."timeZone") AS "timeZone", count(*)::int AS "guests"
+      FROM "Rsvp" r JOIN "Person" p ON p."id" = r."personId"
+     WHERE r."eventId" = ANY (${[...eventIds]}::uuid[]) AND r."status" <> 'cancelled'
+       AND coalesce(p."timeZone", r."timeZone") IS NOT NULL
+     GROUP BY 1, 2`
+  return Map.groupBy(rows, ({ id }) => id)
 }

@@ -1,5 +1,6 @@
 import { cityOf, currentZoneName, formatTime, formatTimeInput, type HourCycle } from '../../date-format.ts'
 import { dayOf } from '../../dates.ts'
+import { counted } from '../../wording.ts'
 
 /** How many guests of an event are in a time zone. */
 export type ZoneCount = { timeZone: string; guests: number }
@@ -10,8 +11,6 @@ const most = 5
 const isNight = (time: string) => time >= '22:00' || time < '07:00'
 
 const guestsOf = (zones: readonly ZoneCount[]) => zones.reduce((sum, { guests }) => sum + guests, 0)
-const guestWords = (count: number) => `${count.toLocaleString('en-US')} ${count === 1 ? 'guest' : 'guests'}`
-
 /** One entry for each zone, most guests first. Browsers name some zones by a former name. */
 function merged(zones: readonly ZoneCount[]): ZoneCount[] {
   const counts = new Map<string, number>()
@@ -42,13 +41,13 @@ export function startForGuests(
   const named = known.slice(0, most).map(({ timeZone, guests }, index) => {
     const day = dayOf(startsAt, timeZone)
     const other = day === eventDay ? '' : day > eventDay ? 'the next day ' : 'the day before '
-    const who = index === 0 ? guestWords(guests) : guests.toLocaleString('en-US')
+    const who = index === 0 ? counted(guests, 'guest') : guests.toLocaleString('en-US')
     return `${other}${formatTime(startsAt, timeZone, hourCycle)} in ${cityOf(timeZone)} for ${who}`
   })
   const rest = guestsOf(known.slice(most))
   const more = rest === 0 ? [] : [`and other time zones for ${rest.toLocaleString('en-US')}`]
   const sentence = `${[...named, ...more].join(', ')}.`
-  const night = atNight === 0 ? [] : [`That’s at night for ${guestWords(atNight)}.`]
+  const night = atNight === 0 ? [] : [`That’s at night for ${counted(atNight, 'guest')}.`]
   return [sentence.charAt(0).toUpperCase() + sentence.slice(1), ...night]
 }
 

@@ -1,3 +1,4 @@
+import { withAnd } from '../../wording.ts'
 import { type EventRole, eventRoles } from './rules.ts'
 
 /** The name of a role, with its plural. */
@@ -16,17 +17,15 @@ export const roleWords: Readonly<Record<EventRole, { button: string; act: string
   speaker: { button: 'Speak', act: 'speak', doing: 'speaking', about: 'Opens with a short talk or a question.' },
 }
 
-const list = new Intl.ListFormat('en-US', { type: 'conjunction' })
-
 /** "taking notes and speaking". */
 export function doingWords(roles: readonly EventRole[]): string {
-  return list.format(roles.map((role) => roleWords[role].doing))
+  return withAnd(roles.map((role) => roleWords[role].doing))
 }
 
 /** "1 host and 2 speakers"; empty if no one is needed. */
 export function neededWords(open: Readonly<Record<EventRole, number>>): string {
   const needed = eventRoles.filter((role) => open[role] > 0)
-  return list.format(
+  return withAnd(
     needed.map((role) => `${open[role]} ${roleNames[role][open[role] === 1 ? 'one' : 'many'].toLowerCase()}`),
   )
 }

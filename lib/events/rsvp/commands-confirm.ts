@@ -15,7 +15,7 @@ import { lockSeats } from '../store.ts'
 import { openRsvpLink } from './commands.ts'
 import { admitGuests, type Guest, type OwnWish } from './commands-admit.ts'
 import { batchByEvent } from './commands-batch.ts'
-import { type Answers, nothing, type RsvpDone, speakFor, type Visit } from './commands-link-holder.ts'
+import { type Answers, noSession, type RsvpDone, speakFor, type Visit } from './commands-link-holder.ts'
 import { confirmRequests, findRequests, hasRole } from './store.ts'
 
 type Confirmed = Answers & OwnWish & { subscribe?: boolean | undefined }
@@ -98,7 +98,7 @@ async function confirmAll(tx: Tx, eventId: string, presses: readonly Press[]): P
   return ok(
     people.map(({ person }) => {
       const session = sessions.find(({ personId }) => personId === person.id)
-      return session ? { session: { id: session.id, email: person.email } } : nothing
+      return session ? { session: { id: session.id, email: person.email } } : noSession
     }),
   )
 }

@@ -1,7 +1,9 @@
 import { type CalendarReply, readReply } from '../../calendar/reply.ts'
-import { clockTimestamp, transaction } from '../../db/client.ts'
+import { clockTimestamp, db, transaction } from '../../db/client.ts'
 import { limitConcurrency } from '../../db/concurrency.ts'
+import type { Prisma } from '../../db/generated/client.ts'
 import type { InboundBody } from '../../http/inbound.ts'
+import { isId } from '../../ids.ts'
 import { log } from '../../log.ts'
 import { notePosted, takeBounce } from '../../mail/inbound/commands.ts'
 import { unwrap } from '../../mail/inbound/rules-providers.ts'
@@ -10,7 +12,6 @@ import { enqueueMail } from '../../mail/outbox.ts'
 import { fail, ok, type Result } from '../../result.ts'
 import { rsvpToken } from '../calendar/queries.ts'
 import { cancelByLink, undoCancelByLink } from './commands.ts'
-import { findReplied, readSequence, saveReply } from './store-replies.ts'
 
 /** What we did with an email that came in. */
 export type Received = 'canceled' | 'restored' | 'noted' | 'bounced' | 'ignored'
@@ -76,4 +77,27 @@ async function askToCancel(event: { id: string; endsAt: Date }, to: string): Pro
     if ((await clockTimestamp(tx)) >= event.endsAt) return
     await enqueueMail(tx, { kind: 'rsvp-link', to, payload: { eventId: event.id, declined: true }, limit: 'request' })
   })
+}
+
+/** The RSVP that a calendar reply is about, by the event’s UID and the guest’s address, also without its +tag. */
+async function findReplied(uid: string, email: string) {
+  const id = uid.split('@')[0] ?? ''
+  const event = { OR: [{ uid }, ...(isId(id) ? [{ id, uid: null }] : [])] }
+  const find = (address: Prisma.StringFilter) =>
+    db().rsvp.findFirst({ where: { event, person: { email: address } }, include: { event: true, person: true } })
+  const [name, domain] = email.replace(/[\\%_]/g, '\\$&').split('@')
+  return (await find({ equals: email })) ?? find({ startsWith: `${name}+`, endsWith: `@${domain}` })
+}
+
+/** Saves the reply that was handled last, and the SEQUENCE of the RSVP before and after it. */
+async function saveReply(
+  id: string,
+  reply: { repliedAt: Date; repliedTo: number; repliedLeft: number },
+): Promise<void> {
+  await db().rsvp.updateMany({ where: { id }, data: reply })
+}
+
+/** The SEQUENCE of the last calendar message to a guest. */
+async function readSequence(id: string): Promise<number> {
+  return (await db().rsvp.findUnique({ where: { id }, select: { sequence: true } }))?.sequence ?? 0
 }

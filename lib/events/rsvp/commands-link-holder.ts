@@ -6,30 +6,17 @@ import { fail, ok, type Result } from '../../result.ts'
 import { setNamed } from '../guests/store-names.ts'
 import { speaksFor } from '../rules.ts'
 import { findRsvp, lockSeats } from '../store.ts'
-import { holdTopic } from './held-topics.ts'
+import { type GuestTopics, holdTopic } from './held-topics.ts'
 
 // What Confirm and later actions on an RSVP link share: a visitor with the link speaks for its person.
 
 /** What an action did. Confirm can create a session, which signs the visitor in. */
 export type RsvpDone = { session: { id: string; email: string } | null }
 
-type TopicRef = { boardId: string; topicId: string }
-type Proposal = { boardId: string; personId: string; name: string; nameHidden: boolean; going: boolean }
-
-/** What a guest can do on the board from their RSVP. The route passes it in, because the board depends on events. */
-export type GuestTopics = {
-  propose(tx: Tx, topic: Proposal & { title: string; commandId: string }): Promise<Result<unknown>>
-  bring(
-    tx: Tx,
-    topic: { eventId: string; person: Person; from: TopicRef; going: boolean; id: string },
-  ): Promise<Result<unknown>>
-  letGo(tx: Tx, topic: { eventId: string; personId: string; from: TopicRef }): Promise<Result<unknown>>
-}
-
 /** The browser that opened a link, and the board's part. */
 export type Visit = { userAgent: string; topics: GuestTopics }
 
-export const nothing: RsvpDone = { session: null }
+export const noSession: RsvpDone = { session: null }
 
 export const notApproved = () => fail('forbidden', 'not-approved', 'You need an approved RSVP to add topics.')
 

@@ -11,7 +11,7 @@ import type { RsvpAction } from '../schema.ts'
 import { cancelByLink, openRsvpLink, undoCancelByLink } from './commands.ts'
 import { acceptOffer, answerQuestions, changeParty, keepByLink, saveChoices, switchByLink } from './commands-choices.ts'
 import { confirmRsvp } from './commands-confirm.ts'
-import { type Answers, notApproved, nothing, type RsvpDone, speakFor, type Visit } from './commands-link-holder.ts'
+import { type Answers, noSession, notApproved, type RsvpDone, speakFor, type Visit } from './commands-link-holder.ts'
 import { hasRole } from './store.ts'
 
 /** Runs the action that a person chose on the page of their RSVP link. Idempotent. */
@@ -30,10 +30,10 @@ async function actNow(
   if (act.action === 'save')
     return changeRsvp(actor, token, { named: act.named }, visit, (tx) => saveChoices(tx, token, act))
   if (act.action === 'bring' || act.action === 'let-go') return answerForTopic(actor, token, act, visit)
-  return nothingBut(await changeSeat(token, act))
+  return withoutSession(await changeSeat(token, act))
 }
 
-const nothingBut = (done: Result<null>): Result<RsvpDone> => (done.ok ? ok(nothing) : done)
+const withoutSession = (done: Result<null>): Result<RsvpDone> => (done.ok ? ok(noSession) : done)
 
 function changeSeat(
   token: string,
@@ -70,7 +70,7 @@ async function changeRsvp(
     const role = await hasRole(tx, person)
     const call = { eventId, commandId: answers.id ?? newId(), role, signsIn: false, topics }
     const said = await speakFor(tx, actor, person, answers, call)
-    return said.ok ? nothingBut(await also(tx)) : said
+    return said.ok ? withoutSession(await also(tx)) : said
   })
 }
 
@@ -100,6 +100,6 @@ async function answerForTopic(
       act.action === 'bring'
         ? await topics.bring(tx, { eventId, person, from, going: rsvp.status === 'going', id: act.id ?? newId() })
         : await topics.letGo(tx, { eventId, personId: person.id, from })
-    return done.ok ? ok(nothing) : done
+    return done.ok ? ok(noSession) : done
   })
 }

@@ -1,12 +1,24 @@
 import { type Tx, transaction } from '../../db/client.ts'
-import type { Rsvp } from '../../db/generated/client.ts'
+import type { Person, Rsvp } from '../../db/generated/client.ts'
 import { newId } from '../../ids.ts'
 import { enqueueJob } from '../../jobs/queue.ts'
 import { lockPerson } from '../../people/store.ts'
 import { fail, ok, type Result } from '../../result.ts'
 import { guestState, isOnWaitlist } from '../guests/rules.ts'
 import { lockSeats } from '../store.ts'
-import type { GuestTopics } from './commands-link-holder.ts'
+
+type TopicRef = { boardId: string; topicId: string }
+type Proposal = { boardId: string; personId: string; name: string; nameHidden: boolean; going: boolean }
+
+/** What a guest can do on the board from their RSVP. The route passes it in, because the board depends on events. */
+export type GuestTopics = {
+  propose(tx: Tx, topic: Proposal & { title: string; commandId: string }): Promise<Result<unknown>>
+  bring(
+    tx: Tx,
+    topic: { eventId: string; person: Person; from: TopicRef; going: boolean; id: string },
+  ): Promise<Result<unknown>>
+  letGo(tx: Tx, topic: { eventId: string; personId: string; from: TopicRef }): Promise<Result<unknown>>
+}
 
 const mostHeld = 3
 

@@ -76,11 +76,6 @@ export function poolOf(event: { separateSeats: boolean }, mode: string | null): 
   return mode === 'online' ? 'online' : 'in-person'
 }
 
-/** The number of people in these RSVPs, with those whom they bring along. */
-export function peopleOf(rsvps: readonly { plusOnes: number }[]): number {
-  return rsvps.reduce((sum, { plusOnes }) => sum + 1 + plusOnes, 0)
-}
-
 /** The number of free seats. */
 export function freeSeats(plan: Pick<SeatPlan, 'pools'>, pool: Pool): number {
   const seats = plan.pools[pool]

@@ -6,6 +6,7 @@ import {
   shortZoneName,
   showsSameTime,
 } from '../../date-format.ts'
+import { counted } from '../../wording.ts'
 import { isExpected, type RsvpState } from '../guests/rules.ts'
 import type { SeatMode } from '../schema.ts'
 import type { Pools } from '../view.ts'
@@ -17,17 +18,17 @@ const poolsOf = (seats: Seats): readonly Seats[] => (seats.pools ? Object.values
 
 /** "1 person", "12 people". */
 export function people(count: number): string {
-  return `${count.toLocaleString('en-US')} ${count === 1 ? 'person' : 'people'}`
+  return counted(count, 'person', 'people')
 }
 
 /** "1 RSVP", "12 RSVPs". For past events where no one counted who came. */
 export function rsvps(count: number): string {
-  return `${count.toLocaleString('en-US')} ${count === 1 ? 'RSVP' : 'RSVPs'}`
+  return counted(count, 'RSVP')
 }
 
 /** "1 seat", "12 seats". */
 export function seats(count: number): string {
-  return `${count.toLocaleString('en-US')} ${count === 1 ? 'seat' : 'seats'}`
+  return counted(count, 'seat')
 }
 
 /** Whether the next RSVP goes on the waitlist, both in person and online. */

@@ -1,5 +1,6 @@
 import type { Event } from '../../db/generated/client.ts'
 import type { Result } from '../../result.ts'
+import { withAnd } from '../../wording.ts'
 import { rowOf, timesOf, toRow } from '../rules-row.ts'
 import { eventSettings, type SettingGroup, settingGroups } from '../schema-settings.ts'
 import type { EventRow } from '../store.ts'
@@ -45,11 +46,9 @@ export function groupsOf(names: readonly OwnSetting[]): SettingGroup[] {
   return settingGroups.filter((group) => names.some((name) => settings[name].group === group))
 }
 
-const list = new Intl.ListFormat('en-US', { type: 'conjunction' })
-
 /** "title, place, and seats" */
 export function settingWords(names: readonly OwnSetting[]): string {
-  return list.format(names.map((name) => settings[name].words.own))
+  return withAnd(names.map((name) => settings[name].words.own))
 }
 
 /** Whether a format has this setting. */

@@ -5,8 +5,11 @@ import { transaction } from '../../db/client.ts'
 import { ok, organizersOnly, type Result, signInFirst } from '../../result.ts'
 import { getSite } from '../../site/queries.ts'
 import { slugFrom } from '../../slugs.ts'
-import { writeFiles } from './files.ts'
 import { saveFolder } from './folder.ts'
+import { privateFiles } from './private-files.ts'
+import { publicFiles } from './public-files.ts'
+import { inSnapshot } from './store.ts'
+import { readme, type SaveFile } from './view.ts'
 import { zipOf } from './zip.ts'
 
 const record = (actor: Actor | null) =>
@@ -27,4 +30,13 @@ export async function exportToFolder(folder: string, signal?: AbortSignal): Prom
   const saved = await saveFolder(folder, writeFiles, signal)
   if (saved.ok) await record(null)
   return saved
+}
+
+/** Hands over the files of an export, one by one and all from the same moment. The same community gives the same bytes. */
+export function writeFiles(save: SaveFile): Promise<void> {
+  return inSnapshot(async (tx) => {
+    await save({ path: 'README.txt', content: readme })
+    for await (const file of publicFiles(tx)) await save({ ...file, path: `public/${file.path}` })
+    for await (const file of privateFiles(tx)) await save({ ...file, path: `private/${file.path}` })
+  })
 }

@@ -6,6 +6,7 @@ import { curveStages } from '../../resources/tags/view.ts'
 import { kindOrder, resourceKinds } from '../../resources/view.ts'
 import { entryKinds } from '../../resources/view-entry.ts'
 import type { SiteTextKey, SiteTexts, SiteView } from '../../site/view.ts'
+import { counted } from '../../wording.ts'
 import type { RecordOf } from './schema.ts'
 
 // What the pages of the static site say. Each sheet becomes an HTML file and a Markdown file.
@@ -156,7 +157,7 @@ export function eventSheet(event: EventRow, hourCycle: HourCycle): Sheet {
     facts: [
       ['When', formatEventTime(times, hourCycle, true)],
       ['Where', placeInWords(event)],
-      ['Came', came === null ? null : `${came.toLocaleString('en-US')} ${came === 1 ? 'person' : 'people'}`],
+      ['Came', came === null ? null : counted(came, 'person', 'people')],
     ],
     data: { date },
     cover: coverId === null ? null : { id: coverId, alt: event.coverAlt },

@@ -8,14 +8,14 @@ import { ok, type Result } from '../../result.ts'
 import { readTexts, saveLogo, saveText } from '../../site/store.ts'
 import { siteTextKeys } from '../../site/view.ts'
 import { readStandings } from '../people/store.ts'
-import { addImported, readImported } from '../store.ts'
+import { readImported, recordImported } from '../store.ts'
 import type { Progress } from '../view.ts'
 import { writeEvents } from './events.ts'
 import { readLogoFile, writePictures } from './pictures.ts'
 import { withFreeSlugs } from './rules.ts'
 import * as store from './store.ts'
 import { inSteps, renderStored } from './texts.ts'
-import { type Community, type ExportPlan, keyOf } from './view.ts'
+import { type CommunityPlan, type ExportPlan, keyOf } from './view.ts'
 
 type OnProgress = (progress: Progress) => void
 
@@ -39,13 +39,13 @@ export async function importCommunity(
   if (dryRun || added.length === 0) return ok({ verdicts })
   const written = await write(tx, community, isNew, onProgress)
   if (!written.ok) return written
-  await addImported(tx, added)
+  await recordImported(tx, added)
   return ok({ verdicts })
 }
 
 async function write(
   tx: Tx,
-  community: Community,
+  community: CommunityPlan,
   isNew: (key: string) => boolean,
   onProgress: OnProgress,
 ): Promise<Result<null>> {
@@ -76,7 +76,7 @@ async function write(
 }
 
 /** The keys of what the site has, or had. Once it has events or a library, its settings and texts are its own. */
-async function findKnown(tx: Tx, { rows, peopleKey, lists }: Community): Promise<Set<string>> {
+async function findKnown(tx: Tx, { rows, peopleKey, lists }: CommunityPlan): Promise<Set<string>> {
   const known = await readImported(tx, [peopleKey, ...rows.map(({ key }) => key)])
   const present = await store.findPresent(tx, lists)
   const sameAddress = await findResources(tx, lists.resources)

@@ -5,7 +5,7 @@ import { type PictureType, pictureTypeOf } from '../../site/pictures/rules.ts'
 import { createPicture, hasPicture } from '../../site/pictures/store.ts'
 import { refusalAt } from '../files/refusal.ts'
 import type { SourceFile } from '../model.ts'
-import type { Community } from './view.ts'
+import type { CommunityPlan } from './view.ts'
 
 type Picture = { bytes: Bytes; type: PictureType }
 
@@ -26,7 +26,7 @@ export async function readLogoFile(file: SourceFile | null): Promise<Result<Pict
 /** Stores pictures under the ids that texts know them by. Those that nothing uses are cleaned up later. */
 export async function writePictures(
   tx: Tx,
-  pictures: Community['pictures'],
+  pictures: CommunityPlan['pictures'],
   advance: (count: number) => void,
 ): Promise<Result<null>> {
   for (const { id, width, height, ...files } of pictures) {

@@ -5,10 +5,10 @@ import type { Exported, SourceFile, Verdict } from '../model.ts'
 export type ExportRow = Exported & { detail: string }
 
 /** An export, with which of its rows the organizer wants. */
-export type ExportPlan = { community: Community; verdicts: Verdict<ExportRow>[] }
+export type ExportPlan = { community: CommunityPlan; verdicts: Verdict<ExportRow>[] }
 
 /** What an export of this site holds, read and checked. */
-export type Community = {
+export type CommunityPlan = {
   /** What the preview lists. RSVPs, roles, notes and boards come with their event. */
   rows: ExportRow[]
   /** The number of different email addresses. */

@@ -120,7 +120,7 @@ export async function importItems(
   const texts = fresh(verdicts, 'text').map(({ item }) => item)
   for (const item of texts) await savePictures(item)
   if (texts.length > 0) await writeTexts(writing, texts)
-  await store.addImported(tx, keys)
+  await store.recordImported(tx, keys)
   if (board) {
     const topics = fresh(verdicts, 'topic').map(({ item: { title, details, votes } }) => ({
       title,

@@ -12,7 +12,7 @@ import {
 } from '../../export/community/schema.ts'
 import { ok, type Result } from '../../result.ts'
 import { findFlaw, rowsOf } from '../community/rules.ts'
-import type { Community } from '../community/view.ts'
+import type { CommunityPlan } from '../community/view.ts'
 import { refusalAt } from '../files/refusal.ts'
 import type { Origin, SourceFile } from '../model.ts'
 import { giveWay } from '../pace.ts'
@@ -38,7 +38,7 @@ class Damage extends Error {
 }
 
 /** Reads and checks an export. Pictures are read when they are saved. */
-export async function readExport(files: readonly SourceFile[], root: string): Promise<Result<Community>> {
+export async function readExport(files: readonly SourceFile[], root: string): Promise<Result<CommunityPlan>> {
   const folder = files.some(({ path }) => path === root + manifestFile) ? root : `${root}private/`
   const byPath = new Map(files.map((file) => [file.path, file]))
   try {
@@ -54,7 +54,7 @@ export async function readExport(files: readonly SourceFile[], root: string): Pr
   }
 }
 
-async function readCommunity(fileOf: (name: string) => SourceFile): Promise<Result<Community>> {
+async function readCommunity(fileOf: (name: string) => SourceFile): Promise<Result<CommunityPlan>> {
   const { version } = await readOne(
     fileOf(manifestFile),
     z.object({ format: z.literal(manifest.format), version: z.int() }),

@@ -1,6 +1,7 @@
 import { fail, ok, type Result } from '../../result.ts'
+import type { Outcome } from '../model.ts'
 import type { ImportOptions } from '../schema.ts'
-import type { Outcome, ReportRow } from '../view.ts'
+import type { ReportRow } from '../view.ts'
 import type { Status } from './rules-columns.ts'
 
 /** Someone in a file, and what becomes of them. */

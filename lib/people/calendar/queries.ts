@@ -1,7 +1,6 @@
 import type { Actor } from '../../auth/actor.ts'
-import { checkToken, makeToken, readToken } from '../../auth/token.ts'
+import { checkToken, makeToken, readToken, type TokenScope } from '../../auth/token.ts'
 import { db, type Tx } from '../../db/client.ts'
-import { calendarExpiry, calendarScope } from './rules.ts'
 import { readCalendarGeneration } from './store.ts'
 
 /** The token in the secret address of the actor's own calendar; null for visitors. */
@@ -17,4 +16,12 @@ export async function findCalendarOwner(tx: Tx, text: string): Promise<string | 
   const generation = token && (await readCalendarGeneration(tx, token.id))
   if (!token || generation === null) return null
   return checkToken(token, calendarScope(token.id, generation), new Date()) === 'good' ? token.id : null
+}
+
+/** The address of a person's own calendar works until they replace it. Tokens need an end, so it has a distant one. */
+const calendarExpiry = new Date('2200-01-01T00:00:00Z')
+
+/** What the token in the address of a person's own calendar is signed for. */
+function calendarScope(personId: string, generation: number): TokenScope {
+  return { purpose: 'calendar', subject: personId, generation }
 }

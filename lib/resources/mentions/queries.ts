@@ -1,6 +1,6 @@
 import type { Root } from 'hast'
 import type { Actor } from '../../auth/actor.ts'
-import { db } from '../../db/client.ts'
+import { db, type Tx } from '../../db/client.ts'
 import { linksIn, wikiNameOf } from '../../markdown/wiki.ts'
 import { paths } from '../../paths.ts'
 import { ok, organizersOnly, type Result } from '../../result.ts'
@@ -10,7 +10,6 @@ import { mayEditLibrary } from '../policy.ts'
 import { readResource } from '../store.ts'
 import * as store from './store.ts'
 import { type Linked, listBacklinks, listBrokenLinks } from './store-backlinks.ts'
-import { readNextBoard } from './store-next-board.ts'
 import { listLinkedBy, listRelated } from './store-related.ts'
 import {
   type Backlinks,
@@ -90,4 +89,14 @@ export async function getBrokenLinks(actor: Actor): Promise<Result<{ links: Brok
 /** Where a topic can be proposed now; null if no upcoming event takes topics. */
 export async function getNextBoard(_actor: Actor): Promise<NextBoard | null> {
   return readNextBoard(db())
+}
+
+/** The next event whose board takes topics and has not begun to discuss them; null if there is none. */
+async function readNextBoard(tx: Tx): Promise<NextBoard | null> {
+  const [next] = await tx.$queryRaw<NextBoard[]>`
+    SELECT e."slug", e."startsAt", e."timeZone" FROM "Event" e LEFT JOIN "Board" b ON b."id" = e."id"
+     WHERE e."status" = 'published' AND e."endsAt" > clock_timestamp()
+       AND (b."id" IS NULL OR (b."proposing" AND b."phase" IN ('collecting', 'voting')))
+     ORDER BY e."startsAt", e."id" LIMIT 1`
+  return next ?? null
 }

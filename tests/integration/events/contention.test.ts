@@ -7,7 +7,7 @@ import type { Event } from '#lib/db/generated/client'
 import { retryDuringOutage } from '#lib/db/outage'
 import { editEvent } from '#lib/events/commands'
 import { eventBody, type RsvpAction } from '#lib/events/schema'
-import { peopleOf, reconcile } from '#lib/events/seats/rules'
+import { reconcile } from '#lib/events/seats/rules'
 import { lockSeats } from '#lib/events/store'
 import { newId } from '#lib/ids'
 import { workers } from '#lib/wire'
@@ -90,7 +90,9 @@ async function watched<T>(event: Event, work: Promise<T>): Promise<T> {
       const where = { eventId: event.id, status: 'going' as const }
       const rows = await retryDuringOutage(() => db().rsvp.findMany({ where, select: { mode: true, plusOnes: true } }))
       for (const [mode, most] of Object.entries(seats))
-        expect(peopleOf(rows.filter((rsvp) => rsvp.mode === mode))).toBeLessThanOrEqual(most)
+        expect(
+          rows.filter((rsvp) => rsvp.mode === mode).reduce((sum, { plusOnes }) => sum + 1 + plusOnes, 0),
+        ).toBeLessThanOrEqual(most)
     }
   }
   const watching = watch()

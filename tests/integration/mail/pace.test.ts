@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { db, transaction } from '#lib/db/client'
-import { reserveTurn } from '#lib/mail/store-rate-limit'
+import { reserveTurn } from '#lib/mail/store'
 
 it('gives each email a turn of its own, however many processes ask at once', async () => {
   await db().rateLimit.deleteMany()

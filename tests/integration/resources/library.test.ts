@@ -88,7 +88,7 @@ describe('an address', () => {
   const url = 'https://example.org/raft'
   const tracked = 'http://www.example.org/raft/?utm_source=mail'
 
-  it('is added once, also with tracking parameters and at the same moment', async () => {
+  it('makes one resource from simultaneous requests that differ in tracking parameters', async () => {
     const results = await Promise.all([url, tracked].map((each) => addResource(olga, said('Raft', { url: each }))))
     expect(results.map(codeOf).toSorted()).toEqual(['already-in-library', 'ok'])
     expect(await getResourceAt(visitor, tracked)).toMatchObject({ slug: 'raft' })

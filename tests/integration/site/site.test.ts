@@ -3,7 +3,7 @@ import { type Actor, visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { removeLogo, saveLogo, saveSiteSettings } from '#lib/site/commands'
-import { getLogo, getSite, getSiteTexts, readBoardDefaults } from '#lib/site/queries'
+import { getLogo, getSite, getSiteTexts } from '#lib/site/queries'
 import { siteSettings } from '#lib/site/schema'
 
 const actor = (role: 'member' | 'organizer'): Actor => ({
@@ -34,7 +34,7 @@ it('works before any settings are saved', async () => {
     board: { votesEach: 3 },
   })
   expect((await getSiteTexts(visitor)).about).toEqual({ markdown: '', tree: { type: 'root', children: [] } })
-  expect(await readBoardDefaults(db())).toMatchObject({ votesEach: 3, ladder: [300, 180, 120] })
+  expect((await getSite(visitor)).board).toMatchObject({ votesEach: 3, ladder: [300, 180, 120] })
   expect(await getLogo(visitor)).toBeNull()
   expect(await saveLogo(organizer, png)).toMatchObject({ failure: { code: 'no-site' } })
 })
@@ -44,7 +44,7 @@ it('saves the settings', async () => {
   expect(await saveSiteSettings(organizer, { ...settings, revision: 1, tagline: 'Again' })).toMatchObject({ ok: true })
   expect(await getSite(visitor)).toMatchObject({ name: 'Tea Chat', tagline: 'Again', board: { votesEach: 5 } })
   expect((await getSiteTexts(visitor)).about.tree.children).toMatchObject([{ tagName: 'p' }])
-  expect(await readBoardDefaults(db())).toMatchObject({ votesEach: 5, admission: 'members' })
+  expect((await getSite(visitor)).board).toMatchObject({ votesEach: 5, admission: 'members' })
 })
 
 it('joins the first timebox and its extensions, and can leave thumb votes open', async () => {
@@ -53,10 +53,10 @@ it('joins the first timebox and its extensions, and can leave thumb votes open',
   expect(await saveSiteSettings(organizer, siteSettings.parse({ ...typed, extensions: '3, 2' }))).toMatchObject({
     ok: true,
   })
-  expect(await readBoardDefaults(db())).toMatchObject({ ladder: [300, 180, 120], romanVoteSeconds: 30 })
+  expect((await getSite(visitor)).board).toMatchObject({ ladder: [300, 180, 120], romanVoteSeconds: 30 })
   const open = siteSettings.parse({ ...typed, revision: revision + 1, extensions: '', noThumbLimit: 'on' })
   expect(await saveSiteSettings(organizer, open)).toMatchObject({ ok: true })
-  expect(await readBoardDefaults(db())).toMatchObject({ ladder: [300], romanVoteSeconds: 0 })
+  expect((await getSite(visitor)).board).toMatchObject({ ladder: [300], romanVoteSeconds: 0 })
 })
 
 it('removes the contact address if it is left empty', async () => {

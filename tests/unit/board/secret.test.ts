@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { withOwnTopics } from '#lib/board/view/own-topics'
 import { privateView, view } from '#lib/board/view/view'
-import { copyOf, toCsv, toMarkdown } from '#lib/export/rules-board'
+import { boardCopyOf, toCsv, toMarkdown } from '#lib/export/rules-board'
 import { aBoard, act, by, type CommandDraft, withTopics } from '#tests/unit/board/boards'
 
 const others = ['public', 'participant'] as const
@@ -60,7 +60,7 @@ describe('topics that are hidden while people write', () => {
     const files = (who: 'ana' | 'mo') => {
       const moderator = who === 'mo'
       const seen = view(board, moderator ? 'moderator' : 'participant')
-      const copy = copyOf({ ...seen, me: privateView(board, who, moderator) }, event)
+      const copy = boardCopyOf({ ...seen, me: privateView(board, who, moderator) }, event)
       return [JSON.stringify(copy), toCsv(copy), toMarkdown(copy)]
     }
     for (const file of files('ana')) expect(file).toContain('Tea')
@@ -83,7 +83,7 @@ describe('authors that are hidden', () => {
 
   it('are in no file until then', () => {
     const named = (one: typeof board) =>
-      copyOf({ ...view(one, 'moderator'), me: privateView(one, 'mo', true) }, event).topics.map(
+      boardCopyOf({ ...view(one, 'moderator'), me: privateView(one, 'mo', true) }, event).topics.map(
         (topic) => topic.proposedBy,
       )
     expect(named(voting)).toEqual([null, null])

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { endHint } from '#components/events/edit/event-end.ts'
+import { endHint } from '#components/events/edit/event-time-fields.tsx'
 
 it.each([
   ['23:00', '00:30', 'The next day, March 1.'],

@@ -7,14 +7,14 @@ import { FormErrors } from '#components/ui/form-errors.tsx'
 import { currentActor, currentDraft } from '#lib/auth/current'
 import { markTokenPage } from '#lib/http/context'
 import { paths } from '#lib/paths'
-import { getAddressLink } from '#lib/people/queries-account'
+import { getAddressChange } from '#lib/people/queries-account'
 
 export const metadata: Metadata = { title: 'Change your email address' }
 
 export default async function AddressPage({ params, searchParams }: PageProps<'/address/[token]'>): Promise<ReactNode> {
   markTokenPage()
   const { token } = await params
-  const link = await getAddressLink(await currentActor(), token)
+  const link = await getAddressChange(await currentActor(), token)
   const draft = await currentDraft('address-change', (await searchParams).draft)
   if (!link)
     return (

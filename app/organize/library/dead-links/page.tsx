@@ -15,11 +15,10 @@ import { paths } from '#lib/paths'
 import { getLinkReport } from '#lib/resources/link-check/queries'
 import { currentSite } from '#lib/site/current'
 import { pageNumber } from '#lib/text'
+import { counted } from '#lib/wording'
 import { switchCheck } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: dead links', robots: { index: false } }
-
-const links = (count: number) => (count === 1 ? '1 link' : `${count.toLocaleString('en')} links`)
 
 export default async function DeadLinksPage({
   searchParams,
@@ -31,8 +30,8 @@ export default async function DeadLinksPage({
   const { total, checked, lastAt, dead, page, pages } = report.value
   const isRunning = checked < total
   const lead = isRunning
-    ? `Checked ${checked.toLocaleString('en')} of ${links(total)} so far. You can leave this page.`
-    : lastAt && `We checked ${links(total)} on ${formatDay(lastAt, (await currentSite()).timeZone)}.`
+    ? `Checked ${checked.toLocaleString('en')} of ${counted(total, 'link')} so far. You can leave this page.`
+    : lastAt && `We checked ${counted(total, 'link')} on ${formatDay(lastAt, (await currentSite()).timeZone)}.`
   return (
     <Page className="group/desk">
       <DeskNav active="dead-links" />

@@ -22,6 +22,7 @@ import { newId } from '#lib/ids'
 import { getComments } from '#lib/notes/feedback'
 import { paths } from '#lib/paths'
 import { statusOfKind } from '#lib/result'
+import { counted } from '#lib/wording'
 import { remind } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: emails to guests', robots: { index: false } }
@@ -65,7 +66,7 @@ export default async function MessagesPage({
         <ReminderSwitches reminders={reminders} event={event} action={remind} />
         {kept > 0 ? (
           <p className="mt-6">
-            {kept} {kept === 1 ? 'guest has' : 'guests have'} said they’re still coming.{' '}
+            {counted(kept, 'guest has', 'guests have')} said they’re still coming.{' '}
             <TextLink href={paths.organizeGuests(id, { show: 'going' })}>See who</TextLink>
           </p>
         ) : null}

@@ -1,0 +1,29 @@
+import type { Event, Rsvp } from '../../db/generated/client.ts'
+import type { EventRole } from '../roles/rules.ts'
+
+/** An event before or after a change. */
+export type Version = Omit<Event, 'summaryTree' | 'links'>
+
+/** An RSVP that is not canceled. */
+export type Guest = Rsvp & { person: { email: string } }
+
+/** One role of a person at the event. */
+export type RoleHolder = { email: string; role: EventRole }
+
+/** Everything besides the event that its consequences depend on. */
+export type Situation = {
+  now: Date
+  /** In the order of the waitlist. */
+  guests: readonly Guest[]
+  walkIns: number
+  /** Without the organizer who makes the change. */
+  helpers: readonly RoleHolder[]
+  /** Messages that have a time, and that no one has been sent yet. */
+  messages: readonly { id: string; subject: string; sendAt: Date | null }[]
+  /** Whether the notes are published, so that guests get them after the end. */
+  hasNotes: boolean
+  /** Those of the old and the new place that have directions, a door code or a photo. */
+  knownPlaces: readonly string[]
+  /** What at least one webhook asks for. */
+  webhookKinds: readonly string[]
+}
