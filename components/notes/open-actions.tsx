@@ -41,7 +41,7 @@ export function OpenActions({
 
 function ActionForm({ action, checkOff }: { action: OpenAction; checkOff: FormAction }): ReactNode {
   const [{ failure, values }, submit] = useActionState(checkOff, untouched)
-  // Without JavaScript the list is read again, and the answer may reach the form of another action.
+  // Without JavaScript the list renders anew, and React may give this form the result of another row. So compare the text.
   const done = values.done === 'true' && values.text === action.text
   const label = done ? 'Undo' : 'Done'
   return (

@@ -19,7 +19,7 @@ await runCommand(async (stops) => {
   await openDatabase(stops)
   const { exportToFolder } = await import('#lib/export/community/commands')
   const stopped = new AbortController()
-  // A stop waits until the unfinished files are removed.
+  // On SIGINT or SIGTERM, abort the export and wait until it has removed its partial files.
   const { saving } = await stops.open(
     async () => ({ saving: exportToFolder(folder, stopped.signal) }),
     ({ saving }) => Promise.allSettled([saving, stopped.abort()]),

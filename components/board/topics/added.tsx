@@ -14,7 +14,7 @@ export function TopicAdded(): ReactNode {
   const message = useRef<HTMLDivElement>(null)
   useEffect(() => {
     if (added === null) return
-    // It stays while someone is about to use its button.
+    // Keep the message while it has the focus or the pointer.
     const timer = setInterval(() => {
       if (!message.current?.matches(':focus-within, :hover')) store.setAdded(null)
     }, shownMs)

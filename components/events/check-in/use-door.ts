@@ -20,7 +20,7 @@ function keep(key: string, ticks: readonly Tick[]): void {
     if (ticks.length === 0) localStorage.removeItem(key)
     else localStorage.setItem(key, JSON.stringify(ticks))
   } catch {
-    // With full or blocked storage, ticks do not survive a reload.
+    // If storage is full or blocked, a reload loses the check-ins that were not sent yet.
   }
 }
 

@@ -12,7 +12,7 @@ export const BOARD_HOLDS: Amount = { topics: 1_000, lines: 5_000 }
 /** The most guests on a board at once: every page lists all participants. */
 const MOST_GUESTS = 2_000
 
-/** Guests cannot add to a board that holds this much. It leaves room for members if one person joins as many guests. */
+/** Guests cannot add to a board that holds this much, so a flood of fake guests still leaves room for members. */
 const GUESTS_FILL: Shown = { topics: 500, lines: 2_500, text: 200_000 }
 
 /** The most that one participant may add. Withdrawn topics count, removed lines do not. */

@@ -28,7 +28,7 @@ export async function wayThere(event: Omit<Attended, 'id'>): Promise<MailBlock[]
 }
 
 /**
- * The same for emails to guests with a seat. Those in person also get the QR code for check-in.
+ * Directions for an email to a guest with a seat. Guests in person also get the QR code for check-in.
  * @param link - their RSVP page, which has the same code
  */
 export async function arrival(

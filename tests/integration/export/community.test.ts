@@ -105,7 +105,7 @@ it('says in its spreadsheets who agreed, who left and who is blocked', async () 
   expect(JSON.parse(String(files.get('private/opt-outs.json')))).toMatchObject([{ emailHash }])
 })
 
-it('shows one moment, and blocks no one meanwhile', async () => {
+it('exports one snapshot, and does not block writers', async () => {
   const { past } = await aCommunity()
   const before = asText(await exported())
   const during = await exported(async (path) => {

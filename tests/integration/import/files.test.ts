@@ -41,7 +41,7 @@ const weekly = {
 const cards = [{ id: '1', idList: 'a', name: 'Water', desc: 'Soft?', badges: { votes: 3 } }]
 const trello = { 'board.json': JSON.stringify({ lists: [{ id: 'a' }], cards }) }
 
-it('publishes what files hold, once, and tells no one', async () => {
+it('publishes the contents of two simultaneous imports once, without emails or webhooks', async () => {
   await createEmptySite(db(), 'Ours')
   await db().webhook.create({
     data: { id: newId(), url: 'https://example.org/hook', kinds: ['event.published', 'notes.published'] },

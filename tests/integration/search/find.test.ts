@@ -72,7 +72,7 @@ it('marks matches as text, around the first one', async () => {
   expect(found?.excerpt.filter(({ match }) => match).map((part) => part.text)).toEqual(['Paxos', 'queries'])
 })
 
-it('follows each change in its transaction', async () => {
+it('updates the index in the transaction of a change, and rolls back with it', async () => {
   const { eventId, olga } = await aMeeting()
   const topicId = await aTopic(olga.claim, eventId, 'Gossip')
   accepted(await run(olga.claim, eventId, { type: 'edit-topic', topicId, title: 'Rumors', details: '' }))

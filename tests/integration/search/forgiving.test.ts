@@ -121,7 +121,7 @@ it('leads to the reviewed topic, and forgets the board’s wording while notes a
   expect([await titles('clocks'), await titles('typed')]).toEqual([['# Clocks'], []])
 })
 
-it('finds a topic that kept its title by its details too, until they change', async () => {
+it('finds a topic in notes by the current details of the board’s topic with that title', async () => {
   const { organizer, eventId } = await aClosedMeeting()
   const where = { status: 'discussed' } as const
   await db().topic.updateMany({ where, data: { title: 'Clocks', details: 'Mine runs backwards.' } })

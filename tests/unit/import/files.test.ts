@@ -53,7 +53,7 @@ it('reads a folder, but not its links, its litter or its huge files', async () =
   await expect(readSource(await openPath(join(folder, 'huge.md')))).rejects.toThrow('over 20 MB')
 })
 
-it('refuses too many things of a kind', async () => {
+it('refuses a file with more than 50,000 resources', async () => {
   const links = Array.from({ length: 50_001 }, (_, at) => `https://example.org/${at}`)
   await expect(readFiles({ 'a.json': JSON.stringify(links) })).rejects.toThrow('more than 50,000 resources')
 })
