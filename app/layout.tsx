@@ -1,6 +1,7 @@
 import type { Metadata, Viewport } from 'next'
 import { connection } from 'next/server'
 import type { ReactNode } from 'react'
+import { ZoneScript } from '#components/events/rsvp/zone-field.tsx'
 import { pictured, titlePattern } from '#components/layout/head.ts'
 import { SkipLink } from '#components/layout/skip-link.tsx'
 import { Translation } from '#components/layout/translation.tsx'
@@ -8,6 +9,7 @@ import { QuickSearch } from '#components/search/quick-search.tsx'
 import { HourCycleProvider } from '#components/ui/hour-cycle.tsx'
 import { currentTheme } from '#lib/auth/current'
 import { env } from '#lib/env'
+import { requestContext } from '#lib/http/context'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/current'
 import { accentProperties } from '#lib/site/rules-accent'
@@ -73,6 +75,7 @@ export default async function RootLayout({ children }: { children: ReactNode }):
         <link rel="alternate" type="application/atom+xml" title="Events and notes" href={paths.atomFeed()} />
         <link rel="alternate" type="application/feed+json" title="Events and notes" href={paths.jsonFeed()} />
         <link rel="alternate" type="text/calendar" title="Events" href={paths.calendar()} />
+        <ZoneScript nonce={requestContext().nonce} />
       </head>
       <body className="flex min-h-dvh flex-col">
         <Translation />

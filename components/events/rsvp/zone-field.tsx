@@ -1,15 +1,21 @@
-'use client'
+import type { ReactNode } from 'react'
 
-import { type ReactNode, useSyncExternalStore } from 'react'
-
-const neverChanges = () => () => undefined
-
-/** Sends the browser’s time zone with a form, so that emails can show the guest’s own time. */
+/** Sends the browser’s time zone with a form, so that emails can show the guest’s own time. `ZoneScript` fills it in. */
 export function ZoneField(): ReactNode {
-  const zone = useSyncExternalStore(
-    neverChanges,
-    () => Intl.DateTimeFormat().resolvedOptions().timeZone,
-    () => '',
+  return <input type="hidden" name="timeZone" data-browser-zone />
+}
+
+const fillZone = `addEventListener('submit', ({ target }) => {
+  const field = target.querySelector('[data-browser-zone]')
+  if (field) field.value = Intl.DateTimeFormat().resolvedOptions().timeZone
+}, true)`
+
+/** Inline, so that it also works for a guest who is faster than the page’s scripts. */
+export function ZoneScript({ nonce }: { nonce: string }): ReactNode {
+  // Browsers hide the nonce from hydration.
+  return (
+    <script nonce={nonce} suppressHydrationWarning>
+      {fillZone}
+    </script>
   )
-  return <input type="hidden" name="timeZone" value={zone} readOnly />
 }
