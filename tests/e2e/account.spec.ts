@@ -1,4 +1,5 @@
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from '#tests/support/browser'
 import { awaitMail, freshAddress, linkTo, signInByMail } from '#tests/support/site'
 
 /** Signs a new person in with the code in their mail. */

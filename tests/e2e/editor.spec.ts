@@ -1,10 +1,11 @@
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import sharp from 'sharp'
+import { openWithoutScriptsYet, test } from '#tests/support/browser'
 import { listenForComplaints } from '#tests/support/complaints'
 import { aMeeting, siteDatabase } from '#tests/support/dump'
 import { axeFindings } from '#tests/support/looks'
 import { insertion, rowsOf } from '#tests/support/rows'
-import { hydrated, signInAs } from '#tests/support/site'
+import { signInAs } from '#tests/support/site'
 
 const picture = await sharp({ create: { width: 300, height: 200, channels: 3, background: 'teal' } })
   .png()
@@ -126,15 +127,10 @@ test('what was typed offline is autosaved later, returns in another tab, and is 
 
 test('what was typed before the scripts arrived stays, and typing goes on at the cursor', async ({ page }) => {
   const { desk } = await openNotes(page, 'Saved')
-  const scripts = Promise.withResolvers<void>()
-  await page.route('**/_next/static/**/*.js', async (route) => {
-    await scripts.promise
-    await route.continue()
-  })
-  await page.goto(desk, { waitUntil: 'commit' })
+  const loadScripts = await openWithoutScriptsYet(page, desk)
   await field(page).press('ControlOrMeta+Home')
   await page.keyboard.type('Early ')
-  scripts.resolve()
+  await loadScripts()
   await loaded(page)
   await page.keyboard.type('Late ')
   await expect(typed(page)).toHaveValue('Early Late Saved')
@@ -241,7 +237,6 @@ for (const javaScriptEnabled of [true, false])
 test('the editor has its styles on a page that a link opened without loading it', async ({ page }) => {
   await signInAs(page, 'organizer')
   await page.goto('/organize')
-  await hydrated(page)
   await page
     .getByRole('link', { name: /^New event/ })
     .first()

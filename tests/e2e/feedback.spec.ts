@@ -1,4 +1,5 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from '#tests/support/browser'
 import { aMeeting, siteDatabase } from '#tests/support/dump'
 import { saveSeat } from '#tests/support/guest'
 import { rowsOf } from '#tests/support/rows'

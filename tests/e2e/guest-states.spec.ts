@@ -1,5 +1,6 @@
-import { type APIRequestContext, expect, test } from '@playwright/test'
+import { type APIRequestContext, expect } from '@playwright/test'
 import { newId } from '#lib/ids'
+import { test } from '#tests/support/browser'
 import { awaitMail, freshAddress, linkTo, publishEvent, signInAs, signInByMail } from '#tests/support/site'
 
 async function edit(organizer: APIRequestContext, id: string, change: object): Promise<void> {

@@ -1,7 +1,8 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
+import { test } from '#tests/support/browser'
 import { aMeeting } from '#tests/support/dump'
-import { awaitMail, freshAddress, hydrated, linkTo, signInAs, unfold } from '#tests/support/site'
+import { awaitMail, freshAddress, linkTo, signInAs, unfold } from '#tests/support/site'
 
 test('an organizer says how to get in, adds a guest, and removes them with a reason', async ({ page, request }) => {
   await signInAs(page, 'organizer')
@@ -48,7 +49,6 @@ test('a host checks guests in by QR code, and by name while the connection is lo
   const door = `/api/organize/events/${id}/check-in`
   const { guests } = (await (await page.request.get(door)).json()) as { guests: { personId: string; name: string }[] }
   await page.goto(`/organize/events/${id}/door?guest=${guests.find(({ name }) => name === ana)?.personId}`)
-  await hydrated(page)
   await expect(page.getByText('0 of 2 here')).toBeVisible()
   await page.getByRole('region', { name: 'Scanned guest' }).getByRole('button', { name: 'Check in' }).click()
   await expect(page.getByText('Checked in.')).toBeVisible()
@@ -79,7 +79,6 @@ test('a host adds someone who is here to a full event, without a connection, and
   await page.request.post(`/api/organize/events/${id}/guests`, { data: guest })
 
   await page.goto(`/organize/events/${id}/door`)
-  await hydrated(page)
   await expect(page.getByText('0 of 1 here')).toBeVisible()
   await context.setOffline(true)
   await page.getByLabel('Find a guest').fill('Cy Walker')

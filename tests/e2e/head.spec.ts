@@ -1,4 +1,5 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from '#tests/support/browser'
 import { aMeeting } from '#tests/support/dump'
 
 // Crawlers and link previews run no scripts.

@@ -1,7 +1,8 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import { toExcel } from '#lib/excel'
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
+import { test } from '#tests/support/browser'
 import { aMeeting } from '#tests/support/dump'
 import { awaitMail, freshAddress, linkTo, signInAs } from '#tests/support/site'
 

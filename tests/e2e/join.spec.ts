@@ -1,5 +1,6 @@
 import { createServer, type Server } from 'node:http'
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from '#tests/support/browser'
 import { aMeeting, siteDatabase } from '#tests/support/dump'
 import { axeFindings, sidewaysFindings } from '#tests/support/looks'
 import { rowsOf } from '#tests/support/rows'

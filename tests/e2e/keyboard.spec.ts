@@ -1,8 +1,9 @@
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
+import { hydrated, test } from '#tests/support/browser'
 import { aMeeting, shortenTimeboxes } from '#tests/support/dump'
 import { keyboard } from '#tests/support/keys'
-import { awaitMail, freshAddress, hydrated, linkTo, signInAs } from '#tests/support/site'
+import { awaitMail, freshAddress, linkTo, signInAs } from '#tests/support/site'
 
 // Uses only Tab, Enter, Space, arrows, Escape and letters. `keyboard` fails if a focused element shows no focus, or if Tab
 // cannot reach an element.

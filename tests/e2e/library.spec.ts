@@ -1,4 +1,5 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from '#tests/support/browser'
 import { signInAs } from '#tests/support/site'
 
 test('an organizer writes, previews and publishes an entry, and a reader navigates it', async ({ browser }) => {

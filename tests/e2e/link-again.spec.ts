@@ -1,5 +1,6 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
+import { openWithoutScriptsYet, test } from '#tests/support/browser'
 import { aMeeting } from '#tests/support/dump'
 import { awaitMail, freshAddress, linkTo, signInAs } from '#tests/support/site'
 
@@ -13,7 +14,8 @@ test('a guest gets the link again, and the organizer sees what a new time means 
   const email = freshAddress('lena')
   const guest = await browser.newPage({ timezoneId: 'Asia/Tokyo' })
   await request.post(`/api/events/${slug}/rsvps`, { data: { name: 'Lena', email } })
-  await guest.goto(linkTo(await awaitMail(request, email, /Confirm your RSVP/), '/rsvp/'))
+  // Lena is faster than the scripts, and still gets her own time zone.
+  await openWithoutScriptsYet(guest, linkTo(await awaitMail(request, email, /Confirm your RSVP/), '/rsvp/'))
   await guest.getByRole('button', { name: 'Confirm' }).click()
   await expect(guest.getByText('Your seat is saved.')).toBeVisible()
   await guest.close()

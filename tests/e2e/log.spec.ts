@@ -1,4 +1,5 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from '#tests/support/browser'
 import { siteDatabase } from '#tests/support/dump'
 import { secretsIn, siteLog } from '#tests/support/log'
 

@@ -1,4 +1,5 @@
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from '#tests/support/browser'
 import { axeFindings, focusFindings, spacingFindings } from '#tests/support/looks'
 
 // Tests the page checks themselves, with small pages: each must find its own kind of problem, and nothing on a correct page.

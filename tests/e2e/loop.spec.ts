@@ -1,4 +1,5 @@
-import { type Browser, expect, type Page, test } from '@playwright/test'
+import { type Browser, expect, type Page } from '@playwright/test'
+import { test } from '#tests/support/browser'
 import { aMeeting } from '#tests/support/dump'
 import { awaitMail, freshAddress, linkTo, publishEvent, signInByHand } from '#tests/support/site'
 

@@ -1,5 +1,6 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
+import { test } from '#tests/support/browser'
 import { aMeeting, cancelMeeting, siteDatabase } from '#tests/support/dump'
 import { axeFindings, sidewaysFindings } from '#tests/support/looks'
 import { insertion, rowsOf } from '#tests/support/rows'

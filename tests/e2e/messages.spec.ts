@@ -1,6 +1,7 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import sharp from 'sharp'
 import { newId } from '#lib/ids'
+import { test } from '#tests/support/browser'
 import { aMeeting } from '#tests/support/dump'
 import { awaitMail, freshAddress, mailsTo, type SentMail, signInAs } from '#tests/support/site'
 

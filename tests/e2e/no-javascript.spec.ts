@@ -1,4 +1,5 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from '#tests/support/browser'
 import { awaitMail, freshAddress, linkTo } from '#tests/support/site'
 
 // pages.spec.ts compares the text of every public page with and without JavaScript. RSVPs without it are tested in

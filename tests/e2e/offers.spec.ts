@@ -1,4 +1,5 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from '#tests/support/browser'
 import { aMeeting } from '#tests/support/dump'
 import { actByLink, saveSeat } from '#tests/support/guest'
 import { awaitMail, freshAddress, linkTo, readEvent } from '#tests/support/site'

@@ -1,4 +1,5 @@
-import { expect, type Page, type Response, test } from '@playwright/test'
+import { expect, type Page, type Response } from '@playwright/test'
+import { test } from '#tests/support/browser'
 import { listenForComplaints } from '#tests/support/complaints'
 import { knowSite } from '#tests/support/known'
 import { axeFindings, focusFindings, sharedParts, sidewaysFindings, spacingFindings } from '#tests/support/looks'

@@ -1,9 +1,10 @@
-import { type APIRequestContext, test as base, expect, type Page } from '@playwright/test'
+import { type APIRequestContext, expect, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
+import { test as base, dontWaitForScripts, openWithoutScriptsYet } from '#tests/support/browser'
 import { aMeeting } from '#tests/support/dump'
 import { axeFindings } from '#tests/support/looks'
 import { startRelay } from '#tests/support/relay'
-import { awaitMail, freshAddress, linkTo, openWithoutScriptsYet, signInAs, signInByApi } from '#tests/support/site'
+import { awaitMail, freshAddress, linkTo, signInAs, signInByApi } from '#tests/support/site'
 
 /** A board on which “Tea” is being discussed. `moderate` sends a command as an organizer, and returns its id. */
 type Hour = { id: string; url: string; topicId: string; timeboxId: string; moderate(command: object): Promise<string> }
@@ -151,6 +152,7 @@ test('a moderator has menus, keys and thumbs with what iOS 16.4 offers', async (
 })
 
 test('a browser that cannot run the scripts is told what it needs', async ({ page, hour }) => {
+  await dontWaitForScripts(page)
   await page.route('**/_next/**/*.js', (route) => route.fulfill({ contentType: 'text/javascript', body: 'static{' }))
   await page.goto(hour.url)
   await page.evaluate(() => {

@@ -1,6 +1,7 @@
-import { expect, type Locator, type Page, test } from '@playwright/test'
+import { expect, type Locator, type Page } from '@playwright/test'
 import sharp from 'sharp'
 import { newId } from '#lib/ids'
+import { test } from '#tests/support/browser'
 import { signInAs, unfold } from '#tests/support/site'
 
 const photo = (background: string) =>

@@ -1,10 +1,10 @@
-import { expect, test } from '@playwright/test'
-import { hydrated, signInAs, signInByApi } from '#tests/support/site'
+import { expect } from '@playwright/test'
+import { test } from '#tests/support/browser'
+import { signInAs, signInByApi } from '#tests/support/site'
 
 test('the account menu opens by keyboard, closes with Escape, and returns the focus', async ({ page }) => {
   await signInAs(page, 'member')
   await page.goto('/events')
-  await hydrated(page)
   const opener = page.locator('.account > summary')
   const arrived = page.waitForResponse((answer) => /\.js$/.test(new URL(answer.url()).pathname))
   await opener.focus()
@@ -25,7 +25,6 @@ test('the settings find a zone by city, confirm saving, and ask before signing o
   page.on('console', (message) => message.type() === 'error' && complaints.push(message.text()))
   await signInAs(page, 'member')
   await page.goto('/settings')
-  await hydrated(page)
   const zone = page.getByLabel('Time zone')
   await zone.fill('new york')
   await page.getByRole('option', { name: 'America/New York' }).click()

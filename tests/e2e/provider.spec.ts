@@ -1,4 +1,5 @@
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from '#tests/support/browser'
 import { type Account, startOidcProvider } from '#tests/support/oidc'
 import { freshAddress } from '#tests/support/site'
 

@@ -1,7 +1,8 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
+import { test } from '#tests/support/browser'
 import { aMeeting } from '#tests/support/dump'
-import { hydrated, signInAs } from '#tests/support/site'
+import { signInAs } from '#tests/support/site'
 
 test('what an organizer edits out stays off the public board, and an action comes back until it is done', async ({
   page,
@@ -66,7 +67,6 @@ test('what an organizer edits out stays off the public board, and an action come
     await outsider.goto(`/events/${next.slug}/board`)
     await expect(outsider.getByText(action)).toBeAttached()
     await page.goto('/organize')
-    await hydrated(page)
     const list = page.locator('details', { hasText: 'Open actions' })
     if ((await list.getAttribute('open')) === null) await list.locator('summary').click()
     await page.getByRole('button', { name: `Done: ${action}` }).click()

@@ -1,5 +1,6 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import ICAL from 'ical.js'
+import { test } from '#tests/support/browser'
 import { aMeeting } from '#tests/support/dump'
 import { sidewaysFindings } from '#tests/support/looks'
 import { awaitMail, freshAddress, linkTo, readEvent } from '#tests/support/site'

@@ -1,5 +1,6 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
+import { test } from '#tests/support/browser'
 import { awaitMail, freshAddress, linkTo, signInAs, unfold } from '#tests/support/site'
 
 test('an organizer separates seats in person and online, and a guest without JavaScript switches', async ({

@@ -1,7 +1,8 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
+import { test } from '#tests/support/browser'
 import { seriesInput } from '#tests/support/series'
-import { type ApiEvent, hydrated, readEvent, signInAs, unfold } from '#tests/support/site'
+import { type ApiEvent, readEvent, signInAs, unfold } from '#tests/support/site'
 
 for (const scripts of [true, false]) {
   test.describe(scripts ? 'with JavaScript' : 'without JavaScript', () => {
@@ -77,7 +78,6 @@ test('a member is counted in for a series, and has a seat at its other events to
 
   await signInAs(page, 'member')
   await page.goto(`/events/${slugOf(1)}`)
-  await hydrated(page)
   await page.getByLabel('Count me in by default').check()
   await page.getByRole('button', { name: 'Save my seat' }).click()
   await expect(page.getByText('You’re counted in for every event of this series.')).toBeVisible()

@@ -1,4 +1,5 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from '#tests/support/browser'
 import { awaitMail, freshAddress, linkTo } from '#tests/support/site'
 
 test('a new person signs in by code, enters a name, and signs out everywhere', async ({ page, request }) => {

@@ -1,5 +1,6 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
+import { test } from '#tests/support/browser'
 import { aMeeting } from '#tests/support/dump'
 import { awaitMail, freshAddress, linkTo, signInAs, signInByApi } from '#tests/support/site'
 

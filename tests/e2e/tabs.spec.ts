@@ -1,5 +1,6 @@
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
+import { test } from '#tests/support/browser'
 import { aMeeting } from '#tests/support/dump'
 
 // Over HTTP/1.1 all tabs of a browser share six connections to a site.

@@ -1,6 +1,7 @@
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from '#tests/support/browser'
 import { unreadable } from '#tests/support/looks'
-import { hydrated, monthlyMeeting } from '#tests/support/site'
+import { monthlyMeeting } from '#tests/support/site'
 
 const dark = 'rgb(13, 22, 44)'
 
@@ -17,7 +18,6 @@ async function groundOf(page: Page): Promise<string> {
 test('the color theme changes at once, persists, and is in the first HTML', async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'light' })
   await page.goto('/events')
-  await hydrated(page)
   const kept = page.waitForResponse((answer) => answer.url().endsWith('/api/theme'))
   await page.getByRole('button', { name: 'Dark colors' }).click()
   expect(await groundOf(page)).toBe(dark)

@@ -1,5 +1,6 @@
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
+import { test } from '#tests/support/browser'
 import { aMeeting, siteDatabase } from '#tests/support/dump'
 import { insertion, rowsOf } from '#tests/support/rows'
 import { freshAddress, signInAs } from '#tests/support/site'

@@ -1,11 +1,11 @@
-import { expect, test } from '@playwright/test'
-import { hydrated, signInAs } from '#tests/support/site'
+import { expect } from '@playwright/test'
+import { test } from '#tests/support/browser'
+import { signInAs } from '#tests/support/site'
 
 // Next shows its error page for foreign responses: a proxy's 413, a 409 from a version without this form, or an outage.
 test('a form that fails shows its text with the error, and restores it', async ({ page }) => {
   await signInAs(page, 'organizer')
   await page.goto('/organize/events/new')
-  await hydrated(page)
   const fields = {
     Title: 'Typed once',
     Summary: 'Two lines\nof text',

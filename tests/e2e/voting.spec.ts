@@ -1,5 +1,6 @@
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
+import { test } from '#tests/support/browser'
 import { aMeeting } from '#tests/support/dump'
 import { signInAs } from '#tests/support/site'
 

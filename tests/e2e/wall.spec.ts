@@ -1,7 +1,8 @@
-import { type CDPSession, expect, type Page, test } from '@playwright/test'
+import { type CDPSession, expect, type Page } from '@playwright/test'
 import type { Board } from '#lib/board/model/state'
 import { diff, type ViewPatch } from '#lib/board/view/patch'
 import { type BoardView, view } from '#lib/board/view/view'
+import { test } from '#tests/support/browser'
 import { aMeeting } from '#tests/support/dump'
 import { aBoard, act, by, type CommandDraft, site } from '#tests/unit/board/boards'
 

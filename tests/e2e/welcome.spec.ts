@@ -1,8 +1,8 @@
 import { globSync } from 'node:fs'
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from '#tests/support/browser'
 import { axeFindings } from '#tests/support/looks'
 import { OwnSite } from '#tests/support/own-site'
-import { hydrated } from '#tests/support/site'
 
 let site: OwnSite
 
@@ -44,7 +44,6 @@ test('a visitor turns the sample into their own community', async ({ page }) => 
   await expect(steps).toBeHidden()
 
   await page.goto(`${site.url}/organize/settings`)
-  await hydrated(page)
   await expect(zone).toHaveValue('America/Los_Angeles')
   await page.getByLabel('Headline').fill('Tea first, then questions.')
   await page.getByLabel('Accent color').fill('#ffee00')

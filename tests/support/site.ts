@@ -126,17 +126,3 @@ export function unfold(page: Page, title: string): Promise<void> {
     .first()
     .click()
 }
-
-/** Waits until the page's scripts have taken over. Next then adds this element. */
-export const hydrated = (page: Page): Promise<void> => expect(page.locator('next-route-announcer')).toBeAttached()
-
-/** Opens a page whose scripts arrive only when the returned function is called. */
-export async function openWithoutScriptsYet(page: Page, path: string): Promise<() => Promise<void>> {
-  const scripts = Promise.withResolvers<void>()
-  await page.route('**/_next/**/*.js', (route) => scripts.promise.then(() => route.continue()))
-  await page.goto(path, { waitUntil: 'commit' })
-  return () => {
-    scripts.resolve()
-    return hydrated(page)
-  }
-}

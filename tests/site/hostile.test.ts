@@ -1,8 +1,9 @@
 import { type IncomingHttpHeaders, request as send } from 'node:http'
-import { expect, test } from '@playwright/test'
+import { expect, test } from 'vitest'
 import { newId } from '#lib/ids'
 import { actionIds, pageBeside } from '#tests/support/roles/ask'
 import type { World } from '#tests/support/roles/world'
+import { newProgram, siteUrl } from '#tests/support/shared-site'
 import { freshAddress, signInByApi, signInByMail } from '#tests/support/site'
 
 // Unusual requests as data: each method, each kind of URL, each kind of body. No response may be a 5xx, and refusals under
@@ -72,10 +73,7 @@ const replies = ['[]', '["$@1"]', '[{},{}]', '[null,null]', '{}']
 /** Arguments that no one can read: they are refused before any action runs. */
 const unreadable = ['', 'junk', '["$K1","$Q2"]', '["$F1"]', '["$h1"]', '"x"']
 
-let base = new URL('http://127.0.0.1')
-test.beforeAll(({ baseURL }) => {
-  base = new URL(baseURL ?? '')
-})
+const base = new URL(siteUrl)
 
 /** Sends a request unchanged, because browsers and fetch normalize requests. */
 function ask({ method, path, headers = {}, body }: Sent): Promise<Answer> {
@@ -151,8 +149,8 @@ test('no body causes a server error at any URL', async () => {
   expect(await breakdowns(all)).toEqual([])
 })
 
-test('no malformed server action causes a server error, for visitors and organizers', async ({ request }) => {
-  test.slow()
+test('no malformed server action causes a server error, for visitors and organizers', async () => {
+  await using request = await newProgram()
   expect(actions().length).toBeGreaterThan(5)
   expect(await breakdowns(brokenActions(''))).toEqual([])
   await signInByApi(request, 'organizer')
@@ -206,7 +204,8 @@ test('unknown URLs under /api get problem+json, and run no server actions', asyn
   }
 })
 
-test('a server action with a redirect includes the next page in its response', async ({ request }) => {
+test('a server action with a redirect includes the next page in its response', async () => {
+  await using request = await newProgram()
   // A person of its own, since this ends all of their sessions.
   await signInByMail(request, freshAddress('lea'), 'Lea')
   const id = actionIds().get('(account)/settings/actions.ts leaveEverywhere') ?? ''
