@@ -1,5 +1,5 @@
-import { mkdirSync } from 'node:fs'
-import { dirname } from 'node:path'
+import { globSync, mkdirSync } from 'node:fs'
+import { basename, dirname } from 'node:path'
 import { defineConfig, devices } from '@playwright/test'
 import { chromiumArgs, findChromium } from '#tests/support/chromium'
 import { siteLog } from '#tests/support/log'
@@ -16,8 +16,29 @@ const baseURL = `http://127.0.0.1:${port}`
 /** Pages are open for a second or two: optimizing their scripts would take longer than running them. */
 const scripts = '--js-flags=--no-opt --no-maglev --single-threaded-gc'
 
-const alone = /\/(?:loop|mentions)\.spec\.ts$/
-const last = /\/log\.spec\.ts$/
+/** The main paths, which `npm test` runs. `npm run test:slow` runs the other files. */
+const main = [
+  'rsvp',
+  'link-again',
+  'first-hour',
+  'loop',
+  'record',
+  'library',
+  'library-list',
+  'search',
+  'import',
+  'sign-in',
+]
+/** These change shared state, such as the site's settings, so they run after the others, one by one. */
+const alone = ['loop', 'mentions']
+/** This reads the log of the whole run, in both tiers. */
+const last = 'log'
+
+const tier = process.env.QUORUM_E2E_TIER
+const names = globSync('tests/e2e/*.spec.ts')
+  .map((file) => basename(file, '.spec.ts'))
+  .filter((name) => name !== last && (!tier || main.includes(name) === (tier === 'main')))
+const filesOf = (some: string[]) => some.map((name) => `${name}.spec.ts`)
 
 mkdirSync(dirname(siteLog), { recursive: true })
 
@@ -41,11 +62,15 @@ export default defineConfig({
     screenshot: 'only-on-failure',
     launchOptions: { executablePath: process.env.QUORUM_E2E_CHROMIUM, args: [...chromiumArgs, scripts] },
   },
-  // Some tests change shared state, such as the site's settings: they run last, one by one.
   projects: [
-    { name: 'together', testIgnore: [alone, last] },
-    { name: 'alone', testMatch: alone, dependencies: ['together'], workers: 1 },
-    { name: 'last', testMatch: last, dependencies: ['alone'], workers: 1 },
+    { name: 'together', testMatch: filesOf(names.filter((name) => !alone.includes(name))) },
+    {
+      name: 'alone',
+      testMatch: filesOf(names.filter((name) => alone.includes(name))),
+      dependencies: ['together'],
+      workers: 1,
+    },
+    { name: 'last', testMatch: filesOf([last]), dependencies: ['alone'], workers: 1 },
   ],
   // The production build, with an empty data folder of its own.
   webServer: {

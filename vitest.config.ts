@@ -33,7 +33,7 @@ export default defineConfig({
         test: {
           name: 'unit',
           include: ['tests/unit/**/*.test.{ts,tsx}', 'tests/architecture.test.ts'],
-          setupFiles: ['tests/support/strict-console.ts', 'tests/support/seeded-properties.ts'],
+          setupFiles: ['tests/support/strict-output.ts', 'tests/support/seeded-properties.ts'],
           // An unusual zone with half an hour of daylight saving time, which reveals code that depends on the machine's
           // zone.
           env: { TZ: 'Australia/Lord_Howe' },
@@ -49,7 +49,7 @@ export default defineConfig({
           include: ['tests/integration/**/*.test.{ts,tsx}'],
           globalSetup: ['tests/support/database-server.ts'],
           setupFiles: [
-            'tests/support/strict-console.ts',
+            'tests/support/strict-output.ts',
             'tests/support/seeded-properties.ts',
             'tests/support/database.ts',
           ],

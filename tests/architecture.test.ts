@@ -5,6 +5,7 @@ import { importsOf, readSources, readTopLevel, type Source } from '#tests/suppor
 import { judgeImport, strayFile } from '#tests/support/architecture-imports'
 import { topLevel } from '#tests/support/architecture-layout'
 import * as check from '#tests/support/architecture-text'
+import { needs } from '#tests/support/needs'
 
 const sources = readSources()
 const read = (path: string) => sources.find((source) => source.path === path)?.text ?? ''
@@ -15,7 +16,7 @@ describe('the file tree', () => {
     expect(readTopLevel().filter((name) => !topLevel.has(name))).toEqual([])
   })
 
-  it.runIf(existsSync('.git'))('keeps settings and the files of editors out of git', () => {
+  it('keeps settings and the files of editors out of git', needs('a git clone', existsSync('.git')), () => {
     const local = ['.env', '.env.local', 'quorum.env', 'lib/.DS_Store', '.vscode/settings.json', '.idea/modules.xml']
     const { stdout } = spawnSync('git', ['check-ignore', '--no-index', ...local, '.env.example'], { encoding: 'utf8' })
     expect(stdout.trim().split('\n')).toEqual(local)
@@ -47,6 +48,8 @@ describe('the file tree', () => {
   it('never sets raw HTML', () => expect(all(check.dangerousHtml)).toEqual([]))
   it('documents the exported functions of lib/', () => expect(all(check.undocumented)).toEqual([]))
   it('imports by name in app/, not by climbing out', () => expect(all(check.climbingImports)).toEqual([]))
+  it('has tests that wait for hydration and explain their skips', () =>
+    expect(all(check.testsWithoutHelpers)).toEqual([]))
   it('has no barrel files', () => expect(all(check.barrels)).toEqual([]))
 })
 
@@ -162,6 +165,8 @@ describe('the checks', () => {
     [check.undocumented, 'lib/events/rules.ts', '/** Said. */\nexport function a() {}\n\nexport async function b() {}'],
     [check.undocumented, 'lib/events/rules.ts', 'export function a() {}'],
     [check.climbingImports, 'app/a/b/page.tsx', "import { a } from '../../../components/a.ts'"],
+    [check.testsWithoutHelpers, 'tests/e2e/a.spec.ts', "import { expect, test } from '@playwright/test'"],
+    [check.testsWithoutHelpers, 'tests/unit/a.test.ts', "it.skipIf(!nginx)('proxies', () => {})"],
     [check.barrels, 'lib/events/rules.ts', "export * from './a.ts'"],
   ])('report a violation: %o %s', (judge, path, text) => expect(judge(source(path, text)).length).toBeGreaterThan(0))
 

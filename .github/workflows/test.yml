@@ -1,4 +1,4 @@
-# What CONTRIBUTING.md says: `npm test` and `npm run test:browsers`. They get nothing but a Node, and install the rest themselves.
+# What CONTRIBUTING.md says: `npm test`, `test:slow` and `test:browsers`. They get nothing but a Node, and install the rest themselves.
 name: test
 on:
   push:
@@ -23,6 +23,8 @@ jobs:
           node-version: 20
           cache: npm
       - run: npm test
+      - run: npm run test:slow
+        if: ${{ !cancelled() }}
       - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
         if: failure()
         with:

@@ -5,7 +5,7 @@ import { delimiter, join } from 'node:path'
 import process from 'node:process'
 import { fileURLToPath } from 'node:url'
 import { ensureProgram } from '../programs/install.mjs'
-import { giveUp } from '../programs/say.mjs'
+import { giveUp, say } from '../programs/say.mjs'
 import { helpFor } from './bootstrap/help.mjs'
 import { ensureDependencies } from './bootstrap/install.mjs'
 import { keep } from './bootstrap/keeper.mjs'
@@ -17,6 +17,7 @@ const COMMANDS = [
   'start',
   'dev',
   'test',
+  'test-slow',
   'test-browsers',
   'check',
   'build',
@@ -37,6 +38,8 @@ const COMMANDS = [
   'pictures',
   'pack',
 ]
+/** How long each tier of tests takes on two cores, installation included. */
+const TEST_MINUTES = { test: 8, 'test-slow': 15 }
 const root = fileURLToPath(new URL('../..', import.meta.url))
 
 process.env.QUORUM_STARTED_AT = String(Date.now())
@@ -44,6 +47,7 @@ process.env.QUORUM_PROGRAMS ||= join(root, '.data', 'programs')
 
 const [command, ...given] = process.argv.slice(2)
 const { args, env } = settleOrGiveUp()
+if (command in TEST_MINUTES) say(`these tests take about ${TEST_MINUTES[command]} minutes on two cores`)
 const installing = ensureNode()
 // Beside the dependencies, which use one core. If it fails, opening the database says so.
 if (needsPostgres() && !existsSync(join(root, 'node_modules'))) ensureProgram('postgresql').catch(() => {})
@@ -69,7 +73,7 @@ function settleOrGiveUp() {
 
 /** Tests always run PostgreSQL themselves, a site only without a DATABASE_URL. */
 function needsPostgres() {
-  return command === 'test' || (['start', 'dev'].includes(command) && !env.DATABASE_URL)
+  return command in TEST_MINUTES || (['start', 'dev'].includes(command) && !env.DATABASE_URL)
 }
 
 /** Runs the command with this Node, and exits with it. */

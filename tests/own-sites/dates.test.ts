@@ -3,6 +3,7 @@ import { afterAll, afterEach, describe, expect, it } from 'vitest'
 import { clockAt, findClock } from '#lib/cli/testing/clock'
 import { meetingRow } from '#tests/support/meeting'
 import { moveDate } from '#tests/support/moved-date'
+import { needs } from '#tests/support/needs'
 import { OwnSite } from '#tests/support/own-site'
 import { insertion } from '#tests/support/rows'
 import { awaitMail, freshAddress, linkTo, monthlyMeeting } from '#tests/support/site'
@@ -26,8 +27,7 @@ const moments = [
   ['February 29', '2028-02-29T12:00:00-08:00'],
 ] as const
 
-const title = library ? 'the sample community' : 'the sample community (skipped: install the package "faketime")'
-describe.skipIf(!library)(title, () => {
+describe('the sample community', needs('the package faketime', library), () => {
   let site: OwnSite | undefined
   let moveBack: () => void = () => undefined
   afterEach(() => moveBack())

@@ -4,6 +4,7 @@ import { request } from 'node:https'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { newId } from '#lib/ids'
 import { asMultipart } from '#tests/support/inbound'
+import { needs } from '#tests/support/needs'
 import { findNginx, type Nginx, startNginx } from '#tests/support/nginx'
 import { OwnSite } from '#tests/support/own-site'
 import { freePort } from '#tests/support/ports'
@@ -76,8 +77,7 @@ const join = (name: string, headers: Record<string, string> = {}, from = '127.0.
     from,
   })
 
-// Skipped if nginx is missing and cannot be installed; the report shows that.
-describe.skipIf(program === null)('nginx with the example configuration', () => {
+describe('nginx with the example configuration', needs('nginx', program), () => {
   test('delivers a stream frame by frame, also over HTTP/2', async () => {
     const stream = (await open(`/api/boards/${boardId}/stream`)).setEncoding('utf8')
     expect(stream.statusCode).toBe(200)

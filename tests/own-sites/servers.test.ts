@@ -11,6 +11,7 @@ import { migrationNames } from '#lib/db/migrate/migrations'
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
 import { meetingRow } from '#tests/support/meeting'
+import { needs } from '#tests/support/needs'
 import { findNginx } from '#tests/support/nginx'
 import { findPgBouncer } from '#tests/support/pgbouncer'
 import { insertion, rowsOf } from '#tests/support/rows'
@@ -83,8 +84,7 @@ async function openForm(): Promise<{ styles: string; save(name: string, server?:
   }
 }
 
-// Skipped if nginx or PgBouncer is missing and cannot be installed; the report shows that.
-describe.skipIf(nginx === null || pgBouncer === null)('two servers behind nginx, on one database', () => {
+describe('two servers behind nginx, on one database', needs('nginx and PgBouncer', nginx && pgBouncer), () => {
   test('migrate once when they start together, after one backup', () => {
     expect(site.output().match(/backup before|applied \d+/g)).toEqual([
       'backup before',

@@ -58,3 +58,11 @@ export function climbingImports({ path, text }: Source): string[] {
   if (!path.startsWith('app/')) return []
   return (text.match(/'(?:\.\.\/){3}[^']*'/g) ?? []).map((specifier) => `${path}: ${specifier}`)
 }
+
+/** Browser tests must use our `test`, which waits for hydration, and other tests must say why they skip. */
+export function testsWithoutHelpers({ path, text }: Source): string[] {
+  if (!/^tests\/.+\/.*\.(?:spec|test)\.tsx?$/.test(path)) return []
+  if (path.endsWith('.spec.ts') && !/\btest\b.* from '#tests\/support\/browser'/.test(text))
+    return [`${path}: import test from #tests/support/browser`]
+  return /\.(?:skipIf|runIf|skip)\(/.test(text) ? [`${path}: skip with needs()`] : []
+}

@@ -13,15 +13,15 @@ export function readAudit(output: string): { high: number; critical: number } | 
 }
 
 /**
- * Counts high-severity advisories for the dependencies. An unavailable registry is reported, but is not a failure.
+ * Counts high-severity advisories for the dependencies. Skipped if the registry has none to report.
  */
 export async function advisories(): Promise<Count> {
   const args = ['audit', '--json', '--audit-level=high', '--prefix', root]
   const { output } = await run('npm', args, { timeoutMs: 30_000 })
   const found = readAudit(output)
   if (!found) {
-    console.log('advisories: the registry could not tell, so nothing was checked')
-    return { passed: 0, failed: 0, skipped: 0 }
+    const tests = [{ name: 'npm audit', ms: 0, skipped: 'needs a registry that reports security advisories' }]
+    return { passed: 0, failed: 0, skipped: 1, tests }
   }
   const { high, critical } = found
   if (high + critical > 0) console.log(`advisories: ${high} high, ${critical} critical; see npm audit`)

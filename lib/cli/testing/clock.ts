@@ -49,7 +49,7 @@ export async function askedClock(args: readonly string[]): Promise<Record<string
   if (flag === undefined) return {}
   const moment = new Date(/^\d{4}-\d\d-\d\d$/.test(date) ? `${date}T12:00:00Z` : date)
   if (flag !== '--date' || more.length > 0 || Number.isNaN(moment.getTime()))
-    throw new Refusal('npm test only accepts a date: npm test -- --date 2028-02-29')
+    throw new Refusal('The tests only accept a date: npm test -- --date 2028-02-29')
   const library = await findClock()
   if (!library) throw new Refusal('This needs libfaketime. Install the package "faketime".')
   step(`for the tests it is ${moment.toISOString()}`)

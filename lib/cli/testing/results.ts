@@ -2,17 +2,26 @@ import { relative } from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
 import { root } from '../data-folder.ts'
 
-/** How one test ended. Only a failed test has an `error`. */
-export type Result = { name: string; ms: number; error?: string | undefined }
+/** How one test ended. Only a failed test has an `error`, and only a skipped one says why it was `skipped`. */
+export type Result = { name: string; ms: number; error?: string | undefined; skipped?: string | undefined }
 
 type VitestFile = {
   name: string
   status: string
   message?: string
-  assertionResults: { fullName: string; status: string; duration?: number | null; failureMessages?: string[] }[]
+  assertionResults: {
+    fullName: string
+    status: string
+    duration?: number | null
+    failureMessages?: string[]
+    meta?: { skipped?: string }
+  }[]
 }
-type Run = { duration: number; errors?: { message?: string }[] }
+type Run = { duration: number; status?: string; errors?: { message?: string }[] }
 type Suite = { specs?: { title: string; file: string; ok: boolean; tests: { results: Run[] }[] }[]; suites?: Suite[] }
+
+/** Tests that skip themselves give a reason, with `needs`. */
+const notReached = 'not reached, because its setup or an earlier test failed'
 
 /** The tests in a JSON report of Vitest or Playwright. */
 export function resultsIn(report: string): Result[] {
@@ -27,6 +36,7 @@ function ofFile({ name, status, message = '', assertionResults }: VitestFile): R
     name: `${file}: ${test.fullName}`,
     ms: test.duration ?? 0,
     error: test.status === 'failed' ? (test.failureMessages?.[0] ?? '') : undefined,
+    skipped: ['passed', 'failed'].includes(test.status) ? undefined : (test.meta?.skipped ?? notReached),
   }))
   return status === 'failed' && !tests.some(hasFailed) ? [...tests, { name: file, ms: 0, error: message }] : tests
 }
@@ -38,6 +48,7 @@ function ofSuite({ specs = [], suites = [] }: Suite): Result[] {
       name: `tests/e2e/${file}: ${title}`,
       ms: runs.reduce((sum, { duration }) => sum + duration, 0),
       error: ok ? undefined : (runs.flatMap(({ errors = [] }) => errors)[0]?.message ?? ''),
+      skipped: runs.every(({ status }) => status === 'skipped') ? notReached : undefined,
     }
   })
   return [...own, ...suites.flatMap(ofSuite)]
@@ -62,4 +73,15 @@ export function failures(tests: readonly Result[]): string[] {
       .filter((line) => line.trim() && !/node_modules|<anonymous>/.test(line))
     return [`  ${name}`, ...lines.slice(0, 8).map((line) => `      ${line.trim().slice(0, 240)}`)]
   })
+}
+
+/** Each reason for skipping, with the number of its tests in each file. */
+export function skips(tests: readonly Result[]): string[] {
+  const skipped = tests.filter((test) => test.skipped)
+  return [...Map.groupBy(skipped, (test) => test.skipped)].flatMap(([reason, those]) => [
+    `  ${reason}`,
+    ...[...Map.groupBy(those, ({ name }) => name.split(': ')[0])].map(
+      ([file, { length }]) => `      ${length} in ${file}`,
+    ),
+  ])
 }

@@ -7,6 +7,9 @@ import { hasFailed, type Result, resultsIn } from './results.ts'
 /** The result of a suite. A check without tests counts as one. */
 export type Count = { passed: number; failed: number; skipped: number; tests?: Result[] }
 
+/** A project in vitest.config.ts. */
+export type Project = 'unit' | 'integration' | 'site' | 'own-sites' | 'browsers'
+
 /** Additional environment variables for a suite. */
 type More = { env?: Record<string, string> }
 
@@ -26,11 +29,12 @@ export async function lint(): Promise<Count> {
 
 /** Runs a Vitest project, or these test files of any project. `later` prints the output only at the end. */
 export async function vitest(
-  project: 'unit' | 'integration' | 'site' | 'own-sites' | 'browsers' | undefined,
+  project: Project | undefined,
   { files = [], later = false, env = {} }: More & { files?: string[]; later?: boolean } = {},
 ): Promise<Count> {
   const file = freshFile(project ?? 'files')
-  const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${file}`]
+  // Beside other suites, a line for each file would bury the totals.
+  const reporters = [`--reporter=${later ? 'minimal' : 'default'}`, '--reporter=json', `--outputFile.json=${file}`]
   const args = ['run', ...(project ? ['--project', project] : []), ...files, ...reporters]
   const { code, output } = await runTool('vitest', args, { show: !later, env })
   if (later) console.log(output)

@@ -1,6 +1,6 @@
 import { environmentNames } from '#lib/env'
 import { step } from '../steps.ts'
-import { failures, hasFailed, type Result } from './results.ts'
+import { failures, hasFailed, type Result, skips } from './results.ts'
 import { type Count, lastLine } from './suites.ts'
 
 /** Runs suites and adds up their results. */
@@ -34,11 +34,12 @@ export function newTally(): Tally {
 }
 
 /**
- * Prints what failed, because the suites' own reports are thousands of lines up, and the total. Returns true if at least one
+ * Prints what was skipped and what failed, because the suites' own reports are thousands of lines up, and the total. Returns true if at least one
  * test ran and none failed.
  */
 export function conclude(tally: Tally): boolean {
   const sum = tally.sum()
+  if (sum.skipped > 0) console.log(`\nSkipped:\n${skips(tally.results()).join('\n')}`)
   if (sum.failed > 0) console.log(`\nFailed:\n${failures(tally.results()).join('\n')}`)
   console.log(`\n${lastLine(sum)}`)
   return sum.failed === 0 && sum.passed > 0

@@ -6,6 +6,9 @@ import { setRole } from '#lib/people/commands'
 import { importsOf, readSources } from '#tests/support/architecture-files'
 import { type Case, deskCommands } from '#tests/support/desk-commands'
 import { aMember, codeOf, valued } from '#tests/support/factories'
+import { allowLog } from '#tests/support/strict-log'
+
+allowLog('a webhook did not take a message')
 
 const entries = () => db().auditEntry.findMany({ orderBy: [{ at: 'asc' }, { id: 'asc' }] })
 

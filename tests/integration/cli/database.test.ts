@@ -5,6 +5,9 @@ import { Client } from 'pg'
 import { expect, it, vi } from 'vitest'
 import { keepDatabase } from '#lib/cli/serve/database'
 import { startEmbedded } from '#lib/db/embedded/start'
+import { allowOutageLog } from '#tests/support/strict-log'
+
+allowOutageLog()
 
 async function answers(url: string): Promise<boolean> {
   const client = new Client({ connectionString: url })

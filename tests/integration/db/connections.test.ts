@@ -10,6 +10,9 @@ import { limitMail, stopLimits } from '#lib/http/limits'
 import { startWorker } from '#lib/jobs/worker'
 import { workers } from '#lib/wire'
 import { databaseUrl } from '#tests/support/database'
+import { allowOutageLog } from '#tests/support/strict-log'
+
+allowOutageLog()
 
 afterEach(async () => {
   vi.restoreAllMocks()

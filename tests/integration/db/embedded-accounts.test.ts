@@ -10,6 +10,7 @@ import { isAlive } from '#lib/db/embedded/processes'
 import { startEmbedded } from '#lib/db/embedded/start'
 import { chooseWay } from '#lib/db/embedded/way'
 import { fakePrograms } from '#tests/support/fake-programs'
+import { needs } from '#tests/support/needs'
 import { rowsOf } from '#tests/support/rows'
 import { runEmbedded } from '#tests/support/run-embedded'
 import { findProgram } from '../../../lib/programs/install.mjs'
@@ -39,52 +40,60 @@ const stopped = (pid: number | undefined) => pid !== undefined && !isAlive(pid)
 
 afterEach(() => vi.unstubAllEnvs())
 
+const binaries = await findBinaries()
 const refuseNamespaces = () => vi.stubEnv('PATH', fakePrograms({ unshare: 'exit 1' }) + delimiter + process.env.PATH)
 
-describe.runIf(isRoot)('as root', () => {
-  it.runIf(open)('runs as another account if that can reach the folder', async () => {
-    const folder = await makeFolder(0o755)
-    expect((await chooseWay(folder)).runAs?.uid).toBeGreaterThan(0)
-    await startAndStop(folder)
-  })
+describe('as root', needs('root', isRoot), () => {
+  it(
+    'runs as another account if that can reach the folder',
+    needs('a folder that other accounts can reach', open),
+    async () => {
+      const folder = await makeFolder(0o755)
+      expect((await chooseWay(folder)).runAs?.uid).toBeGreaterThan(0)
+      await startAndStop(folder)
+    },
+  )
 
   // The databases of embedded.test.ts run so: their folder is such a one.
-  it.runIf(namespaces)('runs in place if only root can enter the folder', async () => {
+  it('runs in place if only root can enter the folder', needs('user namespaces', namespaces), async () => {
     const folder = await makeFolder(0o700)
     const { prefix, home } = await chooseWay(folder)
     expect([prefix[0], home]).toEqual(['unshare', folder])
   })
 
-  it('runs without user namespaces if only root can reach the programs and the data', async ({ skip }) => {
-    const binaries = await findBinaries()
-    skip(binaries.postgres !== findProgram('postgresql'), "This machine's own PostgreSQL is not copied.")
-    const folder = await makeFolder(0o700)
-    const programs = join(folder, basename(join(binaries.postgres, '..', '..')))
-    await copyPrograms(binaries, programs)
-    await writeFile(join(programs, 'installed'), programs)
-    // The paths inside the programs must lead into the closed folder, as after an installation there.
-    expect((await readFile(join(programs, 'bin', 'postgres'))).includes(`${programs}/share/zoneinfo\0`)).toBe(true)
-    vi.stubEnv('QUORUM_PROGRAMS', folder)
-    refuseNamespaces()
+  it(
+    'runs without user namespaces if only root can reach the programs and the data',
+    needs('the PostgreSQL that Quorum installs', binaries.postgres === findProgram('postgresql')),
+    async () => {
+      const folder = await makeFolder(0o700)
+      const programs = join(folder, basename(join(binaries.postgres, '..', '..')))
+      await copyPrograms(binaries, programs)
+      await writeFile(join(programs, 'installed'), programs)
+      // The paths inside the programs must lead into the closed folder, as after an installation there.
+      expect((await readFile(join(programs, 'bin', 'postgres'))).includes(`${programs}/share/zoneinfo\0`)).toBe(true)
+      vi.stubEnv('QUORUM_PROGRAMS', folder)
+      refuseNamespaces()
 
-    const copies = await makeFolder(0o755)
-    const first = await startEmbedded(folder, { copies })
-    onTestFinished(() => first.stop())
-    await rowsOf(first.url, 'CREATE EXTENSION pg_trgm')
-    await first.stop()
-    const second = await startEmbedded(folder, { copies })
-    onTestFinished(() => second.stop())
-    const needsFiles = `SELECT similarity('чай', 'ЧАЙ'), to_tsvector('english', 'the topics') AS words,
+      const copies = await makeFolder(0o755)
+      const first = await startEmbedded(folder, { copies })
+      onTestFinished(() => first.stop())
+      await rowsOf(first.url, 'CREATE EXTENSION pg_trgm')
+      await first.stop()
+      const second = await startEmbedded(folder, { copies })
+      onTestFinished(() => second.stop())
+      const needsFiles = `SELECT similarity('чай', 'ЧАЙ'), to_tsvector('english', 'the topics') AS words,
       (timestamptz '2030-01-01 00:00Z' AT TIME ZONE 'Asia/Tokyo')::time AS tokyo`
-    expect(await rowsOf(second.url, needsFiles)).toEqual([{ similarity: 1, words: "'topic':2", tokyo: '09:00:00' }])
-    expect((await stat(join(folder, 'postgres', 'PG_VERSION'))).uid).toBeGreaterThan(0)
-    expect((await stat(folder)).mode & 0o777).toBe(0o700)
-  })
+      expect(await rowsOf(second.url, needsFiles)).toEqual([{ similarity: 1, words: "'topic':2", tokyo: '09:00:00' }])
+      expect((await stat(join(folder, 'postgres', 'PG_VERSION'))).uid).toBeGreaterThan(0)
+      expect((await stat(folder)).mode & 0o777).toBe(0o700)
+    },
+  )
 
   // Docker does not grant SYS_PTRACE, so root cannot look into the processes of other accounts.
   const withoutPtrace = ['--bounding-set', '-sys_ptrace']
-  it.runIf(spawnSync('setpriv', [...withoutPtrace, 'true']).status === 0)(
+  it(
     'joins its running database with the rights of a container',
+    needs('setpriv, and the right to use it', spawnSync('setpriv', [...withoutPtrace, 'true']).status === 0),
     async () => {
       refuseNamespaces()
       const folder = await makeFolder(0o700)
@@ -97,7 +106,7 @@ describe.runIf(isRoot)('as root', () => {
   )
 })
 
-describe.runIf(isRoot && open)('as a normal user', () => {
+describe('as a normal user', needs('root, and a folder that other accounts can reach', isRoot && open), () => {
   it('runs as that account', async () => {
     const folder = await makeFolder(0o700, nobody)
     expect(stopped((await runEmbedded(folder, 'stop', nobody)).pid)).toBe(true)

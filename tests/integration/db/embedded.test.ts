@@ -11,6 +11,7 @@ import { isAlive } from '#lib/db/embedded/processes'
 import { type Embedded, startEmbedded } from '#lib/db/embedded/start'
 import { chooseWay } from '#lib/db/embedded/way'
 import { fakePrograms, offlineMicromamba } from '#tests/support/fake-programs'
+import { needs } from '#tests/support/needs'
 import { runEmbedded } from '#tests/support/run-embedded'
 
 let folder: string
@@ -138,8 +139,9 @@ it('opens a database that an earlier release moved, and does not replace a missi
   expect(await ask(moved, 'SELECT number FROM moved')).toEqual([{ number: 7 }])
 })
 
-it.runIf(globSync('/usr/lib/postgresql/*/bin/postgres').length > 0)(
+it(
   "uses Debian's PostgreSQL if ours cannot be downloaded, and stays with its version",
+  needs('Debian’s package postgresql', globSync('/usr/lib/postgresql/*/bin/postgres').length > 0),
   async () => {
     const data = fakePrograms({ micromamba: offlineMicromamba })
     vi.stubEnv('PATH', data + delimiter + process.env.PATH)

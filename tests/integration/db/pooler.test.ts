@@ -8,15 +8,18 @@ import { requestRsvp } from '#lib/events/rsvp/commands'
 import { limitMail, stopLimits } from '#lib/http/limits'
 import { databaseUrl } from '#tests/support/database'
 import { anEvent, valued } from '#tests/support/factories'
+import { needs } from '#tests/support/needs'
 import { findPgBouncer, type PgBouncer, startPgBouncer } from '#tests/support/pgbouncer'
 import { rowsOf } from '#tests/support/rows'
+import { allowOutageLog } from '#tests/support/strict-log'
+
+allowOutageLog()
 
 // The site behind PgBouncer in transaction mode.
 
 const program = findPgBouncer()
 
-// Without PgBouncer, the report lists these tests as skipped instead of passed.
-describe.skipIf(!program)('behind a pooler', () => {
+describe('behind a pooler', needs('PgBouncer', program), () => {
   const given = env()
   let pooler: PgBouncer
 

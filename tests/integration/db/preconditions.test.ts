@@ -7,6 +7,9 @@ import { insistOnDatabase, refuseOldVersion } from '#lib/db/migrate/precondition
 import { log } from '#lib/log'
 import { databaseUrl } from '#tests/support/database'
 import { rowsOf } from '#tests/support/rows'
+import { allowLog } from '#tests/support/strict-log'
+
+allowLog('These database roles can read')
 
 // The messages for operators with their own PostgreSQL.
 

@@ -15,6 +15,9 @@ import { startWorker } from '#lib/jobs/worker'
 import { listener } from '#lib/realtime/listener'
 import { workers } from '#lib/wire'
 import { makeCertificate } from '#tests/support/certificate'
+import { allowOutageLog } from '#tests/support/strict-log'
+
+allowOutageLog()
 
 // A PostgreSQL like those of hosting providers: it accepts only encrypted connections, with a certificate from a private
 // authority.

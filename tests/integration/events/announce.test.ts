@@ -14,6 +14,9 @@ import { workers } from '#lib/wire'
 import { aMember, anEvent, codeOf, fromNow, hour, valued } from '#tests/support/factories'
 import { deliver, jobs, mailbox, outbox, queued, tokenIn } from '#tests/support/mails'
 import { startSmtp } from '#tests/support/smtp'
+import { allowLog } from '#tests/support/strict-log'
+
+allowLog('a mail was not accepted')
 
 const local = env()
 const shared = globalThis as { __quorumMail?: unknown }

@@ -17,6 +17,9 @@ import { runDueJobs } from '#tests/support/due-jobs'
 import { aMember, anEvent, codeOf, day, fromNow, valued } from '#tests/support/factories'
 import { deliver, jobs, mailbox, outbox } from '#tests/support/mails'
 import { startSmtp } from '#tests/support/smtp'
+import { allowLog } from '#tests/support/strict-log'
+
+allowLog('a mail was not accepted')
 
 const local = env()
 const shared = globalThis as { __quorumMail?: unknown }

@@ -11,6 +11,9 @@ import { operation } from '#lib/http/handler/operation'
 import { newId } from '#lib/ids'
 import { fail, ok, type Result } from '#lib/result'
 import { label } from '#lib/text'
+import { allowLog } from '#tests/support/strict-log'
+
+allowLog('a route failed')
 
 const body = z.object({ name: label('Your name', 20), code: z.string().optional(), topic: z.string().optional() })
 

@@ -8,7 +8,9 @@ import { db } from '#lib/db/client'
 import { type Env, env, setEnv } from '#lib/env'
 import { requestContext } from '#lib/http/context'
 import { makeFront } from '#lib/http/server/front'
+import { needs } from '#tests/support/needs'
 import { askRaw } from '#tests/support/raw'
+import { allowLog } from '#tests/support/strict-log'
 import { GET as health } from '../../../app/api/health/route.ts'
 import { GET as mailJson } from '../../../app/api/local/mail/route.ts'
 import { POST as signIn } from '../../../app/api/local/sign-in/route.ts'
@@ -16,6 +18,8 @@ import EmptyPage from '../../../app/local/empty/page.tsx'
 import { POST as emptyRoute } from '../../../app/local/empty-route/route.ts'
 import MailPage from '../../../app/local/mail/page.tsx'
 import SignInPage from '../../../app/local/sign-in/[role]/page.tsx'
+
+allowLog('A request came with X-Forwarded-For')
 
 // Local mode opened to the network with HOST: the real front on real sockets, with the routes that are only for this
 // machine. The rest of the site is replaced by a fixed response.
@@ -133,7 +137,7 @@ it.each([[['127.0.0.1']], [[]]])('has no local routes in production, with truste
     expect(await detailsAt(site, headers as Record<string, string>)).toEqual(['status'])
 })
 
-describe.skipIf(outside.length === 0)('from the network (skipped without a network address)', () => {
+describe('from the network', needs('a network address', outside.length > 0), () => {
   it.each(outside)('shows the site at %s, but hides local routes', async (own) => {
     const site = (await open(isIPv6(own) ? '::' : '0.0.0.0'))(own)
     expect(await askAll(site)).toEqual(every(404, 200))

@@ -3,6 +3,9 @@ import { expect, it } from 'vitest'
 import { boardDb, db, type Tx, transaction } from '#lib/db/client'
 import { type RequestContext, withContext } from '#lib/http/context'
 import { newId } from '#lib/ids'
+import { allowOutageLog } from '#tests/support/strict-log'
+
+allowOutageLog()
 
 /** Whether a failed request is recorded as an outage. */
 async function outageOf(work: () => Promise<unknown>): Promise<boolean> {

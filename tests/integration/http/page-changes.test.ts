@@ -2,6 +2,9 @@ import { expect, it, vi } from 'vitest'
 import { db } from '#lib/db/client'
 import { caughtUp, listen } from '#lib/realtime/port'
 import { anEvent } from '#tests/support/factories'
+import { allowOutageLog } from '#tests/support/strict-log'
+
+allowOutageLog()
 
 /** Tables that neither the home page nor an event's page shows to visitors. Pictures never change. */
 const notShown =

@@ -16,6 +16,10 @@ import { databaseUrl } from '#tests/support/database'
 import { aMember, anEvent, codeOf, day, fromNow, valued } from '#tests/support/factories'
 import { calendarOf, type Files, readme, samplesDir, seedsDir, uploadOf } from '#tests/support/imports'
 import { jobs, outbox } from '#tests/support/mails'
+import { needs } from '#tests/support/needs'
+import { allowLog } from '#tests/support/strict-log'
+
+allowLog('a connection to the database was lost')
 
 const attempt = (files: Files, options: ImportOptions = {}) => importFile(null, uploadOf(files), options)
 const run = async (files: Files, options?: ImportOptions) => valued(await attempt(files, options))
@@ -245,16 +249,20 @@ it('leaves nothing behind if its connection dies halfway, and then works', async
   expect(valued(await importFile(null, upload, {})).counts.new).toBe(160)
 })
 
-it.skipIf(!samplesDir)('imports a community’s five text files without a question', async () => {
-  await createEmptySite(db(), 'Distributed Systems')
-  const names = readdirSync(seedsDir).filter((name) => name.endsWith('.txt'))
-  const { questions } = await run(Object.fromEntries(names.map((name) => [name, readFileSync(join(seedsDir, name))])))
-  expect([questions, await countAll()]).toEqual([[], [3, 1, 85, 3]])
-  expect(await textOf('call')).toContain('We’re looking')
-  expect(await db().event.findMany({ orderBy: { date: 'asc' } })).toMatchObject([
-    { date: '2023-04-06', mode: 'in-person', timeZone: 'America/Los_Angeles' },
-    { date: '2023-05-10', mode: 'online' },
-    { date: '2023-08-14', mode: 'in-person' },
-  ])
-  expect(await db().tag.findMany({ where: { definition: { not: '' } } })).toMatchObject([{ stage: null }])
-})
+it(
+  'imports a community’s five text files without a question',
+  needs('SAMPLES_DIR, a folder of real files to import', samplesDir),
+  async () => {
+    await createEmptySite(db(), 'Distributed Systems')
+    const names = readdirSync(seedsDir).filter((name) => name.endsWith('.txt'))
+    const { questions } = await run(Object.fromEntries(names.map((name) => [name, readFileSync(join(seedsDir, name))])))
+    expect([questions, await countAll()]).toEqual([[], [3, 1, 85, 3]])
+    expect(await textOf('call')).toContain('We’re looking')
+    expect(await db().event.findMany({ orderBy: { date: 'asc' } })).toMatchObject([
+      { date: '2023-04-06', mode: 'in-person', timeZone: 'America/Los_Angeles' },
+      { date: '2023-05-10', mode: 'online' },
+      { date: '2023-08-14', mode: 'in-person' },
+    ])
+    expect(await db().tag.findMany({ where: { definition: { not: '' } } })).toMatchObject([{ stage: null }])
+  },
+)

@@ -12,7 +12,10 @@ import { enqueueJob } from '#lib/jobs/queue'
 import { type RunningWorker, startWorker } from '#lib/jobs/worker'
 import { aMember } from '#tests/support/board'
 import { databaseUrl } from '#tests/support/database'
+import { allowOutageLog } from '#tests/support/strict-log'
 import { GET } from '../../../app/api/health/route.ts'
+
+allowOutageLog()
 
 let worker: RunningWorker | undefined
 const begin = () => startWorker({ 'board-closed': async () => undefined })

@@ -14,7 +14,11 @@ import { type RunningWorker, startWorker, type Workers } from '#lib/jobs/worker'
 import { workers } from '#lib/wire'
 import { anEvent, aRequest } from '#tests/support/factories'
 import { jobs } from '#tests/support/mails'
+import { needs } from '#tests/support/needs'
 import { findPgBouncer, type PgBouncer, startPgBouncer } from '#tests/support/pgbouncer'
+import { allowOutageLog } from '#tests/support/strict-log'
+
+allowOutageLog()
 
 // Mail delivery while PostgreSQL or a pooler restarts. Uses a separate server.
 
@@ -150,14 +154,18 @@ it('runs jobs again that failed while the database was down', async () => {
   expect(new Set(runs.slice(boards.length))).toEqual(new Set(boards))
 })
 
-it.skipIf(!program)('delivers once and continues after the pooler restarted during a delivery', async () => {
-  await start(pooler?.url ?? '')
-  const asked = ask('cleo@example.org')
-  meanwhile = () => asked.then(() => pooler?.restart())
-  await asked
-  await soon(() => expect(sent).toEqual(['cleo@example.org']))
-  await soon(async () => expect(await jobs()).toEqual([]))
-  await ask('dan@example.org')
-  await soon(async () => expect(await jobs()).toEqual([]))
-  expect(sent).toEqual(['cleo@example.org', 'dan@example.org'])
-})
+it(
+  'delivers once and continues after the pooler restarted during a delivery',
+  needs('PgBouncer', program),
+  async () => {
+    await start(pooler?.url ?? '')
+    const asked = ask('cleo@example.org')
+    meanwhile = () => asked.then(() => pooler?.restart())
+    await asked
+    await soon(() => expect(sent).toEqual(['cleo@example.org']))
+    await soon(async () => expect(await jobs()).toEqual([]))
+    await ask('dan@example.org')
+    await soon(async () => expect(await jobs()).toEqual([]))
+    expect(sent).toEqual(['cleo@example.org', 'dan@example.org'])
+  },
+)

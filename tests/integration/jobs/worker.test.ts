@@ -6,6 +6,9 @@ import { enqueueJob } from '#lib/jobs/queue'
 import { type RunningWorker, startWorker, type Workers } from '#lib/jobs/worker'
 import { databaseUrl } from '#tests/support/database'
 import { jobs } from '#tests/support/mails'
+import { allowOutageLog } from '#tests/support/strict-log'
+
+allowOutageLog()
 
 const running: RunningWorker[] = []
 

@@ -13,6 +13,9 @@ import { workers } from '#lib/wire'
 import { aMember, anEvent, aRequest, codeOf, fromNow, valued } from '#tests/support/factories'
 import { deliver, jobs, outbox } from '#tests/support/mails'
 import { type SmtpServer, startSmtp } from '#tests/support/smtp'
+import { allowLog } from '#tests/support/strict-log'
+
+allowLog('a mail was not accepted')
 
 const local = env()
 const shared = globalThis as { __quorumMail?: unknown }

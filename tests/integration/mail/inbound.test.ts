@@ -15,7 +15,10 @@ import { aMember, anEvent, codeOf, linkOf, rsvpsOf, valued } from '#tests/suppor
 import { aBounce, aReply, asJson, asMultipart, type Post, rawPosts, reportPosts } from '#tests/support/inbound'
 import { invitations } from '#tests/support/invitations'
 import { deliver, mailbox, outbox, tokenIn } from '#tests/support/mails'
+import { allowLog } from '#tests/support/strict-log'
 import { POST } from '../../../app/api/mail/inbound/route.ts'
+
+allowLog('the inbound hook')
 
 const local = env()
 afterEach(() => setEnv(local))

@@ -17,6 +17,9 @@ import { deliver, jobs, mailbox, outbox } from '#tests/support/mails'
 import { freePort } from '#tests/support/ports'
 import { actByRsvpLink } from '#tests/support/rsvp-link'
 import { type SmtpServer, startSmtp } from '#tests/support/smtp'
+import { allowLog } from '#tests/support/strict-log'
+
+allowLog('a mail was not accepted')
 
 const local = env()
 const shared = globalThis as { __quorumMail?: unknown }

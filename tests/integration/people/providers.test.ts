@@ -14,8 +14,11 @@ import { anEvent, aPerson, valued } from '#tests/support/factories'
 import { type Account, startOidcProvider, visitProvider } from '#tests/support/oidc'
 import { oidcClient } from '#tests/support/oidc-client'
 import { freePort } from '#tests/support/ports'
+import { allowLog } from '#tests/support/strict-log'
 import { GET } from '../../../app/api/auth/callback/[provider]/route.ts'
 import { POST } from '../../../app/api/auth/signin/[provider]/route.ts'
+
+allowLog('a sign-in provider')
 
 const ana = 'ana@example.org'
 const site = 'http://127.0.0.1:3000'

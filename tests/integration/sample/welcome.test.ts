@@ -18,6 +18,9 @@ import { getSite, getSiteTexts } from '#lib/site/queries'
 import { databaseUrl } from '#tests/support/database'
 import { aMember, anEvent, codeOf, valued } from '#tests/support/factories'
 import { deliver, jobs } from '#tests/support/mails'
+import { allowLog } from '#tests/support/strict-log'
+
+allowLog('could not back up the sample')
 
 const form = {
   name: 'Tea Chat',

@@ -16,6 +16,9 @@ import type { WebhookKind } from '#lib/site/webhooks/view'
 import { aMember, anEvent, aRequest, codeOf, valued } from '#tests/support/factories'
 import { jobs } from '#tests/support/mails'
 import { actByRsvpLink } from '#tests/support/rsvp-link'
+import { allowLog } from '#tests/support/strict-log'
+
+allowLog('a webhook did not take a message')
 
 type Got = { headers: IncomingHttpHeaders; body: string }
 

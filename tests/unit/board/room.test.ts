@@ -10,6 +10,14 @@ import { aBoard, act, by, site, withTopics } from '#tests/unit/board/boards'
 beforeEach(() => vi.useFakeTimers())
 afterEach(() => vi.useRealTimers())
 
+/** A room that has this board as its latest state, and so never reads the database. */
+function roomWith(board: Board): Room {
+  const room = new Room('board', new Presence())
+  vi.spyOn(room.live, 'behind', 'get').mockReturnValue(false)
+  room.live.accept(board)
+  return room
+}
+
 /** A guest or an anonymous viewer starts reading. `sent` returns everything that they got. */
 function enter(
   room: Room,
@@ -37,8 +45,7 @@ describe('a kind of view without readers', () => {
   const more = act(hidden, by('bo'), { type: 'propose', id: 'cats', title: 'Cats', details: '' })
 
   function switchedOn(place: Place | null): { ana: string; wall: string } {
-    const room = new Room('board', new Presence())
-    room.live.accept(before)
+    const room = roomWith(before)
     const ana = enter(room, 'ana')
     const wall = enter(room, null)
     told(room, withTopics(before))
@@ -63,15 +70,14 @@ describe('a kind of view without readers', () => {
     expect(wall).not.toContain('Tea')
   })
 
-  it('nor to readers that resume', () => {
+  it('does not send them to readers that resume', () => {
     const { wall } = switchedOn({ version: before.version, kind: 'public' })
     expect(wall).not.toContain('Tea')
   })
 })
 
 it('does not report a missing moderator while one is connected here', () => {
-  const room = new Room('board', new Presence())
-  room.live.accept(aBoard())
+  const room = roomWith(aBoard())
   const ana = enter(room, 'ana')
   const lastSaid = () =>
     JSON.parse(
@@ -113,8 +119,7 @@ describe('while only votes change', () => {
 
   /** A room in which Ana and Cy read, and which has sent Cy's vote. */
   function aRoom() {
-    const room = new Room('board', new Presence())
-    room.live.accept(voting)
+    const room = roomWith(voting)
     const [ana, cy] = [enter(room, 'ana'), enter(room, 'cy')]
     const board = vote(voting, 'cy')
     told(room, board)

@@ -3,22 +3,27 @@ import { existsSync, globSync, readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { expect, it } from 'vitest'
 import { uploadLimit } from '#lib/http/server/judge'
+import { needs } from '#tests/support/needs'
 
 const folder = resolve('lib/cli/deploy')
 const units = globSync('*.{service,timer}', { cwd: folder }).map((name) => resolve(folder, name))
 const has = (program: string, flag: string) => spawnSync(program, [flag]).status === 0
 
-it.runIf(has('caddy', 'version'))('Caddy accepts the example configuration', () => {
+it('Caddy accepts the example configuration', needs('Caddy', has('caddy', 'version')), () => {
   const file = resolve(folder, 'Caddyfile')
   const judged = spawnSync('caddy', ['validate', '--adapter', 'caddyfile', '--config', file], { encoding: 'utf8' })
   expect(judged.status, judged.stderr).toBe(0)
 })
 
-it.runIf(has('systemd-analyze', '--version'))('systemd accepts the example units without warnings', () => {
-  const judged = spawnSync('systemd-analyze', ['verify', ...units], { encoding: 'utf8' })
-  // It only warns about unknown settings and ignores them.
-  expect([judged.stderr, judged.status]).toEqual(['', 0])
-})
+it(
+  'systemd accepts the example units without warnings',
+  needs('systemd-analyze', has('systemd-analyze', '--version')),
+  () => {
+    const judged = spawnSync('systemd-analyze', ['verify', ...units], { encoding: 'utf8' })
+    // It only warns about unknown settings and ignores them.
+    expect([judged.stderr, judged.status]).toEqual(['', 0])
+  },
+)
 
 it.each([
   ['Caddyfile', /max_size (\d+)MB/, 1_000_000],

@@ -3,6 +3,7 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
+import { needs } from '#tests/support/needs'
 import { readEnvironmentText } from '../../../lib/cli/bootstrap/env-file.mjs'
 
 const file = String.raw`# a comment
@@ -40,7 +41,7 @@ it('parses a file as systemd does: quotes, comments, several lines, no shell', (
 
 const systemd = '/usr/lib/systemd/user-environment-generators/30-systemd-environment-d-generator'
 
-it.runIf(existsSync(systemd))('agrees with systemd itself', () => {
+it('agrees with systemd itself', needs('systemd', existsSync(systemd)), () => {
   const folder = mkdtempSync(join(tmpdir(), 'quorum-env-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   mkdirSync(join(folder, 'environment.d'))

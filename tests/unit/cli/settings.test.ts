@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { beforeEach, expect, it, onTestFinished } from 'vitest'
 import { signature } from '#lib/db/embedded/processes'
+import { needs } from '#tests/support/needs'
 import { settle } from '../../../lib/cli/bootstrap/settings.mjs'
 
 let home: string
@@ -61,7 +62,7 @@ it.each(['worker', 'seed', 'organizer', 'backup', 'restore'])(
   },
 )
 
-it.runIf(process.platform === 'linux')('finds the settings of the running site', async () => {
+it('finds the settings of the running site', needs('Linux', process.platform === 'linux'), async () => {
   const env = { ...settings, QUORUM_DATA: '/var/lib/quorum', PORT: '3000', OTHER: 'x', NODE_ENV: 'test' as const }
   const site = spawn(process.execPath, ['-e', 'console.log(1); setInterval(() => {}, 1000)'], { env })
   onTestFinished(() => void site.kill())

@@ -11,6 +11,9 @@ const failedFile = {
   status: 'failed',
   assertionResults: [
     { fullName: 'counts', status: 'passed' },
+    { fullName: 'proxies', status: 'skipped', meta: { skipped: 'needs nginx' } },
+    { fullName: 'buffers', status: 'skipped', meta: { skipped: 'needs nginx' } },
+    { fullName: 'closes', status: 'skipped', meta: {} },
     {
       fullName: 'votes',
       status: 'failed',
@@ -49,13 +52,13 @@ it('lists the slowest tests of all suites', () => {
   ])
 })
 
-it('ends with each failed test and its error, and names a suite that failed outside its tests', async () => {
+it('ends with the reasons for skips and each failed test with its error, and names a suite that failed outside its tests', async () => {
   const log = vi.spyOn(console, 'log').mockImplementation(() => undefined)
   const unloaded = { name: resolve('b.test.ts'), status: 'failed', message: 'No such module', assertionResults: [] }
   const results = [{ duration: 1, errors: [{ message: '\u001b[31mNot visible\u001b[39m\n\nLocator: RSVP' }] }]
   const specs = [
     { title: 'a visitor', file: 'rsvp.spec.ts', ok: false, tests: [{ results }] },
-    { title: 'a member', file: 'rsvp.spec.ts', ok: true, tests: [] },
+    { title: 'a member', file: 'rsvp.spec.ts', ok: true, tests: [{ results: [{ duration: 1, status: 'passed' }] }] },
   ]
   const browser = { stats: { expected: 1, unexpected: 1, flaky: 0, skipped: 0 }, suites: [{ specs }] }
   const tally = newTally()
@@ -67,6 +70,12 @@ it('ends with each failed test and its error, and names a suite that failed outs
   log.mockClear()
   expect(conclude(tally)).toBe(false)
   expect(log.mock.calls.join('\n').split('\n')).toEqual([
+    '',
+    'Skipped:',
+    '  needs nginx',
+    '      2 in tests/unit/a.test.ts',
+    '  not reached, because its setup or an earlier test failed',
+    '      1 in tests/unit/a.test.ts',
     '',
     'Failed:',
     '  tests/unit/a.test.ts: votes',

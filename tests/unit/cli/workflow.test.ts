@@ -10,6 +10,7 @@ it('runs the same commands as contributors', () => {
   const ours = workflows.filter((text) => !text.includes('\nname: container\n')).flatMap((text) => text.split('\n'))
   expect(ours.filter((line) => /^ +(?:- )?run:/.test(line)).map((line) => line.trim())).toEqual([
     '- run: npm test',
+    '- run: npm run test:slow',
     '- run: npm run test:browsers',
     '- run: npm run check -- tests/own-sites/first-start.test.ts',
   ])

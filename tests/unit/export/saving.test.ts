@@ -8,6 +8,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { saveFolder } from '#lib/export/community/folder'
 import type { SaveFile } from '#lib/export/community/view'
 import { zipOf } from '#lib/export/community/zip'
+import { allowLog } from '#tests/support/strict-log'
 
 function aFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), 'quorum-export-'))
@@ -97,6 +98,7 @@ describe('a ZIP file', () => {
   })
 
   it('fails if a file does', async () => {
+    allowLog('an export failed')
     await expect(Array.fromAsync(zipOf(threeFiles(new Error('The database is gone'))))).rejects.toThrow(
       'database is gone',
     )

@@ -2,11 +2,12 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { openPath } from '#lib/import/files/open'
 import { readSource, samplesDir } from '#tests/support/imports'
+import { needs } from '#tests/support/needs'
 
 const read = async (path: string) => readSource(await openPath(join(samplesDir, path)), {}, new Date('2026-12-01'))
 const nothing = { people: 0, events: 0, notes: 0, resources: 0, entries: 0, topics: 0 }
 
-describe.skipIf(!samplesDir)('real files in SAMPLES_DIR', () => {
+describe('real files in SAMPLES_DIR', needs('SAMPLES_DIR, a folder of real files to import', samplesDir), () => {
   it.each([
     ['site/thessrb', { events: 8, notes: 8 }],
     ['site/indiewebclub-topics.md', { events: 16, notes: 16 }],

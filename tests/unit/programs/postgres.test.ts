@@ -2,6 +2,7 @@ import { delimiter, dirname } from 'node:path'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { findBinaries } from '#lib/db/embedded/binaries'
 import { fakePrograms, offlineMicromamba } from '#tests/support/fake-programs'
+import { needs } from '#tests/support/needs'
 
 // Which PostgreSQL is used on a machine that cannot download ours.
 
@@ -45,7 +46,7 @@ it("passes npm's proxy to micromamba", async () => {
   await expect(chosen(undefined, [])).rejects.toThrow('(proxy: http://127.0.0.1:3128)')
 })
 
-it.runIf(process.platform === 'linux')('says that our programs do not run on musl', async () => {
+it('says that our programs do not run on musl', needs('Linux', process.platform === 'linux'), async () => {
   vi.spyOn(process.report, 'getReport').mockReturnValueOnce({ header: {} })
   await expect(chosen(undefined, [])).rejects.toThrow(/has musl.*\n\n.*apk add postgresql/)
 })

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs'
 import { connect, createServer } from 'node:net'
 import { expect, it } from 'vitest'
 import { untilAnswers } from '#tests/support/answers'
+import { needs } from '#tests/support/needs'
 import { freePort } from '#tests/support/ports'
 
 it('reserves a port for a server, even while it restarts', async () => {
@@ -20,8 +21,9 @@ it('reserves a port for a server, even while it restarts', async () => {
   }
 })
 
-it.runIf(process.platform === 'linux')(
+it(
   'keeps the port in use, so that the system does not assign it again',
+  needs('Linux', process.platform === 'linux'),
   async () => {
     const port = await freePort()
     const address = `0100007F:${port.toString(16).toUpperCase().padStart(4, '0')}`

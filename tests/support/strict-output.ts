@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, type MockInstance, vi } from 'vitest'
+import { failOnLog } from '#tests/support/strict-log'
 
 // An unexpected console.error fails its test. A test that expects one clears the record with mockClear().
 
@@ -13,3 +14,5 @@ afterEach(() => {
   errors.mockRestore()
   expect(calls, 'console.error was called').toEqual([])
 })
+
+failOnLog()

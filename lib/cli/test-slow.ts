@@ -1,0 +1,13 @@
+import { ensureClient } from './serve/build.ts'
+import { runTier } from './testing/tier.ts'
+
+// npm run test:slow: the tests that npm test leaves out.
+
+await runTier('slow', async ({ tally, project, browser }) => {
+  await ensureClient()
+  await Promise.all([
+    tally.run('other paths in a browser', browser),
+    tally.run('with sites of their own', project('own-sites')),
+    tally.run('over HTTP', project('site')),
+  ])
+})

@@ -1,0 +1,38 @@
+import { ensureBuild } from '../serve/build.ts'
+import { runCommand } from '../steps.ts'
+import { ensureChromium } from './browser.ts'
+import { askedClock } from './clock.ts'
+import { slowest } from './results.ts'
+import { type Count, forgetData, type Project, playwright, vitest } from './suites.ts'
+import { conclude, forgetSite, newTally, type Tally } from './tally.ts'
+
+/** The suites of a run. Those that need the production build wait for it. */
+type Suites = { tally: Tally; project(name: Project): () => Promise<Count>; browser(): Promise<Count> }
+
+/**
+ * Runs one of the two tiers of tests, to the end even after failures, and prints the total. With `-- --date 2028-02-29` the
+ * tests, their sites and databases run on that date.
+ */
+export function runTier(tier: 'main' | 'slow', run: (suites: Suites) => Promise<void>): Promise<void> {
+  return runCommand(async (stops) => {
+    const env = await askedClock(process.argv.slice(2))
+    forgetSite()
+    forgetData()
+    const tally = newTally()
+    // Downloads and unpacks while the first suites run.
+    const chromium = ensureChromium()
+    chromium.catch(() => {})
+    const project = (name: Project) => async () => {
+      if (name === 'site' || name === 'own-sites') await ensureBuild()
+      return vitest(name, { env, later: true })
+    }
+    const browser = async () => {
+      await ensureBuild()
+      return playwright(await chromium, { env: { ...env, QUORUM_E2E_TIER: tier } })
+    }
+    await stops.open(() => run({ tally, project, browser }))
+    forgetData()
+    console.log(`\nThe slowest tests:\n${slowest(tally.results()).join('\n')}`)
+    process.exitCode = conclude(tally) ? 0 : 1
+  })
+}
