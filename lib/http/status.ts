@@ -1,8 +1,8 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { RequestContext } from './context.ts'
-import { problemText } from './handler/problem.ts'
 import { isApi, isMultipart } from './request.ts'
 import { outagePage } from './server/outage-page.ts'
+import { refusalFor } from './server/wait-page.ts'
 
 /** The Retry-After during an outage, in seconds. */
 export const outageRetry = 5
@@ -17,7 +17,7 @@ const isMadeByNext = (request: IncomingMessage) =>
  * - 500 for a body or header in Next's own format, before our code has read the session: Next could not decode it, so
  *   it becomes 400. Our actions parse their form before that, and have no effect before. The error is still logged.
  * - 500 while the database is unavailable: 503 with Retry-After, and a page that needs no database.
- * - 405 of a route under /api: problem+json with a code, and the allowed methods.
+ * - 405 of a route under /api: a refusal with a code, and the allowed methods.
  */
 export function correctStatus(request: IncomingMessage, response: ServerResponse, context: RequestContext): void {
   const decodes = isMadeByNext(request)
@@ -48,11 +48,12 @@ export function correctStatus(request: IncomingMessage, response: ServerResponse
 
 function nameMissingMethod(request: IncomingMessage, response: ServerResponse): void {
   const allow = request.method === 'POST' ? 'GET, HEAD, OPTIONS' : 'POST, OPTIONS'
-  response.setHeader('Content-Type', 'application/problem+json')
+  const message = `This address takes ${allow} only.`
+  const { type, body } = refusalFor(request, { status: 405, code: 'no-such-method', message })
+  response.setHeader('Content-Type', type)
   response.setHeader('Cache-Control', 'no-store')
   response.setHeader('Allow', allow)
-  const message = `This address takes ${allow} only.`
-  sendInstead(request, response, problemText(405, { code: 'no-such-method', message }))
+  sendInstead(request, response, body)
 }
 
 /** Replaces the body that Next writes. Removes Accept-Encoding, or Next would compress the discarded output. */

@@ -1,11 +1,11 @@
 import type { z } from 'zod'
 import type { Actor } from '../../auth/actor.ts'
 import { actorOf } from '../../auth/session.ts'
-import type { Failure, Result } from '../../result.ts'
+import { type Failure, fail, ok, type Result } from '../../result.ts'
 import { type Browser, browserOf } from '../browser.ts'
 import { requestContext } from '../context.ts'
 import { limitDrafts } from '../limits.ts'
-import { leavePage, sendAgainPage, waitPage } from '../server/wait-page.ts'
+import { leavePage, readableFor, waitPage } from '../server/wait-page.ts'
 import { bodyKind, readBody } from './body.ts'
 import { keepDraft } from './drafts.ts'
 import { fieldNames } from './fields.ts'
@@ -106,57 +106,43 @@ export function handleForm<B extends z.ZodType, P extends Schema = undefined>(
   if (!operation.form || !operation.body)
     throw new Error(`${operation.path} needs a body and \`form: true\` for handleForm.`)
   const spec = { ...form, params: operation.params as P, body: operation.body }
-  const route: (...given: Parameters<Handler>) => Promise<Response> = async (request, context) => {
-    const inBrowser = bodyKind(request) === 'form' && request.headers.get('accept')?.includes('text/html')
-    const to = new URL(request.url).pathname
-    let sent: Record<string, string> | null = null
-    try {
-      const origin = checkOrigin(request)
-      if (!origin.ok) return problem(origin.failure)
-      const params = await checkParams(spec.params as P, context.params)
-      if (!params.ok) return problem(params.failure)
-      const kind = bodyKind(request)
-      if (!kind)
-        return problem({
-          kind: 'unsupported',
-          code: 'unsupported-body',
-          message: 'Please send a form or application/json.',
-        })
-      const data = await readBody(request, kind)
-      if (!data.ok) {
-        const refused = problem(data.failure)
-        return inBrowser ? sendAgainPage(refused, data.failure.message, to, null) : refused
-      }
-      sent = textValues(data.value)
-      const cookie = request.headers.get('cookie')
-      const browser = browserOf(cookie)
-      const body = judge(spec.body, data.value)
-      const done = body.ok
-        ? await work({
-            actor: await actorOf(cookie),
-            request,
-            address: requestContext().address,
-            browser,
-            params: params.value,
-            body: body.value,
-          })
-        : body
-      if (kind === 'json') {
-        if (!done.ok) return problem(done.failure)
-        return reply(done.value.status ?? 200, [browser.cookie, ...(done.value.cookies ?? [])], null, done.value.json)
-      }
-      if (done.ok) {
-        const { to: next, cookies = [] } = done.value
-        if (!next.startsWith('/')) return leavePage(next, browser.cookie ? [browser.cookie, ...cookies] : cookies)
-        return reply(303, [browser.cookie, ...cookies], next)
-      }
-      return await sendBack(spec, params.value, data.value, browser, done.failure, cookie === null)
-    } catch (error) {
-      const broken = unexpected(error)
-      if (!inBrowser) return broken
-      const { title } = (await broken.json()) as { title: string }
-      return sendAgainPage(broken, title, to, sent)
-    }
+
+  /** Everything that can be refused before the values are known. */
+  const read = async (request: Request, given: Promise<unknown>) => {
+    const origin = checkOrigin(request)
+    if (!origin.ok) return origin
+    const params = await checkParams(spec.params, given)
+    if (!params.ok) return params
+    const kind = bodyKind(request)
+    if (!kind) return fail('unsupported', 'unsupported-body', 'Please send a form or application/json.')
+    const data = await readBody(request, kind)
+    return data.ok ? ok({ params: params.value, kind, data: data.value }) : data
+  }
+
+  const answer = async (request: Request, params: Out<P>, kind: 'json' | 'form', data: unknown) => {
+    const cookie = request.headers.get('cookie')
+    const browser = browserOf(cookie)
+    const body = judge(spec.body, data)
+    const { address } = requestContext()
+    const done = body.ok
+      ? await work({ actor: await actorOf(cookie), request, address, browser, params, body: body.value })
+      : body
+    if (!done.ok)
+      return kind === 'json'
+        ? problem(done.failure)
+        : sendBack(spec, params, data, browser, done.failure, cookie === null)
+    const { to, status = 200, json, cookies: own = [] } = done.value
+    const cookies = browser.cookie ? [browser.cookie, ...own] : own
+    if (kind === 'json') return reply(status, cookies, null, json)
+    return to.startsWith('/') ? reply(303, cookies, to) : leavePage(to, cookies)
+  }
+
+  const route = async (request: Request, context: { params: Promise<unknown> }) => {
+    const sent = await read(request, context.params)
+    if (!sent.ok) return readableFor(request, problem(sent.failure))
+    const { params, kind, data } = sent.value
+    const again = { action: new URL(request.url).pathname, values: textValues(data) }
+    return readableFor(request, await answer(request, params, kind, data).catch(unexpected), again)
   }
   return Object.assign(route, { operation: operation as Operation })
 }

@@ -9,10 +9,11 @@ import { fail, ok, type Result } from '../../result.ts'
 import { requestContext } from '../context.ts'
 import { limitToken } from '../limits.ts'
 import { isOwnRequest, ownOrigins } from '../origin.ts'
+import { readableFor } from '../server/wait-page.ts'
 import { bodyKind, readBody } from './body.ts'
 import type { Handler, Operation } from './operation.ts'
 import { parse } from './parse.ts'
-import { problem, problemText } from './problem.ts'
+import { problem, problemText, problemType } from './problem.ts'
 
 type Schema = z.ZodType | undefined
 
@@ -111,13 +112,13 @@ export function unexpected(error: unknown): Response {
     code: 'internal',
     message: 'Something went wrong on our side. Try again in a minute.',
   })
-  return new Response(body, { status: 500, headers: { 'content-type': 'application/problem+json' } })
+  return new Response(body, { status: 500, headers: { 'content-type': problemType } })
 }
 
 /**
  * Wraps every JSON route under /api (rule 12): checks origin, parameters, query, body size and schema, finds the actor,
- * turns a Result into JSON or problem+json, and logs exceptions. The operation comes from the domain's api.ts, which
- * also feeds the OpenAPI document; it is null only for the catch-all route.
+ * turns a Result into JSON or problem+json (a page for browsers), and logs exceptions. The operation comes from the
+ * domain's api.ts, which also feeds the OpenAPI document; it is null only for the catch-all route.
  */
 export function handle<P extends Schema = undefined, Q extends Schema = undefined, B extends Schema = undefined>(
   operation: Operation<P, Q, B> | null,
@@ -125,12 +126,7 @@ export function handle<P extends Schema = undefined, Q extends Schema = undefine
 ): Handler {
   if (operation?.form) throw new Error(`${operation.path} accepts forms: use handleForm.`)
   const spec = operation ?? { identify: false }
-  const route = async (request: Request, context: { params: Promise<unknown> }) => {
-    try {
-      return await answer(spec, work, request, context.params)
-    } catch (error) {
-      return unexpected(error)
-    }
-  }
+  const route = async (request: Request, context: { params: Promise<unknown> }) =>
+    readableFor(request, await answer(spec, work, request, context.params).catch(unexpected))
   return Object.assign(route, { operation: operation as Operation | null })
 }

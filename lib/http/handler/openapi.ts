@@ -1,9 +1,9 @@
 import { z } from 'zod'
 import type { Files, Operation, Refusals } from './operation.ts'
+import { problemType } from './problem.ts'
 
 type Json = Record<string, unknown>
 
-const problemType = 'application/problem+json'
 const jsonType = 'application/json'
 
 const problemSchema = {

@@ -1,5 +1,7 @@
 import { type Failure, statusOfKind } from '../../result.ts'
 
+export const problemType = 'application/problem+json'
+
 /** The HTTP status of a refusal. */
 export function statusOf(failure: Failure): number {
   return statusOfKind[failure.kind]
@@ -20,7 +22,7 @@ export function problemText(
 /** A refusal as `application/problem+json`, with its stable `code` (rule 10), and `fields` if there are any. */
 export function problem(failure: Failure): Response {
   const status = statusOf(failure)
-  const headers = new Headers({ 'content-type': 'application/problem+json', 'cache-control': 'no-store' })
+  const headers = new Headers({ 'content-type': problemType, 'cache-control': 'no-store' })
   if (failure.retryAfter !== undefined) headers.set('retry-after', String(Math.ceil(failure.retryAfter)))
   return new Response(problemText(status, failure), { status, headers })
 }

@@ -2,7 +2,6 @@ import { randomBytes } from 'node:crypto'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { env } from '../../env.ts'
 import { type RequestContext, withContext } from '../context.ts'
-import { problemText } from '../handler/problem.ts'
 import { contentSecurityPolicy, resourcePolicy, safetyHeaders } from '../headers.ts'
 import { insideAddress, markInside, thisMachine } from '../inside.ts'
 import { isApi, pathOf } from '../request.ts'
@@ -16,6 +15,7 @@ import { dropScriptNonces } from './script-nonces.ts'
 import { isStopping } from './stopping.ts'
 import { Turns } from './turns.ts'
 import { settleUnread } from './unread.ts'
+import { refusalFor } from './wait-page.ts'
 
 /** Handles a request that passed the checks. */
 export type Handler = (request: IncomingMessage, response: ServerResponse) => Promise<void>
@@ -46,7 +46,7 @@ export function makeFront(
     if (isStopping()) response.setHeader('Connection', 'close')
     const inside = insideAddress(request)
     const verdict = inside === null ? judgeRequest(request, url, site) : ({ go: true } as const)
-    if (!('go' in verdict)) return refuse(response, url, verdict)
+    if (!('go' in verdict)) return refuse(request, response, verdict)
     if (request.method === 'OPTIONS') {
       response.writeHead(204, { allow: 'GET, HEAD, POST, OPTIONS' }).end()
       return
@@ -94,15 +94,13 @@ function settleHeaders(request: IncomingMessage, site: Site, address: string): v
   markInside(request, address)
 }
 
-function refuse(response: ServerResponse, url: string, verdict: Exclude<Verdict, { go: true }>): void {
+function refuse(request: IncomingMessage, response: ServerResponse, verdict: Exclude<Verdict, { go: true }>): void {
   if ('redirect' in verdict) {
     response.writeHead(307, { location: verdict.redirect }).end()
     return
   }
-  const api = isApi(url)
-  const { status, code, message, allow } = verdict
-  const body = api ? problemText(status, { code, message }) : `${message}\n`
-  const type = api ? 'application/problem+json' : 'text/plain; charset=utf-8'
+  const { status, allow } = verdict
+  const { type, body } = refusalFor(request, verdict)
   if (allow) response.setHeader('Allow', allow)
   response.writeHead(status, { 'content-type': type, 'cache-control': 'no-store' }).end(body)
 }

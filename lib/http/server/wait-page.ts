@@ -1,20 +1,23 @@
+import type { IncomingMessage } from 'node:http'
 import { escapeHtml } from '../../html.ts'
 import type { Failure } from '../../result.ts'
-import { requestContext } from '../context.ts'
-import { statusOf } from '../handler/problem.ts'
+import { currentContext } from '../context.ts'
+import { problemText, problemType, statusOf } from '../handler/problem.ts'
+import type { HeaderOf } from '../origin.ts'
+import { headerOf, isApi } from '../request.ts'
 
 const later = (seconds: number) =>
   seconds < 90 ? 'in a minute' : seconds < 3_600 ? `in ${Math.ceil(seconds / 60)} minutes` : 'in an hour'
 
 /** A short page that needs neither React nor the database. */
-function plainPage(title: string, body: string, headers: Headers, status: number): Response {
-  const page = `<!doctype html>
+function plainHtml(title: string, body: string): string {
+  return `<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="robots" content="noindex">
 <title>${title}</title>
-<style nonce="${requestContext().nonce}">
+<style nonce="${currentContext()?.nonce ?? ''}">
   :root { color-scheme: light dark }
   body { max-width: 34rem; margin: 20vh auto 0; padding: 0 1.5rem; font: 1.125rem/1.6 system-ui, sans-serif }
   h1 { line-height: 1.2 }
@@ -25,9 +28,14 @@ ${body}
 </main>
 </html>
 `
-  headers.set('content-type', 'text/html; charset=utf-8')
+}
+
+const htmlType = 'text/html; charset=utf-8'
+
+function plainPage(html: string, headers: Headers, status: number): Response {
+  headers.set('content-type', htmlType)
   headers.set('cache-control', 'no-store')
-  return new Response(page, { status, headers })
+  return new Response(html, { status, headers })
 }
 
 /**
@@ -41,7 +49,7 @@ export function waitPage(failure: Failure, back: string, cookie: string | null):
   const body = `  <h1>Give it a minute.</h1>
   <p role="alert">${escapeHtml(failure.message)} It should work again ${later(seconds)}.</p>
   <p><a href="${escapeHtml(back)}">Back to the form</a></p>`
-  return plainPage('Give it a minute', body, headers, statusOf(failure))
+  return plainPage(plainHtml('Give it a minute', body), headers, statusOf(failure))
 }
 
 /**
@@ -54,30 +62,52 @@ export function leavePage(to: string, cookies: readonly string[]): Response {
   const { host } = new URL(to)
   const body = `  <h1>One moment.</h1>
   <p>You’re on your way to <a href="${escapeHtml(to)}">${escapeHtml(host)}</a>.</p>`
-  return plainPage('One moment', body, headers, 200)
+  return plainPage(plainHtml('One moment', body), headers, 200)
 }
 
 /**
- * The answer to a form that failed in a browser, instead of problem+json: the same form again, with its values in
- * hidden fields and one button.
- * @param sent - the values; null if the body was unreadable, so that only the browser has them
+ * Whether a person will see the answer in a browser: after a form, or after following a link. Some HTTP libraries accept
+ * HTML by default, so that alone is not enough.
  */
-export function sendAgainPage(
-  problem: Response,
-  message: string,
-  to: string,
-  sent: Record<string, string> | null,
-): Response {
-  const retry = problem.headers.get('retry-after')
-  const fields = Object.entries(sent ?? {}).map(
+function wantsPage(method: string | undefined, header: HeaderOf): boolean {
+  if (!header('accept')?.includes('text/html')) return false
+  return method === 'POST' ? !/json/i.test(header('content-type') ?? '') : header('sec-fetch-dest') === 'document'
+}
+
+/** A form that can be sent again: its action and its values. */
+type SentForm = { action: string; values: Record<string, string> }
+
+/** A refusal as a page. With `sent`, it has the same form again, in hidden fields with one button. */
+function refusalHtml(message: string, method: string | undefined, sent?: SentForm): string {
+  const fields = Object.entries(sent?.values ?? {}).map(
     ([name, value]) => `    <input type="hidden" name="${escapeHtml(name)}" value="${escapeHtml(value)}">\n`,
   )
-  const way = sent
-    ? `  <p>What you typed is safe.</p>
-  <form method="post" action="${escapeHtml(to)}">
+  const again = `  <p>What you typed is safe.</p>
+  <form method="post" action="${escapeHtml(sent?.action ?? '')}">
 ${fields.join('')}    <button>Send it again</button>
-  </form>`
-    : '  <p>Go back in your browser: what you typed is still there.</p>'
-  const body = `  <h1>Something spilled.</h1>\n  <p role="alert">${escapeHtml(message)}</p>\n${way}`
-  return plainPage('Something spilled', body, new Headers(retry ? { 'retry-after': retry } : {}), problem.status)
+  </form>\n`
+  const back = method === 'POST' ? '  <p>Go back in your browser: what you typed is still there.</p>\n' : ''
+  const body = `  <h1>Something spilled.</h1>
+  <p role="alert">${escapeHtml(message)}</p>
+${sent ? again : back}  <p><a href="/">Go to the home page</a></p>`
+  return plainHtml('Something spilled', body)
+}
+
+/** Turns problem+json into a page if a person will see it, with the same status and headers. Other answers pass. */
+export async function readableFor(request: Request, answer: Response, sent?: SentForm): Promise<Response> {
+  if (answer.headers.get('content-type') !== problemType) return answer
+  if (!wantsPage(request.method, (name) => request.headers.get(name))) return answer
+  const { detail } = (await answer.json()) as { detail: string }
+  return plainPage(refusalHtml(detail, request.method, sent), new Headers(answer.headers), answer.status)
+}
+
+/** The body of a refusal that no route makes: a page for browsers, problem+json under /api, and otherwise plain text. */
+export function refusalFor(
+  request: IncomingMessage,
+  { status, code, message }: { status: number; code: string; message: string },
+): { type: string; body: string } {
+  if (wantsPage(request.method, (name) => headerOf(request, name)))
+    return { type: htmlType, body: refusalHtml(message, request.method) }
+  if (isApi(request.url ?? '/')) return { type: problemType, body: problemText(status, { code, message }) }
+  return { type: 'text/plain; charset=utf-8', body: `${message}\n` }
 }

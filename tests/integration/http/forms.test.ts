@@ -217,3 +217,36 @@ it('tells a browser that sent too much to go back to its text', async () => {
   const answer = await call(done, { text: `name=Ana&topic=${'x'.repeat(70_000)}`, headers: browser })
   expect([answer.status, await answer.text()]).toEqual([413, expect.stringContaining('Go back in your browser')])
 })
+
+const forPrograms = handle(operation(usual), async () => ok({}))
+const wrongParams = handleForm(
+  operation({ ...usual, form: true, params: z.object({ slug: z.string() }) }),
+  { name: 'a-form', back: () => '/' },
+  async () => ok({ to: '/done' }),
+)
+const broken = form(() => Promise.reject(new Error('A bug')))
+
+it.each([
+  ['a wrong parameter', wrongParams, {}, 404, 'We can’t find that page.'],
+  ['another origin', done, { origin: 'https://example.org' }, 403, 'came from another site'],
+  ['another content type', done, { 'content-type': 'text/plain' }, 415, 'Please send a form'],
+  ['a route for programs', forPrograms, {}, 415, 'Please send application/json.'],
+  ['a bug', broken, {}, 500, 'Something went wrong on our side.'],
+])(
+  'answers a form with a page, and a program with problem+json: %s',
+  async (_what, route, headers, status, message) => {
+    const page = await call(route, { text: 'name=Ana', headers: { ...browser, ...headers } })
+    expect([page.status, page.headers.get('content-type')]).toEqual([status, 'text/html; charset=utf-8'])
+    const html = await page.text()
+    expect(html).toContain(message)
+    // A button to send it again would let another site borrow our origin.
+    expect(html.includes('<form')).toBe(status === 500)
+    const program = await call(route, { text: 'name=Ana', headers })
+    expect([program.status, program.headers.get('content-type')]).toEqual([status, 'application/problem+json'])
+  },
+)
+
+it('answers JSON with problem+json, even if the program also accepts HTML', async () => {
+  const answer = await call(refused, { text: '{"name":"Ana"}', type: 'application/json', headers: browser })
+  expect(await answer.json()).toMatchObject({ code: 'no' })
+})
