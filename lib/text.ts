@@ -81,8 +81,16 @@ export function hasWords(text: string): boolean {
   return has(visible, text)
 }
 
+/** The start of a text, without cutting a character in two: PostgreSQL's JSON refuses half of one. */
+export function clipped(text: string, max: number): string {
+  return text.slice(0, max).replace(/[\uD800-\uDBFF]$/, '')
+}
+
 /** A UUID in the form that PostgreSQL returns. */
 export const id = z.uuid('This needs an id (a UUID).').toLowerCase()
+
+/** The token of a mailed link, from `makeToken`. Only `readToken` judges it. */
+export const linkToken = z.string().max(200)
 
 /** A checkbox. Browsers send "on" if it is checked, otherwise nothing. */
 export const checkbox = z.preprocess((value) => value === true || value === 'on' || value === 'true', z.boolean())
@@ -93,7 +101,7 @@ export const choice = z.union([z.boolean(), z.stringbool()], 'Check the box or l
 /** What someone typed to search a list for. Invalid text counts as none. */
 export const searchText = z
   .string()
-  .transform((text) => text.replaceAll('\u0000', '').toWellFormed().trim().slice(0, 100))
+  .transform((text) => clipped(text.replaceAll('\u0000', '').toWellFormed().trim(), 100))
   .catch('')
 
 /** A page number from a URL, from 1; an invalid value counts as 1. */
@@ -170,6 +178,7 @@ export const webAddress = z
   .trim()
   .max(longestUrl, 'That web address is too long.')
   .refine((text) => /^https?:\/\/\S+$/i.test(text) && URL.canParse(text), 'Start with https:// or http://.')
+  .refine((text) => isKeepable(text, control), { error: unkeepable('The web address', control) })
   // Phone keyboards write "Https://".
   .overwrite((text) => text.replace(/^https?:/i, (scheme) => scheme.toLowerCase()))
 
@@ -184,8 +193,11 @@ export function storable(max: number): z.ZodString {
 /** A `webAddress` that was saved before. */
 export const storableUrl = storable(longestUrl).regex(/^https?:\/\/\S+$/i, 'It must start with https:// or http://.')
 
+/** How many tags something can have, and how long each can be. */
+export const tagLimits = { count: 10, length: 40 }
+
 /** Tags separated by commas, without duplicates. */
-export const tagList = prose('The tags', 400, 'one')
+export const tagList = prose('The tags', tagLimits.count * (tagLimits.length + ', '.length), 'one')
   .transform((text) => [
     ...new Set(
       text
@@ -194,8 +206,11 @@ export const tagList = prose('The tags', 400, 'one')
         .filter(hasWords),
     ),
   ])
-  .refine((tags) => tags.length <= 10, 'You can add up to 10 tags.')
-  .refine((tags) => tags.every((tag) => tag.length <= 40), 'A tag can have up to 40 characters.')
+  .refine((tags) => tags.length <= tagLimits.count, `You can add up to ${tagLimits.count} tags.`)
+  .refine(
+    (tags) => tags.every((tag) => tag.length <= tagLimits.length),
+    `A tag can have up to ${tagLimits.length} characters.`,
+  )
 
 /** Treats an empty form field as missing. */
 export function optional<T extends z.ZodType>(schema: T): z.ZodPreprocess<z.ZodOptional<T>> {

@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import { operation } from '../http/handler/operation.ts'
 import { slugParams } from '../slugs.ts'
+import { linkToken } from '../text.ts'
 import { feedbackBody } from './feedback/schema.ts'
 import { eventListQuery, eventModes, linkAgainBody, rsvpActionBody, rsvpBody } from './schema.ts'
 import { eachSetting, pick, publicSettings, settingGroups } from './schema-settings.ts'
@@ -106,7 +107,7 @@ export const giveFeedback = operation({
   summary:
     'Rates a past event, comments on it, or subscribes to future ones, with the token from a thank-you email’s link.',
   form: true,
-  params: z.object({ token: z.string().max(200) }),
+  params: z.object({ token: linkToken }),
   body: feedbackBody,
   examples: [{ action: 'rate', value: 5 }, { action: 'subscribe' }],
   answers: { 200: z.strictObject({ done: z.enum(['rate', 'subscribe', 'comment']) }) },
@@ -120,7 +121,7 @@ export const actByLink = operation({
   summary:
     'Confirms, changes, keeps, cancels or restores an RSVP, accepts an offered seat, or changes how many people come along, their answers, or whether they join in person or online, with the token from an email’s link. Also carries over (`bring`) or drops (`let-go`) the person’s topics from earlier events. `answer1` answers the question whose text is in `question1`, or else the event’s first question.',
   form: true,
-  params: z.object({ token: z.string().max(200) }),
+  params: z.object({ token: linkToken }),
   body: rsvpActionBody,
   examples: [{ action: 'confirm', name: 'Ana' }, { action: 'cancel' }],
   answers: {

@@ -1,5 +1,6 @@
 import GithubSlugger from 'github-slugger'
 import type { Element, Root, RootContent } from 'hast'
+import { clipped } from '../text.ts'
 import { textOf } from './excerpt.ts'
 
 // In characters. The highlighter runs several regular expressions at every character, so longer blocks are not highlighted,
@@ -21,7 +22,7 @@ export function nameHeadings(tree: Root): void {
   const slugger = new GithubSlugger()
   for (const node of tree.children.filter(isElement)) {
     if (!/^h[2-4]$/.test(node.tagName)) continue
-    node.properties = { ...node.properties, id: `s-${slugger.slug(textOf(node).slice(0, 100))}` }
+    node.properties = { ...node.properties, id: `s-${slugger.slug(clipped(textOf(node), 100))}` }
   }
 }
 

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { timeZone } from '../dates.ts'
-import { emailAddress, id, label, optional } from '../text.ts'
+import { emailAddress, id, label, linkToken, optional } from '../text.ts'
 
 /** The name that other people see. */
 export const personName = label('Your name', 60)
@@ -30,7 +30,7 @@ export const signInCodeBody = z.object({
 })
 
 /** The form on the page of a sign-in link. */
-export const signInLinkBody = z.object({ token: z.string().max(200), name: optional(personName) })
+export const signInLinkBody = z.object({ token: linkToken, name: optional(personName) })
 
 /** The sign-in provider in a URL. */
 export const providerParams = z.object({ provider: z.enum(['github', 'google', 'oidc']) })
@@ -64,7 +64,7 @@ export const addressBody = z.object({ email: emailAddress })
 
 /** The buttons on the page of an email-change link. */
 export const addressActionBody = z.object({
-  token: z.string().max(200),
+  token: linkToken,
   action: z.enum(['confirm', 'refuse'], 'Use one of the buttons.'),
 })
 

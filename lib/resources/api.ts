@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { operation } from '../http/handler/operation.ts'
-import { id, label, revisionNumber } from '../text.ts'
+import { id, label, revisionNumber, tagLimits } from '../text.ts'
 import { resourceBody } from './schema.ts'
 import { librarySort } from './schema-library.ts'
 
@@ -34,8 +34,8 @@ const written = resourceBody.extend({
   author: orNull(author),
   year: orNull(year),
   tags: z
-    .array(label('A tag', 40).regex(/^[^,]*$/, 'A tag can’t have a comma.'))
-    .max(10, 'You can add up to 10 tags.')
+    .array(label('A tag', tagLimits.length).regex(/^[^,]*$/, 'A tag can’t have a comma.'))
+    .max(tagLimits.count, `You can add up to ${tagLimits.count} tags.`)
     .default([])
     .transform((tags) => [...new Set(tags)]),
 })

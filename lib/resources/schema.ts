@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { hasWords, label, optional, prose, tagList, webAddress } from '../text.ts'
+import { clipped, hasWords, label, optional, prose, tagList, webAddress } from '../text.ts'
 import { kindOrder, type ResourceKind } from './view.ts'
 import { type EntryKind, entryKinds } from './view-entry.ts'
 
@@ -14,13 +14,9 @@ const sourceLines = prose('The sources', 4000).transform((text) =>
   linesOf(text).map((line) => {
     const [, words = '', last = ''] = /^(.*\s)?(\S+)$/.exec(line) ?? []
     const url = webAddress.safeParse(last)
-    if (!url.success) return { label: line.slice(0, 200), url: null }
+    if (!url.success) return { label: clipped(line, 200), url: null }
     return {
-      label:
-        words
-          .replace(/[:|-]\s*$/, '')
-          .trim()
-          .slice(0, 200) || new URL(url.data).hostname,
+      label: clipped(words.replace(/[:|-]\s*$/, '').trim(), 200) || new URL(url.data).hostname,
       url: url.data,
     }
   }),

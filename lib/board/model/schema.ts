@@ -21,6 +21,9 @@ function onlyActionsAreDone(line: { kind: string; ownerId?: string | null; due?:
 const NOT_AN_ACTION = { path: ['kind'], error: 'Only actions can have an owner and a due date.' }
 const NOT_AN_ADDRESS = { path: ['text'], error: 'Enter one link that starts with https:// or http://.' }
 
+/** When an action is due. */
+export const dueDate = z.iso.date('Write the date like 2026-11-30.')
+
 /** The name of a participant. */
 export const participantName = label('The name', 60)
 
@@ -42,7 +45,7 @@ const personRef = { id, participantId: id }
 /** For actions: the participant who does it, and the due date. */
 const assigned = {
   ownerId: id.nullable().exactOptional(),
-  due: z.iso.date('Write the date like 2026-11-30.').nullable().exactOptional(),
+  due: dueDate.nullable().exactOptional(),
 }
 const bare = <T extends string>(type: T) => z.strictObject({ id, type: z.literal(type) })
 const aTopic = <T extends string>(type: T) => z.strictObject({ ...topicRef, type: z.literal(type) })

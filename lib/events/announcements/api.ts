@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import { operation } from '../../http/handler/operation.ts'
 import { mailPreview } from '../../mail/schema.ts'
+import { linkToken } from '../../text.ts'
 import { eventParams } from '../schema-organizers.ts'
 import { announcementBody, invitationBody } from './schema.ts'
 
@@ -60,7 +61,7 @@ export const answerInvitation = operation({
   summary:
     'RSVPs for a subscriber, with the token from their invitation’s link. Needs a `name` if none is known. An existing RSVP stays as it is, and `created` is false.',
   form: true,
-  params: z.object({ token: z.string().max(200) }),
+  params: z.object({ token: linkToken }),
   body: invitationBody,
   examples: [{ name: 'Ana' }],
   answers: { 200: z.strictObject({ created: z.boolean() }) },

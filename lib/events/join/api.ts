@@ -1,5 +1,6 @@
 import { z } from 'zod'
 import { operation } from '../../http/handler/operation.ts'
+import { linkToken } from '../../text.ts'
 
 export const joinMeeting = operation({
   method: 'POST',
@@ -8,7 +9,7 @@ export const joinMeeting = operation({
   summary:
     'Marks a guest as here and returns the address of the online meeting, with the token from their personal link. Works from 15 minutes before the start until an hour after the end.',
   form: true,
-  params: z.object({ token: z.string().max(200) }),
+  params: z.object({ token: linkToken }),
   body: z.object({}),
   examples: [{}],
   answers: { 200: z.strictObject({ to: z.string() }) },

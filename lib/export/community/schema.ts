@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { dueDate } from '../../board/model/schema.ts'
 import { isTimeZone } from '../../dates.ts'
 import { eventRoles } from '../../events/roles/rules.ts'
 import { eventModes, longestLinks, seatModes } from '../../events/schema.ts'
@@ -25,7 +26,8 @@ const text = storable(200_000)
 const list = z.array(words).max(1000)
 const flag = z.boolean()
 const count = z.int32().min(0)
-const instant = z.iso.datetime({ offset: true }).regex(/^[12]/)
+// An event in the last year that forms take can end in the next one.
+const instant = z.iso.datetime({ offset: true }).regex(/^[1-3]/)
 const day = z.iso.date().regex(/^[12]/)
 const time = z.iso.time({ precision: -1 })
 const timeZone = words.refine(isTimeZone, 'We don’t know this time zone.')
@@ -250,7 +252,7 @@ export const records = {
     position: count,
     kind: z.enum(['note', 'takeaway', 'decision', 'action', 'link']),
     text,
-    due: day.nullable(),
+    due: dueDate.nullable(),
   }),
   resources: z.object({
     id,
@@ -277,7 +279,7 @@ export const records = {
     author: words.nullable(),
     day,
     markdown: text,
-    sources: z.array(z.object({ label: words, url: url.nullable() })),
+    sources: z.array(z.object({ label: text, url: url.nullable() })),
     ideas: list,
     tags: list,
     createdAt: instant,

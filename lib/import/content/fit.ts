@@ -1,7 +1,7 @@
 import { dayOf, isDate } from '../../dates.ts'
 import { timesOf } from '../../events/rules-row.ts'
 import { costsTooMuch } from '../../markdown/limits.ts'
-import { hasWords, prose, webAddress } from '../../text.ts'
+import { clipped, hasWords, prose, tagLimits, webAddress } from '../../text.ts'
 import type { Gathering, Item, PlannedEvent } from '../model.ts'
 import { limits } from '../view.ts'
 
@@ -18,10 +18,7 @@ class Fitting {
   cut(text: string, what: string, most: number): string {
     if (text.length <= most) return text
     this.changes.push(`We cut its ${what} at ${most.toLocaleString('en-US')} characters.`)
-    return `${text
-      .slice(0, most - 1)
-      .replace(/[\uD800-\uDBFF]$/, '')
-      .trimEnd()}…`
+    return `${clipped(text, most - 1).trimEnd()}…`
   }
 
   line(text: string, what: string, most: number): string {
@@ -46,7 +43,7 @@ class Fitting {
 
   url(text: string): string | undefined {
     const url = webAddress.safeParse(text.replaceAll(' ', '%20').toWellFormed()).data
-    if (url && !/\p{Cc}/u.test(url)) return url
+    if (url) return url
     this.changes.push(`“${text.slice(0, 60)}” isn’t a web address.`)
     return undefined
   }
@@ -60,7 +57,7 @@ class Fitting {
       )
       .filter(hasWords)
     const different = [...Map.groupBy(all, (tag) => tag.toLowerCase()).values()].flatMap(([first]) => first ?? [])
-    const tags = different.filter((tag) => tag.length <= 38).slice(0, 10)
+    const tags = different.filter((tag) => tag.length <= tagLimits.length).slice(0, tagLimits.count)
     const others = different.filter((tag) => !tags.includes(tag))
     if (others[0])
       this.changes.push(`The tag “${others[0].slice(0, 60)}” is too long or one too many, so we left it out.`)
@@ -130,6 +127,10 @@ class Fitting {
         return {
           ...item,
           ...lists,
+          sources: item.sources.map(({ label, url }) => ({
+            label: this.line(label, 'source', 200),
+            url: (url && this.url(url)) ?? null,
+          })),
           title: this.title(item.title, 120),
           description,
           author,

@@ -1,4 +1,5 @@
 import { entryKinds } from '../../resources/view-entry.ts'
+import { clipped } from '../../text.ts'
 import { outsideCode } from '../markdown/dialects.ts'
 import { wikiLink } from '../markdown/tidy.ts'
 import type { Item, PlannedEntry } from '../model.ts'
@@ -21,7 +22,7 @@ export function namePages(pages: readonly PlannedEntry[]): void {
     for (const page of same) {
       const suffix = way?.(copies.get(page.markdown)?.[0] ?? page) ?? ''
       page.key = ['entry', page.type, page.title.toLowerCase(), page.day ?? '', way === ways[0] ? '' : suffix].join(':')
-      if (suffix) page.title = `${page.title.slice(0, 80)} (${suffix.slice(-35)})`
+      if (suffix) page.title = `${clipped(page.title, 80)} (${suffix.slice(-35)})`
     }
   }
 }

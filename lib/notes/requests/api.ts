@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { operation } from '../../http/handler/operation.ts'
 import { slugParams } from '../../slugs.ts'
-import { choice, emailAddress } from '../../text.ts'
+import { choice, emailAddress, linkToken } from '../../text.ts'
 
 export const askForNotes = operation({
   method: 'POST',
@@ -23,7 +23,7 @@ export const confirmNotesLink = operation({
   tag: 'events',
   summary: 'Confirms a request for notes, with the token from an email’s link. They are sent once they are published.',
   form: true,
-  params: z.object({ token: z.string().max(200) }),
+  params: z.object({ token: linkToken }),
   body: z.object({}),
   examples: [{}],
   answers: { 200: z.strictObject({ confirmed: z.literal(true) }) },

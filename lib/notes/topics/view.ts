@@ -4,6 +4,7 @@ import { textOf } from '../../markdown/excerpt.ts'
 import { linksIn, withLinks } from '../../markdown/wiki.ts'
 import { paths } from '../../paths.ts'
 import type { Backlinks, LibraryLink } from '../../resources/mentions/view.ts'
+import { clipped } from '../../text.ts'
 
 /** A topic of published notes. `day` is the date of its event, `YYYY-MM-DD`. */
 export type TopicItem = {
@@ -39,7 +40,7 @@ export function withAnchors(
   const children = tree.children.map((node, block) => {
     if (!isHeading(node)) return node
     const slug = slugs.get(block)
-    const id = slug ? anchorOf(slug) : `h-${slugger.slug(textOf(node).slice(0, 100))}`
+    const id = slug ? anchorOf(slug) : `h-${slugger.slug(clipped(textOf(node), 100))}`
     const heading = { ...node, properties: { ...node.properties, id } }
     return slug && eventSlug ? linked(heading, paths.topic(eventSlug, slug)) : heading
   })

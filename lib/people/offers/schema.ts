@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { checkbox, choice, emailAddress, id, label, optional, pageNumber, prose } from '../../text.ts'
+import { checkbox, choice, emailAddress, id, label, linkToken, optional, pageNumber, prose } from '../../text.ts'
 import { personName } from '../schema.ts'
 import { currentState } from './rules-states.ts'
 import { offerStates } from './view.ts'
@@ -61,7 +61,7 @@ export const offerBody = z.discriminatedUnion(
 )
 export type OfferInput = z.output<typeof offerBody>
 
-export const offerParams = z.object({ token: z.string().max(200) })
+export const offerParams = z.object({ token: linkToken })
 
 /** An email from the desk. `seen` is how many earlier ones its author has read. */
 export const offerAnswer = z.object({

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { emailAddress, id, pageNumber, searchText } from '../../text.ts'
+import { emailAddress, id, linkToken, pageNumber, searchText } from '../../text.ts'
 import { formSources, subscribersShown } from './view.ts'
 
 /** A request for emails about future events. Programs omit `source`. */
@@ -10,7 +10,7 @@ export const subscriptionActionBody = z.object({
 })
 export type SubscriptionAction = z.output<typeof subscriptionActionBody>['action']
 
-export const subscriptionParams = z.object({ token: z.string().max(200) })
+export const subscriptionParams = z.object({ token: linkToken })
 
 export const subscriptionSwitch = z.object({ to: z.enum(['on', 'off']) })
 

@@ -3,6 +3,7 @@ import { codeFor, isCodeFor } from '#lib/auth/code'
 import { sign } from '#lib/auth/key'
 import { checkToken, makeToken, readToken, type TokenScope } from '#lib/auth/token'
 import { newId } from '#lib/ids'
+import { linkToken } from '#lib/text'
 import { useEnv } from '#tests/support/env'
 
 const scope: TokenScope = { purpose: 'rsvp', subject: 'an event ana@example.org', generation: 2 }
@@ -21,7 +22,7 @@ beforeEach(() => {
 
 it('accepts a token until it expires', () => {
   const text = makeToken(id, later, scope)
-  expect(readToken(text)).toMatchObject({ id, expiresAt: later })
+  expect(readToken(linkToken.parse(text))).toMatchObject({ id, expiresAt: later })
   expect(judge(text)).toBe('good')
   expect(judge(text, scope, new Date(later.getTime() - 1))).toBe('good')
   expect(judge(text, scope, later)).toBe('expired')

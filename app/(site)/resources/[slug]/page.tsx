@@ -13,18 +13,17 @@ import { JsonLd } from '#components/ui/json-ld.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { currentActor } from '#lib/auth/current'
 import { env } from '#lib/env'
-import { paths } from '#lib/paths'
+import { decodedPart, paths } from '#lib/paths'
 import { getBacklinks, getNextBoard } from '#lib/resources/mentions/queries'
 import { getEntry } from '#lib/resources/queries'
 import { contentsOf, entryKinds, minutesToRead } from '#lib/resources/view-entry'
 import { currentSite } from '#lib/site/current'
 import { pageNumber } from '#lib/text'
-import { decoded } from '../slug.ts'
 
 type Props = PageProps<'/resources/[slug]'>
 
 // Cached, because metadata and page both need the entry.
-const entryOf = cache(async (slug: string) => getEntry(await currentActor(), decoded(slug)))
+const entryOf = cache(async (slug: string) => getEntry(await currentActor(), decodedPart(slug)))
 
 export async function generateMetadata({ params }: Props): Promise<Metadata> {
   const entry = await entryOf((await params).slug)
