@@ -7,7 +7,7 @@ import type { SeedMeeting } from '#prisma/seed/types'
 export const meetings: SeedMeeting[] = [
   {
     month: 1,
-    theme: 'Clocks and leaders',
+    theme: 'Clocks vs. leaders',
     topics: [
       {
         title: 'Why did the reply arrive before the question?',
@@ -45,7 +45,7 @@ export const meetings: SeedMeeting[] = [
   },
   {
     month: 3,
-    theme: 'Retries and queues',
+    theme: 'Retries, queues, etc.',
     topics: [
       {
         title: 'Retry storms',
@@ -197,7 +197,7 @@ export const meetings: SeedMeeting[] = [
   },
   {
     month: 11,
-    theme: 'Life on call',
+    theme: 'Life on call at 3 a.m.',
     topics: [
       {
         title: 'On-call without burnout',

@@ -3,6 +3,7 @@ import { type Step, weighted } from '#tests/season/step'
 import * as guests from '#tests/season/steps-guests'
 import * as organizer from '#tests/season/steps-organizer'
 import * as time from '#tests/season/steps-time'
+import { typedText } from '#tests/support/typed-text'
 
 // The order of steps. Evenly random ones would rarely fill a waitlist on the last day, or restore what was canceled, so a
 // season is made of episodes with random steps inside.
@@ -43,7 +44,7 @@ const oneEvent = inOrder(
 )
 
 /** How the series begins, and what happens then. */
-export type Plan = { settings: { repeat: string }; steps: Step[] }
+export type Plan = { settings: { repeat: string }; titles: { series: string; single: string }; steps: Step[] }
 
 export const plans: fc.Arbitrary<Plan> = fc.record({
   settings: fc
@@ -56,4 +57,6 @@ export const plans: fc.Arbitrary<Plan> = fc.record({
     })
     .map(({ format, ...others }) => ({ ...format, ...others })),
   steps: inOrder(organizer.setDoorCode, oneEvent, organizer.publish, oneEvent),
+  // The invariants tell the events in an email apart by their titles, so those of a series end in a number.
+  titles: fc.record({ series: typedText(110).map((title) => `${title} #1`), single: typedText(120) }),
 })

@@ -35,22 +35,22 @@ export async function playSeason(seed: number): Promise<Report> {
 }
 
 /** Leaves out ever shorter runs of steps, as long as the same invariant breaks. It needs fewer plays than fast-check's own. */
-async function shrink({ settings, steps }: Plan, failed: Outcome): Promise<Outcome> {
-  let shortest = { steps, outcome: failed }
+async function shrink(plan: Plan, failed: Outcome): Promise<Outcome> {
+  let shortest = { steps: plan.steps, outcome: failed }
   for (const size of [12, 4, 1])
     for (let end = shortest.steps.length; end > 0; end -= size) {
       const fewer = shortest.steps.filter((_step, at) => at < end - size || at >= end)
-      const outcome = await play({ settings, steps: fewer })
+      const outcome = await play({ ...plan, steps: fewer })
       if (outcome.error?.name === failed.error?.name) shortest = { steps: fewer, outcome }
     }
   return shortest.outcome
 }
 
-async function play({ settings, steps }: Plan): Promise<Outcome> {
-  const world = await createWorld(settings)
+async function play(plan: Plan): Promise<Outcome> {
+  const world = await createWorld(plan)
   try {
     await settle(world)
-    await fc.asyncModelRun(() => ({ model: world, real: null }), steps)
+    await fc.asyncModelRun(() => ({ model: world, real: null }), plan.steps)
     return { history: world.history, error: null }
   } catch (error) {
     return { history: world.history, error: error as Error }
@@ -58,7 +58,7 @@ async function play({ settings, steps }: Plan): Promise<Outcome> {
 }
 
 /** A new community with a series and a draft. Everyone is a subscriber and has a tag. */
-async function createWorld(settings: Plan['settings']): Promise<World> {
+async function createWorld({ settings, titles }: Plan): Promise<World> {
   await db().$executeRawUnsafe(emptyTables)
   await setClock(firstDay)
   const organizer = await aMember('Olga', 'organizer')
@@ -68,9 +68,9 @@ async function createWorld(settings: Plan['settings']): Promise<World> {
   await db().person.updateMany({ where: { role: 'member' }, data: { tags: ['friend'] } })
   const times = { startTime: '18:00', endTime: '19:00', timeZone: 'America/Los_Angeles' }
   const common = { ...whereabouts, ...times, plusOnes: 1, wantedHosts: 1, ...settings }
-  const repeats = { title: 'Coffee Chat #1', weekday: 'TH', from: '2031-03-01', ahead: 3, publishes: true }
+  const repeats = { title: titles.series, weekday: 'TH', from: '2031-03-01', ahead: 3, publishes: true }
   const series = valued(await createSeries(organizer, seriesBody.parse({ ...common, ...repeats })))
-  valued(await createEvent(organizer, eventBody.parse({ ...common, title: 'Workshop', date: '2031-03-18' })))
+  valued(await createEvent(organizer, eventBody.parse({ ...common, title: titles.single, date: '2031-03-18' })))
   return {
     time: firstDay,
     workerRuns: true,

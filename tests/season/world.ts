@@ -8,7 +8,11 @@ export const names = ['Ana', 'Ben', 'Cleo', 'Dev', 'Eli'] as const
 export type Name = (typeof names)[number]
 
 /** Two of them differ only in the house number. */
-export const places = ['12 Main Street, Springfield', '480 Main Street, Springfield', 'Harbor Library'] as const
+export const places = [
+  '12 Main Street, Springfield',
+  '480 Main Street, Springfield',
+  '“Café Größe” (2nd fl.); 東京 ☕️',
+] as const
 
 /** A member of the community, with what they chose and received. */
 export type Person = Member & { blocked: boolean; unsubscribed: boolean; inbox: Mail[] }
