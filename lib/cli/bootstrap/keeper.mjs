@@ -43,8 +43,9 @@ export function keep(node, args, options) {
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => windows || pass(signal))
   // npm sends signals to the shell between us, which exits without forwarding them. So we stop when our parent changes.
   const parent = process.ppid
-  const watch = () => process.ppid !== parent && pass('SIGTERM')
-  if (process.env.npm_lifecycle_event) setInterval(watch, 250).unref()
+  // One signal only: a second one would end the child before it has stopped the database.
+  const watch = () => (process.ppid === parent ? setTimeout(watch, 250).unref() : pass('SIGTERM'))
+  if (process.env.npm_lifecycle_event) watch()
 
   if (windows) return
   process.on('SIGUSR2', () => {
