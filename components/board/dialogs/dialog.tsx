@@ -5,11 +5,10 @@ import { ActLog } from '#components/board/dialogs/act-log.tsx'
 import { Invite } from '#components/board/dialogs/invite.tsx'
 import { Joining } from '#components/board/dialogs/joining.tsx'
 import { KeysSheet } from '#components/board/dialogs/keys-sheet.tsx'
-import { PeopleHere } from '#components/board/dialogs/people-here.tsx'
 import { PeopleList } from '#components/board/dialogs/people-list.tsx'
 import { SettingsForm } from '#components/board/dialogs/settings-form.tsx'
 import { SignalsForm } from '#components/board/dialogs/signals-form.tsx'
-import { useBoardLive } from '#components/board/live/context.tsx'
+import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import type { DialogKind } from '#components/board/parts/dialog-context.ts'
 import { EarlierTopics } from '#components/board/topics/earlier-topics.tsx'
 import { TopicForm } from '#components/board/topics/form.tsx'
@@ -156,4 +155,13 @@ function Content({ dialog, close }: { dialog: DialogKind; close: () => void }): 
         </>
       )
   }
+}
+
+/** Refreshes who is here when opened, and whenever someone joins or leaves. */
+function PeopleHere({ children }: { children: ReactNode }): ReactNode {
+  const { lookAround } = useBoardLive()
+  const present = useBoard((state) => state.present)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: runs when the number of people changes
+  useEffect(lookAround, [lookAround, present])
+  return children
 }

@@ -13,7 +13,6 @@ import { createGaze } from './gaze.ts'
 import { createMembership } from './membership.ts'
 import { createGap } from './missed.ts'
 import { createOutbox, type Outcome, type Pending } from './outbox.ts'
-import { painted } from './painted.ts'
 import { phaseMeant } from './phase-meant.ts'
 import { createSeen } from './seen.ts'
 import { type BoardServer, siteServer } from './server.ts'
@@ -278,4 +277,12 @@ export function createBoardLive(
       }
     },
   }
+}
+
+/** Resolves after the next frame. Hidden tabs have none, so there is a timeout. */
+function painted(): Promise<void> {
+  return new Promise((resolve) => {
+    requestAnimationFrame(() => setTimeout(resolve))
+    setTimeout(resolve, 100)
+  })
 }

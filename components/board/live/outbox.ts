@@ -34,8 +34,6 @@ export type OutboxPort = {
   keys(): readonly string[]
 }
 
-export type Outbox = ReturnType<typeof createOutbox>
-
 const slowestMs = 15_000
 
 /** Sends commands one at a time, in order, and retries each with the same id until it is saved or refused. */

@@ -7,7 +7,6 @@ import { DetailsText } from '#components/board/parts/details-text.tsx'
 import { HiddenNote, HideButton, Moderate } from '#components/board/parts/hidden.tsx'
 import { Said } from '#components/board/parts/said.tsx'
 import { useCloseBoard } from '#components/board/phase-bar.tsx'
-import { ScreenButton } from '#components/board/stage/screen-button.tsx'
 import { SoundButton } from '#components/board/stage/sound-button.tsx'
 import { Speakers } from '#components/board/stage/speakers.tsx'
 import { RoundResult, Thumbs } from '#components/board/stage/thumbs.tsx'
@@ -23,6 +22,8 @@ import { EmptyCup } from '#components/ui/empty.tsx'
 import type { Current, Timebox } from '#lib/board/model/state'
 import type { TopicView } from '#lib/board/view/view'
 import { counted } from '#lib/wording'
+import { turnSignal } from '../live/signals.ts'
+import { useSignal } from '../live/use-signal.ts'
 import { byHand, clockText, lengthText, sentence } from '../live/words.ts'
 import { useSecondsLeft } from './use-countdown.ts'
 
@@ -167,5 +168,16 @@ function NextUp(): ReactNode {
       {round ? <RoundResult round={round} /> : null}
       <UndoLast />
     </div>
+  )
+}
+
+/** Offers a phone to keep its screen on during the discussion, so that its owner sees each thumb vote. */
+function ScreenButton(): ReactNode {
+  const on = useSignal('screen')
+  if (on === null) return null
+  return (
+    <Button size="small" variant="quiet" className="screen-button" onClick={() => void turnSignal('screen', !on)}>
+      {on ? 'Let screen sleep' : 'Keep screen on'}
+    </Button>
   )
 }

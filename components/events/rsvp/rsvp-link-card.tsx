@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react'
 import { BoardLink, type BoardState } from '#components/events/board-link.tsx'
 import { CancelReason } from '#components/events/cancel-reason.tsx'
-import { DoorCode } from '#components/events/door-code.tsx'
 import { ConfirmRsvp } from '#components/events/rsvp/confirm-rsvp.tsx'
 import { Deadline } from '#components/events/rsvp/deadline.tsx'
 import { LeaveButton } from '#components/events/rsvp/leave-button.tsx'
@@ -16,6 +15,7 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
+import { QrCode } from '#components/ui/qr-code.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { isExpected } from '#lib/events/guests/rules'
@@ -222,5 +222,17 @@ function Undo({ token, link: { undo, state } }: RsvpLinkCardProps): ReactNode {
       <Notice title={`${title}.`}>{text}</Notice>
       <SubmitButton wide>{button}</SubmitButton>
     </Action>
+  )
+}
+
+/** The code that a host scans at the door with any phone camera. */
+function DoorCode({ address }: { address: string }): ReactNode {
+  return (
+    <section aria-labelledby="door-code" className="grid justify-items-center gap-2 text-center">
+      <h2 id="door-code" className="font-semibold">
+        Show this at the door
+      </h2>
+      <QrCode text={address} label="QR code for check-in" className="w-44 rounded-field" />
+    </section>
   )
 }

@@ -63,11 +63,6 @@ export function applyPatch(view: BoardView, patch: ViewPatch): BoardView | 'gap'
   }
 }
 
-/** Whether a patch changes nothing but the version. */
-export function isEmptyPatch(patch: ViewPatch): boolean {
-  return !patch.set && LISTS.every((list) => !patch[list])
-}
-
 function withoutLists(view: BoardView) {
   const { version: _version, topics: _t, lines: _l, people: _p, acts: _a, removed: _r, ...rest } = view
   return rest

@@ -2,7 +2,6 @@ import { expect, it } from 'vitest'
 import type { Actor } from '#lib/auth/actor'
 import { runBoardCommand } from '#lib/board/commands'
 import { hideName } from '#lib/board/commands-hide-name'
-import { replay, withoutWords } from '#lib/board/decide/replay'
 import { type Board, newBoard } from '#lib/board/model/state'
 import { getBoard, getTopicsOf } from '#lib/board/queries'
 import { readBoard } from '#lib/board/store/read'
@@ -11,6 +10,7 @@ import { newId } from '#lib/ids'
 import { draftFromBoard, saveNotes } from '#lib/notes/commands'
 import { getNotesForDesk } from '#lib/notes/queries'
 import { aBoard, aCommand, accepted, aGuest, aMember, aTopic, codeOf, run, stranger, watch } from '#tests/support/board'
+import { replay, withoutWords } from '#tests/support/replay'
 
 const organizer = async (): Promise<{ actor: Actor; claim: Awaited<ReturnType<typeof aMember>>['claim'] }> => {
   const { personId, claim } = await aMember('Olga', 'organizer')

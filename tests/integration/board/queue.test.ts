@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest'
 import { runBoardCommand } from '#lib/board/commands'
-import { replay, withoutWords } from '#lib/board/decide/replay'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Board } from '#lib/board/model/state'
 import { type Found, readBoard } from '#lib/board/store/read'
@@ -23,6 +22,7 @@ import {
   run,
   stranger,
 } from '#tests/support/board'
+import { replay, withoutWords } from '#tests/support/replay'
 
 const found = async (boardId: string): Promise<Found> => {
   const there = await readBoard(db(), boardId)

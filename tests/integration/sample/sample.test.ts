@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
-import { replay, withoutWords } from '#lib/board/decide/replay'
 import { type Board, newBoard } from '#lib/board/model/state'
 import { readBoard } from '#lib/board/store/read'
 import { db } from '#lib/db/client'
@@ -23,6 +22,7 @@ import { topics } from '#prisma/seed/topics'
 import { accepted } from '#tests/support/board'
 import { databaseUrl } from '#tests/support/database'
 import { fingerprint } from '#tests/support/dump'
+import { replay, withoutWords } from '#tests/support/replay'
 
 const now = new Date('2026-11-20T12:00:00Z')
 

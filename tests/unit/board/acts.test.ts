@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { apply, decide } from '#lib/board/decide/decide'
-import { withoutWords } from '#lib/board/decide/replay'
 import type { Board } from '#lib/board/model/state'
 import { view } from '#lib/board/view/view'
+import { withoutWords } from '#tests/support/replay'
 import {
   act,
   answer,

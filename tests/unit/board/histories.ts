@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 import { apply, type BoardActor, decide } from '#lib/board/decide/decide'
 import { SYSTEM_COMMANDS, type SystemCommand } from '#lib/board/decide/people'
-import type { LogRow } from '#lib/board/decide/replay'
 import { type BoardEvent, strip } from '#lib/board/model/events'
 import { type BoardCommand, boardCommand } from '#lib/board/model/schema'
 import { type Board, newBoard, type Settings } from '#lib/board/model/state'
+import type { LogRow } from '#tests/support/replay'
 import { type CommandDraft, noon, site } from '#tests/unit/board/boards'
 import { actorOf, commandFor, type Try } from '#tests/unit/board/tries'
 

@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { apply, decide } from '#lib/board/decide/decide'
-import { withoutWords } from '#lib/board/decide/replay'
 import type { Board, Id, Round } from '#lib/board/model/state'
 import { boardFrom, type FoundRow, partsOf } from '#lib/board/store/shape'
 import { privateView, view } from '#lib/board/view/view'
+import { withoutWords } from '#tests/support/replay'
 import { act, by, votingOnTea, withTopics } from '#tests/unit/board/boards'
 import { aHistory, play } from '#tests/unit/board/histories'
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { BoardCommand } from '#lib/board/model/schema'
 import { project } from '#lib/board/view/optimism'
-import { applyPatch, diff, isEmptyPatch } from '#lib/board/view/patch'
+import { applyPatch, diff } from '#lib/board/view/patch'
 import { privateView, view } from '#lib/board/view/view'
 import {
   aBoard,
@@ -165,8 +165,7 @@ describe('patches', () => {
     const after = view(act(withTopics(), ana, naps), 'public')
     expect(diff(before, after)).toEqual({ from: 5, to: 6, topics: { edit: [{ id: 'naps', votes: 1 }] } })
     const hidden = act(running, ana, { type: 'vote', topicId: 'tea' })
-    expect(isEmptyPatch(diff(view(running, 'public'), view(hidden, 'public')))).toBe(true)
-    expect(isEmptyPatch(diff(before, after))).toBe(false)
+    expect(diff(view(running, 'public'), view(hidden, 'public'))).toEqual({ from: running.version, to: hidden.version })
   })
   it('are contiguous, and an old one changes nothing', () => {
     const [first, second, third] = [aBoard(), withTopics(), voted].map((board) => view(board, 'public'))

@@ -1,7 +1,6 @@
 import { inflateSync } from 'node:zlib'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { Picture, type PictureFacts } from '#components/ui/picture.tsx'
-import { drawable } from '#components/ui/picture-text.ts'
+import { drawable, Picture, type PictureFacts } from '#components/ui/picture.tsx'
 import { drawPicture } from '#lib/images/link-preview'
 
 const facts: PictureFacts = {

@@ -1,13 +1,12 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { requireMember } from '#app/guard'
+import { forbiddenPage, refusedPage, requireMember } from '#app/guard'
 import { mailKindLabel } from '#components/desk/mail-kinds.ts'
 import { announcementWords, subscribersWords } from '#components/events/messages/announce-words.ts'
 import { MessageList } from '#components/events/messages/message-list.tsx'
 import { MessagePost } from '#components/events/messages/message-post.tsx'
 import { ReminderSwitches } from '#components/events/messages/reminder-switches.tsx'
 import { EventFrame } from '#components/events/overview/event-frame.tsx'
-import { ForbiddenView } from '#components/layout/forbidden-view.tsx'
 import { Section } from '#components/layout/page.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { getAnnouncementState } from '#lib/events/announcements/queries'
@@ -17,11 +16,9 @@ import { getMessages } from '#lib/events/messages/queries'
 import { mayEditEvents } from '#lib/events/policy'
 import { getDeskEvent } from '#lib/events/queries'
 import { getReminders } from '#lib/events/reminders/queries'
-import { setStatus } from '#lib/http/context'
 import { newId } from '#lib/ids'
 import { getComments } from '#lib/notes/feedback'
 import { paths } from '#lib/paths'
-import { statusOfKind } from '#lib/result'
 import { counted } from '#lib/wording'
 import { remind } from './actions.ts'
 
@@ -34,10 +31,8 @@ export default async function MessagesPage({
   const { id } = await params
   const actor = await requireMember(paths.organizeMessages(id))
   const found = await getDeskEvent(actor, id)
-  if (!found.ok || !mayEditEvents(actor)) {
-    setStatus(found.ok ? 403 : statusOfKind[found.failure.kind])
-    return <ForbiddenView>{found.ok ? 'Only organizers can email guests.' : found.failure.message}</ForbiddenView>
-  }
+  if (!found.ok) return refusedPage(found.failure)
+  if (!mayEditEvents(actor)) return forbiddenPage('Only organizers can email guests.')
   const event = found.value
   const { reminders, kept } = await getReminders(actor, event)
   const outdated = await getOutdatedMails(actor, id)

@@ -1,6 +1,6 @@
-import { type LoggedEvent, unstrip } from '../model/events.ts'
-import { type Board, type Instant, newBoard, type Settings } from '../model/state.ts'
-import { apply } from './decide.ts'
+import { apply } from '#lib/board/decide/decide'
+import { type LoggedEvent, unstrip } from '#lib/board/model/events'
+import { type Board, type Instant, newBoard, type Settings } from '#lib/board/model/state'
 
 /** An accepted command in the log. `at` is the board's `lastAt` after it. */
 export type LogRow = { at: Instant; events: readonly LoggedEvent[] }
