@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { importsOf, readSources, readTopLevel, type Source } from '#tests/support/architecture-files'
-import { judgeImport, strayFile } from '#tests/support/architecture-imports'
+import { importCycles, judgeImport, strayFile } from '#tests/support/architecture-imports'
 import { topLevel } from '#tests/support/architecture-layout'
 import * as check from '#tests/support/architecture-text'
 import { needs } from '#tests/support/needs'
@@ -31,6 +31,10 @@ describe('the file tree', () => {
       importsOf(source).flatMap((one) => judgeImport(source, one, read) ?? []),
     )
     expect(breaches).toEqual([])
+  })
+
+  it('has no import cycles in the source', () => {
+    expect(importCycles(sources.filter(({ path }) => !path.startsWith('tests/')))).toEqual([])
   })
 
   it('imports only existing files', () => {
@@ -131,6 +135,14 @@ describe('the checks', () => {
       { target: 'lib/site/y.ts', ours: true, typeOnly: true, names: [] },
       { target: 'lib/site/z.ts', ours: true, typeOnly: true, names: [] },
     ])
+  })
+
+  it('find an import cycle through a type', () => {
+    const files = [
+      source('lib/a.ts', "import { b } from './b.ts'"),
+      source('lib/b.ts', "import type { A } from './a.ts'"),
+    ]
+    expect(importCycles(files)).toEqual(['lib/a.ts -> lib/b.ts -> lib/a.ts'])
   })
 
   it('refuse unknown file names', () => {

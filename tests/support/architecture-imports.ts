@@ -1,5 +1,5 @@
 import { dirname } from 'node:path'
-import type { Import, Source } from '#tests/support/architecture-files'
+import { type Import, importsOf, type Source } from '#tests/support/architecture-files'
 import {
   browserKernel,
   componentFolders,
@@ -131,4 +131,17 @@ const isStoreFood = (room: Room | null) => room === 'pure' || room === 'store'
 function takesTx(name: string, text: string): boolean {
   const declared = new RegExp(`export (?:async )?function ${name}(?:<[^(]*>)?\\(\\s*(\\w+)`).exec(text)
   return declared === null ? !new RegExp(`export (?:async )?function ${name}\\b`).test(text) : declared[1] === 'tx'
+}
+
+/** Files that import each other in a circle, also if only for types. One line for each import that closes a circle. */
+export function importCycles(sources: readonly Source[]): string[] {
+  const imports = new Map(sources.map((source) => [source.path, importsOf(source).map(({ target }) => target)]))
+  const visited = new Set<string>()
+  const visit = (path: string, trail: readonly string[]): string[] => {
+    if (trail.includes(path)) return [[...trail.slice(trail.indexOf(path)), path].join(' -> ')]
+    if (visited.has(path)) return []
+    visited.add(path)
+    return (imports.get(path) ?? []).flatMap((target) => visit(target, [...trail, path]))
+  }
+  return sources.flatMap(({ path }) => visit(path, []))
 }
