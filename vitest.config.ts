@@ -74,6 +74,10 @@ export default defineConfig({
         test: { name: 'own-sites', include: ['tests/own-sites/**/*.test.ts'], ...sites },
       },
       {
+        // The one test with sites of its own that `npm test` runs.
+        test: { name: 'journey', include: ['tests/journey/**/*.test.ts'], ...sites },
+      },
+      {
         // WebKit and Firefox, for `npm run test:browsers`.
         test: { name: 'browsers', include: ['tests/browsers/**/*.test.ts'], ...sites },
       },

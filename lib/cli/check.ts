@@ -9,7 +9,7 @@ import { conclude, forgetSite, newTally } from './testing/tally.ts'
 
 const files = process.argv.slice(2)
 const isBrowser = (file: string) => /(?:^|[\\/])e2e(?:[\\/]|$)|\.spec\.ts$/.test(file)
-const needsBuild = (file: string) => /(?:^|tests[\\/])(?:own-sites|site|browsers)(?:[\\/]|$)/.test(file)
+const needsBuild = (file: string) => /(?:^|tests[\\/])(?:own-sites|site|journey|browsers)(?:[\\/]|$)/.test(file)
 const groups = { browser: files.filter(isBrowser), other: files.filter((file) => !isBrowser(file)) }
 const nameOf = (group: string[]) => (group.length === 1 ? (group[0] ?? '') : `${group.length} files`)
 

@@ -3,7 +3,7 @@ import { advisories } from './testing/advisories.ts'
 import { lint, types } from './testing/suites.ts'
 import { runTier } from './testing/tier.ts'
 
-// npm test: types, lint, unit and integration tests, and the main paths in a browser.
+// npm test: types, lint, unit and integration tests, a journey over HTTP, and the main paths in a browser.
 
 await runTier('main', async ({ tally, project, browser }) => {
   await Promise.all([ensureClient(), tally.run('advisories', advisories)])
@@ -14,5 +14,6 @@ await runTier('main', async ({ tally, project, browser }) => {
   await tally.run('lint', lint)
   await tally.run('unit and architecture', project('unit'))
   await tally.run('integration', project('integration'))
+  await tally.run('journey', project('journey'))
   await browsers
 })

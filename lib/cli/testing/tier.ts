@@ -23,7 +23,7 @@ export function runTier(tier: 'main' | 'slow', run: (suites: Suites) => Promise<
     const chromium = ensureChromium()
     chromium.catch(() => {})
     const project = (name: Project) => async () => {
-      if (name === 'site' || name === 'own-sites') await ensureBuild()
+      if (name !== 'unit' && name !== 'integration') await ensureBuild()
       return vitest(name, { env, later: true })
     }
     const browser = async () => {
