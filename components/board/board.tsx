@@ -15,6 +15,7 @@ import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { NotStarted } from '#components/board/parts/not-started.tsx'
 import { LiveRegion, Said } from '#components/board/parts/said.tsx'
 import { PhaseBar } from '#components/board/phase-bar.tsx'
+import { PrivacyNote } from '#components/board/privacy-note.tsx'
 import { ChoosingCup } from '#components/board/stage/clock.tsx'
 import { StageNotes } from '#components/board/stage/notes.tsx'
 import { Queue } from '#components/board/stage/queue.tsx'
@@ -134,6 +135,7 @@ function BoardShell({
           <MissedNotice />
           <UnsentNote />
           <Said place="board" />
+          <PrivacyNote />
           <JoinForm slug={event.slug} idea={idea} />
         </div>
         {phase === 'closed' ? (
@@ -187,7 +189,7 @@ function useJoinDialog(slug: string, idea: string): void {
 function Choosing({ idea, still, actions }: { idea: string; still: boolean; actions: ReactNode }): ReactNode {
   const proposing = useBoard(({ view, me }) => view.proposing && me !== null && !me.removed)
   const hidden = useBoard((state) => state.view.votesHidden)
-  const named = useBoard((state) => state.view.settings.votesNamed)
+  const named = useBoard(({ view }) => view.settings.votesNamed && !view.settings.chathamHouse)
   const voting = useBoard((state) => state.view.voting)
   const running = useBoard((state) => state.view.stage === 'running')
   const others = useBoard(({ view }) => view.topics.some(({ secret }) => secret))

@@ -6,6 +6,7 @@ import { Compartment } from '@codemirror/state'
 import { EditorView, keymap, placeholder } from '@codemirror/view'
 import { tags } from '@lezer/highlight'
 import type { LinkOffer } from './editor-actions.tsx'
+import { nameMarks } from './name-marks.ts'
 
 const highlighting = HighlightStyle.define([
   { tag: tags.heading, fontWeight: '700', color: 'var(--rim)' },
@@ -66,6 +67,8 @@ export type Editor = {
   setText: (text: string) => void
   /** Sets the id and the ARIA attributes of the element that takes the focus. */
   setAttributes: (attributes: Record<string, string>) => void
+  /** Marks these names wherever the text has them. */
+  markNames: (names: readonly string[]) => void
   /** Holds the place of the cursor, or the one at a point, while the text changes. The result inserts paragraphs there. */
   holdPlace: (point?: { x: number; y: number }) => (markdown: string) => void
   focus: () => void
@@ -84,6 +87,7 @@ export function openEditor(
   host: { onChange: (text: string) => void; findLinks: (typed: string) => Promise<LinkOffer[]> },
 ): Editor {
   const attributes = new Compartment()
+  const marks = new Compartment()
   const places: { at: number }[] = []
   const view = new EditorView({
     parent,
@@ -100,6 +104,7 @@ export function openEditor(
       field.placeholder ? placeholder(field.placeholder) : [],
       theme,
       attributes.of([]),
+      marks.of([]),
       EditorView.lineWrapping,
       EditorView.editorAttributes.of({ class: field.className }),
       EditorView.contentAttributes.of({
@@ -121,6 +126,7 @@ export function openEditor(
     setText: (insert) => view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert } }),
     setAttributes: (given) =>
       view.dispatch({ effects: attributes.reconfigure(EditorView.contentAttributes.of(given)) }),
+    markNames: (names) => view.dispatch({ effects: marks.reconfigure(nameMarks(names)) }),
     holdPlace: (point) => {
       const place = { at: (point && view.posAtCoords(point)) ?? view.state.selection.main.head }
       places.push(place)

@@ -19,12 +19,14 @@ type Props = Omit<FieldProps, 'label'> & {
   placeholder?: string
   /** For the text that a page is about. Its editor loads with the page, others with the first click or key. */
   long?: boolean
+  /** Names to mark in the text. */
+  names?: readonly string[] | undefined
 }
 
 const tool = 'touch text-fine font-semibold text-rim hover:underline'
 
 /** A field for Markdown, with a preview, pictures and `[[links]]`. It is a plain textarea until CodeMirror has loaded. */
-export function MarkdownEditor({ text, defaultValue, placeholder, long = false, ...props }: Props): ReactNode {
+export function MarkdownEditor({ text, defaultValue, placeholder, long = false, names, ...props }: Props): ReactNode {
   const findLinks = useEditorAction('findLinks', text)
   const render = useEditorAction('preview', text)
   const { field, parent, editor, open } = useCodeMirror(async (typed) => {
@@ -46,6 +48,7 @@ export function MarkdownEditor({ text, defaultValue, placeholder, long = false, 
       ...(isInvalid && { 'aria-invalid': 'true' }),
     })
   }, [editor, id, isInvalid])
+  useEffect(() => editor?.markNames(names ?? []), [editor, names])
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: opens the editor on mount, not on each render
   useEffect(() => {

@@ -2,10 +2,12 @@ import type { ReactNode } from 'react'
 import { Facts } from '#components/ui/facts.tsx'
 import { HourRing } from '#components/ui/hour-ring.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
+import type { Privacy } from '#lib/board/model/state'
 import { people } from '#lib/events/seats/view'
 import { placeLabel } from '#lib/events/view'
 import type { NotesEvent, NotesExtras } from '#lib/notes/view'
 import { paths } from '#lib/paths'
+import { privacyFacts } from '../site/privacy-words.ts'
 
 /** The event next to its notes, with links to it. */
 export function NotesAside({
@@ -13,11 +15,13 @@ export function NotesAside({
   extras,
   when,
   hour,
+  privacy,
 }: {
   event: NotesEvent
   extras: NotesExtras
   when: ReactNode
   hour: readonly { title: string; spentMs: number; continued: number }[] | null
+  privacy: Privacy
 }): ReactNode {
   const { recordingUrl, slidesUrl, came } = extras
   const links = [
@@ -38,6 +42,7 @@ export function NotesAside({
           { label: 'When', value: when },
           { label: 'Where', value: <span dir="auto">{placeLabel(event, true)}</span> },
           ...(came ? [{ label: 'Who', value: `${people(came)} came` }] : []),
+          ...privacyFacts(privacy),
           {
             label: 'Event',
             value: (

@@ -1,12 +1,14 @@
 'use client'
 
-import { type ReactNode, useActionState } from 'react'
+import { type ReactNode, useActionState, useState } from 'react'
 import { Autosave } from '#components/editor/autosave.tsx'
 import { MarkdownEditor } from '#components/editor/markdown-editor.tsx'
 import { saveIntentOf, TextButtons } from '#components/editor/text-buttons.tsx'
 import { TextNotices } from '#components/editor/text-notices.tsx'
 import { TextPreview } from '#components/editor/text-preview.tsx'
 import { Versions } from '#components/editor/versions.tsx'
+import { NamesNotice } from '#components/notes/names-notice.tsx'
+import { NotesReaders } from '#components/notes/notes-readers.tsx'
 import { PhotosField } from '#components/notes/photos-field.tsx'
 import { RecordFields } from '#components/notes/record-fields.tsx'
 import { TextInput } from '#components/ui/field.tsx'
@@ -49,6 +51,7 @@ export function NotesForm({
   const field = (name: string) => ({ scope, name, defaultValue: typed[name], errors: state.failure?.fields?.[name] })
   const text = { textKind: 'notes', textId: eventId } as const
   const isPublished = notes.status === 'published'
+  const [marksNames, setMarksNames] = useState(false)
   const link = { optional: true, inputMode: 'url', placeholder: 'https://', autoComplete: 'off' } as const
   return (
     <form
@@ -68,6 +71,7 @@ export function NotesForm({
             text={text}
             label="Notes"
             hint="Markdown: ## before a topic, - before a note, [[ for a link to the library. Paste or drop pictures."
+            names={marksNames ? record?.names : undefined}
             long
           />
           <Autosave text={text} />
@@ -75,6 +79,7 @@ export function NotesForm({
         {state.preview ? <TextPreview tree={state.preview} /> : null}
       </div>
       <div className="grid gap-5 lg:row-span-2">
+        {record ? <RecordFields {...{ scope, record, typed, isPublished, mayPublish }} /> : null}
         <PhotosField {...field('photos')} text={text} />
         <TextInput {...field('recordingUrl')} {...link} label="Recording" />
         <TextInput {...field('slidesUrl')} {...link} label="Slides" />
@@ -90,7 +95,8 @@ export function NotesForm({
         />
       </div>
       <div className="grid gap-5">
-        {record ? <RecordFields {...{ scope, record, typed, isPublished, mayPublish }} /> : null}
+        {record ? <NamesNotice {...{ record, typed }} onRule={setMarksNames} /> : null}
+        <NotesReaders {...{ isPublished, mayPublish }} eventIsDraft={record?.eventIsDraft === true} />
         <TextButtons isPublished={isPublished} mayPublish={mayPublish} unpublish="unpublish" />
         {children}
         <Versions history={history} />

@@ -1,7 +1,7 @@
 export const notesHiddenBox = {
   name: 'notesHidden',
   label: 'Only people who took part can read the board’s notes',
-  hint: 'Everyone else reads the notes that an organizer publishes.',
+  hint: 'That’s everyone who is checked in, or joins the board during the event. Unless you limit who can join, anyone can, with just a name.',
 } as const
 
 export const chathamHouseBox = {
@@ -25,12 +25,16 @@ export const boardBoxes = [
     label: 'Hide other people’s topics until voting starts',
     hint: 'People write on their own first. This turns off voting before the event.',
   },
-  { name: 'authorsHidden', label: 'Hide who proposed a topic until voting ends' },
+  {
+    name: 'authorsHidden',
+    label: 'Hide who proposed a topic until voting ends',
+    hint: 'Under the Chatham House Rule, it stays hidden.',
+  },
   { name: 'stacking', label: 'People can put several votes on one topic' },
   { name: 'selfVotes', label: 'People can vote for their own topic' },
   {
     name: 'votesNamed',
     label: 'Show who voted for what',
-    hint: 'People on the board see it as soon as vote counts show.',
+    hint: 'People on the board see it as soon as vote counts show. Never under the Chatham House Rule.',
   },
 ] as const

@@ -7,6 +7,7 @@ import { identify } from './live/viewers.ts'
 import { authorsAreHidden } from './model/state.ts'
 import type { BoardPage } from './queries.ts'
 import { sourceKey } from './rules/carry.ts'
+import { apiKind } from './rules/policy.ts'
 import { hasJoined, readBrought, readSteps, readWaiting, type StepRow } from './store/carry.ts'
 import { readBoard } from './store/read.ts'
 import { type Earlier, type Origin, originOf } from './view/carry.ts'
@@ -21,7 +22,7 @@ export async function getEarlier(claim: Claim, boardId: string): Promise<Result<
   const { board, status } = found
   const { kind } = accessOf(board, { sessionId: claim.sessionId, who, guest: claim.guest })
   const seen = view(board, kind, status === 'cancelled')
-  return ok(await getEarlierOf(claim, boardId, { ...seen, kind }))
+  return ok(await getEarlierOf(claim, boardId, { ...seen, kind: apiKind(kind) }))
 }
 
 /**

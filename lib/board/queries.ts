@@ -7,7 +7,7 @@ import type { Claim } from './identity.ts'
 import { accessOf } from './live/reader.ts'
 import { identify } from './live/viewers.ts'
 import { type Id, type Instant, participantOf, type Stage } from './model/state.ts'
-import type { ViewKind } from './rules/policy.ts'
+import { type ApiKind, apiKind } from './rules/policy.ts'
 import { keepTime, serverNow } from './server-time.ts'
 import { type Found, findByJoinCode, readBoard, readHere } from './store/read.ts'
 import { ensureBoard } from './store/write.ts'
@@ -23,7 +23,7 @@ import { settleStartOf, settleTimeOf } from './write/timers.ts'
  */
 export type BoardPage = BoardView & {
   me: Me | null
-  kind: ViewKind
+  kind: ApiKind
   present: number
   here: Id[]
   now: Instant
@@ -54,7 +54,7 @@ export async function getBoard(claim: Claim, boardId: Id): Promise<Result<BoardP
   return ok({
     ...view(board, kind, status === 'cancelled'),
     me,
-    kind,
+    kind: apiKind(kind),
     present: here.length,
     here: kind === 'public' ? [] : here,
     now: serverNow(),

@@ -1,19 +1,51 @@
-/** Scripts without spaces between words. */
-const unspacedScripts = /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Hangul}\p{Script=Thai}]/u
-const particles = new Set('da de del der di do dr el la le mr mrs ms of the van von'.split(' '))
+import { commonWords, particles } from './rules-common-words.ts'
 
-/**
- * The words of these names that stand in a text, as the text spells them. A word in lower case counts only if its owner writes
- * it that way, so that Will is found and "will" is not.
- */
-export function namesIn(text: string, names: readonly string[]): string[] {
-  const plain = text.normalize('NFC')
-  const words = new Set(wordsOf(plain))
-  const parts = names.flatMap((name) => wordsOf(name.normalize('NFC')))
-  const spellings = parts
-    .filter((part) => part.length > 1 && /\p{L}/u.test(part) && !particles.has(part.toLowerCase()))
-    .flatMap((part) => [part, part.toUpperCase(), part.charAt(0).toUpperCase() + part.slice(1).toLowerCase()])
-  return [...new Set(spellings)].filter((part) => (unspacedScripts.test(part) ? plain.includes(part) : words.has(part)))
+/** Scripts in which a name may have no space around it. */
+const unspacedScripts = '\\p{Script=Han}\\p{Script=Hiragana}\\p{Script=Katakana}\\p{Script=Hangul}\\p{Script=Thai}'
+const spacedWord = new RegExp(`(?:(?![${unspacedScripts}])[\\p{L}\\p{M}])+`, 'gu')
+const unspacedWord = new RegExp(`[${unspacedScripts}ー]{2,}`, 'gu')
+
+/** Letters that Unicode does not split into a plain letter and an accent. */
+const plain: Record<string, string> = { ß: 'ss', æ: 'ae', œ: 'oe', ø: 'o', ł: 'l', đ: 'd', ð: 'd', þ: 'th', ı: 'i' }
+
+/** A word without accents and case. */
+function fold(word: string): string {
+  const bare = word.normalize('NFKD').toLowerCase().replace(/\p{M}/gu, '')
+  return bare.replace(/[^a-z]/g, (letter) => plain[letter] ?? letter)
 }
 
-const wordsOf = (text: string): string[] => text.match(/[\p{L}\p{M}\p{N}]+/gu) ?? []
+/** A range of a text. */
+export type Place = { from: number; to: number }
+
+/** Each place in a text that has a word of these names, in order. Ignores accents and case, except in a common word. */
+export function placesOfNames(text: string, names: readonly string[]): Place[] {
+  // The second spelling finds O'Brien in "OBrien", and Mary-Jane in "maryjane".
+  const spellings = names.flatMap((name) => [name, name.replace(/[-'’]/g, ''), name.replace(/[\s'’-]/g, '')])
+  const words = spellings.flatMap((name) => name.match(spacedWord) ?? []).map(fold)
+  const wanted = new Set(words.filter((word) => word.length > 1 && !particles.has(word)))
+  const places: Place[] = []
+  for (const { 0: word, index: from } of text.matchAll(spacedWord)) {
+    const [key, to] = [fold(word), from + word.length]
+    if (!wanted.has(key)) continue
+    if (!commonWords.has(key) || isUsedAsName(word, text.slice(Math.max(0, from - 20), from), text.slice(to, to + 20)))
+      places.push({ from, to })
+  }
+  for (const word of new Set(names.flatMap((name) => name.normalize('NFC').match(unspacedWord) ?? [])))
+    for (const { index: from } of text.matchAll(new RegExp(word, 'g'))) places.push({ from, to: from + word.length })
+  return places.sort((one, other) => one.from - other.from)
+}
+
+const speaks = /^(?:['’]s\b| (?:said|says|asked|asks|thinks|thought|told|mentioned|suggested|agreed|disagreed)\b)/
+const startsSentence = /(?:^|[\n.!?:#>*\]-])[\s*_"“(]{0,5}$/
+const followsVerb = /^ (?:i|we|you|they|he|she|it|this|that|these|those|there|the|an?|my|our|your|their|anyone)\b/i
+
+/** Tells "Will agreed" and "@will" from "it will scale" and "Will this scale?". */
+function isUsedAsName(word: string, before: string, after: string): boolean {
+  if (before.endsWith('@') || speaks.test(after)) return true
+  return word !== word.toLowerCase() && !(startsSentence.test(before) && followsVerb.test(after))
+}
+
+/** The words of these names that stand in a text, as the text spells them. */
+export function namesIn(text: string, names: readonly string[]): string[] {
+  return [...new Set(placesOfNames(text, names).map(({ from, to }) => text.slice(from, to).normalize('NFC')))]
+}

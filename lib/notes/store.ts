@@ -115,7 +115,8 @@ type DraftRow = Prisma.TopicGetPayload<{ select: typeof draftColumns }>
  * of their target. Null if the board is open or does not exist.
  */
 export async function readClosedBoard(tx: Tx, boardId: string): Promise<DraftTopic[] | null> {
-  const board = await tx.board.findUnique({ where: { id: boardId }, select: { stage: true, chathamHouse: true } })
+  const select = { stage: true, event: { select: { chathamHouse: true } } } as const
+  const board = await tx.board.findUnique({ where: { id: boardId }, select })
   if (board?.stage !== 'closed') return null
   const rows = await tx.topic.findMany({
     where: { boardId, status: { not: 'removed' }, hidden: false, dropped: false },
@@ -126,7 +127,7 @@ export async function readClosedBoard(tx: Tx, boardId: string): Promise<DraftTop
     where: { boardId, hidden: false, name: { not: '' } },
     select: { id: true, name: true },
   })
-  const names = new Map(board.chathamHouse ? [] : people.map(({ id, name }) => [id, name]))
+  const names = new Map(board.event.chathamHouse ? [] : people.map(({ id, name }) => [id, name]))
   const merged = Map.groupBy(rows, ({ mergedInto }) => mergedInto)
   return (merged.get(null) ?? []).map((row) => toDraft(row, merged.get(row.id) ?? [], names))
 }

@@ -47,9 +47,11 @@ export const lasting: readonly Lasting[] = [
     columns: ['EventModerator.*', 'EventRole.*'],
   },
   {
-    what: 'For each board: the name you joined with, when you joined, when you were last there, whether you moderated, and whether and when you were removed.',
+    what: 'For each board: the name you joined with, when you joined, when you were last there, whether you took part or moderated, and whether and when you were removed.',
     columns: [
-      ...['name', 'joinedAt', 'seenAt', 'moderates', 'removedAt', 'hidden'].map((column) => `Participant.${column}`),
+      ...['name', 'joinedAt', 'seenAt', 'attended', 'moderates', 'removedAt', 'hidden'].map(
+        (column) => `Participant.${column}`,
+      ),
     ],
   },
   {

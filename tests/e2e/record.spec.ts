@@ -9,7 +9,7 @@ test('what an organizer edits out stays off the public board, and an action come
   browser,
   baseURL,
 }) => {
-  const startsAt = new Date(Date.now() - 2 * 86_400_000)
+  const startsAt = new Date(Date.now() - 600_000)
   const { id, slug } = await aMeeting('A reviewed record', { startsAt, endsAt: new Date(+startsAt + 3_600_000) })
   const board = `/events/${slug}/board`
   const action = `Measure the drift ${id.slice(0, 8)}`
@@ -36,7 +36,9 @@ test('what an organizer edits out stays off the public board, and an action come
     await expect(outsider.getByText('Ben broke the clock')).toBeVisible()
     await moderate({ type: 'change-settings', settings: { notesHidden: true } })
     await moderate({ type: 'add-line', topicId, kind: 'takeaway', text: 'Use two clocks' })
-    await expect(ben.getByLabel('Add a note to Clocks')).toHaveAccessibleDescription(/^Only people on this board/)
+    await expect(ben.getByLabel('Add a note to Clocks')).toHaveAccessibleDescription(
+      /^Only people who take part.*with just a name/,
+    )
     await expect(page.getByText('Use two clocks')).toBeVisible()
     await expect(outsider.getByText('Latest takeaways')).toBeHidden()
     await moderate({ type: 'change-settings', settings: { notesHidden: false } })
@@ -49,6 +51,8 @@ test('what an organizer edits out stays off the public board, and an action come
     await expect(page.getByLabel('Only people who took part')).toBeChecked()
     await page.getByLabel('Chatham House Rule').check()
     await expect(page.getByText('Look for Ben.')).toBeVisible()
+    await expect(page.locator('.cm-content mark')).toHaveText(['Ben'])
+    await expect(page.getByText('Once you publish, everyone on the web can read these notes')).toBeVisible()
     const draft = await page.locator('[name="markdown"]').inputValue()
     await page.getByLabel('Notes', { exact: true }).fill(draft.replace('Ben', 'Someone'))
     await expect(page.getByText('Look for Ben.')).toBeHidden()
@@ -57,8 +61,11 @@ test('what an organizer edits out stays off the public board, and an action come
     for (const address of [board, `/notes/${slug}`, `/api/boards/${id}`, `/api/boards/${id}/export?format=md`])
       expect(await (await outsider.request.get(address)).text(), address).not.toMatch(/\bBen\b/)
     await expect(ben.getByText('Ben broke the clock')).toBeVisible()
-    await outsider.goto(`/events/${slug}`)
-    await expect(outsider.getByText('Chatham House: share what was said')).toBeVisible()
+    for (const address of [`/events/${slug}`, board, `/notes/${slug}`]) {
+      await outsider.goto(address)
+      await expect(outsider.getByText('Chatham House: share what was said')).toBeVisible()
+      await expect(outsider.getByText('Only people who take part can read the board’s notes.')).toBeVisible()
+    }
   })
 
   await test.step('the action is on the next board and in Organize', async () => {
@@ -75,4 +82,37 @@ test('what an organizer edits out stays off the public board, and an action come
     await expect(outsider.getByText(`☑ ${action}`)).toBeVisible()
   })
   await Promise.all([ben.context().close(), outsider.context().close()])
+})
+
+test('a member who opens a private board learns its rule, and reads its notes only after joining', async ({
+  page,
+  browser,
+  baseURL,
+}) => {
+  const startsAt = new Date(Date.now() - 600_000)
+  const { id, slug } = await aMeeting('A private hour', { startsAt, endsAt: new Date(+startsAt + 3_600_000) })
+  const moderator = await (await browser.newContext({ baseURL: baseURL ?? '' })).newPage()
+  await signInAs(moderator, 'organizer')
+  const moderate = async (command: object): Promise<string> => {
+    const data = { id: newId(), ...command }
+    expect((await moderator.request.post(`/api/boards/${id}/commands`, { data })).ok()).toBe(true)
+    return data.id
+  }
+  await moderate({ type: 'change-settings', settings: { notesHidden: true, chathamHouse: true, votesNamed: true } })
+  const topicId = await moderate({ type: 'propose', title: 'Layoffs' })
+  await signInAs(page, 'member')
+  await page.goto(`/events/${slug}/board`)
+  await expect(page.getByText('Chatham House: share what was said')).toBeVisible()
+  await expect(page.getByRole('region', { name: 'Propose a topic' })).toBeVisible()
+  await expect(page.getByText(/Post anonymously|shown with names/)).toHaveCount(0)
+
+  await moderate({ type: 'set-phase', phase: 'discussing' })
+  await moderate({ type: 'start-topic', topicId })
+  await moderate({ type: 'add-line', topicId, kind: 'note', text: 'Half of my team has to go' })
+  await expect.poll(async () => (await (await page.request.get(`/api/boards/${id}`)).json()).me).not.toBeNull()
+  await expect(page.getByText('These notes are only for people who take part')).toBeVisible()
+  await expect(page.getByText('Half of my team')).toHaveCount(0)
+  await page.getByRole('button', { name: 'Join the discussion' }).click()
+  await expect(page.getByText('Half of my team')).toBeVisible()
+  await moderator.context().close()
 })

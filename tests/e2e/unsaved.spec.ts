@@ -90,8 +90,8 @@ test('kept changes leave in place what someone else has saved since', async ({ p
   await expect(page.getByText('Someone else just saved')).toBeVisible()
   await save(page)
   await expect(page.getByText('Saved.', { exact: true })).toBeVisible()
-  const saved = `SELECT jsonb_array_length(n."photos") AS "photos", n."slidesUrl", b."chathamHouse"
-    FROM "Notes" n JOIN "Board" b ON b."id" = n."eventId" WHERE b."id" = $1`
+  const saved = `SELECT jsonb_array_length(n."photos") AS "photos", n."slidesUrl", e."chathamHouse"
+    FROM "Notes" n JOIN "Event" e ON e."id" = n."eventId" WHERE e."id" = $1`
   expect(await rowsOf(await siteDatabase(), saved, [id])).toEqual([
     { photos: 2, slidesUrl: 'https://example.org/slides', chathamHouse: true },
   ])

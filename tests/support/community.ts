@@ -256,7 +256,7 @@ async function someBoards(moderator: ReturnType<typeof claimOf>, { past, next }:
   accepted(await run(moderator, past.id, { type: 'set-phase', phase: 'closed' }))
   await db().topic.updateMany({ where: { title: { startsWith: 'UNLISTED' } }, data: { hidden: true } })
   await db().line.updateMany({ where: { text: { startsWith: 'UNLISTED' } }, data: { hidden: true } })
-  await db().board.update({ where: { id: past.id }, data: { chathamHouse: true, notesHidden: true } })
+  await db().event.update({ where: { id: past.id }, data: { chathamHouse: true, notesHidden: true } })
   await db().event.update({ where: { id: past.id }, data: { endsAt: past.endsAt } })
   accepted(await run(moderator, next.id, { type: 'vote', topicId: await aTopic(moderator, next.id, 'Calendars') }))
 }

@@ -39,15 +39,18 @@ export default async function PrivacyPage(): Promise<ReactNode> {
           <p>
             Anyone can see our events, how many people are going, the names of those who chose to show theirs, the
             topics on each board without their authors, and the published notes. A board’s own notes are public too,
-            unless the board says that only people on it can read them. People on the same board can see your name
-            there. Under the Chatham House Rule, no one sees what you proposed, wrote, or voted for. Members can find
-            you in the search only if you turn that on.
+            unless the board says that only people who take part can read them. People on the same board can see your
+            name there. Under the Chatham House Rule, no one sees what you proposed, wrote, or voted for. Members can
+            find you in the search only if you turn that on.
           </p>
           <ul>
             <li>
               An event’s hosts see every guest’s name and RSVP status, how many people they bring, and who’s checked in.
             </li>
-            <li>Its moderators also see your answers to the event’s questions, and topics that wait for approval.</li>
+            <li>
+              Its moderators also see your answers to the event’s questions, and topics that wait for approval, unless
+              the Chatham House Rule applies.
+            </li>
             <li>
               Organizers see all of this for every event, and so do programs they give an access token. No one else sees
               your email address.

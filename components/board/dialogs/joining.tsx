@@ -3,6 +3,7 @@
 import { type ReactNode, useEffect } from 'react'
 import { JoinForm } from '#components/board/join-form.tsx'
 import { useBoard } from '#components/board/live/context.tsx'
+import { PrivacyNote } from '#components/board/privacy-note.tsx'
 import { Button } from '#components/ui/button.tsx'
 
 /** Asks visitors to join where they tried to take part. What they did is sent right after. */
@@ -28,6 +29,7 @@ export function Joining({
           ? 'Everyone gets the same number of votes, so we need to know who’s voting. Your vote counts as soon as you join.'
           : 'People on the board see who’s taking part. We’ll finish what you started as soon as you join.'}
       </p>
+      <PrivacyNote />
       <JoinForm slug={slug} idea={idea} scope="join-dialog" />
       <div>
         <Button variant="secondary" onClick={close}>

@@ -25,7 +25,10 @@ export async function sendCommand(boardId: Id, command: BoardCommand): Promise<A
 }
 
 /** Joins as a guest. The id becomes the participant's, so a retry sends the same one. */
-export async function joinBoard(boardId: Id, guest: { id: Id; name: string; member?: true }): Promise<Outcome> {
+export async function joinBoard(
+  boardId: Id,
+  guest: { id: Id; name: string; member?: true; watching?: true },
+): Promise<Outcome> {
   try {
     const response = await post(paths.api.boardParticipants(boardId), guest)
     return response.ok ? { ok: true } : { ok: false, refusal: await refusalOf(response) }

@@ -65,7 +65,8 @@ export function createBoardLive(
   })
 
   // The process that rendered the page may be ahead of the one that serves the stream.
-  const held = viewKind({ moderator: viewer.moderator, participant: me && { removedAt: me.removed ? now : null } })
+  const participant = me && { removedAt: me.removed ? now : null, attended: !view.notesWithheld }
+  const held = viewKind(view, { moderator: viewer.moderator, participant, checkedIn: false })
   const connection = createConnection({
     place: placeText({ version: view.version, kind: held }),
     open: (since) => {
@@ -235,6 +236,9 @@ export function createBoardLive(
     lookAround: (): void => void refresh(),
     /** Call when a member starts to write: joins early, so that an anonymous topic does not reveal who just joined. */
     writing: (): void => void membership.join(true),
+    /** Joins again, so that someone who came early or has only watched takes part. The stream then brings the notes. */
+    takePart: (name: string): Promise<Outcome> =>
+      server.join({ id: newId(), name, ...(store.get().viewer.member && { member: true as const }) }),
     /** Joins as a guest or with the board's code, then runs the command that asked for it. */
     async join(name: string, code?: string): Promise<Outcome> {
       guestId ??= newId()

@@ -43,6 +43,7 @@ export function createMembership(
   /**
    * A member joins by opening the board during the event, and a moderator at any time. Otherwise they join when they start
    * `writing`, well before they send: a new participant next to a new anonymous topic would reveal its author.
+   * Neither counts as taking part.
    */
   async function join(writing = false): Promise<void> {
     const { view, viewer, joined, me, meeting } = store.get()
@@ -52,7 +53,7 @@ export function createMembership(
     const waits = view.stage === 'before' && !viewer.moderator && !isOn(meeting, now())
     if (!writing && (view.stage === 'closed' || waits)) return
     joining = true
-    const outcome = await server.join({ id: newId(), name, member: true })
+    const outcome = await server.join({ id: newId(), name, member: true, watching: true })
     // The stream brings the participant's own part. After a failure, the next frame or keystroke tries again.
     if (outcome.ok) return
     joining = false

@@ -2,6 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
+import { NotesWithheld } from '#components/board/stage/notes-withheld.tsx'
 import { LineForm } from '#components/board/topics/line-form.tsx'
 import { TopicLines } from '#components/board/topics/lines.tsx'
 import { Button } from '#components/ui/button.tsx'
@@ -14,7 +15,8 @@ export function StageNotes(): ReactNode {
   const topicId = useBoard(({ view }) => view.current?.topicId ?? '')
   const title = useBoard(({ index }) => index.topics.get(topicId)?.title)
   const count = useBoard(({ index }) => index.linesOf.get(topicId)?.length ?? 0)
-  const mayWrite = useBoard(({ me }) => me !== null && !me.removed)
+  const withheld = useBoard(({ view }) => view.notesWithheld)
+  const mayWrite = useBoard(({ me }) => me !== null && !me.removed) && !withheld
   if (title === undefined) return null
   return (
     <Card
@@ -28,7 +30,8 @@ export function StageNotes(): ReactNode {
     >
       <h2 id="notes-title">Notes</h2>
       {mayWrite ? <LineForm topicId={topicId} title={title} /> : null}
-      {count === 0 ? (
+      {withheld ? <NotesWithheld /> : null}
+      {count === 0 && !withheld ? (
         <p className="text-muted">
           {mayWrite ? 'Worth remembering? Add a note, a takeaway, or a decision.' : 'No notes yet.'}
         </p>

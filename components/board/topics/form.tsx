@@ -45,6 +45,7 @@ export function TopicForm({
   const [titleField, detailsField] = [useRef<HTMLInputElement>(null), useRef<HTMLTextAreaElement>(null)]
   const keepTitle = useDraft(topicId ? null : `topic ${boardId} title`, titleField, type)
   const keepDetails = useDraft(topicId ? null : `topic ${boardId} details`, detailsField)
+  const unnamed = useBoard(({ view }) => view.settings.chathamHouse)
   const anonymousBox = useRef<HTMLInputElement>(null)
   const keepBox = useDraft(topicId ? null : `topic ${boardId} anonymous`, anonymousBox)
   const keepAnonymous = (anonymous: boolean): void => keepBox(anonymous ? ticked : '')
@@ -161,7 +162,7 @@ export function TopicForm({
         onInput={(event) => keepDetails(event.currentTarget.value)}
         errors={shown?.fields?.details}
       />
-      {topicId ? null : (
+      {topicId || unnamed ? null : (
         <Checkbox
           ref={anonymousBox}
           scope={scope}

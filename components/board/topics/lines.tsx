@@ -31,7 +31,9 @@ export function TopicLines({
   latestFirst?: boolean
 }): ReactNode {
   const lines = useBoard((state) => state.index.linesOf.get(topicId) ?? none)
-  const mayWrite = useBoard(({ me, view }) => me !== null && !me.removed && view.stage !== 'closed')
+  const mayWrite = useBoard(
+    ({ me, view }) => me !== null && !me.removed && view.stage !== 'closed' && !view.notesWithheld,
+  )
   return (
     <>
       {lines.length > 0 ? (

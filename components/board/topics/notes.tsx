@@ -8,7 +8,9 @@ import type { Id } from '#lib/board/model/state'
 /** The folded notes of a topic in a list. Without notes, only discussed topics offer the form. */
 export function TopicNotes({ topicId, title, open }: { topicId: Id; title: string; open: boolean }): ReactNode {
   const count = useBoard((state) => state.index.linesOf.get(topicId)?.length ?? 0)
-  const mayWrite = useBoard(({ me, view }) => me !== null && !me.removed && view.stage !== 'closed')
+  const mayWrite = useBoard(
+    ({ me, view }) => me !== null && !me.removed && view.stage !== 'closed' && !view.notesWithheld,
+  )
   const closed = useBoard((state) => state.view.stage === 'closed')
   const [unfolded, unfold] = useState(false)
   if (count === 0 && (open || !mayWrite)) return null

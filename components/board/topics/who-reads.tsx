@@ -2,11 +2,11 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import type { Privacy } from '#lib/board/model/state'
+import type { Settings } from '#lib/board/model/state'
 
 /** Tells someone who writes a note who will read it. */
 export function WhoReads({ id }: { id: string }): ReactNode {
-  const words = useBoard(({ view }) => readersOf(view.settings))
+  const words = useBoard(({ view }) => readersOf(view.settings, view.locked))
   return (
     <p id={id} className="col-span-full text-fine text-muted">
       {words}
@@ -14,9 +14,10 @@ export function WhoReads({ id }: { id: string }): ReactNode {
   )
 }
 
-function readersOf({ notesHidden, chathamHouse }: Privacy): string {
+function readersOf({ notesHidden, chathamHouse, admission }: Settings, locked: boolean): string {
+  const open = admission === 'guests' && !locked ? ' Anyone can join with just a name.' : ''
   const readers = notesHidden
-    ? 'Only people on this board can read notes, until an organizer publishes them.'
+    ? `Only people who take part can read notes, until an organizer publishes them.${open}`
     : 'Anyone on the web can read these notes.'
   if (chathamHouse) return `${readers} Chatham House Rule: leave out names.`
   return notesHidden ? readers : `${readers} Only this board sees who wrote them.`

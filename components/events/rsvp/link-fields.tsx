@@ -47,7 +47,7 @@ export function NameAndTopic({
         <TextInput
           name="topic"
           label={topicLabel}
-          hint={`We’ll add it to the board under your name${isHeld ? ' once you’re approved' : ''}.`}
+          hint={`We’ll add it to the board${isHeld ? ' once you’re approved' : ''}, with your name unless the board hides names.`}
           optional
           maxLength={140}
           defaultValue={draft?.values.topic ?? link.topic}

@@ -39,7 +39,7 @@ export function RsvpForm({ event, draft }: { event: EventPageView; draft: Draft 
         name="topic"
         label="What should we talk about?"
         optional
-        hint="We’ll add it to the board under your name."
+        hint="We’ll add it to the board, with your name unless the board hides names."
         maxLength={140}
         defaultValue={draft?.values.topic}
         errors={fields?.topic}

@@ -25,6 +25,7 @@ import { forget, remove, removeTopic } from './forget.ts'
 import { importTopic } from './import.ts'
 import { withdrawIntro } from './intro.ts'
 import {
+  attend,
   claimGuest,
   join,
   rename,
@@ -108,6 +109,8 @@ function ofTheSite(board: Board, command: SystemCommand, at: Instant): Result<Bo
       return whenDue(board, command, at)
     case 'join':
       return join(board, command, at)
+    case 'attend':
+      return ok(attend(board, command.participantId, at))
     case 'moderator-back':
       return moderatorBack(board, command, at)
     case 'meeting-started':

@@ -23,6 +23,7 @@ export type SystemCommand =
   | { type: 'meeting-started'; id: Id }
   | Joining
   | { type: 'claim-guest'; id: Id; guestId: Id; personId: Id; name: string; hidden?: boolean }
+  | { type: 'attend'; id: Id; participantId: Id }
   | { type: 'hide-name' | 'restore-name'; id: Id; participantId: Id }
   | { type: 'rename'; id: Id; participantId: Id; name: string }
   | { type: 'forget'; id: Id; participantIds: readonly Id[]; words: boolean; copies?: readonly Id[] }
@@ -33,7 +34,7 @@ export type SystemCommand =
 /** The types of the site's commands, to tell them from those of participants. */
 export const SYSTEM_COMMANDS = {
   ...{ 'time-up': true, 'round-up': true, 'outcome-due': true, 'moderator-back': true, 'meeting-started': true },
-  ...{ join: true, 'claim-guest': true, 'hide-name': true, 'restore-name': true, rename: true },
+  ...{ join: true, attend: true, 'claim-guest': true, 'hide-name': true, 'restore-name': true, rename: true },
   ...{ forget: true, 'let-go': true, 'import-topic': true, 'set-privacy': true },
 } as const satisfies Record<SystemCommand['type'], true>
 
@@ -69,6 +70,13 @@ export function join(
   if (personId === null && !takesGuests(board)) return refuse('too-many-guests')
   const joined: BoardEvent = { type: 'joined', participantId, personId, name, at }
   return ok(command.hidden ? [joined, { type: 'hidden', what: 'person', targetId: participantId, at }] : [joined])
+}
+
+/** Records that a participant is at the meeting. The caller knows that it is on. Idempotent. */
+export function attend(board: Board, participantId: Id, at: Instant): BoardEvent[] {
+  const known = board.participants.get(participantId)
+  const isNew = known?.removedAt === null && !known.attended && board.stage !== 'closed'
+  return isNew ? [{ type: 'attended', participantId, at }] : []
 }
 
 /** Why a new participant may not join, or null. Moderators always may. */

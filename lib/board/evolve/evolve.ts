@@ -141,6 +141,8 @@ export function evolve(board: Board, event: BoardEvent): Board {
       const participant: Participant = { ...NEW_HERE, id, personId, name, joinedAt: at }
       return { ...board, participants: withEntry(board.participants, id, participant) }
     }
+    case 'attended':
+      return withParticipant(board, event.participantId, { attended: true })
     case 'guest-claimed':
       return withParticipant(board, event.participantId, { personId: event.personId, name: event.name })
     case 'guest-merged':
@@ -221,6 +223,7 @@ const NEW_HERE = {
   removedAt: null,
   hidden: false,
   moderates: false,
+  attended: false,
   done: false,
   handAt: null,
   spoke: 0,
@@ -257,7 +260,8 @@ function mergeGuest(board: Board, guestId: Id, memberId: Id, at: number): Board 
   const takes = memberIsHere && !board.ballots.has(memberId)
   const gone = withParticipant(board, guestId, { ...GONE, name: '', rating: null, removedAt: at })
   const rating = board.participants.get(memberId)?.rating ?? board.participants.get(guestId)?.rating ?? null
-  const left = withoutSay(withParticipant(gone, memberId, { rating }), guestId)
+  const attended = [memberId, guestId].some((id) => board.participants.get(id)?.attended)
+  const left = withoutSay(withParticipant(gone, memberId, { rating, attended }), guestId)
   const voting: Ballots = takes ? handedOver(left, board, guestId, memberId) : left
   const one = {
     ...left,

@@ -1,5 +1,5 @@
 import type { Board, Id } from '../model/state.ts'
-import type { ViewKind } from '../rules/policy.ts'
+import { apiKind, type ViewKind } from '../rules/policy.ts'
 import { diff, LISTS, type ViewPatch } from '../view/patch.ts'
 import { type BoardView, view } from '../view/view.ts'
 import { placedFrame } from './frames.ts'
@@ -63,7 +63,7 @@ export class Channel {
 
   /** The whole view as a frame, serialized once per version. */
   snapshot(): Uint8Array {
-    this.#snapshot ??= placedFrame('snapshot', { kind: this.kind, view: this.#view }, this.version, this.kind)
+    this.#snapshot ??= placedFrame('snapshot', { kind: apiKind(this.kind), view: this.#view }, this.version, this.kind)
     return this.#snapshot
   }
 }

@@ -167,7 +167,7 @@ export class Hub {
     const before = reader.viewer.who
     if (!who) return room.dismiss(reader, 'signed-out')
     reader.viewer = { ...reader.viewer, who }
-    if (before?.moderator !== who.moderator) room.refreshAccess()
+    if (before?.moderator !== who.moderator || before.checkedIn !== who.checkedIn) room.refreshAccess()
   }
 }
 

@@ -27,7 +27,8 @@ export function accessOf(board: Board, viewer: Viewer): ViewerAccess {
   const found = id ? board.participants.get(id) : undefined
   const participant = who || found?.personId === null ? found : undefined
   const moderator = moderates(board, viewer, participant)
-  return { participant, moderator, kind: viewKind({ moderator, participant: participant ?? null }) }
+  const kind = viewKind(board, { moderator, participant: participant ?? null, checkedIn: who?.checkedIn === true })
+  return { participant, moderator, kind }
 }
 
 /** Whether a viewer moderates: for the event, on this board, or as a deputy. */

@@ -18,6 +18,7 @@ type Happening =
   | { type: 'joined'; participantId: Id; personId: Id | null; name: string }
   | { type: 'guest-claimed'; participantId: Id; personId: Id; name: string }
   | { type: 'guest-merged'; guestId: Id; participantId: Id }
+  | { type: 'attended'; participantId: Id }
   | { type: 'participant-removed'; participantId: Id }
   | { type: 'participant-forgotten'; participantId: Id }
   | { type: 'participant-readmitted'; participantId: Id }

@@ -8,6 +8,7 @@ export const REFUSALS = {
     'Join the board first, then propose your anonymous topic. Doing both at once would show that it’s yours.',
   ],
   'removed-from-board': ['forbidden', 'A moderator removed you from this board. You can still follow along.'],
+  'did-not-take-part': ['forbidden', 'This event is over. Only people who took part can take over its board.'],
   'board-locked': ['forbidden', 'The moderator locked this board, so no one new can join. You can still follow along.'],
   'rsvps-only': ['forbidden', 'Only people with a seat can join this board. RSVP first.'],
   'not-approved': ['forbidden', 'You need an approved RSVP to add topics.'],

@@ -36,6 +36,8 @@ export const participantBody = z.strictObject({
   name: participantName,
   /** Sent by a member's page, so that a member whose session has ended does not join as a guest. */
   member: z.literal(true).optional(),
+  /** Sent by a page that joins for a member who has only opened it. That doesn't count as taking part. */
+  watching: z.literal(true).optional(),
   /** The admission code, if the board requires one. */
   code: z.string().max(40, 'That code is too long.').optional(),
 })

@@ -25,7 +25,7 @@ export type Current = { topicId: Id; timebox: Timebox; clockStartedAt: Instant |
 /** A countdown for proposing or voting. Nothing happens at its end; the moderator moves on. */
 export type PhaseClock = { id: Id; lengthMs: number; endsAt: Instant }
 
-/** The settings that can still change once a board is closed. */
+/** The settings that the event stores. They can still change once its board is closed. */
 export type Privacy = Pick<Settings, 'notesHidden' | 'chathamHouse'>
 
 /** The topic of an earlier board that this topic was copied from. `own`: its author brought it. */
@@ -112,6 +112,8 @@ export type Participant = {
   hidden: boolean
   /** Made a moderator on this board. */
   moderates: boolean
+  /** Joined or acted during the meeting. See `tookPart`. */
+  attended: boolean
   /** Has said that they are done voting. */
   done: boolean
   /** When they raised their hand; null if it is down. */

@@ -1,10 +1,45 @@
-/** The three views of a board. */
-export type ViewKind = 'public' | 'participant' | 'moderator'
+import type { Privacy, Stage } from '../model/state.ts'
+
+/** The views of a board. An onlooker has joined but has not taken part, and gets the participants' view without notes. */
+export type ViewKind = 'public' | 'onlooker' | 'participant' | 'moderator'
+
+/** What is known of someone at a meeting: their check-in, and their participant on its board. */
+export type Attendee = { checkedIn: boolean; participant: { removedAt: number | null; attended: boolean } | null }
+
+/** Whether someone took part in a meeting: they were checked in, or they joined or acted on its board while it was on. */
+export function tookPart({ checkedIn, participant }: Attendee): boolean {
+  return checkedIn || participant?.attended === true
+}
+
+/** Whether a meeting keeps its notes or its names private. */
+export function isPrivate({ notesHidden, chathamHouse }: Privacy): boolean {
+  return notesHidden || chathamHouse
+}
 
 /** The view that this viewer gets. Removed participants see the public view; moderators need not have joined. */
-export function viewKind(viewer: { moderator: boolean; participant: { removedAt: number | null } | null }): ViewKind {
+export function viewKind(
+  { stage, settings }: { stage: Stage; settings: Privacy },
+  viewer: Attendee & { moderator: boolean },
+): ViewKind {
+  const { participant } = viewer
   if (viewer.moderator) return 'moderator'
-  return viewer.participant?.removedAt === null ? 'participant' : 'public'
+  if (participant && participant.removedAt !== null) return 'public'
+  if (tookPart(viewer)) return participant || settings.notesHidden ? 'participant' : 'public'
+  if (!participant || (stage === 'closed' && isPrivate(settings))) return 'public'
+  return settings.notesHidden ? 'onlooker' : 'participant'
+}
+
+/** The kinds of view that the API names. */
+export type ApiKind = Exclude<ViewKind, 'onlooker'>
+
+/** In the API an onlooker is a participant, whose view says `notesWithheld`. */
+export function apiKind(kind: ViewKind): ApiKind {
+  return kind === 'onlooker' ? 'participant' : kind
+}
+
+/** Whether this kind of viewer may read the board's notes. */
+export function seesNotes({ settings }: { settings: Privacy }, kind: ViewKind): boolean {
+  return kind === 'moderator' || kind === 'participant' || !settings.notesHidden
 }
 
 /** Whether this kind of viewer may learn who said what. */

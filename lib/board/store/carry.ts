@@ -10,8 +10,8 @@ export type Ref = { boardId: Id; topicId: Id }
 /** SQL for `authorsAreHidden` (model/state.ts). */
 const authorsAreHidden = Prisma.sql`(b."authorsHidden" AND b."phase" IN ('collecting', 'voting'))`
 
-/** SQL: topic `t` of board `b` has no known author. One from under the Chatham House Rule stays that way on later boards. */
-const anonymous = Prisma.sql`(t."anonymous" OR b."chathamHouse") AS "anonymous"`
+/** SQL: topic `t` of event `e` has no known author. One from under the Chatham House Rule stays that way on later boards. */
+const anonymous = Prisma.sql`(t."anonymous" OR e."chathamHouse") AS "anonymous"`
 
 /** SQL: topic `t` of board `b` and event `e` can be carried over to event `here`. */
 const waits = Prisma.sql`(b."stage" = 'closed' AND e."status" = 'published' AND e."startsAt" < here."startsAt"
@@ -86,11 +86,11 @@ export type BroughtRow = { id: Id; title: string; own: boolean; by: string | nul
 export async function readBrought(tx: Tx, boardId: Id, personId: Id): Promise<BroughtRow[]> {
   return tx.$queryRaw<BroughtRow[]>`
     SELECT c."id", c."title", c."carriedOwn" AS "own", w."hidden" AS "nameHidden",
-      CASE WHEN w."removedAt" IS NULL AND NOT ${authorsAreHidden} AND NOT b."chathamHouse" THEN nullif(w."name", '') END AS "by"
+      CASE WHEN w."removedAt" IS NULL AND NOT ${authorsAreHidden} AND NOT e."chathamHouse" THEN nullif(w."name", '') END AS "by"
     FROM "Topic" c JOIN "Topic" t ON t."boardId" = c."carriedBoardId" AND t."id" = c."carriedTopicId"
       JOIN "Participant" p ON p."boardId" = t."boardId" AND p."id" = t."authorId"
       JOIN "Participant" w ON w."boardId" = c."boardId" AND w."id" = c."authorId"
-      JOIN "Board" b ON b."id" = c."boardId"
+      JOIN "Board" b ON b."id" = c."boardId" JOIN "Event" e ON e."id" = b."id"
     WHERE c."boardId" = ${boardId}::uuid AND c."status" <> 'removed' AND NOT c."hidden" AND p."personId" = ${personId}::uuid
     ORDER BY c."position"`
 }

@@ -11,6 +11,8 @@ export type Found = {
   now: Instant
   /** The event's start has passed. */
   started: boolean
+  /** The event's end has passed, or its notes are published. */
+  over: boolean
   joinCode: string | null
   meeting: Meeting
   /** Of the event. Changes with every edit, for example of the title or time. */
@@ -24,6 +26,8 @@ export type Identity = {
   moderator: boolean
   /** Has a confirmed RSVP for the event. */
   going: boolean
+  /** Was checked in at the event. */
+  checkedIn?: boolean
   /** Asked for a seat, and no organizer has approved that. */
   unapproved?: boolean
   nameHidden: boolean
@@ -44,6 +48,11 @@ export async function lockBoard(tx: Tx, boardId: Id): Promise<boolean> {
   return rows.length === 1
 }
 
+/** Locks a board's event, which comes before the board (rule 1). For commands that may change its privacy. */
+export async function lockEvent(tx: Tx, boardId: Id): Promise<void> {
+  await tx.$queryRaw`SELECT 1 FROM "Event" WHERE "id" = ${boardId}::uuid FOR NO KEY UPDATE`
+}
+
 /** The status of the event with this id, even if it has no board yet. Null if there is no such event. */
 export async function readEventStatus(tx: Tx, boardId: Id): Promise<EventStatus | null> {
   const event = await tx.event.findUnique({ where: { id: boardId }, select: { status: true } })
@@ -59,7 +68,7 @@ export async function findByJoinCode(tx: Tx, joinCode: string): Promise<{ slug: 
   return board?.event ?? null
 }
 
-type Versioned = Pick<Found, 'status' | 'now' | 'started'> & { version: number; repeats: boolean }
+type Versioned = Pick<Found, 'status' | 'now' | 'started' | 'over'> & { version: number; repeats: boolean }
 
 /**
  * Reads only the version, the event's state, the database's time, and whether any of these commands was accepted before.
@@ -68,6 +77,7 @@ type Versioned = Pick<Found, 'status' | 'now' | 'started'> & { version: number; 
 export async function readVersion(tx: Tx, boardId: Id, commandIds: readonly Id[]): Promise<Versioned | null> {
   const rows = await tx.$queryRaw<Versioned[]>`
     SELECT b."version", e."status"::text AS "status", e."startsAt" <= clock_timestamp() AS "started",
+      e."endsAt" <= clock_timestamp() OR ${hasNotes} AS "over",
       (extract(epoch FROM clock_timestamp()) * 1000)::float8 AS "now",
       EXISTS (SELECT 1 FROM "BoardCommand"
         WHERE "boardId" = ${boardId}::uuid AND "commandId" = ANY(${commandIds}::uuid[])) AS "repeats"
@@ -79,6 +89,7 @@ export async function readVersion(tx: Tx, boardId: Id, commandIds: readonly Id[]
 /** SQL: the notes of the event (e) are published. */
 const hasNotes = Prisma.sql`EXISTS (SELECT 1 FROM "Notes" n WHERE n."eventId" = e."id" AND n."status" = 'published')`
 
+const PRIVACY = { notesHidden: 'e."notesHidden"', chathamHouse: 'e."chathamHouse"' }
 const CARRIED = {
   carried: `CASE WHEN "carriedTopicId" IS NOT NULL THEN
     json_build_object('boardId', "carriedBoardId", 'topicId', "carriedTopicId", 'own', "carriedOwn") END`,
@@ -100,7 +111,7 @@ export async function readBoard(tx: Tx, boardId: Id): Promise<Found | null> {
       'meeting', json_build_object('title', e."title", 'startsAt', e."startsAt", 'endsAt', e."endsAt",
         'hasTime', e."startTime" IS NOT NULL, 'timeZone', e."timeZone", 'hasNotes', ${hasNotes}),
       'own', ${jsonOf(boardColumns.own, {}, 'b')},
-      'settings', ${jsonOf(boardColumns.settings, {}, 'b')},
+      'settings', ${jsonOf(boardColumns.settings, PRIVACY, 'b')},
       'parts', ${jsonOf(boardColumns.parts, {}, 'b')},
       'topics', (SELECT json_agg(${jsonOf(topicColumns, CARRIED)} ORDER BY "position")
         FROM "Topic" WHERE "boardId" = b."id"),
@@ -124,7 +135,8 @@ export async function readBoard(tx: Tx, boardId: Id): Promise<Found | null> {
   if (!found) return null
   const { status, now, joinCode, meeting, revision } = found
   const started = Date.parse(meeting.startsAt) <= now
-  return { board: boardFrom(found), status, now, started, joinCode, meeting, revision }
+  const over = Date.parse(meeting.endsAt) <= now || meeting.hasNotes === true
+  return { board: boardFrom(found), status, now, started, over, joinCode, meeting, revision }
 }
 
 /** The people behind these sessions, with their roles for this board. Leaves out expired sessions. */
@@ -138,9 +150,10 @@ export async function readIdentities(
     SELECT s."id" AS "sessionId", p."id" AS "personId", p."name", p."role" = 'organizer' AS "organizer",
       p."role" = 'organizer' OR m."personId" IS NOT NULL AS "moderator",
       r."status" IS NOT DISTINCT FROM 'going' AS "going", r."awaitsApproval" IS TRUE AS "unapproved",
-      p."nameHidden"
+      r."cameAt" IS NOT NULL AND e."checkInsRead" AS "checkedIn", p."nameHidden"
     FROM "Session" s JOIN "Person" p ON p."id" = s."personId"
     LEFT JOIN "Rsvp" r ON r."personId" = p."id" AND r."eventId" = ${boardId}::uuid
+    LEFT JOIN "Event" e ON e."id" = r."eventId"
     LEFT JOIN "EventModerator" m ON m."personId" = p."id" AND m."eventId" = ${boardId}::uuid
     WHERE s."id" = ANY(${sessionIds}::uuid[]) AND s."expiresAt" > clock_timestamp() AND p."removedAt" IS NULL`
   return new Map(rows.map(({ sessionId, ...identity }) => [sessionId, identity]))

@@ -4,7 +4,7 @@ import { notification } from '../../realtime/port.ts'
 import { defaultBoard as unset } from '../../site/view.ts'
 import { changed } from '../model/entries.ts'
 import type { LoggedEvent } from '../model/events.ts'
-import type { Board, Id, Instant, Round } from '../model/state.ts'
+import type { Board, Id, Instant, Privacy, Round } from '../model/state.ts'
 import type { Answer } from './read.ts'
 import {
   actTable,
@@ -34,8 +34,7 @@ export type Entry = {
 
 /**
  * Creates the event's board with the site's defaults, unless it exists. Does nothing if there is no such event, or if
- * it is a draft and no organizer asks. The columns' defaults match `newBoard`. A past event gets no Chatham House
- * Rule, because today's default doesn't say which rule people met under.
+ * it is a draft and no organizer asks. The columns' defaults match `newBoard`.
  */
 export async function ensureBoard(tx: Tx, eventId: Id, byOrganizer: boolean): Promise<void> {
   // Tries another join code if this one is taken, which is rare.
@@ -46,14 +45,11 @@ async function makeBoard(tx: Tx, eventId: Id, byOrganizer: boolean): Promise<boo
   const joinCode = newShortCode()
   await tx.$executeRaw`
     INSERT INTO "Board" ("id", "votesEach", "stacking", "votesHidden", "votesNamed", "topicsHidden",
-      "authorsHidden", "selfVotes", "earlyVoting", "notesHidden", "chathamHouse",
-      "admission", "ladder", "romanVoteSeconds", "joinCode", "voting", "lastAt")
+      "authorsHidden", "selfVotes", "earlyVoting", "admission", "ladder", "romanVoteSeconds", "joinCode", "voting", "lastAt")
     SELECT e."id", coalesce(s."votesEach", ${unset.votesEach}), coalesce(s."stacking", ${unset.stacking}),
       coalesce(s."votesHidden", ${unset.votesHidden}), coalesce(s."votesNamed", ${unset.votesNamed}),
       coalesce(s."topicsHidden", ${unset.topicsHidden}), coalesce(s."authorsHidden", ${unset.authorsHidden}),
       coalesce(s."selfVotes", ${unset.selfVotes}), coalesce(s."earlyVoting", ${unset.earlyVoting}),
-      coalesce(s."notesHidden", ${unset.notesHidden}),
-      coalesce(s."chathamHouse", ${unset.chathamHouse}) AND e."endsAt" > clock_timestamp(),
       coalesce(s."admission", ${unset.admission}::"Admission"), coalesce(s."ladder", ${unset.ladder}::int[]),
       coalesce(s."romanVoteSeconds", ${unset.romanVoteSeconds}), ${joinCode},
       coalesce(s."earlyVoting" AND NOT s."topicsHidden", ${unset.earlyVoting && !unset.topicsHidden}),
@@ -92,7 +88,13 @@ export async function saveBoard(
   const acts = changed(before.acts, after.acts)
   await dropRows(tx, 'BoardAct', boardId, acts.gone)
   await putRows(tx, actTable, boardId, acts.put)
+  await savePrivacy(tx, boardId, before.settings, after.settings)
   await saveRow(tx, boardId, after, entries)
+}
+
+async function savePrivacy(tx: Tx, id: Id, before: Privacy, { notesHidden, chathamHouse }: Privacy): Promise<void> {
+  if (notesHidden !== before.notesHidden || chathamHouse !== before.chathamHouse)
+    await tx.event.updateMany({ where: { id }, data: { notesHidden, chathamHouse } })
 }
 
 async function saveThumbs(tx: Tx, boardId: Id, before: Board, rounds: readonly [Id, Round][]): Promise<void> {

@@ -1,5 +1,5 @@
 import { type Board, type Id, isSecret, type LineKind, lineIn, topicIn } from '../model/state.ts'
-import { seesNames, type ViewKind } from '../rules/policy.ts'
+import { seesNames, seesNotes, type ViewKind } from '../rules/policy.ts'
 import { veiled } from './hidden.ts'
 import { SECRET_TEXT } from './secret.ts'
 
@@ -18,7 +18,7 @@ export type LineView = {
 
 /** The lines as one kind of viewer sees them. Lines of a merged topic appear under the other topic. */
 export function viewLines(board: Board, kind: ViewKind): LineView[] {
-  if (kind === 'public' && board.settings.notesHidden) return []
+  if (!seesNotes(board, kind)) return []
   const named = seesNames(board, kind)
   const shown: LineView[] = []
   for (const { id, topicId, kind: lineKind, text, authorId, hidden, ownerId, due } of board.lines.values()) {

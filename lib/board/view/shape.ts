@@ -125,6 +125,7 @@ export const boardView = shapeOf<BoardView>()({
   counts: z.strictObject({ people: count, guests: count, hands: count, topics: count, text: count }),
   topics: z.array(topic),
   lines: z.array(line),
+  notesWithheld: z.boolean(),
   people: z.array(person),
   acts: z.array(act),
   undoable: id.nullable(),

@@ -13,7 +13,7 @@ import {
   votesSpent,
 } from '../model/state.ts'
 import { linesLeft, shownOn, topicsLeft } from '../rules/caps.ts'
-import type { ViewKind } from '../rules/policy.ts'
+import { seesNotes, type ViewKind } from '../rules/policy.ts'
 import { type ActView, viewActs } from './acts.ts'
 import { type OwnHidden, ownHidden } from './hidden.ts'
 import { type LineView, viewLines } from './lines.ts'
@@ -57,6 +57,8 @@ export type BoardView = {
   counts: { people: number; guests: number; hands: number; topics: number; text: number }
   topics: TopicView[]
   lines: LineView[]
+  /** `lines` is empty, because notes are only for people who took part. */
+  notesWithheld: boolean
   people: PersonView[]
   /** The moderator log, latest last. */
   acts: ActView[]
@@ -130,6 +132,7 @@ export function view(board: Board, kind: ViewKind, cancelled = false): BoardView
     counts: { ...counts, topics: topics.length, text: shownOn(board).text },
     topics,
     lines: viewLines(board, kind),
+    notesWithheld: !seesNotes(board, kind),
     people,
     acts: viewActs(board, kind),
     undoable: undoableAct(board),

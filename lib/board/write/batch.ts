@@ -8,6 +8,7 @@ import {
   type Answer,
   countHeads,
   lockBoard,
+  lockEvent,
   type Remembered,
   readAway,
   readBoard,
@@ -38,6 +39,8 @@ export async function settleBatch(
 ): Promise<Settled> {
   const sessions = intakes.flatMap((intake) => (intake.type === 'due' ? [] : (intake.claim.sessionId ?? [])))
   const ids = [...new Set(intakes.flatMap((intake) => idOf(intake) ?? []))]
+  const asks = (type: string) => intakes.some((intake) => intake.type === 'command' && intake.command.type === type)
+  if (asks('change-settings') || asks('undo')) await lockEvent(tx, boardId)
   // Senders are read under the lock, but a board must exist before it can be locked.
   const organizerAsks = async () =>
     [...(await readIdentities(tx, boardId, [...new Set(sessions)])).values()].some(({ organizer }) => organizer)
@@ -46,7 +49,6 @@ export async function settleBatch(
   const people = await readIdentities(tx, boardId, [...new Set(sessions)])
   const timeUp = intakes.some((intake) => intake.type === 'due' && intake.command.type === 'time-up')
   const headCount = timeUp ? await countHeads(tx, boardId, localPeople(boardId)) : 0
-  const asks = (type: string) => intakes.some((intake) => intake.type === 'command' && intake.command.type === type)
   const ledger = new Ledger(boardId, found, found.known, {
     ...(asks('take-over') && { awayMs: await readAway(tx, boardId) }),
     ...(asks('remove-participant') && { office: await readOffice(tx, boardId) }),

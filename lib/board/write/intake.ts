@@ -17,6 +17,7 @@ export type Intake =
       id: Id
       name: string
       member?: true | undefined
+      watching?: true | undefined
       code?: string | undefined
       browser: string | null
     }

@@ -1,7 +1,7 @@
 import { newId } from '../../ids.ts'
 import { fail, ok, type Result } from '../../result.ts'
 import { apply, type BoardActor, decide } from '../decide/decide.ts'
-import { claimable, type SystemCommand } from '../decide/people.ts'
+import { attend, claimable, type SystemCommand } from '../decide/people.ts'
 import { sealEarlyVotes } from '../decide/seal.ts'
 import type { Claim } from '../identity.ts'
 import { strip } from '../model/events.ts'
@@ -9,7 +9,7 @@ import { refuse } from '../model/refusals.ts'
 import type { BoardCommand } from '../model/schema.ts'
 import { type Board, type EventStatus, type Id, type Instant, type Participant, participantOf } from '../model/state.ts'
 import type { Sources } from '../rules/carry.ts'
-import { moderatesHere } from '../rules/policy.ts'
+import { isPrivate, moderatesHere, tookPart } from '../rules/policy.ts'
 import { isCare } from '../rules/rules.ts'
 import type { Answer, Found, Identity, Remembered } from '../store/read.ts'
 import type { Entry } from '../store/write.ts'
@@ -32,8 +32,8 @@ import {
  */
 type Asked = { awayMs?: number | null; office?: ReadonlySet<Id> }
 
-/** A board as it was read under the lock. `started`: its meeting has. */
-export type Locked = Pick<Found, 'board' | 'status' | 'now'> & { started?: boolean }
+/** A board as it was read under the lock. */
+export type Locked = Pick<Found, 'board' | 'status' | 'now'> & Partial<Pick<Found, 'started' | 'over'>>
 
 /**
  * Decides commands on a locked board, one after another, each on the state that the last one left. Does no IO:
@@ -48,6 +48,7 @@ export class Ledger {
   readonly #status: EventStatus
   readonly #now: Instant
   readonly #started: boolean
+  readonly #over: boolean
   readonly #known: Map<Id, Remembered>
   #board: Board
   #sources: Sources = new Map()
@@ -58,7 +59,7 @@ export class Ledger {
    */
   constructor(
     boardId: Id,
-    { board, status, now, started = false }: Locked,
+    { board, status, now, started = false, over = false }: Locked,
     known: ReadonlyMap<Id, Remembered>,
     asked: Asked = {},
   ) {
@@ -69,6 +70,7 @@ export class Ledger {
     this.#status = status
     this.#now = now
     this.#started = started
+    this.#over = over
     this.#known = new Map(known)
   }
 
@@ -115,6 +117,9 @@ export class Ledger {
     const moderator = who?.moderator === true || moderatesHere(this.#board, me)
     const addsTopic = command.type === 'propose' || command.type === 'carry-in'
     if (addsTopic && who?.unapproved && !moderator) return refuse('not-approved')
+    // A deputy would read the notes of a board that no one closed, and could lift its rule.
+    if (command.type === 'take-over' && this.#over && isPrivate(before.settings) && !moderator)
+      if (!tookPart({ checkedIn: who?.checkedIn === true, participant: me ?? null })) return refuse('did-not-take-part')
     const standIn = { going: who?.going === true, awayMs: this.#asked.awayMs ?? null }
     const mayDo = { moderator, standIn, sources: this.#sources, office: this.#asked.office ?? new Set() }
     // Moderators can hide and remove texts without joining the board.
@@ -122,7 +127,7 @@ export class Ledger {
     const by = (id: Id | null) =>
       unsigned && !this.before.participants.has(id ?? '')
         ? refuse('join-first')
-        : this.#decide(command, { ...mayDo, id: id ?? '' }, hash, id)
+        : this.#decide(command, { ...mayDo, id: id ?? '' }, hash, id, true)
     const done = me || care ? by(me?.id ?? null) : this.#joinedFirst(who as Identity, by)
     const noted = done.ok && who && moderator ? careIn(command, before, me?.id ?? null) : null
     if (noted && who) this.care.push({ personId: who.personId, ...noted })
@@ -150,10 +155,25 @@ export class Ledger {
     if (intake.member && !who) return signedOut()
     if (who) this.#claimGuest(who, claim)
     const here = who ? this.#participant(who) : this.#guest(claim.guest)
-    if (here) return here.removedAt === null ? ok(this.#answer(here.id)) : refuse('removed-from-board')
-    const { name, code } = intake
-    const joined = this.system(joinOf(this.#boardId, this.#board, who, { id, participantId: id, name, code }), hash, id)
+    const { name, code, watching = false } = intake
+    if (here) return this.#joinAgain(here, watching)
+    const command = joinOf(this.#boardId, this.#board, who, { id, participantId: id, name, code })
+    const joined = this.#decide(command, { system: true }, hash, id, !watching)
     return joined.ok ? ok({ ...joined.value, joined: true }) : joined
+  }
+
+  /** Someone who joined before the meeting, or only watched, takes part by joining during it. */
+  #joinAgain({ id: participantId, removedAt, attended }: Participant, watching: boolean): Result<Answer> {
+    if (removedAt !== null) return refuse('removed-from-board')
+    if (attended || watching || !this.#isOn()) return ok(this.#answer(participantId))
+    const command: SystemCommand = { type: 'attend', id: newId(), participantId }
+    return this.system(command, hashOf(command), participantId)
+  }
+
+  /** Whether the meeting is on. A moderator may start it early. */
+  #isOn(): boolean {
+    const { stage } = this.#board
+    return !this.#over && (stage === 'running' || (stage === 'before' && this.#started))
   }
 
   #due(command: DueCommand, headCount: number): Result<Answer> {
@@ -221,11 +241,13 @@ export class Ledger {
     return fail('conflict', 'id-reused', 'This id already stands for something else. Reload the page and try again.')
   }
 
+  /** @param isOwnAct - the participant did this themselves, so it counts as taking part while the meeting is on */
   #decide(
     command: BoardCommand | SystemCommand,
     by: BoardActor,
     bodyHash: string,
     participantId: Id | null,
+    isOwnAct = false,
   ): Result<Answer> {
     const decided = decide(this.#board, command, by, this.#momentOf(command))
     if (!decided.ok) return decided
@@ -233,8 +255,9 @@ export class Ledger {
     const next = apply(this.#board, decided.value, at)
     // In the same change, so that no vote from after the start is ever shown.
     const seal = this.#started && !('system' in by) ? sealEarlyVotes(next, at) : []
-    const events = [...decided.value, ...seal]
-    this.#board = seal.length > 0 ? apply(this.#board, events, at) : next
+    const attended = isOwnAct && participantId && this.#isOn() ? attend(next, participantId, at) : []
+    const events = [...decided.value, ...seal, ...attended]
+    this.#board = events.length > decided.value.length ? apply(this.#board, events, at) : next
     const { version } = this.#board
     const answer = this.#answer(participantId)
     const { id: commandId, type } = command

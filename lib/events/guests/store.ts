@@ -18,7 +18,8 @@ import {
 const pageSize = 50
 
 const columns = Prisma.sql`p."id", p."name", p."email", r."status"::text AS "status", r."createdAt" AS "askedAt", r."cameAt", r."cameOnline",
-  r."wantedMode" AS "wanted", r."plusOnes", r."answers", r."heldTopics", r."offeredUntil", ${stateOf('r')} AS "state",
+  r."wantedMode" AS "wanted", r."plusOnes", r."answers", r."offeredUntil", ${stateOf('r')} AS "state",
+  CASE WHEN e."chathamHouse" THEN '{}' ELSE r."heldTopics" END AS "heldTopics",
   ${isStillComing} AS "stillComing",
   CASE WHEN e."separateSeats" THEN coalesce(r."mode", 'in-person') END AS "mode"`
 

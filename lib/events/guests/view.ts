@@ -58,7 +58,7 @@ export type DeskGuest = {
   /** How many people they bring along. */
   plusOnes: number
   answers: Answer[]
-  /** Their topics that wait for approval. */
+  /** Their topics that wait for approval. None under the Chatham House Rule. */
   heldTopics: string[]
   offeredUntil: Date | null
 }

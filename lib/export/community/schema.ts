@@ -170,6 +170,10 @@ export const records = {
     ownFields: list,
     mutedReminders: list,
     inviteNote: text,
+    /** An earlier export lacks these three. It has the first two with the event's board. */
+    chathamHouse: flag.optional(),
+    notesHidden: flag.optional(),
+    checkInsRead: flag.optional(),
   }),
   notes: z.object({
     eventId: id,

@@ -10,11 +10,13 @@ type Source = { order: string; rest?: string; fields?: Record<string, string>; t
 
 // Byte order is the same in every database.
 const byEmail = '"email" COLLATE "C"'
-const ofPerson = (order: string): Source => ({
+const ofPerson = (order: string, fields: Source['fields'] = {}): Source => ({
   order: `${order}, p.${byEmail}`,
   rest: 'JOIN "Person" p ON p."id" = t."personId"',
-  fields: { email: 'p."email"' },
+  fields: { email: 'p."email"', ...fields },
 })
+
+const ofEvent = (column: string, id: string) => `(SELECT e."${column}" FROM "Event" e WHERE e."id" = t."${id}")`
 
 /** Whether moderators have left the topic `name` on its board, and the one that it is merged into. */
 const isShown = (name: string) => `NOT EXISTS (SELECT FROM "Topic" gone WHERE gone."boardId" = ${name}."boardId"
@@ -43,11 +45,16 @@ const sources: Record<ListName, Source> = {
     tree: ['summary', 'summaryTree'],
   },
   notes: { order: '"eventId"', tree: ['markdown', 'tree'] },
-  rsvps: ofPerson('"eventId", "queuedAt"'),
+  rsvps: ofPerson('"eventId", "queuedAt"', {
+    heldTopics: `CASE WHEN ${ofEvent('chathamHouse', 'eventId')} THEN '{}' ELSE t."heldTopics" END`,
+  }),
   'walk-ins': { order: '"eventId", "cameAt", "id"' },
   moderators: ofPerson('"eventId"'),
   roles: ofPerson('"eventId", t."role"'),
-  boards: { order: '"id"', fields: { eventId: '"id"' } },
+  boards: {
+    order: '"id"',
+    fields: { eventId: '"id"', chathamHouse: ofEvent('chathamHouse', 'id'), notesHidden: ofEvent('notesHidden', 'id') },
+  },
   topics: {
     order: 't."boardId", t."position"',
     rest: `JOIN "Board" b ON b."id" = t."boardId" WHERE ${isShown('t')}`,

@@ -15,8 +15,10 @@ export async function writeEvents(tx: Tx, lists: Lists, advance: (count: number)
   await insertRows(tx, 'Venue', lists.venues)
   await insertRows(tx, 'Series', lists.series)
   const [series, taken] = [await readSeriesIds(tx), await readSlugs(tx, 'Event', 'FormerSlug')]
+  const boards = new Map(lists.boards.map((board) => [board.eventId, board]))
   const eventRow = ({ formerSlugs: _slugs, ...event }: RecordOf<'events'>) => ({
     ...event,
+    ...privacyOf(event, boards.get(event.id)),
     summaryTree: renderStored(event.summary, 'event').tree,
     ...(!series.has(event.seriesId ?? '') && { seriesId: null }),
   })
@@ -37,6 +39,21 @@ export async function writeEvents(tx: Tx, lists: Lists, advance: (count: number)
   await writeGuests(tx, lists, now)
   await markAnnounced(tx, lists, now)
   await writeBoards(tx, lists, now)
+  await restorePrivacy(tx, lists.boards)
+}
+
+/** An event's privacy, also from an export of 0.3.0. There, a check-in didn't open the notes of a board. */
+function privacyOf(event: Omit<RecordOf<'events'>, 'formerSlugs'>, board: RecordOf<'boards'> | undefined) {
+  const { chathamHouse = false, notesHidden = false } = board ?? event
+  return { chathamHouse, notesHidden, checkInsRead: event.checkInsRead ?? !board }
+}
+
+/** The site's defaults apply to each new event (prisma/sql/privacy.sql). One that has a board gets its own settings back. */
+async function restorePrivacy(tx: Tx, boards: Lists['boards']): Promise<void> {
+  for (const setting of ['chathamHouse', 'notesHidden'] as const) {
+    const ids = boards.filter((board) => !board[setting]).map(({ eventId }) => eventId)
+    await tx.event.updateMany({ where: { id: { in: ids }, [setting]: true }, data: { [setting]: false } })
+  }
 }
 
 async function writeGuests(tx: Tx, lists: Lists, now: Date): Promise<void> {
@@ -95,7 +112,11 @@ async function writeBoards(tx: Tx, { boards, topics, 'board-notes': lines }: Lis
   await insertRows(
     tx,
     'Board',
-    boards.map(({ eventId, ...board }) => ({ id: eventId, joinCode: freeCode(), ...board })),
+    boards.map(({ eventId, chathamHouse: _rule, notesHidden: _readers, ...board }) => ({
+      id: eventId,
+      joinCode: freeCode(),
+      ...board,
+    })),
   )
   await insertRows(
     tx,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
-import { isChathamHouse, setBoardPrivacy } from '#lib/board/privacy'
+import { getPrivacy, setPrivacy } from '#lib/board/privacy'
 import { getBoard } from '#lib/board/queries'
 import { db, transaction } from '#lib/db/client'
 import { type BoardDefaults, defaultBoard } from '#lib/site/view'
@@ -26,6 +26,7 @@ const ours: BoardDefaults = {
 const unnamed = { name: 'Tea Chat', tagline: '', frequency: '', timeZone: 'UTC' }
 const say = (board: BoardDefaults) =>
   db().site.upsert({ where: { id: 1 }, create: { ...unnamed, ...board }, update: board })
+const isChathamHouse = async (eventId: string) => (await getPrivacy(visitor, eventId)).chathamHouse
 const settingsOf = async (boardId: string) => accepted(await getBoard(stranger, boardId)).settings
 
 it("creates a board with the community's defaults", async () => {
@@ -59,9 +60,9 @@ it("keeps a board's settings when the community's defaults change, and the other
 it("applies the community's Chatham House Rule to no past event, unless it is turned on there", async () => {
   const [next, past] = [await anEvent(), await anEvent({ startsAt: fromNow(-2 * day), endsAt: fromNow(-day) })]
   await say(ours)
-  expect([await isChathamHouse(visitor, next.id), await isChathamHouse(visitor, past.id)]).toEqual([true, false])
+  expect([await isChathamHouse(next.id), await isChathamHouse(past.id)]).toEqual([true, false])
   // Opening a board creates it.
   expect([await settingsOf(next.id), await settingsOf(past.id)]).toEqual([ours, { ...ours, chathamHouse: false }])
-  await transaction((tx) => setBoardPrivacy(tx, past.id, { chathamHouse: true }))
-  expect(await isChathamHouse(visitor, past.id)).toBe(true)
+  await transaction((tx) => setPrivacy(tx, past.id, { chathamHouse: true }))
+  expect(await isChathamHouse(past.id)).toBe(true)
 })

@@ -12,6 +12,7 @@ import { getAllGuests } from '#lib/events/guests/queries'
 import { editSeries } from '#lib/events/series/commands'
 import { getWrittenSeries } from '#lib/events/series/queries'
 import { seriesBody } from '#lib/events/series/schema'
+import { newId } from '#lib/ids'
 import { importFile } from '#lib/import/commands'
 import { getNotes } from '#lib/notes/queries'
 import { forgetPerson } from '#lib/privacy/commands'
@@ -212,6 +213,28 @@ it.each([
   // Sue is the only subscriber, and has her invitation.
   expect(await countRecipients(db(), (await eventCalled('Summer picnic')).id)).toBe(0)
   expect(await countRecipients(db(), (await eventCalled('Thursday tea')).id)).toBe(1)
+})
+
+it.each([
+  ['backup', () => open('0.3.0')],
+  ['export', importExport],
+])('opens the notes of a board in the %s of 0.3.0 to no one who was only checked in', async (_, load) => {
+  await load()
+  const [{ id: eventId }, cam] = [await eventCalled('Salary night'), await aMember('Cam')]
+  const now = new Date()
+  await db().rsvp.create({
+    data: { id: newId(), eventId, personId: cam.id, status: 'going', queuedAt: now, cameAt: now },
+  })
+  expect(valued(await getBoard(claimOf(cam), eventId))).toMatchObject({ lines: [], people: [] })
+})
+
+it('keeps the notes of a board of 0.3.0 open to those who took part', async () => {
+  await open('0.3.0')
+  const { id: boardId } = await eventCalled('Salary night')
+  const people = await db().participant.findMany({ where: { boardId }, orderBy: { name: 'asc' } })
+  expect(people.map(({ attended }) => attended)).toEqual([true, true, true])
+  const priya = { sessionId: null, guest: people[2]?.id ?? null }
+  expect(valued(await getBoard(priya, boardId)).lines).toMatchObject([{ text: 'Bring three numbers' }])
 })
 
 it('keeps the participants and the open invitation to moderate of 0.3.0', async () => {

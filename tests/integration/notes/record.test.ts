@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { joinBoard } from '#lib/board/commands'
-import { setBoardPrivacy } from '#lib/board/privacy'
+import { setPrivacy } from '#lib/board/privacy'
 import { getBoard } from '#lib/board/queries'
 import { getEarlier } from '#lib/board/queries-carry'
 import { db, transaction } from '#lib/db/client'
@@ -14,6 +14,7 @@ import { getNotes } from '#lib/notes/queries'
 import { getFeed } from '#lib/notes/queries-feeds'
 import { aBoard, accepted, aGuest, aMember, aTopic, codeOf, run, stranger, watch } from '#tests/support/board'
 import { aMeeting } from '#tests/support/closed-meeting'
+import { fromNow, hour } from '#tests/support/factories'
 import { deliver } from '#tests/support/mails'
 
 const said = 'The outage was our fault'
@@ -23,6 +24,8 @@ const formats = ['md', 'csv', 'json'] as const
 async function aMeetingWith(settings: { notesHidden?: true; chathamHouse?: true; votesNamed?: true; votesEach?: 3 }) {
   const meeting = await aMeeting()
   const { eventId, olga } = meeting
+  const { endsAt } = await db().event.findUniqueOrThrow({ where: { id: eventId } })
+  await db().event.update({ where: { id: eventId }, data: { endsAt: fromNow(hour) } })
   accepted(await run(olga.claim, eventId, { type: 'change-settings', settings }))
   const [zelda, bo] = [await aGuest(eventId, 'Zelda'), await aGuest(eventId, 'Bo')]
   const [topicId, left] = [await aTopic(zelda, eventId, 'Outages'), await aTopic(zelda, eventId, 'Left over')]
@@ -37,6 +40,7 @@ async function aMeetingWith(settings: { notesHidden?: true; chathamHouse?: true;
     await run(bo, eventId, { type: 'add-line', topicId, kind: 'action', text: 'Fix it', ownerId: zelda.guest ?? '' }),
   )
   accepted(await run(olga.claim, eventId, { type: 'set-phase', phase: 'closed' }))
+  await db().event.update({ where: { id: eventId }, data: { endsAt } })
   await draftFromBoard(eventId)
   return { ...meeting, zelda, bo, left }
 }
@@ -51,7 +55,7 @@ it('keeps the notes of a board from people who did not take part, also on an ope
   const open = await watch(stranger, eventId)
   const before = await open.until(({ event }) => event === 'snapshot')
 
-  await transaction((tx) => setBoardPrivacy(tx, eventId, { notesHidden: true }))
+  await transaction((tx) => setPrivacy(tx, eventId, { notesHidden: true }))
   expect((await open.until(({ event }) => event === 'patch')).data).toHaveProperty('lines')
   open.close()
   for (const claim of outsiders) {

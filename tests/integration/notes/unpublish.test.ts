@@ -40,7 +40,7 @@ it('hides the board’s notes if that box was checked', async () => {
   const { id } = await notesOn('2026-04-09', 'Said.')
   const box = { notesHidden: 'on', notesHiddenWas: 'false' }
   await save(writeNotes, { eventId: id, revision: '1', markdown: 'Said.', intent: 'unpublish', ...box })
-  expect(await db().board.findUnique({ where: { id } })).toMatchObject({ notesHidden: true })
+  expect(await db().event.findUnique({ where: { id } })).toMatchObject({ notesHidden: true })
 })
 
 const text = 'One\n\nTwo\n\nThree'

@@ -24,11 +24,16 @@ function always(holds: (step: Step) => void): void {
   })
 }
 
+/** The view of someone who takes part. */
+function kindOf(board: Board, { id, moderator }: { id: string; moderator: boolean }) {
+  const known = board.participants.get(id)
+  return viewKind(board, { moderator, checkedIn: false, participant: known ? { ...known, attended: true } : null })
+}
+
 /** What the participant saw before a step. Null for the site's own steps. */
 function seenBy({ before, by }: Step) {
   if ('system' in by) return null
-  const participant = before.participants.get(by.id) ?? null
-  const shown = view(before, viewKind({ moderator: by.moderator, participant }))
+  const shown = view(before, kindOf(before, by))
   const me = privateView(before, by.id, by.moderator)
   return { shown: withOwnNames(shown, me), me }
 }
@@ -41,7 +46,7 @@ describe('random histories', () => {
       for (const { command, events } of play(history).steps) (events ? accepted : refused).add(command.type)
     }
     expect([...accepted].sort()).toEqual([...new Set(TYPES)].sort())
-    const never = ['hide-name', 'restore-name', 'rename', 'forget', 'meeting-started', 'set-privacy']
+    const never = ['hide-name', 'restore-name', 'rename', 'forget', 'meeting-started', 'set-privacy', 'attend']
     expect([...refused].sort()).toEqual([...new Set(TYPES)].filter((type) => !never.includes(type)).sort())
   })
 })
@@ -178,10 +183,7 @@ describe('the browser', () => {
         expect(AT_ONCE).not.toContain(command.type)
         return
       }
-      const saved = view(
-        after,
-        viewKind({ moderator: by.moderator, participant: after.participants.get(by.id) ?? null }),
-      )
+      const saved = view(after, kindOf(after, by))
       const me = privateView(after, by.id, by.moderator)
       // What `unnamed` lists is compared in the view, where it is marked.
       const own = (one: typeof me) => ({ ...one, votes: one?.votes.toSorted(), unnamed: null })

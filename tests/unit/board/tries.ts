@@ -171,6 +171,7 @@ function chosenFor(
       return { type, id, guestId: person(who), personId: `person-${pick % 5}`, name: word, hidden: pick > 50 }
     case 'meeting-started':
       return { type, id }
+    case 'attend':
     case 'hide-name':
     case 'restore-name':
       return { type, id, participantId }

@@ -19,13 +19,14 @@ import { pictured, titled } from '#components/layout/head.ts'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { SubscribeOffer } from '#components/layout/subscribe-form.tsx'
 import { HostedBy } from '#components/site/hosted-by.tsx'
+import { privacyFacts } from '#components/site/privacy-words.ts'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Facts } from '#components/ui/facts.tsx'
 import { Markdown } from '#components/ui/markdown.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { isOrganizer, readerZone } from '#lib/auth/actor'
 import { currentActor, currentDraft } from '#lib/auth/current'
-import { isChathamHouse } from '#lib/board/privacy'
+import { getPrivacy } from '#lib/board/privacy'
 import { getTopicsOf } from '#lib/board/queries'
 import { env } from '#lib/env'
 import { getGuestNames } from '#lib/events/guests/queries'
@@ -112,7 +113,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
     names,
     undo,
     talks,
-    chathamHouse,
+    privacy,
   ] = await Promise.all([
     currentSite(),
     getTopicsOf(actor, event.id),
@@ -128,7 +129,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
     over ? [] : getGuestNames(actor, event.id),
     over ? null : getMyUndo(actor, event),
     getTalks(actor, found),
-    isChathamHouse(actor, event.id),
+    getPrivacy(actor, event.id),
   ])
   const access = known && { ...known, joinUrl: joinPath ?? known.joinUrl }
   // On a phone, newcomers read about the event before the form. Guests see their RSVP first.
@@ -175,9 +176,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
               },
               ...accessFacts(access),
               ...talkFacts(talks),
-              ...(chathamHouse
-                ? [{ label: 'Rule', value: 'Chatham House: share what was said, but not who said it.' }]
-                : []),
+              ...privacyFacts(privacy),
               ...(cancelled ? [] : past ? numbersOf(event) : [{ label: 'Seats', value: <Seats event={event} /> }]),
               ...(names.length > 0 && board?.stage !== 'closed'
                 ? [{ label: 'Guests', value: <GuestNames names={names} going={event.going} /> }]

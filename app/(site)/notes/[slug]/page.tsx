@@ -12,6 +12,7 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { Markdown } from '#components/ui/markdown.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { currentActor } from '#lib/auth/current'
+import { getPrivacy } from '#lib/board/privacy'
 import { getHourOf } from '#lib/board/queries'
 import { formatDay } from '#lib/date-format'
 import { getNotes } from '#lib/notes/queries'
@@ -48,9 +49,10 @@ export default async function NotesPage({ params, searchParams }: Props): Promis
   if (notes.event.slug !== slug) redirect(paths.notes(notes.event.slug))
   const actor = await currentActor()
   const { event, status, mayEdit } = notes
-  const [{ tree, backlinks }, hour] = await Promise.all([
+  const [{ tree, backlinks }, hour, privacy] = await Promise.all([
     getLinkedNotes(actor, notes, pageNumber.parse((await searchParams).page)),
     getHourOf(actor, event.id),
+    getPrivacy(actor, event.id),
   ])
   return (
     <Page>
@@ -75,7 +77,13 @@ export default async function NotesPage({ params, searchParams }: Props): Promis
           <Markdown tree={tree} shift={headingShift(tree)} className="entry" />
           <NotesPhotos photos={notes.extras.photos} />
         </article>
-        <NotesAside extras={notes.extras} event={event} when={<When event={event} past />} hour={hour} />
+        <NotesAside
+          extras={notes.extras}
+          event={event}
+          when={<When event={event} past />}
+          hour={hour}
+          privacy={privacy}
+        />
       </div>
       <BacklinkSection backlinks={backlinks} path={paths.notes(event.slug)} />
     </Page>

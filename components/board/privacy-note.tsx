@@ -1,0 +1,11 @@
+'use client'
+
+import type { ReactNode } from 'react'
+import { useBoard } from '#components/board/live/context.tsx'
+import { privacyFacts } from '../site/privacy-words.ts'
+
+/** Says whether the Chatham House Rule applies, and who reads the notes. */
+export function PrivacyNote(): ReactNode {
+  const facts = privacyFacts(useBoard(({ view }) => view.settings))
+  return facts.length > 0 ? <p className="text-fine text-muted">{facts.map(({ value }) => value).join(' ')}</p> : null
+}

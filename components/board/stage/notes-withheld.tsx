@@ -1,0 +1,34 @@
+'use client'
+
+import { type ReactNode, useState } from 'react'
+import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { Button } from '#components/ui/button.tsx'
+
+/** Stands in for private notes, and lets someone who has only watched take part. */
+export function NotesWithheld(): ReactNode {
+  const { takePart, clock } = useBoardLive()
+  const name = useBoard(({ me }) => (me && !me.removed ? me.name : null))
+  const isOn = useBoard(({ meeting }) => meeting && !meeting.hasNotes && clock.now() < Date.parse(meeting.endsAt))
+  const [error, setError] = useState('')
+
+  async function join(as: string): Promise<void> {
+    const outcome = await takePart(as)
+    setError(outcome.ok ? '' : outcome.refusal.message)
+  }
+
+  return (
+    <div className="grid justify-items-start gap-3">
+      <p className="text-muted">These notes are only for people who take part in the event.</p>
+      {name && isOn ? (
+        <Button size="small" data-key="line" onClick={() => void join(name)}>
+          Join the discussion
+        </Button>
+      ) : null}
+      {error ? (
+        <p role="alert" className="said">
+          {error}
+        </p>
+      ) : null}
+    </div>
+  )
+}

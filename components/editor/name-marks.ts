@@ -1,0 +1,23 @@
+import type { Extension } from '@codemirror/state'
+import { Decoration, EditorView } from '@codemirror/view'
+import { placesOfNames } from '#lib/notes/rules-names'
+
+const mark = Decoration.mark({ tagName: 'mark', attributes: { title: 'This may name someone who took part' } })
+
+const theme = EditorView.theme({
+  mark: {
+    borderRadius: '2px',
+    background: 'var(--rim-soft)',
+    color: 'inherit',
+    textDecoration: 'underline wavy var(--no)',
+  },
+})
+
+/** Marks each place in the text that has one of these names. */
+export function nameMarks(names: readonly string[]): Extension {
+  if (names.length === 0) return []
+  const marks = EditorView.decorations.compute(['doc'], ({ doc }) =>
+    Decoration.set(placesOfNames(doc.toString(), names).map(({ from, to }) => mark.range(from, to))),
+  )
+  return [marks, theme]
+}

@@ -1,0 +1,40 @@
+'use client'
+
+import { type ReactNode, useDeferredValue, useState } from 'react'
+import { Notice } from '#components/ui/notice.tsx'
+import type { BoardRecord } from '#lib/notes/board-privacy'
+import { namesIn } from '#lib/notes/rules-names'
+import { withAnd } from '#lib/wording'
+import type { FormValues } from '../desk/form-state.ts'
+import { useFormData } from './use-form-data.ts'
+
+/** Under the Chatham House Rule, lists the names in the notes and in the descriptions of their photos. */
+export function NamesNotice({
+  record,
+  typed,
+  onRule,
+}: {
+  record: BoardRecord
+  typed: FormValues
+  /** Called with whether the form has the rule checked. */
+  onRule: (applies: boolean) => void
+}): ReactNode {
+  const applies = typed.chathamHouseWas === undefined ? record.chathamHouse : typed.chathamHouse === 'on'
+  const [text, setText] = useState(applies ? `${typed.markdown}\n${typed.photos}` : '')
+  const status = useFormData<HTMLDivElement>(typed, (data) => {
+    setText(data.has('chathamHouse') ? `${data.get('markdown')}\n${data.get('photos')}` : '')
+    onRule(data.has('chathamHouse'))
+  })
+  const names = namesIn(useDeferredValue(text), record.names)
+  return (
+    <div ref={status} role="status" className="empty:hidden">
+      {names.length > 0 ? (
+        <Notice silent tone="warning" title="These notes may name people who took part.">
+          <p>
+            Look for <bdi>{withAnd(names)}</bdi>.
+          </p>
+        </Notice>
+      ) : null}
+    </div>
+  )
+}

@@ -1,0 +1,9 @@
+import type { Privacy } from '#lib/board/model/state'
+
+/** What an event's page, its board and its published notes say about its privacy. Empty if nothing is private. */
+export function privacyFacts({ chathamHouse, notesHidden }: Privacy): { label: string; value: string }[] {
+  return [
+    ...(chathamHouse ? [{ label: 'Rule', value: 'Chatham House: share what was said, but not who said it.' }] : []),
+    ...(notesHidden ? [{ label: 'Board', value: 'Only people who take part can read the board’s notes.' }] : []),
+  ]
+}

@@ -1,0 +1,35 @@
+-- An event keeps its own Chatham House Rule and readers. Until it has a board, the site's defaults can make them stricter.
+
+-- A past event gets no rule, because today's default doesn't say which rule people met under.
+CREATE FUNCTION event_privacy() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+  IF NOT EXISTS (SELECT FROM "Board" WHERE "id" = NEW."id") THEN
+    NEW."notesHidden" := NEW."notesHidden" OR EXISTS (SELECT FROM "Site" WHERE "notesHidden");
+    NEW."chathamHouse" := NEW."chathamHouse"
+      OR NEW."endsAt" > clock_timestamp() AND EXISTS (SELECT FROM "Site" WHERE "chathamHouse");
+  END IF;
+  RETURN NEW;
+END $$;
+
+CREATE TRIGGER event_privacy BEFORE INSERT OR UPDATE OF "endsAt" ON "Event"
+  FOR EACH ROW EXECUTE FUNCTION event_privacy();
+
+-- Only upcoming drafts also follow a looser default: a published event has made a promise.
+CREATE FUNCTION site_privacy() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+  WITH wanted AS (
+    SELECT e."id", w.* FROM "Event" e,
+      LATERAL (SELECT e."endsAt" > clock_timestamp() AS upcoming) t,
+      LATERAL (SELECT e."status" <> 'draft' OR NOT t.upcoming AS promised) p,
+      LATERAL (SELECT NEW."notesHidden" OR p.promised AND e."notesHidden" AS hidden,
+        NEW."chathamHouse" AND t.upcoming OR p.promised AND e."chathamHouse" AS ruled) w
+    WHERE (e."notesHidden", e."chathamHouse") <> (w.hidden, w.ruled)
+      AND NOT EXISTS (SELECT FROM "Board" b WHERE b."id" = e."id")
+    ORDER BY e."id" FOR NO KEY UPDATE OF e
+  )
+  UPDATE "Event" e SET "notesHidden" = hidden, "chathamHouse" = ruled FROM wanted WHERE e."id" = wanted."id";
+  RETURN NULL;
+END $$;
+
+CREATE TRIGGER site_privacy AFTER INSERT OR UPDATE OF "notesHidden", "chathamHouse" ON "Site"
+  FOR EACH ROW EXECUTE FUNCTION site_privacy();

@@ -1,0 +1,126 @@
+import { expect, it } from 'vitest'
+import { joinBoard } from '#lib/board/commands'
+import type { Claim } from '#lib/board/identity'
+import { getBoard } from '#lib/board/queries'
+import { db } from '#lib/db/client'
+import { getBoardFile } from '#lib/export/queries'
+import { newId } from '#lib/ids'
+import { getBoardRecord } from '#lib/notes/board-privacy'
+import { accepted, aGuest, aMember, aTopic, codeOf, joins, run, watch } from '#tests/support/board'
+import { actorOf } from '#tests/support/closed-meeting'
+import { anEvent, day, fromNow, hour } from '#tests/support/factories'
+
+const secret = 'Half of my team has to go'
+
+/** An upcoming event whose board has a private note. `startIn` moves it. */
+async function aPrivateMeeting() {
+  const { id } = await anEvent({ notesHidden: true, chathamHouse: true })
+  const olga = await aMember('Olga', 'organizer')
+  const topicId = await aTopic(olga.claim, id)
+  accepted(await run(olga.claim, id, { type: 'add-line', topicId, kind: 'note', text: secret }))
+  const startIn = (ms: number) =>
+    db().event.update({ where: { id }, data: { startsAt: fromNow(ms), endsAt: fromNow(ms + hour) } })
+  const setPhase = async (phase: 'voting' | 'closed') =>
+    accepted(await run(olga.claim, id, { type: 'set-phase', phase }))
+  /** Whether the board and its export have the note. They must agree. */
+  const reads = async (claim: Claim) => {
+    const onBoard = JSON.stringify(accepted(await getBoard(claim, id))).includes(secret)
+    expect(accepted(await getBoardFile(claim, id, 'json')).text.includes(secret)).toBe(onBoard)
+    return onBoard
+  }
+  const opensPage = async ({ claim }: { claim: Claim }) =>
+    accepted(await joinBoard(claim, id, { id: newId(), name: 'A member', member: true, watching: true }, null))
+  return { id, olga, topicId, startIn, setPhase, reads, opensPage }
+}
+
+const aSeat = (eventId: string, personId: string, more: object = {}) =>
+  db().rsvp.create({ data: { id: newId(), eventId, personId, status: 'going', queuedAt: new Date(), ...more } })
+
+it('counts joining and acting during the meeting, also after the event is moved', async () => {
+  const { id, topicId, startIn, setPhase, reads, opensPage } = await aPrivateMeeting()
+  const [early, voter, watcher] = [await aGuest(id), await aGuest(id), await aMember('Wes')]
+  accepted(await run(early, id, { type: 'vote', topicId }))
+  await startIn(-60_000)
+  await opensPage(watcher)
+  accepted(await run(voter, id, { type: 'vote', topicId }))
+  const everyone = [await aGuest(id), voter, early, watcher.claim]
+  expect(await Promise.all(everyone.map(reads))).toEqual([true, true, false, false])
+  const watched = accepted(await getBoard(watcher.claim, id))
+  expect(watched).toMatchObject({ kind: 'participant', notesWithheld: true, people: { length: 5 } })
+
+  await setPhase('closed')
+  await startIn(-10 * day)
+  expect(await Promise.all(everyone.map(reads))).toEqual([true, true, false, false])
+  expect(accepted(await getBoard(watcher.claim, id)).people).toEqual([])
+})
+
+it('does not count rating the meeting, or joining again, once the board is closed', async () => {
+  const { id, startIn, setPhase, reads } = await aPrivateMeeting()
+  const early = await aGuest(id)
+  await startIn(-60_000)
+  await setPhase('closed')
+  accepted(await run(early, id, { type: 'rate', value: 5 }))
+  accepted(await joinBoard(early, id, { id: newId(), name: 'Bo' }, null))
+  expect(await reads(early)).toBe(false)
+})
+
+it('counts a meeting that its moderator starts early, and sends the notes to an open stream', async () => {
+  const { id, setPhase, opensPage } = await aPrivateMeeting()
+  const wes = await aMember('Wes')
+  await setPhase('voting')
+  await opensPage(wes)
+  const open = await watch(wes.claim, id)
+  await open.until(({ event }) => event === 'presence')
+  expect(JSON.stringify(open.seen)).not.toContain(secret)
+  await joins(wes, id)
+  const { data } = await open.until((frame) => JSON.stringify(frame).includes(secret))
+  open.close()
+  expect(data).toMatchObject({ kind: 'participant', view: { notesWithheld: false } })
+})
+
+it.each(['the end', 'publishing'])('shows no notes to someone who joins an open board after %s', async (after) => {
+  const { id, startIn, reads } = await aPrivateMeeting()
+  await startIn(after === 'the end' ? -10 * day : -10 * 60_000)
+  const tree = { type: 'root', children: [] }
+  if (after === 'publishing')
+    await db().notes.create({ data: { eventId: id, markdown: 'Reviewed.', tree, status: 'published' } })
+  const late = await aGuest(id, 'Anyone')
+  await aTopic(late, id, 'Let me in')
+  expect(codeOf(await run(late, id, { type: 'take-over' }))).toBe('did-not-take-part')
+  expect(await reads(late)).toBe(false)
+})
+
+it('counts a check-in without the board, but not a seat', async () => {
+  const { id, startIn, setPhase, reads } = await aPrivateMeeting()
+  const [came, absent] = [await aMember('Cam'), await aMember('Abe')]
+  await aSeat(id, came.personId, { cameAt: new Date() })
+  await aSeat(id, absent.personId)
+  await setPhase('closed')
+  await startIn(-day)
+  expect([await reads(came.claim), await reads(absent.claim)]).toEqual([true, false])
+})
+
+it('keeps that a guest took part when they sign in', async () => {
+  const { id, startIn, reads } = await aPrivateMeeting()
+  const ana = await aMember('Ana')
+  await joins(ana, id)
+  await startIn(-60_000)
+  const { guest } = await aGuest(id)
+  await startIn(-day)
+  expect(await reads(ana.claim)).toBe(false)
+  accepted(await getBoard({ ...ana.claim, guest }, id))
+  expect(await reads(ana.claim)).toBe(true)
+})
+
+it('gives the editor the names of walk-ins, of people checked in from the waitlist, and of speakers', async () => {
+  const { id, olga, startIn } = await aPrivateMeeting()
+  await db().walkIn.create({ data: { id: newId(), eventId: id, name: 'Wanda', cameAt: new Date() } })
+  await aSeat(id, (await aMember('Dorothy')).personId, { status: 'waitlisted', cameAt: new Date(), doorName: 'Dot' })
+  await aSeat(id, (await aMember('Gustav')).personId)
+  await aSeat(id, (await aMember('Canceled')).personId, { status: 'cancelled' })
+  await db().eventRole.create({ data: { eventId: id, personId: (await aMember('Sam')).personId, role: 'speaker' } })
+  await startIn(-day)
+  await aGuest(id, 'Late')
+  const record = await getBoardRecord(actorOf(olga, 'organizer'), id)
+  expect(record?.names).toEqual(['Dorothy', 'Dot', 'Gustav', 'Olga', 'Sam', 'Wanda'])
+})

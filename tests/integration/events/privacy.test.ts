@@ -1,0 +1,93 @@
+import { zipSync } from 'fflate'
+import { expect, it } from 'vitest'
+import { visitor } from '#lib/auth/actor'
+import { getPrivacy } from '#lib/board/privacy'
+import { getBoard } from '#lib/board/queries'
+import { db } from '#lib/db/client'
+import { getAllGuests } from '#lib/events/guests/queries'
+import { listToApprove } from '#lib/events/guests/store'
+import { newId } from '#lib/ids'
+import { importFile } from '#lib/import/commands'
+import { seedEmpty } from '#lib/sample/seed'
+import { run, stranger } from '#tests/support/board'
+import { asText, exported } from '#tests/support/community'
+import { resetDatabase } from '#tests/support/database'
+import { aMember, anEvent, aPerson, day, fromNow, valued } from '#tests/support/factories'
+import { claimOf } from '#tests/support/life'
+
+const strict = { chathamHouse: true, notesHidden: true }
+const open = { chathamHouse: false, notesHidden: false }
+const past = () => ({ startsAt: fromNow(-2 * day), endsAt: fromNow(-day) })
+const privacyOf = ({ id }: { id: string }) => getPrivacy(visitor, id)
+const setDefaults = (data: typeof strict) => db().site.updateMany({ data })
+
+it('keeps the rule and the readers of an event whose board no one opened', async () => {
+  await seedEmpty('Tea Chat')
+  const announcedBefore = await anEvent()
+  await setDefaults(strict)
+  const events = [announcedBefore, await anEvent()]
+  await db().event.updateMany({ data: past() })
+  await setDefaults(open)
+  for (const event of events) {
+    expect(await privacyOf(event)).toEqual(strict)
+    expect(valued(await getBoard(stranger, event.id)).settings).toMatchObject(strict)
+  }
+})
+
+it('keeps the promise of a published or canceled event, while a draft follows the defaults', async () => {
+  await seedEmpty('Tea Chat')
+  await setDefaults(strict)
+  const events = [await anEvent(), await anEvent({ status: 'cancelled' }), await anEvent({ status: 'draft' })]
+  await setDefaults(open)
+  expect(await Promise.all(events.map(privacyOf))).toEqual([strict, strict, open])
+})
+
+it('applies the default rule to a past event that moves ahead, unless it has a board', async () => {
+  await seedEmpty('Tea Chat')
+  const [moved, opened] = [await anEvent(past()), await anEvent(past())]
+  valued(await getBoard(stranger, opened.id))
+  await setDefaults(strict)
+  expect(await privacyOf(moved)).toEqual({ ...strict, chathamHouse: false })
+  await db().event.updateMany({ data: { endsAt: fromNow(day) } })
+  expect([await privacyOf(moved), await privacyOf(opened)]).toEqual([strict, open])
+})
+
+it('stores a change of the board’s settings on the event, and its undo', async () => {
+  const event = await anEvent()
+  const claim = claimOf(await aMember('Olga', 'organizer'))
+  valued(await run(claim, event.id, { type: 'change-settings', settings: strict }))
+  expect(await privacyOf(event)).toEqual(strict)
+  const actId = valued(await getBoard(claim, event.id)).undoable ?? ''
+  valued(await run(claim, event.id, { type: 'undo', actId }))
+  expect(await privacyOf(event)).toEqual(open)
+})
+
+it('keeps each event’s privacy through an export and its import', async () => {
+  await seedEmpty('Tea Chat')
+  const [withoutBoard, withBoard] = [await anEvent({ ...past(), ...strict }), await anEvent()]
+  valued(await getBoard(stranger, withBoard.id))
+  await setDefaults(strict)
+  const bytes = Buffer.from(zipSync(Object.fromEntries(await exported())))
+  await resetDatabase()
+  await seedEmpty('A new site')
+  valued(await importFile(null, { name: 'export.zip', bytes }, {}))
+  expect([await privacyOf(withoutBoard), await privacyOf(withBoard)]).toEqual([strict, open])
+})
+
+it.each([true, false])('lists a held topic beside its guest only without the rule (rule: %s)', async (chathamHouse) => {
+  await seedEmpty('Tea Chat')
+  const { id: eventId } = await anEvent({ approves: true, chathamHouse })
+  const waiting = {
+    status: 'waitlisted' as const,
+    awaitsApproval: true,
+    heldTopics: ['My burnout'],
+    queuedAt: new Date(),
+  }
+  await db().rsvp.create({ data: { id: newId(), eventId, personId: (await aPerson('Zora')).id, ...waiting } })
+  const lists = [
+    await listToApprove(eventId, false),
+    valued(await getAllGuests(await aMember('Olga', 'organizer'), eventId)),
+    asText(await exported()),
+  ].map((list) => JSON.stringify(list))
+  for (const list of lists) expect([list.includes('Zora'), list.includes('My burnout')]).toEqual([true, !chathamHouse])
+})
