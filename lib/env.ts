@@ -24,6 +24,7 @@ export type Env = {
   /** Part of cookie names, so that two clones work side by side in one browser. The same on all servers of a public site. */
   instance: string
   mailUrl: string | null
+  /** An address, or "Name <address>". Without a name, emails come from the community's. */
   mailFrom: string
   /** Emails a second to the mail server; 0 for no limit. */
   mailRate: number
@@ -72,7 +73,7 @@ export function readEnv(
       secret: given('NEXTAUTH_SECRET') ?? defaults?.secret ?? '',
       instance: defaults?.instance ?? '',
       mailUrl: given('MAIL_URL'),
-      mailFrom: given('MAIL_FROM') ?? 'Quorum <quorum@example.org>',
+      mailFrom: given('MAIL_FROM') ?? 'quorum@example.org',
       mailRate: Number(given('MAIL_RATE') ?? 10),
       mailInboundSecret: given('MAIL_INBOUND_SECRET'),
       metricsToken: given('METRICS_TOKEN'),

@@ -164,6 +164,7 @@ export const paths = {
     event: (slug: string) => `/api/events/${part(slug)}`,
     rsvps: (slug: string) => `/api/events/${part(slug)}/rsvps`,
     rsvpLink: (slug: string) => `/api/events/${part(slug)}/rsvps/link`,
+    forgetSeat: (slug: string) => `/api/events/${part(slug)}/rsvps/forget`,
     feedback: (token: string) => `/api/feedback/${part(token)}`,
     rsvp: (token: string) => `/api/rsvps/${part(token)}`,
     invitation: (token: string) => `/api/invitations/${part(token)}`,
@@ -181,7 +182,7 @@ export const paths = {
     checkIn: (eventId: string) => `/api/organize/events/${part(eventId)}/check-in`,
     walkIns: (eventId: string) => `/api/organize/events/${part(eventId)}/walk-ins`,
     guestsFile: (eventId: string, format?: 'xlsx') =>
-      `/api/organize/events/${part(eventId)}/guests/export${query({ format })}`,
+      `/api/organize/events/${part(eventId)}/guests/export${query({ format, columns: 'short' })}`,
     subscription: (token: string) => `/api/subscriptions/${part(token)}`,
     unsubscribe: (token: string) => `/api/unsubscribe/${part(token)}`,
     signIn: () => '/api/sign-in',

@@ -18,9 +18,10 @@ import { Cup } from '#components/ui/cup.tsx'
 import { Empty } from '#components/ui/empty.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { readerZone } from '#lib/auth/actor'
-import { currentActor } from '#lib/auth/current'
+import { currentActor, currentCookies } from '#lib/auth/current'
 import { getTopicsOf } from '#lib/board/queries'
 import { zoneName } from '#lib/date-format'
+import { getRememberedSeat } from '#lib/events/announcements/invitation'
 import { getNextEvent } from '#lib/events/queries'
 import { getLaterEvents } from '#lib/events/queries-lists'
 import { seatsInvite, seatsTaken } from '#lib/events/seats/view'
@@ -46,6 +47,8 @@ export default async function HomePage(): Promise<ReactNode> {
   const [board, later] = next
     ? await Promise.all([getTopicsOf(actor, next.id), getLaterEvents(actor, next, 3)])
     : [null, []]
+  const remembered = next && (await getRememberedSeat(actor, await currentCookies(), next.id))
+  const state = next?.mine?.state ?? remembered?.state
   const held = board?.stage === 'closed'
   return (
     <Page flush>
@@ -62,7 +65,7 @@ export default async function HomePage(): Promise<ReactNode> {
             {next && board?.stage === 'running' ? (
               <BoardLink slug={next.slug} board={board} />
             ) : (
-              <HomeActions next={held ? null : next} later={later} signedIn={actor.kind === 'member'} />
+              <HomeActions next={held ? null : next} state={state} later={later} signedIn={actor.kind === 'member'} />
             )}
             <ButtonLink href={paths.howItGoes()} variant="secondary">
               How it works
@@ -99,12 +102,13 @@ export default async function HomePage(): Promise<ReactNode> {
               <div className="grid gap-6 self-stretch">
                 <NextMeeting
                   event={next}
+                  state={state}
                   readerZone={readerZone(actor)}
                   board={held || (board && board.topics.length > 0) ? undefined : board}
                 />
                 <LaterEvents events={later} />
               </div>
-              {held ? null : <HomeRsvp event={next} signedIn={actor.kind === 'member'} />}
+              {held ? null : <HomeRsvp event={next} state={state} signedIn={actor.kind === 'member'} />}
             </div>
           ) : (
             <Empty>No event on the calendar yet. We’ll post the next date here.</Empty>

@@ -5,16 +5,16 @@ import { Empty } from '#components/ui/empty.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
-import type { DeskPerson } from '#lib/people/view-organizers'
+import type { ListedPerson } from '#lib/people/view-organizers'
 
-/** Everyone with an account. */
+/** Members and subscribers. A subscriber without an account leads to their entry in the mailing list. */
 export function PeopleTable({
   people,
   caption,
   self,
   zone,
 }: {
-  people: readonly DeskPerson[]
+  people: readonly ListedPerson[]
   caption: string
   /** The id of the signed-in organizer. */
   self: string
@@ -25,12 +25,18 @@ export function PeopleTable({
       caption={caption}
       showCaption
       empty={<Empty>No one with that name, email address or tag.</Empty>}
-      columns={[{ label: 'Name' }, { label: 'Email' }, { label: 'Role' }, { label: 'Member since' }]}
+      columns={[{ label: 'Name' }, { label: 'Email' }, { label: 'Role' }, { label: 'Since' }]}
       rows={people.map((person) => ({
         key: person.id,
         cells: [
           <span key="name" className="font-semibold wrap-anywhere">
-            <TextLink href={paths.organizePerson(person.id)}>
+            <TextLink
+              href={
+                person.role === 'subscriber'
+                  ? paths.organizeSubscribers({ q: person.email })
+                  : paths.organizePerson(person.id)
+              }
+            >
               <bdi>{person.name || 'No name yet'}</bdi>
             </TextLink>
             {person.id === self ? <span className="font-normal text-muted"> (you)</span> : null}
@@ -50,7 +56,7 @@ export function PeopleTable({
             </Badge>
           ) : (
             <span key="role" className="text-muted">
-              Member
+              {person.role === 'subscriber' ? 'Subscriber' : person.subscribed ? 'Member, subscriber' : 'Member'}
             </span>
           ),
           <DeskTime key="since" at={person.createdAt} zone={zone} hours={false} />,

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { TextArea } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
@@ -21,7 +22,8 @@ export function FeedbackCard({
   link: FeedbackLink
   draft: Draft | null
 }): ReactNode {
-  const { rating, comment, subscribed, email } = link
+  const { rating, comment, subscribed, email, next } = link
+  const when = next ? 'about future events' : 'when we announce one'
   return (
     <div className="grid gap-6">
       <FormErrors failure={draft?.failure} />
@@ -80,16 +82,23 @@ export function FeedbackCard({
         <h2 id="next" className="text-title">
           The next event
         </h2>
+        {next ? (
+          <>
+            <p>We meet again on {next.when}.</p>
+            <ButtonLink href={paths.event(next.slug)} wide>
+              See the next event
+            </ButtonLink>
+          </>
+        ) : null}
         {subscribed ? (
           <p>
-            We’ll email <strong className="wrap-anywhere">{email}</strong> when we announce one.
+            We’ll email <strong className="wrap-anywhere">{email}</strong> {when}.
           </p>
         ) : (
           <form method="post" action={paths.api.feedback(token)} className="grid gap-5">
             <input type="hidden" name="action" value="subscribe" />
             <p>
-              Want an email to <strong className="wrap-anywhere">{email}</strong> when we announce one? Unsubscribe
-              anytime.
+              Want an email to <strong className="wrap-anywhere">{email}</strong> {when}? Unsubscribe anytime.
             </p>
             <SubmitButton wide variant="secondary">
               Email me about new events

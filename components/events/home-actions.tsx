@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { formatShortDay } from '#lib/date-format'
-import { isExpected } from '#lib/events/guests/rules'
+import { isExpected, type RsvpState } from '#lib/events/guests/rules'
 import { isFull } from '#lib/events/seats/view'
 import type { EventPageView, EventView } from '#lib/events/view'
 import { paths } from '#lib/paths'
@@ -15,10 +15,13 @@ const toForm = ({ slug }: EventView) => `${paths.event(slug)}#rsvp`
 /** The main buttons on the home page, depending on the visitor’s RSVP and the free seats. */
 export function HomeActions({
   next,
+  state,
   later,
   signedIn,
 }: {
   next: EventPageView | null
+  /** That of the viewer’s RSVP. */
+  state: RsvpState | undefined
   later: readonly EventView[]
   signedIn: boolean
 }): ReactNode {
@@ -29,7 +32,7 @@ export function HomeActions({
     ) : (
       <ButtonLink href={paths.events()}>See upcoming events</ButtonLink>
     )
-  if (isExpected(next.mine?.state)) return <ButtonLink href={toForm(next)}>View my RSVP</ButtonLink>
+  if (isExpected(state)) return <ButtonLink href={toForm(next)}>View my RSVP</ButtonLink>
   if (next.moderates || next.rsvpsClosed) return <ButtonLink href={toForm(next)}>Event details</ButtonLink>
   // Visitors use the form on this page; members RSVP on the event’s page.
   const form = signedIn ? { href: toForm(next) } : { href: `#${homeForm}`, plain: true }

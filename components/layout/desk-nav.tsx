@@ -6,8 +6,8 @@ import { paths } from '#lib/paths'
 const tabs = {
   Events: [{ room: 'events', label: 'Events', href: paths.organize() }],
   People: [
-    { room: 'people', label: 'Members', href: paths.organizePeople() },
-    { room: 'subscribers', label: 'Subscribers', href: paths.organizeSubscribers() },
+    { room: 'people', label: 'All people', href: paths.organizePeople() },
+    { room: 'subscribers', label: 'Mailing list', href: paths.organizeSubscribers() },
     { room: 'offers', label: 'Offers', href: paths.organizeOffers() },
     { room: 'reports', label: 'Reports', href: paths.organizeReports() },
   ],

@@ -54,6 +54,13 @@ export function WelcomeForm({
       {asksEmail ? (
         <TextInput {...field('email')} type="email" label="Your email" autoComplete="email" required />
       ) : null}
+      <Checkbox
+        scope={scope}
+        name="isContact"
+        label="Use my email as the contact address"
+        hint="Replies to our emails go there. It’s shown on every page."
+        defaultChecked={!state.failure || typed.isContact === 'on'}
+      />
       <SuggestInput
         key={timeZone}
         {...field('timeZone')}

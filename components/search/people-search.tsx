@@ -4,7 +4,12 @@ import { ListFilter } from '#components/search/list-filter.tsx'
 import { paths } from '#lib/paths'
 import { type PeopleShown, type PeopleWish, peopleShown } from '#lib/people/view-organizers'
 
-const words: Record<PeopleShown, string> = { everybody: 'Everyone', organizers: 'Organizers', removed: 'Blocked' }
+const words: Record<PeopleShown, string> = {
+  everybody: 'Everyone',
+  organizers: 'Organizers',
+  subscribers: 'Subscribers',
+  removed: 'Blocked',
+}
 
 /** Searches people by name, email address or tag, and filters them by role. Works without JavaScript. */
 export function PeopleSearch({

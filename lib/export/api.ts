@@ -30,7 +30,8 @@ export const exportGuests = operation({
   path: '/api/organize/events/{eventId}/guests/export',
   tag: 'organizing',
   byToken: true,
-  summary: 'Exports the guest list of an event as CSV, or as a workbook for Excel.',
+  summary:
+    'Exports the guest list of an event as CSV, or as a workbook for Excel. `columns=short` leaves out `status` and `answers`, which repeat other columns.',
   params: eventParams,
   query: guestsExportQuery,
   answers: { 200: { files: { 'text/csv': 'text', [excelType]: 'text' } } },

@@ -11,7 +11,8 @@ import { paths } from '../paths.ts'
 import { getAllSubscribers } from '../people/subscriptions/queries.ts'
 import { fail, ok, organizersOnly, type Result } from '../result.ts'
 import { boardCopyOf, toCsv, toMarkdown } from './rules-board.ts'
-import { type GuestList, guestColumns, guestRows, guestsCsv } from './rules-guests.ts'
+import { toSpreadsheet } from './rules-csv.ts'
+import { type GuestColumns, type GuestList, guestTable } from './rules-guests.ts'
 import { subscribersCsv } from './rules-subscribers.ts'
 import type { ExportFormat } from './schema.ts'
 
@@ -37,21 +38,28 @@ export async function getBoardFile(claim: Claim, boardId: string, format: Export
 }
 
 /** An event's guest list as a CSV file. For organizers, since it has email addresses. */
-export async function getGuestsFile(actor: Actor, eventId: string): Promise<Result<{ name: string; text: string }>> {
+export async function getGuestsFile(
+  actor: Actor,
+  eventId: string,
+  columns: GuestColumns = 'all',
+): Promise<Result<{ name: string; text: string }>> {
   const list = await getList(actor, eventId)
-  return list.ok ? ok({ name: `guests-${list.value.slug}.csv`, text: guestsCsv(list.value) }) : list
+  return list.ok
+    ? ok({ name: `guests-${list.value.slug}.csv`, text: toSpreadsheet(...guestTable(list.value, columns)) })
+    : list
 }
 
 /** The same for Excel, which opens a CSV file correctly only in some countries. */
 export async function getGuestsWorkbook(
   actor: Actor,
   eventId: string,
+  columns: GuestColumns,
 ): Promise<Result<{ name: string; bytes: Buffer }>> {
   const list = await getList(actor, eventId)
   if (!list.ok) return list
   return ok({
     name: `guests-${list.value.slug}.xlsx`,
-    bytes: await toExcel(guestRows(list.value), guestColumns(list.value), 'Guests'),
+    bytes: await toExcel(...guestTable(list.value, columns), 'Guests'),
   })
 }
 

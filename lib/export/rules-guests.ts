@@ -1,7 +1,7 @@
 import type { RsvpState } from '../events/guests/rules.ts'
 import type { DeskGuest } from '../events/guests/view.ts'
 import { type Answer, answerTo, hasWording, type Question } from '../events/rules-questions.ts'
-import { inCell, toSpreadsheet } from './rules-csv.ts'
+import { inCell } from './rules-csv.ts'
 
 /** The states of RSVPs in spreadsheets. */
 export const stateWords: Record<RsvpState, string> = {
@@ -26,6 +26,10 @@ const fixedColumns = [
   'answers',
   'state',
 ]
+
+const shortColumns = ['name', 'email', 'state', 'joins', 'brings', 'RSVP’d at (UTC)', 'checked in at (UTC)']
+
+const noRsvp = 'no RSVP'
 
 /** An event's guests, and those who came without an RSVP or email address. */
 export type GuestList = {
@@ -58,11 +62,6 @@ function answerCell(question: Question, answers: readonly Answer[]): string {
   return given.question === question.text ? given.answer : `${given.answer} (asked as “${given.question}”)`
 }
 
-/** The columns of an exported guest list. */
-export function guestColumns(list: GuestList): string[] {
-  return [...fixedColumns, ...questionColumns(list).keys()]
-}
-
 /** A guest list with one row per guest, then those without an RSVP. */
 export function guestRows(list: GuestList): Record<string, unknown>[] {
   const { guests, walkIns } = list
@@ -84,7 +83,7 @@ export function guestRows(list: GuestList): Record<string, unknown>[] {
   }))
   const others = walkIns.map(({ name, cameAt }) => ({
     name,
-    status: 'no RSVP',
+    status: noRsvp,
     state: stateWords.going,
     ...cellsOf([]),
     'checked in at (UTC)': inCell(cameAt),
@@ -92,7 +91,13 @@ export function guestRows(list: GuestList): Record<string, unknown>[] {
   return [...listed, ...others]
 }
 
-/** A guest list for programs. */
-export function guestsCsv(list: GuestList): string {
-  return toSpreadsheet(guestRows(list), guestColumns(list))
+/** `short` says everything once, for people. Programs rely on `all`. */
+export type GuestColumns = 'all' | 'short'
+
+/** The rows and columns of an exported guest list. */
+export function guestTable(list: GuestList, which: GuestColumns): [Record<string, unknown>[], string[]] {
+  const rows = guestRows(list)
+  const questions = [...questionColumns(list).keys()]
+  if (which === 'all') return [rows, [...fixedColumns, ...questions]]
+  return [rows.map((row) => (row.status === noRsvp ? { ...row, state: noRsvp } : row)), [...shortColumns, ...questions]]
 }

@@ -46,4 +46,7 @@ export type TopicCopy = BoardCopy['topics'][number]
 export const excelType = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet'
 
 /** The format of an exported guest list. */
-export const guestsExportQuery = z.object({ format: z.enum(['csv', 'xlsx'], 'Choose csv or xlsx.').default('csv') })
+export const guestsExportQuery = z.object({
+  format: z.enum(['csv', 'xlsx'], 'Choose csv or xlsx.').default('csv'),
+  columns: z.enum(['all', 'short'], 'Choose all or short.').default('all'),
+})

@@ -87,7 +87,8 @@ export type MailPayloads = {
     test?: true
     published?: true
   }
-  'event-announced': { eventId: string; subscriptionId: string }
+  /** Without `subscriptionId`, it is an organizer's test. */
+  'event-announced': { eventId: string; subscriptionId?: string }
   /** `published` if the email reports that a draft was published. */
   'moderator-chosen': { eventId: string; published?: true }
   'moderator-released': { eventId: string }
@@ -131,6 +132,8 @@ export type RenderedMail = {
   /** Those of other events. Each needs a file of its own, since an invitation has one UID (RFC 5546, 3.2.2). */
   moreCalendars?: readonly CalendarPart[]
   pictures?: readonly MailPicture[]
+  /** The sender's name, unless MAIL_FROM gives one. */
+  community?: string
   replyTo?: string
   headers?: Readonly<Record<string, string>>
 }

@@ -22,11 +22,12 @@ export type MailBlock =
   /** An event’s cover, with its full URL. Not in the plain text. */
   | { cover: PictureView }
   | { code: string }
-  | { small: string }
+  /** `asksForReply` leaves it out if the community has no contact address. */
+  | { small: string; asksForReply?: true }
   /** A small picture, and a link to the same for readers without pictures. */
   | { picture: MailPicture; link: MailLink }
 
-/** The community that an email comes from. Replies go to `contactEmail`. */
+/** The community that an email comes from. Replies go to `contactEmail`; without one, we don't know that anyone reads them. */
 export type MailSender = { name: string; contactEmail: string | null; accent?: string | null; mailLogo?: string | null }
 
 export const becauseOrganizer = 'You got this email because you’re an organizer.'
@@ -155,13 +156,14 @@ const head = (subject: string, darkColor: string) =>
  * Renders an email as HTML and as plain text. Uses tables of a fixed width, since Outlook for Windows supports little else.
  * @param why - why the reader gets this email, as a sentence at its end
  */
-export function layMail(about: string, from: MailSender, blocks: readonly MailBlock[], why: string): RenderedMail {
+export function layMail(about: string, from: MailSender, all: readonly MailBlock[], why: string): RenderedMail {
   const { name, contactEmail, accent = null, mailLogo } = from
   const shades = accentShades(accent)
   const color = shades.light.rim
   // Line breaks are not allowed in a header.
   const subject = about.replace(/\s+/g, ' ').trim()
-  const footer = `${why} Questions? ${contactEmail ? `Reply, or write to ${contactEmail}.` : 'Just reply to this email.'}`
+  const blocks = contactEmail ? all : all.filter((block) => !('asksForReply' in block))
+  const footer = contactEmail ? `${why} Questions? Reply, or write to ${contactEmail}.` : why
   const text = `${blocks.map(asText).filter(Boolean).join('\n\n')}\n\n-- \n${name}\n${footer}\n`
   const table = 'role="presentation" cellpadding="0" cellspacing="0" border="0"'
   const rows = [
@@ -176,6 +178,7 @@ export function layMail(about: string, from: MailSender, blocks: readonly MailBl
     subject,
     text,
     html,
+    community: name,
     ...(pictures.length > 0 && { pictures }),
     ...(contactEmail && { replyTo: contactEmail }),
   }

@@ -50,6 +50,8 @@ const furtherHeaders = (mail: RenderedMail) => ({ 'Auto-Submitted': 'auto-genera
  */
 export async function sendMessage(mailId: string, to: string, mail: RenderedMail): Promise<string | null> {
   const { mailUrl, mailFrom } = env()
+  const { name, address } = mailboxOf(mailFrom)
+  const from = { name: name || (mail.community ?? ''), address }
   const calendars = [mail.calendar ?? [], mail.moreCalendars ?? []].flat().map(
     ({ method, text }, at): LocalAttachment => ({
       filename: at === 0 ? 'invite.ics' : `invite-${at + 1}.ics`,
@@ -64,7 +66,7 @@ export async function sendMessage(mailId: string, to: string, mail: RenderedMail
       mail.html,
     )
     const headers = {
-      From: mailFrom,
+      From: from.name ? `${from.name} <${address}>` : address,
       To: to,
       ...(replyTo && { 'Reply-To': replyTo }),
       Subject: subject,
@@ -78,7 +80,7 @@ export async function sendMessage(mailId: string, to: string, mail: RenderedMail
   const headers = { ...furtherHeaders(mail), 'X-PM-Metadata-mail': mailId }
   const { response } = await smtp(mailUrl).sendMail({
     messageId: messageId(mailId),
-    from: mailboxOf(mailFrom),
+    from,
     to: { name: '', address: to },
     ...(mail.replyTo && { replyTo: mailboxOf(mail.replyTo) }),
     subject: mail.subject,

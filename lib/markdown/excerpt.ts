@@ -11,11 +11,15 @@ export function excerptOf(tree: Root, length = 180): string {
   const parts = tree.children.map((node) =>
     node.type === 'element' && /^h[1-6]$/.test(node.tagName) ? '' : textOf(node),
   )
-  const text = parts.join(' ').replace(/\s+/g, ' ').trim()
+  return cutAtWord(parts.join(' ').replace(/\s+/g, ' ').trim(), length)
+}
+
+/** Shortens a text to whole words, and marks the cut. */
+export function cutAtWord(text: string, length: number): string {
   return text.length <= length
     ? text
     : `${text
         .slice(0, length)
-        .replace(/ \S*$/, '')
+        .replace(/[ \n][^ \n]*$/, '')
         .replace(/(?<![ .,;:])[ .,;:]+$/, '')}…`
 }

@@ -1,5 +1,5 @@
 import type { Element, ElementContent, Root, RootContent } from 'hast'
-import { textOf } from './excerpt.ts'
+import { cutAtWord, textOf } from './excerpt.ts'
 import { absoluteUrl } from './links.ts'
 
 const inline = /^(?:a|img|strong|em|del|code|sup|sub|span|br|b|i|s|q|kbd|samp|var|ins|tt)$/
@@ -7,6 +7,18 @@ const inline = /^(?:a|img|strong|em|del|code|sup|sub|span|br|b|i|s|q|kbd|samp|va
 /** Sanitized Markdown as plain text, for emails and for sites that know no Markdown. Links keep their address. */
 export function toPlainText(tree: Root, siteUrl: string): string {
   return blocksOf(tree.children, siteUrl).join('\n\n')
+}
+
+/** The beginning of a text, with its lines and the markers of its lists. Links are only their words. */
+export function openingOf(tree: Root, length: number): string {
+  const lines = blocksOf(tree.children.flatMap(wordsOnly), '').join('\n')
+  return cutAtWord(lines.replace(/\n+/g, '\n').replace(/^( *)- /gm, '$1•\u00a0'), length)
+}
+
+function wordsOnly(node: RootContent): ElementContent[] {
+  if (node.type !== 'element') return node.type === 'text' ? [node] : []
+  const children = node.children.flatMap(wordsOnly)
+  return node.tagName === 'a' || node.tagName === 'img' ? children : [{ ...node, children }]
 }
 
 function blocksOf(nodes: readonly (RootContent | ElementContent)[], siteUrl: string): string[] {

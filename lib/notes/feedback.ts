@@ -1,15 +1,17 @@
 import { type Actor, isOrganizer } from '../auth/actor.ts'
 import { checkToken, readToken } from '../auth/token.ts'
 import { type Ratings, shownRatings } from '../board/view/ratings.ts'
+import { formatEventTime } from '../date-format.ts'
 import { clockTimestamp, db, type Tx, transaction } from '../db/client.ts'
 import { feedbackScope } from '../events/feedback/rules.ts'
 import type { Feedback } from '../events/feedback/schema.ts'
-import { findGuest, listComments, saveComment, saveRating } from '../events/feedback/store.ts'
+import { findGuest, findNextDate, listComments, saveComment, saveRating } from '../events/feedback/store.ts'
 import { removedPerson } from '../people/rules.ts'
 import { lockPerson } from '../people/store.ts'
 import { subscribeConfirmed } from '../people/subscriptions/commands.ts'
 import { findSubscribedId } from '../people/subscriptions/store.ts'
 import { fail, ok, type Result } from '../result.ts'
+import { getSite } from '../site/queries.ts'
 
 /** The page of a feedback link. */
 export type FeedbackLink = {
@@ -19,6 +21,8 @@ export type FeedbackLink = {
   rating: number | null
   comment: string | null
   subscribed: boolean
+  /** The date that the thank-you email names too. */
+  next: { slug: string; when: string } | null
 }
 
 type Guest = NonNullable<Awaited<ReturnType<typeof findGuest>>>
@@ -33,10 +37,12 @@ export async function openFeedbackLink(tx: Tx, text: string, now: Date): Promise
 }
 
 /** What the page of a feedback link shows; null if the link no longer works. Changes nothing. */
-export async function getFeedbackLink(_actor: Actor, text: string): Promise<FeedbackLink | null> {
+export async function getFeedbackLink(actor: Actor, text: string): Promise<FeedbackLink | null> {
   const rsvp = await openFeedbackLink(db(), text, new Date())
   if (!rsvp) return null
   const { event, person } = rsvp
+  const next = await findNextDate(db(), event.seriesId, event.id)
+  const { hourCycle } = await getSite(actor)
   return {
     title: event.title,
     slug: event.slug,
@@ -44,6 +50,7 @@ export async function getFeedbackLink(_actor: Actor, text: string): Promise<Feed
     rating: rsvp.rating ?? (await findBoardRating(event.id, person.id)),
     comment: rsvp.comment,
     subscribed: (await findSubscribedId(db(), person.email)) !== null,
+    next: next && { slug: next.slug, when: formatEventTime({ ...next, hasTime: next.startTime !== null }, hourCycle) },
   }
 }
 

@@ -11,7 +11,7 @@ export const listSubscribers = operation({
   path: '/api/organize/subscribers',
   tag: 'organizing',
   summary:
-    'Lists subscribers with their proof of consent, page by page. `q` is a part of the email address, and `show` chooses current or ended subscriptions.',
+    'Lists subscribers with their proof of consent, page by page. `q` is a part of the email address or name, and `show` chooses current or ended subscriptions.',
   byToken: true,
   query: subscribersWish,
   answers: {

@@ -1,8 +1,8 @@
-import { type Actor, isOrganizer } from '../auth/actor.ts'
+import { type Actor, isOrganizer, type Member } from '../auth/actor.ts'
 import { recordAct } from '../auth/audit.ts'
 import { isCodeFor } from '../auth/code.ts'
 import { checkToken, makeToken, readToken } from '../auth/token.ts'
-import { clockTimestamp, type Tx, transaction } from '../db/client.ts'
+import { allOrNothing, clockTimestamp, type Tx, transaction } from '../db/client.ts'
 import type { Person } from '../db/generated/client.ts'
 import { env } from '../env.ts'
 import { enqueueMail, wasDropped } from '../mail/outbox.ts'
@@ -77,15 +77,39 @@ export async function setRole(
     if (!person || person.removedAt) return noSuchPerson()
     const verdict = judgeRoleChange(organizers, change)
     if (!verdict.ok) return verdict
-    if (person.role === change.role) return ok(null)
-    await store.setPersonRole(tx, change.personId, change.role)
-    if (person.id !== actor.id)
-      await enqueueMail(tx, { kind: 'role-changed', to: person.email, payload: { role: change.role } })
-    await notify(tx, 'quorum_person', change.personId)
-    const detail = { role: change.role }
-    await recordAct(tx, actor, { act: 'role-changed', subject: 'person', subjectId: change.personId, detail })
+    await giveRole(tx, actor, person, change.role)
     return ok(null)
   })
+}
+
+/** Makes the person with this email address an organizer, and creates their account if they have none. Idempotent. */
+export async function addOrganizer(
+  actor: Actor,
+  { email, name: typed }: { email: string; name?: string | undefined },
+): Promise<Result<null>> {
+  if (!isOrganizer(actor)) return organizersOnly('change roles')
+  const refuse = (field: string, message: string) =>
+    fail('invalid', 'invalid', message, { fields: { [field]: [message] } })
+  return allOrNothing(async (tx) => {
+    if (!(await store.lockOrganizers(tx)).includes(actor.id)) return organizersOnly('change roles')
+    const { person } = await store.lockPersonByEmail(tx, email, '')
+    if (person.removedAt) return refuse('email', 'This person is blocked. Unblock them first.')
+    if (!person.name) {
+      const name = typed ?? (await tx.subscription.findUnique({ where: { email } }))?.name
+      if (!name) return refuse('name', 'We don’t know their name yet. Enter it.')
+      await store.savePerson(tx, person.id, { name })
+    }
+    await giveRole(tx, actor, person, 'organizer')
+    return ok(null)
+  })
+}
+
+async function giveRole(tx: Tx, actor: Member, person: Person, role: Person['role']): Promise<void> {
+  if (person.role === role) return
+  await store.setPersonRole(tx, person.id, role)
+  if (person.id !== actor.id) await enqueueMail(tx, { kind: 'role-changed', to: person.email, payload: { role } })
+  await notify(tx, 'quorum_person', person.id)
+  await recordAct(tx, actor, { act: 'role-changed', subject: 'person', subjectId: person.id, detail: { role } })
 }
 
 /**

@@ -143,7 +143,7 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
           [
             { text: 'You’re an organizer now. You can plan events, publish notes, and help members.' },
             { link: { label: 'Open Organize', url: home + paths.organize() } },
-            { small: 'Didn’t expect this? Reply to this email.' },
+            { small: 'Didn’t expect this? Reply to this email.', asksForReply: true },
           ],
           becauseOrganizer,
         )

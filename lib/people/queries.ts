@@ -33,7 +33,7 @@ export async function getSignInRequest(
   return request && request.browser === browser && isOpenRequest(request, new Date()) ? { email: request.email } : null
 }
 
-/** A page of people, for organizers. */
+/** A page of members and subscribers, for organizers. */
 export async function getPeople(
   actor: Actor,
   wish: PeopleWish = { search: '', show: 'everybody', page: 1 },

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { id, pageNumber, searchText, tagList } from '../text.ts'
+import { emailAddress, id, label, optional, pageNumber, searchText, tagList } from '../text.ts'
 import { peopleShown } from './view-organizers.ts'
 
 /** The query string of the list of people. Invalid values are ignored. */
@@ -19,3 +19,6 @@ export const tagsBody = z.object({
 })
 
 export const removalBody = z.object({ personId: id, to: z.enum(['removed', 'back']) })
+
+/** Who becomes an organizer. `name` only counts if their account has none. */
+export const newOrganizerBody = z.object({ email: emailAddress, name: optional(label('The name', 60)) })

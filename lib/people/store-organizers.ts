@@ -1,15 +1,9 @@
 import { db, type Tx } from '../db/client.ts'
 import { Prisma } from '../db/generated/client.ts'
 import { isPersonLike, isPersonNamed } from '../search/store.ts'
-import type { DeskPerson, PeoplePage, PeopleShown, PeopleWish } from './view-organizers.ts'
+import type { DeskPerson, ListedPerson, PeoplePage, PeopleShown, PeopleWish } from './view-organizers.ts'
 
 const pageSize = 50
-
-const among: Record<PeopleShown, Prisma.PersonWhereInput> = {
-  everybody: { removedAt: null },
-  organizers: { removedAt: null, role: 'organizer' },
-  removed: { removedAt: { not: null } },
-}
 
 const columns = {
   id: true,
@@ -22,46 +16,53 @@ const columns = {
   tags: true,
 } as const
 
-const amongSql: Record<PeopleShown, Prisma.Sql> = {
+/** Everyone with an account, and subscribers without one. */
+const listed = Prisma.sql`(
+  SELECT p."id", p."name", p."email", p."role"::text, p."createdAt", p."nameHidden", p."removedAt", p."tags",
+         EXISTS (SELECT 1 FROM "Subscription" s WHERE s."email" = p."email" AND s."endedAt" IS NULL) AS "subscribed"
+    FROM "Person" p
+  UNION ALL
+  SELECT s."id", coalesce(s."name", ''), s."email", 'subscriber', s."confirmedAt", false, NULL, '{}', true
+    FROM "Subscription" s WHERE s."endedAt" IS NULL AND NOT EXISTS (SELECT 1 FROM "Person" p WHERE p."email" = s."email")) p`
+
+const among: Record<PeopleShown, Prisma.Sql> = {
   everybody: Prisma.sql`p."removedAt" IS NULL`,
   organizers: Prisma.sql`p."removedAt" IS NULL AND p."role" = 'organizer'`,
+  subscribers: Prisma.sql`p."removedAt" IS NULL AND p."subscribed"`,
   removed: Prisma.sql`p."removedAt" IS NOT NULL`,
 }
 
-/**
- * A page of people whose name, email address or tags have the typed words, organizers first. If there are none, people with
- * similar names. Past the end: the last page.
- */
-export async function searchPeople({ search, show, page: wanted }: PeopleWish): Promise<PeoplePage> {
-  const count = (where: Prisma.PersonWhereInput) => db().person.count({ where })
-  const [exact, everybody, organizers, removed] = await Promise.all([
-    search ? findIds(show, isPersonNamed(Prisma.sql`p`, search, Prisma.sql`array_to_string(p."tags", ' ')`)) : null,
-    count(among.everybody),
-    count(among.organizers),
-    count(among.removed),
-  ])
-  const isSimilar = exact?.length === 0
-  const ids = isSimilar ? await findIds(show, isPersonLike(Prisma.sql`p`, search)) : exact
-  const counts = { everybody, organizers, removed }
-  const found = ids?.length ?? counts[show]
-  const pages = Math.max(1, Math.ceil(found / pageSize))
-  const page = Math.min(wanted, pages)
-  const skip = (page - 1) * pageSize
-  const people = await db().person.findMany({
-    where: ids ? { id: { in: ids.slice(skip, skip + pageSize) } } : among[show],
-    select: columns,
-    orderBy: [{ role: 'desc' }, { name: 'asc' }, { id: 'asc' }],
-    take: pageSize,
-    skip: ids ? 0 : skip,
-  })
-  return { people, page, pages, found, similar: isSimilar && found > 0, counts }
+async function count(condition: Prisma.Sql): Promise<number> {
+  const [row] = await db().$queryRaw<
+    { count: number }[]
+  >`SELECT count(*)::int AS count FROM ${listed} WHERE ${condition}`
+  return row?.count ?? 0
 }
 
-/** The ids of people, in the order of the list. */
-async function findIds(show: PeopleShown, condition: Prisma.Sql): Promise<string[]> {
-  const rows = await db().$queryRaw<{ id: string }[]>`
-    SELECT p."id" FROM "Person" p WHERE ${amongSql[show]} AND ${condition} ORDER BY p."role" DESC, p."name", p."id"`
-  return rows.map(({ id }) => id)
+/**
+ * A page of people whose name, email address or tags have the typed words: organizers first, then by name. If there are none,
+ * people with similar names. Past the end: the last page.
+ */
+export async function searchPeople({ search, show, page: wanted }: PeopleWish): Promise<PeoplePage> {
+  const named = Prisma.sql`${among[show]} AND ${isPersonNamed(Prisma.sql`p`, search, Prisma.sql`array_to_string(p."tags", ' ')`)}`
+  const [exact, everybody, organizers, subscribers, removed] = await Promise.all([
+    count(named),
+    count(among.everybody),
+    count(among.organizers),
+    count(among.subscribers),
+    count(among.removed),
+  ])
+  const isSimilar = search !== '' && exact === 0
+  const condition = isSimilar ? Prisma.sql`${among[show]} AND ${isPersonLike(Prisma.sql`p`, search)}` : named
+  const found = isSimilar ? await count(condition) : exact
+  const pages = Math.max(1, Math.ceil(found / pageSize))
+  const page = Math.min(wanted, pages)
+  const people = await db().$queryRaw<ListedPerson[]>`
+    SELECT "id", "name", "email", "role", "createdAt", "nameHidden", "tags", "subscribed" FROM ${listed} WHERE ${condition}
+     ORDER BY "role" <> 'organizer', lower(coalesce(nullif("name", ''), "email")), "id"
+     LIMIT ${pageSize} OFFSET ${(page - 1) * pageSize}`
+  const counts = { everybody, organizers, subscribers, removed }
+  return { people, page, pages, found, similar: isSimilar && found > 0, counts }
 }
 
 /** A person, who may be removed. */

@@ -1,4 +1,4 @@
-export const peopleShown = ['everybody', 'organizers', 'removed'] as const
+export const peopleShown = ['everybody', 'organizers', 'subscribers', 'removed'] as const
 export type PeopleShown = (typeof peopleShown)[number]
 
 /** A person as organizers see them. */
@@ -13,11 +13,17 @@ export type DeskPerson = {
   tags: string[]
 }
 
+/** A row of People. For a subscriber without an account, `id` is that of the subscription. */
+export type ListedPerson = Omit<DeskPerson, 'role' | 'removedAt'> & {
+  role: DeskPerson['role'] | 'subscriber'
+  subscribed: boolean
+}
+
 /** `search` has words of a name, email address or tag. */
 export type PeopleWish = { search: string; show: PeopleShown; page: number }
 
 export type PeoplePage = {
-  people: DeskPerson[]
+  people: ListedPerson[]
   page: number
   pages: number
   /** The number of search results. */

@@ -27,6 +27,12 @@ export const cookies: readonly KnownCookie[] = [
     lasts: '30 days',
   },
   {
+    name: 'seat',
+    purpose:
+      'Remembers the invitation that you saved a seat with, to show your seat and fill in your name on the board. One for each event. “Not you?” deletes it.',
+    lasts: 'until a week after the event',
+  },
+  {
     name: 'theme',
     purpose: 'Remembers your choice of light or dark colors. It’s only there once you choose.',
     lasts: 'one year',

@@ -2,14 +2,14 @@ import { type Actor, isOrganizer } from '../auth/actor.ts'
 import { db } from '../db/client.ts'
 import { ok, organizersOnly, type Result } from '../result.ts'
 
-/** Which steps of a new community’s checklist are done. */
+/** Which steps of a new community’s checklist are done. An event that was over when it was added doesn’t count. */
 export type FirstSteps = { event: boolean; people: boolean; email: boolean }
 
 /** The checklist; null once it is hidden, and for anyone but organizers. */
 export async function getFirstSteps(actor: Actor): Promise<FirstSteps | null> {
   if (!isOrganizer(actor)) return null
   const [steps = null] = await db().$queryRaw<FirstSteps[]>`
-    SELECT EXISTS (SELECT 1 FROM "Event") AS "event",
+    SELECT EXISTS (SELECT 1 FROM "Event" WHERE "endsAt" > "createdAt") AS "event",
            EXISTS (SELECT 1 FROM "Subscription") OR EXISTS (SELECT 1 FROM "SubscriptionRequest") AS "people",
            EXISTS (SELECT 1 FROM "OutgoingMail" WHERE "kind" = 'test' AND "sentAt" IS NOT NULL) AS "email"
       FROM "Site" WHERE "stage" = 'starting'`

@@ -8,6 +8,8 @@ export const newCommunity = z.object({
   name: label('The community’s name', 80),
   ownName: personName,
   email: optional(emailAddress),
+  /** Whether the organizer’s address becomes the public contact address. */
+  isContact: checkbox,
   timeZone,
   notesHidden: checkbox,
 })

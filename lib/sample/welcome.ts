@@ -84,6 +84,7 @@ export async function startCommunity(
         timeZone,
         notesHidden,
         hosts: ownName,
+        ...(input.isContact && { contactEmail: email }),
         stage: 'starting',
         logoVersion,
         revision: revision + 1,

@@ -27,10 +27,13 @@ test('a late subscriber on a phone has a seat after two taps, and the ticket on 
   const event = await aMeeting('Two taps', { mode: 'in-person', place: 'Back room' })
   const early = await aSubscriber('Bo')
   await signInAs(page, 'organizer')
-  await page.goto(`/organize/events/${event.id}/announce`)
-  await page.getByLabel('Personal note').fill('We have cake.')
-  await page.getByRole('button', { name: 'Save and preview' }).click()
-  await expect(page.frameLocator('iframe').getByText('We have cake.').last()).toBeVisible()
+  await page.goto(`/organize/events/${event.id}`)
+  await page.getByRole('link', { name: /^Invite [\d,]+ subscriber/ }).click()
+  await expect(page.getByTitle('Preview of the email')).toBeInViewport()
+  await page.getByLabel('Personal note').fill('We have **cake**.')
+  await page.getByRole('button', { name: 'Send me a test' }).click()
+  await expect(page.getByText('It’s on its way to you.')).toBeVisible()
+  await expect(page.frameLocator('iframe').locator('strong')).toHaveText('cake')
   await page.getByRole('button', { name: /^Send to/ }).click()
   await awaitMail(request, early, /invited: Two taps/)
   const email = await aSubscriber('Ana')
@@ -53,6 +56,19 @@ test('a late subscriber on a phone has a seat after two taps, and the ticket on 
   expect(await page.content()).not.toMatch(/\/rsvp\/[\da-f]{8}|QR code/)
   expect((await page.context().cookies()).filter(({ name }) => name.endsWith('session'))).toEqual([])
 
+  await main.getByRole('link', { name: 'Propose a topic' }).click()
+  await expect(page.getByLabel('Your name').first()).toHaveValue('Ana')
+  await page.goto(`/events/${event.slug}`)
+  const card = page.locator('#rsvp')
+  await expect(card.getByRole('heading')).toHaveText('You’re going')
+  await expect(card).toContainText('You RSVP’d as Ana.')
+  expect(await page.content()).not.toMatch(new RegExp(`/(?:rsvp|invitation)/[\\da-f]{8}|${email}`))
+  expect([...(await axeFindings(page)), ...(await sidewaysFindings(page))]).toEqual([])
+  expect(await (await request.get(`/events/${event.slug}`)).text()).not.toContain('You RSVP’d as')
+  await card.getByRole('button', { name: 'Not you?' }).click()
+  await expect(card.getByRole('heading')).toHaveText('Save a seat')
+  expect((await readEvent(request, event.slug)).going).toBe(1)
+
   await page.goto(linkTo(await awaitMail(request, email, /Your seat is saved/), '/rsvp/'))
   await expect(page.getByRole('img', { name: 'QR code for check-in' })).toBeInViewport({ ratio: 1 })
   await expect(page.getByLabel('Show my name')).toBeHidden()
@@ -69,4 +85,26 @@ test('an organizer writes to subscribers without an event', async ({ page, reque
   await page.getByRole('button', { name: 'Send', exact: true }).click()
   await expect(page.getByText('Your message is on its way.')).toBeVisible()
   expect((await awaitMail(request, email, /Summer break/)).text).toContain('See you in the fall.')
+})
+
+test('an organizer finds a subscriber by name, and makes them an organizer', async ({ page, request }) => {
+  const email = freshAddress('listed')
+  const name = `Noor ${newId().slice(-12)}`
+  await rowsOf(
+    await siteDatabase(),
+    `INSERT INTO "Subscription" (id, email, name, source, "askedAt", "confirmedAt") VALUES ($1, $2, $3, 'import', now(), now())`,
+    [newId(), email, name],
+  )
+  await signInAs(page, 'organizer')
+  await page.goto(`/organize/people?q=${encodeURIComponent(name)}`)
+  const row = page.getByRole('row').filter({ hasText: email })
+  await expect(row).toContainText('Subscriber')
+  await page.getByText('Add an organizer').click()
+  await page.getByLabel('Their email').fill(email)
+  expect([...(await axeFindings(page)), ...(await sidewaysFindings(page))]).toEqual([])
+  await page.getByRole('button', { name: 'Make organizer' }).click()
+  await expect(row).toContainText('Organizer')
+  await awaitMail(request, email, /You’re an organizer now/)
+  // Other tests share this site, and count its organizers.
+  await rowsOf(await siteDatabase(), 'DELETE FROM "Person" WHERE email = $1', [email])
 })

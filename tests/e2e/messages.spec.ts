@@ -36,7 +36,7 @@ test('an organizer writes to guests: preview, a post, to themselves first, later
   expect(picture.headers()['content-type']).toBe('image/png')
   expect(await sharp(await picture.body()).metadata()).toMatchObject({ format: 'png', width: 1200, height: 627 })
 
-  await page.getByRole('button', { name: 'Send to me first' }).click()
+  await page.getByRole('button', { name: 'Send me a test' }).click()
   await expect(page.getByText('It’s on its way to you.')).toBeVisible()
   const sentTo = async () => {
     const mails = (await (await request.get('/api/local/mail')).json()) as SentMail[]

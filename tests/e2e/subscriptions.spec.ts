@@ -31,7 +31,7 @@ test.describe('without JavaScript', () => {
     await signInAs(desk, 'organizer')
     const title = `News ${newId().slice(0, 6)}`
     await desk.goto(`/organize/events/${(await aMeeting(title)).id}`)
-    await desk.getByRole('link', { name: 'Review the email' }).click()
+    await desk.getByRole('link', { name: /^Invite [\d,]+ subscriber/ }).click()
     await expect(desk.frameLocator('iframe').getByText(title).first()).toBeVisible()
     await desk.getByRole('button', { name: /^Send to [\d,]+ subscriber/ }).click()
     await expect(desk.getByText('Your email is on its way to subscribers.')).toBeVisible()

@@ -50,6 +50,7 @@ test('a visitor turns the sample into their own community', async ({ page }) => 
   const save = page.getByRole('button', { name: 'Save', exact: true })
   const contact = page.locator('[name=contactEmail]')
   await page.getByText('Contact and times').click()
+  await expect(contact).toHaveValue('tara@example.org')
   await contact.fill('no address')
   await page.getByText('Contact and times').click()
   await save.click()

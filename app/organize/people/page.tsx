@@ -6,13 +6,15 @@ import { Pager } from '#components/desk/pager.tsx'
 import { PeopleTable } from '#components/desk/people-table.tsx'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
+import { AddOrganizer } from '#components/people/add-organizer.tsx'
 import { PeopleSearch } from '#components/search/people-search.tsx'
 import { paths } from '#lib/paths'
 import { getPeople } from '#lib/people/queries'
 import { peopleWish } from '#lib/people/schema-organizers'
-import type { PeoplePage as Found, PeopleWish } from '#lib/people/view-organizers'
+import type { PeoplePage as Found, PeopleShown, PeopleWish } from '#lib/people/view-organizers'
 import { currentSite } from '#lib/site/current'
 import { counted } from '#lib/wording'
+import { add } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: people', robots: { index: false } }
 
@@ -29,7 +31,8 @@ export default async function PeoplePage({ searchParams }: PageProps<'/organize/
     <Page className="group/desk">
       <DeskNav active="people" />
       <DoneNotice done={asked.done} />
-      <PageHeader title="People" lead="Everyone with an account. Organizers can manage the site and every event." />
+      <PageHeader title="People" lead="Members and subscribers. Organizers come first, then everyone by name." />
+      <AddOrganizer key={String(asked.at)} action={add} />
       <PeopleSearch wish={wish} similar={people.value.similar} counts={counts} />
       <PeopleTable
         people={people.value.people}
@@ -42,11 +45,14 @@ export default async function PeoplePage({ searchParams }: PageProps<'/organize/
   )
 }
 
-function caption({ found, similar, counts }: Found, { search, show }: PeopleWish): string {
-  if (similar) return `${counted(found, 'person', 'people')} with a name like “${search}”`
-  if (search) return `${counted(found, 'person', 'people')} with “${search}”`
-  if (show === 'removed') return `${found} blocked`
-  const members = counts.everybody - counts.organizers
-  const organizers = counted(counts.organizers, 'organizer')
-  return show === 'organizers' ? organizers : `${organizers}, ${counted(members, 'member')}`
+const nouns: Record<PeopleShown, [one: string, several: string]> = {
+  everybody: ['person', 'people'],
+  organizers: ['organizer', 'organizers'],
+  subscribers: ['subscriber', 'subscribers'],
+  removed: ['blocked', 'blocked'],
+}
+
+function caption({ found, similar }: Found, { search, show }: PeopleWish): string {
+  const people = counted(found, ...nouns[search ? 'everybody' : show])
+  return search ? `${people} with ${similar ? 'a name like ' : ''}“${search}”` : people
 }

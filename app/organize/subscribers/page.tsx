@@ -15,7 +15,7 @@ import { currentSite } from '#lib/site/current'
 import { counted } from '#lib/wording'
 import { remove } from './actions.ts'
 
-export const metadata: Metadata = { title: 'Organize: subscribers', robots: { index: false } }
+export const metadata: Metadata = { title: 'Organize: mailing list', robots: { index: false } }
 
 export default async function SubscribersPage({
   searchParams,
@@ -33,8 +33,8 @@ export default async function SubscribersPage({
       <DeskNav active="subscribers" />
       <DoneNotice done={asked.done} />
       <PageHeader
-        title="Subscribers"
-        lead="People who want an invitation to each event."
+        title="Mailing list"
+        lead="When and where each subscriber agreed to get invitations, newest first."
         actions={
           <>
             <ButtonLink href={paths.organizeImport()} size="small">

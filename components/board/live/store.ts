@@ -19,6 +19,8 @@ import type { Pending, Refusal } from './outbox.ts'
 /** The viewer. A member joins automatically with the first act or keystroke; a visitor joins as a guest first. */
 export type Viewer = {
   member: { id: Id; name: string } | null
+  /** The name of a visitor who saved a seat in this browser, with an invitation. */
+  invitedName?: string | undefined
   moderator: boolean
   going: boolean
   organizer?: boolean

@@ -92,6 +92,7 @@ export function NewcomerForm({
           label="Your name"
           autoComplete="name"
           maxLength={60}
+          defaultValue={store.get().viewer.invitedName}
           errors={errors('name')}
         />
       ) : null}

@@ -37,8 +37,8 @@ export function AnnounceCard({
       <TextArea
         {...field('note')}
         label="Personal note"
-        hint="It opens the email."
-        rows={2}
+        hint="It opens the email. Markdown: **bold**, - for a list, [words](https://…) for a link."
+        rows={3}
         maxLength={1000}
         optional
       />
@@ -47,9 +47,14 @@ export function AnnounceCard({
         <SubmitButton name="intent" value="save" variant="secondary">
           Save and preview
         </SubmitButton>
-        <SubmitButton name="intent" value={late ? 'send-late' : 'send'}>
-          Send to {subscribersWords(recipients, late ? 'new' : undefined)}
+        <SubmitButton name="intent" value="try" variant="secondary">
+          Send me a test
         </SubmitButton>
+        {recipients > 0 ? (
+          <SubmitButton name="intent" value={late ? 'send-late' : 'send'}>
+            Send to {subscribersWords(recipients, late ? 'new' : undefined)}
+          </SubmitButton>
+        ) : null}
       </div>
       <p className="text-fine text-muted">No one gets it twice. People who already RSVP’d aren’t included.</p>
       {late ? null : (

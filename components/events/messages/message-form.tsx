@@ -123,7 +123,7 @@ export function MessageForm({
           Save and preview
         </SubmitButton>
         <SubmitButton name="intent" value="try" variant="secondary">
-          Send to me first
+          Send me a test
         </SubmitButton>
         <SubmitButton name="intent" value="send">
           Send

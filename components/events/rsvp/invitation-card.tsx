@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { BoardLink, type BoardState } from '#components/events/board-link.tsx'
+import { InvitedSeat, NotYou } from '#components/events/rsvp/invited-seat.tsx'
 import { SeatFields, seatAct } from '#components/events/rsvp/seat-fields.tsx'
 import { ZoneField } from '#components/events/rsvp/zone-field.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
@@ -12,16 +13,6 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import type { InvitationView } from '#lib/events/announcements/view'
 import type { Draft } from '#lib/http/handler/drafts'
 import { paths } from '#lib/paths'
-
-const words = {
-  going: { title: 'Your seat is saved.', text: 'Check your email for the details, and a link to change or cancel.' },
-  waitlisted: { title: 'You’re on the waitlist.', text: 'If a seat opens up for you, we’ll email you.' },
-  'to-approve': { title: 'We got your RSVP.', text: 'An organizer still has to approve it. We’ll email you.' },
-  ended: {
-    title: 'This RSVP is canceled.',
-    text: 'An invitation can’t change that. Open the link to your RSVP instead.',
-  },
-}
 
 /** Whose invitation this is, and its button. Plain forms, which work without JavaScript. */
 export function InvitationCard({
@@ -44,21 +35,23 @@ export function InvitationCard({
     )
   return (
     <Card as="section" className="grid gap-5">
-      <p className="wrap-anywhere">
+      <div className="wrap-anywhere">
         This invitation is for{' '}
         <strong>
           <bdi>{name || email}</bdi>
         </strong>
         {name ? ` (${email})` : null}.{' '}
-        <TextLink href={`${paths.event(event.slug)}#rsvp`} className="whitespace-nowrap">
-          Not you?
-        </TextLink>
-      </p>
+        {state ? (
+          <NotYou slug={event.slug} />
+        ) : (
+          <TextLink href={`${paths.event(event.slug)}#rsvp`} className="whitespace-nowrap">
+            Not you?
+          </TextLink>
+        )}
+      </div>
       {state ? (
         <>
-          <Notice tone={state === 'going' ? 'success' : 'info'} title={words[state].title}>
-            {words[state].text}
-          </Notice>
+          <InvitedSeat state={state} />
           {state === 'going' ? <BoardLink slug={event.slug} board={board} wide /> : null}
           <form method="post" action={paths.api.rsvpLink(event.slug)}>
             <input type="hidden" name="email" value={email} />

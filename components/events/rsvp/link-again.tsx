@@ -6,11 +6,20 @@ import type { Draft } from '#lib/http/handler/drafts'
 import { paths } from '#lib/paths'
 
 /** For guests who can't find the email with their link. A plain form, which works without JavaScript. */
-export function LinkAgain({ slug, draft }: { slug: string; draft: Draft | null }): ReactNode {
+export function LinkAgain({
+  slug,
+  draft,
+  known,
+}: {
+  slug: string
+  draft: Draft | null
+  /** Whether the page already shows their RSVP. */
+  known: boolean
+}): ReactNode {
   const scope = 'again'
   return (
     <details className="fold mt-5" open={draft !== null}>
-      <summary>Already have an RSVP?</summary>
+      <summary>{known ? 'Can’t find the email?' : 'Already have an RSVP?'}</summary>
       <form method="post" action={paths.api.rsvpLink(slug)} className="mt-4 grid gap-4">
         <p>We’ll email you the link again, to change or cancel your RSVP.</p>
         <FormErrors failure={draft?.failure} scope={scope} />

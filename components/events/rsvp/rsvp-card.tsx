@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { InvitedSeat, NotYou } from '#components/events/rsvp/invited-seat.tsx'
 import { LeaveButton } from '#components/events/rsvp/leave-button.tsx'
 import { LinkAgain } from '#components/events/rsvp/link-again.tsx'
 import { ModeChoice } from '#components/events/rsvp/mode-choice.tsx'
@@ -14,6 +15,7 @@ import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
+import type { RememberedSeat } from '#lib/events/announcements/view'
 import { isExpected, isTurnedAway } from '#lib/events/guests/rules'
 import type { EventRole } from '#lib/events/roles/rules'
 import { type UndoView, undoWords } from '#lib/events/rsvp/view-undo'
@@ -42,6 +44,8 @@ export type RsvpCardProps = {
     /** What they get back if they canceled it. */
     undo: UndoView | null
   } | null
+  /** The RSVP that a visitor made in this browser, with an invitation. */
+  remembered: RememberedSeat | null
   draft: Draft | null
   /** The draft of the form that emails the link again. */
   againDraft: Draft | null
@@ -58,17 +62,18 @@ export function RsvpCard(props: RsvpCardProps): ReactNode {
   const { event, past, closed } = props
   // An organizer decides before the waitlist matters.
   const full = isFull(event) && !event.approves
-  const answered = isExpected(event.mine?.state)
+  const state = event.mine?.state ?? props.remembered?.state
+  const answered = isExpected(state)
   // Moderators need no seat, so they are not offered the waitlist.
   const undo = event.moderates && !props.member?.undo?.seat ? null : (props.member?.undo ?? null)
   const open = event.status === 'published' && !past && !closed && (answered || undo !== null || !event.rsvpsClosed)
   // Guests without an account may need their link after the deadline, too.
   const asks = props.member === null && event.status === 'published' && !past && !closed
   const title = open
-    ? event.mine && answered
-      ? event.mine.state === 'going'
+    ? answered
+      ? state === 'going'
         ? 'You’re going'
-        : event.mine.state === 'to-approve'
+        : state === 'to-approve'
           ? 'Waiting for approval'
           : 'You’re on the waitlist'
       : undo
@@ -97,7 +102,9 @@ export function RsvpCard(props: RsvpCardProps): ReactNode {
       ) : (
         <Closed event={event} over={past || closed} />
       )}
-      {asks && props.sent === null ? <LinkAgain slug={event.slug} draft={props.againDraft} /> : null}
+      {asks && props.sent === null ? (
+        <LinkAgain slug={event.slug} draft={props.againDraft} known={props.remembered !== null} />
+      ) : null}
     </Card>
   )
 }
@@ -105,6 +112,7 @@ export function RsvpCard(props: RsvpCardProps): ReactNode {
 function Answer({
   event,
   member,
+  remembered,
   draft,
   sent,
   later,
@@ -117,6 +125,19 @@ function Answer({
       <MailSent mailbox={mailbox} again={`${paths.event(event.slug)}#rsvp`}>
         Open the link we sent you and confirm. Your RSVP isn’t final until you do.
       </MailSent>
+    )
+  if (remembered)
+    return (
+      <div className="grid gap-4">
+        <div className="wrap-anywhere">
+          You RSVP’d as{' '}
+          <strong>
+            <bdi>{remembered.name}</bdi>
+          </strong>
+          . <NotYou slug={event.slug} />
+        </div>
+        <InvitedSeat state={remembered.state} />
+      </div>
     )
   if (!member) return <RsvpForm event={event} draft={draft} />
   return (

@@ -7,7 +7,7 @@ import { type SubscribersShown, type SubscribersWish, subscribersShown } from '#
 
 const words: Record<SubscribersShown, string> = { subscribed: 'Subscribed', ended: 'Unsubscribed' }
 
-/** Searches subscribers by part of an email address. A plain form, which works without JavaScript. */
+/** Searches subscribers by part of a name or email address. A plain form, which works without JavaScript. */
 export function SubscriberSearch({
   wish: { search, show },
   counts,
@@ -31,7 +31,7 @@ export function SubscriberSearch({
               scope="subscribers"
               name="q"
               type="search"
-              label="Email address"
+              label="Name or email address"
               defaultValue={search}
               maxLength={100}
             />

@@ -30,7 +30,7 @@ export function SubscriberTable({
     <Table
       caption={search ? `${people} with “${search}”` : people}
       showCaption={found > 0}
-      empty={<Empty>{search ? 'No email address matches.' : nobody}</Empty>}
+      empty={<Empty>{search ? 'No one with that name or email address.' : nobody}</Empty>}
       columns={[
         { label: 'Email' },
         { label: 'Confirmed' },

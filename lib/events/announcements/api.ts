@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import { operation } from '../../http/handler/operation.ts'
 import { mailPreview } from '../../mail/schema.ts'
+import { slugParams } from '../../slugs.ts'
 import { linkToken } from '../../text.ts'
 import { eventParams } from '../schema-organizers.ts'
 import { announcementBody, invitationBody } from './schema.ts'
@@ -40,7 +41,7 @@ export const sendAnnouncement = operation({
   path: '/api/organize/events/{eventId}/announcement',
   tag: 'organizing',
   summary:
-    'Announces a published event to subscribers by email, except those who have an RSVP. Sending it again changes nothing; `send-late` invites those who have subscribed since. `note` opens the email. `save` only keeps `note` and `inviteDays`, which sends it that many days before the start.',
+    'Announces a published event to subscribers by email, except those who have an RSVP. Sending it again changes nothing; `send-late` invites those who have subscribed since. `note`, in Markdown, opens the email. `save` only keeps `note` and `inviteDays`, which sends it that many days before the start. `try` saves too, and sends it to you alone.',
   byToken: true,
   params: eventParams,
   body: announcementBody,
@@ -59,7 +60,7 @@ export const answerInvitation = operation({
   path: '/api/invitations/{token}',
   tag: 'events',
   summary:
-    'RSVPs for a subscriber, with the token from their invitation’s link. Needs a `name` if none is known. An existing RSVP stays as it is, and `created` is false.',
+    'RSVPs for a subscriber, with the token from their invitation’s link. Needs a `name` if none is known. An existing RSVP stays as it is, and `created` is false. A cookie remembers the RSVP for the event’s page, and signs no one in.',
   form: true,
   params: z.object({ token: linkToken }),
   body: invitationBody,
@@ -70,4 +71,17 @@ export const answerInvitation = operation({
     404: ['bad-link', 'no-such-event'],
     409: ['event-cancelled', 'event-over', 'rsvps-closed'],
   },
+})
+
+export const forgetInvitation = operation({
+  method: 'POST',
+  path: '/api/events/{slug}/rsvps/forget',
+  tag: 'events',
+  summary: 'Deletes the cookie that remembers an RSVP made with an invitation. The RSVP stays.',
+  form: true,
+  params: slugParams,
+  body: z.object({}),
+  examples: [{}],
+  answers: { 200: z.strictObject({}) },
+  refusals: { 404: ['no-such-event'] },
 })

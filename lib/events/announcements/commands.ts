@@ -1,23 +1,26 @@
-import type { Actor } from '../../auth/actor.ts'
+import { type Actor, isOrganizer } from '../../auth/actor.ts'
 import { recordAct } from '../../auth/audit.ts'
 import { clockTimestamp, db, type Tx, transaction } from '../../db/client.ts'
 import { enqueueJob } from '../../jobs/queue.ts'
-import { enqueueMails, mailBatch } from '../../mail/outbox.ts'
+import { enqueueMail, enqueueMails, mailBatch } from '../../mail/outbox.ts'
+import { renderMarkdown } from '../../markdown/render.ts'
 import { fail, ok, organizersOnly, type Result } from '../../result.ts'
-import { mayEditEvents } from '../policy.ts'
 import { noSuchEvent } from '../rules.ts'
+import { wrongField } from '../rules-row.ts'
 import { lockSeats } from '../store.ts'
 import { judgeAnnouncement, judgeInviteDays } from './rules.ts'
 import type { AnnouncementAction } from './schema.ts'
 import * as store from './store.ts'
 
-/** Announces a published event to subscribers, now or later. No one is invited twice. */
+/** Announces a published event to subscribers, now or later, or sends the organizer a test. No one is invited twice. */
 export async function announceEvent(
   actor: Actor,
   id: string,
   wish: AnnouncementAction = { action: 'send' },
 ): Promise<Result<null>> {
-  if (!mayEditEvents(actor)) return organizersOnly('manage events')
+  if (!isOrganizer(actor)) return organizersOnly('manage events')
+  const note = renderMarkdown(wish.note ?? '')
+  if (!note.ok) return wrongField('note', note.failure.message)
   return transaction(async (tx) => {
     const seats = await lockSeats(tx, id)
     if (!seats) return noSuchEvent()
@@ -27,10 +30,12 @@ export async function announceEvent(
     if (sent && action === 'send') return ok(null)
     const possible = judgeAnnouncement(event, now)
     if (!possible.ok) return possible
-    if (action === 'save') {
+    if (action === 'save' || action === 'try') {
       const timed = inviteDays && inviteDays !== event.inviteDays ? judgeInviteDays(event, inviteDays, now) : ok(null)
       if (!timed.ok) return timed
       await store.saveInvitation(tx, id, { inviteNote, inviteDays })
+      if (action === 'try')
+        await enqueueMail(tx, { kind: 'event-announced', to: actor.email, payload: { eventId: id } })
       await recordAct(tx, actor, { act: 'invitation-saved', subject: 'event', subjectId: id })
       return ok(null)
     }

@@ -1,6 +1,7 @@
 import type { Actor } from '../../auth/actor.ts'
 import { checkToken, makeToken, readToken, type TokenScope } from '../../auth/token.ts'
 import { db, type Tx } from '../../db/client.ts'
+import { endSeatCookie, readSeatCookie, seatCookie } from '../../http/seat-cookie.ts'
 import { newId } from '../../ids.ts'
 import { removedPerson } from '../../people/rules.ts'
 import { findPersonByEmail, lockPeopleByEmail, savePerson } from '../../people/store.ts'
@@ -10,11 +11,11 @@ import { admitGuests, type Guest } from '../rsvp/commands-admit.ts'
 import { batchByEvent } from '../rsvp/commands-batch.ts'
 import { badLink, judgeInTime, judgeOpen, linkExpiry, noSuchEvent } from '../rules.ts'
 import { wrongField } from '../rules-row.ts'
-import { findEvent, findRsvp, findRsvps, lockSeats } from '../store.ts'
+import { findEvent, findEventBySlug, findRsvp, findRsvps, lockSeats } from '../store.ts'
 import { readEvent } from '../store-read.ts'
 import type { InvitationInput } from './schema.ts'
 import type { Recipient } from './store.ts'
-import type { InvitationView } from './view.ts'
+import type { InvitationView, RememberedSeat } from './view.ts'
 
 // Invitations get forwarded, so their link can only create an RSVP. What a guest needs after that goes to their own inbox.
 
@@ -47,18 +48,48 @@ export async function getInvitation(_actor: Actor, text: string): Promise<Result
   const row = await findEvent(invited.eventId)
   const event = row && (await readEvent(row.slug, null))
   if (!event || event.status === 'draft') return noSuchEvent()
-  const person = await findPersonByEmail(db(), invited.email)
-  const rsvp = person && (await findRsvp(db(), event.id, person.id))
-  const state = rsvp && guestState(rsvp, person)
+  const { name, state } = await readGuest(invited)
   const open = judgeOpen(row, new Date())
-  const possible = open.ok && !rsvp ? judgeInTime(row, new Date()) : open
+  const possible = open.ok && !state ? judgeInTime(row, new Date()) : open
   return ok({
     event,
     email: invited.email,
-    name: person?.name || invited.name,
-    state: state && shownState(state),
+    name,
+    state,
     closed: possible.ok ? null : possible.failure.message,
   })
+}
+
+async function readGuest({ eventId, email, name }: Invited): Promise<Pick<InvitationView, 'name' | 'state'>> {
+  const person = await findPersonByEmail(db(), email)
+  const rsvp = person && (await findRsvp(db(), eventId, person.id))
+  return { name: person?.name || name, state: rsvp && shownState(guestState(rsvp, person)) }
+}
+
+/** The Set-Cookie lines with which a visitor's browser remembers an invitation. Members have their session. */
+export async function rememberSeat(actor: Actor, text: string): Promise<string[]> {
+  const invited = actor.kind === 'visitor' && (await openInvitation(text))
+  const event = invited && (await findEvent(invited.eventId))
+  return event ? [seatCookie(event, text)] : []
+}
+
+/** The RSVP that a visitor's Cookie header remembers for this event. Null once it has ended. */
+export async function getRememberedSeat(
+  actor: Actor,
+  cookies: string | null,
+  eventId: string,
+): Promise<RememberedSeat | null> {
+  const text = actor.kind === 'visitor' && readSeatCookie(cookies, eventId)
+  const invited = text && (await openInvitation(text))
+  if (!invited || invited.eventId !== eventId) return null
+  const { name, state } = await readGuest(invited)
+  return state && state !== 'ended' ? { name, state } : null
+}
+
+/** The Set-Cookie line for “Not you?”. The RSVP stays. */
+export async function forgetSeat(slug: string): Promise<Result<string>> {
+  const event = await findEventBySlug(slug)
+  return event && event.status !== 'draft' ? ok(endSeatCookie(event.id)) : noSuchEvent()
 }
 
 /** Leaves out who ended an RSVP. */

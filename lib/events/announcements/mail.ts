@@ -3,7 +3,8 @@ import { visitor } from '../../auth/actor.ts'
 import type { Event } from '../../db/generated/client.ts'
 import { env } from '../../env.ts'
 import type { MailTemplates, RenderedMail } from '../../mail/kinds.ts'
-import { layMail, type MailBlock } from '../../mail/layout.ts'
+import { becauseOrganizer, layMail, type MailBlock, type MailLink } from '../../mail/layout.ts'
+import { renderMarkdown } from '../../markdown/render.ts'
 import { paths } from '../../paths.ts'
 import { unsubscribeToken, whySubscribed } from '../../people/subscriptions/queries.ts'
 import { getSite } from '../../site/queries.ts'
@@ -14,35 +15,65 @@ import { invitationToken } from './invitation.ts'
 import { judgeAnnouncement } from './rules.ts'
 import { isRecipient, type Recipient } from './store.ts'
 
+const seatLabel = (event: Event) => (event.approves ? 'Ask for a seat' : 'Save my seat')
+
 /** The button that leads a subscriber to their seat. */
-export function seatButton(event: Event, reader: Recipient | null): MailBlock {
+export function seatButton(event: Event, reader: Recipient | null): { link: MailLink } {
   const url = env().siteUrl + paths.invitation(reader ? invitationToken(event, reader) : 'preview')
-  return { link: { label: event.approves ? 'Ask for a seat' : 'Save my seat', url } }
+  return { link: { label: seatLabel(event), url } }
 }
 
-/** The email that tells a subscriber about an event; without a reader, its preview. */
-export async function announcementMail(event: Event, reader: Recipient | null): Promise<RenderedMail> {
-  const { why, block, headers } = forSubscriber(reader ? unsubscribeToken(reader.id) : 'preview')
+/** The organizer's note. Earlier releases saved it as plain text, which may be too nested for Markdown. */
+function noteBlock(note: string): MailBlock {
+  const rendered = renderMarkdown(note)
+  return rendered.ok ? { markdown: rendered.value.tree, siteUrl: env().siteUrl } : { text: note }
+}
+
+/** The parts of an invitation that differ between readers. */
+type Personal = { subject: string; button: MailBlock; last: MailBlock; why: string }
+
+async function layInvitation(event: Event, { subject, button, last, why }: Personal): Promise<RenderedMail> {
   const site = await getSite(visitor)
   const { siteUrl } = env()
-  const mail = layMail(
-    subjectOf('You’re invited', event),
+  return layMail(
+    subjectOf(subject, event),
     site,
     [
       ...(await coverBlocks(event)),
-      ...(event.inviteNote ? [{ text: event.inviteNote }] : []),
+      ...(event.inviteNote ? [noteBlock(event.inviteNote)] : []),
       aboutEvent(event, site, false),
-      seatButton(event, reader),
+      button,
       ...(event.summary ? [{ markdown: event.summaryTree as unknown as Root, siteUrl }] : []),
       {
         text: 'Know someone who’d like it?',
         links: [{ label: 'Share the event’s page', url: siteUrl + paths.event(event.slug) }],
       },
-      block,
+      last,
     ],
-    reader ? await whySubscribed(reader.id) : why,
+    why,
   )
+}
+
+/** The email that tells a subscriber about an event; without a reader, its preview. */
+export async function announcementMail(event: Event, reader: Recipient | null): Promise<RenderedMail> {
+  const { why, block, headers } = forSubscriber(reader ? unsubscribeToken(reader.id) : 'preview')
+  const mail = await layInvitation(event, {
+    subject: 'You’re invited',
+    button: seatButton(event, reader),
+    last: block,
+    why: reader ? await whySubscribed(reader.id) : why,
+  })
   return { ...mail, headers }
+}
+
+/** The same for the organizer, without personal links. */
+function testMail(event: Event): Promise<RenderedMail> {
+  return layInvitation(event, {
+    subject: '[Test] You’re invited',
+    button: { link: { label: seatLabel(event), url: env().siteUrl + paths.event(event.slug) } },
+    last: { small: 'This is a test. Each subscriber gets a personal button, and a link to unsubscribe.' },
+    why: becauseOrganizer,
+  })
 }
 
 /**
@@ -52,6 +83,7 @@ export const announcementMails: Pick<MailTemplates, 'event-announced'> = {
   'event-announced': async ({ eventId, subscriptionId }, to) => {
     const event = await store.findEvent(eventId)
     if (!event || !judgeAnnouncement(event, new Date()).ok) return null
+    if (!subscriptionId) return testMail(event)
     const reader = { id: subscriptionId, email: to }
     return (await isRecipient(eventId, reader)) ? announcementMail(event, reader) : null
   },

@@ -13,7 +13,7 @@ export const inviteDays = z.preprocess(
 
 /** What an organizer does to an event's announcement. */
 export const announcementBody = z.object({
-  action: z.enum(['send', 'send-late', 'save']),
+  action: z.enum(['send', 'send-late', 'save', 'try']),
   note: prose('The note', 1000).optional(),
   inviteDays,
 })

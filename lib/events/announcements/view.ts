@@ -11,3 +11,6 @@ export type InvitationView = {
   /** Why it is too late; null if it isn't. */
   closed: string | null
 }
+
+/** The RSVP that a browser made with an invitation. It shows no more than the invitation's page. */
+export type RememberedSeat = { name: string; state: 'going' | 'waitlisted' | 'to-approve' }

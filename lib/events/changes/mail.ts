@@ -145,7 +145,7 @@ export const changeMails: Pick<
         aboutEvent(event, site, moderates && joinLink(event)),
         ...(moderates ? await wayThere(event) : []),
         { link: { label: 'Event details', url: eventUrl(event) } },
-        { small: 'Can’t do it? Reply to this email, so we can ask someone else.' },
+        { small: 'Can’t do it? Reply to this email, so we can ask someone else.', asksForReply: true },
       ],
       becauseOfRole,
     )

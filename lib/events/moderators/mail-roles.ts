@@ -49,7 +49,7 @@ export const roleMails: Pick<MailTemplates, 'moderator-chosen' | 'moderator-rele
         { text: published ? 'This event is published now.' : 'An organizer made you a moderator of this event.' },
         aboutEvent(event, site, joinLink(event)),
         ...whatToDo(event),
-        { small: 'Can’t do it? Reply to this email, so we can ask someone else.' },
+        { small: 'Can’t do it? Reply to this email, so we can ask someone else.', asksForReply: true },
       ],
       becauseModerator,
     )

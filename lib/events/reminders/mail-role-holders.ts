@@ -39,7 +39,7 @@ export const roleHolderMails: Pick<MailTemplates, 'role-reminder'> = {
         { text: `You’re ${doingWords(roles)} at this event. Thank you!` },
         aboutEvent(event, site, moderates && joinLink(event)),
         ...next,
-        { small: 'Can’t do it? Reply to this email, so we can ask someone else.' },
+        { small: 'Can’t do it? Reply to this email, so we can ask someone else.', asksForReply: true },
       ],
       'You got this email because of your role at this event.',
     )

@@ -3,6 +3,7 @@ import { promisify } from 'node:util'
 import { gzip } from 'node:zlib'
 import type { RequestContext } from '../context.ts'
 import { readCookie } from '../cookies.ts'
+import { hasSeatCookie } from '../seat-cookie.ts'
 import { themeOf } from '../theme.ts'
 import type { Theme } from '../themes.ts'
 
@@ -31,7 +32,7 @@ type Page = { parts: Buffer[]; headers: Rendered['headers']; nonce: string }
 /** `began` is null while the render waits for the one before. */
 type Slot = { page: Promise<Page | null>; began: { drops: number; at: number } | null }
 
-/** Serves visitors without a session from memory. No answer is older than the last change in the database. */
+/** Serves visitors without a session or a remembered seat from memory. No answer is older than the last change in the database. */
 export class PageCache {
   readonly #slots = new Map<string, Slot>()
   readonly #sources: Sources
@@ -96,7 +97,8 @@ export class PageCache {
 function keyOf({ method, url = '', headers }: IncomingMessage, loopback: boolean): PageKey | null {
   if (method !== 'GET' || !keptPaths.test(url) || headers.rsc !== undefined) return null
   const cookie = headers.cookie ?? null
-  if (headers.authorization !== undefined || readCookie(cookie, 'session') !== null) return null
+  if (headers.authorization !== undefined || readCookie(cookie, 'session') !== null || hasSeatCookie(cookie))
+    return null
   return { path: url, theme: themeOf(cookie), loopback }
 }
 

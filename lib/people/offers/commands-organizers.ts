@@ -4,6 +4,7 @@ import { clockTimestamp, type Tx, transaction } from '../../db/client.ts'
 import type { Offer } from '../../db/generated/client.ts'
 import { enqueueMail } from '../../mail/outbox.ts'
 import { fail, ok, organizersOnly, type Result } from '../../result.ts'
+import { readSite } from '../../site/store.ts'
 import { judgeEmail, judgeMatch, learns, matchTexts, noSuchOffer, offerChanged, speaksAt } from './rules.ts'
 import * as store from './store.ts'
 import { addMatch } from './store-matches.ts'
@@ -115,7 +116,7 @@ export async function matchOffers(
     const verdict = judgeMatch(learn, explain)
     if (!verdict.ok || !learn || !explain) return verdict
     if (!(await addMatch(tx, { learnId, explainId }, await clockTimestamp(tx)))) return ok(null)
-    const texts = matchTexts(topicOf(learn), topicOf(explain))
+    const texts = matchTexts(topicOf(learn), topicOf(explain), Boolean((await readSite(tx))?.contactEmail))
     await emailOffer(tx, learn, texts.learn, actor.id)
     await emailOffer(tx, explain, texts.explain, actor.id)
     await recordAct(tx, actor, { act: 'offer-matched', subject: 'offer', subjectId: learnId })

@@ -66,10 +66,15 @@ export function judgeMatch(learn: Talk | null, explain: Talk | null): Result<nul
 }
 
 /** What both sides of a match are sent. Neither learns the other's name or email address. */
-export function matchTexts(learnTopic: string, explainTopic: string): { learn: string; explain: string } {
+export function matchTexts(
+  learnTopic: string,
+  explainTopic: string,
+  readsReplies: boolean,
+): { learn: string; explain: string } {
+  const reachUs = readsReplies ? 'Reply to this email' : 'Find an organizer at an event'
   return {
-    learn: `You’d like to learn about “${learnTopic}”. Someone offered to explain “${explainTopic}”. Is that what you had in mind? Reply to this email and tell us what you’d like to hear.`,
-    explain: `You offered to explain “${explainTopic}”. Someone would like to learn about “${learnTopic}”. Would you explain it at one of our events? Reply to this email, and we’ll plan it with you.`,
+    learn: `You’d like to learn about “${learnTopic}”. Someone offered to explain “${explainTopic}”. Is that what you had in mind? ${reachUs} and tell us what you’d like to hear.`,
+    explain: `You offered to explain “${explainTopic}”. Someone would like to learn about “${learnTopic}”. Would you explain it at one of our events? ${reachUs}, and we’ll plan it with you.`,
   }
 }
 

@@ -159,7 +159,7 @@ const asSubscriber = ({ formerIds: _formerIds, invitedTo: _invitedTo, ...row }: 
 /** A page of subscribers whose email address contains the text, newest first. Past the end: the last page. */
 export async function searchSubscribers({ search, show, page: wanted }: SubscribersWish): Promise<SubscribersPage> {
   const holds = { contains: search.replace(/[\\%_]/g, '\\$&'), mode: 'insensitive' } as const
-  const where = search ? { ...among[show], email: holds } : among[show]
+  const where = search ? { ...among[show], OR: [{ email: holds }, { name: holds }] } : among[show]
   const [found, subscribed, ended, unconfirmed] = await Promise.all([
     db().subscription.count({ where }),
     db().subscription.count({ where: among.subscribed }),
@@ -170,7 +170,7 @@ export async function searchSubscribers({ search, show, page: wanted }: Subscrib
   const page = Math.min(wanted, pages)
   const rows = await db().subscription.findMany({
     where,
-    orderBy: [show === 'ended' ? { endedAt: 'desc' } : { confirmedAt: 'desc' }, { id: 'asc' }],
+    orderBy: [show === 'ended' ? { endedAt: 'desc' } : { confirmedAt: 'desc' }, { email: 'asc' }],
     take: pageSize,
     skip: (page - 1) * pageSize,
   })

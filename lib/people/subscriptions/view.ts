@@ -29,7 +29,7 @@ export type Subscriber = {
 /** Imported people who were asked to confirm. `emails` are the first of them. */
 export type Asked = { count: number; emails: string[] }
 
-/** `search` is part of an email address. */
+/** `search` is part of an email address, or of the name in an imported list. */
 export type SubscribersWish = { search: string; show: SubscribersShown; page: number }
 
 export type SubscribersPage = {

@@ -196,3 +196,35 @@ it('has the headers for one-click unsubscribe', async () => {
     await smtp.close()
   }
 })
+
+it('sends the organizer a test with the note in Markdown, and invites no one', async () => {
+  await subscribers('ana')
+  const [olga, event] = [await aMember('Olga', 'organizer'), await anEvent()]
+  const note = 'We have **cake**: [menu](https://example.org/menu) <b>'
+  valued(await announceEvent(olga, event.id, { action: 'try', note }))
+  expect(await queued()).toEqual([`event-announced ${olga.email}`])
+  expect(await getAnnouncementState(olga, event)).toMatchObject({ state: 'open', recipients: 1 })
+  await deliver()
+  const [test] = await mailbox(olga.email)
+  expect(test?.subject).toMatch(/^\[Test\] You’re invited/)
+  expect(test?.html).not.toMatch(/\/invitation\/|\/unsubscribe\//)
+  valued(await announceEvent(olga, event.id))
+  await work(event.id)
+  await deliver()
+  for (const mail of [test, ...(await mailbox('ana@example.org'))]) {
+    expect(mail?.html).toMatch(
+      /<strong>cake<\/strong>: <a [^>]*href="https:\/\/example.org\/menu"[^>]*>menu<\/a> &lt;b&gt;/,
+    )
+    expect(mail?.text).toMatch(/^We have cake: menu/)
+  }
+})
+
+it('refuses a note that is too nested, and shows one from an earlier release as it was typed', async () => {
+  const [olga, event] = [await aMember('Olga', 'organizer'), await anEvent()]
+  const note = `${'>'.repeat(900)} Cake`
+  expect(await announceEvent(olga, event.id, { action: 'save', note })).toMatchObject({
+    failure: { fields: { note: [expect.stringContaining('nested')] } },
+  })
+  await db().event.updateMany({ data: { inviteNote: note } })
+  expect(valued(await getAnnouncement(olga, event.id)).mail.text).toContain(note)
+})

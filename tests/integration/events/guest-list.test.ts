@@ -90,3 +90,14 @@ it('writes a guest list for other programs, without formulas', async () => {
   expect(row).toMatch(/^'=1\+1 José,jose@example\.org,going,,0,\d{4}-\d\d-\d\d \d\d:\d\d:\d\d,,,going$/)
   expect(codeOf(await getGuestsFile(await aMember('Mia'), event.id))).toBe('organizers-only')
 })
+
+it('has each state and answer once in the short guest list', async () => {
+  const [olga, event] = [await aMember('Olga', 'organizer'), await anEvent({ questions: 'Lunch?' })]
+  valued(await addGuest(olga, event.id, { name: 'Ana', email: 'ana@example.org' }))
+  await db().rsvp.updateMany({ data: { status: 'cancelled', answers: [{ question: 'Lunch?', answer: 'Soup' }] } })
+  await db().walkIn.create({ data: { id: newId(), eventId: event.id, name: 'Bo', cameAt: new Date() } })
+  const [header, ana, bo] = valued(await getGuestsFile(olga, event.id, 'short')).text.split('\r\n')
+  expect(header).toBe('\ufeffname,email,state,joins,brings,RSVP’d at (UTC),checked in at (UTC),Lunch?')
+  expect(ana).toMatch(/^Ana,ana@example\.org,removed,,0,[\d :-]+,,Soup$/)
+  expect(bo).toMatch(/^Bo,,no RSVP,/)
+})

@@ -164,18 +164,21 @@ it('shows why the server rejected a test mail', async () => {
 it.each([
   ['where the site has one', 'hello@example.org', 'hello@example.org'],
   ['where it has none', null, undefined],
-])('answers an offer with the reply address, and says that one can reply, %s', async (_what, contactEmail, to) => {
-  await db().site.create({ data: { name: 'Coffee', tagline: '', frequency: '', timeZone: 'UTC', contactEmail } })
-  valued(await sendOffer(await aMember('Ana'), anOffer))
-  const offer = await db().offer.findFirstOrThrow()
-  valued(await answerOffer(olga, { id: offer.id, text: 'Gladly.' }))
-  await deliver()
-  const sent = smtp.messages.find((text) => /^To: ana@example.org/im.test(text)) ?? ''
-  const mail = sent.replace(/=\r?\n/g, '')
-  expect(mail).toContain('Gladly.')
-  expect(/^Reply-To: (.*)$/im.exec(mail)?.[1]).toBe(to)
-  expect(mail).toContain(contactEmail ? `write to ${contactEmail}` : 'Just reply to this email')
-})
+])(
+  'answers an offer with the reply address, and asks for a reply only with one, %s',
+  async (_what, contactEmail, to) => {
+    await db().site.create({ data: { name: 'Coffee', tagline: '', frequency: '', timeZone: 'UTC', contactEmail } })
+    valued(await sendOffer(await aMember('Ana'), anOffer))
+    const offer = await db().offer.findFirstOrThrow()
+    valued(await answerOffer(olga, { id: offer.id, text: 'Gladly.' }))
+    await deliver()
+    const sent = smtp.messages.find((text) => /^To: ana@example.org/im.test(text)) ?? ''
+    const mail = sent.replace(/=\r?\n/g, '')
+    expect(mail).toContain('Gladly.')
+    expect(/^Reply-To: (.*)$/im.exec(mail)?.[1]).toBe(to)
+    expect(/reply(?!-to)[^.]*/i.exec(mail)?.[0]).toBe(contactEmail ? 'Reply, or write to hello@example' : undefined)
+  },
+)
 
 it("lists the DNS records for the sender's domain", async () => {
   const { from, host, records } = valued(await getSender(olga))

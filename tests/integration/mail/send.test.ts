@@ -159,6 +159,17 @@ it("quotes a sender's name with a colon, which would otherwise be a group", asyn
   expect(/^From: (.*)$/im.exec(smtp.messages[0] ?? '')?.[1]).toBe('"Lean Coffee: Berlin," <hello@example.org>')
 })
 
+it.each([
+  ['hello@example.org', 'Tea Chat', 'Tea Chat <hello@example.org>'],
+  ['<hello@example.org>', 'Tea: <a@example.org>', '"Tea: <a@example.org>" <hello@example.org>'],
+  ['Olga <hello@example.org>', 'Tea Chat', 'Olga <hello@example.org>'],
+])('sends in the community’s name unless MAIL_FROM gives one: %s', async (mailFrom, name, from) => {
+  await db().site.create({ data: { name, tagline: '', frequency: '', timeZone: 'UTC' } })
+  setEnv({ ...local, mailUrl: smtp.url, mailFrom })
+  await send(await aMail())
+  expect(/^From: (.*)$/im.exec(smtp.messages[0] ?? '')?.[1]).toBe(from)
+})
+
 it('lists a mail as failed if no server responds to the last attempt', async () => {
   useSmtp()
   const mailId = await aMail()

@@ -138,6 +138,8 @@ it('names the next published date', async () => {
   expect((await mailbox('ana@example.org'))[0]?.text).toMatch(
     new RegExp(`We meet again on Thursday, July 9.*\n.*${next.slug}`),
   )
+  const link = await getFeedbackLink(visitor, tokenIn((await mailbox('ana@example.org'))[0], 'feedback'))
+  expect(link?.next).toEqual({ slug: next.slug, when: expect.stringContaining('Thursday, July 9') })
 })
 
 it('shows a comment to organizers only, until the guest takes it back', async () => {

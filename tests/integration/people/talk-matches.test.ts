@@ -106,6 +106,8 @@ it('writes to both once, without a name or address of the other', async () => {
   expect(toLeo).toMatchObject({ subject: 'Answer to your request for a talk' })
   expect(toLeo?.text).toContain('Why clocks differ')
   expect(toEva?.text).toContain('Clock skew')
+  // This site has no contact address.
+  expect(`${toLeo?.text} ${toEva?.text}`).not.toContain('Reply')
   expect(wordsOf(toLeo)).not.toMatch(/Eva|eva@/)
   expect(wordsOf(toEva)).not.toMatch(/Leo|leo@/)
   expect(valued(await getOffer(olga, learnId))).toMatchObject({ state: 'talking', emails: [{ by: 'Olga' }] })

@@ -27,6 +27,7 @@ const form = {
   ownName: 'Tara',
   email: 'tara@example.org',
   timeZone: 'Asia/Kolkata',
+  isContact: false,
   notesHidden: true,
   logo: new Uint8Array(),
 }
@@ -50,6 +51,12 @@ it('lets only the organizer set up a site in production, once', async () => {
   expect(await getSite(visitor)).toMatchObject({ name: 'Tea Chat', hosts: 'Tara', timeZone: 'Asia/Kolkata' })
   expect((await getSiteTexts(visitor)).format.markdown).toContain('Lean Coffee')
   expect(codeOf(await start(organizer, true))).toBe('already-started')
+})
+
+it('makes the founder’s address the contact if they agree', async () => {
+  const organizer = await aMember('Organizer', 'organizer')
+  valued(await start(organizer, false, { isContact: true }))
+  expect((await getSite(visitor)).contactEmail).toBe(organizer.email)
 })
 
 it('makes one first organizer of a local site that has only a name', async () => {
@@ -97,6 +104,7 @@ it('checks off the first steps until an organizer hides them', async () => {
   const olga = await aMember('Olga', 'organizer')
   valued(await start(olga, false))
   valued(await sendTestMail(olga))
+  await anEvent({ startsAt: new Date('2023-04-06T01:00Z'), endsAt: new Date('2023-04-06T02:00Z') })
   expect(await getFirstSteps(olga)).toEqual({ event: false, people: false, email: false })
   await deliver()
   await anEvent()

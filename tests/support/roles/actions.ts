@@ -166,7 +166,6 @@ export const actionRows: Readonly<Record<string, Row>> = {
   },
   'organize/settings/actions.ts remind': { cells: organizersOnly, send: () => ({ reminder: 'week', to: 'on' }) },
   'organize/events/[id]/announce/actions.ts announce': { cells: organizersOnly, send: event },
-  'organize/events/[id]/actions.ts invite': { cells: organizersOnly, send: event },
   'organize/events/[id]/guests/actions.ts approve': {
     cells: organizersOnly,
     send: ({ event: { id }, unknown }) => ({ id, personId: unknown }),
@@ -284,6 +283,10 @@ export const actionRows: Readonly<Record<string, Row>> = {
     }),
   },
   'organize/subscribers/actions.ts remove': { cells: organizersOnly, send: ({ unknown }) => ({ id: unknown }) },
+  'organize/people/actions.ts add': {
+    cells: organizersOnly,
+    send: ({ unknown }) => ({ email: `${unknown}@example.org`, name: 'Noor' }),
+  },
   'organize/people/[id]/actions.ts changeRole': {
     cells: organizersOnly,
     send: ({ bystander: { id } }) => ({ personId: id, role: 'organizer' }),

@@ -251,6 +251,11 @@ export const routeRows: Readonly<Record<string, Row>> = {
     at: ({ event }) => `/api/events/${event.slug}/rsvps/link`,
     send: ({ unknown }) => ({ email: `${unknown}@example.org` }),
   },
+  'POST api/events/[slug]/rsvps/forget/route.ts': {
+    cells: '200',
+    at: ({ event }) => `/api/events/${event.slug}/rsvps/forget`,
+    send: () => ({}),
+  },
   'POST api/rsvps/[token]/route.ts': { ...all('/api/rsvps/nonsense', 'bad-link'), send: () => ({ action: 'cancel' }) },
   'POST api/join/[token]/route.ts': { ...all('/api/join/nonsense', 'bad-link'), send: () => ({}) },
   'POST api/events/[slug]/notes-requests/route.ts': {

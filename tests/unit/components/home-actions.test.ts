@@ -10,7 +10,7 @@ const event = (day: number, going: number) =>
     ...{ startsAt: `2099-01-0${day}T18:00:00Z`, timeZone: 'UTC', moderates: false, mine: null },
   }) as EventPageView
 const offeredTo = (signedIn: boolean, events: EventPageView[]) => {
-  const props = { next: events[0] ?? null, later: events.slice(1), signedIn }
+  const props = { next: events[0] ?? null, state: undefined, later: events.slice(1), signedIn }
   const html = renderToStaticMarkup(createElement(HomeActions, props))
   return [...html.matchAll(/href="([^"]+)"[^>]*>(Save a seat|Join the waitlist|See upcoming events)/g)].map(
     ([, href, words]) => `${words} ${href}`,
@@ -27,4 +27,11 @@ it('offers a seat where one is free, also at a later event, and says waitlist wh
   expect(offered(event(1, 2), event(2, 2))).toEqual(['Join the waitlist /events/chat-1#rsvp'])
   expect(offeredTo(false, [event(1, 1)])).toEqual(['Save a seat #save-a-seat'])
   expect(offered()).toEqual(['See upcoming events /events'])
+})
+
+it('leads a visitor whose seat the browser remembers to their RSVP', () => {
+  const props = { next: event(1, 1), state: 'going' as const, later: [], signedIn: false }
+  expect(renderToStaticMarkup(createElement(HomeActions, props))).toMatch(
+    /href="\/events\/chat-1#rsvp"[^>]*>View my RSVP/,
+  )
 })

@@ -25,10 +25,12 @@ const rest = { past: false, closed: false, draft: null, againDraft: null, sent: 
 
 /** Every place that offers an RSVP to a member. */
 const offers = {
-  'the event page': (change: object) => createElement(RsvpCard, { event: event(change), member, ...rest }),
-  'the card on the home page': (change: object) => createElement(HomeRsvp, { event: event(change), signedIn: true }),
+  'the event page': (change: object) =>
+    createElement(RsvpCard, { event: event(change), member, remembered: null, ...rest }),
+  'the card on the home page': (change: object) =>
+    createElement(HomeRsvp, { event: event(change), state: event(change).mine?.state, signedIn: true }),
   'the top of the home page': (change: object) =>
-    createElement(HomeActions, { next: event(change), later: [], signedIn: true }),
+    createElement(HomeActions, { next: event(change), state: event(change).mine?.state, later: [], signedIn: true }),
 }
 
 it.each(Object.entries(offers))('%s does not offer the waitlist to a moderator of a full event', (_where, offer) => {

@@ -11,6 +11,7 @@ const shown = (change: Partial<RsvpCardProps>) =>
     createElement(RsvpCard, {
       ...props,
       member: { name: 'Ana', acts: { rsvp: nothing, cancel: nothing, undo: nothing }, roles: [] },
+      remembered: null,
       later: false,
       ...change,
     } as RsvpCardProps),
@@ -66,4 +67,13 @@ it('says which roles someone gives up by canceling, and gets back by undoing it'
   expect(as({ roles: [] }, 'going')).not.toContain('also give up')
   const undo = { from: 'seat', seat: true, roles }
   expect(as({ roles: [], undo }, 'cancelled')).toContain('You’ll be taking notes and hosting again.')
+})
+
+it('shows a remembered seat also after the deadline, but not at a canceled or past event', () => {
+  const guest = { member: null, remembered: { name: 'Ana', state: 'going' } } as const
+  const changed = (change: object) => ({ ...event, ...change }) as unknown as RsvpCardProps['event']
+  for (const change of [{}, { event: changed({ rsvpsClosed: true }) }])
+    expect(shown({ ...guest, ...change })).toMatch(/You’re going.*Ana.*rsvps\/forget.*Not you\?.*Your seat is saved/s)
+  for (const change of [{ past: true }, { event: changed({ status: 'cancelled' }) }])
+    expect(shown({ ...guest, ...change })).not.toMatch(/Ana|Your seat/)
 })

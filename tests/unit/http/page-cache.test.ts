@@ -65,6 +65,7 @@ it('keeps nothing personal, no other page, and each theme apart', async () => {
   const cookie = (name: string, value: string) => ({ headers: { cookie: `other=1; ${cookieName(name)}=${value}` } })
   const never: [string, RequestInit][] = [
     ['/', cookie('session', 'a')],
+    ['/', cookie('seat-1', 'a')],
     ['/', { headers: { authorization: 'Bearer a' } }],
     ['/', { headers: { rsc: '1' } }],
     ['/', { method: 'POST' }],

@@ -61,9 +61,11 @@ it('has the same content in text and HTML, with signature, reason and contact', 
   expect(mail.replyTo).toBe('hello@example.org')
 })
 
-it('asks for a reply if the site has no contact address', () => {
-  const mail = layMail('A subject', { name: 'Tea', contactEmail: null }, [], why)
-  expect(mail.text).toContain('Questions? Just reply to this email.')
+it('asks for a reply only if the site has a contact address', () => {
+  const ask: MailBlock = { small: 'Can’t do it? Reply to this email.', asksForReply: true }
+  expect(lay(ask).text).toContain('Can’t do it?')
+  const mail = layMail('A subject', { name: 'Tea', contactEmail: null }, [ask], why)
+  expect(mail.text + mail.html).not.toMatch(/reply/i)
   expect(mail).not.toHaveProperty('replyTo')
 })
 

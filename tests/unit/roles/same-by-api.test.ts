@@ -19,7 +19,6 @@ const sameByApi: Readonly<Record<string, string | { none: string }>> = {
   'events/[id]/cancel/actions.ts cancel': 'changeEventStatus cancel',
   'events/[id]/edit/actions.ts saveEvent': 'editEvent',
   'events/[id]/announce/actions.ts announce': 'sendAnnouncement send',
-  'events/[id]/actions.ts invite': 'sendAnnouncement send',
   'message-actions.ts write': 'changeMessage send',
   'message-actions.ts stop': 'changeMessage stop',
   'events/[id]/messages/actions.ts remind': 'changeReminders',

@@ -25,10 +25,11 @@ import { Facts } from '#components/ui/facts.tsx'
 import { Markdown } from '#components/ui/markdown.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { isOrganizer, readerZone } from '#lib/auth/actor'
-import { currentActor, currentDraft } from '#lib/auth/current'
+import { currentActor, currentCookies, currentDraft } from '#lib/auth/current'
 import { getPrivacy } from '#lib/board/privacy'
 import { getTopicsOf } from '#lib/board/queries'
 import { env } from '#lib/env'
+import { getRememberedSeat } from '#lib/events/announcements/invitation'
 import { getGuestNames } from '#lib/events/guests/queries'
 import { getMyJoinPath } from '#lib/events/join/queries'
 import { getPhoto } from '#lib/events/pictures/queries'
@@ -131,9 +132,12 @@ export default async function EventPage({ params, searchParams }: Props): Promis
     getTalks(actor, found),
     getPrivacy(actor, event.id),
   ])
+  // Someone who has filled in the form since gets its answer instead.
+  const remembered =
+    over || kept || sent === '1' ? null : await getRememberedSeat(actor, await currentCookies(), event.id)
   const access = known && { ...known, joinUrl: joinPath ?? known.joinUrl }
   // On a phone, newcomers read about the event before the form. Guests see their RSVP first.
-  const answered = event.mine !== null
+  const answered = event.mine !== null || remembered !== null
   const about = event.summary ? (
     <Section title="About this event">
       <Markdown tree={await resolveLinks(actor, event.summaryTree)} />
@@ -233,6 +237,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
                   }
                 : null
             }
+            remembered={remembered}
             draft={kept}
             againDraft={againDraft}
             sent={sent === undefined ? null : sent === 'link' ? 'link' : 'request'}

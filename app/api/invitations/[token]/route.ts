@@ -1,5 +1,5 @@
 import { answerInvitation } from '#lib/events/announcements/api'
-import { acceptInvitation } from '#lib/events/announcements/invitation'
+import { acceptInvitation, rememberSeat } from '#lib/events/announcements/invitation'
 import { answers } from '#lib/events/schema'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { paths } from '#lib/paths'
@@ -9,8 +9,13 @@ import { ok } from '#lib/result'
 export const POST = handleForm(
   answerInvitation,
   { name: 'invitation', back: ({ token }) => paths.invitation(token), long: Object.keys(answers) },
-  async ({ params, body }) => {
+  async ({ actor, params, body }) => {
     const done = await acceptInvitation(params.token, body)
-    return done.ok ? ok({ to: paths.invitation(params.token), json: done.value }) : done
+    if (!done.ok) return done
+    return ok({
+      to: paths.invitation(params.token),
+      json: done.value,
+      cookies: await rememberSeat(actor, params.token),
+    })
   },
 )

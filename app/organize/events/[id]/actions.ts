@@ -4,7 +4,6 @@ import { redirect } from 'next/navigation'
 import { z } from 'zod'
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/desk/form-state.ts'
-import { announceEvent } from '#lib/events/announcements/commands'
 import { choiceFields } from '#lib/events/changes/schema'
 import { deleteDraft, publishEvent, restoreEvent, withdrawEvent } from '#lib/events/commands'
 import { showDone } from '#lib/http/show-done'
@@ -43,13 +42,5 @@ export async function remove(_before: FormState, form: FormData): Promise<FormSt
   return runForm(form, Which, {
     command: (actor, { id }) => deleteDraft(actor, id),
     done: () => showDone(paths.organize(), 'deleted'),
-  })
-}
-
-/** Invites subscribers, without a note. */
-export async function invite(_before: FormState, form: FormData): Promise<FormState> {
-  return runForm(form, Which, {
-    command: (actor, { id }) => announceEvent(actor, id),
-    done: ({ id }) => showDone(paths.organizeEvent(id), 'announced'),
   })
 }

@@ -18,7 +18,7 @@ import { getDeskEvent } from '#lib/events/queries'
 import { getEventRatings } from '#lib/notes/feedback'
 import { paths } from '#lib/paths'
 import { getPlannedOffers } from '#lib/people/offers/queries'
-import { invite, publish, remove, restore, withdraw } from './actions.ts'
+import { publish, remove, restore, withdraw } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: event', robots: { index: false } }
 
@@ -52,12 +52,7 @@ export default async function DeskEventPage({
         </p>
       ) : (
         <EventLead event={event} url={eventUrl(event)} {...(await getLatestGuests(actor, id))}>
-          <AnnounceOffer
-            timeZone={event.timeZone}
-            eventId={id}
-            standing={await getAnnouncementState(actor, event)}
-            invite={invite}
-          >
+          <AnnounceOffer timeZone={event.timeZone} eventId={id} standing={await getAnnouncementState(actor, event)}>
             <NextStep event={event} edits={edits} now={now} />
           </AnnounceOffer>
         </EventLead>

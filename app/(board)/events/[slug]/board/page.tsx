@@ -12,6 +12,7 @@ import { claimOf } from '#lib/board/identity'
 import { getBoard } from '#lib/board/queries'
 import { getEarlierOf } from '#lib/board/queries-carry'
 import { env } from '#lib/env'
+import { getRememberedSeat } from '#lib/events/announcements/invitation'
 import { getMyJoinPath } from '#lib/events/join/queries'
 import { getCallUrl, getEvent } from '#lib/events/queries'
 import { keepQuery } from '#lib/http/kept-query'
@@ -52,7 +53,8 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
   const member = actor.kind === 'member' ? { id: actor.id, name: actor.name } : null
   const organizer = isOrganizer(actor)
   const writesNotes = organizer || event.moderates
-  const viewer = { member, moderator: kind === 'moderator', going, organizer, writesNotes }
+  const invitedName = (await getRememberedSeat(actor, await currentCookies(), event.id))?.name
+  const viewer = { member, invitedName, moderator: kind === 'moderator', going, organizer, writesNotes }
   const { idea, all, said, draft } = await searchParams
   const [earlier, frequent, { logoVersion }, callUrl, joinPath, next, kept, actions] = await Promise.all([
     getEarlierOf(claim, event.id, { ...view, kind }),

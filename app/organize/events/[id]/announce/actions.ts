@@ -15,13 +15,13 @@ const Announcement = z.preprocess(
   announcementBody.extend({ id }),
 )
 
-/** Announces the event to subscribers, or saves the invitation for later. */
+/** Announces the event to subscribers, saves the invitation for later, or sends a test. */
 export async function announce(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, Announcement, {
     command: (actor, input) => announceEvent(actor, input.id, input),
     done: ({ id, action }) =>
-      action === 'save'
-        ? showDone(paths.organizeAnnounce(id), 'saved')
+      action === 'save' || action === 'try'
+        ? showDone(paths.organizeAnnounce(id), action === 'save' ? 'saved' : 'message-tried')
         : redirect(`${paths.organizeEvent(id)}?done=announced`),
   })
 }

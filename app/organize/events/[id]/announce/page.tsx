@@ -5,7 +5,7 @@ import { DoneNotice } from '#components/desk/done-notice.tsx'
 import { AnnounceCard } from '#components/events/messages/announce-card.tsx'
 import { announcementWords } from '#components/events/messages/announce-words.ts'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
-import { Page, PageHeader, Section } from '#components/layout/page.tsx'
+import { Page, PageHeader } from '#components/layout/page.tsx'
 import { MailPreview } from '#components/mail/mail-preview.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { getAnnouncement } from '#lib/events/announcements/queries'
@@ -33,7 +33,17 @@ export default async function AnnouncePage({
         {announcementWords(standing, event.timeZone)}{' '}
         <TextLink href={paths.organizeEvent(id)}>Back to the event</TextLink>
       </p>
-      {recipients > 0 ? (
+      <MailPreview mail={mail} />
+      <p className="mt-3 mb-8 text-fine text-muted wrap-anywhere">
+        {mail.replyTo ? (
+          `Replies go to ${mail.replyTo}.`
+        ) : (
+          <>
+            To get replies, <TextLink href={paths.organizeSettings()}>add a contact address</TextLink>.
+          </>
+        )}
+      </p>
+      {standing.state === 'open' || recipients > 0 ? (
         <AnnounceCard
           who={actor.id}
           values={{ id, note: event.inviteNote, inviteDays: String(event.inviteDays ?? '') }}
@@ -42,9 +52,6 @@ export default async function AnnouncePage({
           action={announce}
         />
       ) : null}
-      <Section title="The email">
-        <MailPreview mail={mail} />
-      </Section>
     </Page>
   )
 }

@@ -6,14 +6,14 @@ import { limitCopies } from '#lib/http/limits'
 import { ok } from '#lib/result'
 
 /** The guest list as a file, for organizers. */
-export const GET = handle(exportGuests, async ({ actor, params: { eventId }, query: { format } }) => {
+export const GET = handle(exportGuests, async ({ actor, params: { eventId }, query: { format, columns } }) => {
   const limited = actor.kind === 'member' ? await limitCopies(actor.id) : ok(null)
   if (!limited.ok) return limited
   if (format === 'xlsx') {
-    const file = await getGuestsWorkbook(actor, eventId)
+    const file = await getGuestsWorkbook(actor, eventId, columns)
     return file.ok ? attached(file.value.name, excelType, new Uint8Array(file.value.bytes)) : file
   }
-  const file = await getGuestsFile(actor, eventId)
+  const file = await getGuestsFile(actor, eventId, columns)
   return file.ok ? attached(file.value.name, 'text/csv; charset=utf-8', file.value.text) : file
 })
 

@@ -1,0 +1,15 @@
+import { forgetInvitation } from '#lib/events/announcements/api'
+import { forgetSeat } from '#lib/events/announcements/invitation'
+import { handleForm } from '#lib/http/handler/handle-form'
+import { paths } from '#lib/paths'
+import { ok } from '#lib/result'
+
+/** “Not you?”: this browser forgets whose seat it saved. */
+export const POST = handleForm(
+  forgetInvitation,
+  { name: 'rsvp-forget', back: ({ slug }) => paths.event(slug) },
+  async ({ params }) => {
+    const cookie = await forgetSeat(params.slug)
+    return cookie.ok ? ok({ to: `${paths.event(params.slug)}#rsvp`, json: {}, cookies: [cookie.value] }) : cookie
+  },
+)

@@ -1,0 +1,17 @@
+'use server'
+
+import { redirect } from 'next/navigation'
+import { runForm } from '#app/run-form'
+import type { FormState } from '#components/desk/form-state.ts'
+import { paths } from '#lib/paths'
+import { addOrganizer } from '#lib/people/commands'
+import { newOrganizerBody } from '#lib/people/schema-organizers'
+
+/** Makes someone an organizer by their email address. */
+export async function add(_before: FormState, form: FormData): Promise<FormState> {
+  return runForm(form, newOrganizerBody, {
+    command: addOrganizer,
+    // The timestamp gives each success its own URL, so that the page resets the form.
+    done: () => redirect(`${paths.organizePeople()}?done=organizer&at=${Date.now()}`),
+  })
+}

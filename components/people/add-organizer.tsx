@@ -1,0 +1,36 @@
+'use client'
+
+import { type ReactNode, useActionState } from 'react'
+import { ErrorSummary } from '#components/desk/error-summary.tsx'
+import { TextInput } from '#components/ui/field.tsx'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { type FormAction, untouched } from '../desk/form-state.ts'
+
+const scope = 'organizer'
+
+/** Makes a member, a subscriber or someone new an organizer. */
+export function AddOrganizer({ action }: { action: FormAction }): ReactNode {
+  const [{ failure, values }, submit] = useActionState(action, untouched)
+  const field = (name: string) => ({ scope, name, defaultValue: values[name], errors: failure?.fields?.[name] })
+  return (
+    <details className="fold mb-6" open={Boolean(failure)}>
+      <summary>Add an organizer</summary>
+      <form action={submit} className="mt-4 grid max-w-[28rem] gap-5">
+        <p>Organizers see everyone’s email address, and they can change everything on this site. We’ll email them.</p>
+        <ErrorSummary failure={failure} scope={scope} />
+        <TextInput {...field('email')} type="email" label="Their email" autoComplete="off" required />
+        <TextInput
+          {...field('name')}
+          label="Their name"
+          hint="Only if they’re new here."
+          autoComplete="off"
+          maxLength={60}
+          optional
+        />
+        <div>
+          <SubmitButton>Make organizer</SubmitButton>
+        </div>
+      </form>
+    </details>
+  )
+}

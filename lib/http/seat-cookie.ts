@@ -1,0 +1,23 @@
+import { cookieName, readCookie, setCookie } from './cookies.ts'
+
+// After “Save my seat”, a browser keeps the token of its invitation. That gives it nothing that the email's link doesn't.
+
+/** The Set-Cookie line that remembers an invitation, until a week after its event. */
+export function seatCookie(event: { id: string; endsAt: Date }, token: string): string {
+  return setCookie(`seat-${event.id}`, token, (event.endsAt.getTime() - Date.now()) / 1000 + 7 * 86_400)
+}
+
+/** The Set-Cookie line that forgets it. */
+export function endSeatCookie(eventId: string): string {
+  return setCookie(`seat-${eventId}`, '', 0)
+}
+
+/** The unchecked token that a Cookie header has for this event. */
+export function readSeatCookie(header: string | null, eventId: string): string | null {
+  return readCookie(header, `seat-${eventId}`)
+}
+
+/** Whether a Cookie header has a token for any event. */
+export function hasSeatCookie(header: string | null): boolean {
+  return header?.includes(cookieName('seat-')) ?? false
+}

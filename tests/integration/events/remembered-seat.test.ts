@@ -1,0 +1,66 @@
+import { expect, it } from 'vitest'
+import { visitor } from '#lib/auth/actor'
+import { actorOf } from '#lib/auth/session'
+import { db } from '#lib/db/client'
+import {
+  acceptInvitation,
+  forgetSeat,
+  getRememberedSeat,
+  invitationToken,
+  rememberSeat,
+} from '#lib/events/announcements/invitation'
+import { blockPerson } from '#lib/events/commands-block'
+import { cancelAsMember } from '#lib/events/rsvp/commands'
+import { newId } from '#lib/ids'
+import { forgetMe } from '#lib/privacy/commands'
+import { aMember, anEvent, codeOf, day, valued } from '#tests/support/factories'
+
+/** Ana presses “Save my seat” without signing in. */
+async function aSavedSeat(change: Parameters<typeof anEvent>[0] = {}) {
+  const [ana, event] = [await aMember('Ana'), await anEvent(change)]
+  const agreed = { source: 'home', askedAt: new Date(), confirmedAt: new Date() }
+  const token = invitationToken(
+    event,
+    await db().subscription.create({ data: { id: newId(), email: ana.email, ...agreed } }),
+  )
+  valued(await acceptInvitation(token, {}))
+  const [line = ''] = await rememberSeat(visitor, token)
+  const [cookie = ''] = line.split(';')
+  return { ana, event, token, line, cookie, seat: () => getRememberedSeat(visitor, cookie, event.id) }
+}
+
+it.each([
+  ['going', {}],
+  ['waitlisted', { capacity: 0 }],
+  ['to-approve', { approves: true }],
+] as const)('remembers only a name and a state, and signs no one in: %s', async (state, change) => {
+  const { seat, cookie } = await aSavedSeat(change)
+  expect(await seat()).toEqual({ name: 'Ana', state })
+  expect(await actorOf(cookie)).toEqual(visitor)
+})
+
+it('lasts until a week after the event, or until “Not you?”', async () => {
+  const { event, line, cookie } = await aSavedSeat()
+  const until = Date.now() + Number(/HttpOnly.*Max-Age=(\d+)/.exec(line)?.[1]) * 1000
+  expect((until - event.endsAt.getTime()) / day).toBeCloseTo(7)
+  expect(valued(await forgetSeat(event.slug))).toMatch(new RegExp(`^${cookie.split('=')[0]}=;.*Max-Age=0`))
+  expect(codeOf(await forgetSeat((await anEvent({ status: 'draft' })).slug))).toBe('no-such-event')
+})
+
+it('counts for no other event, no forged token and no member', async () => {
+  const { event, token, cookie } = await aSavedSeat()
+  const [other, bo] = [await anEvent(), await aMember('Bo')]
+  for (const text of [cookie, cookie.replace(event.id, other.id), cookie.replaceAll(event.id, other.id)])
+    expect(await getRememberedSeat(visitor, text, other.id)).toBeNull()
+  expect(await getRememberedSeat(visitor, cookie.slice(0, -9), event.id)).toBeNull()
+  expect(await getRememberedSeat(bo, cookie, event.id)).toBeNull()
+  expect(await rememberSeat(bo, token)).toEqual([])
+})
+
+it.each(['cancels', 'is blocked', 'deletes their data'] as const)('forgets a guest who %s', async (what) => {
+  const { ana, event, seat } = await aSavedSeat()
+  if (what === 'cancels') valued(await cancelAsMember(ana, event.id))
+  else if (what === 'is blocked') valued(await blockPerson(await aMember('Olga', 'organizer'), ana.id))
+  else valued(await forgetMe(ana, { email: ana.email, words: false }))
+  expect(await seat()).toBeNull()
+})

@@ -1,0 +1,66 @@
+import { expect, it } from 'vitest'
+import { visitor } from '#lib/auth/actor'
+import { db } from '#lib/db/client'
+import { newId } from '#lib/ids'
+import { addOrganizer } from '#lib/people/commands'
+import { getPeople } from '#lib/people/queries'
+import { peopleWish } from '#lib/people/schema-organizers'
+import { getSubscribers } from '#lib/people/subscriptions/queries'
+import { aMember, aPerson, codeOf, valued } from '#tests/support/factories'
+import { queued } from '#tests/support/mails'
+
+function aSubscriber(email: string, name: string | null, endedAt: Date | null = null) {
+  const agreed = { source: 'import', askedAt: new Date(), confirmedAt: new Date() }
+  return db().subscription.create({ data: { id: newId(), email, name, endedAt, ...agreed } })
+}
+
+it('lists members and subscribers once each, and finds both by name', async () => {
+  const olga = await aMember('Olga', 'organizer')
+  await aMember('Mia')
+  await aSubscriber((await aMember('Bo')).email, 'Robert')
+  await aSubscriber('jl@example.org', 'josé Łukasz')
+  await aSubscriber('cy@example.org', null)
+  await aSubscriber('left@example.org', 'Left', new Date())
+  await aSubscriber((await aPerson('Gone', { removedAt: new Date() })).email, null)
+  const list = async (wish: object) => valued(await getPeople(olga, peopleWish.parse(wish)))
+  const all = await list({})
+  expect(all.counts).toEqual({ everybody: 5, organizers: 1, subscribers: 3, removed: 1 })
+  expect(all.people.map(({ name, role, subscribed }) => [name, role, subscribed])).toEqual([
+    ['Olga', 'organizer', false],
+    ['Bo', 'member', true],
+    ['', 'subscriber', true],
+    ['josé Łukasz', 'subscriber', true],
+    ['Mia', 'member', false],
+  ])
+  expect((await list({ show: 'subscribers' })).people.map(({ name }) => name)).toEqual(['Bo', '', 'josé Łukasz'])
+  expect(await list({ q: 'lukasz jose' })).toMatchObject({ similar: false, people: [{ email: 'jl@example.org' }] })
+  expect(await list({ q: 'lukazs' })).toMatchObject({ similar: true, people: [{ email: 'jl@example.org' }] })
+  expect(valued(await getSubscribers(olga, { search: 'rober', show: 'subscribed', page: 1 })).found).toBe(1)
+})
+
+it('makes a member, a subscriber or someone new an organizer, and emails each once', async () => {
+  const [olga, mia] = [await aMember('Olga', 'organizer'), await aMember('Mia')]
+  await aSubscriber('sam@example.org', 'Sam')
+  const wishes = [
+    { email: mia.email, name: 'Other' },
+    { email: 'new@example.org', name: 'Noor' },
+    { email: 'sam@example.org' },
+  ]
+  for (const wish of [...wishes, ...wishes]) valued(await addOrganizer(olga, wish))
+  const { people } = valued(await getPeople(olga))
+  expect(people).toMatchObject(['Mia', 'Noor', 'Olga', 'Sam'].map((name) => ({ name, role: 'organizer' })))
+  expect(await queued()).toEqual(wishes.map(({ email }) => `role-changed ${email}`))
+  expect(await db().auditEntry.count({ where: { act: 'role-changed' } })).toBe(3)
+})
+
+it('adds no organizer who is blocked or has no name, and only for organizers', async () => {
+  const [olga, mia] = [await aMember('Olga', 'organizer'), await aMember('Mia')]
+  const blocked = await aPerson('Gone', { removedAt: new Date() })
+  expect(await addOrganizer(olga, blocked)).toMatchObject({ failure: { fields: { email: [expect.any(String)] } } })
+  expect(await addOrganizer(olga, { email: 'new@example.org' })).toMatchObject({
+    failure: { fields: { name: [expect.any(String)] } },
+  })
+  for (const actor of [visitor, mia, { ...mia, role: 'organizer' as const }])
+    expect(codeOf(await addOrganizer(actor, mia))).toBe('organizers-only')
+  expect([await db().person.count(), await db().person.count({ where: { role: 'organizer' } })]).toEqual([3, 1])
+})
