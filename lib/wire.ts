@@ -4,6 +4,7 @@ import { transaction } from './db/client.ts'
 import { writeAnnouncement } from './events/announcements/commands.ts'
 import { announcementMails } from './events/announcements/mail.ts'
 import { changeMails, seriesMail } from './events/changes/mail.ts'
+import { invitedMails } from './events/changes/mail-invited.ts'
 import { tellWebhooks } from './events/commands-webhooks.ts'
 import { guestMails } from './events/guests/mail.ts'
 import { sendMessages } from './events/messages/commands.ts'
@@ -46,6 +47,7 @@ export const mailTemplates: MailTemplates = {
   ...mailMails,
   ...eventMails,
   ...changeMails,
+  ...invitedMails,
   'series-changed': (payload, to) => seriesMail(mailTemplates, payload, to),
   ...announcementMails,
   ...reminderMails,

@@ -21,7 +21,7 @@ const words = {
   'series-saved': 'Series saved.',
   'series-ended': 'Series ended.',
   deleted: 'Deleted.',
-  'date-skipped': 'Skipped. There’s no event on that date.',
+  'date-skipped': 'Skipped. There’s no event on that date. Restore brings it back as it was.',
   'date-restored': 'Restored. The event is back.',
   answered: 'Your answer is on its way.',
   open: 'Reopened.',

@@ -21,6 +21,7 @@ const words: Record<MailKind, string> = {
   'event-restored': 'Event back on',
   'event-deleted': 'Draft deleted (to people with a role)',
   'role-news': 'Event changed (to people with a role)',
+  'invitation-changed': 'Event changed (to invited people)',
   'series-changed': 'Series changed',
   'subscribe-request': 'Confirm a subscription',
   'subscriber-asked': 'Request to subscribe, after an import',

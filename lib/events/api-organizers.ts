@@ -71,7 +71,7 @@ export const editEvent = operation({
   path: '/api/organize/events/{eventId}',
   tag: 'organizing',
   summary:
-    'Replaces the fields of an event. Send the `revision` that you read. Guests and people with a role get an email with your `note` if the title, time or place changes, unless `emailGuests` is false. Their personal link follows a new link to join. A new `place` keeps directions and door code only with `samePlace`. A new start makes scheduled messages drafts. A new date or title changes the `slug`.',
+    'Replaces the fields of an event. Send the `revision` that you read. Guests and people with a role get an email with your `note` if the title, time or place changes, unless `emailGuests` is false. People who were invited and haven’t answered hear of a new time or place only with `emailInvited`. Their personal link follows a new link to join. A new `place` keeps directions and door code only with `samePlace`. A new start makes scheduled messages drafts. A new date or title changes the `slug`.',
   byToken: true,
   params: eventParams,
   body: eventEditBody,
@@ -85,7 +85,7 @@ export const changeEventStatus = operation({
   path: '/api/organize/events/{eventId}/status',
   tag: 'organizing',
   summary:
-    'Publishes an event, makes it a draft again, cancels it, restores a canceled one, or deletes a draft. Canceling emails the `reason` to everyone with an RSVP or a role, unless `emailGuests` is false. Scheduled messages of an event that is canceled or unpublished become drafts.',
+    'Publishes an event, makes it a draft again, cancels it, restores a canceled one, or deletes a draft. Canceling emails the `reason` to everyone with an RSVP or a role, unless `emailGuests` is false. With `emailInvited`, canceling and restoring also email people who were invited and haven’t answered. An upcoming event with invitations can’t be unpublished or deleted. Scheduled messages of an event that is canceled or unpublished become drafts.',
   byToken: true,
   params: eventParams,
   body: eventStatusBody,
@@ -100,7 +100,7 @@ export const changeEventStatus = operation({
   refusals: {
     ...organizers,
     404: ['no-such-event'],
-    409: ['event-draft', 'event-cancelled', 'event-over', 'people-come', 'not-a-draft'],
+    409: ['event-draft', 'event-cancelled', 'event-over', 'event-skipped', 'people-come', 'not-a-draft'],
     429: ['too-many'],
   },
 })

@@ -192,6 +192,8 @@ const seriesDate = z.strictObject({
       invitesAt: time.nullable(),
     })
     .nullable(),
+  /** The event that a skipped date keeps until it is restored. */
+  skippedEvent: z.strictObject({ id: z.uuid(), title: z.string() }).nullable(),
 })
 
 const writtenSeries = z.strictObject({
@@ -227,6 +229,8 @@ const seriesPlan = z.strictObject({
     changes: z.array(z.string()),
     effects: z.array(z.string()),
     readers: z.string().nullable(),
+    /** People who were invited and haven’t answered, with the first 100 names. `emails` leaves them out. */
+    invited: z.strictObject({ count, names: z.array(z.string()) }).nullable(),
     place: z.strictObject({ from: z.string(), to: z.string() }).nullable(),
   }),
   newStarts: z.array(z.strictObject({ startsAt: z.array(time), forGuests: z.string() })),
@@ -289,7 +293,7 @@ export const previewSeries = operation({
   tag: 'series',
   byToken: true,
   summary:
-    'Returns what saving a series would do, and saves nothing: its next dates, how many events change, how many emails that sends, what new starts mean in the guests’ time zones, and which events keep what someone changed on them. For organizers.',
+    'Returns what saving a series would do, and saves nothing: its next dates, how many events change, how many emails that sends, who was invited and hasn’t answered, what new starts mean in the guests’ time zones, and which events keep what someone changed on them. For organizers.',
   body: seriesPreviewBody,
   examples: [exampleSeries],
   answers: { 200: seriesPlan },
@@ -314,7 +318,7 @@ export const editSeries = operation({
   tag: 'series',
   byToken: true,
   summary:
-    'Replaces a series. Its upcoming events follow, except for what someone changed on one of them. `emailGuests`, `note` and `samePlace` work as for an event. Send the `revision` that you read. For organizers.',
+    'Replaces a series. Its upcoming events follow, except for what someone changed on one of them. `emailGuests`, `emailInvited`, `note` and `samePlace` work as for an event. Send the `revision` that you read. For organizers.',
   params: seriesParams,
   body: seriesEditBody,
   examples: [{ ...exampleSeries, revision: 0 }],
@@ -328,7 +332,7 @@ export const changeSeriesDate = operation({
   tag: 'series',
   byToken: true,
   summary:
-    'Skips a date of a series, or restores it. A date can’t be skipped once people have a part in its event: cancel the event instead. For organizers.',
+    'Skips a date of a series, or restores it. Its event is kept as a draft that no list shows, and comes back as it was. A date can’t be skipped once people have a part in its event or were invited: cancel the event instead. For organizers.',
   params: seriesParams,
   body: seriesDateActionBody,
   examples: [{ date: '2099-08-13', action: 'skip' }],
@@ -342,7 +346,7 @@ export const changeSeriesStatus = operation({
   tag: 'series',
   byToken: true,
   summary:
-    'Ends a series now, or `after` a day: later events are canceled, and each guest gets one email with the `reason`. Or deletes a series without RSVPs, with its upcoming events. For organizers.',
+    'Ends a series now, or `after` a day: later events are canceled, and each guest gets one email with the `reason`; with `emailInvited`, so do people who were invited. Or deletes a series without RSVPs, with its upcoming events. Events with text of their own are never deleted. For organizers.',
   params: seriesParams,
   body: seriesStatusBody,
   examples: [{ action: 'end', after: '2099-12-31', reason: 'We’re taking a break.' }, { action: 'delete' }],

@@ -1,17 +1,13 @@
 import type { Actor } from '../auth/actor.ts'
-import { isSelf } from '../auth/actor.ts'
 import { recordAct } from '../auth/audit.ts'
-import { allOrNothing, type Tx, transaction } from '../db/client.ts'
-import type { Event } from '../db/generated/client.ts'
+import { allOrNothing, transaction } from '../db/client.ts'
 import { newId } from '../ids.ts'
-import { enqueueMails } from '../mail/outbox.ts'
 import { fail, ok, organizersOnly, type Result } from '../result.ts'
 import { calendarHost } from './calendar/queries.ts'
 import { applyChanges, withManyGuests } from './changes/commands.ts'
 import type { Request } from './changes/commands-requests.ts'
 import { readRequest } from './changes/commands-requests.ts'
 import type { Choices } from './changes/schema.ts'
-import { listHelpers } from './changes/store.ts'
 import { freeSlug } from './commands-slugs.ts'
 import { saveExtras } from './form/commands-extras.ts'
 import type { Extras } from './form/schema.ts'
@@ -22,7 +18,7 @@ import { judgeClocks, judgeComplete, toRow } from './rules-row.ts'
 import type { EventInput, EventRecord } from './schema.ts'
 import { fillSeries } from './series/commands-occurrences.ts'
 import { editedSettings } from './series/rules-settings.ts'
-import { addOwnFields, deleteEvent, listWritten, lockSeriesOf, setSkipped } from './series/store.ts'
+import { addOwnFields, lockSeriesOf, setSkipped } from './series/store.ts'
 import * as store from './store.ts'
 import { fixUids } from './uids.ts'
 
@@ -79,7 +75,7 @@ export async function publishEvent(actor: Actor, id: string): Promise<Result<nul
 /** How many people were emailed, and how many scheduled messages are drafts again. */
 type Outcome = { mailed: number; stopped: number }
 
-/** Makes a published event a draft again, if it has no guests and no waitlist. Idempotent. */
+/** Makes a published event a draft again, unless people have RSVP’d or were invited. Idempotent. */
 export function withdrawEvent(actor: Actor, id: string): Promise<Result<Outcome>> {
   return changeEvent(actor, id, { action: 'unpublish' })
 }
@@ -106,6 +102,7 @@ async function changeEvent(
     const changes = await readRequest(tx, id, request)
     if (!changes.ok) return changes
     const done = (await applyChanges(tx, actor, changes.value, choices)).find(({ after }) => after.id === id)
+    if (done?.refusal) return { ok: false, failure: done.refusal }
     // The title as typed, since a new number is not the organizer's edit.
     if (request.action === 'edit' && done?.after.seriesId)
       await addOwnFields(tx, id, editedSettings(done.before, { ...done.after, title: request.input.title }))
@@ -116,7 +113,7 @@ async function changeEvent(
   }, withManyGuests)
 }
 
-/** Deletes a draft that has no topics or notes. Its series skips that date. */
+/** Deletes a draft without topics, notes or invitations that are out. Its series skips that date. */
 export async function deleteDraft(actor: Actor, id: string): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   return transaction(async (tx) => {
@@ -126,30 +123,11 @@ export async function deleteDraft(actor: Actor, id: string): Promise<Result<null
     const { event, now } = seats
     if (event.status !== 'draft')
       return fail('conflict', 'not-a-draft', 'Only drafts can be deleted. Cancel or unpublish this event instead.')
-    if ((await listWritten(tx, [id])).has(id))
-      return fail(
-        'conflict',
-        'people-come',
-        'This draft has topics or notes, so we keep it. Only organizers can see it.',
-      )
-    await deleteLocked(tx, actor, [event])
+    const [plan] = await applyChanges(tx, actor, [{ event, removal: 'delete-draft' }])
+    if (plan?.refusal) return { ok: false, failure: plan.refusal }
     if (series && event.seriesDate)
       await fillSeries(tx, await setSkipped(tx, series.id, [...series.skipped, event.seriesDate]), now)
     await recordAct(tx, actor, { act: 'event-deleted', subject: 'event', subjectId: id })
     return ok(null)
   })
-}
-
-/** Deletes locked events. People with a role at an upcoming one get an email. */
-export async function deleteLocked(tx: Tx, actor: Actor, events: readonly Event[]): Promise<void> {
-  const titles = new Map<string, Set<string>>()
-  for (const { id, title, endsAt } of events) {
-    for (const { email } of endsAt > new Date() ? await listHelpers(tx, id) : [])
-      if (!isSelf(actor, email)) titles.set(email, new Set(titles.get(email)).add(title))
-    await deleteEvent(tx, id)
-  }
-  await enqueueMails(
-    tx,
-    [...titles].map(([to, all]) => ({ kind: 'event-deleted', to, payload: { title: [...all].join(', ') } })),
-  )
 }

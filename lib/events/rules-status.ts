@@ -3,14 +3,16 @@ import { fail, ok, type Result } from '../result.ts'
 type Standing = { status: 'draft' | 'published' | 'cancelled'; endsAt: Date }
 
 /**
- * Whether an event can move to another time. If people have RSVP’d, an upcoming event cannot move into the past, nor a
+ * Whether an event can move to another time. If people have RSVP’d or were invited, an upcoming event cannot move into the past, nor a
  * past one into the future: they would hear of it too late, or be invited again.
  */
-export function judgeMove(before: Standing, after: { endsAt: Date }, hasGuests: boolean, now: Date): Result<null> {
-  if (before.status !== 'published' || !hasGuests) return ok(null)
+export function judgeMove(before: Standing, after: { endsAt: Date }, isExpected: boolean, now: Date): Result<null> {
+  if (before.status !== 'published' || !isExpected) return ok(null)
   const [wasOver, isOver] = [before.endsAt <= now, after.endsAt <= now]
   if (!wasOver && isOver)
-    return wrongDay('That time has passed, and people have already RSVP’d. Choose a later time, or cancel the event.')
+    return wrongDay(
+      'That time has passed, and people have already RSVP’d or were invited. Choose a later time, or cancel the event.',
+    )
   if (wasOver && !isOver)
     return wrongDay('This event is over. Copy it for another day, so that people who had a seat aren’t invited again.')
   return ok(null)
@@ -22,17 +24,5 @@ const wrongDay = (message: string) => fail('invalid', 'invalid', message, { fiel
 export function judgeOnOff(event: Standing, now: Date): Result<null> {
   if (event.status === 'draft') return fail('conflict', 'event-draft', 'This is a draft, so no one has RSVP’d.')
   if (now >= event.endsAt) return fail('conflict', 'event-over', 'This event is over.')
-  return ok(null)
-}
-
-/** Whether a published event can become a draft again. */
-export function judgeWithdrawal(event: Standing, hasGuests: boolean): Result<null> {
-  if (event.status === 'cancelled') return fail('conflict', 'event-cancelled', 'This event was canceled.')
-  if (hasGuests)
-    return fail(
-      'conflict',
-      'people-come',
-      'People have already RSVP’d. Cancel the event instead, so they get an email.',
-    )
   return ok(null)
 }

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { emailAddress, id, label, revisionNumber } from '../text.ts'
-import { choiceFields } from './changes/schema.ts'
+import { choiceFields, emailChoices } from './changes/schema.ts'
 import { removalReason } from './guests/schema.ts'
 import { anyEventFields, cancelBody, hasBothTimes, seatWish, timeMissing, withoutUnusedFields } from './schema.ts'
 
@@ -29,7 +29,7 @@ export const eventEditBody = z.preprocess(
 export const eventStatusBody = z.discriminatedUnion('action', [
   z.object({ action: z.literal('publish') }),
   z.object({ action: z.literal('unpublish') }),
-  z.object({ action: z.literal('cancel'), ...cancelBody.shape, emailGuests: choiceFields.emailGuests }),
+  z.object({ action: z.literal('cancel'), ...cancelBody.shape, ...emailChoices }),
   z.object({ action: z.literal('restore'), ...choiceFields }),
   z.object({ action: z.literal('delete') }),
 ])

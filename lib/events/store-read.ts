@@ -147,7 +147,7 @@ function conditionOf({ ahead, drafts, among }: Which): Prisma.Sql {
       ? Prisma.sql`e."endsAt" <= clock_timestamp()`
       : Prisma.sql`true`
   const listed = among ? Prisma.sql`${side} AND e."id" = ANY(${[...among]}::uuid[])` : side
-  return drafts ? listed : Prisma.sql`${listed} AND e."status" <> 'draft'`
+  return drafts ? Prisma.sql`${listed} AND e."skippedFrom" IS NULL` : Prisma.sql`${listed} AND e."status" <> 'draft'`
 }
 
 /** Upcoming events, soonest first; or past ones or all (`ahead: null`), latest first. */

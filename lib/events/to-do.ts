@@ -19,7 +19,8 @@ export async function getToDos(actor: Actor): Promise<ToDo[]> {
   return db().$queryRaw<ToDo[]>`
     WITH next AS (
       SELECT DISTINCT ON (coalesce("seriesId", "id")) "id", "title", "status", "startsAt", "seriesId", "inviteDays" FROM "Event"
-       WHERE "status" <> 'cancelled' AND "startsAt" > now() ORDER BY coalesce("seriesId", "id"), "startsAt")
+       WHERE "status" <> 'cancelled' AND "skippedFrom" IS NULL AND "startsAt" > now()
+       ORDER BY coalesce("seriesId", "id"), "startsAt")
     SELECT kind, id AS "eventId", title, count::int FROM (
       SELECT 1 AS rank, 'reports' AS kind, NULL::uuid AS id, NULL::text AS title, NULL::timestamptz AS at, count(*)
         FROM "Report" WHERE "closedAt" IS NULL

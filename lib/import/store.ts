@@ -33,19 +33,20 @@ export type KnownEvent = {
   hasNotes: boolean
 }
 
-/** The events on these days. An empty draft does not count as notes. */
+/** The events on these days, except skipped ones. An empty draft does not count as notes. */
 export function listEventsOn(tx: Tx, dates: readonly string[]): Promise<KnownEvent[]> {
   return tx.$queryRaw`
     SELECT e."id", e."title", e."date", e."startTime", e."status" = 'cancelled' AS "isCancelled",
            coalesce(n."markdown" ~ '\\S' OR n."photos" <> '[]', false) AS "hasNotes"
-      FROM "Event" e LEFT JOIN "Notes" n ON n."eventId" = e."id" WHERE e."date" = ANY(${dates}::text[])`
+      FROM "Event" e LEFT JOIN "Notes" n ON n."eventId" = e."id"
+     WHERE e."date" = ANY(${dates}::text[]) AND e."skippedFrom" IS NULL`
 }
 
 /** The events whose boards can take topics: this one, and then the upcoming ones, soonest first. */
 export function listBoards(tx: Tx, eventId: string | null): Promise<{ id: string; title: string; date: string }[]> {
   return tx.$queryRaw`
     SELECT e."id", e."title", e."date" FROM "Event" e LEFT JOIN "Board" b ON b."id" = e."id"
-     WHERE e."status" <> 'cancelled'
+     WHERE e."status" <> 'cancelled' AND e."skippedFrom" IS NULL
        AND (e."id" = ${eventId}::uuid OR (e."endsAt" > clock_timestamp() AND b."stage" IS DISTINCT FROM 'closed'))
      ORDER BY (e."id" = ${eventId}::uuid) DESC, e."startsAt", e."id" LIMIT 50`
 }

@@ -1,5 +1,6 @@
 import ICAL from 'ical.js'
 import { db } from '#lib/db/client'
+import type { MailPart } from '#lib/mail/kinds'
 import type { Person, World } from '#tests/season/world'
 
 /** An event as a calendar program reads it from an attachment. */
@@ -21,6 +22,8 @@ export type Mail = {
   subject: string
   text: string
   eventIds: string[]
+  /** Those of the events that it names because the reader is invited. */
+  invitedTo: string[]
   entries: Entry[]
   isBulk: boolean
   receivedAt: number
@@ -47,17 +50,29 @@ export async function collectMail(world: World): Promise<[Person, Mail][]> {
     )
     // An email about several events leaves out those that changed again.
     const named = about.length > 1 ? about.filter(({ title }) => row.text.includes(`${title}\n`)) : about
+    const stored = JSON.parse(payload)
+    const parts: MailPart[] = stored.parts ?? [{ kind: row.kind, payload: stored }]
+    const invitations = parts.flatMap((part) =>
+      part.kind === 'event-announced' || part.kind === 'invitation-changed' ? part.payload.eventId : [],
+    )
     const mail = {
       ...row,
       eventIds: named.map(({ id }) => id),
+      invitedTo: invitations.filter((id) => named.some((event) => event.id === id)),
       entries: attachments.flatMap(({ content }) => entriesIn(content, world.time)),
-      isBulk: row.kind === 'event-announced' || (row.kind === 'guest-message' && !payload.includes('rsvpId')),
+      isBulk: invitations.length === parts.length || (row.kind === 'guest-message' && !payload.includes('rsvpId')),
       receivedAt: world.time,
     }
     person.inbox.push(mail)
     world.history.push(`    ${mail.to} gets “${mail.subject}” (${mail.kind})`)
     return [[person, mail]]
   })
+}
+
+/** The tokens of the buttons that invite a person to an event, in the emails to their current address. */
+export function invitationTokens({ inbox, email }: Person, event: { id: string }): string[] {
+  const button = new RegExp(`(?<=/invitation/)${event.id}[\\w.-]+`, 'g')
+  return [...new Set(inbox.flatMap(({ to, text }) => (to === email && text.match(button)) || []))]
 }
 
 function entriesIn(text: string, receivedAt: number): Entry[] {

@@ -3,13 +3,14 @@ import { visitor } from '#lib/auth/actor'
 import { formatEventTime } from '#lib/date-format'
 import { db } from '#lib/db/client'
 import type { Rsvp } from '#lib/db/generated/client'
+import { getInvitation } from '#lib/events/announcements/invitation'
 import { getDoor } from '#lib/events/check-in/queries'
 import { getGuests } from '#lib/events/guests/queries'
 import { getEvent } from '#lib/events/queries'
 import { questionsOf } from '#lib/events/rules-questions'
 import { getAccess } from '#lib/events/venue/queries'
 import { guestRows } from '#lib/export/rules-guests'
-import { calendarOf, collectMail, type Mail } from '#tests/season/inbox'
+import { calendarOf, collectMail, invitationTokens, type Mail } from '#tests/season/inbox'
 import {
   attends,
   isOver,
@@ -51,11 +52,20 @@ export async function checkInvariants(world: World): Promise<void> {
     if (event.rsvps.length + event.helpers.length > 0)
       await Promise.all([checkCounts(world, event), checkPages(world, event)])
   }
+  for (const before of earlier.filter((event) => !isOver(event))) {
+    const event = world.events.find(({ id }) => id === before.id)
+    if (!event && before.ownFields.includes('title') && world.editedByHand.has(before.id))
+      throw new Breach('An event’s own text stays', `${labelOf(before)} is gone`)
+    if (event?.revision !== before.revision) await checkButtons(world, before)
+  }
   await checkSeries(world)
   if (!world.workerRuns) return
   for (const event of world.events.filter((one) => !isOver(one))) {
     checkWaitlist(event)
-    for (const person of world.people) checkLastMail(world, person, event)
+    for (const person of world.people) {
+      checkLastMail(world, person, event)
+      checkInvited(world, person, event)
+    }
   }
   for (const person of world.people) checkCalendar(world, person)
 }
@@ -190,7 +200,7 @@ function checkMail(world: World, person: Person, mail: Mail): void {
   const events = world.events.filter(({ id }) => mail.eventIds.includes(id))
   const detail = `“${mail.subject}” to ${mail.to}`
   checkSecrets(world, person, events, [mail, ...mail.entries].map(({ text }) => text).join('\n'), detail)
-  if (mail.isBulk && (person.unsubscribed || person.blocked))
+  if ((mail.isBulk || mail.text.includes('/invitation/')) && (person.unsubscribed || person.blocked))
     throw new Breach('No bulk email after an unsubscribe', detail)
   if (
     events.length > 0 &&
@@ -223,7 +233,9 @@ function checkLastMail(world: World, person: Person, event: StoredEvent): void {
   const own = rsvpOf(event, person)
   const rsvp = own?.status === 'cancelled' ? undefined : own
   if (event.status === 'draft' || (!rsvp && !event.helpers.includes(person.id))) return
-  const mails = person.inbox.filter(({ eventIds, isBulk }) => !isBulk && eventIds.includes(event.id))
+  const mails = person.inbox.filter(
+    ({ eventIds, invitedTo, isBulk }) => !isBulk && eventIds.includes(event.id) && !invitedTo.includes(event.id),
+  )
   const last = mails.at(-1)
   const breach = (what: string) =>
     new Breach('The last email matches the event', `${person.name} ${what}: ${labelOf(event)}`)
@@ -241,6 +253,29 @@ function checkLastMail(world: World, person: Person, event: StoredEvent): void {
   if (saysCanceled(last)) throw breach('last heard that it is canceled')
   if (!last.text.includes(formatEventTime({ ...event, hasTime: true }, 'h12'))) throw breach('has another time')
   if (!namesPlace(last, event, rsvp)) throw breach('has another place')
+}
+
+/** People who were invited and have not answered know the same, if the organizer chose to tell them. */
+function checkInvited(world: World, person: Person, event: StoredEvent): void {
+  const last = person.inbox.findLast(({ invitedTo }) => invitedTo.includes(event.id))
+  if (!last || person.leftList || rsvpOf(event, person)) return
+  if ((world.untold.get(`${event.id} ${person.id}`) ?? 0) > last.receivedAt) return
+  const breach = (what: string) =>
+    new Breach('Invited people hear of a change', `${person.name} ${what}: ${labelOf(event)}`)
+  if (saysCanceled(last) !== (event.status === 'cancelled')) throw breach(`does not know that it is ${event.status}`)
+  if (event.status === 'cancelled') return
+  if (!last.text.includes(formatEventTime({ ...event, hasTime: true }, 'h12'))) throw breach('has another time')
+  if (!namesPlace(last, event, undefined)) throw breach('has another place')
+}
+
+/** Whatever happened to an event, the buttons in the emails to its invited people still open it. */
+async function checkButtons(world: World, event: StoredEvent): Promise<void> {
+  for (const person of world.people.filter(({ leftList }) => !leftList))
+    for (const token of invitationTokens(person, event)) {
+      const page = await getInvitation(visitor, token)
+      if (!page.ok)
+        throw new Breach('An invitation’s button works', `${person.name}, ${labelOf(event)}: ${page.failure.message}`)
+    }
 }
 
 function namesPlace({ text }: Mail, event: StoredEvent, rsvp: Rsvp | undefined): boolean {

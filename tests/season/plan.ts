@@ -31,6 +31,7 @@ const episode = fc.oneof(
 )
 
 const oneEvent = inOrder(
+  maybe(inOrder(organizer.announce, anything)),
   guests.rush,
   maybe(guests.setRegular),
   maybe(organizer.giveRole),

@@ -83,6 +83,7 @@ async function createWorld({ settings, titles }: Plan): Promise<World> {
     events: [],
     doorCodes: new Map(),
     changedQuietly: new Map(),
+    untold: new Map(),
     editedByHand: new Map(),
     firstQuestions: new Map(),
     calledOff: new Set(),

@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { visitor } from '#lib/auth/actor'
 import { guestTopics } from '#lib/board/commands-carry'
+import { acceptInvitation } from '#lib/events/announcements/invitation'
 import { claimRole } from '#lib/events/roles/commands'
 import { cancelAsMember, requestRsvp, rsvpAsMember, undoCancelAsMember } from '#lib/events/rsvp/commands'
 import { actByRsvpLink } from '#lib/events/rsvp/commands-link'
@@ -9,7 +10,7 @@ import { countMeIn } from '#lib/events/series/commands-regulars'
 import { answerAddressChange, requestAddressChange } from '#lib/people/address/commands'
 import { switchSubscription, unsubscribe } from '#lib/people/subscriptions/commands'
 import { ok } from '#lib/result'
-import type { Mail } from '#tests/season/inbox'
+import { invitationTokens, type Mail } from '#tests/season/inbox'
 import { type Scene, settle, step, weighted } from '#tests/season/step'
 import { names, type Person, rsvpOf } from '#tests/season/world'
 
@@ -90,6 +91,11 @@ const rsvpByEmail = step(
   },
 )
 
+const saveSeat = step('PERSON presses the button in their invitation to EVENT', { mode }, async (scene, { mode }) => {
+  const [token] = invitationTokens(scene.person, scene.event)
+  return token ? acceptInvitation(token, { mode, ...fillInForm(scene) }) : null
+})
+
 const acceptOffer = step('The first guest with an offer for EVENT accepts it', {}, async (scene) => {
   const person = scene.world.people.find((one) => rsvpOf(scene.event, one)?.offeredUntil)
   return person ? followLink({ ...scene, person }, { action: 'accept' }) : null
@@ -162,6 +168,7 @@ const offerToHost = step('PERSON offers to host EVENT', {}, ({ person, event }) 
 export const anyStep = weighted(
   [4, rsvp],
   [2, rsvpByEmail],
+  [2, saveSeat],
   [4, cancel],
   [4, undo],
   [4, acceptOffer],

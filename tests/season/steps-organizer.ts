@@ -73,11 +73,11 @@ function filledIn(saved: object, change: object): object {
 
 const choices = fc.constantFrom<Choices[]>(
   {},
-  {},
-  {},
-  {},
-  { note: 'Sorry!' },
-  { samePlace: true },
+  { emailInvited: true },
+  { emailInvited: true },
+  { emailInvited: true },
+  { emailInvited: true, note: 'Sorry!' },
+  { emailInvited: true, samePlace: true },
   { emailGuests: false },
 )
 
@@ -116,8 +116,8 @@ const changeSeries = step(
 )
 
 const end = step('The series ends after EVENT', {}, ({ world, event }) => {
-  world.choices = {}
-  return endSeries(world.organizer, world.seriesId, { reason: 'We take a break.', after: event.date })
+  world.choices = { emailInvited: true }
+  return endSeries(world.organizer, world.seriesId, { ...world.choices, reason: 'We take a break.', after: event.date })
 })
 
 export const cancel = step('EVENT is canceled', { choices }, async ({ world, event }, { choices }) => {
@@ -137,16 +137,19 @@ export const restore = step('The first canceled event is restored', { choices },
 })
 
 export const publish = step('The first draft is published', {}, async ({ world }) => {
-  const event = world.events.find((one) => one.status === 'draft' && !isOver(one))
+  const event = world.events.find((one) => one.status === 'draft' && !one.skippedFrom && !isOver(one))
   return event ? publishEvent(world.organizer, event.id) : null
 })
 
-const takeBack = step('EVENT is unpublished, or deleted if it is a draft', {}, ({ world, event }) =>
-  event.status === 'draft' ? deleteDraft(world.organizer, event.id) : withdrawEvent(world.organizer, event.id),
-)
+const takeBack = step('EVENT is unpublished, or deleted if it is a draft', {}, async ({ world, event }) => {
+  if (event.status !== 'draft') return withdrawEvent(world.organizer, event.id)
+  const done = await deleteDraft(world.organizer, event.id)
+  if (done.ok) world.editedByHand.delete(event.id)
+  return done
+})
 
 const skip = step('The last event of the series is skipped', {}, async ({ world }) => {
-  const date = world.events.findLast(({ seriesDate }) => seriesDate)?.seriesDate
+  const date = world.events.findLast(({ seriesDate, skippedFrom }) => seriesDate && !skippedFrom)?.seriesDate
   if (!date) return null
   const done = await skipSeriesDate(world.organizer, world.seriesId, date)
   if (done.ok) world.calledOff.add(periodOf(world, date))
@@ -154,7 +157,8 @@ const skip = step('The last event of the series is skipped', {}, async ({ world 
 })
 
 const unskip = step('The first skipped date is restored', {}, async ({ world }) => {
-  const [date] = (await db().series.findUniqueOrThrow({ where: { id: world.seriesId } })).skipped
+  const { skipped } = await db().series.findUniqueOrThrow({ where: { id: world.seriesId } })
+  const date = world.events.find(({ skippedFrom }) => skippedFrom)?.seriesDate ?? skipped[0]
   if (!date) return null
   const done = await restoreSeriesDate(world.organizer, world.seriesId, date)
   if (done.ok) world.calledOff.delete(periodOf(world, date))
@@ -244,7 +248,7 @@ const remove = step('PERSON is removed from EVENT', {}, ({ world, person, event 
   removeGuest(world.organizer, event.id, person.id),
 )
 
-const announce = step('EVENT is announced', {}, ({ world, event }) => announceEvent(world.organizer, event.id))
+export const announce = step('EVENT is announced', {}, ({ world, event }) => announceEvent(world.organizer, event.id))
 
 export const anyPeopleStep = weighted(
   [6, approve],

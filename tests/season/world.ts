@@ -14,8 +14,8 @@ export const places = [
   '“Café Größe” (2nd fl.); 東京 ☕️',
 ] as const
 
-/** A member of the community, with what they chose and received. */
-export type Person = Member & { blocked: boolean; unsubscribed: boolean; inbox: Mail[] }
+/** A member of the community, with what they chose and received. `leftList` if they were ever unsubscribed or blocked. */
+export type Person = Member & { blocked: boolean; unsubscribed: boolean; leftList?: true; inbox: Mail[] }
 
 /** An event as it is stored. `helpers` have a role, and include the `moderators`. Both are ids of people. */
 export type StoredEvent = Event & { rsvps: Rsvp[]; helpers: string[]; moderators: string[] }
@@ -38,6 +38,8 @@ export type World = {
   doorCodes: Map<string, string[]>
   /** By event: when an organizer last changed it without emailing. */
   changedQuietly: Map<string, number>
+  /** By event and person: when they last had no claim to news as an invited person. */
+  untold: Map<string, number>
   /** By event: the fields that were edited on it alone. */
   editedByHand: Map<string, string[]>
   /** By event: its questions when a guest first opened its form. */
@@ -60,9 +62,13 @@ export async function readEvents(): Promise<StoredEvent[]> {
 
 /** Remembers the organizer's choices for the events that the current step changed. */
 export function noteChoices(world: World, earlier: StoredEvent[]): void {
-  for (const { id, revision, place } of world.events) {
+  for (const person of world.people) if (person.unsubscribed || person.blocked) person.leftList = true
+  for (const { id, revision, place, helpers } of world.events) {
     const before = earlier.find((event) => event.id === id)
     if (!before || before.revision === revision) continue
+    // People with a role get the email about their role instead.
+    const untold = world.choices && !world.choices.emailInvited ? world.people.map((one) => one.id) : helpers
+    for (const personId of untold) world.untold.set(`${id} ${personId}`, world.time)
     if (world.choices?.emailGuests === false) world.changedQuietly.set(id, world.time)
     if (!world.choices?.samePlace || !before.place || !place) continue
     for (const places of world.doorCodes.values()) if (places.includes(before.place)) places.push(place)

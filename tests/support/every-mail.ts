@@ -58,10 +58,10 @@ async function offer({ site }: Scene, change: object): Promise<{ offerId: string
   return { offerId }
 }
 
-async function subscription({ site }: Scene): Promise<{ to: string; subscriptionId: string }> {
+async function subscription({ site }: Scene, change: object = {}): Promise<{ to: string; subscriptionId: string }> {
   const subscriptionId = randomUUID()
   const agreed = { source: 'home', askedAt: new Date(), confirmedAt: new Date() }
-  await insert(site, 'Subscription', { id: subscriptionId, email: emailOf(subscriptionId), ...agreed })
+  await insert(site, 'Subscription', { id: subscriptionId, email: emailOf(subscriptionId), ...agreed, ...change })
   return { to: emailOf(subscriptionId), subscriptionId }
 }
 
@@ -142,6 +142,14 @@ export const everyMail: { readonly [K in MailKind]: (scene: Scene) => Promise<Du
   'role-news': async ({ world }) => [
     { to: emailOf(world.moderatorId), payload: { eventId: world.event.id, news: 'restored' } },
   ],
+  'invitation-changed': async (scene) => {
+    const { event, cancelled } = scene.world
+    const { to, subscriptionId } = await subscription(scene, { invitedTo: [event.id, cancelled.id] })
+    return [
+      { to, payload: { eventId: event.id, subscriptionId, news: 'restored' } },
+      { to, payload: { eventId: cancelled.id, subscriptionId, news: 'cancelled' } },
+    ]
+  },
   'series-changed': (scene) =>
     about(scene, (rsvpId) => ({
       parts: (['event-changed', 'rsvp-seated'] as const).map((kind) => ({ kind, payload: { rsvpId, sequence: 0 } })),

@@ -42,7 +42,16 @@ export function wordsOf(mail: Message | undefined): string {
 /** The token of the first link in a message to this part of the site. */
 export function tokenIn(
   mail: Message | undefined,
-  part: 'rsvp' | 'invitation' | 'j' | 'sign-in/link' | 'address' | 'subscribe' | 'feedback' | 'notes-request',
+  part:
+    | 'rsvp'
+    | 'invitation'
+    | 'j'
+    | 'sign-in/link'
+    | 'address'
+    | 'subscribe'
+    | 'unsubscribe'
+    | 'feedback'
+    | 'notes-request',
 ): string {
   const found = new RegExp(`/${part}/([\\w.%-]+)`).exec(mail?.text ?? '')?.[1]
   if (!found) throw new Error(`No link to /${part} in ${JSON.stringify(mail?.subject)}.`)

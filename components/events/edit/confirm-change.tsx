@@ -1,14 +1,15 @@
 'use client'
 
-import { type ReactNode, useEffect, useRef } from 'react'
+import { Fragment, type ReactNode, useEffect, useRef } from 'react'
 import { Checkbox, Select, TextArea } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import type { Confirmation } from '#lib/events/changes/view'
-import type { FormState } from '../../desk/form-state.ts'
+import { people } from '#lib/events/seats/view'
+import type { FormState, FormValues } from '../../desk/form-state.ts'
 
 /** What follows from a change, and the organizer's choices about it. Part of the form that saves the change. */
 export function ConfirmChange({
-  confirmation: { changes, effects, readers, place },
+  confirmation: { changes, effects, readers, invited, place },
   state: { values, failure },
   scope,
   hasReason = false,
@@ -51,34 +52,82 @@ export function ConfirmChange({
         </Select>
       ) : null}
       {readers ? (
-        <>
-          {/* Browsers send nothing for a box that is not checked. Of two values, the last one counts. */}
-          <input type="hidden" name="emailGuests" value="no" />
-          <Checkbox
-            scope={scope}
-            name="emailGuests"
-            value="yes"
-            label="Email guests"
-            hint={`${readers}. The email also updates calendars.`}
-            defaultChecked={values.emailGuests !== 'no'}
+        <EmailChoice
+          {...{ scope, values }}
+          name="emailGuests"
+          label="Email guests"
+          hint={`${readers}. The email also updates calendars.`}
+        />
+      ) : null}
+      {invited ? (
+        <div className="grid gap-1">
+          <EmailChoice
+            {...{ scope, values }}
+            name="emailInvited"
+            label="Email invited people"
+            hint={
+              invited.count === 1
+                ? '1 person was invited and hasn’t answered.'
+                : `${people(invited.count)} were invited and haven’t answered.`
+            }
           />
-          {hasReason ? null : (
-            <TextArea
-              scope={scope}
-              name="note"
-              label="Note in the email"
-              optional
-              rows={2}
-              maxLength={1000}
-              defaultValue={values.note}
-              errors={failure?.fields?.note}
-            />
-          )}
-        </>
-      ) : (
+          <InvitedNames {...invited} />
+        </div>
+      ) : null}
+      {!readers && !invited ? (
         <p className="text-muted">No one needs an email about the change.</p>
+      ) : hasReason ? null : (
+        <TextArea
+          scope={scope}
+          name="note"
+          label="Note in the email"
+          optional
+          rows={2}
+          maxLength={1000}
+          defaultValue={values.note}
+          errors={failure?.fields?.note}
+        />
       )}
     </div>
+  )
+}
+
+/** A box that is checked unless the organizer unchecked it. */
+function EmailChoice({
+  values,
+  ...box
+}: {
+  values: FormValues
+  scope: string
+  name: string
+  label: string
+  hint: string
+}): ReactNode {
+  return (
+    <>
+      {/* Browsers send nothing for a box that is not checked. Of two values, the last one counts. */}
+      <input type="hidden" name={box.name} value="no" />
+      <Checkbox {...box} value="yes" defaultChecked={values[box.name] !== 'no'} />
+    </>
+  )
+}
+
+function InvitedNames({ count, names }: NonNullable<Confirmation['invited']>): ReactNode {
+  const more = count - names.length
+  return (
+    <details className="fold">
+      <summary>See who</summary>
+      <p className="text-fine text-muted wrap-anywhere">
+        {names.map((name, at) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: two people can have the same name
+          <Fragment key={at}>
+            {at > 0 ? ', ' : null}
+            <bdi>{name}</bdi>
+          </Fragment>
+        ))}
+        {more > 0 ? `, and ${more.toLocaleString('en-US')} more` : null}
+      </p>
+    </details>
   )
 }
 

@@ -17,7 +17,7 @@ export function EventGlance({ event, now }: { event: DeskEvent; now: Date }): Re
   const times = { startsAt, endsAt, timeZone, hasTime: startTime !== null }
   return (
     <span className="flex flex-wrap items-center gap-x-3 gap-y-1 text-fine sm:gap-x-4 sm:text-body">
-      <StatusBadge event={state} now={now} />
+      {event.skippedFrom ? <Badge tone="no">Skipped</Badge> : <StatusBadge event={state} now={now} />}
       <span>
         <TimeText write={(hourCycle) => formatEventTime(times, hourCycle, endsAt <= now)} />
         {startTime ? '' : ', time not recorded'}

@@ -8,6 +8,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { Confirmation } from '#lib/events/changes/view'
 import type { DeskEvent } from '#lib/events/queries'
 import { paths } from '#lib/paths'
+import type { Result } from '#lib/result'
 import type { FormAction } from '../../desk/form-state.ts'
 import { expectedOf, expectedWords } from '../guests/expected.ts'
 
@@ -16,7 +17,7 @@ export function lacksLink(event: Pick<DeskEvent, 'mode' | 'joinUrl'>, past: bool
   return event.mode !== 'in-person' && !event.joinUrl && !past
 }
 
-/** The notice above a draft, a canceled event, or one without a link to join. */
+/** The notice above a draft, a skipped or canceled event, or one without a link to join. */
 export function EventState({
   event,
   past,
@@ -31,6 +32,17 @@ export function EventState({
 }): ReactNode {
   const fields = { id: event.id }
   const linkless = lacksLink(event, past)
+  if (event.skippedFrom && event.seriesId)
+    return (
+      <Notice tone="info" title="This date is skipped. Only organizers see it." className="mb-12">
+        <div className="grid justify-items-start gap-3">
+          <p>Restore it on the page of its series. It comes back as it was.</p>
+          <ButtonLink href={paths.organizeSeries(event.seriesId)} variant="secondary">
+            Open the series
+          </ButtonLink>
+        </div>
+      </Notice>
+    )
   if (event.status === 'draft')
     return (
       <>
@@ -76,33 +88,42 @@ function NoLinkYet({ event }: { event: DeskEvent }): ReactNode {
   )
 }
 
-/** Cancels a published event or, if no one has RSVP’d, makes it a draft again. Deletes a draft. */
+/** Cancels a published event or, if no one has RSVP’d or was invited, makes it a draft again. Deletes a draft. */
 export function CallOff({
   event,
   past,
+  removing,
   withdraw,
   remove,
 }: {
   event: DeskEvent
   past: boolean
+  /** What unpublishing or deleting it would do, or why it has to stay. */
+  removing: Result<Confirmation>
   withdraw: FormAction
   remove: FormAction
 }): ReactNode {
   if (event.status === 'draft')
-    return (
+    return removing.ok ? (
       <ActionForm action={remove} fields={{ id: event.id }} className="mt-12 grid justify-items-start gap-3">
         <ConfirmButton
           variant="quiet"
           question="Delete this draft?"
-          text="You can’t undo this. People with a role get an email."
+          text={[
+            ...removing.value.effects,
+            'You can’t undo this.',
+            ...(removing.value.readers ? ['People with a role get an email.'] : []),
+          ].join(' ')}
           yes="Delete draft"
         >
           Delete draft
         </ConfirmButton>
       </ActionForm>
+    ) : (
+      <p className="mt-12 max-w-[46rem] text-muted">{removing.failure.message}</p>
     )
   const who = expectedWords(expectedOf(event.parties))
-  if (event.status !== 'published' || (past && who)) return null
+  if (event.status !== 'published' || (past && !removing.ok)) return null
   return (
     <details className="fold mt-10">
       <summary>Call it off</summary>
@@ -119,15 +140,22 @@ export function CallOff({
             </ButtonLink>
           </div>
         )}
-        {who ? null : (
+        {removing.ok ? (
           <ActionForm
             action={withdraw}
             fields={{ id: event.id }}
             className="grid max-w-[22rem] justify-items-start gap-3"
           >
-            <p className="text-muted">No one has RSVP’d, so you can unpublish it. It goes back to being a draft.</p>
+            <p className="text-muted">
+              {[
+                'No one has RSVP’d, so you can unpublish it. It goes back to being a draft.',
+                ...removing.value.effects,
+              ].join(' ')}
+            </p>
             <SubmitButton variant="secondary">Unpublish</SubmitButton>
           </ActionForm>
+        ) : who ? null : (
+          <p className="max-w-[22rem] text-muted">You can’t unpublish it. {removing.failure.message}</p>
         )}
       </div>
     </details>

@@ -66,7 +66,13 @@ export function SeriesDates({
   )
 }
 
-function Name({ date: { event, timeZone } }: { date: SeriesDate }): ReactNode {
+function Name({ date: { event, skippedEvent, timeZone } }: { date: SeriesDate }): ReactNode {
+  if (skippedEvent)
+    return (
+      <TextLink href={paths.organizeEvent(skippedEvent.id)} className="wrap-anywhere">
+        <bdi>{skippedEvent.title}</bdi>
+      </TextLink>
+    )
   if (!event) return <span className="text-muted">No event</span>
   return (
     <span>

@@ -68,12 +68,14 @@ export function SeriesPreview({
 const spelledOut = (count: number, one: string, more: string) => (count === 1 ? one : `${count} ${more}`)
 
 /** What happens to events that are there already, a sentence for each effect. */
-function effects({ changed, removed, kept, emails }: SeriesPlan): string[] {
+function effects({ changed, removed, kept, emails, confirmation }: SeriesPlan): string[] {
+  const sent =
+    emails > 0 ? ` We’ll send ${spelledOut(emails, 'one email', 'emails')} about it.` : ' No one gets an email.'
   return [
-    changed > 0 &&
-      `${spelledOut(changed, 'One event changes', 'events change')}. ${emails > 0 ? `We’ll send ${spelledOut(emails, 'one email', 'emails')} about it.` : 'No one gets an email.'}`,
+    // With invited people, the number of emails depends on the choices below.
+    changed > 0 && `${spelledOut(changed, 'One event changes', 'events change')}.${confirmation.invited ? '' : sent}`,
     removed > 0 && `${spelledOut(removed, 'One event without RSVPs goes', 'events without RSVPs go')} away.`,
     kept > 0 &&
-      `${spelledOut(kept, 'One event keeps its date and time', 'events keep their dates and times')}, because people are already involved. Cancel ${kept === 1 ? 'it if it' : 'them if they'} shouldn’t happen, or use End series.`,
+      `${spelledOut(kept, 'One event keeps its date and time', 'events keep their dates and times')}, because of RSVPs, invitations, or your own edits. Cancel ${kept === 1 ? 'it if it' : 'them if they'} shouldn’t happen, or use End series.`,
   ].filter((sentence) => sentence !== false)
 }

@@ -3,7 +3,7 @@ import type { Series } from '../../db/generated/client.ts'
 import { editedMeanwhile, fail, ok, type Result } from '../../result.ts'
 import { noSuchEvent } from '../rules.ts'
 import { judgeClocks, judgeComplete, mergeSettings, toRow, wrongField } from '../rules-row.ts'
-import { judgeMove, judgeOnOff, judgeWithdrawal } from '../rules-status.ts'
+import { judgeMove, judgeOnOff } from '../rules-status.ts'
 import type { EventInput, EventRecord } from '../schema.ts'
 import type { LockedSeats } from '../seats/commands.ts'
 import { hasGuests } from '../seats/rules.ts'
@@ -12,6 +12,7 @@ import { followSeries } from '../series/rules-settings.ts'
 import { lockSeriesOf } from '../series/store.ts'
 import { lockSeats } from '../store.ts'
 import type { Change } from './rules.ts'
+import { readTies } from './store-ties.ts'
 
 type Edit = { action: 'edit'; revision: number; input: EventInput | EventRecord }
 
@@ -28,7 +29,7 @@ export async function readRequest(tx: Tx, id: string, request: Request): Promise
   if (!seats) return noSuchEvent()
   const change =
     request.action === 'edit'
-      ? editOf(seats, request)
+      ? editOf(seats, request, hasGuests(seats.plan) || (await isInvitationOut(tx, id)))
       : statusChangeOf(seats, request, series, series ? await listTitlesLike(tx, series.title) : [])
   if (!change.ok) return change
   if (!change.value) return ok([])
@@ -37,7 +38,11 @@ export async function readRequest(tx: Tx, id: string, request: Request): Promise
   return ok((await renumber(tx, series, seats.now, { changes: [change.value] })).changes)
 }
 
-function editOf({ event, plan, now }: LockedSeats, { revision, input }: Edit): Result<Change> {
+async function isInvitationOut(tx: Tx, id: string): Promise<boolean> {
+  return (await readTies(tx, [id])).get(id)?.includes('invitations') ?? false
+}
+
+function editOf({ event, now }: LockedSeats, { revision, input }: Edit, isExpected: boolean): Result<Change> {
   const row = toRow(input)
   if (!row.ok) return row
   if (event.revision !== revision) return editedMeanwhile('saved this event')
@@ -47,14 +52,12 @@ function editOf({ event, plan, now }: LockedSeats, { revision, input }: Edit): R
     (field) => event[field] !== row.value[field],
   )
   const possible =
-    (isMoved && judgeClocks(input)) ||
-    judgeComplete(row.value, now) ||
-    judgeMove(event, row.value, hasGuests(plan), now)
+    (isMoved && judgeClocks(input)) || judgeComplete(row.value, now) || judgeMove(event, row.value, isExpected, now)
   return possible.ok ? ok({ event, row: { ...row.value, ...mergeSettings(input, event) } }) : possible
 }
 
 function statusChangeOf(
-  { event, plan, now }: LockedSeats,
+  { event, now }: LockedSeats,
   request: Exclude<Request, Edit>,
   series: Series | null,
   titles: readonly string[],
@@ -62,12 +65,12 @@ function statusChangeOf(
   switch (request.action) {
     case 'publish':
       if (event.status === 'cancelled') return fail('conflict', 'event-cancelled', 'This event was canceled.')
+      if (event.skippedFrom)
+        return fail('conflict', 'event-skipped', 'This date is skipped. Restore it on the page of its series.')
       return ok(event.status === 'draft' ? { event, status: 'published' } : null)
-    case 'unpublish': {
-      if (event.status === 'draft') return ok(null)
-      const possible = judgeWithdrawal(event, hasGuests(plan))
-      return possible.ok ? ok({ event, status: 'draft' }) : possible
-    }
+    case 'unpublish':
+      if (event.status === 'cancelled') return fail('conflict', 'event-cancelled', 'This event was canceled.')
+      return ok(event.status === 'draft' ? null : { event, removal: 'unpublish' })
     case 'cancel': {
       if (event.status === 'cancelled')
         return event.cancelReason === request.reason

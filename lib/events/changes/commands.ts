@@ -3,7 +3,9 @@ import { recordAct } from '../../auth/audit.ts'
 import { clockTimestamp, type Tx } from '../../db/client.ts'
 import { newId } from '../../ids.ts'
 import { enqueueJob } from '../../jobs/queue.ts'
+import type { MailPart } from '../../mail/kinds.ts'
 import { enqueueMails, type PlainMail } from '../../mail/outbox.ts'
+import { lockAnnouncement } from '../announcements/store.ts'
 import { freeSlug } from '../commands-slugs.ts'
 import { reminderTimes } from '../reminders/rules.ts'
 import { seatSpeakers } from '../roles/planned-offers.ts'
@@ -14,7 +16,7 @@ import { offerSeats, setSequences } from '../seats/store-rsvps.ts'
 import { seatLater } from '../series/commands-regulars.ts'
 import { changeSlug } from '../store-slugs.ts'
 import { copyVenue } from '../venue/store.ts'
-import { type Change, type Consequences, consequencesOf, versionAfter } from './rules.ts'
+import { type Change, type Consequences, consequencesOf } from './rules.ts'
 import type { Choices } from './schema.ts'
 import * as store from './store.ts'
 
@@ -31,12 +33,12 @@ export async function planChange(
 ): Promise<Consequences> {
   const situation = await store.readSituation(tx, change, now)
   const helpers = situation.helpers.filter(({ email }) => !actor || !isSelf(actor, email))
-  return consequencesOf(change.event, versionAfter(change), { ...situation, helpers }, choices)
+  return consequencesOf(change, { ...situation, helpers }, choices)
 }
 
 /**
- * Saves changes to locked events, with all their consequences. Nothing else changes an event's fields or status. Each person
- * gets one email, also if several of their events change.
+ * Saves changes to locked events, with all their consequences. Nothing else changes an event's fields or status, or deletes
+ * it. An event whose plan has a `refusal` stays as it is. Each person gets one email, also if several of their events change.
  */
 export async function applyChanges(
   tx: Tx,
@@ -48,14 +50,41 @@ export async function applyChanges(
   const mails: (readonly PlainMail[])[] = []
   const done: Consequences[] = []
   for (const change of changes.toSorted((one, other) => +one.event.startsAt - +other.event.startsAt)) {
+    // Otherwise its job could invite more people to the old date after we have listed them.
+    if (choices.emailInvited) await lockAnnouncement(tx, change.event.id)
     const plan = await planChange(tx, actor, change, now, choices)
+    done.push(plan)
+    if (plan.refusal) continue
+    if (plan.deletion) {
+      await store.deleteEvent(tx, change.event.id)
+      continue
+    }
     await store.saveChange(tx, change, plan.after, now)
     await carryOut(tx, plan, now, async (more) => void mails.push(more))
-    if (actor) await record(tx, actor, plan)
-    done.push(plan)
+    // Skip and Restore are acts on the series.
+    if (actor && plan.before.skippedFrom === plan.after.skippedFrom) await record(tx, actor, plan)
   }
-  await enqueueMails(tx, changes.length > 1 ? await bundle(tx, mails.flat(), now) : mails.flat())
+  mails.push(deletionMails(done))
+  const all = changes.length > 1 ? await bundle(tx, mails.flat(), now) : mails.flat()
+  const { bulk = [], personal = [] } = Object.groupBy(all, (mail) => (isForSubscriber(mail) ? 'bulk' : 'personal'))
+  await enqueueMails(tx, personal)
+  await enqueueMails(tx, bulk, { bulk: true })
   return done
+}
+
+const isForSubscriber = ({ kind, payload }: MailPart): boolean =>
+  kind === 'series-changed' ? payload.parts.every(isForSubscriber) : kind === 'invitation-changed'
+
+/** One email for each person, with the titles of all their deleted events. */
+function deletionMails(plans: readonly Consequences[]): PlainMail[] {
+  const told = plans
+    .filter(({ deletion, refusal }) => deletion && !refusal)
+    .flatMap(({ notices, before: { title } }) => notices.map(({ mail: { to } }) => ({ to, title })))
+  return [...Map.groupBy(told, ({ to }) => to)].map(([to, events]) => ({
+    kind: 'event-deleted',
+    to,
+    payload: { title: [...new Set(events.map(({ title }) => title))].join(', ') },
+  }))
 }
 
 async function carryOut(tx: Tx, plan: Consequences, now: Date, post: Post): Promise<void> {
@@ -74,6 +103,7 @@ async function carryOut(tx: Tx, plan: Consequences, now: Date, post: Post): Prom
   if (after.separateSeats && !before.separateSeats)
     await assignModes(tx, eventId, before.mode === 'online' ? 'online' : 'in-person')
   if (before.separateSeats && !after.separateSeats) await dropWishes(tx, eventId)
+  if (plan.released.length > 0) await store.releaseSeats(tx, plan.released)
   if (seats.requeued.length > 0) await store.requeue(tx, seats.requeued, now)
   if (seats.withdrawn.length > 0) await offerSeats(tx, seats.withdrawn, null)
   if (seats.shortened.length > 0) await offer(tx, seats.shortened, new Date(+after.startsAt - waitlistCloses), post)

@@ -3,12 +3,15 @@ import { db } from '../../db/client.ts'
 import type { EventBefore, MailPart, MailPayloads, MailTemplates, RenderedMail } from '../../mail/kinds.ts'
 import { isolate, layMail, type MailBlock } from '../../mail/layout.ts'
 import { readUnheard } from '../../mail/store-unsent.ts'
+import { unsubscribeToken, whySubscribed } from '../../people/subscriptions/queries.ts'
 import { getSite } from '../../site/queries.ts'
+import { seatButton } from '../announcements/mail.ts'
 import { eventUrl, manageLink } from '../calendar/queries.ts'
 import { guestState } from '../guests/rules.ts'
 import {
   aboutEvent,
   becauseOfRsvp,
+  forSubscriber,
   invite,
   isOver,
   type RsvpForMail,
@@ -27,6 +30,8 @@ import { wayThere } from '../venue/mail.ts'
 import { changeWords } from './rules-notices.ts'
 
 const becauseOfRole = 'You got this email because of your role at this event.'
+
+const wontTakePlace = (title: string) => `${isolate(title)} won’t take place. Thank you for offering to help.`
 
 const paragraphs = (...texts: (string | null | undefined)[]) => texts.flatMap((text) => (text ? [{ text }] : []))
 
@@ -109,7 +114,7 @@ export const changeMails: Pick<
     layMail(
       subjectOf('Canceled', { title }),
       await getSite(visitor),
-      [{ text: `${isolate(title)} won’t take place. Thank you for offering to help.` }, upcomingLink()],
+      [{ text: wontTakePlace(title) }, upcomingLink()],
       becauseOfRole,
     ),
   'role-news': async ({ eventId, news, before, note }, to) => {
@@ -160,17 +165,20 @@ const standings: Partial<Record<string, string>> = {
 }
 
 /** An event in a list of several, with where the reader stands. */
-async function entryOf({ payload }: MailPart, to: string) {
+async function entryOf({ kind, payload }: MailPart, to: string) {
   const rsvp = 'rsvpId' in payload && payload.rsvpId ? await rsvpForMail(payload.rsvpId, to) : null
   const event = rsvp?.event ?? ('eventId' in payload ? await findEvent(payload.eventId) : null)
   if (!event) return null
+  const reader = kind === 'invitation-changed' ? { id: payload.subscriptionId, email: to } : null
   const standing = rsvp
     ? {
         text: standings[guestState(rsvp, rsvp.person)] ?? 'Your RSVP has ended.',
         links: [{ label: 'See or change your RSVP', url: manageLink(rsvp) }],
       }
-    : { text: 'You have a role.', links: [{ label: 'Event details', url: eventUrl(event) }] }
-  return { event, zone: rsvp && zoneOf(rsvp), standing, hasSeat: rsvp?.status === 'going' }
+    : reader
+      ? { text: 'You’re invited.', links: [seatButton(event, reader).link] }
+      : { text: 'You have a role.', links: [{ label: 'Event details', url: eventUrl(event) }] }
+  return { event, reader, zone: rsvp && zoneOf(rsvp), standing, hasSeat: rsvp?.status === 'going' }
 }
 
 /**
@@ -190,7 +198,9 @@ export async function seriesMail(
   }
   const [first] = current
   const entries = [...new Map(current.map((entry) => [entry.event.id, entry])).values()]
-  if (!first || current.length === 1) return first?.mail ?? null
+  const deleted = parts.find((part) => part.kind === 'event-deleted')?.payload
+  if (!first) return deleted ? templates['event-deleted'](deleted, to) : null
+  if (current.length === 1 && !deleted) return first.mail
   const site = await getSite(visitor)
   const isCancelled = first.event.status === 'cancelled'
   const isNew = first.part.kind === 'moderator-chosen' || first.part.kind === 'event-role-assigned'
@@ -208,17 +218,23 @@ export async function seriesMail(
       : [about, { ...standing, text: headline ? `${headline} ${standing.text}` : standing.text }]
   })
   const [calendar, ...moreCalendars] = current.flatMap(({ mail }) => mail.calendar ?? [])
+  const reader = current.find((entry) => entry.reader)?.reader
+  const subscribed = reader && forSubscriber(unsubscribeToken(reader.id))
   const mail = layMail(
     subjectOf(subject, { title: seriesName(first.event.title) }),
     site,
     [
       ...paragraphs(`These events ${opening}.`, first.event.cancelReason, ...newsIn(parts).notes),
       ...blocks,
+      ...paragraphs(deleted && wontTakePlace(deleted.title)),
       ...(moreCalendars.length > 0
         ? [{ small: 'If your calendar doesn’t update all of them, open the attached files.' }]
         : []),
+      ...(subscribed ? [subscribed.block] : []),
     ],
-    'You got this email because of your RSVPs or roles at these events.',
+    reader && current.every((entry) => entry.reader)
+      ? await whySubscribed(reader.id)
+      : 'You got this email because of your RSVPs or roles at these events.',
   )
-  return calendar ? { ...mail, calendar, moreCalendars } : mail
+  return { ...mail, ...(calendar && { calendar, moreCalendars }), ...(subscribed && { headers: subscribed.headers }) }
 }

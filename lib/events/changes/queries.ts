@@ -1,5 +1,6 @@
 import type { Actor } from '../../auth/actor.ts'
 import { db, transaction } from '../../db/client.ts'
+import type { Event } from '../../db/generated/client.ts'
 import { ok, organizersOnly, type Result } from '../../result.ts'
 import { getSite } from '../../site/queries.ts'
 import { listNewStarts } from '../guests/queries-zones.ts'
@@ -39,6 +40,15 @@ export async function previewRequest(actor: Actor, id: string, request: Request)
     ...confirmation,
     effects: [...newStarts.map(({ forGuests }) => forGuests), ...renumbered, ...confirmation.effects],
   })
+}
+
+/** What deleting a draft or unpublishing another event would do, or why it would be refused. */
+export async function previewRemoval(actor: Actor, event: Event): Promise<Result<Confirmation>> {
+  if (!mayEditEvents(actor)) return organizersOnly('manage events')
+  const removal = event.status === 'draft' ? 'delete-draft' : 'unpublish'
+  const plan = await planChange(db(), actor, { event, removal }, new Date())
+  if (plan.refusal) return { ok: false, failure: plan.refusal }
+  return ok(confirmationOf([plan], (await getSite(actor)).hourCycle))
 }
 
 /** The emails about an event that were dropped because they were out of date, by kind. For organizers. */

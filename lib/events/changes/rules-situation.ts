@@ -2,13 +2,22 @@ import type { Event, Rsvp } from '../../db/generated/client.ts'
 import type { EventRole } from '../roles/rules.ts'
 
 /** An event before or after a change. */
-export type Version = Omit<Event, 'summaryTree' | 'links'>
+export type Version = Omit<Event, 'summaryTree'>
 
 /** An RSVP that is not canceled. */
 export type Guest = Rsvp & { person: { email: string } }
 
 /** One role of a person at the event. */
 export type RoleHolder = { email: string; role: EventRole }
+
+/** A subscriber who was invited to the event and has not answered. `id` is that of their subscription. */
+export type Invitee = { id: string; email: string; name: string | null }
+
+/**
+ * What other records hold of an event: invitations that are out, topics or notes, and any other part that people have in it,
+ * such as an RSVP, a role or a message.
+ */
+export type Tie = 'invitations' | 'writing' | 'people'
 
 /** Everything besides the event that its consequences depend on. */
 export type Situation = {
@@ -18,6 +27,9 @@ export type Situation = {
   walkIns: number
   /** Without the organizer who makes the change. */
   helpers: readonly RoleHolder[]
+  invited: readonly Invitee[]
+  /** Read only for a removal. */
+  ties: readonly Tie[]
   /** Messages that have a time, and that no one has been sent yet. */
   messages: readonly { id: string; subject: string; sendAt: Date | null }[]
   /** Whether the notes are published, so that guests get them after the end. */

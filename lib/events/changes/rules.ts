@@ -1,21 +1,29 @@
 import type { Event } from '../../db/generated/client.ts'
 import type { EventBefore } from '../../mail/kinds.ts'
 import type { PlainMail } from '../../mail/outbox.ts'
+import type { Failure } from '../../result.ts'
 import type { WebhookKind } from '../../site/webhooks/view.ts'
 import { newDate, type Reminder, reminders } from '../reminders/rules.ts'
 import { sequenceAfter } from '../rules.ts'
 import type { EventRow } from '../store.ts'
 import { beforeEdit, changesOf, type EventChange, newsFor, type Told } from './rules-notices.ts'
+import { isDeletion, ownTextOf, type Removal, refusalOf } from './rules-removal.ts'
 import { modeAfter, type SeatChanges, seatChangesOf } from './rules-seats.ts'
-import type { Guest, RoleHolder, Situation, Version } from './rules-situation.ts'
+import type { Guest, Invitee, RoleHolder, Situation, Version } from './rules-situation.ts'
 import type { Choices } from './schema.ts'
 
-/** A change to one event: new fields, a new status, or both. */
-export type Change = { event: Event; row?: EventRow; status?: Event['status']; cancelReason?: string }
+/** A change to one event: new fields, a new status, or both. With `removal`, it leaves the site, unless something stops that. */
+export type Change = {
+  event: Event
+  row?: EventRow
+  status?: Event['status']
+  cancelReason?: string
+  removal?: Removal
+}
 
 /** An email about a change. `sequence` is the new SEQUENCE of the guest's calendar entry. */
 export type Notice = {
-  group: 'going' | 'waiting' | 'unapproved' | 'role'
+  group: 'going' | 'waiting' | 'unapproved' | 'role' | 'invited'
   mail: PlainMail
   rsvp?: { id: string; sequence: number }
 }
@@ -24,8 +32,16 @@ export type Notice = {
 export type Consequences = {
   before: Version
   after: Version
+  /** Why the event cannot be removed. Nothing of the change is carried out then. */
+  refusal: Failure | null
+  /** Set if the event is deleted. `ownText` names what was written for it alone. */
+  deletion: { ownText: string[] } | null
+  /** The RSVPs of regulars who have not heard of a skipped event. They get new ones when it is restored. */
+  released: string[]
   changes: EventChange[]
   notices: Notice[]
+  /** Invited people whose invitation is no longer right. They have a notice only with `emailInvited`. */
+  invited: readonly Invitee[]
   seats: SeatChanges
   /** Whether the regulars of its series get their seats now. */
   opens: boolean
@@ -41,16 +57,19 @@ export type Consequences = {
 }
 
 /** The event after a change. */
-export function versionAfter({ event, row, status = event.status, cancelReason }: Change): Version {
-  const after = { ...event, ...row, status }
+function versionAfter({ event, row, cancelReason, removal, ...change }: Change): Version {
+  const status = removal === 'skip' || removal === 'unpublish' ? 'draft' : (change.status ?? event.status)
+  const skippedFrom = removal === 'skip' ? event.status : change.status ? null : event.skippedFrom
+  const after = { ...event, ...row, status, skippedFrom }
+  const isCancelled = (skippedFrom ?? status) === 'cancelled'
   const isFirst = event.status === 'draft' && status === 'published'
   const isNews =
     status !== event.status || changesOf(event, after).length > 0 || event.separateSeats !== after.separateSeats
   return {
     ...after,
     sequence: event.sequence + (isNews && !isFirst ? 1 : 0),
-    cancelReason: status === 'cancelled' ? (cancelReason ?? event.cancelReason) : null,
-    cancelledAs: status === 'cancelled' ? (event.cancelledAs ?? snapshotOf(event)) : null,
+    cancelReason: isCancelled ? (cancelReason ?? event.cancelReason) : null,
+    cancelledAs: isCancelled ? (event.cancelledAs ?? snapshotOf(event)) : null,
   }
 }
 
@@ -75,12 +94,10 @@ function headlineOf(before: Version, after: Version, now: Date): Headline | null
 }
 
 /** Every consequence of a change to an event, whether it comes from a form, the API or a series. */
-export function consequencesOf(
-  before: Version,
-  after: Version,
-  situation: Situation,
-  choices: Choices = {},
-): Consequences {
+export function consequencesOf(change: Change, found: Situation, choices: Choices = {}): Consequences {
+  const { event: before, removal } = change
+  const after = versionAfter(change)
+  const situation = removal === 'skip' ? { ...found, guests: [] } : found
   const { now, guests, messages, knownPlaces } = situation
   const headline = headlineOf(before, after, now)
   const changes = changesOf(asKnown(before), after)
@@ -98,11 +115,19 @@ export function consequencesOf(
   const isPublicNews = headline !== 'changed' || changes.some((what) => what !== 'link' && what !== 'details')
   const webhook = headline === 'published' ? 'event.published' : 'event.changed'
   const hasWebhook = headline && isPublicNews && after.status !== 'draft' && situation.webhookKinds.includes(webhook)
+  const told = isDeletion(removal)
+    ? { notices: deletionNotices(before, situation, choices), invited: [] }
+    : headline
+      ? toldOf({ ...choices, headline, before, after, seats }, situation)
+      : { notices: [], invited: [] }
   return {
     before,
     after,
+    refusal: removal ? refusalOf(removal, before, found) : null,
+    deletion: isDeletion(removal) ? { ownText: ownTextOf(before) } : null,
+    released: removal === 'skip' ? found.guests.map(({ id }) => id) : [],
     changes,
-    notices: headline ? noticesOf({ headline, before, after, seats, ...choices }, situation) : [],
+    ...told,
     seats,
     opens,
     reminders: isOn && isMoved ? reminders.filter((one) => isRepeated(one) && !after.mutedReminders.includes(one)) : [],
@@ -117,6 +142,30 @@ export function consequencesOf(
 }
 
 type Telling = Choices & { headline: Headline; before: Version; after: Version; seats: SeatChanges }
+
+function deletionNotices({ title, endsAt }: Version, { now, helpers }: Situation, { emailGuests }: Choices): Notice[] {
+  const readers = new Set(now < endsAt && emailGuests !== false ? helpers.map(({ email }) => email) : [])
+  return [...readers].map((to) => ({ group: 'role', mail: { kind: 'event-deleted', to, payload: { title } } }))
+}
+
+/** Who hears of a change. An invitation names the time and the place, so other edits leave it right. */
+function toldOf(telling: Telling, situation: Situation): Pick<Consequences, 'notices' | 'invited'> {
+  const { headline: news, before, after } = telling
+  const notices = noticesOf(telling, situation)
+  const known = asKnown(before)
+  const isMoved = changesOf(known, after).some((what) => what === 'time' || what === 'place' || what === 'mode')
+  if (news === 'published' || (news === 'changed' && !isMoved)) return { notices, invited: [] }
+  const covered = new Set(notices.map(({ mail }) => mail.to))
+  const invited = situation.invited.filter(({ email }) => !covered.has(email))
+  const payload = { eventId: after.id, news, ...said(beforeEdit(known, after), telling) }
+  const toInvited = (telling.emailInvited ? invited : []).map(
+    ({ id: subscriptionId, email: to }): Notice => ({
+      group: 'invited',
+      mail: { kind: 'invitation-changed', to, payload: { ...payload, subscriptionId } },
+    }),
+  )
+  return { notices: [...notices, ...toInvited], invited }
+}
 
 /** One email for each person. Someone with an RSVP and a role gets that of a guest. */
 function noticesOf(telling: Telling, { guests, helpers }: Situation): Notice[] {

@@ -8,15 +8,16 @@ import { questionsOf, reviseQuestions } from '../rules-questions.ts'
 import { listExpected } from '../seats/store-rsvps.ts'
 import type { Change } from './rules.ts'
 import type { RoleHolder, Situation, Version } from './rules-situation.ts'
+import { listInvited, readTies } from './store-ties.ts'
 
 /** Everyone with a role at an event, also moderators who have not signed in yet. */
-export async function listHelpers(tx: Tx, eventId: string): Promise<RoleHolder[]> {
+async function listHelpers(tx: Tx, eventId: string): Promise<RoleHolder[]> {
   const moderators = (await moderatorAddresses(tx, eventId)).map((email) => ({ email, role: 'moderator' as const }))
   return [...moderators, ...(await listToTell(tx, eventId))]
 }
 
 /** Reads what the consequences of a change depend on. */
-export async function readSituation(tx: Tx, { event, row }: Change, now: Date): Promise<Situation> {
+export async function readSituation(tx: Tx, { event, row, removal }: Change, now: Date): Promise<Situation> {
   const eventId = event.id
   const [facts] = await tx.$queryRaw<[Pick<Situation, 'walkIns' | 'hasNotes' | 'knownPlaces' | 'webhookKinds'>]>`
     SELECT (SELECT count(*)::int FROM "WalkIn" WHERE "eventId" = ${eventId}::uuid) AS "walkIns",
@@ -29,7 +30,15 @@ export async function readSituation(tx: Tx, { event, row }: Change, now: Date): 
     select: { id: true, subject: true, sendAt: true },
     orderBy: { sendAt: 'asc' },
   })
-  return { ...facts, now, messages, guests: await listExpected(tx, eventId), helpers: await listHelpers(tx, eventId) }
+  return {
+    ...facts,
+    now,
+    messages,
+    guests: await listExpected(tx, eventId),
+    helpers: await listHelpers(tx, eventId),
+    invited: removal ? [] : await listInvited(tx, eventId),
+    ties: (removal && (await readTies(tx, [eventId])).get(eventId)) ?? [],
+  }
 }
 
 const scheduled = { sendAt: { not: null }, reached: null, finishedAt: null }
@@ -42,15 +51,26 @@ export async function stopMessages(tx: Tx, messages: readonly { id: string }[]):
 
 /** Saves a change to a locked event, and updates its board for everyone who has it open. */
 export async function saveChange(tx: Tx, { event, row }: Change, after: Version, now: Date): Promise<void> {
-  const { id, status, sequence, cancelReason, cancelledAs } = after
+  const { id, status, skippedFrom, sequence, cancelReason, cancelledAs } = after
   const fields = row && {
     ...row,
     summaryTree: json(row.summaryTree),
     questionList: reviseQuestions(questionsOf(event), row.questions),
   }
-  const standing = { status, sequence, cancelReason, cancelledAs: cancelledAs ?? Prisma.DbNull }
+  const standing = { status, skippedFrom, sequence, cancelReason, cancelledAs: cancelledAs ?? Prisma.DbNull }
   await tx.event.update({ where: { id }, data: { ...fields, ...standing, revision: { increment: 1 }, updatedAt: now } })
   await notify(tx, 'quorum_board', id)
+}
+
+/** Deletes an event and all its data. */
+export async function deleteEvent(tx: Tx, eventId: string): Promise<void> {
+  await tx.event.deleteMany({ where: { id: eventId } })
+  await notify(tx, 'quorum_board', eventId)
+}
+
+/** Deletes RSVPs that no one has heard of. */
+export async function releaseSeats(tx: Tx, ids: readonly string[]): Promise<void> {
+  await tx.rsvp.deleteMany({ where: { id: { in: [...ids] } } })
 }
 
 /** Puts RSVPs at the end of the waitlist, in this order. */

@@ -13,11 +13,13 @@ export type Confirmation = {
   effects: string[]
   /** Who gets an email, such as "12 people going and 1 with a role"; null if no one does. */
   readers: string | null
+  /** People who were invited and have not answered, and the names or addresses of the first ones; null if none need to know. */
+  invited: { count: number; names: string[] } | null
   /** Set if the organizer has to say whether these are the same place. */
   place: { from: string; to: string } | null
 }
 
-const groupWords: Record<Notice['group'], string> = {
+const groupWords: Record<Exclude<Notice['group'], 'invited'>, string> = {
   going: 'going',
   waiting: 'on the waitlist',
   unapproved: 'waiting for approval',
@@ -34,6 +36,14 @@ function readersOf(notices: readonly Notice[]): string | null {
     return count === 0 ? [] : [`${earlier === 0 ? people(count) : count} ${words}`]
   })
   return groups.length > 0 ? withAnd(groups) : null
+}
+
+const mostNames = 100
+
+/** Each person counts once, also if they were invited to several of the events. */
+function invitedOf(plans: readonly Consequences[]): Confirmation['invited'] {
+  const names = new Map(plans.flatMap(({ invited }) => invited).map(({ email, name }) => [email, name ?? email]))
+  return names.size > 0 ? { count: names.size, names: [...names.values()].slice(0, mostNames) } : null
 }
 
 function seatEffects(plans: readonly Consequences[]): string[] {
@@ -73,7 +83,8 @@ function seatEffects(plans: readonly Consequences[]): string[] {
 export function confirmationOf(plans: readonly Consequences[], hourCycle: HourCycle): Confirmation {
   const first = plans.find(({ changes }) => changes.length > 0)
   const words = first && changeWords(beforeEdit(asKnown(first.before), first.after), first.after, true, hourCycle)
-  const effects = plans.flatMap(({ reminders, stoppedMessages, thanksAt, webhook }) => [
+  const effects = plans.flatMap(({ deletion, reminders, stoppedMessages, thanksAt, webhook }) => [
+    ...(deletion?.ownText.length ? [`This also deletes what you added to it: ${withAnd(deletion.ownText)}.`] : []),
     ...(reminders.length > 0 ? ['Guests are reminded again before the new date.'] : []),
     ...stoppedMessages.map(({ subject }) => `Your scheduled message “${isolate(subject)}” becomes a draft.`),
     ...(thanksAt ? ['The thank-you with the notes goes out after the new end.'] : []),
@@ -84,11 +95,12 @@ export function confirmationOf(plans: readonly Consequences[], hourCycle: HourCy
     changes: words?.details ?? [],
     effects: [...seatEffects(plans), ...new Set(effects)],
     readers: readersOf(plans.flatMap(({ notices }) => notices)),
+    invited: invitedOf(plans),
     place: place ? { from: place.from, to: place.to } : null,
   }
 }
 
 /** Whether a change affects anyone or anything else. If not, it is saved without a question. */
-export function needsConfirmation({ effects, readers, place }: Confirmation): boolean {
-  return effects.length > 0 || readers !== null || place !== null
+export function needsConfirmation({ effects, readers, invited, place }: Confirmation): boolean {
+  return effects.length > 0 || readers !== null || invited !== null || place !== null
 }

@@ -14,7 +14,7 @@ import type { Extras } from './schema.ts'
 export async function saveExtras(
   tx: Tx,
   owner: CoverOwner,
-  { title, place }: { title: string; place?: string | undefined },
+  { place }: { place?: string | undefined },
   extras: Extras | undefined,
 ): Promise<Result<null>> {
   if (!extras) return ok(null)
@@ -23,17 +23,17 @@ export async function saveExtras(
     if (id && !extras[`${name}Removed`] && !(await hasPicture(tx, id)))
       return wrongField(name, 'We no longer have that upload. Choose the picture again.')
   }
-  const cover = await changeCover(tx, owner, title, extras)
+  const cover = await changeCover(tx, owner, extras)
   return cover.ok && place ? changeVenue(tx, place, extras) : cover
 }
 
-async function changeCover(tx: Tx, owner: CoverOwner, title: string, extras: Extras): Promise<Result<null>> {
+async function changeCover(tx: Tx, owner: CoverOwner, extras: Extras): Promise<Result<null>> {
   if (!extras.coverId && !extras.coverRemoved && extras.coverAlt === extras.coverAltWas) return ok(null)
   const before = await findCover(tx, owner)
   const saved = before.coverId ? { url: paths.storedPicture(before.coverId), alt: before.coverAlt } : null
   if (extras.coverSeen !== coverVersion(saved)) return editedMeanwhile('changed the cover')
   const coverId = extras.coverRemoved ? null : (extras.coverId ?? before.coverId)
-  if (coverId || saved) await writeCover(tx, owner, { coverId, coverAlt: coverId ? (extras.coverAlt ?? title) : '' })
+  if (coverId || saved) await writeCover(tx, owner, { coverId, coverAlt: coverId ? (extras.coverAlt ?? '') : '' })
   return ok(null)
 }
 

@@ -10,7 +10,7 @@ import * as store from './store.ts'
 
 /** The cover picture of an event or a series, for its page in Organize; null if there is none. */
 export async function getDeskCover(actor: Actor, owner: CoverOwner): Promise<PictureView | null> {
-  return mayEditEvents(actor) ? store.readCover(owner) : null
+  return mayEditEvents(actor) ? store.readCover(owner, 'form') : null
 }
 
 /** The photo of an event’s place; null if there is none. */

@@ -15,14 +15,18 @@ const pictureJson = (id: Prisma.Sql, alt: Prisma.Sql) => Prisma.sql`(
                            'width', p."width", 'height', p."height")
     FROM "Picture" p WHERE p."id" = ${id})`
 
-/** The cover picture of the event `e`. */
-export const coverJson = pictureJson(Prisma.sql`e."coverId"`, Prisma.sql`e."coverAlt"`)
+/** What the cover of the event `e` shows. Without a description, its title stands in. */
+const coverAlt = Prisma.sql`coalesce(nullif(e."coverAlt", ''), e."title")`
 
-/** The cover picture of an event or a series. */
-export async function readCover({ of, id }: CoverOwner): Promise<PictureView | null> {
+/** The cover picture of the event `e`. */
+export const coverJson = pictureJson(Prisma.sql`e."coverId"`, coverAlt)
+
+/** The cover picture of an event or a series. For a form, its description is as it was typed, and may be blank. */
+export async function readCover({ of, id }: CoverOwner, use: 'page' | 'form' = 'page'): Promise<PictureView | null> {
   const table = of === 'event' ? Prisma.sql`"Event"` : Prisma.sql`"Series"`
+  const cover = use === 'form' ? pictureJson(Prisma.sql`e."coverId"`, Prisma.sql`e."coverAlt"`) : coverJson
   const [row] = await db().$queryRaw<{ cover: PictureView | null }[]>`
-    SELECT ${coverJson} AS "cover" FROM ${table} e WHERE e."id" = ${id}::uuid`
+    SELECT ${cover} AS "cover" FROM ${table} e WHERE e."id" = ${id}::uuid`
   return row?.cover ?? null
 }
 

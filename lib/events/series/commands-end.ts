@@ -3,9 +3,8 @@ import { recordAct } from '../../auth/audit.ts'
 import { dayOf } from '../../dates.ts'
 import { allOrNothing, type Tx, transaction } from '../../db/client.ts'
 import { fail, ok, organizersOnly, type Result } from '../../result.ts'
-import { applyChanges, withManyGuests } from '../changes/commands.ts'
+import { applyChanges, planChange, withManyGuests } from '../changes/commands.ts'
 import type { Change } from '../changes/rules.ts'
-import { deleteLocked } from '../commands.ts'
 import { mayEditEvents } from '../policy.ts'
 import { noSuchSeries } from '../rules.ts'
 import { patternOf, ruleOf } from './rules.ts'
@@ -13,20 +12,23 @@ import { addDays } from './rules-days.ts'
 import type { SeriesEnd } from './schema.ts'
 import * as store from './store.ts'
 
-/** What ending a series does to its later events: published ones are canceled, and drafts without topics or notes deleted. */
+/** What ending a series does to its later events: published ones are canceled, and drafts are deleted unless they have to stay. */
 export async function readEnd(tx: Tx, id: string, { after, reason }: SeriesEnd, now: Date) {
   const rest = (await store.listOccurrences(tx, id)).filter(
     ({ startsAt, date }) => startsAt > now && date > (after ?? ''),
   )
   const published = rest.filter(({ status }) => status === 'published')
-  const written = await store.listWritten(
-    tx,
-    rest.map((event) => event.id),
-  )
-  return {
-    changes: published.map((event): Change => ({ event, status: 'cancelled', cancelReason: reason })),
-    drafts: rest.filter((event) => event.status === 'draft' && !written.has(event.id)),
+  const changes = published.map((event): Change => ({ event, status: 'cancelled', cancelReason: reason }))
+  const [deleted, kept]: [store.Occurrence[], store.Occurrence[]] = [[], []]
+  for (const event of rest.filter(({ status }) => status === 'draft')) {
+    const deletion = { event, removal: 'end-series' } as const
+    if ((await planChange(tx, null, deletion, now)).refusal) kept.push(event)
+    else {
+      deleted.push(event)
+      changes.push(deletion)
+    }
   }
+  return { changes, cancelled: published, deleted, kept }
 }
 
 /** Ends a series now, or after a day. Each guest of its later events gets one email with the reason. Idempotent. */
@@ -36,22 +38,21 @@ export async function endSeries(actor: Actor, id: string, end: SeriesEnd): Promi
     const locked = await store.lockWhole(tx, id)
     if (!locked) return noSuchSeries()
     const { series, now } = locked
-    const { changes, drafts } = await readEnd(tx, id, end, now)
+    const { changes, deleted } = await readEnd(tx, id, end, now)
     const pattern = patternOf(series.rule)
     const last = end.after ?? addDays(dayOf(now, series.timeZone), -1)
     const until = pattern.until && pattern.until < last ? pattern.until : last
-    if (until === pattern.until && changes.length + drafts.length === 0) return ok(null)
-    await applyChanges(tx, actor, changes, { emailGuests: end.emailGuests })
-    await deleteLocked(tx, actor, drafts)
+    if (until === pattern.until && changes.length === 0) return ok(null)
+    await applyChanges(tx, actor, changes, { emailGuests: end.emailGuests, emailInvited: end.emailInvited })
     // A draft that was moved past the end must not come back on its old day.
-    const skipped = [...series.skipped, ...drafts.map(({ seriesDate }) => seriesDate)].filter((day) => day <= until)
+    const skipped = [...series.skipped, ...deleted.map(({ seriesDate }) => seriesDate)].filter((day) => day <= until)
     await store.updateSeries(tx, id, { rule: ruleOf({ ...pattern, until }), skipped }, now)
     await recordAct(tx, actor, { act: 'series-ended', subject: 'series', subjectId: id })
     return ok(null)
   }, withManyGuests)
 }
 
-/** Deletes a series without RSVPs, with its upcoming events. Past ones, and those that people have a part in, stay as single events. */
+/** Deletes a series without RSVPs, with its upcoming events. Past ones, and those with people or own text, stay as single events. */
 export async function deleteSeries(actor: Actor, id: string): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   return transaction(async (tx) => {
@@ -64,14 +65,10 @@ export async function deleteSeries(actor: Actor, id: string): Promise<Result<nul
         'People have already RSVP’d. End the series instead, so they hear about it.',
       )
     const upcoming = (await store.listOccurrences(tx, id)).filter(({ startsAt }) => startsAt > locked.now)
-    const begun = await store.listBegun(
-      tx,
-      upcoming.map((event) => event.id),
-    )
-    await deleteLocked(
+    await applyChanges(
       tx,
       actor,
-      upcoming.filter((event) => !begun.has(event.id)),
+      upcoming.map((event) => ({ event, removal: 'delete-series' })),
     )
     await store.deleteSeries(tx, id)
     await recordAct(tx, actor, { act: 'series-deleted', subject: 'series', subjectId: id })

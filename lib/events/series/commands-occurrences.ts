@@ -13,6 +13,7 @@ import { createEvent, publishEventRow } from '../store.ts'
 import { listTitles } from '../store-read.ts'
 import { fixUids } from '../uids.ts'
 import { seatLater } from './commands-regulars.ts'
+import { isCalledOff } from './rules.ts'
 import type { SeriesDay } from './rules-days.ts'
 import { upcomingDay } from './rules-days.ts'
 import { titlesInOrder } from './rules-titles.ts'
@@ -29,9 +30,9 @@ export function* upcomingDays(
   }
 }
 
-type Slot = Pick<store.Occurrence, 'seriesDate' | 'status' | 'startsAt'>
+type Slot = Pick<store.Occurrence, 'seriesDate' | 'status' | 'skippedFrom' | 'startsAt'>
 
-/** The next days of a series that need an event. A canceled or past event keeps its day free, and does not count as one ahead. */
+/** The next days of a series that need an event. A skipped, canceled or past event keeps its day free, and does not count as one ahead. */
 export function missingDays(series: Series, events: readonly Slot[], now: Date): string[] {
   const known = new Map(events.map((event) => [event.seriesDate, event]))
   const missing: string[] = []
@@ -39,7 +40,7 @@ export function missingDays(series: Series, events: readonly Slot[], now: Date):
   for (const { date } of upcomingDays(series, now)) {
     if (there === series.ahead) break
     const event = known.get(date)
-    if (series.skipped.includes(date) || (event && (event.status === 'cancelled' || event.startsAt <= now))) continue
+    if (series.skipped.includes(date) || (event && (isCalledOff(event) || event.startsAt <= now))) continue
     if (!event) missing.push(date)
     there += 1
   }

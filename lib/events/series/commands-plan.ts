@@ -3,9 +3,11 @@ import { dayOf } from '../../dates.ts'
 import type { Tx } from '../../db/client.ts'
 import type { Series } from '../../db/generated/client.ts'
 import { ok, type Result } from '../../result.ts'
+import { planChange } from '../changes/commands.ts'
 import type { Change } from '../changes/rules.ts'
 import { judgeClocks, mergeSettings, toRow, wrongField } from '../rules-row.ts'
 import { listTitlesLike, missingDays, renumber } from './commands-occurrences.ts'
+import { isCalledOff } from './rules.ts'
 import { addDays, dayInPeriod, movedDays, scheduleOf } from './rules-days.ts'
 import { editedSettings, followSeries, groupsOf } from './rules-settings.ts'
 import type { SeriesInput } from './schema.ts'
@@ -50,8 +52,8 @@ export type SeriesChanges = {
   /** The events that stay, with their new `seriesDate`, start and end. */
   events: store.Occurrence[]
   skipped: string[]
-  /** Events to delete: not edited, without guests, and in weeks or months that the series no longer has. */
-  removed: string[]
+  /** Deletions of events in weeks or months that the series no longer has. */
+  removed: Change[]
   /** The number of other events there. They stay. */
   kept: number
   exceptions: SeriesPlan['exceptions']
@@ -69,7 +71,7 @@ export const noChanges = (): SeriesChanges => ({
 
 /**
  * Finds out how an edit of a series changes its events. Each event and each skipped date stays in its week or month. Settings that
- * were edited on a single event stay. A canceled event catches up when it is restored.
+ * were edited on a single event stay. A skipped or canceled event catches up when it is restored.
  */
 export async function readChanges(
   tx: Tx,
@@ -78,26 +80,23 @@ export async function readChanges(
   now: Date,
 ): Promise<Result<SeriesChanges>> {
   const events = await store.listOccurrences(tx, series.id)
-  const { upcoming = [], settled = [] } = Object.groupBy(events, ({ status, startsAt }) =>
-    status !== 'cancelled' && startsAt > now ? 'upcoming' : 'settled',
+  const { upcoming = [], settled = [] } = Object.groupBy(events, (event) =>
+    !isCalledOff(event) && event.startsAt > now ? 'upcoming' : 'settled',
   )
   const daysIn = (some: store.Occurrence[]) => some.map(({ seriesDate }) => seriesDate)
   const isMoved = series.rule !== next.rule || series.firstDate !== next.firstDate
   const moves = isMoved ? movedDays(series, next, daysIn(upcoming), [...daysIn(settled), ...series.skipped]) : null
   const moved = (day: string) => moves?.get(day) ?? day
   const news = editedSettings(series, { ...next, ...(isMoved && { date: 'another' }) })
-  const begun = await store.listBegun(
-    tx,
-    upcoming.map(({ id }) => id),
-  )
   const titles = await listTitlesLike(tx, next.title)
   const plan = { ...noChanges(), skipped: series.skipped.map(moved) }
   plan.events.push(...settled.map((event) => ({ ...event, seriesDate: moved(event.seriesDate) })))
   for (const event of upcoming) {
     const { id } = event
     if (moves && !moves.has(event.seriesDate)) {
-      if (event.ownFields.length === 0 && !begun.has(id)) {
-        plan.removed.push(id)
+      const deletion = { event, removal: 'edit-series' } as const
+      if (!(await planChange(tx, null, deletion, now)).refusal) {
+        plan.removed.push(deletion)
         continue
       }
       plan.kept += 1
@@ -120,6 +119,10 @@ export async function readChanges(
     plan.events.push({ ...event, seriesDate, startsAt, endsAt })
   }
   const edited = { ...series, ...next, skipped: plan.skipped }
-  const { changes } = await renumber(tx, edited, now, { ...plan, days: missingDays(edited, plan.events, now) })
+  const { changes } = await renumber(tx, edited, now, {
+    changes: plan.changes,
+    removed: plan.removed.map(({ event }) => event.id),
+    days: missingDays(edited, plan.events, now),
+  })
   return ok({ ...plan, changes })
 }

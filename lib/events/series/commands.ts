@@ -12,9 +12,10 @@ import { findCover } from '../pictures/store.ts'
 import { mayEditEvents } from '../policy.ts'
 import { noSuchSeries } from '../rules.ts'
 import { wrongField } from '../rules-row.ts'
-import { fillSeries } from './commands-occurrences.ts'
+import { fillSeries, listTitlesLike, renumber } from './commands-occurrences.ts'
 import { allPast, readChanges, readSeries } from './commands-plan.ts'
 import { dayInPeriod } from './rules-days.ts'
+import { followSeries } from './rules-settings.ts'
 import type { SeriesInput } from './schema.ts'
 import * as store from './store.ts'
 
@@ -66,7 +67,7 @@ export async function editSeries(
     const plan = await readChanges(tx, series, next.value, now)
     if (!plan.ok) return plan
     const { changes, events, removed, skipped } = plan.value
-    for (const eventId of removed) await store.deleteEvent(tx, eventId)
+    await applyChanges(tx, actor, removed)
     await store.setSeriesDates(tx, events)
     await applyChanges(tx, actor, changes, choices)
     await fillSeries(tx, await store.updateSeries(tx, id, { ...next.value, skipped }, now), now)
@@ -77,8 +78,8 @@ export async function editSeries(
 }
 
 /**
- * Skips a day of a series, and deletes its event. Refused if people have a part in the event, such as an RSVP.
- * Idempotent.
+ * Skips a day of a series. Its event leaves the site, and keeps all that was written for it. Refused if people have a part in the
+ * event, such as an RSVP or an invitation. Idempotent.
  */
 export async function skipSeriesDate(actor: Actor, id: string, date: string): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
@@ -86,31 +87,34 @@ export async function skipSeriesDate(actor: Actor, id: string, date: string): Pr
     const locked = await store.lockWhole(tx, id)
     if (!locked) return noSuchSeries()
     const { series, now } = locked
-    if (series.skipped.includes(date)) return ok(null)
     const event = (await store.listOccurrences(tx, id)).find(({ seriesDate }) => seriesDate === date)
+    if (series.skipped.includes(date) || event?.skippedFrom) return ok(null)
     if (!event && dayInPeriod(series, date) !== date) return wrongField('date', 'The series has no event on that date.')
     if (event && event.startsAt <= now) return fail('conflict', 'event-begun', 'This event has already started.')
-    if (event && (await store.listBegun(tx, [event.id])).has(event.id))
-      return fail(
-        'conflict',
-        'people-come',
-        'People have already RSVP’d or added something. Cancel this event instead, so they hear about it.',
-      )
-    if (event) await store.deleteEvent(tx, event.id)
-    await fillSeries(tx, await store.setSkipped(tx, id, [...series.skipped, date]), now)
+    const [plan] = event ? await applyChanges(tx, actor, [{ event, removal: 'skip' }]) : []
+    if (plan?.refusal) return { ok: false, failure: plan.refusal }
+    await fillSeries(tx, event ? series : await store.setSkipped(tx, id, [...series.skipped, date]), now)
     await recordAct(tx, actor, { act: 'series-date-skipped', subject: 'series', subjectId: id })
     return ok(null)
   })
 }
 
-/** Restores a skipped day of a series, and creates its event. Idempotent. */
+/** Restores a skipped day of a series. Its event gets its status back and catches up with the series, or is created. Idempotent. */
 export async function restoreSeriesDate(actor: Actor, id: string, date: string): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   return transaction(async (tx) => {
     const locked = await store.lockWhole(tx, id)
     if (!locked) return noSuchSeries()
     const { series, now } = locked
-    if (!series.skipped.includes(date)) return ok(null)
+    const event = (await store.listOccurrences(tx, id)).find(({ seriesDate }) => seriesDate === date)
+    if (!series.skipped.includes(date) && !event?.skippedFrom) return ok(null)
+    if (event?.skippedFrom) {
+      const { row } = followSeries(event, series, date, now, await listTitlesLike(tx, series.title))
+      if (!row.ok) return row
+      if (row.value.startsAt <= now) return fail('conflict', 'event-begun', 'That date has passed.')
+      const restored = { event, row: row.value, status: event.skippedFrom }
+      await applyChanges(tx, actor, (await renumber(tx, series, now, { changes: [restored] })).changes)
+    }
     const rest = series.skipped.filter((other) => other !== date)
     await fillSeries(tx, await store.setSkipped(tx, id, rest), now)
     await recordAct(tx, actor, { act: 'series-date-restored', subject: 'series', subjectId: id })
@@ -125,7 +129,7 @@ export async function publishDrafts(actor: Actor, id: string): Promise<Result<nu
     const locked = await store.lockWhole(tx, id)
     if (!locked) return noSuchSeries()
     const drafts = (await store.listOccurrences(tx, id)).filter(
-      ({ status, endsAt }) => status === 'draft' && endsAt > locked.now,
+      ({ status, skippedFrom, endsAt }) => status === 'draft' && !skippedFrom && endsAt > locked.now,
     )
     await applyChanges(
       tx,

@@ -7,13 +7,15 @@ import { isId } from '../../ids.ts'
 import { ok, organizersOnly, type Result } from '../../result.ts'
 import { listUnannounced } from '../announcements/store.ts'
 import { previewChanges } from '../changes/queries.ts'
+import { isTied } from '../changes/rules-removal.ts'
+import { readTies } from '../changes/store-ties.ts'
 import type { Confirmation } from '../changes/view.ts'
 import { mayEditEvents } from '../policy.ts'
 import { noSuchSeries } from '../rules.ts'
 import { readEnd } from './commands-end.ts'
 import { upcomingDays } from './commands-occurrences.ts'
 import { allPast, noChanges, readChanges, readSeries } from './commands-plan.ts'
-import { patternOf } from './rules.ts'
+import { isCalledOff, patternOf } from './rules.ts'
 import { groupsOf, ownSettingsOf } from './rules-settings.ts'
 import type { SeriesEnd, SeriesInput } from './schema.ts'
 import * as store from './store.ts'
@@ -48,24 +50,27 @@ export async function getDeskSeries(actor: Actor, id: string): Promise<Result<De
   const now = new Date()
   const events = (await store.listOccurrences(db(), id)).filter(({ endsAt }) => endsAt > now)
   const ids = events.map((event) => event.id)
-  const [begun, going] = await Promise.all([store.listBegun(db(), ids), store.countGoing(ids)])
+  const [ties, going] = await Promise.all([readTies(db(), ids), store.countGoing(ids)])
   const unannounced = new Map((await listUnannounced(db(), { seriesId: id })).map((each) => [each.id, each.sendsAt]))
   const withEvent = events.map((event) => ({
     date: event.seriesDate,
     startsAt: event.startsAt,
     timeZone: event.timeZone,
-    event: {
-      id: event.id,
-      title: event.title,
-      status: event.status,
-      endsAt: event.endsAt,
-      going: going.get(event.id) ?? 0,
-      ownFields: groupsOf(ownSettingsOf(event)),
-      ownSettings: ownSettingsOf(event),
-      begun: begun.has(event.id) || event.startsAt <= now,
-      unannounced: unannounced.has(event.id),
-      invitesAt: unannounced.get(event.id) ?? null,
-    },
+    skippedEvent: event.skippedFrom && { id: event.id, title: event.title },
+    event: event.skippedFrom
+      ? null
+      : {
+          id: event.id,
+          title: event.title,
+          status: event.status,
+          endsAt: event.endsAt,
+          going: going.get(event.id) ?? 0,
+          ownFields: groupsOf(ownSettingsOf(event)),
+          ownSettings: ownSettingsOf(event),
+          begun: isTied('skip', ties.get(event.id) ?? []) || event.startsAt <= now,
+          unannounced: unannounced.has(event.id),
+          invitesAt: unannounced.get(event.id) ?? null,
+        },
   }))
   const dates = [...withEvent, ...skippedDays(series, now)]
   return ok({
@@ -78,7 +83,9 @@ export async function getDeskSeries(actor: Actor, id: string): Promise<Result<De
 function skippedDays({ skipped, startTime, timeZone }: Series, now: Date): SeriesDate[] {
   return skipped.flatMap((date) => {
     const startsAt = instantOf({ date, time: startTime, timeZone })
-    return startsAt === 'gap' || date < dayOf(now, timeZone) ? [] : [{ date, startsAt, timeZone, event: null }]
+    return startsAt === 'gap' || date < dayOf(now, timeZone)
+      ? []
+      : [{ date, startsAt, timeZone, event: null, skippedEvent: null }]
   })
 }
 
@@ -98,7 +105,7 @@ export async function planSeries(actor: Actor, id: string | null, input: SeriesI
   for (const day of upcomingDays(next.value, now)) {
     const event = events.find(({ seriesDate }) => seriesDate === day.date)
     const { startsAt, endsAt } = event ?? day
-    if (skipped.includes(day.date) || event?.status === 'cancelled' || startsAt <= now) continue
+    if (skipped.includes(day.date) || (event && isCalledOff(event)) || startsAt <= now) continue
     if (dates.push({ startsAt: startsAt.toISOString(), endsAt: endsAt.toISOString() }) > ahead) break
   }
   if (dates.length === 0 && !series) return allPast()
@@ -121,18 +128,16 @@ export async function planSeries(actor: Actor, id: string | null, input: SeriesI
 export async function previewEnd(actor: Actor, id: string, end: SeriesEnd): Promise<Result<Confirmation>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   if (!(await store.findSeries(id))) return noSuchSeries()
-  const { changes, drafts } = await readEnd(db(), id, end, new Date())
+  const { changes, cancelled, deleted, kept } = await readEnd(db(), id, end, new Date())
   const { confirmation } = await previewChanges(actor, changes)
   const listed = (what: string, events: readonly Event[]) =>
     events.length === 0
       ? []
       : [[what, ...events.map(({ startsAt, timeZone }) => formatDay(startsAt, timeZone))].join('\n')]
   const lines = [
-    ...listed(
-      'These events are canceled:',
-      changes.map(({ event }) => event),
-    ),
-    ...listed('These drafts are deleted:', drafts),
+    ...listed('These events are canceled:', cancelled),
+    ...listed('These drafts are deleted:', deleted),
+    ...listed('These drafts stay, because they have their own text, topics, or invitations:', kept),
   ]
   return ok({ ...confirmation, changes: [...lines, 'The series adds no later events.'] })
 }

@@ -62,6 +62,10 @@ export function patternWords({ repeat, weekday }: Pick<Pattern, 'repeat' | 'week
   return repeat === 'two-weekly' ? `Every two weeks on ${day}` : `Every month on the ${repeat} ${day}`
 }
 
+/** Whether an event is skipped or canceled. It keeps its day free, and catches up with its series when it is restored. */
+export const isCalledOff = (event: { status: string; skippedFrom: string | null }): boolean =>
+  event.status === 'cancelled' || event.skippedFrom !== null
+
 /** The fields that all events of a series share. If the title has a number, it increases with each event. */
 export type SeriesFields = {
   title: string

@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { isDate } from '../../dates.ts'
 import { id, optional, revisionNumber } from '../../text.ts'
 import { inviteDays } from '../announcements/schema.ts'
-import { choiceFields } from '../changes/schema.ts'
+import { type Choices, choiceFields, emailChoices } from '../changes/schema.ts'
 import { cancelBody, eventFields, hasPlace, placeMissing, withoutUnusedFields } from '../schema.ts'
 import { mostAhead, repeats, weekdays } from './rules.ts'
 
@@ -58,8 +58,8 @@ export const seriesDateActionBody = z.object({
 })
 
 /** Ends a series after a day; without one, now. */
-export const seriesEndBody = cancelBody.extend({ after: optional(day), emailGuests: choiceFields.emailGuests })
-export type SeriesEnd = { reason: string; after?: string | undefined; emailGuests?: boolean | undefined }
+export const seriesEndBody = cancelBody.extend({ after: optional(day), ...emailChoices })
+export type SeriesEnd = { reason: string; after?: string | undefined } & Pick<Choices, keyof typeof emailChoices>
 
 /** Ends or deletes a series, in the API. */
 export const seriesStatusBody = z.discriminatedUnion('action', [

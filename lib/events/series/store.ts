@@ -1,6 +1,5 @@
 import { clockTimestamp, db, type Tx } from '../../db/client.ts'
 import type { Event, Series } from '../../db/generated/client.ts'
-import { notify } from '../../realtime/port.ts'
 import type { CoverColumns } from '../pictures/store.ts'
 import type { SeriesFields } from './rules.ts'
 
@@ -41,7 +40,7 @@ export async function updateSeries(
   return tx.series.update({ where: { id }, data: { ...series, revision: { increment: 1 }, updatedAt: now } })
 }
 
-/** Saves the skipped days of a series. */
+/** Saves the skipped days of a series that have no event. */
 export async function setSkipped(tx: Tx, id: string, skipped: readonly string[]): Promise<Series> {
   return tx.series.update({ where: { id }, data: { skipped: [...skipped] } })
 }
@@ -63,7 +62,8 @@ export async function listSeries(): Promise<Listed[]> {
       FROM "Series" s
       LEFT JOIN LATERAL (
         SELECT min("startsAt") AS "next", count(*)::int AS "upcoming" FROM "Event"
-         WHERE "seriesId" = s."id" AND "status" <> 'cancelled' AND "endsAt" > clock_timestamp()) e ON true
+         WHERE "seriesId" = s."id" AND "status" <> 'cancelled' AND "skippedFrom" IS NULL
+           AND "endsAt" > clock_timestamp()) e ON true
      ORDER BY e."next" NULLS LAST, s."id" LIMIT 500`
 }
 
@@ -115,37 +115,6 @@ export async function addOwnFields(tx: Tx, eventId: string, parts: readonly stri
      WHERE "id" = ${eventId}::uuid`
 }
 
-/**
- * Which of these events people have a part in: an RSVP, a topic, notes, a role, or an email about it. Such an
- * event must not be deleted. The seat of a regular who has not heard of it yet does not count.
- */
-export async function listBegun(tx: Tx, eventIds: readonly string[]): Promise<ReadonlySet<string>> {
-  const rows = await tx.$queryRaw<{ id: string }[]>`
-    SELECT e."id" FROM "Event" e
-     WHERE e."id" = ANY (${[...eventIds]}::uuid[])
-       AND (EXISTS (SELECT 1 FROM "Rsvp" r JOIN "Person" p ON p."id" = r."personId" WHERE r."eventId" = e."id"
-                       AND (NOT r."invitationDue" OR r."sequence" >= 0 OR EXISTS (
-                         SELECT 1 FROM "OutgoingMail" m WHERE m."recipient" = p."email" AND strpos(m."payload"::text, r."id"::text) > 0)))
-         OR EXISTS (SELECT 1 FROM "GuestMessage" g WHERE g."eventId" = e."id")
-         OR EXISTS (SELECT 1 FROM "Offer" f WHERE f."eventId" = e."id")
-         OR EXISTS (SELECT 1 FROM "RsvpRequest" r WHERE r."eventId" = e."id")
-         OR EXISTS (SELECT 1 FROM "Participant" p WHERE p."boardId" = e."id")
-         OR EXISTS (SELECT 1 FROM "Notes" n WHERE n."eventId" = e."id")
-         OR EXISTS (SELECT 1 FROM "Announcement" a WHERE a."eventId" = e."id")
-         OR EXISTS (SELECT 1 FROM "EventModerator" m WHERE m."eventId" = e."id")
-         OR EXISTS (SELECT 1 FROM "EventRole" o WHERE o."eventId" = e."id")
-         OR EXISTS (SELECT 1 FROM "ModeratorInvitation" i WHERE i."eventId" = e."id"))`
-  return new Set(rows.map(({ id }) => id))
-}
-
-/** Which of these events have topics or notes. */
-export async function listWritten(tx: Tx, eventIds: readonly string[]): Promise<ReadonlySet<string>> {
-  const rows = await tx.$queryRaw<{ id: string }[]>`
-    SELECT "boardId" AS "id" FROM "Topic" WHERE "boardId" = ANY (${[...eventIds]}::uuid[])
-    UNION SELECT "eventId" FROM "Notes" WHERE "eventId" = ANY (${[...eventIds]}::uuid[])`
-  return new Set(rows.map(({ id }) => id))
-}
-
 /** The number of people with a seat at each of these events. */
 export async function countGoing(eventIds: readonly string[]): Promise<ReadonlyMap<string, number>> {
   const where = { eventId: { in: [...eventIds] }, status: 'going' as const }
@@ -160,12 +129,6 @@ export async function hasRsvps(tx: Tx, seriesId: string): Promise<boolean> {
 
 /** Deletes a series. Its events stay as single ones. */
 export async function deleteSeries(tx: Tx, id: string): Promise<void> {
-  await tx.event.updateMany({ where: { seriesId: id }, data: { seriesDate: null, ownFields: [] } })
+  await tx.event.updateMany({ where: { seriesId: id }, data: { seriesDate: null, skippedFrom: null, ownFields: [] } })
   await tx.series.delete({ where: { id } })
-}
-
-/** Deletes an event and all its data. */
-export async function deleteEvent(tx: Tx, eventId: string): Promise<void> {
-  await tx.event.deleteMany({ where: { id: eventId } })
-  await notify(tx, 'quorum_board', eventId)
 }

@@ -73,6 +73,8 @@ export type SeriesDate = {
     unannounced: boolean
     invitesAt: Date | null
   } | null
+  /** The event that a skipped day keeps until it is restored. */
+  skippedEvent: { id: string; title: string } | null
 }
 
 /** A series with the field names of its form, and its upcoming dates. */

@@ -167,6 +167,7 @@ export const records = {
       .nullable(),
     seriesId: id.nullable(),
     seriesDate: day.nullable(),
+    skippedFrom: z.enum(['draft', 'published', 'cancelled']).nullable().default(null),
     ownFields: list,
     mutedReminders: list,
     inviteNote: text,

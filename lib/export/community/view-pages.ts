@@ -160,7 +160,7 @@ export function eventSheet(event: EventRow, hourCycle: HourCycle): Sheet {
       ['Came', came === null ? null : counted(came, 'person', 'people')],
     ],
     data: { date },
-    cover: coverId === null ? null : { id: coverId, alt: event.coverAlt },
+    cover: coverId === null ? null : { id: coverId, alt: event.coverAlt || event.title },
     sections: [
       { text: event.summary },
       ...(notes ? [{ heading: 'Notes', text: notes }] : []),

@@ -20,7 +20,8 @@ export async function writeEvents(tx: Tx, lists: Lists, advance: (count: number)
     ...event,
     ...privacyOf(event, boards.get(event.id)),
     summaryTree: renderStored(event.summary, 'event').tree,
-    ...(!series.has(event.seriesId ?? '') && { seriesId: null }),
+    ...(!series.has(event.seriesId ?? '') && { seriesId: null, skippedFrom: null }),
+    ...(event.status !== 'draft' && { skippedFrom: null }),
   })
   for await (const rows of inSteps(withFreeSlugs(lists.events, taken), eventRow, advance))
     await insertRows(tx, 'Event', rows)

@@ -8,8 +8,9 @@ import { readWaiting } from '#lib/board/store/carry'
 import { restoreBackup } from '#lib/db/backup/restore'
 import { db } from '#lib/db/client'
 import { countRecipients } from '#lib/events/announcements/store'
+import { previewRequest } from '#lib/events/changes/queries'
 import { getAllGuests } from '#lib/events/guests/queries'
-import { editSeries } from '#lib/events/series/commands'
+import { editSeries, restoreSeriesDate } from '#lib/events/series/commands'
 import { getWrittenSeries } from '#lib/events/series/queries'
 import { seriesBody } from '#lib/events/series/schema'
 import { newId } from '#lib/ids'
@@ -213,6 +214,14 @@ it.each([
   // Sue is the only subscriber, and has her invitation.
   expect(await countRecipients(db(), (await eventCalled('Summer picnic')).id)).toBe(0)
   expect(await countRecipients(db(), (await eventCalled('Thursday tea')).id)).toBe(1)
+
+  const { id: seriesId } = await db().series.findFirstOrThrow({ where: { title: 'Thursday tea' } })
+  valued(await restoreSeriesDate(organizer, seriesId, '2099-02-12'))
+  expect(await db().event.findMany({ where: { seriesDate: '2099-02-12' } })).toMatchObject([{ status: 'published' }])
+  const cancel = { action: 'cancel', reason: 'Rain.' } as const
+  expect(valued(await previewRequest(organizer, (await eventCalled('Summer picnic')).id, cancel)).invited?.count).toBe(
+    1,
+  )
 })
 
 it.each([

@@ -11,7 +11,8 @@ import { withContext } from '#lib/http/context'
 import type { Handler } from '#lib/http/handler/operation'
 import { newId } from '#lib/ids'
 import { aMember, anEvent, valued } from '#tests/support/factories'
-import { deliver, jobs, mailbox } from '#tests/support/mails'
+import { deliver, jobs, mailbox, outbox } from '#tests/support/mails'
+import { aSubscriber, threeEvents } from '#tests/support/three-events'
 import * as ownRoles from '../../../app/api/events/[slug]/roles/route.ts'
 import * as announcement from '../../../app/api/organize/events/[eventId]/announcement/route.ts'
 import * as cover from '../../../app/api/organize/events/[eventId]/cover/route.ts'
@@ -22,7 +23,10 @@ import * as place from '../../../app/api/organize/events/[eventId]/place/route.t
 import * as reminders from '../../../app/api/organize/events/[eventId]/reminders/route.ts'
 import * as roles from '../../../app/api/organize/events/[eventId]/roles/route.ts'
 import * as written from '../../../app/api/organize/events/[eventId]/route.ts'
+import * as status from '../../../app/api/organize/events/[eventId]/status/route.ts'
 import * as events from '../../../app/api/organize/events/route.ts'
+import * as oneSeries from '../../../app/api/series/[seriesId]/route.ts'
+import * as seriesStatus from '../../../app/api/series/[seriesId]/status/route.ts'
 import * as series from '../../../app/api/series/route.ts'
 
 // Programs call these with an access token, except for members' own roles.
@@ -66,6 +70,25 @@ it('announces an event to subscribers, once', async () => {
   expect(await ask(announcement.GET, { eventId: draft.id })).toMatchObject({ state: 'closed' })
   expect(await ask(announcement.POST, { eventId: draft.id }, { action: 'send' })).toBe('not-published')
   expect(await ask(announcement.POST, { eventId: newId() }, { action: 'send' })).toBe('no-such-event')
+})
+
+it.each([
+  [{}, 0],
+  [{ emailInvited: true }, 5],
+])('emails invited people about changes only if asked to: %o', async (choice, emails) => {
+  await db().person.update({ where: { id: olga.id }, data: { email: 'planner@example.org' } })
+  const { id: seriesId, first: eventId } = await threeEvents()
+  await db().subscription.update({ where: { id: (await aSubscriber('sue')).id }, data: { invitedTo: [eventId] } })
+  const [all, one] = [{ seriesId }, { eventId }]
+  const steps = [
+    async () => ask(oneSeries.POST, all, { ...Object(await ask(oneSeries.GET, all)), startTime: '17:00', ...choice }),
+    async () => ask(written.POST, one, { ...Object(await ask(written.GET, one)), date: '2099-01-02', ...choice }),
+    () => ask(status.POST, one, { action: 'cancel', reason: 'Snow.', ...choice }),
+    () => ask(status.POST, one, { action: 'restore', ...choice }),
+    () => ask(seriesStatus.POST, all, { action: 'end', reason: 'Snow.', ...choice }),
+  ]
+  for (const step of steps) expect(await step()).toBeNull()
+  expect(await outbox('invitation-changed')).toHaveLength(emails)
 })
 
 it('writes, tries out, schedules, stops and sends a message, and says who got it', async () => {

@@ -1,3 +1,4 @@
+import { globSync, readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { db, transaction } from '#lib/db/client'
 import { announceEvent } from '#lib/events/announcements/commands'
@@ -5,9 +6,11 @@ import { createEvent, editEvent } from '#lib/events/commands'
 import { getExtras } from '#lib/events/form/queries'
 import { extrasBody } from '#lib/events/form/schema'
 import { removeCover } from '#lib/events/pictures/commands'
+import { getEvent } from '#lib/events/queries'
 import { getPersonAtDesk } from '#lib/events/queries-people'
 import { cancelAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { anyEventBody } from '#lib/events/schema'
+import { createSeries } from '#lib/events/series/commands'
 import { getToDos } from '#lib/events/to-do'
 import { saveVenue } from '#lib/events/venue/commands'
 import { getVenue } from '#lib/events/venue/queries'
@@ -16,6 +19,7 @@ import { subscribeConfirmed } from '#lib/people/subscriptions/commands'
 import { cleanUp } from '#lib/privacy/clean-up'
 import { createPicture } from '#lib/site/pictures/store'
 import { aMember, anEvent, codeOf, day, fromNow, valued } from '#tests/support/factories'
+import { seriesInput } from '#tests/support/series'
 
 const typed = {
   title: 'Tea',
@@ -40,9 +44,34 @@ async function anOpenForm() {
   return { olga, id, values, save }
 }
 
+it('describes a cover without a description by each event’s current title', async () => {
+  const { olga, id, save } = await anOpenForm()
+  valued(await save({ title: 'Coffee' }))
+  valued(await createEvent(olga, anyEventBody.parse({ ...typed, date: '2099-08-13', title: 'Cocoa' }), id))
+  valued(await createSeries(olga, seriesInput(), undefined, extrasBody.parse({ coverId: await anUpload() })))
+  const events = await db().event.findMany({ orderBy: { startsAt: 'asc' } })
+  const alts = await Promise.all(events.map(async ({ slug }) => (await getEvent(olga, slug))?.cover?.alt))
+  expect(alts).toEqual(['Coffee Chat #07', 'Coffee Chat #08', 'Coffee Chat #09', 'Coffee', 'Cocoa'])
+})
+
+it('clears the titles that earlier releases saved as descriptions of covers', async () => {
+  const coverId = await anUpload()
+  for (const [title, coverAlt] of [
+    ['Chat #04', 'Chat #04'],
+    ['Chat #05', 'Chat #04'],
+    ['Chat #06', 'A cup'],
+  ] as const)
+    await anEvent({ title, coverId, coverAlt })
+  const [file = ''] = globSync('prisma/migrations/*_skipped_events/migration.sql')
+  const migration = readFileSync(file, 'utf8')
+  await db().$executeRawUnsafe(migration.slice(migration.indexOf('WITH covers')))
+  const events = await db().event.findMany({ orderBy: { title: 'asc' } })
+  expect(events.map(({ coverAlt }) => coverAlt)).toEqual(['', '', 'A cup'])
+})
+
 it('saves event, cover and place at once, and takes no door code along to another place', async () => {
   const { olga, values, save } = await anOpenForm()
-  expect(values).toMatchObject({ coverAlt: 'Tea', directions: 'Upstairs', doorCode: '4711' })
+  expect(values).toMatchObject({ coverAlt: '', directions: 'Upstairs', doorCode: '4711' })
   valued(await save({ place: 'Library', directions: 'Downstairs', coverRemoved: 'on' }))
   expect(await getVenue(olga, 'Library')).toMatchObject({ directions: 'Downstairs', doorCode: null })
   expect(await db().event.findMany()).toMatchObject([{ place: 'Library', coverId: null }])

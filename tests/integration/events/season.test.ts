@@ -18,6 +18,7 @@ it('keeps seats, emails, calendars, secrets and counts right through random seas
     played.push(...history)
   }
   // The invariants would also hold if nothing happened.
-  for (const kind of ['rsvp-confirmed', 'rsvp-waitlisted', 'event-changed', 'event-restored', 'event-reminder'])
+  const changes = ['event-changed', 'event-restored', 'invitation-changed']
+  for (const kind of ['rsvp-confirmed', 'rsvp-waitlisted', 'event-reminder', ...changes])
     expect(played.join('\n')).toContain(`(${kind})`)
 }, 600_000)

@@ -28,7 +28,8 @@ import { deliver, jobs, mailbox } from '#tests/support/mails'
 import { seriesInput } from '#tests/support/series'
 
 const read = (id: string) => db().event.findUniqueOrThrow({ where: { id } })
-const eventsOf = (seriesId: string) => db().event.findMany({ where: { seriesId }, orderBy: { startsAt: 'asc' } })
+const eventsOf = (seriesId: string) =>
+  db().event.findMany({ where: { seriesId, skippedFrom: null }, orderBy: { startsAt: 'asc' } })
 const datesOf = async (id: string) => (await eventsOf(id)).map(({ date }) => date)
 const changes = () =>
   db().outgoingMail.findMany({

@@ -10,8 +10,8 @@ export const GET = handle(readSeries, ({ actor, params }) => getWrittenSeries(ac
 /** Replaces a series. */
 export const POST = handle(
   editSeries,
-  ({ actor, params, body: { revision, emailGuests, note, samePlace, ...series } }) =>
+  ({ actor, params, body: { revision, emailGuests, emailInvited, note, samePlace, ...series } }) =>
     runForActor(actor, (organizer) =>
-      commands.editSeries(organizer, params.seriesId, revision, series, { emailGuests, note, samePlace }),
+      commands.editSeries(organizer, params.seriesId, revision, series, { emailGuests, emailInvited, note, samePlace }),
     ),
 )

@@ -11,7 +11,7 @@ import { PlannedOffers } from '#components/people/offers/planned-offers.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { getAnnouncementState } from '#lib/events/announcements/queries'
 import { eventUrl } from '#lib/events/calendar/queries'
-import { previewRequest } from '#lib/events/changes/queries'
+import { previewRemoval, previewRequest } from '#lib/events/changes/queries'
 import { getLatestGuests } from '#lib/events/guests/queries'
 import { mayEditEvents } from '#lib/events/policy'
 import { getDeskEvent } from '#lib/events/queries'
@@ -59,7 +59,15 @@ export default async function DeskEventPage({
       )}
       <EventSummary event={event} past={past} edits={edits} ratings={ratings && ratingText(ratings)} />
       <PlannedOffers offers={await getPlannedOffers(actor, id)} />
-      {edits ? <CallOff event={event} past={past} withdraw={withdraw} remove={remove} /> : null}
+      {edits ? (
+        <CallOff
+          event={event}
+          past={past}
+          removing={await previewRemoval(actor, event)}
+          withdraw={withdraw}
+          remove={remove}
+        />
+      ) : null}
     </EventFrame>
   )
 }

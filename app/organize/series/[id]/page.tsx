@@ -67,7 +67,7 @@ export default async function SeriesPage({
           <ConfirmButton
             variant="quiet"
             question="Delete this series?"
-            text="Its upcoming events are deleted too, except those with topics, roles, or emails. You can’t undo this."
+            text="Its upcoming events are deleted too, except those with their own text, topics, roles, or emails. You can’t undo this."
             yes="Delete series"
           >
             Delete series

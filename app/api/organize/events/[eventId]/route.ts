@@ -8,8 +8,10 @@ import { runForActor } from '#lib/http/run-action'
 export const GET = handle(readWrittenEvent, ({ actor, params }) => getWrittenEvent(actor, params.eventId))
 
 /** Replaces the fields of an event. */
-export const POST = handle(editEvent, ({ actor, params, body: { revision, emailGuests, note, samePlace, ...event } }) =>
-  runForActor(actor, (organizer) =>
-    commands.editEvent(organizer, params.eventId, revision, event, { emailGuests, note, samePlace }),
-  ),
+export const POST = handle(
+  editEvent,
+  ({ actor, params, body: { revision, emailGuests, emailInvited, note, samePlace, ...event } }) =>
+    runForActor(actor, (organizer) =>
+      commands.editEvent(organizer, params.eventId, revision, event, { emailGuests, emailInvited, note, samePlace }),
+    ),
 )

@@ -1,0 +1,71 @@
+import { type Failure, fail } from '../../result.ts'
+import { type OwnSetting, ownSettingsOf, settingWords } from '../series/rules-settings.ts'
+import type { Situation, Tie, Version } from './rules-situation.ts'
+
+/** The ways in which an event leaves the site. The first two make it a draft, and the others delete it. */
+export type Removal = 'unpublish' | 'skip' | 'delete-draft' | 'end-series' | 'delete-series' | 'edit-series'
+
+/** What a removal could break or destroy. `text` and `settings` are those that an event has apart from its series. */
+type Stake = Tie | 'guests' | 'text' | 'settings'
+
+/** What stops each removal. Own text is deleted only with a draft that the organizer chose, after a warning. */
+const obstacles: Record<Removal, readonly Stake[]> = {
+  unpublish: ['guests', 'invitations'],
+  skip: ['invitations', 'writing', 'people'],
+  'delete-draft': ['writing', 'invitations'],
+  'end-series': ['writing', 'invitations', 'text'],
+  'delete-series': ['writing', 'invitations', 'people', 'text'],
+  'edit-series': ['writing', 'invitations', 'people', 'text', 'settings'],
+}
+
+const cancelInstead = 'Cancel the event instead, so they hear about it.'
+
+const reasons: Record<Stake, { published: string; draft?: string }> = {
+  guests: { published: 'People have already RSVP’d. Cancel the event instead, so they get an email.' },
+  invitations: {
+    published: `Subscribers were invited, and their button needs this event. ${cancelInstead}`,
+    draft: 'Subscribers were invited, and their button needs this event. Publish it again, and cancel it if it’s off.',
+  },
+  writing: {
+    published: `People have already added topics or notes. ${cancelInstead}`,
+    draft: 'This draft has topics or notes, so we keep it. Only organizers can see it.',
+  },
+  people: { published: `People have already RSVP’d or added something. ${cancelInstead}` },
+  text: { published: 'This event has text of its own.' },
+  settings: { published: 'This event has settings of its own.' },
+}
+
+/** Whether a removal deletes the event. */
+export const isDeletion = (removal: Removal | undefined): boolean =>
+  removal !== undefined && removal !== 'unpublish' && removal !== 'skip'
+
+/** Whether these ties stop a removal. */
+export const isTied = (removal: Removal, ties: readonly Tie[]): boolean =>
+  ties.some((tie) => obstacles[removal].includes(tie))
+
+const texts: readonly OwnSetting[] = ['title', 'summary', 'questions', 'cover']
+
+/** The names of what was written for this event alone, and not for its series. */
+export function ownTextOf(event: Version): string[] {
+  return [
+    ...ownSettingsOf(event).flatMap((name) => (texts.includes(name) ? settingWords([name]) : [])),
+    ...(Array.isArray(event.links) && event.links.length > 0 ? ['links'] : []),
+    ...(event.inviteNote ? ['invitation note'] : []),
+  ]
+}
+
+/** Why an event has to stay as it is; null if it can be removed in this way. */
+export function refusalOf(removal: Removal, event: Version, { ties, guests, walkIns }: Situation): Failure | null {
+  const atStake: Record<Stake, boolean> = {
+    invitations: ties.includes('invitations'),
+    writing: ties.includes('writing'),
+    people: ties.includes('people'),
+    guests: guests.length + walkIns > 0,
+    text: ownTextOf(event).length > 0,
+    settings: event.ownFields.length > 0,
+  }
+  const stake = obstacles[removal].find((one) => atStake[one])
+  if (!stake) return null
+  const { published, draft = published } = reasons[stake]
+  return fail('conflict', 'people-come', event.status === 'draft' ? draft : published).failure
+}

@@ -1,0 +1,31 @@
+import { expect } from '@playwright/test'
+import { newId } from '#lib/ids'
+import { test } from '#tests/support/browser'
+import { aMeeting, siteDatabase } from '#tests/support/dump'
+import { insertion, rowsOf } from '#tests/support/rows'
+import { awaitMail, freshAddress, signInAs } from '#tests/support/site'
+
+test('an organizer moves an event, and tells someone who was invited', async ({ page, request }) => {
+  const { id } = await aMeeting(`Invited ${newId().slice(0, 6)}`)
+  const [email, now, url] = [freshAddress('sue'), new Date(), await siteDatabase()]
+  const agreed = { source: 'home', askedAt: now, confirmedAt: now }
+  await rowsOf(url, ...insertion('Subscription', { id: newId(), email, ...agreed, invitedTo: [id] }))
+  await rowsOf(url, ...insertion('Announcement', { eventId: id, mailed: 1, finishedAt: now }))
+  await signInAs(page, 'organizer')
+  await page.goto(`/organize/events/${id}/edit`)
+  await page.getByLabel('Start', { exact: true }).fill('10:07')
+  await page.getByLabel('End', { exact: true }).fill('11:07')
+  await page.getByRole('button', { name: 'Save', exact: true }).click()
+  await expect(page.getByLabel('Email invited people')).toHaveAccessibleDescription(/1 person was invited/)
+  await page.getByText('See who', { exact: true }).click()
+  await expect(page.getByText(email)).toBeVisible()
+  await page.getByRole('button', { name: 'Confirm and save' }).click()
+  expect((await awaitMail(request, email, /^Changed/)).text).toContain('10:07')
+
+  await page.getByText('Call it off').click()
+  await expect(page.getByText('You can’t unpublish it. Subscribers were invited')).toBeVisible()
+  await page.getByRole('link', { name: 'Cancel this event' }).click()
+  await page.getByLabel('Reason').fill('The room is flooded.')
+  await page.getByRole('button', { name: 'Cancel event' }).click()
+  expect((await awaitMail(request, email, /^Canceled/)).text).toContain('The room is flooded.')
+})
