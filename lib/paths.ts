@@ -161,6 +161,7 @@ export const paths = {
   localSignIn: (role: 'organizer' | 'member') => `/local/sign-in/${role}`,
   api: {
     document: () => '/api/openapi.json',
+    resourcesAt: (url: string) => `/api/resources?url=${part(url.toWellFormed())}`,
     event: (slug: string) => `/api/events/${part(slug)}`,
     rsvps: (slug: string) => `/api/events/${part(slug)}/rsvps`,
     rsvpLink: (slug: string) => `/api/events/${part(slug)}/rsvps/link`,

@@ -24,7 +24,8 @@ export function AddressForm({
         <TextInput
           scope="address"
           name="url"
-          type="url"
+          inputMode="url"
+          autoCapitalize="none"
           label="Paste a link"
           hint="We’ll fill in the title and author if we can."
           placeholder="https://"

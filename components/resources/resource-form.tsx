@@ -51,7 +51,8 @@ export function ResourceForm({
       <TextInput {...field('title')} label="Title" required />
       <TextInput
         {...field('url')}
-        type="url"
+        inputMode="url"
+        autoCapitalize="none"
         label="Web address"
         optional={!needsUrl}
         required={needsUrl}

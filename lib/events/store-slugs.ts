@@ -12,10 +12,17 @@ export async function isSlugFree(tx: Tx, slug: string, eventId: string): Promise
   return (await tx.formerSlug.count({ where: { slug, eventId: { not: eventId } } })) === 0
 }
 
-/** Changes an event’s slug. The old one keeps redirecting to the event. */
-export async function changeSlug(tx: Tx, eventId: string, from: string, to: string): Promise<void> {
+/** Changes an event’s slug. The old one keeps redirecting to the event, unless only a draft had it. */
+export async function changeSlug(
+  tx: Tx,
+  before: { id: string; slug: string; status: string },
+  to: string,
+): Promise<void> {
+  const { id: eventId, slug: from, status } = before
   if (from === to) return
-  await tx.formerSlug.deleteMany({ where: { slug: to } })
-  await tx.formerSlug.createMany({ data: [{ slug: from, eventId }], skipDuplicates: true })
+  if (status !== 'draft') {
+    await tx.formerSlug.deleteMany({ where: { slug: to } })
+    await tx.formerSlug.createMany({ data: [{ slug: from, eventId }], skipDuplicates: true })
+  }
   await tx.event.update({ where: { id: eventId }, data: { slug: to } })
 }

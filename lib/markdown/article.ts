@@ -6,7 +6,7 @@ import type { Result } from '../result.ts'
 import { leaveCodePlain, lowerHeadings, nameHeadings } from './article-steps.ts'
 import { prefixFootnoteLabel } from './footnotes.ts'
 import { type Rendered, renderBy, schema } from './render.ts'
-import { linkWikiNames } from './wiki.ts'
+import { makeLinks } from './wiki.ts'
 
 const footnotes = { footnoteLabel: 'Footnotes', footnoteLabelTagName: 'h2', footnoteLabelProperties: {} }
 
@@ -19,7 +19,7 @@ const processor = unified()
   .use(() => nameHeadings)
   .use(() => leaveCodePlain)
   .use(rehypeHighlight, { detect: false })
-  .use(linkWikiNames, { strict: false })
+  .use(makeLinks, { strict: false })
   .freeze()
 
 /**

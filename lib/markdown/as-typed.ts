@@ -52,6 +52,7 @@ function replacementOf(node: Md.RootContent, context: Context): Md.RootContent |
     case 'listItem':
       return withTaskBox(node)
     case 'table': {
+      for (const row of node.children.slice(1)) row.children = withWholeLinks(row.children)
       // Rows can have more cells than the header.
       const length = Math.max(...node.children.map((row) => row.children.length))
       return { ...node, align: Array.from({ length }, (_, at) => node.align?.[at] ?? null) }
@@ -63,6 +64,21 @@ function replacementOf(node: Md.RootContent, context: Context): Md.RootContent |
     default:
       return node
   }
+}
+
+/** Joins the cells that the `|` of a `[[name|words]]` has split. */
+function withWholeLinks(cells: readonly Md.TableCell[]): Md.TableCell[] {
+  const whole: Md.TableCell[] = []
+  for (const cell of cells) {
+    const before = whole.at(-1)
+    const [end, [start, ...rest]] = [before?.children.at(-1), cell.children]
+    const isSplit = end?.type === 'text' && start?.type === 'text'
+    if (before && isSplit && /\[\[[^[\]|]{1,200}$/.test(end.value) && /^[^[\]|]{1,200}\]\]/.test(start.value)) {
+      end.value += `|${start.value}`
+      before.children.push(...rest)
+    } else whole.push(cell)
+  }
+  return whole
 }
 
 function withLineBreaks(node: Md.RootContent): Md.RootContent[] {

@@ -76,5 +76,5 @@ function inlineText(node: RootContent | ElementContent, siteUrl: string): string
   if (node.tagName === 'del') return `~~${text}~~`
   if (node.tagName === 'sup') return `[${text}]`
   const address = absoluteUrl(node.properties.href, siteUrl)?.replace(/^(?:mailto|tel|sms):/, '')
-  return !address || [text, `http://${text}`].includes(address) ? text : `${text} (${address})`
+  return !address || [text, `http://${text}`, `https://${text}`].includes(address) ? text : `${text} (${address})`
 }

@@ -10,7 +10,7 @@ import { keepAsTyped, type TextKind } from './as-typed.ts'
 import { prefixFootnoteLabel } from './footnotes.ts'
 import { costsTooMuch, isTooLarge } from './limits.ts'
 import { linkSchemes, storedPictureUrl } from './links.ts'
-import { linkWikiNames } from './wiki.ts'
+import { makeLinks } from './wiki.ts'
 
 /** Markdown source and its sanitized tree, which pages render as React elements. */
 export type Rendered = { markdown: string; tree: Root }
@@ -41,7 +41,7 @@ const processor = unified()
   .use(remarkRehype)
   .use(rehypeSanitize, schema)
   .use(() => prefixFootnoteLabel)
-  .use(linkWikiNames, { strict: true })
+  .use(makeLinks, { strict: true })
   .freeze()
 
 /**

@@ -1,41 +1,41 @@
-import type { Element, ElementContent, Root, RootContent, Text } from 'hast'
-import { paths } from '../paths.ts'
-
-// Not `rows[[1]]` or `[[ -f file ]]`, which people type without backticks.
-const strictName = /(?<![\w\])])\[\[(?!\s)([^[\]|\n]{1,200})(?:\|([^[\]|\n]{1,200}))?\]\]/g
-const anyName = /\[\[(?!\s*[|\]])([^[\]|\n]{1,200})(?:\|([^[\]|\n]{1,200}))?\]\]/g
+import type { Element, ElementContent, Root, RootContent } from 'hast'
+import { shownAs, withoutTracking } from './addresses.ts'
+import { type Piece, piecesOf } from './pieces.ts'
 
 /**
- * Makes links of `[[name]]` and `[[name|words]]`, except in code and in other links. They lead to a page that looks the name
- * up, so they work in emails too. `strict` leaves out what looks like code.
+ * Makes links of `[[name]]`, `[[name|words]]` and web addresses, except in code and in other links, and drops tracking
+ * parameters. `strict` leaves out what looks like code.
  */
-export function linkWikiNames({ strict }: { strict: boolean }): (tree: Root) => void {
+export function makeLinks({ strict }: { strict: boolean }): (tree: Root) => void {
   return (tree) => {
     const waiting: (Root | Element)[] = [tree]
     for (let node = waiting.pop(); node; node = waiting.pop()) {
       const children: RootContent[] = []
       for (const child of node.children) {
-        if (child.type === 'text') children.push(...withNames(child, strict ? strictName : anyName))
+        if (child.type === 'text') children.push(...piecesOf(child.value, { strict }).map(nodeOf))
         else children.push(child)
-        if (child.type === 'element' && !/^(?:a|code|pre)$/.test(child.tagName)) waiting.push(child)
+        if (child.type !== 'element') continue
+        if (child.tagName === 'a') dropTracking(child)
+        else if (!/^(?:code|pre)$/.test(child.tagName)) waiting.push(child)
       }
       node.children = children as ElementContent[]
     }
   }
 }
 
-function withNames({ value }: Text, pattern: RegExp): ElementContent[] {
-  const parts: ElementContent[] = []
-  let from = 0
-  for (const { 0: found, 1: typed = '', 2: words = '', index } of value.matchAll(pattern)) {
-    if (index > from) parts.push({ type: 'text', value: value.slice(from, index) })
-    const name = typed.trim()
-    const properties = { href: paths.named(name), dataWiki: name }
-    parts.push({ type: 'element', tagName: 'a', properties, children: [{ type: 'text', value: words.trim() || name }] })
-    from = index + found.length
-  }
-  if (from < value.length || parts.length === 0) parts.push({ type: 'text', value: value.slice(from) })
-  return parts
+function nodeOf({ text, href, name, heading }: Piece): ElementContent {
+  const words = { type: 'text', value: text } as const
+  if (href === undefined) return words
+  const properties = { href, ...(name !== undefined && { dataWiki: name }), ...(heading && { dataHeading: heading }) }
+  return { type: 'element', tagName: 'a', properties, children: [words] }
+}
+
+function dropTracking({ properties, children: [words] }: Element): void {
+  const { href } = properties
+  if (typeof href !== 'string' || withoutTracking(href) === href) return
+  properties.href = withoutTracking(href)
+  if (words?.type !== 'text' || !/^(?:https?:|www\.)\S+$/i.test(words.value)) return
+  words.value = shownAs(words.value, withoutTracking(words.value.replace(/^www/i, 'http://$&')))
 }
 
 /** The name that a `[[link]]` gives; null for other elements. */

@@ -1,4 +1,5 @@
 import { formatShortDay } from '../date-format.ts'
+import { isWebUrl } from '../markdown/addresses.ts'
 import { escapeAllMarkdown, escapeMarkdown } from '../markdown/escape.ts'
 import { costsTooMuch } from '../markdown/limits.ts'
 import { fail, ok, type Result } from '../result.ts'
@@ -101,7 +102,7 @@ const bullets = (lines: readonly DraftLine[], words: Words, indent = '') =>
   )
 
 function lineWords({ kind, text }: DraftLine, words: Words): string {
-  return words.links && kind === 'link' && URL.canParse(text) ? linkLine(text) : words(text)
+  return words.links && kind === 'link' && isWebUrl(text) ? linkLine(text) : words(text)
 }
 
 /** " (Ana, by December 1)". */

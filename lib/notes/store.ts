@@ -5,7 +5,7 @@ import { json } from '../db/json.ts'
 import type { EventMode } from '../events/schema.ts'
 import type { Rendered } from '../markdown/render.ts'
 import type { DraftTopic } from './rules.ts'
-import { keepTopics } from './topics/store.ts'
+import { areTopicsPublic, keepTopics } from './topics/store.ts'
 import type { NotesEvent, NotesExtras, NotesStatus } from './view.ts'
 
 const eventColumns = {
@@ -190,6 +190,7 @@ export type NotesChange = {
 /** Saves notes, unless they were changed since `revision`. Returns false if they were. */
 export async function updateNotes(tx: Tx, eventId: string, revision: number, change: NotesChange): Promise<boolean> {
   const { text, extras, status, publishedAt, now } = change
+  const werePublic = await areTopicsPublic(tx, eventId)
   const saved = await tx.notes.updateMany({
     where: { eventId, revision },
     data: {
@@ -202,7 +203,7 @@ export async function updateNotes(tx: Tx, eventId: string, revision: number, cha
       updatedAt: now,
     },
   })
-  if (saved.count === 1 && text) await keepTopics(tx, eventId, text)
+  if (saved.count === 1 && text) await keepTopics(tx, eventId, text, werePublic)
   return saved.count === 1
 }
 

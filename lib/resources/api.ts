@@ -54,13 +54,14 @@ export const listResources = operation({
   path: '/api/resources',
   tag: 'library',
   summary:
-    'Lists the resources of the library, a page at a time. Filters combine, and `total` counts all that match. `year` is that of publication. `meetingCount` counts the published notes that link to a resource, and `mentionCount` also the library’s pages. With `discussed`, the first is at least 1.',
+    'Lists the resources of the library, a page at a time. Filters combine, and `total` counts all that match. `year` is that of publication. `meetingCount` counts the published notes that link to a resource, and `mentionCount` also the library’s pages. With `discussed`, the first is at least 1. `url` finds the resource at a web address, in any spelling.',
   byToken: true,
   query: z.object({
     kind: kind.optional(),
     tag: label('The tag', 100).optional(),
     year: z.coerce.number().int().min(1).max(9999).optional(),
     discussed: z.stringbool().optional(),
+    url: label('The web address', 2000).optional(),
     sort: librarySort.default('recent'),
     page: z.coerce.number().int().min(1).max(100_000).default(1),
     limit: z.coerce.number().int().min(1).max(200).default(50),

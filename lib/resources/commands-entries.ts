@@ -36,7 +36,7 @@ const statusAfter: Record<EntryAct, EntryStatus | null> = {
   withdraw: 'draft',
 }
 
-/** Adds an entry, as a draft or published. Its slug is made from the title and never changes. */
+/** Adds an entry, as a draft or published. Its slug follows the title until it is first published. */
 export async function createEntry(
   actor: Actor,
   input: EntryInput,
@@ -58,20 +58,20 @@ export async function createEntry(
 /** `slug` is a wish, which gets a number if it is taken. Without `publishedAt`, the entry is a draft. */
 type WholeEntry = store.EntryText & { id: string; slug?: string; formerTitles?: string[]; publishedAt: Date | null }
 
-/** Creates or replaces an entry, for imports. One that exists keeps its slug. */
+/** Creates or replaces an entry, for imports. One that was published keeps its slug. */
 export async function putEntry(tx: Tx, entry: WholeEntry): Promise<{ slug: string }> {
   const { id, slug: _wish, publishedAt, ...text } = entry
   await store.lockEntry(tx, id)
   const before = await store.readEntry(tx, { id })
   if (!before) return { slug: await add(tx, entry, null) }
   const status = publishedAt ? 'published' : 'draft'
-  await revise(
+  const slug = await revise(
     tx,
     before,
     { said: text, status, ...(publishedAt && { publishedAt }), now: await clockTimestamp(tx) },
     null,
   )
-  return { slug: before.slug }
+  return { slug: slug ?? before.slug }
 }
 
 const authorOf = (actor: Actor) => (actor.kind === 'member' ? actor.id : null)
@@ -88,21 +88,35 @@ async function add(tx: Tx, entry: WholeEntry, authorId: string | null): Promise<
   return slug
 }
 
-/** Changes an entry that was read as `before`, and keeps both texts as versions. Returns false if it has changed since. */
+/** Changes an entry that was read as `before`, and keeps both texts as versions. Returns its slug; null if it has changed since. */
 async function revise(
   tx: Tx,
   before: DeskEntry & { updatedAt: Date },
   change: store.EntryChange,
   authorId: string | null,
-): Promise<boolean> {
-  const renamed = before.title !== change.said.title && {
-    formerTitles: [...new Set([...before.formerTitles, before.title])].slice(-mostFormerTitles),
-  }
-  if (!(await store.updateEntry(tx, before.id, before.revision, { ...change, ...renamed }))) return false
+): Promise<string | null> {
+  const names = await namesAfter(tx, before, change.said.title)
+  if (!(await store.updateEntry(tx, before.id, before.revision, { ...change, ...names }))) return null
   const after = { markdown: change.said.text.markdown, revision: before.revision + 1, updatedAt: change.now }
   await keepVersion(tx, versionsOf(before.id), before, null)
   await keepVersion(tx, versionsOf(before.id), after, authorId)
-  return true
+  return names.slug ?? before.slug
+}
+
+/** What a new title changes. Readers must never learn a title that only a draft had, from the slug or as a former title. */
+async function namesAfter(
+  tx: Tx,
+  before: DeskEntry,
+  title: string,
+): Promise<{ slug?: string; formerTitles?: string[] }> {
+  const isRenamed = before.title !== title
+  if (before.status === 'published')
+    return isRenamed
+      ? { formerTitles: [...new Set([...before.formerTitles, before.title])].slice(-mostFormerTitles) }
+      : {}
+  // Earlier releases kept a draft's first slug, and its former titles.
+  if ((!isRenamed && before.formerTitles.length === 0) || (await store.wasPublished(tx, before.id))) return {}
+  return { slug: await store.freeEntrySlug(tx, before.id, librarySlugOf(title)), formerTitles: [] }
 }
 
 /**
@@ -136,9 +150,10 @@ export async function saveEntry(
       ...(status && { status }),
       ...(isFirst && { publishedAt: now }),
     }
-    if (!(await revise(tx, entry, change, authorOf(actor)))) return editedMeanwhile('saved this page')
+    const slug = await revise(tx, entry, change, authorOf(actor))
+    if (slug === null) return editedMeanwhile('saved this page')
     await recordAct(tx, actor, { act: acts[act], subject: 'library', subjectId: which.id })
-    return ok({ slug: entry.slug })
+    return ok({ slug })
   })
 }
 

@@ -58,9 +58,19 @@ const withoutPage = ({ page: _page, ...resource }: LibraryItem): Listed => resou
 /** A page of resources for programs, without our own pages. */
 export async function getResources(
   _actor: Actor,
-  { kind, tag, year, discussed, sort = 'recent', page = 1, limit }: LibraryWish & { limit: number },
+  {
+    kind,
+    tag,
+    year,
+    discussed,
+    sort = 'recent',
+    page = 1,
+    limit,
+    url,
+  }: LibraryWish & { limit: number; url?: string | undefined },
 ): Promise<{ resources: Listed[]; total: number }> {
-  const which = { tag, year, discussed, kinds: kind ? [kind] : kindOrder }
+  const ids = url === undefined ? undefined : [(await findResourceByUrl(db(), url))?.id ?? []].flat()
+  const which = { tag, year, discussed, ids, kinds: kind ? [kind] : kindOrder }
   const [counts, items] = await Promise.all([
     store.countKinds(db(), which),
     store.listItems(db(), which, sort, { offset: (page - 1) * limit, limit }),

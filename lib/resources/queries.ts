@@ -24,7 +24,7 @@ export async function getEntry(actor: Actor, slug: string): Promise<EntryView | 
   if (!found || !mayReadEntry(actor, found)) return null
   const { markdown: _markdown, revision: _revision, updatedAt, ...entry } = found
   const [tree, neighbours] = await Promise.all([
-    resolveLinks(actor, entry.tree),
+    resolveLinks(actor, entry.tree, { source: `page:${entry.id}` }),
     entry.status === 'published' ? readNeighbors(db(), entry) : { newer: null, older: null },
   ])
   return { ...entry, ...neighbours, tree, mayEdit: mayEditLibrary(actor), updatedAt: updatedAt.toISOString() }

@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { asAddress } from '../markdown/addresses.ts'
 import { clipped, hasWords, label, optional, prose, tagList, webAddress } from '../text.ts'
 import { kindOrder, type ResourceKind } from './view.ts'
 import { type EntryKind, entryKinds } from './view-entry.ts'
@@ -9,11 +10,15 @@ const linesOf = (text: string) =>
     .map((line) => line.trim())
     .filter(Boolean)
 
+/** Adds a missing `https://`, and drops tracking parameters. */
+const cleaned = (value: unknown) =>
+  (typeof value === 'string' && value.length < 10_000 && asAddress(value.trim())) || value
+
 /** One source per line: a label, then its URL if it has one. */
 const sourceLines = prose('The sources', 4000).transform((text) =>
   linesOf(text).map((line) => {
     const [, words = '', last = ''] = /^(.*\s)?(\S+)$/.exec(line) ?? []
-    const url = webAddress.safeParse(last)
+    const url = webAddress.safeParse(cleaned(last))
     if (!url.success) return { label: clipped(line, 200), url: null }
     return {
       label: clipped(words.replace(/[:|-]\s*$/, '').trim(), 200) || new URL(url.data).hostname,
@@ -56,7 +61,7 @@ export const entryIntent = z.enum(['draft', 'save', 'publish', 'withdraw']).catc
 /** The form of a resource. */
 export const resourceBody = z.object({
   title: label('The title', 200),
-  url: optional(webAddress),
+  url: optional(z.preprocess(cleaned, webAddress)),
   kind: z.enum(kindOrder as [ResourceKind], 'Choose a type.'),
   author: optional(label('The author', 120)),
   year: optional(
@@ -72,7 +77,9 @@ export const resourceBody = z.object({
 export type ResourceInput = z.output<typeof resourceBody>
 
 /** A URL that is suggested or declined. Lines on boards are limited to the same length. */
-export const addressBody = z.object({ url: webAddress.max(500, 'That web address is too long.') })
+export const addressBody = z.object({
+  url: z.preprocess(cleaned, webAddress.max(500, 'That web address is too long.')),
+})
 
 /** The form of a member's suggestion. */
 export const suggestionBody = resourceBody.extend(addressBody.shape)

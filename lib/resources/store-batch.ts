@@ -1,7 +1,9 @@
 import type { Tx } from '../db/client.ts'
 import { newId } from '../ids.ts'
+import { withoutTracking } from '../markdown/addresses.ts'
 import { paths } from '../paths.ts'
 import { librarySlugOf, slugDispenser } from '../slugs.ts'
+import { formerRank } from './mentions/rules.ts'
 import { lockLibrary } from './store.ts'
 import type { ResourceKind } from './view.ts'
 
@@ -29,7 +31,7 @@ async function identify(tx: Tx, items: readonly NewResource[]): Promise<{ same: 
     SELECT coalesce(given."key", given."kind" || ' ' || given."title") AS "same", r."id", r."slug"
     FROM given LEFT JOIN "Resource" r ON r."id" = CASE WHEN given."key" IS NULL
       THEN (SELECT "id" FROM "Resource" WHERE "kind" = given."kind" AND "title" = given."title" ORDER BY "id" LIMIT 1)
-      ELSE (SELECT "resourceId" FROM "LibraryKey" k WHERE k."key" = given."key" AND "resourceId" IS NOT NULL
+      ELSE (SELECT "resourceId" FROM "LibraryKey" k WHERE k."key" = given."key" AND "resourceId" IS NOT NULL AND "rank" <> ${formerRank}
             ORDER BY "rank", "createdAt", "id" LIMIT 1) END
     ORDER BY given."at"`
   return rows.map(({ same, id, slug }) => ({ same, known: id === null ? null : { id, slug } }))
@@ -53,7 +55,7 @@ export async function addManyResources(tx: Tx, items: readonly NewResource[]): P
     if (before) return { ...before, added: false }
     const made = { id: newId(), slug: freeSlug(item.slug ?? librarySlugOf(item.title)) }
     added.set(same, made)
-    rows.push({ ...item, ...made })
+    rows.push({ ...item, ...made, url: item.url && withoutTracking(item.url) })
     return { ...made, added: true }
   })
   await tx.$executeRaw`

@@ -3,6 +3,8 @@ import type { Tx } from '../db/client.ts'
 import type { Prisma } from '../db/generated/client.ts'
 import { json } from '../db/json.ts'
 import type { Rendered } from '../markdown/render.ts'
+import { numberedSlug } from '../slugs.ts'
+import { lockLibrary } from './store.ts'
 import { type DeskEntry, type EntryItem, type EntrySource, type EntryView, isEntryKind, wordsIn } from './view-entry.ts'
 
 const itemColumns = {
@@ -87,6 +89,20 @@ export async function createEntry(
   return made.count === 1
 }
 
+/** Whether an entry is or ever was public. */
+export async function wasPublished(tx: Tx, id: string): Promise<boolean> {
+  return (await tx.entry.count({ where: { id, publishedAt: { not: null } } })) === 1
+}
+
+/** The wanted slug, with a number if another entry has it. No one else can take it until commit. */
+export async function freeEntrySlug(tx: Tx, id: string, wanted: string): Promise<string> {
+  await lockLibrary(tx)
+  for (let attempt = 1; ; attempt++) {
+    const slug = numberedSlug(wanted, attempt)
+    if ((await tx.entry.count({ where: { slug, id: { not: id } } })) === 0) return slug
+  }
+}
+
 /** Unpublishes an entry, whatever its revision. Returns false if it was not published. */
 export async function withdrawEntry(tx: Tx, id: string, now: Date): Promise<boolean> {
   const data = { status: 'draft', revision: { increment: 1 }, updatedAt: now } as const
@@ -95,6 +111,7 @@ export async function withdrawEntry(tx: Tx, id: string, now: Date): Promise<bool
 
 export type EntryChange = {
   said: EntryText
+  slug?: string
   formerTitles?: string[]
   status?: 'draft' | 'published'
   publishedAt?: Date
@@ -103,11 +120,12 @@ export type EntryChange = {
 
 /** Saves an entry, unless it was changed since `revision`. Returns false if it was. */
 export async function updateEntry(tx: Tx, id: string, revision: number, change: EntryChange): Promise<boolean> {
-  const { said, formerTitles, status, publishedAt, now } = change
+  const { said, slug, formerTitles, status, publishedAt, now } = change
   const saved = await tx.entry.updateMany({
     where: { id, revision },
     data: {
       ...columns(said),
+      ...(slug && { slug }),
       ...(formerTitles && { formerTitles }),
       ...(status && { status }),
       ...(publishedAt && { publishedAt }),

@@ -28,8 +28,10 @@ BEGIN
   path := rtrim(path, '/');
   IF host = 'youtu.be' THEN
     query := 'v=' || ltrim(path, '/'); host := 'youtube.com'; path := '/watch';
-  ELSIF host IN ('youtube.com', 'm.youtube.com') AND path = '/watch' THEN
+  ELSIF host IN ('youtube.com', 'm.youtube.com', 'music.youtube.com') AND path = '/watch' THEN
     query := coalesce(substring('&' || query FROM '&(v=[^&]*)'), query); host := 'youtube.com';
+  ELSIF host ~ '^(?:m\.)?youtube(?:-nocookie)?\.com$' AND path ~ '^/(?:live|shorts|embed|v)/(?!videoseries$|live_stream$)[^/]+$' THEN
+    query := 'v=' || split_part(path, '/', 3); host := 'youtube.com'; path := '/watch';
   ELSIF host = 'arxiv.org' THEN
     path := regexp_replace(regexp_replace(path, '^/pdf/', '/abs/'), '(?:v\d+)?(?:\.pdf)?$', '');
   END IF;
@@ -49,7 +51,7 @@ CREATE FUNCTION name_key(name text) RETURNS text LANGUAGE sql IMMUTABLE STRICT P
       '[\u0001-\u002a\u002c-\u002f\u003a-\u0040\u005b-\u0060\u007b-\u00bf\u2000-\u206f\u3000-\u3004]+', '-', 'g')), ''), md5(name)) || ']]' END
 $$;
 
--- The keys of the [[names]] in a tree.
+-- The keys of the [[names]] in a tree. Release 0.3.0 calls it while it hands over to this one.
 CREATE FUNCTION name_keys(tree jsonb) RETURNS text[] LANGUAGE sql IMMUTABLE PARALLEL SAFE SET search_path = pg_catalog, public AS $$
   SELECT ARRAY(SELECT name_key(name #>> '{}') FROM jsonb_path_query(tree, 'strict $.**.dataWiki', silent => true) name)
 $$;
@@ -68,41 +70,67 @@ CREATE FUNCTION library_target(wanted text, OUT "resourceId" uuid, OUT "entryId"
 SET search_path = pg_catalog, public AS $$
 BEGIN
   SELECT k."resourceId", k."entryId" INTO "resourceId", "entryId" FROM "LibraryKey" k
-   WHERE k."key" IN (wanted, split_part(wanted, '#', 1)) ORDER BY k."key" <> wanted, k."rank", k."createdAt", k."id" LIMIT 1;
+   WHERE k."key" IN (wanted, split_part(wanted, '#', 1)) ORDER BY k."key" <> wanted, k."rank" = 4, k."rank", k."createdAt", k."id" LIMIT 1;
 END $$;
 
--- What a name or path leads to, if it is public: a page or resource, else notes or their event, else the first
--- discussion of a topic. For a topic, `slug` is that of its event.
-CREATE FUNCTION link_target(wanted text) RETURNS TABLE ("kind" text, "id" uuid, "title" text, "slug" text, "topic" text)
+-- The page, resource, event or topic with this id, if it is public. An event stands for its notes once they are published,
+-- unless the key `wanted` is a path, which says which of the two is meant. For a topic, `slug` is that of its event.
+CREATE FUNCTION public_target(target uuid, wanted text) RETURNS TABLE ("kind" text, "id" uuid, "title" text, "slug" text, "topic" text)
+LANGUAGE plpgsql STABLE STRICT ROWS 1 SET search_path = pg_catalog, public SET enable_seqscan = off SET jit = off AS $$
+BEGIN
+  RETURN QUERY SELECT 'page', p."id", p."title", p."slug", NULL FROM "Entry" p WHERE p."id" = target AND p."status" = 'published'
+    UNION ALL SELECT 'resource', r."id", r."title", r."slug", NULL FROM "Resource" r WHERE r."id" = target
+    UNION ALL SELECT CASE WHEN n."eventId" IS NULL THEN 'event' ELSE 'notes' END, e."id", e."title", e."slug", NULL
+      FROM "Event" e LEFT JOIN "Notes" n ON n."eventId" = e."id" AND n."status" = 'published' AND wanted NOT LIKE '/events/%'
+     WHERE e."id" = target AND e."status" <> 'draft' AND (n."eventId" IS NOT NULL OR wanted NOT LIKE '/notes/%')
+    UNION ALL SELECT 'topic', t."id", t."title", e."slug", t."slug" FROM "NotesTopic" t JOIN "Event" e ON e."id" = t."eventId"
+     WHERE t."id" = target AND t."day" IS NOT NULL
+    LIMIT 1;
+END $$;
+
+-- What a name or path leads to now, if it is public (docs/mentions.md has the order). `own` is the event whose text has the
+-- link: it comes after others of the same name.
+CREATE FUNCTION link_target(wanted text, own uuid DEFAULT NULL) RETURNS TABLE ("kind" text, "id" uuid, "title" text, "slug" text, "topic" text)
 LANGUAGE plpgsql STABLE ROWS 1 SET search_path = pg_catalog, public SET enable_seqscan = off SET jit = off AS $$
 DECLARE
-  target record := library_target(wanted);
   path text[] := regexp_match(wanted, '^/(notes|events)/([^/]+)(?:/([^/]+))?$');
   event_slug text := coalesce(path[2], trim('[]' FROM wanted));
-  event_id uuid;
+  target uuid;
 BEGIN
-  RETURN QUERY SELECT 'page', p."id", p."title", p."slug", NULL FROM "Entry" p WHERE p."id" = target."entryId"
-    UNION ALL SELECT 'resource', r."id", r."title", r."slug", NULL FROM "Resource" r WHERE r."id" = target."resourceId";
-  IF FOUND THEN RETURN; END IF;
-
-  event_id := coalesce((SELECT e."id" FROM "Event" e WHERE e."slug" = event_slug),
-    (SELECT f."eventId" FROM "FormerSlug" f WHERE f."slug" = event_slug));
-  IF path[3] IS NOT NULL THEN
-    RETURN QUERY SELECT 'topic', t."id", t."title", e."slug", t."slug" FROM "NotesTopic" t JOIN "Event" e ON e."id" = t."eventId"
-      WHERE t."eventId" = event_id AND t."day" IS NOT NULL AND (t."slug" = path[3] OR path[3] = ANY (t."formerSlugs"))
-      ORDER BY t."slug" <> path[3], t."position" LIMIT 1;
-    RETURN;
+  -- Current titles.
+  IF wanted LIKE '[[%' THEN
+    target := coalesce(
+      (SELECT coalesce(p."id", r."id") FROM "LibraryKey" k LEFT JOIN "Entry" p ON p."id" = k."entryId" LEFT JOIN "Resource" r ON r."id" = k."resourceId"
+        WHERE k."key" = wanted AND name_key(coalesce(p."title", r."title")) = wanted ORDER BY k."rank", k."createdAt", k."id" LIMIT 1),
+      (SELECT e."id" FROM "Event" e LEFT JOIN "Notes" n ON n."eventId" = e."id" AND n."status" = 'published'
+        WHERE name_key(e."title") = wanted AND e."status" <> 'draft'
+        ORDER BY e."id" IS NOT DISTINCT FROM own, n."eventId" IS NULL, e."startsAt" DESC, e."id" LIMIT 1),
+      (SELECT t."id" FROM "NotesTopic" t JOIN "Event" e ON e."id" = t."eventId"
+        WHERE name_key(t."title") = wanted AND t."day" IS NOT NULL AND t."slug" <> ''
+        ORDER BY e."id" IS NOT DISTINCT FROM own, t."day", e."startsAt", t."position", t."id" LIMIT 1));
   END IF;
+  -- Addresses, and the former titles of the library.
+  target := coalesce(target, (SELECT coalesce(l."entryId", l."resourceId") FROM library_target(wanted) l),
+    (SELECT e."id" FROM "Event" e WHERE e."slug" = event_slug), (SELECT f."eventId" FROM "FormerSlug" f WHERE f."slug" = event_slug));
+  IF path[3] IS NOT NULL THEN
+    target := (SELECT t."id" FROM "NotesTopic" t WHERE t."eventId" = target AND (t."slug" = path[3] OR path[3] = ANY (t."formerSlugs"))
+      ORDER BY t."slug" <> path[3], t."position" LIMIT 1);
+  END IF;
+  RETURN QUERY SELECT * FROM public_target(target, wanted);
+  IF FOUND OR wanted NOT LIKE '[[%' THEN RETURN; END IF;
+  -- The former titles of events and topics, for emails and boards, whose links aren't bound.
+  RETURN QUERY SELECT t.* FROM (SELECT DISTINCT b."targetId" FROM "LinkBinding" b WHERE b."key" = wanted) bound,
+    public_target(bound."targetId", wanted) t ORDER BY t."id" LIMIT 1;
+END $$;
 
-  RETURN QUERY SELECT CASE WHEN n."eventId" IS NULL THEN 'event' ELSE 'notes' END, e."id", e."title", e."slug", NULL
-    FROM "Event" e LEFT JOIN "Notes" n ON n."eventId" = e."id" AND n."status" = 'published' AND path[1] IS DISTINCT FROM 'events'
-    WHERE (e."id" = event_id OR name_key(e."title") = wanted) AND e."status" <> 'draft'
-      AND (n."eventId" IS NOT NULL OR path[1] IS DISTINCT FROM 'notes')
-    ORDER BY n."eventId" IS NULL, e."startsAt" DESC, e."id" LIMIT 1;
-  IF FOUND THEN RETURN; END IF;
-
-  RETURN QUERY SELECT 'topic', t."id", t."title", e."slug", t."slug" FROM "NotesTopic" t JOIN "Event" e ON e."id" = t."eventId"
-    WHERE name_key(t."title") = wanted AND t."day" IS NOT NULL AND t."slug" <> '' ORDER BY t."day", t."id" LIMIT 1;
+-- What a name or path in a text leads to: what it is bound to, and only otherwise what has the name.
+CREATE FUNCTION link_target_in(text_id text, wanted text) RETURNS TABLE ("kind" text, "id" uuid, "title" text, "slug" text, "topic" text)
+LANGUAGE plpgsql STABLE ROWS 1 SET search_path = pg_catalog, public SET enable_seqscan = off SET jit = off AS $$
+DECLARE bound uuid := (SELECT b."targetId" FROM "LinkBinding" b WHERE b."source" = text_id AND b."key" = wanted);
+BEGIN
+  IF bound IS NULL THEN RETURN QUERY SELECT * FROM link_target(wanted);
+  ELSE RETURN QUERY SELECT * FROM public_target(bound, wanted);
+  END IF;
 END $$;
 
 -- The text of a node of a Markdown tree.

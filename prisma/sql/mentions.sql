@@ -38,6 +38,24 @@ END $$;
 CREATE TRIGGER mentions_prepare BEFORE INSERT OR UPDATE OF "url" ON "Resource" FOR EACH ROW EXECUTE FUNCTION mentions_prepare();
 CREATE TRIGGER mentions_prepare BEFORE INSERT OR UPDATE OF "title" ON "NotesTopic" FOR EACH ROW EXECUTE FUNCTION mentions_prepare();
 
+-- The resource or published page that a link in a text leads to.
+CREATE FUNCTION mention_target(text_id text, wanted text, OUT "resourceId" uuid, OUT "entryId" uuid) LANGUAGE plpgsql STABLE
+SET search_path = pg_catalog, public AS $$
+DECLARE bound uuid := (SELECT "targetId" FROM "LinkBinding" WHERE "source" = text_id AND "key" = wanted);
+BEGIN
+  IF bound IS NULL THEN
+    SELECT * INTO "resourceId", "entryId" FROM library_target(wanted);
+  ELSE
+    "resourceId" := (SELECT "id" FROM "Resource" WHERE "id" = bound);
+    "entryId" := (SELECT "id" FROM "Entry" WHERE "id" = bound AND "status" = 'published');
+  END IF;
+END $$;
+
+-- The text that a mention stands in, as "LinkBinding" names it.
+CREATE FUNCTION mention_source(event_id uuid, page_id uuid) RETURNS text LANGUAGE sql IMMUTABLE PARALLEL SAFE AS $$
+  SELECT coalesce('notes:' || event_id::text, 'page:' || page_id::text)
+$$;
+
 CREATE FUNCTION mentions_of_notes(event_id uuid) RETURNS void LANGUAGE plpgsql
 SET search_path = pg_catalog, public SET enable_seqscan = off SET jit = off AS $$
 DECLARE shown text;
@@ -49,7 +67,7 @@ BEGIN
   IF shown IS NULL THEN RETURN; END IF;
   INSERT INTO "Mention" ("eventId", "topicId", "day", "position", "url", "name", "key", "label", "said", "resourceId", "entryId")
   SELECT DISTINCT ON (t."id", l."key") event_id, t."id", shown, l."position", l."url", l."name", l."key", l."label", l."said", target.*
-    FROM "Notes" n CROSS JOIN tree_links(n."tree") l CROSS JOIN library_target(l."key") target
+    FROM "Notes" n CROSS JOIN tree_links(n."tree") l CROSS JOIN mention_target('notes:' || event_id, l."key") target
     LEFT JOIN "NotesTopic" t ON t."eventId" = event_id AND l."block" BETWEEN t."firstBlock" AND t."lastBlock"
    WHERE n."eventId" = event_id AND l."key" IS NOT NULL
    -- Of several links to the same thing, the one in a sentence tells most.
@@ -68,12 +86,13 @@ BEGIN
           UNION ALL
           SELECT 100000 + nth::int, source ->> 'url', NULL, url_key(source ->> 'url'), coalesce(source ->> 'label', ''), ''
             FROM jsonb_path_query(page."sources", '$[*]') WITH ORDINALITY AS sources(source, nth)) l,
-         library_target(l."key") target
+         mention_target('page:' || page."id", l."key") target
    WHERE l."key" IS NOT NULL AND target."entryId" IS DISTINCT FROM page."id"
    ORDER BY l."key", l."said" = l."label", l."position";
 END $$;
 
--- The lowest rank wins a key: a page's title 0, its slug 1, its former titles 2; a resource's keys 3, its former keys 4.
+-- The lowest rank wins a key: a page's title 0, its slug 1, its former titles 2; a resource's keys 3, then those of
+-- resources that were merged into it 5, and last its former keys 4.
 CREATE FUNCTION library_keys_of_page(page "Entry") RETURNS void LANGUAGE plpgsql SET search_path = pg_catalog, public AS $$
 BEGIN
   WITH wanted("key", "rank") AS (
@@ -128,11 +147,27 @@ SET search_path = pg_catalog, public SET enable_seqscan = off SET jit = off AS $
 DECLARE address text := split_part(coalesce(NEW."key", OLD."key"), '#', 1);
 BEGIN
   IF EXISTS (SELECT FROM "Mention" WHERE split_part("key", '#', 1) = address) THEN
-    UPDATE "Mention" SET ("resourceId", "entryId") = (SELECT * FROM library_target("key")) WHERE split_part("key", '#', 1) = address;
+    UPDATE "Mention" SET ("resourceId", "entryId") = (SELECT * FROM mention_target(mention_source("eventId", "pageId"), "key"))
+     WHERE split_part("key", '#', 1) = address;
   END IF;
   RETURN NULL;
 END $$;
 CREATE TRIGGER mentions_follow AFTER INSERT OR UPDATE OR DELETE ON "LibraryKey" FOR EACH ROW EXECUTE FUNCTION mentions_follow_key();
+
+-- Points mentions to what their link is bound to.
+CREATE FUNCTION mentions_follow_binding() RETURNS trigger LANGUAGE plpgsql
+SET search_path = pg_catalog, public SET enable_seqscan = off SET jit = off AS $$
+DECLARE
+  holder uuid := split_part(NEW."source", ':', 2);
+  target record := mention_target(NEW."source", NEW."key");
+BEGIN
+  UPDATE "Mention" SET "resourceId" = target."resourceId", "entryId" = target."entryId"
+   WHERE ("eventId" = holder OR "pageId" = holder) AND "key" = NEW."key"
+     AND ("resourceId", "entryId") IS DISTINCT FROM (target."resourceId", target."entryId");
+  RETURN NULL;
+END $$;
+CREATE TRIGGER mentions_follow AFTER INSERT OR UPDATE ON "LinkBinding" FOR EACH ROW
+  WHEN (NEW."source" ~ '^(?:notes|page):') EXECUTE FUNCTION mentions_follow_binding();
 
 -- Counts the notes and pages that mention each resource and page that a statement has touched.
 CREATE FUNCTION mentions_count() RETURNS trigger LANGUAGE plpgsql SET search_path = pg_catalog, public SET enable_seqscan = off SET jit = off AS $$

@@ -10,7 +10,7 @@ DO $$
 DECLARE name text;
 BEGIN
   FOREACH name IN ARRAY ARRAY[
-    'Board', 'Entry', 'Event', 'EventModerator', 'EventRole', 'FormerSlug', 'LibraryKey', 'ModeratorInvitation',
+    'Board', 'Entry', 'Event', 'EventModerator', 'EventRole', 'FormerSlug', 'LibraryKey', 'LinkBinding', 'ModeratorInvitation',
     'Notes', 'NotesTopic', 'Offer', 'OfferMatch', 'Person', 'Resource', 'Rsvp', 'Series', 'Site', 'SiteText', 'Topic',
     'Venue', 'Vote', 'WalkIn'
   ] LOOP

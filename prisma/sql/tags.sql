@@ -36,6 +36,15 @@ BEGIN
   IF FOUND THEN
     DELETE FROM "Tag" WHERE "key" = ANY(went) AND "uses" <= 0 AND "definition" = '' AND "stage" IS NULL;
   END IF;
+  -- A tag takes the corrected spelling once nothing has the earlier one.
+  IF TG_OP = 'UPDATE' THEN
+    UPDATE "Tag" t SET "name" = respelled."name"
+      FROM (SELECT was, tag FROM old_rows o JOIN new_rows n USING ("id"), unnest(o."tags") was, unnest(n."tags") tag
+             WHERE o."tags" <> n."tags" AND was <> tag AND tag_key(was) = tag_key(tag) AND n."tagKeys" <> '{}') respelled("was", "name")
+     WHERE t."key" = tag_key(respelled."was") AND t."name" = respelled."was"
+       AND NOT EXISTS (SELECT FROM "Resource" WHERE "tagKeys" @> ARRAY[t."key"] AND t."name" = ANY ("tags"))
+       AND NOT EXISTS (SELECT FROM "Entry" WHERE "tagKeys" @> ARRAY[t."key"] AND t."name" = ANY ("tags"));
+  END IF;
   RETURN NULL;
 END $$;
 CREATE TRIGGER tag_inserts AFTER INSERT ON "Resource" REFERENCING NEW TABLE AS new_rows EXECUTE FUNCTION tag_count();

@@ -1,7 +1,7 @@
 import type { LineKind, Phase, ThumbValue } from '#lib/board/model/state'
-import { trimmed } from '#lib/board/view/links'
 import type { LineView } from '#lib/board/view/view'
 import { formatShortDay } from '#lib/date-format'
+import { asAddress } from '#lib/markdown/addresses'
 import { counted } from '#lib/wording'
 
 /** Wraps user text in Unicode isolates, so that its direction does not affect the text around it. */
@@ -57,40 +57,15 @@ export function assignedText(owner: string | undefined, due: string | undefined)
   return [owner && apart(owner), due && `due ${formatShortDay(new Date(due), 'UTC')}`].filter(Boolean).join(', ')
 }
 
-/** Splits text into plain pieces and links. Only http and https become links. */
-export function withLinks(text: string): { text: string; href?: string }[] {
-  const pieces: { text: string; href?: string }[] = []
-  let last = 0
-  for (const match of text.matchAll(/\bhttps?:\/\/[^\s<>"]+/gi)) {
-    const address = trimmed(match[0])
-    if (!isAddress(address)) continue
-    if (match.index > last) pieces.push({ text: text.slice(last, match.index) })
-    pieces.push({ text: address, href: address })
-    last = match.index + address.length
-  }
-  if (last < text.length) pieces.push({ text: text.slice(last) })
-  return pieces
-}
-
 /** A note that is just a URL is sent as a link. */
 export function lineToSend(kind: LineKind, typed: string): Pick<LineView, 'kind' | 'text'> {
   const text = typed.trim()
-  return { kind: kind === 'note' && isAddress(text) ? 'link' : kind, text }
+  return { kind: kind === 'note' && asAddress(text) ? 'link' : kind, text }
 }
 
 /** A URL without its scheme: "meet.example.org/b/7XK2QD". */
 export function withoutScheme(address: string): string {
   return address.replace(/^https?:\/\//i, '')
-}
-
-/** Whether the text is one http or https URL and nothing else. */
-export function isAddress(text: string): boolean {
-  if (!/^https?:\/\/\S+$/i.test(text)) return false
-  try {
-    return new URL(text).hostname !== ''
-  } catch {
-    return false
-  }
 }
 
 /** Follows the count of topics if a moderator has ordered them. */

@@ -1,9 +1,10 @@
 import type { ReactNode } from 'react'
-import { isAddress, withLinks } from '../live/words.ts'
+import { isWebUrl } from '#lib/markdown/addresses'
+import { piecesOf } from '#lib/markdown/pieces'
 
-/** User text with its URLs as links. `whole`: the text is a single URL. */
+/** User text with its web addresses and `[[links]]` as links. `whole`: the text may be a single URL. */
 export function LinkedText({ text, whole = false }: { text: string; whole?: boolean }): ReactNode {
-  const pieces = whole && isAddress(text) ? [{ text, href: text }] : withLinks(text)
+  const pieces = whole && isWebUrl(text) ? [{ text, href: text }] : piecesOf(text)
   return pieces.map((piece, at) =>
     piece.href ? (
       // biome-ignore lint/suspicious/noArrayIndexKey: pieces have no identity but their position

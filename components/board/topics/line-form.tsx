@@ -9,7 +9,8 @@ import { WhoReads } from '#components/board/topics/who-reads.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import type { Id, LineKind } from '#lib/board/model/state'
 import type { LineView } from '#lib/board/view/view'
-import { isAddress, lineNames, lineToSend } from '../live/words.ts'
+import { findAddresses, noAddress } from '#lib/markdown/addresses'
+import { lineNames, lineToSend } from '../live/words.ts'
 import { assignedIn } from './assigned.ts'
 import { type LineDraft, useLineDraft } from './use-line-draft.ts'
 
@@ -58,10 +59,9 @@ export function LineForm({
     const said = lineToSend(kind, typed)
     const { text } = said
     if (!text) return
-    if (said.kind === 'link' && !isAddress(text)) {
-      const message = 'Enter one link that starts with https:// or http://.'
-      setError({ message, byBoard: false })
-      store.say(message)
+    if (said.kind === 'link' && findAddresses(text).length === 0) {
+      setError({ message: noAddress, byBoard: false })
+      store.say(noAddress)
       input.current?.focus()
       return
     }

@@ -5,15 +5,14 @@ import { useBoard } from '#components/board/live/context.tsx'
 import { HiddenNote, HideButton, Moderate } from '#components/board/parts/hidden.tsx'
 import { LinkedText } from '#components/board/parts/linked-text.tsx'
 import { Said } from '#components/board/parts/said.tsx'
+import { LibraryOffer } from '#components/board/topics/library-offer.tsx'
 import { Assigned } from '#components/board/topics/line-assign.tsx'
 import { LineForm } from '#components/board/topics/line-form.tsx'
 import { RemoveLine } from '#components/board/topics/remove-line.tsx'
 import { Button } from '#components/ui/button.tsx'
-import { TextLink } from '#components/ui/text-link.tsx'
 import type { Id } from '#lib/board/model/state'
 import { addressesOf } from '#lib/board/view/links'
 import type { LineView } from '#lib/board/view/view'
-import { paths } from '#lib/paths'
 import { lineNames } from '../live/words.ts'
 
 const none: readonly LineView[] = []
@@ -111,9 +110,5 @@ function ToTheLibrary({ line, mine }: { line: LineView; mine: boolean }): ReactN
   const [address] = addressesOf(line)
   if (!address) return null
   if (!organizer) return mine ? <p className="fact text-muted">Suggested for the library</p> : null
-  return (
-    <TextLink href={paths.organizeNewResource(address)} className="fact">
-      Add to library<span className="sr-only">: {address}</span>
-    </TextLink>
-  )
+  return <LibraryOffer key={address} address={address} />
 }

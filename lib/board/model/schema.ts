@@ -1,25 +1,26 @@
 import { z } from 'zod'
+import { findAddresses, noAddress, withCleanAddresses } from '../../markdown/addresses.ts'
 import { costsTooMuch } from '../../markdown/limits.ts'
 import { boardRuleChanges, boardSeconds } from '../../site/schema-board.ts'
-import { hasWords, id, label, prose, webAddress } from '../../text.ts'
+import { hasWords, id, label, prose } from '../../text.ts'
 
 const title = label('The title', 140)
 const details = prose('The details', 2000)
   .refine((text) => !costsTooMuch(text), 'The details have too many brackets or marks inside each other. Remove some.')
   .default('')
-const lineText = prose('The note', 500, 'one').refine(hasWords, 'The note is missing.')
+const lineText = prose('The note', 500, 'one').refine(hasWords, 'The note is missing.').overwrite(withCleanAddresses)
 const lineKind = z.enum(['note', 'takeaway', 'decision', 'action', 'link'], 'Choose a kind of note.')
 
-/** Whether a line of kind `link` is a web address. */
+/** Whether a line of kind `link` has a web address. */
 function linkIsAddress(line: { kind: string; text: string }): boolean {
-  return line.kind !== 'link' || webAddress.safeParse(line.text).success
+  return line.kind !== 'link' || findAddresses(line.text).length > 0
 }
 /** Whether only actions have an owner or a due date. */
 function onlyActionsAreDone(line: { kind: string; ownerId?: string | null; due?: string | null }): boolean {
   return line.kind === 'action' || (!line.ownerId && !line.due)
 }
 const NOT_AN_ACTION = { path: ['kind'], error: 'Only actions can have an owner and a due date.' }
-const NOT_AN_ADDRESS = { path: ['text'], error: 'Enter one link that starts with https:// or http://.' }
+const NOT_AN_ADDRESS = { path: ['text'], error: noAddress }
 
 /** When an action is due. */
 export const dueDate = z.iso.date('Write the date like 2026-11-30.')

@@ -1,16 +1,19 @@
 import type { Tx } from '../../db/client.ts'
 
+import { addressSigns } from '../../markdown/addresses.ts'
+
 /** A line that contains a web address, with its topic and event. */
 export type LineWithAddress = { kind: string; text: string; topic: string; event: { slug: string; title: string } }
 
 /**
- * The latest lines that contain a web address, latest meetings first. Leaves out hidden and removed lines, and boards
+ * The latest lines that may contain a web address, latest meetings first. Leaves out hidden and removed lines, and boards
  * of drafts.
  */
 export async function readLinesWithAddresses(tx: Tx, limit: number): Promise<LineWithAddress[]> {
   const lines = await tx.line.findMany({
     where: {
-      ...{ hidden: false, removed: false, text: { contains: '://' } },
+      ...{ hidden: false, removed: false },
+      OR: addressSigns.map((contains) => ({ text: { contains } })),
       topic: { hidden: false, status: { not: 'removed' } },
       board: { event: { status: { not: 'draft' } } },
     },

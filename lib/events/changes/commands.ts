@@ -91,7 +91,7 @@ async function carryOut(tx: Tx, plan: Consequences, now: Date, post: Post): Prom
   const { before, after, notices, seats, place, thanksAt } = plan
   const eventId = after.id
   if (before.date !== after.date || before.title !== after.title)
-    await changeSlug(tx, eventId, before.slug, await freeSlug(tx, eventId, after))
+    await changeSlug(tx, before, await freeSlug(tx, eventId, after))
   if (place?.isSame) await copyVenue(tx, place.from, place.to)
 
   await setSequences(

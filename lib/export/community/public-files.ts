@@ -5,7 +5,7 @@ import { calendarHost } from '../../events/calendar/queries.ts'
 import { peopleWhoCame } from '../../events/check-in/store.ts'
 import { linksIn } from '../../markdown/wiki.ts'
 import { paths } from '../../paths.ts'
-import { findTargets } from '../../resources/mentions/store.ts'
+import { findTargets, resolveTree } from '../../resources/mentions/store.ts'
 import { readLogo, readSite, readTexts } from '../../site/store.ts'
 import { unnamedSite } from '../../site/view.ts'
 import { pictureFile } from './schema.ts'
@@ -39,7 +39,8 @@ export async function* publicFiles(tx: Tx): AsyncGenerator<ExportFile> {
   const known = knownFiles(library, frame)
   const pictures = new Set<string>()
 
-  async function* filesOf(sheets: Sheet[]): AsyncGenerator<ExportFile> {
+  async function* filesOf(written: Sheet[]): AsyncGenerator<ExportFile> {
+    const sheets = await Array.fromAsync(written, (sheet) => withBoundLinks(tx, sheet))
     const files = await linkedFiles(tx, sheets, known)
     for (const sheet of sheets) {
       for (const id of pictureIdsOf(sheet)) pictures.add(id)
@@ -78,6 +79,15 @@ function knownFiles(library: readonly Sheet[], { smallPrint }: Frame): Map<strin
     ...smallPrint.map(({ path }) => [`/${path}`, `${path}.html`] as const),
     ...resources,
   ])
+}
+
+/** A sheet whose `[[links]]` have the paths of what they are bound to. */
+async function withBoundLinks(tx: Tx, sheet: Sheet): Promise<Sheet> {
+  const sections = await Array.fromAsync(sheet.sections, async (section) => {
+    if (!('text' in section)) return section
+    return { ...section, text: { ...section.text, tree: await resolveTree(tx, section.text.tree, section.source) } }
+  })
+  return { ...sheet, sections }
 }
 
 const textsOf = ({ sections }: Sheet) => sections.flatMap((section) => ('text' in section ? section.text : []))

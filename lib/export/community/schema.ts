@@ -33,6 +33,8 @@ const time = z.iso.time({ precision: -1 })
 const timeZone = words.refine(isTimeZone, 'We don’t know this time zone.')
 const status = z.enum(['draft', 'published'])
 const rsvpStatus = z.enum(['going', 'waitlisted', 'cancelled'])
+/** What the links of a text are bound to: the id for each name, in the form in which links are compared. */
+const boundLinks = z.record(storable(600), id).default({})
 const seatMode = z.enum(seatModes).nullable()
 
 /** The settings that every export has. A later one gets its initial value if an export lacks it. */
@@ -89,7 +91,7 @@ export type SiteRecord = z.output<typeof siteRecord>
 
 /** The records of each list. `people` is in people.json, and so on. */
 export const records = {
-  texts: z.object({ key: z.enum(siteTextKeys), markdown: text }),
+  texts: z.object({ key: z.enum(siteTextKeys), markdown: text, boundLinks }),
   people: z.object({
     email,
     name: words,
@@ -171,6 +173,7 @@ export const records = {
     ownFields: list,
     mutedReminders: list,
     inviteNote: text,
+    boundLinks,
     /** An earlier export lacks these three. It has the first two with the event's board. */
     chathamHouse: flag.optional(),
     notesHidden: flag.optional(),
@@ -180,6 +183,9 @@ export const records = {
     eventId: id,
     status,
     markdown: text,
+    boundLinks,
+    /** The ids and addresses of its topics, which links are bound to. */
+    topics: z.array(z.object({ id, title: text, slug: words, formerSlugs: z.array(storedSlug) })).default([]),
     fromBoard: flag,
     photos: z.array(z.object({ url: words.regex(storedPictureUrl), alt: text, width: count, height: count })),
     recordingUrl: url.nullable(),
@@ -271,6 +277,8 @@ export const records = {
     tags: list,
     /** Earlier addresses and titles that still lead to it, in the form in which links are compared. */
     formerKeys: z.array(text),
+    /** The same for the resources that were merged into it. */
+    mergedKeys: z.array(text).default([]),
     createdAt: instant,
   }),
   pages: z.object({
@@ -284,6 +292,7 @@ export const records = {
     author: words.nullable(),
     day,
     markdown: text,
+    boundLinks,
     sources: z.array(z.object({ label: text, url: url.nullable() })),
     ideas: list,
     tags: list,
@@ -328,9 +337,6 @@ export const tables = {
   'declined-links': 'DeclinedAddress',
   pictures: 'Picture',
 } as const satisfies Record<ListName, string>
-
-/** The rank of a resource's earlier keys in the table LibraryKey. */
-export const formerRank = 4
 
 /** The path of a picture, below public/ or private/. */
 export function pictureFile(pictureId: string, size: 'large' | 'small' = 'large'): string {

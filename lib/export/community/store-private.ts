@@ -1,7 +1,8 @@
 import type { Root } from 'hast'
 import type { Tx } from '../../db/client.ts'
 import { Prisma } from '../../db/generated/client.ts'
-import { formerRank, type ListName, type RecordOf, records, type SiteRecord, siteRecord, tables } from './schema.ts'
+import { formerRank, mergedRank } from '../../resources/mentions/rules.ts'
+import { type ListName, type RecordOf, records, type SiteRecord, siteRecord, tables } from './schema.ts'
 import { inBatches } from './store.ts'
 import type { PersonRow, RsvpRow } from './view-spreadsheets.ts'
 
@@ -27,8 +28,20 @@ const isSecret = `(b."votesHidden" AND (b."stage" = 'running' AND b."voting" OR 
 const votes = `CASE WHEN ${isSecret} OR t."status" = 'merged' THEN 0 ELSE t."paperVotes"
   + (SELECT coalesce(sum(v."votes"), 0) FROM "Vote" v WHERE v."boardId" = t."boardId" AND v."topicId" = t."id") END`
 
+const boundLinks = (kind: string, id: string) => `(SELECT coalesce(jsonb_object_agg(b."key", b."targetId"), '{}')
+  FROM "LinkBinding" b WHERE b."source" = '${kind}:' || t."${id}" AND b."targetId" IS NOT NULL)`
+const notesTopics = `(SELECT coalesce(json_agg(json_build_object('id', "id", 'title', "title", 'slug', "slug", 'formerSlugs', "formerSlugs")
+  ORDER BY "position"), '[]') FROM "NotesTopic" WHERE "eventId" = t."eventId")`
+const keysOfRank = (rank: number) =>
+  `ARRAY(SELECT k."key" FROM "LibraryKey" k WHERE k."resourceId" = t."id" AND k."rank" = ${rank} ORDER BY k."key" COLLATE "C")`
+
 const sources: Record<ListName, Source> = {
-  texts: { order: '"key"', rest: `WHERE "markdown" <> ''`, tree: ['markdown', 'tree'] },
+  texts: {
+    order: '"key"',
+    rest: `WHERE "markdown" <> ''`,
+    fields: { boundLinks: boundLinks('site', 'key') },
+    tree: ['markdown', 'tree'],
+  },
   people: { order: byEmail },
   subscribers: { order: byEmail },
   'opt-outs': { order: 't."emailHash"', fields: { emailHash: `encode("emailHash", 'hex')` } },
@@ -39,12 +52,17 @@ const sources: Record<ListName, Source> = {
   events: {
     order: '"startsAt", "id"',
     fields: {
+      boundLinks: boundLinks('event', 'id'),
       formerSlugs:
         'ARRAY(SELECT f."slug" FROM "FormerSlug" f WHERE f."eventId" = t."id" ORDER BY f."slug" COLLATE "C")',
     },
     tree: ['summary', 'summaryTree'],
   },
-  notes: { order: '"eventId"', tree: ['markdown', 'tree'] },
+  notes: {
+    order: '"eventId"',
+    fields: { boundLinks: boundLinks('notes', 'eventId'), topics: notesTopics },
+    tree: ['markdown', 'tree'],
+  },
   rsvps: ofPerson('"eventId", "queuedAt"', {
     heldTopics: `CASE WHEN ${ofEvent('chathamHouse', 'eventId')} THEN '{}' ELSE t."heldTopics" END`,
   }),
@@ -76,10 +94,11 @@ const sources: Record<ListName, Source> = {
   resources: {
     order: '"slug" COLLATE "C"',
     fields: {
-      formerKeys: `ARRAY(SELECT k."key" FROM "LibraryKey" k WHERE k."resourceId" = t."id" AND k."rank" = ${formerRank} ORDER BY k."key" COLLATE "C")`,
+      formerKeys: keysOfRank(formerRank),
+      mergedKeys: keysOfRank(mergedRank),
     },
   },
-  pages: { order: '"slug" COLLATE "C"', tree: ['markdown', 'tree'] },
+  pages: { order: '"slug" COLLATE "C"', fields: { boundLinks: boundLinks('page', 'id') }, tree: ['markdown', 'tree'] },
   tags: { order: '"key" COLLATE "C"', rest: `WHERE "definition" <> '' OR "stage" IS NOT NULL OR "source" IS NOT NULL` },
   'declined-links': { order: '"url" COLLATE "C"' },
   pictures: { order: '"id"' },

@@ -2,7 +2,6 @@ import type { Element, ElementContent, Root, RootContent } from 'hast'
 import { toHtml } from 'hast-util-to-html'
 import { h } from 'hastscript'
 import { pictureIdOf } from '../../markdown/links.ts'
-import { wikiNameOf } from '../../markdown/wiki.ts'
 import { pictureFile } from './schema.ts'
 import { filledSections, type Item, type Picture, type Section, type Sheet, upFrom } from './view-pages.ts'
 
@@ -16,11 +15,10 @@ type Context = { up: string; files: ReadonlyMap<string, string> }
 
 const policy = "default-src 'none'; img-src 'self' file:; style-src 'self' file:"
 
-/** The name or path that a link within the site gives; null for links to other sites or within the page. */
+/** The path that a link within the site gives; null for links to other sites or within the page. */
 export function placeOf(link: Element): string | null {
   const href = String(link.properties.href ?? '')
-  const name = wikiNameOf(link)
-  if (name !== null || /^(?:[a-z]+:|#)/.test(href)) return name
+  if (/^(?:[a-z]+:|#)/.test(href)) return null
   // A page links to its neighbors by their slug.
   return (href.startsWith('/') ? href : `/resources/${href.replace(/^\.\//, '')}`).replace(/[?#].*/, '')
 }

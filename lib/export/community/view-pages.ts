@@ -2,6 +2,7 @@ import { formatDay, formatEventTime, type HourCycle, zoneName } from '../../date
 import { placeInWords } from '../../events/view.ts'
 import { pictureIdOf } from '../../markdown/links.ts'
 import type { Rendered } from '../../markdown/render.ts'
+import type { LinkSource } from '../../resources/mentions/view.ts'
 import { curveStages } from '../../resources/tags/view.ts'
 import { kindOrder, resourceKinds } from '../../resources/view.ts'
 import { entryKinds } from '../../resources/view-entry.ts'
@@ -14,7 +15,11 @@ import type { RecordOf } from './schema.ts'
 /** A line of a list. It leads to a web address, to the `path` of another sheet, or nowhere. */
 export type Item = { id?: string; title: string; url?: string | null; path?: string; facts?: string; line?: string }
 export type Picture = { id: string; alt: string }
-export type Section = { heading?: string } & ({ text: Rendered } | { items: Item[] } | { pictures: Picture[] })
+export type Section = { heading?: string } & (
+  | { text: Rendered; source?: LinkSource }
+  | { items: Item[] }
+  | { pictures: Picture[] }
+)
 
 /** `path` has no ending. `data` is the front matter of its Markdown. */
 export type Sheet = {
@@ -91,9 +96,11 @@ function eventItem(event: EventItem): Item {
   return { title: event.title, path: eventPath(event), facts }
 }
 
+const siteText = (texts: SiteTexts, key: SiteTextKey) => ({ text: texts[key], source: `site:${key}` as const })
+
 /** The home page, which is also About. `events` are all public ones, latest first. */
 export function homeSheet(site: SiteView, texts: SiteTexts, events: readonly EventItem[]): Sheet {
-  const text = (key: SiteTextKey, heading: string) => ({ heading, text: texts[key] })
+  const text = (key: SiteTextKey, heading: string) => ({ heading, ...siteText(texts, key) })
   return {
     path: 'index',
     title: site.name,
@@ -104,7 +111,7 @@ export function homeSheet(site: SiteView, texts: SiteTexts, events: readonly Eve
       ['Contact', site.contactEmail],
     ],
     sections: [
-      { text: texts.about },
+      siteText(texts, 'about'),
       { heading: 'Latest events', items: events.slice(0, 5).map(eventItem) },
       { heading: 'What we talk about', items: site.topics.map((title) => ({ title })) },
       text('format', 'How Lean Coffee works here'),
@@ -123,7 +130,7 @@ export function smallPrintSheets(texts: SiteTexts): Sheet[] {
     ['imprint', 'Imprint'],
   ] as const
   return titles.flatMap(([key, title]) =>
-    texts[key].markdown ? { path: key, title, sections: [{ text: texts[key] }] } : [],
+    texts[key].markdown ? { path: key, title, sections: [siteText(texts, key)] } : [],
   )
 }
 
@@ -162,8 +169,8 @@ export function eventSheet(event: EventRow, hourCycle: HourCycle): Sheet {
     data: { date },
     cover: coverId === null ? null : { id: coverId, alt: event.coverAlt || event.title },
     sections: [
-      { text: event.summary },
-      ...(notes ? [{ heading: 'Notes', text: notes }] : []),
+      { text: event.summary, source: `event:${event.id}` },
+      ...(notes ? [{ heading: 'Notes', text: notes, source: `notes:${event.id}` as const }] : []),
       { heading: 'Photos', pictures: event.photos.map(({ url, alt }) => ({ id: pictureIdOf(url), alt })) },
       { heading: 'Links', items: [...extras.filter(({ url }) => url), ...event.links].map(linkTo) },
     ],
@@ -183,7 +190,7 @@ export function pageSheet({ title, description, author, day, tags, ...page }: Pa
     ],
     data: { date: day, ...(author && { author }), tags },
     sections: [
-      { text: page.text },
+      { text: page.text, source: `page:${page.id}` },
       { heading: 'Open questions', items: page.ideas.map((idea) => ({ title: idea })) },
       { heading: 'Sources', items: page.sources.map(linkTo) },
     ],

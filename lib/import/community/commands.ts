@@ -1,6 +1,8 @@
 import type { Tx } from '../../db/client.ts'
-import { formerRank, type Lists } from '../../export/community/schema.ts'
+import type { Lists } from '../../export/community/schema.ts'
 import { newId } from '../../ids.ts'
+import { formerRank, mergedRank } from '../../resources/mentions/rules.ts'
+import { putBindings } from '../../resources/mentions/store.ts'
 import { findResources } from '../../resources/store-batch.ts'
 import { describeTags } from '../../resources/tags/store.ts'
 import { wordsIn } from '../../resources/view-entry.ts'
@@ -72,6 +74,12 @@ async function write(
   if (isNew(community.peopleKey)) await writePeople(tx, lists)
   await writeLibrary(tx, lists, advance)
   await writeEvents(tx, lists, advance)
+  await putBindings(tx, [
+    ...lists.texts.map(({ key, boundLinks }) => ({ source: `site:${key}` as const, boundLinks })),
+    ...lists.pages.map(({ id, boundLinks }) => ({ source: `page:${id}` as const, boundLinks })),
+    ...lists.events.map(({ id, boundLinks }) => ({ source: `event:${id}` as const, boundLinks })),
+    ...lists.notes.map(({ eventId, boundLinks }) => ({ source: `notes:${eventId}` as const, boundLinks })),
+  ])
   return ok(null)
 }
 
@@ -160,14 +168,15 @@ async function writeLibrary(tx: Tx, lists: Lists, advance: (count: number) => vo
   await store.insertRows(
     tx,
     'Resource',
-    resources.map(({ formerKeys: _keys, ...resource }) => resource),
+    resources.map(({ formerKeys: _former, mergedKeys: _merged, ...resource }) => resource),
   )
-  const former = resources.flatMap(({ id, formerKeys }) =>
-    formerKeys.map((key) => ({ key, rank: formerRank, resourceId: id })),
-  )
+  const former = resources.flatMap(({ id, formerKeys, mergedKeys }) => [
+    ...formerKeys.map((key) => ({ key, rank: formerRank, resourceId: id })),
+    ...mergedKeys.map((key) => ({ key, rank: mergedRank, resourceId: id })),
+  ])
   await store.insertRows(tx, 'LibraryKey', former)
   const pages = withFreeSlugs(lists.pages, await store.readSlugs(tx, 'Entry'))
-  const rowOf = (page: (typeof pages)[number]) => {
+  const rowOf = ({ boundLinks: _links, ...page }: (typeof pages)[number]) => {
     const { tree } = renderStored(page.markdown, 'page')
     return { ...page, tree, words: Math.round(wordsIn(tree)) }
   }

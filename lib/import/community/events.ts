@@ -16,7 +16,7 @@ export async function writeEvents(tx: Tx, lists: Lists, advance: (count: number)
   await insertRows(tx, 'Series', lists.series)
   const [series, taken] = [await readSeriesIds(tx), await readSlugs(tx, 'Event', 'FormerSlug')]
   const boards = new Map(lists.boards.map((board) => [board.eventId, board]))
-  const eventRow = ({ formerSlugs: _slugs, ...event }: RecordOf<'events'>) => ({
+  const eventRow = ({ formerSlugs: _slugs, boundLinks: _links, ...event }: RecordOf<'events'>) => ({
     ...event,
     ...privacyOf(event, boards.get(event.id)),
     summaryTree: renderStored(event.summary, 'event').tree,
@@ -31,9 +31,20 @@ export async function writeEvents(tx: Tx, lists: Lists, advance: (count: number)
     'FormerSlug',
     former.filter(({ slug }) => !taken.has(slug)),
   )
-  const notesRow = (notes: RecordOf<'notes'>) => ({ ...notes, ...renderStored(notes.markdown, 'event') })
+  const notesRow = ({ boundLinks: _links, ...notes }: RecordOf<'notes'>) => ({
+    ...notes,
+    ...renderStored(notes.markdown, 'event'),
+  })
   for await (const rows of inSteps(lists.notes, notesRow, advance)) {
-    await insertRows(tx, 'Notes', rows)
+    await insertRows(
+      tx,
+      'Notes',
+      rows.map(({ topics: _topics, ...notes }) => notes),
+    )
+    const topics = rows.flatMap(({ eventId, topics }) =>
+      topics.map((topic, position) => ({ ...topic, eventId, position })),
+    )
+    await insertRows(tx, 'NotesTopic', topics)
     for (const row of rows) await keepTopics(tx, row.eventId, row)
   }
   const now = await clockTimestamp(tx)
@@ -44,7 +55,7 @@ export async function writeEvents(tx: Tx, lists: Lists, advance: (count: number)
 }
 
 /** An event's privacy, also from an export of 0.3.0. There, a check-in didn't open the notes of a board. */
-function privacyOf(event: Omit<RecordOf<'events'>, 'formerSlugs'>, board: RecordOf<'boards'> | undefined) {
+function privacyOf(event: Omit<RecordOf<'events'>, 'formerSlugs' | 'boundLinks'>, board: RecordOf<'boards'> | undefined) {
   const { chathamHouse = false, notesHidden = false } = board ?? event
   return { chathamHouse, notesHidden, checkInsRead: event.checkInsRead ?? !board }
 }

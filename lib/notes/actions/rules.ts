@@ -6,7 +6,8 @@ import { parseStored } from '../../markdown/render.ts'
 /** An action in a text. `at` is where its words begin, and `box` where the mark inside its box is, if it has one. */
 type Action = { text: string; done: boolean; at: number; box: number | null }
 
-const actionsHeading = /^(?:actions?|action items?|to[- ]?dos?|next steps):?$/i
+/** A heading whose list items are actions. It is no topic. */
+export const actionsHeading = /^(?:actions?|action items?|to[- ]?dos?|next steps?):?$/i
 
 function wordsOf(node: Nodes): string {
   if ('value' in node) return node.value

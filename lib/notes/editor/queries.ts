@@ -92,7 +92,8 @@ export async function previewText(actor: Actor, ref: TextRef, markdown: string):
   const text = await openText(db(), actor, ref)
   if (!text.ok) return text
   const rendered = ref.textKind === 'page' ? renderArticle(markdown) : renderMarkdown(markdown)
-  return rendered.ok ? ok(await resolveLinks(actor, rendered.value.tree, { markBroken: true })) : rendered
+  const source = ref.textKind === 'other' ? undefined : (`${ref.textKind}:${ref.textId}` as const)
+  return rendered.ok ? ok(await resolveLinks(actor, rendered.value.tree, { source, markBroken: true })) : rendered
 }
 
 /** What a `[[link]]` in a text can lead to, by the letters typed so far. */

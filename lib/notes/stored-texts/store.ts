@@ -16,10 +16,11 @@ export type StoredText = { markdown: string; tree: Root }
 
 const quoted = (name: string) => Prisma.raw(`"${name}"`)
 
-/** The keys of the rows that have a text. */
+/** The keys of the rows that have a text. Notes come by date, so that a link finds the first discussion of its topic first. */
 export async function listTextKeys({ table, key, markdown }: TextTable): Promise<string[]> {
   const rows = await db().$queryRaw<{ key: string }[]>`
-    SELECT ${quoted(key)} AS "key" FROM ${quoted(table)} WHERE ${quoted(markdown)} <> ''`
+    SELECT ${quoted(key)} AS "key" FROM ${quoted(table)} WHERE ${quoted(markdown)} <> ''
+    ${table === 'Notes' ? Prisma.sql`ORDER BY notes_day("eventId")` : Prisma.empty}`
   return rows.map((row) => row.key)
 }
 

@@ -1,7 +1,9 @@
-import type { Root } from 'hast'
+import type { Root, RootContent } from 'hast'
 import type { Actor } from '../../auth/actor.ts'
 import { db } from '../../db/client.ts'
 import { isId } from '../../ids.ts'
+import { isInnerLink, withHeadingLinks } from '../../markdown/headings.ts'
+import { linksIn } from '../../markdown/wiki.ts'
 import { paths } from '../../paths.ts'
 import { getBacklinks, getLinkedByTopic, resolveLinks } from '../../resources/mentions/queries.ts'
 import type { Backlinks } from '../../resources/mentions/view.ts'
@@ -20,19 +22,22 @@ export async function getTopic(
   if ('id' in which && !isId(which.id)) return null
   const row = await store.readTopic(db(), 'id' in which ? which : { path: paths.topic(which.eventSlug, which.slug) })
   if (!row) return null
-  const { subject: _subject, formerSlugs, blocks, ...topic } = row
-  const addresses = (await store.listEventSlugs(db(), topic.event)).flatMap((eventSlug) =>
-    [topic.slug, ...formerSlugs].map((slug) => paths.topic(eventSlug, slug)),
-  )
-  const names = [topic.title, ...addresses]
+  const { subject: _subject, firstBlock: _first, blocks: _blocks, ...topic } = row
   const [tree, library, earlier, later, backlinks] = await Promise.all([
-    resolveLinks(actor, topicText(blocks, topic.event.slug)),
+    resolveLinks(actor, topicText(await blocksOf(row), topic.event.slug), { source: `notes:${topic.event.id}` }),
     getLinkedByTopic(actor, topic.id),
     store.listDiscussions(db(), row, 'earlier', discussionsShown),
     store.listDiscussions(db(), row, 'later', discussionsShown),
-    getBacklinks(actor, { kind: 'topic', id: topic.id, names }, page),
+    getBacklinks(actor, { kind: 'topic', id: topic.id }, page),
   ])
   return { ...topic, tree, library, earlier, later, backlinks }
+}
+
+/** The blocks of a topic. Its links to headings need the whole notes, which few topics have to load. */
+async function blocksOf({ event, firstBlock, blocks }: store.TopicRow): Promise<RootContent[]> {
+  if (!blocks.flatMap(linksIn).some(isInnerLink)) return blocks
+  const [tree, headings] = await Promise.all([store.readTree(db(), event.id), store.listHeadings(db(), event.id)])
+  return withHeadingLinks(withAnchors(tree, headings, null)).children.slice(firstBlock, firstBlock + blocks.length)
 }
 
 /** Notes as their page shows them: with links resolved, headings that lead to their topics, and backlinks. */
@@ -41,13 +46,12 @@ export async function getLinkedNotes(
   { event, status, tree }: NotesView,
   page = 1,
 ): Promise<{ tree: Root; backlinks: Backlinks }> {
-  const slugs = await store.listEventSlugs(db(), event)
-  const names = [event.title, ...slugs, ...slugs.map(paths.notes)]
-  const [resolved, headings, backlinks] = await Promise.all([
-    resolveLinks(actor, tree),
+  const [headings, backlinks] = await Promise.all([
     store.listHeadings(db(), event.id),
-    getBacklinks(actor, { kind: 'notes', id: event.id, names }, page),
+    getBacklinks(actor, { kind: 'notes', id: event.id }, page),
   ])
+  // Ids come first, for the links to headings. Headings become links last, since a broken link in one is plain text.
+  const resolved = await resolveLinks(actor, withAnchors(tree, headings, null), { source: `notes:${event.id}` })
   const isPublic = status === 'published' && event.status !== 'draft'
-  return { tree: withAnchors(resolved, headings, isPublic ? event.slug : null), backlinks }
+  return { tree: isPublic ? withAnchors(resolved, headings, event.slug) : resolved, backlinks }
 }

@@ -13,9 +13,13 @@ const mostCompared = 100
 
 /**
  * Gives the topics of edited notes their addresses. A topic is recognized after it was moved, renamed or rewritten. Its slug
- * follows its title, so that a name that was edited out leaves the address too.
+ * follows its title, so that a name that was edited out leaves the address too. The old slug redirects only if it was public.
  */
-export function addressTopics(sections: readonly Section[], saved: readonly SavedTopic[]): AddressedTopic[] {
+export function addressTopics(
+  sections: readonly Section[],
+  saved: readonly SavedTopic[],
+  arePublic: boolean,
+): AddressedTopic[] {
   const earlier = recognize(sections, saved)
   const keptSlug = (section: Section) => {
     const before = earlier.get(section)
@@ -27,7 +31,9 @@ export function addressTopics(sections: readonly Section[], saved: readonly Save
     const slug = keptSlug(section) ?? freeSlug(topicSlugOf(section.title))
     const before = earlier.get(section)
     if (!before) return { ...section, slug, formerSlugs: [] }
-    const formerSlugs = [...before.formerSlugs, before.slug].filter((former) => former !== '' && former !== slug)
+    const formerSlugs = arePublic
+      ? [...new Set([...before.formerSlugs, before.slug])].filter((former) => former !== '' && former !== slug)
+      : before.formerSlugs
     return { ...section, id: before.id, slug, formerSlugs: formerSlugs.slice(-mostFormerSlugs) }
   })
 }

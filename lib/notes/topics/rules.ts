@@ -1,5 +1,6 @@
 import type { Root, RootContent } from 'hast'
 import { textOf } from '../../markdown/excerpt.ts'
+import { actionsHeading } from '../actions/rules.ts'
 import { carriedOver } from '../rules.ts'
 
 /** A topic in the text of notes. Its blocks are children of the tree, counted from 0; the first is its heading. */
@@ -8,8 +9,7 @@ export type Section = { title: string; text: string; firstBlock: number; lastBlo
 const squeezed = (text: string) => text.replace(/\s+/g, ' ').trim()
 
 /** Headings that order the notes, but name no subject. */
-const noTopic =
-  /^(?:actions|action items|agenda|attendees|decisions|links|notes|resources|summary|takeaways|topics):?$/i
+const noTopic = /^(?:agenda|attendees|decisions|links|notes|resources|summary|takeaways|topics):?$/i
 
 const isFootnotes = (node: RootContent) => node.type === 'element' && 'dataFootnotes' in node.properties
 
@@ -23,7 +23,8 @@ function headingsOf(tree: Root): Heading[] {
   )
 }
 
-const namesSubject = ({ title }: Heading) => title !== '' && title !== carriedOver && !noTopic.test(title)
+const namesSubject = ({ title }: Heading) =>
+  title !== '' && title !== carriedOver && !noTopic.test(title) && !actionsHeading.test(title)
 
 /** Whether a heading stands above the topics: "Topics", or the only `# Heading`, at the start. */
 function isAboveTopics(heading: Heading, at: number, all: readonly Heading[]): boolean {

@@ -8,24 +8,23 @@ const item = Prisma.sql`t."id", t."slug", t."title", t."day", json_build_object(
 
 type Range = { skip: number; take: number }
 
-export type TopicRow = TopicItem & { subject: string; formerSlugs: string[]; blocks: RootContent[] }
+export type TopicRow = TopicItem & { subject: string; firstBlock: number; blocks: RootContent[] }
 
 /** A topic of published notes with its blocks, by its id or by a path that it has or had; null if there is none. */
 export async function readTopic(tx: Tx, which: { id: string } | { path: string }): Promise<TopicRow | null> {
   const id =
     'id' in which ? Prisma.sql`${which.id}::uuid` : Prisma.sql`(SELECT "id" FROM link_target(name_key(${which.path})))`
   const [row] = await tx.$queryRaw<TopicRow[]>`
-    SELECT ${item}, t."subject", t."formerSlugs", jsonb_path_query_array(n."tree", '$.children[$first to $last]',
+    SELECT ${item}, t."subject", t."firstBlock", jsonb_path_query_array(n."tree", '$.children[$first to $last]',
              jsonb_build_object('first', t."firstBlock", 'last', t."lastBlock")) AS "blocks"
       FROM "NotesTopic" t JOIN "Notes" n USING ("eventId") JOIN "Event" e ON e."id" = t."eventId"
      WHERE t."id" = ${id} AND t."day" IS NOT NULL`
   return row ?? null
 }
 
-/** The slugs that an event has and had. */
-export async function listEventSlugs(tx: Tx, event: { id: string; slug: string }): Promise<string[]> {
-  const former = await tx.formerSlug.findMany({ where: { eventId: event.id }, select: { slug: true } })
-  return [event, ...former].map(({ slug }) => slug)
+/** The tree of the notes of an event that has some. */
+export async function readTree(tx: Tx, eventId: string): Promise<Root> {
+  return (await tx.notes.findUniqueOrThrow({ where: { eventId }, select: { tree: true } })).tree as unknown as Root
 }
 
 /** Where the topics of notes begin. */
@@ -50,22 +49,25 @@ export async function listDiscussions(
   const { stems, parts, longest } = matchesOf(of.subject)
   const [beyond, order] =
     side === 'earlier' ? [Prisma.raw('<'), Prisma.raw('DESC')] : [Prisma.raw('>'), Prisma.raw('ASC')]
-  const isOnSide = Prisma.sql`"day" IS NOT NULL AND ("day", "eventId") ${beyond} (${of.day}, ${of.event.id}::uuid)`
+  const startOf = (id: Prisma.Sql) => Prisma.sql`(SELECT "startsAt" FROM "Event" WHERE "id" = ${id})`
+  const [start, ownId] = [startOf(Prisma.sql`"eventId"`), Prisma.sql`${of.event.id}::uuid`]
+  const isOnSide = Prisma.sql`"day" IS NOT NULL AND "day" ${beyond}= ${of.day}
+    AND ("day" <> ${of.day} OR (${start}, "eventId") ${beyond} (${startOf(ownId)}, ${ownId}))`
   return tx.$queryRaw<TopicItem[]>`
     SELECT ${item} FROM (
       SELECT * FROM (
         SELECT near.* FROM unnest(${parts}::text[]) part, LATERAL (
           SELECT "id", "slug", "title", "day", "eventId" FROM "NotesTopic"
-           WHERE "subject" = part AND ${isOnSide} ORDER BY "day" ${order} LIMIT ${limit}) near
+           WHERE "subject" = part AND ${isOnSide} ORDER BY "day" ${order}, ${start} ${order} LIMIT ${limit}) near
         UNION
         (SELECT "id", "slug", "title", "day", "eventId" FROM "NotesTopic"
           WHERE string_to_array("subject", ' ') @> ${stems}::text[] AND ${isOnSide}
             AND cardinality(string_to_array("subject", ' ')) <= ${longest} LIMIT ${mostLonger})
-      ) matching ORDER BY "day" ${order}, "id" LIMIT ${limit}
+      ) matching ORDER BY "day" ${order}, ${start} ${order}, "id" LIMIT ${limit}
     ) t JOIN "Event" e ON e."id" = t."eventId"
     WHERE t."title" <> ALL (ARRAY(SELECT h."title" FROM "Topic" h WHERE h."boardId" = t."eventId" AND (h."hidden" OR h."takenBack")))
       AND ${of.title} <> ALL (ARRAY(SELECT "title" FROM "Topic" WHERE "boardId" = ${of.event.id}::uuid AND "takenBack"))
-    ORDER BY t."day" ${order}, t."id"`
+    ORDER BY t."day" ${order}, e."startsAt" ${order}, t."id"`
 }
 
 /** The topics of published notes: those of the latest event first, in the order of its notes. */

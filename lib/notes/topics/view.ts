@@ -1,6 +1,7 @@
 import GithubSlugger from 'github-slugger'
 import type { Element, Root, RootContent } from 'hast'
 import { textOf } from '../../markdown/excerpt.ts'
+import { isHeading } from '../../markdown/headings.ts'
 import { linksIn, withLinks } from '../../markdown/wiki.ts'
 import { paths } from '../../paths.ts'
 import type { Backlinks, LibraryLink } from '../../resources/mentions/view.ts'
@@ -27,8 +28,6 @@ export type TopicPage = TopicItem & {
 /** The id of a topic’s heading in the notes. */
 export const anchorOf = (slug: string): string => `s-${slug}`
 
-const isHeading = (node: RootContent): node is Element => node.type === 'element' && /^h[1-6]$/.test(node.tagName)
-
 /** Notes whose headings have ids. With the slug of their event, the heading of each topic links to its page. */
 export function withAnchors(
   tree: Root,
@@ -40,7 +39,7 @@ export function withAnchors(
   const children = tree.children.map((node, block) => {
     if (!isHeading(node)) return node
     const slug = slugs.get(block)
-    const id = slug ? anchorOf(slug) : `h-${slugger.slug(clipped(textOf(node), 100))}`
+    const id = node.properties.id ?? (slug ? anchorOf(slug) : `h-${slugger.slug(clipped(textOf(node), 100))}`)
     const heading = { ...node, properties: { ...node.properties, id } }
     return slug && eventSlug ? linked(heading, paths.topic(eventSlug, slug)) : heading
   })

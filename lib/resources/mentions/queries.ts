@@ -1,7 +1,7 @@
 import type { Root } from 'hast'
 import type { Actor } from '../../auth/actor.ts'
 import { db, type Tx } from '../../db/client.ts'
-import { linksIn, wikiNameOf } from '../../markdown/wiki.ts'
+import { linksIn } from '../../markdown/wiki.ts'
 import { paths } from '../../paths.ts'
 import { ok, organizersOnly, type Result } from '../../result.ts'
 import { getSiteTexts } from '../../site/queries.ts'
@@ -15,13 +15,14 @@ import {
   type Backlinks,
   type BrokenLink,
   type LibraryLink,
+  type LinkSource,
   type LinkSuggestion,
   type NextBoard,
   pathOf,
   type ResourcePage,
   suggestionFor,
-  withTargets,
 } from './view.ts'
+import { bareUrlOf, withTitles } from './view-links.ts'
 
 const shown = { backlinks: 10, related: 6, linked: 30, broken: 200 }
 
@@ -29,12 +30,18 @@ const shown = { backlinks: 10, related: 6, linked: 30, broken: 200 }
 const storable = (typed: string) => typed.replaceAll('\0', ' ').slice(0, 200).toWellFormed().trim()
 
 /**
- * A tree whose `[[links]]` lead straight to their targets. Broken ones become plain text, or with `markBroken` are marked.
- * Only what is public is a target, whoever asks.
+ * A tree whose `[[links]]` lead straight to what they are bound to in the text `source`, and whose links to headings work.
+ * Broken ones become plain text, or with `markBroken` are marked. Only what is public is a target, whoever asks.
  */
-export async function resolveLinks(_actor: Actor, tree: Root, { markBroken = false } = {}): Promise<Root> {
-  const names = new Set(linksIn(tree).flatMap((link) => wikiNameOf(link) ?? []))
-  return names.size === 0 ? tree : withTargets(tree, await store.findTargets(db(), [...names]), markBroken)
+export async function resolveLinks(
+  _actor: Actor,
+  tree: Root,
+  { source, markBroken = false }: { source?: LinkSource | undefined; markBroken?: boolean } = {},
+): Promise<Root> {
+  const shown = await store.resolveTree(db(), tree, source, markBroken)
+  // Notes get their links from boards, where people paste an address without its title.
+  const urls = source?.startsWith('notes:') ? linksIn(shown).flatMap((link) => bareUrlOf(link) ?? []) : []
+  return urls.length === 0 ? shown : withTitles(shown, await store.findTitles(db(), [...new Set(urls)]))
 }
 
 /** The address that `[[name]]` leads to; null if there is none. */
@@ -52,7 +59,10 @@ export async function completeLink(_actor: Actor, typed: string): Promise<LinkSu
 /** The site’s longer texts, with their `[[links]]` resolved. */
 export async function getLinkedSiteTexts(actor: Actor): Promise<SiteTexts> {
   const texts = Object.entries(await getSiteTexts(actor))
-  const linked = texts.map(async ([key, text]) => [key, { ...text, tree: await resolveLinks(actor, text.tree) }])
+  const linked = texts.map(async ([key, text]) => [
+    key,
+    { ...text, tree: await resolveLinks(actor, text.tree, { source: `site:${key}` }) },
+  ])
   return Object.fromEntries(await Promise.all(linked)) as SiteTexts
 }
 

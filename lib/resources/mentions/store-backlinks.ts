@@ -2,31 +2,27 @@ import type { Tx } from '../../db/client.ts'
 import { Prisma } from '../../db/generated/client.ts'
 import type { Backlink, BrokenLink } from './view.ts'
 
-/** What is linked to. Notes and topics come with the names and paths that may lead to them. */
-export type Linked =
-  | { kind: 'resource' | 'page'; id: string }
-  | { kind: 'notes' | 'topic'; id: string; names: string[] }
-
-const keys = Prisma.sql`ARRAY(SELECT "key" FROM keys)`
+/** What is linked to. */
+export type Linked = { kind: 'resource' | 'page' | 'notes' | 'topic'; id: string }
 
 function mentionsOf({ kind, id }: Linked): Prisma.Sql {
   if (kind === 'resource') return Prisma.sql`m."resourceId" = ${id}::uuid`
   if (kind === 'page') return Prisma.sql`m."entryId" = ${id}::uuid AND m."pageId" IS DISTINCT FROM ${id}::uuid`
-  return Prisma.sql`m."key" = ANY (${keys}) AND (${id}::uuid IN (m."eventId", m."topicId")) IS NOT TRUE`
+  return Prisma.sql`m."key" = ANY (ARRAY(SELECT DISTINCT "key" FROM bound))
+    AND (mention_source(m."eventId", m."pageId"), m."key") IN (SELECT * FROM bound)
+    AND (${id}::uuid IN (m."eventId", m."topicId")) IS NOT TRUE`
 }
 
 /** The topics, notes, pages and event descriptions that link to something, each once, latest first. */
 export async function listBacklinks(tx: Tx, to: Linked, range: { skip: number; take: number }): Promise<Backlink[]> {
   const most = range.skip + range.take
   return tx.$queryRaw<Backlink[]>`
-    WITH keys AS MATERIALIZED (
-      SELECT "key" FROM (
-        SELECT "key" FROM "LibraryKey" WHERE ("resourceId" = ${to.id}::uuid OR "entryId" = ${to.id}::uuid) AND "key" ~ '^[[/]'
-        UNION SELECT name_key(unnest(${'names' in to ? to.names : []}::text[]))) possible
-       WHERE (SELECT "id" FROM link_target(possible."key")) = ${to.id}::uuid
+    WITH bound AS MATERIALIZED (
+      SELECT "source", "key" FROM "LinkBinding" WHERE "targetId" = ${to.id}::uuid AND "key" NOT LIKE '/events/%'
     ), described AS MATERIALIZED (
       SELECT "id", "title", "slug", "date" FROM "Event"
-       WHERE name_keys("summaryTree") && ${keys} AND "status" <> 'draft' AND "id" <> ${to.id}::uuid
+       WHERE "id" = ANY (ARRAY(SELECT split_part("source", ':', 2)::uuid FROM bound WHERE "source" LIKE 'event:%'))
+         AND "status" <> 'draft' AND "id" <> ${to.id}::uuid
     )
     SELECT coalesce(t."id", e."id", p."id") AS "id",
            CASE WHEN p."id" IS NOT NULL THEN 'page' WHEN t."id" IS NOT NULL THEN 'topic' ELSE 'notes' END AS "kind",
@@ -56,8 +52,7 @@ export async function listBrokenLinks(tx: Tx, limit: number): Promise<BrokenLink
       UNION ALL
       SELECT l."name", l."key", 'site', s."key", s."key", NULL FROM "SiteText" s, tree_links(s."tree") l WHERE l."name" IS NOT NULL
     )
-    SELECT min("name") AS "name", "kind", "id", "title"
-      FROM links JOIN (SELECT DISTINCT "key" FROM links OFFSET 0) named USING ("key")
-     WHERE NOT EXISTS (SELECT FROM link_target(named."key"))
+    SELECT min("name") AS "name", "kind", "id", "title" FROM links
+     WHERE NOT EXISTS (SELECT FROM link_target_in(links."kind" || ':' || links."id", links."key"))
      GROUP BY "key", "kind", "id", "title", "day" ORDER BY "day" DESC NULLS FIRST, "id", "key" LIMIT ${limit}`
 }

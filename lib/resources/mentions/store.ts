@@ -1,6 +1,11 @@
+import type { Root } from 'hast'
 import type { Tx } from '../../db/client.ts'
 import { Prisma } from '../../db/generated/client.ts'
-import type { LinkTarget, LooseLink } from './view.ts'
+import { withHeadingLinks } from '../../markdown/headings.ts'
+import { linksIn, wikiNameOf } from '../../markdown/wiki.ts'
+import { formerRank, mergedRank } from './rules.ts'
+import type { LinkSource, LinkTarget, LooseLink } from './view.ts'
+import { withTargets } from './view-links.ts'
 
 /** The key of each URL, in the same order; null for what is no web address. URLs of the same thing share a key. */
 export async function urlKeys(tx: Tx, urls: readonly string[]): Promise<(string | null)[]> {
@@ -9,23 +14,27 @@ export async function urlKeys(tx: Tx, urls: readonly string[]): Promise<(string 
   return rows.map(({ key }) => key)
 }
 
-/** The resource that has or once had this URL, in any spelling; null if there is none. */
+/** The resource that has this URL in any spelling, or that one with it was merged into; null if there is none. */
 export async function findResourceByUrl(
   tx: Tx,
   url: string,
 ): Promise<{ id: string; slug: string; title: string } | null> {
   const [found] = await tx.$queryRaw<{ id: string; slug: string; title: string }[]>`
     SELECT r."id", r."slug", r."title" FROM "LibraryKey" k JOIN "Resource" r ON r."id" = k."resourceId"
-     WHERE k."key" = url_key(${url}) ORDER BY k."rank", k."createdAt", k."id" LIMIT 1`
+     WHERE k."key" = url_key(${url}) AND k."rank" <> ${formerRank} ORDER BY k."rank", k."createdAt", k."id" LIMIT 1`
   return found ?? null
 }
 
 /** Makes all that leads to one resource lead to another, before the first is deleted. */
 export async function mergeMentions(tx: Tx, fromId: string, intoId: string): Promise<void> {
   await tx.$executeRaw`SELECT mentions_lock()`
+  await tx.linkBinding.updateMany({ where: { targetId: fromId }, data: { targetId: intoId } })
   await tx.$executeRaw`
-    UPDATE "LibraryKey" SET "resourceId" = ${intoId}::uuid, "rank" = 4 WHERE "resourceId" = ${fromId}::uuid
-       AND "key" NOT IN (SELECT "key" FROM "LibraryKey" WHERE "resourceId" = ${intoId}::uuid)`
+    DELETE FROM "LibraryKey" WHERE "resourceId" = ${intoId}::uuid AND "rank" = ${formerRank}
+       AND "key" IN (SELECT "key" FROM "LibraryKey" WHERE "resourceId" = ${fromId}::uuid)`
+  await tx.$executeRaw`
+    UPDATE "LibraryKey" SET "resourceId" = ${intoId}::uuid, "rank" = CASE "rank" WHEN ${formerRank} THEN "rank" ELSE ${mergedRank} END
+     WHERE "resourceId" = ${fromId}::uuid AND "key" NOT IN (SELECT "key" FROM "LibraryKey" WHERE "resourceId" = ${intoId}::uuid)`
 }
 
 /** The latest web links of published notes that are neither in the library nor declined, each once. */
@@ -41,16 +50,50 @@ export async function listLooseLinks(tx: Tx, limit: number): Promise<LooseLink[]
      ORDER BY m."day" DESC, m."eventId", m."position" LIMIT ${limit}`
 }
 
-/** What each of these names or paths leads to. Leaves out those that lead nowhere. */
-export async function findTargets(tx: Tx, names: readonly string[]): Promise<Map<string, LinkTarget>> {
+/** What each of these names or paths leads to in the text `source`, or else by name. Leaves out those that lead nowhere. */
+export async function findTargets(
+  tx: Tx,
+  names: readonly string[],
+  source?: LinkSource,
+): Promise<Map<string, LinkTarget>> {
   const rows = await tx.$queryRaw<(LinkTarget & { name: string })[]>`
-    SELECT name, target.* FROM unnest(${names}::text[]) name, link_target(name_key(name)) target`
+    SELECT name, target.* FROM unnest(${names}::text[]) name, link_target_in(${source ?? null}::text, name_key(name)) target`
   return new Map(rows.map(({ name, ...target }) => [name, target]))
+}
+
+/** A tree whose `[[links]]` lead straight to their targets, and whose links to headings work. */
+export async function resolveTree(tx: Tx, tree: Root, source?: LinkSource, markBroken = false): Promise<Root> {
+  const names = new Set(linksIn(tree).flatMap((link) => wikiNameOf(link) ?? []))
+  const linked = withHeadingLinks(tree)
+  return names.size === 0 ? linked : withTargets(linked, await findTargets(tx, [...names], source), markBroken)
+}
+
+/** The title of the resource at each of these URLs. Leaves out those that the library lacks. */
+export async function findTitles(tx: Tx, urls: readonly string[]): Promise<Map<string, string>> {
+  const rows = await tx.$queryRaw<{ given: string; title: string }[]>`
+    SELECT given, r."title" FROM unnest(${urls}::text[]) given JOIN "Resource" r ON r."urlKey" = url_key(given)
+     ORDER BY r."createdAt" DESC`
+  return new Map(rows.map(({ given, title }) => [given, title]))
+}
+
+/** Binds the links of texts as an export has them, by their keys. */
+export async function putBindings(
+  tx: Tx,
+  texts: readonly { source: LinkSource; boundLinks: Record<string, string> }[],
+): Promise<void> {
+  const rows = texts.flatMap(({ source, boundLinks }) =>
+    Object.entries(boundLinks).map(([key, id]) => ({ source, key, id })),
+  )
+  await tx.$executeRaw`
+    INSERT INTO "LinkBinding" ("source", "key", "targetId")
+    SELECT DISTINCT ON (1, 2) * FROM json_to_recordset(${JSON.stringify(rows)}::json) AS bound("source" text, "key" text, "id" uuid)
+    ON CONFLICT ("source", "key") DO UPDATE SET "targetId" = excluded."targetId"`
 }
 
 /**
  * Public targets whose title contains each of these words: those that begin with the first word, then pages, resources, notes
- * and topics, the latest first. `byTitle` tells whether the title leads to this one.
+ * and topics, the latest first. `byTitle` tells whether the title is sure to lead to this one, in any text: no text has bound it
+ * to something else, and no other event has it.
  */
 export async function findByWords(
   tx: Tx,
@@ -65,7 +108,10 @@ export async function findByWords(
   const begins = Prisma.sql`x."title" ILIKE ${`${escaped[0] ?? ''}%`}`
   return tx.$queryRaw`
     SELECT "kind", "id", "title", "slug", "topic",
-           EXISTS (SELECT FROM link_target(name_key(best."title")) t WHERE t."id" = best."id") AS "byTitle"
+           EXISTS (SELECT FROM link_target(name_key(best."title")) t WHERE t."id" = best."id")
+           AND NOT EXISTS (SELECT FROM "LinkBinding" b WHERE b."key" = name_key(best."title") AND b."targetId" <> best."id")
+           AND ("kind" IN ('page', 'resource')
+             OR NOT EXISTS (SELECT FROM "Event" e WHERE name_key(e."title") = name_key(best."title") AND e."id" <> best."id" AND e."status" <> 'draft')) AS "byTitle"
       FROM (
         SELECT * FROM (
           SELECT 0 AS "rank", 'page' AS "kind", "id", "title", "slug", NULL AS "topic", "day"

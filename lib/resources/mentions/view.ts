@@ -1,5 +1,3 @@
-import type { Element, ElementContent, Root } from 'hast'
-import { wikiNameOf, withLinks } from '../../markdown/wiki.ts'
 import { paths } from '../../paths.ts'
 import type { DeskResource } from '../view.ts'
 
@@ -11,6 +9,9 @@ export type LinkTarget = {
   slug: string
   topic: string | null
 }
+
+/** A text whose links are bound: the notes or description of an event, a page, or a text of the site by its key. */
+export type LinkSource = `${'notes' | 'event' | 'page' | 'site'}:${string}`
 
 /** A suggestion for a half-typed `[[link]]`. `insert` goes between the brackets. */
 export type LinkSuggestion = Pick<LinkTarget, 'kind' | 'title'> & { insert: string }
@@ -31,25 +32,13 @@ export function pathOf({ kind, slug, topic }: Pick<LinkTarget, 'kind' | 'slug'> 
   return { page: paths.entry, resource: paths.resource, notes: paths.notes, event: paths.event }[kind](slug)
 }
 
-/** A tree whose `[[links]]` lead straight to their targets. Broken ones become plain text, or are marked. */
-export function withTargets(tree: Root, targets: ReadonlyMap<string, LinkTarget>, markBroken: boolean): Root {
-  return withLinks(tree, (link: Element): ElementContent[] => {
-    const name = wikiNameOf(link)
-    if (name === null) return [link]
-    const target = targets.get(name)
-    if (target) return [{ ...link, properties: { href: pathOf(target) } }]
-    if (!markBroken) return link.children
-    return [{ ...link, tagName: 'span', properties: { className: ['broken-link'], title: 'Nothing has this name' } }]
-  })
-}
-
 /** Links by title where that leads to the target, and otherwise by its address. */
 export function suggestionFor(target: LinkTarget & { byTitle: boolean }): LinkSuggestion {
   const { kind, title, byTitle } = target
   // Markup would split the name, and a | would end it.
   const words = title.replace(/[[\]|*_`~\\]|:\/\//g, ' ').replace(/\s+/g, ' ')
-  const insert =
-    byTitle && words === title && title.length <= 200 ? title : `${pathOf(target)}|${words.trim().slice(0, 200)}`
+  const isPlain = words === title && title.length <= 200 && !/#\p{L}/u.test(title)
+  const insert = byTitle && isPlain ? title : `${pathOf(target)}|${words.trim().slice(0, 200)}`
   return { kind, title, insert }
 }
 

@@ -48,6 +48,16 @@ it('gives a moved event a new URL and keeps the old one working', async () => {
   }
 })
 
+it('keeps no URL that only a draft had', async () => {
+  const { id, slug, save } = await aMeeting()
+  await db().event.update({ where: { id }, data: { status: 'draft' } })
+  const draftSlug = await save({ title: 'Ana on layoffs' })
+  await save({ title: 'Layoffs' })
+  await db().event.update({ where: { id }, data: { status: 'published' } })
+  expect(await getEvent(visitor, draftSlug)).toBeNull()
+  expect(await getEvent(visitor, slug)).toMatchObject({ id, slug: '2099-07-09-layoffs' })
+})
+
 it('never reuses an old URL for another event, but for the same one', async () => {
   const { olga, slug, save } = await aMeeting()
   await save({ date: '2099-08-13' })

@@ -8,7 +8,7 @@ import { listNames, records, siteRecord, tables } from '#lib/export/community/sc
 const words = (text: string) => text.trim().split(/\s+/)
 
 /** Tables that an export has as fields of other records. */
-const asFields = words('FormerSlug LibraryKey Vote')
+const asFields = words('FormerSlug LibraryKey LinkBinding Vote')
 
 /** Tables that an import makes anew. */
 const derived = words('SearchItem NotesTopic Mention Announcement')

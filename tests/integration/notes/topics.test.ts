@@ -21,7 +21,7 @@ describe('the page of a topic', () => {
     const topic = await topicAt('2026-04-09', 'latency')
     expect(topic).toMatchObject({ day: '2026-04-09', library: [{ title: 'Clocks' }, { title: 'Tail' }] })
     expect(topic && toPlainText(topic.tree, 'https://example.org')).toBe(
-      `Clocks (https://example.org/resources/clocks), none, ${url}`,
+      `Clocks (https://example.org/resources/clocks), none, Tail (${url})`,
     )
   })
 

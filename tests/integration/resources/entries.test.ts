@@ -62,6 +62,21 @@ it('stays available under its former names', async () => {
   expect(await getNamedPath(visitor, 'Clocks')).toBe('/resources/clocks')
 })
 
+it('never publishes a title that only a draft had', async () => {
+  const olga = await aMember('Olga', 'organizer')
+  valued(await createEntry(olga, { ...anEntry, title: 'On layoffs' }, 'publish'))
+  const { id } = valued(await createEntry(olga, { ...anEntry, title: 'Ana on layoffs' }, 'draft'))
+  const steps = [
+    ['On layoffs!', 'publish'],
+    ['On layoffs!', 'withdraw'],
+    ['Ben on layoffs', 'draft'],
+    ['Layoffs', 'publish'],
+  ] as const
+  for (const [revision, [title, act]] of steps.entries())
+    expect(valued(await saveEntry(olga, { id, revision }, { ...anEntry, title }, act)).slug).toBe('on-layoffs-2')
+  expect(await db().entry.findUnique({ where: { id } })).toMatchObject({ formerTitles: ['On layoffs!'] })
+})
+
 it('can be unpublished even if its text cannot be saved', async () => {
   const olga = await aMember('Olga', 'organizer')
   const { id, slug } = valued(await createEntry(olga, anEntry, 'publish'))

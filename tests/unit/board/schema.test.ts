@@ -56,9 +56,15 @@ describe('details and lines', () => {
     for (const text of ['', '\u200B', 'a\nb', 'x'.repeat(501)]) expect(line('note', text).success).toBe(false)
     expect(line('action', 'Ana writes it down').success).toBe(true)
   })
-  it('of kind link are one web address', () => {
-    for (const text of ['https://example.org/a?b', 'http://example.org']) expect(line('link', text).success).toBe(true)
-    for (const text of ['javascript:alert(1)', 'example.org', 'https://', 'see https://example.org', 'https://a b'])
+  it('of kind link have a web address', () => {
+    for (const text of [
+      'https://example.org/a?b',
+      'http://example.org',
+      'example.org/paper',
+      'Raft: https://example.org',
+    ])
+      expect(line('link', text).success).toBe(true)
+    for (const text of ['javascript:alert(1)', 'Node.js', 'https://', 'ana@example.org'])
       expect(line('link', text).success).toBe(false)
     expect(boardCommand.safeParse({ id, type: 'edit-line', lineId: other, kind: 'link', text: 'no' }).success).toBe(
       false,

@@ -14,6 +14,7 @@ describe('the topics of notes', () => {
     ['## Attendees\n\nAna\n\n## Topics\n\n### Raft\n\nLogs\n\n## Actions\n\nRead', { Raft: 'Logs' }],
     ['## Raft\n\nLogs[^1]\n\n[^1]: Long ones', { Raft: 'Logs1' }],
     ['## Actions\n\n### Ana\n\nRead', {}],
+    ['## Raft\n\nLogs\n\n## Next steps\n\n- Read\n\n## To-dos:\n\n- Buy', { Raft: 'Logs' }],
     ['Only words.', {}],
   ])('are found in %j', (markdown, expected) => {
     expect(Object.fromEntries(sections(markdown).map(({ title, text }) => [title, text]))).toEqual(expected)
@@ -24,7 +25,7 @@ describe('the address of a topic', () => {
   /** Saves the versions in turn. A topic’s id is its first slug. */
   function addresses(...versions: string[]): string[] {
     const save = (saved: SavedTopic[], markdown: string) =>
-      addressTopics(sections(markdown), saved).map((topic) => ({
+      addressTopics(sections(markdown), saved, true).map((topic) => ({
         id: topic.slug,
         ...topic,
       }))

@@ -44,7 +44,7 @@ export default async function InvitationPage({
       />
       {event.summary ? (
         <Section title="About this event">
-          <Markdown tree={await resolveLinks(actor, event.summaryTree)} />
+          <Markdown tree={await resolveLinks(actor, event.summaryTree, { source: `event:${event.id}` })} />
         </Section>
       ) : null}
     </Page>

@@ -140,7 +140,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
   const answered = event.mine !== null || remembered !== null
   const about = event.summary ? (
     <Section title="About this event">
-      <Markdown tree={await resolveLinks(actor, event.summaryTree)} />
+      <Markdown tree={await resolveLinks(actor, event.summaryTree, { source: `event:${event.id}` })} />
     </Section>
   ) : null
   const local = env().mode === 'local'

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { clockText, lengthText, lineToSend, spokenTime, whoSeesVotes, withLinks } from '#components/board/live/words.ts'
+import { clockText, lengthText, lineToSend, spokenTime, whoSeesVotes } from '#components/board/live/words.ts'
+import { piecesOf } from '#lib/markdown/pieces'
 
 describe('words for times', () => {
   it('rounds up to the next second', () => {
@@ -24,9 +25,9 @@ describe('words for times', () => {
   })
 })
 
-describe('withLinks', () => {
+describe('piecesOf', () => {
   it('leaves out the period and the bracket after an address', () => {
-    expect(withLinks('See (https://example.org/a?b=1). Or not')).toEqual([
+    expect(piecesOf('See (https://example.org/a?b=1). Or not')).toEqual([
       { text: 'See (' },
       { text: 'https://example.org/a?b=1', href: 'https://example.org/a?b=1' },
       { text: '). Or not' },
@@ -35,12 +36,12 @@ describe('withLinks', () => {
 
   it('keeps a bracket that was opened within the address', () => {
     const address = 'https://example.org/wiki/Lean_(coffee)'
-    expect(withLinks(`(${address})`)).toEqual([{ text: '(' }, { text: address, href: address }, { text: ')' }])
+    expect(piecesOf(`(${address})`)).toEqual([{ text: '(' }, { text: address, href: address }, { text: ')' }])
   })
 
   it('only links http and https', () => {
     for (const text of ['javascript:alert(1)', 'data:text/html,x', 'ftp://example.org', 'https://', '//example.org'])
-      expect(withLinks(text)).toEqual([{ text }])
+      expect(piecesOf(text)).toEqual([{ text }])
   })
 })
 

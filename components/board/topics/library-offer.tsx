@@ -1,0 +1,23 @@
+'use client'
+
+import { type ReactNode, useEffect, useState } from 'react'
+import { TextLink } from '#components/ui/text-link.tsx'
+import { paths } from '#lib/paths'
+
+/** For organizers: leads to the resource at a web address, or else to the form that adds it. */
+export function LibraryOffer({ address }: { address: string }): ReactNode {
+  const [slug, setSlug] = useState<string>()
+  useEffect(() => {
+    fetch(paths.api.resourcesAt(address))
+      .then((response) => response.json() as Promise<{ resources?: { slug: string }[] }>)
+      .then(({ resources }) => setSlug(resources?.[0]?.slug))
+      // Offline, the offer stays. The form knows the library too.
+      .catch(() => undefined)
+  }, [address])
+  return (
+    <TextLink href={slug ? paths.resource(slug) : paths.organizeNewResource(address)} className="fact">
+      {slug ? 'In the library' : 'Add to library'}
+      <span className="sr-only">: {address}</span>
+    </TextLink>
+  )
+}

@@ -1,0 +1,85 @@
+/** A web address in a text: where it begins, how it was typed, and where it leads. */
+export type Address = { at: number; typed: string; url: string }
+
+// Without a scheme, the ending must tell an address from a name such as "Node.js", "ASP.NET" or "main.rs".
+const sureEnding = 'com|org|net|edu|gov|io|dev'
+const pathEnding = `${sureEnding}|app|info|blog|tech|xyz|news|social|wiki|site|(?!js|ts|md|py|rb|cs|go)[a-z]{2}`
+const rest = '[^\\s<>"]'
+const labels = '(?:[A-Za-z\\d][A-Za-z\\d-]{0,62}\\.){1,6}'
+const withoutScheme = `www\\.${labels}[a-z]{2,12}|${labels}(?:(?:${pathEnding})(?=/\\w)|${sureEnding})`
+const pattern = new RegExp(
+  `\\b[Hh][Tt][Tt][Pp][Ss]?://${rest}+|(?<![\\p{L}\\p{N}_@./\\\\:=-])(?:${withoutScheme})(?![\\p{L}\\p{N}_@(-]|\\.\\w)(?::\\d{2,5})?(?:[/?#]${rest}*)?`,
+  'gu',
+)
+
+/** Each address has one of these, for a query that looks for addresses. */
+export const addressSigns = ['/', 'www.', ...sureEnding.split('|').map((ending) => `.${ending}`)]
+
+/** The web addresses in a text, with or without `https://`. Their URLs have no tracking parameters. */
+export function findAddresses(text: string): Address[] {
+  return [...text.matchAll(pattern)].flatMap(({ 0: found, index }) => {
+    const typed = trimmed(found)
+    const url = withoutTracking(/^https?:/i.test(typed) ? typed : `https://${typed}`)
+    return isWebUrl(url) ? { at: index, typed, url } : []
+  })
+}
+
+/** Whether the text is one http or https URL and nothing else. */
+export function isWebUrl(text: string): boolean {
+  if (!/^https?:\/\/\S+$/i.test(text)) return false
+  // Older phones lack URL.canParse.
+  try {
+    return new URL(text).hostname !== ''
+  } catch {
+    return false
+  }
+}
+
+/** The URL that a text means if it is one web address and nothing else; otherwise null. */
+export function asAddress(text: string): string | null {
+  if (isWebUrl(text)) return withoutTracking(text)
+  const [first] = findAddresses(text)
+  return first?.at === 0 && !/\s/.test(text) ? withoutTracking(`https://${text}`) : null
+}
+
+/** Removes the punctuation of the surrounding sentence. A closing bracket stays if it was opened in the address. */
+function trimmed(address: string): string {
+  let end = address.length
+  let unopened = address.split(')').length - address.split('(').length
+  while (/[.,;:!?'’"\]}]/.test(address.charAt(end - 1)) || (address[end - 1] === ')' && unopened-- > 0)) end--
+  return address.slice(0, end)
+}
+
+// `url_key` in prisma/sql/links.sql ignores the same ones.
+const tracking =
+  /^(?:utm_[^=]*|(?:fb|g|d|ms|tw|tt|y)cli?k?id|[gw]braid|mc_[ce]id|_hs(?:enc|mi)|_g[al]|igsh(?:id)?|mkt_tok|ref_src|li_fat_id)(?:=|$)/i
+/** Other sites may need parameters with these names. */
+const ownTracking = {
+  sites: /[/.](?:youtube\.com|youtu\.be|spotify\.com|linkedin\.com)\//i,
+  names: /^(?:si|trk|trackingid)=/i,
+}
+
+/** A web URL without its tracking parameters. Everything else stays as it is. */
+export function withoutTracking(url: string): string {
+  const [, page, query, fragment = ''] = /^(https?:[^?#]*)\?([^#]*)(#.*)?$/i.exec(url) ?? []
+  if (page === undefined || query === undefined) return url
+  const tracks = (pair: string) => tracking.test(pair) || (ownTracking.names.test(pair) && ownTracking.sites.test(page))
+  const kept = query.split('&').filter((pair) => !tracks(pair))
+  return page + (kept.length > 0 ? `?${kept.join('&')}` : '') + fragment
+}
+
+/** A text whose web addresses have no tracking parameters. */
+export function withCleanAddresses(text: string): string {
+  return findAddresses(text).reduceRight(
+    (before, { at, typed, url }) => before.slice(0, at) + shownAs(typed, url) + before.slice(at + typed.length),
+    text,
+  )
+}
+
+/** A URL as it is shown: with a scheme only if one was typed. */
+export function shownAs(typed: string, url: string): string {
+  return /^https?:/i.test(typed) ? url : url.replace(/^https?:\/\//, '')
+}
+
+/** The error for a text that needs a web address and has none. */
+export const noAddress = 'Add the web address, such as https://example.org/paper.'

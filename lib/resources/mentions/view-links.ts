@@ -1,0 +1,39 @@
+import { slug } from 'github-slugger'
+import type { Element, ElementContent, Root } from 'hast'
+import { textOf } from '../../markdown/excerpt.ts'
+import { wikiNameOf, withLinks } from '../../markdown/wiki.ts'
+import { topicSlugOf } from '../../slugs.ts'
+import { type LinkTarget, pathOf } from './view.ts'
+
+/** A tree whose `[[links]]` lead straight to their targets. Broken ones become plain text, or are marked. */
+export function withTargets(tree: Root, targets: ReadonlyMap<string, LinkTarget>, markBroken: boolean): Root {
+  return withLinks(tree, (link: Element): ElementContent[] => {
+    const name = wikiNameOf(link)
+    if (name === null) return [link]
+    const target = targets.get(name)
+    if (target) return [{ ...link, properties: { href: pathOf(target) + fragmentOf(link, target) } }]
+    if (!markBroken) return link.children
+    return [{ ...link, tagName: 'span', properties: { className: ['broken-link'], title: 'Nothing has this name' } }]
+  })
+}
+
+/** The `#` part for `[[name#Heading]]`. The heading may also be given by its id. */
+function fragmentOf({ properties: { dataHeading: heading } }: Element, { kind }: LinkTarget): string {
+  if (typeof heading !== 'string' || (kind !== 'page' && kind !== 'notes')) return ''
+  if (/^[sh]-\S+$/.test(heading)) return `#${heading}`
+  return `#s-${kind === 'page' ? slug(heading) : topicSlugOf(heading)}`
+}
+
+/** The URL of a link that shows nothing but its address; null for other links. */
+export function bareUrlOf(link: Element): string | null {
+  const [href, words] = [String(link.properties.href), textOf(link)]
+  return /^https?:/.test(href) && [words, `http://${words}`, `https://${words}`].includes(href) ? href : null
+}
+
+/** A tree in which bare addresses show these titles. */
+export function withTitles(tree: Root, titles: ReadonlyMap<string, string>): Root {
+  return withLinks(tree, (link) => {
+    const value = titles.get(bareUrlOf(link) ?? '')
+    return [value ? { ...link, children: [{ type: 'text', value }] } : link]
+  })
+}
