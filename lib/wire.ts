@@ -24,7 +24,7 @@ import type { Workers } from './jobs/worker.ts'
 import type { MailTemplates } from './mail/kinds.ts'
 import { mailMails } from './mail/mail.ts'
 import { sendQueuedMail } from './mail/send.ts'
-import { draftFromBoard } from './notes/commands.ts'
+import { draftFromBoard, redraftFromBoard } from './notes/commands.ts'
 import { thankGuests } from './notes/commands-thanks.ts'
 import { notesMails } from './notes/mail.ts'
 import { thanksMails } from './notes/mail-thanks.ts'
@@ -65,6 +65,7 @@ export const mailTemplates: MailTemplates = {
 export const workers: Workers = {
   'send-mail': ({ mailId }, attempt) => sendQueuedMail(mailTemplates, mailId, attempt),
   'board-closed': ({ boardId }) => draftFromBoard(boardId),
+  'redraft-notes': ({ boardId }) => redraftFromBoard(boardId),
   'announce-event': ({ eventId }) => writeAnnouncement(eventId),
   'send-message': ({ messageId }) => sendMessages(messageId),
   'thank-guests': ({ eventId }) => thankGuests(eventId),

@@ -1,29 +1,44 @@
 import { refresh } from 'next/cache'
 import { redirect } from 'next/navigation'
 import type { FormValues } from '#components/desk/form-state.ts'
-import { seenOf, type TextFormState } from '#components/editor/text-state.ts'
+import { type Conflict, openedValues } from '#components/desk/saved-values.ts'
+import type { TextFormState } from '#components/editor/text-state.ts'
 import { currentActor } from '#lib/auth/current'
 import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
-import { discardAutosaves, restoreVersion } from '#lib/notes/editor/commands'
+import { endAutosaves, restoreVersion } from '#lib/notes/editor/commands'
 import { getVersion, mergeWithSaved, previewText } from '#lib/notes/editor/queries'
 import { autosaveBody, ownAutosaves, type TextRef, typedText } from '#lib/notes/editor/schema'
 import { type Failure, ok, type Result } from '#lib/result'
-import { compareTexts, mergeFields } from '#lib/site/versions/rules'
+import { compareTexts, mergeLists } from '#lib/site/versions/rules'
 
 // What the actions for notes and for library pages share.
 
-/** Ends a form after its text was saved or discarded. The timestamp gives each end its own URL, so that the page resets the form. */
-export async function finishText(values: FormValues, path: string, done: string): Promise<never> {
-  const autosaves = parse(ownAutosaves, values)
-  if (autosaves.ok) await discardAutosaves(await currentActor(), autosaves.value)
+async function endUnsaved(text: TextRef, values: FormValues): Promise<Result<null>> {
+  const own = parse(ownAutosaves, values)
+  return own.ok ? endAutosaves(await currentActor(), text, own.value) : own
+}
+
+function reopen(path: string, done: string): never {
+  // Otherwise Back would show the page with the unsaved text again.
+  refresh()
+  // The timestamp gives each end its own URL, so that the page resets the form.
   redirect(`${path}?done=${done}&at=${Date.now()}`)
+}
+
+/** Ends a form after its text was saved. */
+export async function finishText(text: TextRef, values: FormValues, path: string, done: string): Promise<never> {
+  await endUnsaved(text, values)
+  reopen(path, done)
 }
 
 /** Answers the buttons that save nothing: discard, preview, compare and restore. Null for any other. */
 export async function textStep(text: TextRef, values: FormValues, path: string): Promise<TextFormState | null> {
   const { intent, compare, restore } = values
-  if (intent === 'discard') return finishText(values, path, 'discarded')
+  if (intent === 'discard') {
+    const ended = await endUnsaved(text, values)
+    return ended.ok ? reopen(path, 'discarded') : { failure: ended.failure, values }
+  }
   if (intent !== 'preview' && !compare && !restore) return null
   const step = await runAction(async (actor): Promise<Result<Partial<TextFormState>>> => {
     if (restore) {
@@ -50,13 +65,13 @@ export async function textStep(text: TextRef, values: FormValues, path: string):
 /**
  * Answers a save that someone else came before: the form gets their changes too, and can be saved again.
  * @param saved - the form's values for what is saved now
- * @param differences - describes the fields in which the form still differs from that
+ * @param conflictOf - joins the fields besides the text
  */
 export async function afterConflict(
   text: TextRef,
   { failure, values }: { failure: Failure; values: FormValues },
   saved: FormValues,
-  differences: (typed: FormValues, saved: FormValues) => Record<string, string[]>,
+  conflictOf: (typed: FormValues, saved: FormValues) => Conflict,
 ): Promise<TextFormState> {
   const typed = parse(autosaveBody.pick({ markdown: true, revision: true }), values)
   const merged = typed.ok ? await mergeWithSaved(await currentActor(), text, typed.value) : typed
@@ -64,9 +79,9 @@ export async function afterConflict(
   // For the badge and the buttons, if they have published or unpublished it.
   refresh()
   const { markdown, ...merge } = merged.value
-  const fields = mergeFields(values.seen ?? '', saved, values)
-  const next = { ...fields, markdown, revision: saved.revision ?? '', seen: seenOf(saved) }
-  return { failure: { ...failure, fields: differences(next, saved) }, values: next, merge }
+  const conflict = conflictOf(values, saved)
+  const lists = mergeLists(openedValues(values) ?? {}, saved, values)
+  return { failure: { ...failure, fields: conflict.fields }, values: { ...conflict.values, ...lists, markdown }, merge }
 }
 
 /** The form gets the new revision only if unpublishing was the only change. Otherwise its next save has to merge. */

@@ -10,7 +10,8 @@ export function ForgetPerson({ personId, forget }: { personId: string; forget: F
     <ActionForm action={forget} fields={{ personId }} className="grid max-w-[28rem] justify-items-start gap-4">
       <p className="text-muted">
         Use this when someone asks you to delete their data. You can’t undo it. We delete their account and email
-        address, remove their name, and cancel their RSVPs. They can come back later as a new member.
+        address, remove their name, and cancel their RSVPs. Published notes, and drafts that someone has edited, stay as
+        they are. They can come back later as a new member.
       </p>
       <Checkbox scope="forget" name="words" label="Delete the text of their topics and notes, too" />
       <TextInput

@@ -4,6 +4,7 @@ import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'rea
 import type { TextRef } from '#lib/notes/editor/schema'
 import { ok } from '#lib/result'
 import { formValues } from '../desk/form-state.ts'
+import { autosaved } from '../ui/drafts.ts'
 import { type AutosaveState, autosaver } from './autosaver.ts'
 import { useEditorAction } from './editor-actions.tsx'
 
@@ -16,7 +17,9 @@ export function Autosave({ text }: { text: TextRef }): ReactNode {
     const form = place.current?.closest('form')
     if (!form) return ok(null)
     const { markdown = '', revision = '', formId = '', resumedId = '' } = formValues(new FormData(form))
-    return send({ markdown, revision, formId, resumedId })
+    const sent = await send({ markdown, revision, formId, resumedId })
+    if (sent.ok) form.dispatchEvent(new CustomEvent(autosaved, { detail: markdown }))
+    return sent
   })
 
   useEffect(() => {

@@ -2,7 +2,7 @@ import { autocompletion, type Completion, type CompletionSource } from '@codemir
 import { defaultKeymap, history, historyKeymap } from '@codemirror/commands'
 import { markdownKeymap, markdownLanguage, pasteURLAsLink } from '@codemirror/lang-markdown'
 import { HighlightStyle, syntaxHighlighting } from '@codemirror/language'
-import { Compartment } from '@codemirror/state'
+import { Compartment, Transaction } from '@codemirror/state'
 import { EditorView, keymap, placeholder } from '@codemirror/view'
 import { tags } from '@lezer/highlight'
 import type { LinkOffer } from './editor-actions.tsx'
@@ -88,7 +88,8 @@ export function openEditor(
 ): Editor {
   const attributes = new Compartment()
   const marks = new Compartment()
-  const places: { at: number }[] = []
+  // The cursor moves below a picture, so that what comes next follows it. Not if someone has typed or moved it meanwhile.
+  const places: { at: number; hasCursor: boolean }[] = []
   const view = new EditorView({
     parent,
     doc: field.value,
@@ -114,7 +115,9 @@ export function openEditor(
         autocapitalize: 'sentences',
       }),
       EditorView.cspNonce.of(documentNonce()),
-      EditorView.updateListener.of(({ docChanged, changes, state }) => {
+      EditorView.updateListener.of(({ docChanged, changes, state, transactions }) => {
+        if (transactions.some((one) => one.annotation(Transaction.userEvent)))
+          for (const place of places) place.hasCursor = false
         if (!docChanged) return
         for (const place of places) place.at = changes.mapPos(place.at, 1)
         host.onChange(state.doc.toString())
@@ -128,14 +131,17 @@ export function openEditor(
       view.dispatch({ effects: attributes.reconfigure(EditorView.contentAttributes.of(given)) }),
     markNames: (names) => view.dispatch({ effects: marks.reconfigure(nameMarks(names)) }),
     holdPlace: (point) => {
-      const place = { at: (point && view.posAtCoords(point)) ?? view.state.selection.main.head }
+      const at = (point && view.posAtCoords(point)) ?? view.state.selection.main.head
+      const place = { at: view.state.doc.lineAt(at).to, hasCursor: !point }
       places.push(place)
       return (markdown) => {
         // After the line, so that a picture never splits a sentence.
         const { to, length } = view.state.doc.lineAt(place.at)
         const insert = `${length > 0 ? '\n\n' : to > 0 ? '\n' : ''}${markdown}\n`
-        view.dispatch({ changes: { from: to, insert }, effects: EditorView.scrollIntoView(to + insert.length) })
-        place.at = to + insert.length
+        const end = to + insert.length
+        const selection = place.hasCursor ? { selection: { anchor: end } } : {}
+        view.dispatch({ changes: { from: to, insert }, ...selection, effects: EditorView.scrollIntoView(end) })
+        place.at = end
       }
     },
     focus: () => view.focus(),

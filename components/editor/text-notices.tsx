@@ -2,7 +2,6 @@
 
 import { type ReactNode, useEffect, useRef } from 'react'
 import { DeskTime } from '#components/desk/desk-time.tsx'
-import { Button } from '#components/ui/button.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
@@ -48,23 +47,17 @@ export function TextNotices({
     <>
       {/* Enter presses a form's first button, which must not be one that discards or restores. */}
       <button type="submit" name="intent" value={saveIntent} tabIndex={-1} aria-hidden="true" className="sr-only" />
-      {['revision', 'seen', 'formId', 'resumedId'].map((name) => (
+      {['revision', 'opened', 'formId', 'resumedId'].map((name) => (
         <input key={name} type="hidden" name={name} value={typed[name]} readOnly />
       ))}
-      <UnsavedDraft {...draft} answer={state} />
-      {resumed ? (
-        // If this tab had kept later changes, its own notice says so.
-        <Notice title="We kept your unsaved changes." className="[div:not(:empty)+&]:hidden">
-          <p>
-            They’re from <DeskTime at={new Date(resumed.savedAt)} zone={history.timeZone} />.
-          </p>
-          <p>
-            <Button type="submit" formNoValidate name="intent" value="discard" variant="secondary" size="small">
-              Discard changes
-            </Button>
-          </p>
-        </Notice>
-      ) : null}
+      <UnsavedDraft
+        {...draft}
+        answer={state}
+        autosave={{
+          pageId: history.formId,
+          resumedAt: resumed && <DeskTime at={new Date(resumed.savedAt)} zone={history.timeZone} />,
+        }}
+      />
       <div ref={answer} tabIndex={-1} className="grid scroll-mt-4 gap-5 rounded-field outline-none empty:hidden">
         <FormErrors failure={failure} scope={scope} />
         {merge?.changes.length ? (

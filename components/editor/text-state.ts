@@ -2,6 +2,7 @@ import type { Root } from 'hast'
 import type { Merge } from '#lib/notes/editor/queries'
 import type { DiffBlock, TextHistory, VersionItem } from '#lib/site/versions/view'
 import type { FormState, FormValues } from '../desk/form-state.ts'
+import { openedWith } from '../desk/saved-values.ts'
 
 /** The answer to the form of notes or a page, if it was no successful save. */
 export type TextFormState = Omit<FormState, 'confirmation'> & {
@@ -16,13 +17,8 @@ export type TextFormState = Omit<FormState, 'confirmation'> & {
 
 export type TextFormAction = (before: TextFormState, form: FormData) => Promise<TextFormState>
 
-/** The field `seen`: the saved values besides the text, to tell later who has changed which. */
-export function seenOf({ markdown: _markdown, ...fields }: FormValues): string {
-  return JSON.stringify(fields)
-}
-
 /** What a form shows: the saved values, over them the autosaved text, and over that what was submitted. */
 export function textValues(saved: FormValues, { formId, resumed }: TextHistory, state: TextFormState): FormValues {
   const unsaved = resumed && { markdown: resumed.markdown, revision: String(resumed.revision), resumedId: resumed.id }
-  return { ...saved, seen: seenOf(saved), formId, resumedId: '', ...unsaved, ...state.values }
+  return { ...saved, opened: openedWith(saved), formId, resumedId: '', ...unsaved, ...state.values }
 }

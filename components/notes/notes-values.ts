@@ -1,7 +1,7 @@
 import { pictureMarkdown } from '#lib/markdown/links'
 import type { DeskNotes } from '#lib/notes/view'
 import type { FormValues } from '../desk/form-state.ts'
-import { differencesIn } from '../desk/saved-values.ts'
+import { type Conflict, conflictIn } from '../desk/saved-values.ts'
 
 /** The form’s values for notes. Photos are Markdown, one per line. */
 export function notesValues({ markdown, revision, extras }: NonNullable<DeskNotes['notes']>): FormValues {
@@ -17,7 +17,7 @@ export function notesValues({ markdown, revision, extras }: NonNullable<DeskNote
 
 const words = { recordingUrl: 'link to the recording', slidesUrl: 'link to the slides', came: 'number who came' }
 
-/** Differences between the form of notes and what is saved, as a sentence for each field. */
-export function notesDifferences(typed: FormValues, saved: FormValues): Record<string, string[]> {
-  return differencesIn(words, typed, saved)
+/** Joins the form of notes with what someone else has saved. */
+export function notesConflict(typed: FormValues, saved: FormValues): Conflict {
+  return conflictIn(words, typed, saved)
 }

@@ -20,7 +20,7 @@ export function ForgetForm({ action }: { action: FormAction }): ReactNode {
         scope="forget"
         name="words"
         label="Delete the text of my topics and notes, too"
-        hint="On boards, this replaces the titles of your topics and deletes your notes. Anonymous topics stay, since removing them would show whose they were. Published notes, their drafts, and reports under the code of conduct stay, too."
+        hint="On boards, this replaces the titles of your topics and deletes your notes. Anonymous topics stay, since removing them would show whose they were. Published notes, drafts that someone has edited, and reports under the code of conduct stay, too."
         defaultChecked={values.words === 'on'}
       />
       <TextInput

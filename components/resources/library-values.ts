@@ -1,7 +1,7 @@
 import type { SavedResource } from '#lib/resources/view'
 import type { DeskEntry } from '#lib/resources/view-entry'
 import type { FormValues } from '../desk/form-state.ts'
-import { differencesIn } from '../desk/saved-values.ts'
+import { type Conflict, conflictIn } from '../desk/saved-values.ts'
 
 /** The form’s values for an entry. Sources and questions are one per line. */
 export function entryValues(entry: DeskEntry): FormValues {
@@ -45,7 +45,7 @@ const words = {
   sources: 'list of sources',
 }
 
-/** Differences between the form of a resource or entry and what is saved, as a sentence for each field. */
-export function libraryDifferences(typed: FormValues, saved: FormValues): Record<string, string[]> {
-  return differencesIn(words, typed, saved)
+/** Joins the form of a resource or entry with what someone else has saved. */
+export function libraryConflict(typed: FormValues, saved: FormValues): Conflict {
+  return conflictIn(words, typed, saved)
 }

@@ -9,6 +9,7 @@ import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import { paths } from '#lib/paths'
 import { kindOrder, resourceKinds } from '#lib/resources/view'
 import { type FormAction, type FormValues, untouched } from '../desk/form-state.ts'
+import { openedWith } from '../desk/saved-values.ts'
 
 const scope = 'resource'
 
@@ -48,6 +49,7 @@ export function ResourceForm({
       ) : null}
       <input type="hidden" name="id" value={typed.id} readOnly />
       <input type="hidden" name="revision" value={typed.revision ?? 0} readOnly />
+      <input type="hidden" name="opened" value={typed.opened ?? openedWith(values)} readOnly />
       <TextInput {...field('title')} label="Title" required />
       <TextInput
         {...field('url')}

@@ -7,6 +7,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import { curveStages, stageOrder } from '#lib/resources/tags/view'
 import { type FormAction, type FormValues, untouched } from '../desk/form-state.ts'
+import { openedWith } from '../desk/saved-values.ts'
 
 const scope = 'tag'
 
@@ -21,6 +22,7 @@ export function TagForm({ who, action, values }: { who: string; action: FormActi
       <ErrorSummary failure={state.failure} scope={scope} />
       <input type="hidden" name="tag" value={typed.tag} readOnly />
       <input type="hidden" name="revision" value={typed.revision} readOnly />
+      <input type="hidden" name="opened" value={typed.opened ?? openedWith(values)} readOnly />
       <TextArea {...field('definition')} label="Definition" optional hint="What it is, in a few sentences." rows={5} />
       <TextInput {...field('source')} type="url" label="Source" optional placeholder="https://" />
       {/* React resets a select after an action. The new key makes it use the new default value. */}

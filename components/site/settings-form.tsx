@@ -12,6 +12,7 @@ import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import { defaultAccent } from '#lib/site/rules-accent'
 import { defaultHeadline } from '#lib/site/view'
 import { type FormAction, type FormValues, untouched } from '../desk/form-state.ts'
+import { openedWith } from '../desk/saved-values.ts'
 import { hourCycleWords, settingsBoxes } from './settings-values.ts'
 
 const scope = 'site'
@@ -69,6 +70,7 @@ export function SettingsForm({
       <UnsavedDraft who={who} name="site" answer={state} />
       <ErrorSummary failure={state.failure} scope={scope} />
       <input key={`revision ${typed.revision}`} type="hidden" name="revision" value={typed.revision} readOnly />
+      <input type="hidden" name="opened" value={typed.opened ?? openedWith(values)} readOnly />
       <div className="grid items-start gap-6 sm:grid-cols-2">
         <TextInput {...field('name')} label="Name" required />
         <SuggestInput {...field('timeZone')} label="Time zone" options={zones} required />

@@ -3,7 +3,7 @@ import type { HourCycle } from '#lib/date-format'
 import { defaultAccent } from '#lib/site/rules-accent'
 import { type Admission, type SiteTexts, type SiteView, siteTextKeys } from '#lib/site/view'
 import type { FormValues } from '../desk/form-state.ts'
-import { differencesIn } from '../desk/saved-values.ts'
+import { type Conflict, conflictIn } from '../desk/saved-values.ts'
 import { boardBoxes } from './board-boxes.ts'
 import { boardRuleValues } from './board-rule-values.ts'
 
@@ -40,9 +40,9 @@ const words: Record<string, string> = {
   ...Object.fromEntries(boardBoxes.map(({ name, label }) => [name, `choice “${label}”`])),
 }
 
-/** Differences between the form and the saved settings, as a sentence for each field. */
-export function settingsDifferences(typed: FormValues, saved: FormValues): Record<string, string[]> {
-  return differencesIn(words, typed, saved, (name, value) => {
+/** Joins the form with what someone else has saved. */
+export function settingsConflict(typed: FormValues, saved: FormValues): Conflict {
+  return conflictIn(words, typed, saved, (name, value) => {
     if (name === 'hourCycle') return hourCycleWords[value as HourCycle]
     if (name === 'admission') return `“${admissionWords[value as Admission]}”`
     return settingsBoxes.some((box) => box === name) ? (value === 'on' ? 'yes' : 'no') : null

@@ -43,3 +43,20 @@ function attempt<T>(work: () => T): T | null {
     return null
   }
 }
+
+/** The event of a form whose field `markdown` has reached the server. Its `detail` is that text. */
+export const autosaved = 'autosaved'
+
+export type Control = HTMLInputElement | HTMLTextAreaElement | HTMLSelectElement
+
+export const isBox = (control: Control): control is HTMLInputElement => /^(?:checkbox|radio)$/.test(control.type)
+
+/** Sets a value and fires the events of typing, so that React notices the change. */
+export function fill(control: Control, value: string): void {
+  if (isBox(control)) {
+    if (String(control.checked) !== value) control.click()
+  } else if (control.value !== value) {
+    Object.getOwnPropertyDescriptor(Object.getPrototypeOf(control), 'value')?.set?.call(control, value)
+    for (const type of ['input', 'change']) control.dispatchEvent(new Event(type, { bubbles: true }))
+  }
+}

@@ -41,6 +41,8 @@ export function SuggestInput({
       {({ name, ...control }) => (
         <>
           <Autocomplete.Root
+            // It reads its default only once, and an answer to the form can bring another.
+            key={defaultValue}
             items={options}
             itemToStringValue={({ value }: Suggestion) => value}
             name={name}

@@ -1,19 +1,16 @@
 'use client'
 
-import { type ReactNode, useEffect, useRef, useState } from 'react'
+import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react'
 import { Notice } from '#components/ui/notice.tsx'
 import { buttonClass } from './button-class.ts'
-import { draftAt, draftName, keepDraft, markSent } from './drafts.ts'
+import { autosaved, type Control, draftAt, draftName, fill, isBox, keepDraft, markSent } from './drafts.ts'
 
-type Control = HTMLInputElement | HTMLTextAreaElement | HTMLSelectElement
 type Values = Record<string, string>
 
-const isBox = (control: Control): control is HTMLInputElement => /^(?:checkbox|radio)$/.test(control.type)
+/** The hidden fields that say what the changes are based on. */
+const basis = ['revision', 'seen', 'opened']
 
-/** The hidden fields that say what somebody had read. */
-const basis = ['revision', 'seen']
-
-/** What somebody can type or choose in a form, and its basis. */
+/** What someone can type or choose in a form, and its basis. */
 function controlsOf(form: HTMLFormElement): [string, Control][] {
   return [...form.elements].flatMap((element): [string, Control][] => {
     if (!('value' in element) || !/^(?:input|textarea|select)$/i.test(element.tagName)) return []
@@ -44,34 +41,63 @@ function changesOf(values: Values, sent: Values): Values | null {
   return changes.every(([name]) => basis.includes(name)) ? null : Object.fromEntries(changes)
 }
 
-/** Puts a value in as typing would, so that controls which React keeps hear of it. */
-function fill(control: Control, value: string): void {
-  if (isBox(control)) {
-    if (String(control.checked) !== value) control.click()
-    return
-  }
-  if (control.value === value) return
-  Object.getOwnPropertyDescriptor(Object.getPrototypeOf(control), 'value')?.set?.call(control, value)
-  if (control.type !== 'hidden') control.dispatchEvent(new Event('input', { bubbles: true }))
+/** For a form whose field `markdown` is autosaved. Its Discard also goes to the server, as `intent=discard`. */
+type Autosave = {
+  /** New each time the server renders the page. */
+  pageId: string
+  /** The time of the autosave that the form opened with. */
+  resumedAt: ReactNode
 }
 
 /**
- * Keeps what is typed into the form around it in this tab until it is saved: over links, reloads and the page's other forms.
- * @param who - the id of whoever is signed in; nobody else gets the draft
+ * The changes that this tab has kept. Once the server has the text, its copy is the only one, so that a save or Discard in any tab
+ * ends it. The exception is Back, which shows the same page again, from before the autosave.
+ */
+function readKept(key: string, pageId: string | undefined): Values {
+  const { autosavedOn, autosavedField = '', ...kept } = JSON.parse(draftAt(key) ?? '{}') as Values
+  if (autosavedOn !== pageId) delete kept[autosavedField]
+  return kept
+}
+
+/** Completes a Discard that was pressed before the scripts had loaded. Once, since a reload has the same URL. */
+function completeDiscard(key: string): void {
+  const query = new URLSearchParams(location.search)
+  const at = query.get('done') === 'discarded' ? query.get('at') : null
+  if (at === null || draftAt(`${key} discarded`) === at) return
+  keepDraft(key, '')
+  keepDraft(`${key} discarded`, at)
+}
+
+/**
+ * Keeps what is typed into the form around it in this tab until it is saved or discarded: over links, reloads, errors and the
+ * page's other forms.
+ * @param who - the id of whoever is signed in; no one else gets the draft
  * @param answer - the state of the form's action, new with each answer that is not a save
  */
-export function UnsavedDraft({ who, name, answer }: { who: string; name: string; answer: unknown }): ReactNode {
+export function UnsavedDraft({
+  who,
+  name,
+  answer,
+  autosave,
+}: {
+  who: string
+  name: string
+  answer: unknown
+  autosave?: Autosave
+}): ReactNode {
   const place = useRef<HTMLDivElement>(null)
   const [restored, setRestored] = useState(false)
   // What the restored changes were based on. Not in the hidden fields, which React resets whenever it renders them.
   const keptBasis = useRef<Values>({})
   const key = draftName(who, `form ${name}`)
+  const pageId = useEffectEvent(() => autosave?.pageId)
 
   useEffect(() => {
     const form = place.current?.closest('form')
     if (!form) return
     const before = valuesOf(form, sentValue)
-    const kept = changesOf(JSON.parse(draftAt(key) ?? '{}') as Values, before)
+    completeDiscard(key)
+    const kept = changesOf(readKept(key, pageId()), before)
     if (kept) {
       for (const [id, control] of controlsOf(form)) {
         const value = kept[id]
@@ -81,9 +107,13 @@ export function UnsavedDraft({ who, name, answer }: { who: string; name: string;
       }
       setRestored(true)
     }
-    const keep = (): void => {
+    let onServer: string | null = null
+    const keep = (event?: Event): void => {
+      if (event instanceof CustomEvent) onServer = event.detail
       const now = changesOf({ ...valuesOf(form), ...keptBasis.current }, before)
-      keepDraft(key, now ? JSON.stringify(now) : '')
+      const [field] = controlsOf(form).find(([, { name, value }]) => name === 'markdown' && value === onServer) ?? []
+      const mark = field && { autosavedField: field, autosavedOn: pageId() }
+      keepDraft(key, now ? JSON.stringify({ ...now, ...mark }) : '')
     }
     keep()
     const addBasis = ({ formData }: FormDataEvent): void => {
@@ -96,16 +126,11 @@ export function UnsavedDraft({ who, name, answer }: { who: string; name: string;
         keptBasis.current = {}
       })
     }
-    form.addEventListener('formdata', addBasis)
-    form.addEventListener('input', keep)
-    form.addEventListener('change', keep)
-    form.addEventListener('submit', send)
-    return () => {
-      form.removeEventListener('formdata', addBasis)
-      form.removeEventListener('input', keep)
-      form.removeEventListener('change', keep)
-      form.removeEventListener('submit', send)
-    }
+    const stop = new AbortController()
+    form.addEventListener('formdata', addBasis, stop)
+    for (const type of ['input', 'change', autosaved]) form.addEventListener(type, keep, stop)
+    form.addEventListener('submit', send, stop)
+    return () => stop.abort()
   }, [key])
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: each answer that comes back here was no save
@@ -117,13 +142,17 @@ export function UnsavedDraft({ who, name, answer }: { who: string; name: string;
     keepDraft(key, '')
     setRestored(false)
   }
+  const press = autosave
+    ? ({ type: 'submit', formNoValidate: true, name: 'intent', value: 'discard' } as const)
+    : ({ type: 'button', onClick: discard } as const)
   return (
-    <div ref={place} className="empty:hidden">
-      {restored ? (
+    <div ref={place} data-keeps-draft className="empty:hidden">
+      {restored || autosave?.resumedAt ? (
         <Notice title="We kept your unsaved changes.">
           <p>
+            {autosave?.resumedAt && !restored ? <>They’re from {autosave.resumedAt}. </> : null}
             Save them below, or{' '}
-            <button type="button" className={buttonClass({ variant: 'quiet', size: 'small' })} onClick={discard}>
+            <button {...press} className={buttonClass({ variant: 'quiet', size: 'small' })}>
               Discard changes
             </button>
           </p>

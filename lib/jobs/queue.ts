@@ -4,6 +4,7 @@ import type { Tx } from '../db/client.ts'
 export type Tasks = {
   'send-mail': { mailId: string }
   'board-closed': { boardId: string }
+  'redraft-notes': { boardId: string }
   'announce-event': { eventId: string }
   'send-message': { messageId: string }
   'thank-guests': { eventId: string }

@@ -11,9 +11,10 @@ import { mustRender, type Rendered, renderMarkdown } from '../markdown/render.ts
 import { organizerAddresses } from '../people/reports/store.ts'
 import { editedMeanwhile, fail, ok, organizersOnly, type Result } from '../result.ts'
 import { readSizes } from '../site/pictures/store.ts'
-import { keepVersion } from '../site/versions/store.ts'
+import { deleteIdleVersions, keepVersion } from '../site/versions/store.ts'
 import { keepPrivacy } from './board-privacy.ts'
 import { mayEditNotes, mayPublishNotes } from './policy.ts'
+import { judgeEditor } from './queries-editors.ts'
 import { type DraftTopic, draftMarkdown, fullDraft, judgeStart } from './rules.ts'
 import type { NotesInput } from './schema.ts'
 import * as store from './store.ts'
@@ -21,8 +22,6 @@ import { withdrawNotes } from './store.ts'
 import type { NotesExtras, NotesStatus } from './view.ts'
 
 const noNotes = () => fail('not-found', 'no-notes', 'This event has no notes yet.')
-const notYours = () =>
-  fail('forbidden', 'not-your-notes', 'Only organizers and this event’s moderators write its notes.')
 const notPublished = () => fail('conflict', 'not-published', 'These notes aren’t published.')
 
 /** The job that drafts the notes after a board is closed. Notes that someone has saved are not changed. */
@@ -37,9 +36,23 @@ export async function draftFromBoard(boardId: string): Promise<void> {
   })
 }
 
-/** Emails organizers and the event’s moderators that a draft is ready. */
+/** The job that rewrites a draft that no one has saved, after a participant's data was deleted. Idempotent. */
+export async function redraftFromBoard(boardId: string): Promise<void> {
+  await transaction(async (tx) => {
+    await store.lockNotes(tx, boardId)
+    const topics = (await store.isUntouchedDraft(tx, boardId)) && (await store.readClosedBoard(tx, boardId))
+    if (!topics) return
+    await keepDraft(tx, boardId, draftOf(topics))
+    // These are earlier drafts, with the same name and words.
+    await deleteIdleVersions(tx, versionsOf(boardId))
+  })
+}
+
+/** Emails organizers and the event’s moderators and note-takers that a draft is ready. */
 async function tellEditors(tx: Tx, eventId: string): Promise<void> {
-  const editors = new Set([...(await organizerAddresses(tx)), ...(await moderatorAddresses(tx, eventId))])
+  const where = { eventRoles: { some: { eventId, role: 'note-taker' } } }
+  const takers = (await tx.person.findMany({ where, select: { email: true } })).map(({ email }) => email)
+  const editors = new Set([...(await organizerAddresses(tx)), ...(await moderatorAddresses(tx, eventId)), ...takers])
   await enqueueMails(
     tx,
     [...editors].map((to) => ({ kind: 'notes-drafted', to, payload: { eventId } })),
@@ -77,7 +90,8 @@ type Begun = store.Meeting & { notes: NonNullable<store.Meeting['notes']> }
 async function openMeeting(tx: Tx, actor: Actor, eventId: string): Promise<Result<store.Meeting>> {
   const meeting = isId(eventId) ? await store.readMeeting(tx, { id: eventId }) : null
   if (!meeting) return noSuchEvent()
-  return mayEditNotes(actor, meeting) ? ok(meeting) : notYours()
+  const allowed = await judgeEditor(tx, actor, meeting)
+  return allowed.ok ? ok(meeting) : allowed
 }
 
 /** The event with its notes, if they were started and the actor may edit them. */
@@ -151,6 +165,8 @@ async function write(
     const { notes } = meeting.value
     const allowed = mayWrite(actor, notes.status, status)
     if (!allowed.ok) return allowed
+    if (Object.keys(input.board ?? {}).length > 0 && !mayEditNotes(actor, meeting.value))
+      return fail('forbidden', 'not-your-notes', 'Only organizers and this event’s moderators change its board.')
     if (intent === 'draft' && notes.status === 'published')
       return editedMeanwhile('published these notes', 'If you save now, everyone can read your changes.')
     if (input.revision !== notes.revision) return editedMeanwhile('saved these notes')

@@ -7,6 +7,7 @@ import { becauseOrganizer, isolate, layMail } from '../mail/layout.ts'
 import { paths } from '../paths.ts'
 import { findPersonByEmail } from '../people/store.ts'
 import { getSite } from '../site/queries.ts'
+import { judgeNoteTaker } from './queries-editors.ts'
 import { readMeeting } from './store.ts'
 
 export const notesMails: Pick<MailTemplates, 'notes-drafted'> = {
@@ -15,7 +16,8 @@ export const notesMails: Pick<MailTemplates, 'notes-drafted'> = {
     const person = await findPersonByEmail(db(), to)
     if (meeting?.notes?.status !== 'draft' || !person || person.removedAt) return null
     const publishes = person.role === 'organizer'
-    if (!publishes && !meeting.moderatorIds.includes(person.id)) return null
+    const moderates = meeting.moderatorIds.includes(person.id)
+    if (!publishes && !moderates && !(await judgeNoteTaker(db(), eventId, person.id)).ok) return null
     const { event } = meeting
     const site = await getSite(visitor)
     const times = {
@@ -37,7 +39,9 @@ export const notesMails: Pick<MailTemplates, 'notes-drafted'> = {
         { title: event.title, facts: [when, ...(event.place ? [event.place] : [])] },
         { link: { label: 'Review the notes', url: env().siteUrl + paths.organizeNotes(event.id) } },
       ],
-      publishes ? becauseOrganizer : 'You got this email because you moderated this event.',
+      publishes
+        ? becauseOrganizer
+        : `You got this email because you ${moderates ? 'moderated' : 'took notes at'} this event.`,
     )
   },
 }

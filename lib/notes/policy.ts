@@ -2,7 +2,7 @@ import { type Actor, isOrganizer } from '../auth/actor.ts'
 
 type Moderated = { moderatorIds: readonly string[] }
 
-/** Organizers and the event’s moderators edit the notes. */
+/** Organizers and the event’s moderators edit the notes. `judgeEditor` adds its note-takers, for the draft. */
 export function mayEditNotes(actor: Actor, event: Moderated): boolean {
   return isOrganizer(actor) || (actor.kind === 'member' && event.moderatorIds.includes(actor.id))
 }

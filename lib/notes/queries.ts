@@ -11,6 +11,7 @@ import { fail, ok, type Result, signInFirst } from '../result.ts'
 import { copyPicture, type PictureCopy } from '../site/pictures/queries.ts'
 import { storedSlug } from '../slugs.ts'
 import { mayEditNotes, mayPublishNotes, mayReadNotes } from './policy.ts'
+import { judgeEditor } from './queries-editors.ts'
 import { judgeStart } from './rules.ts'
 import { recapOf } from './rules-recap.ts'
 import * as store from './store.ts'
@@ -43,16 +44,16 @@ export async function getNotes(actor: Actor, slug: string): Promise<NotesView | 
   if (!storedSlug.safeParse(slug).success) return null
   const meeting = await store.readMeeting(db(), { slug })
   if (!meeting?.notes) return null
-  const { event, moderatorIds, notes } = meeting
-  const moderated = { status: event.status, moderatorIds }
-  if (!mayReadNotes(actor, { status: notes.status, event: moderated })) return null
+  const { event, notes } = meeting
+  const mayRead = mayReadNotes(actor, { status: notes.status, event: { ...meeting, status: event.status } })
+  if (!mayRead && !(await judgeEditor(db(), actor, meeting)).ok) return null
   return {
     event,
     extras: { ...notes.extras, came: notes.extras.came ?? (await countAttendance(db(), event.id)) },
     status: notes.status,
     tree: notes.tree,
     publishedAt: notes.publishedAt?.toISOString() ?? null,
-    mayEdit: mayEditNotes(actor, moderated),
+    mayEdit: notes.status === 'draft' || mayEditNotes(actor, meeting),
   }
 }
 
@@ -73,8 +74,8 @@ export async function getNotesForDesk(actor: Actor, eventId: string): Promise<Re
   if (actor.kind !== 'member') return signInFirst()
   const meeting = isId(eventId) ? await store.readMeeting(db(), { id: eventId }) : null
   if (!meeting) return fail('not-found', 'no-such-event', 'We can’t find that event.')
-  if (!mayEditNotes(actor, meeting))
-    return fail('forbidden', 'not-your-notes', 'Only organizers and this event’s moderators write its notes.')
+  const allowed = await judgeEditor(db(), actor, meeting)
+  if (!allowed.ok) return allowed
   const { event, board, notes } = meeting
   const start = judgeStart({ startsAt: new Date(event.startsAt), status: event.status, board }, new Date())
   const hiddenWords = notes ? foundIn(notes.tree, await store.readHidden(db(), event.id)) : []

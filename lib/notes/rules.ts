@@ -15,7 +15,7 @@ export type DraftLine = {
 
 /**
  * A topic for the draft. `votes` is null if they are secret, and `discussedOrder` if it was not discussed. `merged` are the
- * titles of topics merged into it.
+ * titles of topics merged into it. `questions` are its details and theirs, as Markdown.
  */
 export type DraftTopic = {
   title: string
@@ -24,6 +24,7 @@ export type DraftTopic = {
   discussedOrder: number | null
   lines: readonly DraftLine[]
   merged?: readonly string[]
+  questions?: readonly string[]
 }
 
 /** The heading above topics that were not discussed. `topicsOf` recognizes it in published notes, so it must not change. */
@@ -116,12 +117,20 @@ const together = (topic: DraftTopic, words: Words) =>
 
 const votesOf = ({ votes }: DraftTopic) => (votes === null ? [] : [counted(votes, 'vote')])
 
+/** A question as a quotation, where its headings and boxes are no topics or actions. It keeps its Markdown if that is cheap. */
+function quotation(question: string, words: Words, indent = ''): string {
+  const lines = question.trim().split(/\r\n?|\n/)
+  const isCheap = words.links && !costsTooMuch(question)
+  return lines.map((line) => `${indent}> ${isCheap ? line : words(line)}`.trimEnd()).join('\n')
+}
+
 function discussed(topic: DraftTopic, words: Words): string[] {
   const of = (kind: DraftLine['kind']) => topic.lines.filter((line) => line.kind === kind)
   const blocks = [
     `## ${words(topic.title)}`,
     `*${[...votesOf(topic), timeSpent(topic.spentMs)].join(', ')}*`,
     together(topic, words),
+    ...(topic.questions ?? []).map((question) => quotation(question, words)),
     bullets(of('note'), words).join('\n'),
   ]
   for (const { kind, heading } of groups) {
@@ -137,11 +146,14 @@ function undiscussed(topics: readonly DraftTopic[], words: Words, heading: strin
     .toSorted((a, b) => (b.votes ?? 0) - (a.votes ?? 0))
     .flatMap((topic) => [
       `- ${[words(topic.title), ...votesOf(topic).map((votes) => `(${votes})`)].join(' ')}`,
+      ...(topic.questions ?? []).map((question) => quotation(question, words, '  ')),
       ...(topic.merged?.length ? [`  - ${together(topic, words)}`] : []),
       ...bullets(topic.lines, words, '  '),
     ])
   return [`## ${heading}`, items.join('\n')]
 }
+
+const unasked = (topics: readonly DraftTopic[]) => topics.map((topic) => ({ ...topic, questions: [] }))
 
 function fitting(blocks: readonly string[], longest: number): string[] {
   let length = 0
@@ -162,7 +174,7 @@ export type DraftStyle = { longest: number; links: boolean; left?: string }
 export const fullDraft: DraftStyle = { longest: 36_000, links: true }
 
 /**
- * The draft of the notes as Markdown: discussed topics in order, with votes, time and entries; then the others, by votes.
+ * The draft of the notes as Markdown: discussed topics in order, with votes, time, question and entries; then the others, by votes.
  * Empty if there are no topics.
  * @param topics - in the order in which they were proposed
  */
@@ -172,11 +184,15 @@ export function draftMarkdown(topics: readonly DraftTopic[], style: DraftStyle =
   const left = topics.filter((topic) => topic.discussedOrder === null)
   const write = (asText: Words) => {
     const words = style.links ? linked(asText) : (text: string) => asText(text).trim()
-    const all = [
-      ...inOrder.flatMap((topic) => discussed(topic, words)),
-      ...undiscussed(left, words, style.left ?? carriedOver),
+    const blocksOf = (first: readonly DraftTopic[], rest: readonly DraftTopic[]) => [
+      ...first.flatMap((topic) => discussed(topic, words)),
+      ...undiscussed(rest, words, style.left ?? carriedOver),
     ]
-    const blocks = fitting(all, style.longest)
+    // Questions give way to what was said, first those of topics that were not discussed.
+    const withQuestions = [blocksOf(inOrder, left), blocksOf(inOrder, unasked(left))]
+    const blocks =
+      withQuestions.find((all) => all.join('\n\n').length + 2 <= style.longest) ??
+      fitting(blocksOf(unasked(inOrder), unasked(left)), style.longest)
     return blocks.length > 0 ? `${blocks.join('\n\n')}\n` : ''
   }
   const draft = write(escapeMarkdown)

@@ -100,7 +100,7 @@ export async function listPublished(
 }
 
 const draftColumns = {
-  ...{ id: true, title: true, spentMs: true, discussedOrder: true, paperVotes: true, mergedInto: true },
+  ...{ id: true, title: true, details: true, spentMs: true, discussedOrder: true, paperVotes: true, mergedInto: true },
   lines: {
     where: { hidden: false, removed: false },
     select: { kind: true, text: true, position: true, ownerId: true, due: true },
@@ -136,6 +136,7 @@ function toDraft(row: DraftRow, merged: readonly DraftRow[], names: ReadonlyMap<
   const lines = [row, ...merged].flatMap((topic) => topic.lines).toSorted((a, b) => a.position - b.position)
   return {
     title: row.title,
+    questions: [row, ...merged].map(({ details }) => details).filter(Boolean),
     votes: row.votes.reduce((sum, { votes }) => sum + votes, row.paperVotes),
     spentMs: row.spentMs,
     discussedOrder: row.discussedOrder,
@@ -176,6 +177,11 @@ export async function renewDraft(tx: Tx, eventId: string, text: Rendered, now: D
   })
   if (filled.count === 1) await keepTopics(tx, eventId, text)
   return filled.count === 1
+}
+
+/** Whether an event's notes are a draft from its board that no one has saved. */
+export async function isUntouchedDraft(tx: Tx, eventId: string): Promise<boolean> {
+  return (await tx.notes.count({ where: { eventId, status: 'draft', fromBoard: true } })) > 0
 }
 
 /** Without `publishedAt`, the date of publication stays the same. */

@@ -12,6 +12,7 @@ import { findRsvp, lockSeats } from '../events/store.ts'
 import { newId } from '../ids.ts'
 import { enqueueJob } from '../jobs/queue.ts'
 import { enqueueMail } from '../mail/outbox.ts'
+import { isUntouchedDraft } from '../notes/store.ts'
 import { judgeRoleChange, noSuchPerson } from '../people/rules.ts'
 import { lockOrganizers, lockPerson } from '../people/store.ts'
 import { notify } from '../realtime/port.ts'
@@ -84,7 +85,7 @@ async function forget(
   for (const [boardId, topics] of copies)
     await transaction(async (tx) => {
       await lockPerson(tx, personId)
-      await forgetOnBoard(
+      await leaveBoard(
         tx,
         boardId,
         personId,
@@ -95,7 +96,7 @@ async function forget(
   for (const boardId of await boardsOfPerson(db(), personId))
     await transaction(async (tx) => {
       await lockPerson(tx, personId)
-      await forgetOnBoard(tx, boardId, personId, words)
+      await leaveBoard(tx, boardId, personId, words)
     })
   return transaction(async (tx) => {
     const still = await mayGo(tx)
@@ -104,7 +105,7 @@ async function forget(
     const seats = await leaveEvents(tx, personId)
     await freeRoles(tx, person, { notOverAt: await clockTimestamp(tx) })
     // Boards that they joined in the meantime.
-    for (const boardId of await boardsOfPerson(tx, personId)) await forgetOnBoard(tx, boardId, personId, words)
+    for (const boardId of await boardsOfPerson(tx, personId)) await leaveBoard(tx, boardId, personId, words)
     await store.deleteEverywhere(tx, person)
     await notify(tx, 'quorum_person', personId)
     for (const payload of seats) await enqueueMail(tx, { kind: 'seat-returned', to: person.email, payload })
@@ -112,6 +113,13 @@ async function forget(
     await recordAct(tx, by, { act: 'person-forgotten', subject: 'person', subjectId: personId })
     return ok(null)
   })
+}
+
+/** Forgets a person on a board, and in the draft of the notes that was made from it. */
+async function leaveBoard(tx: Tx, boardId: string, personId: string, words: boolean, copies?: string[]): Promise<void> {
+  await forgetOnBoard(tx, boardId, personId, words, copies)
+  // A job, because saving notes locks them before their board.
+  if (await isUntouchedDraft(tx, boardId)) await enqueueJob(tx, 'redraft-notes', { boardId })
 }
 
 /** Cancels RSVPs to future events. Returns the invitations to cancel in the person's calendar. */

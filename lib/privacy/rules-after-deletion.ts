@@ -78,7 +78,9 @@ export const afterDeletion: readonly { what: string; tables?: readonly string[] 
   {
     what: 'On boards: your topics, notes, and votes, without your name. You can choose to delete the text of your topics and notes, too. Anonymous topics stay as they are, without an author.',
   },
-  { what: 'Published notes, as they were written. If they mention you, ask the organizers to change them.' },
+  {
+    what: 'Published notes, and drafts of notes that someone has edited, as they were written. If they mention you, ask the organizers to change them.',
+  },
   { what: 'Resources that you suggested and an organizer added to the library. They don’t say who suggested them.' },
   {
     what: 'The last 100 versions of notes and library pages, for their editors. They no longer say that you saved them.',

@@ -5,7 +5,7 @@ import { listenForComplaints } from '#tests/support/complaints'
 import { aMeeting, siteDatabase } from '#tests/support/dump'
 import { axeFindings } from '#tests/support/looks'
 import { insertion, rowsOf } from '#tests/support/rows'
-import { signInAs } from '#tests/support/site'
+import { freshAddress, signInAs, signInByMail } from '#tests/support/site'
 
 const picture = await sharp({ create: { width: 300, height: 200, channels: 3, background: 'teal' } })
   .png()
@@ -14,6 +14,7 @@ const file = { name: 'table.png', mimeType: 'image/png', buffer: picture }
 
 const field = (page: Page) => page.getByRole('textbox', { name: 'Notes', exact: true })
 const typed = (page: Page) => page.locator('[name="markdown"]')
+const kept = (page: Page) => page.getByText('We kept your unsaved changes.')
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click()
 
 /** Signs in, and opens the draft notes of a new event. */
@@ -121,8 +122,103 @@ test('what was typed offline is autosaved later, returns in another tab, and is 
   await press(other, 'Discard changes')
   await expect(other.getByText('Changes discarded.')).toBeVisible()
   await expect(typed(other)).toHaveValue('In the open')
-  await other.reload()
-  await expect(typed(other)).toHaveValue('In the open')
+  for (const tab of [other, page]) {
+    await tab.reload()
+    await expect(typed(tab)).toHaveValue('In the open')
+    await expect(kept(tab)).toHaveCount(0)
+  }
+})
+
+test('one press of Discard ends a restored version and the other fields, in the tab and on the server', async ({
+  page,
+}) => {
+  const { desk } = await openNotes(page, 'Ben\nsaid so')
+  await loaded(page)
+  await field(page).fill('Someone said so')
+  await press(page, 'Save draft')
+  await expect(page.getByText('Saved.', { exact: true })).toBeVisible()
+  await loaded(page)
+  await field(page).fill('Half a thought')
+  await page.getByLabel('Slides').fill('https://example.org/slides')
+  await page.locator('summary', { hasText: 'Versions' }).click()
+  await page.locator('[name="compare"]').last().click()
+  await press(page, 'Restore this version')
+  await expect(typed(page)).toHaveValue('Ben\nsaid so')
+  await expect(page.getByText('Autosaved.')).toBeVisible()
+  await page.reload()
+  await expect(kept(page)).toHaveCount(1)
+  await expect(typed(page)).toHaveValue('Ben\nsaid so')
+  await press(page, 'Discard changes')
+  await expect(page.getByText('Changes discarded.')).toBeVisible()
+  for (const look of [() => null, () => page.goBack(), () => page.goto(desk)]) {
+    await look()
+    await expect(typed(page)).toHaveValue('Someone said so')
+    await expect(page.getByLabel('Slides')).toHaveValue('')
+    await expect(kept(page)).toHaveCount(0)
+  }
+})
+
+test('Discard also ends the tab’s changes if it is pressed before the scripts have loaded', async ({ page }) => {
+  const { desk } = await openNotes(page, 'Saved')
+  await loaded(page)
+  await field(page).fill('Typed')
+  await page.getByLabel('Slides').fill('https://example.org/slides')
+  await expect(page.getByText('Autosaved.')).toBeVisible()
+  const loadScripts = await openWithoutScriptsYet(page, desk)
+  await page.getByRole('button', { name: 'Discard changes' }).click({ noWaitAfter: true })
+  await page.waitForURL(/done=discarded/, { waitUntil: 'commit' })
+  await loadScripts()
+  await loaded(page)
+  await expect(kept(page)).toHaveCount(0)
+  await expect(page.getByLabel('Slides')).toHaveValue('')
+  await page.getByLabel('Slides').fill('https://example.org/later')
+  await page.reload()
+  await expect(page.getByLabel('Slides')).toHaveValue('https://example.org/later')
+})
+
+test('Back returns to the autosaved text', async ({ page }) => {
+  await openNotes(page, 'Saved')
+  await loaded(page)
+  await field(page).fill('Typed\non two lines')
+  await expect(page.getByText('Autosaved.')).toBeVisible()
+  await page.getByRole('link', { name: 'People', exact: true }).click()
+  await expect(page.getByRole('heading', { name: 'People', level: 1 })).toBeVisible()
+  await page.goBack()
+  await expect(typed(page)).toHaveValue('Typed\non two lines')
+  await expect(kept(page)).toHaveCount(1)
+})
+
+test('what is typed after a pasted picture comes below it', async ({ page }) => {
+  await openNotes(page, 'Photos:')
+  await loaded(page)
+  await field(page).press('ControlOrMeta+End')
+  await hand(page, 'paste')
+  await expect(typed(page)).toHaveValue(/\/pictures\//)
+  await page.keyboard.type('Our table')
+  await expect(typed(page)).toHaveValue(/^Photos:\n\n!\[\]\(.+\)\nOur table$/)
+})
+
+test('a note-taker finds the editor on the event’s page, and saves a draft', async ({ page }) => {
+  const { id: eventId, slug } = await aMeeting('Taken down')
+  const [database, email] = [await siteDatabase(), freshAddress('nora')]
+  await signInByMail(page.request, email, 'Nora')
+  const tree = JSON.stringify({ type: 'root', children: [] })
+  await rowsOf(database, ...insertion('Notes', { eventId, markdown: 'Said', tree }))
+  const [person] = await rowsOf<{ id: string }>(database, 'SELECT "id" FROM "Person" WHERE "email" = $1', [email])
+  await rowsOf(
+    database,
+    ...insertion('EventRole', { eventId, personId: person?.id, role: 'note-taker', accepted: true }),
+  )
+  await page.goto(`/events/${slug}`)
+  await page.getByRole('link', { name: 'Edit notes' }).click()
+  await loaded(page)
+  await field(page).fill('Said and done')
+  await expect(page.getByText('Autosaved.')).toBeVisible()
+  await expect(page.getByRole('button', { name: 'Save and publish' })).toHaveCount(0)
+  await press(page, 'Save draft')
+  await expect(page.getByText('Saved.', { exact: true })).toBeVisible()
+  await page.getByRole('link', { name: 'View draft' }).click()
+  await expect(page.getByRole('article')).toContainText('Said and done')
 })
 
 test('what was typed before the scripts arrived stays, and typing goes on at the cursor', async ({ page }) => {
@@ -193,6 +289,7 @@ for (const javaScriptEnabled of [true, false])
       await expect(other.getByText('Published. Everyone')).toBeVisible()
 
       await field(page).fill('One\n\nNot for everyone')
+      await page.getByLabel('People who came').fill('14')
       await press(page, 'Save draft')
       await expect(page.getByText('Someone else just published these notes.')).toBeVisible()
       await expect(page.getByText('Published', { exact: true })).toBeVisible()
@@ -200,6 +297,8 @@ for (const javaScriptEnabled of [true, false])
       await expect(page.getByRole('region', { name: 'Their changes' }).getByRole('insertion')).toContainText('Uno')
       await expect(typed(page)).toHaveValue('Uno\n\nNot for everyone')
       await expect(page.getByLabel('Slides')).toHaveValue('https://example.org/slides')
+      await expect(page.getByLabel('People who came')).toHaveValue('14')
+      await expect(page.locator('[aria-invalid="true"]')).toHaveCount(0)
       if (javaScriptEnabled) await expect(field(page)).toContainText('Uno')
       expect(await (await request.get(address)).text()).not.toContain('Not for everyone')
 

@@ -32,3 +32,21 @@ test('a form that fails shows its text with the error, and restores it', async (
   await page.getByRole('button', { name: 'Save draft' }).click()
   await expect(page.getByText('Draft saved.')).toBeVisible()
 })
+
+test('text that is discarded after an error does not come back with a reload', async ({ page }) => {
+  const path = '/organize/library/resources/new'
+  await signInAs(page, 'organizer')
+  await page.goto(path)
+  await page.getByLabel('Title').fill('Typed once')
+  await page.route(`**${path}`, (route) =>
+    route.request().method() === 'POST' ? route.fulfill({ status: 502, body: 'Down' }) : route.continue(),
+  )
+  await page.getByRole('button', { name: 'Add to library' }).click()
+  await expect(page.getByText('What you typed')).toBeVisible()
+  const copies = () => page.evaluate(() => Object.values(sessionStorage).filter((kept) => kept.includes('Typed once')))
+  expect(await copies()).toHaveLength(1)
+  await page.getByRole('button', { name: 'Try again' }).click()
+  await page.getByRole('button', { name: 'Discard changes' }).click()
+  await expect(page.getByLabel('Title')).toHaveValue('')
+  expect(await copies()).toEqual([])
+})

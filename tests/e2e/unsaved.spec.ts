@@ -128,6 +128,28 @@ test('kept changes to an event do not replace what someone else has saved since,
   await expect(page.getByRole('heading', { name: 'Still mine', level: 1 })).toBeVisible()
 })
 
+test('two organizers who change different fields of an event both keep their changes', async ({ page, context }) => {
+  const { id } = await aMeeting('Two fields')
+  const other = await context.newPage()
+  const save = (tab: Page) => tab.getByRole('button', { name: 'Save', exact: true }).click()
+  await signInAs(page, 'organizer')
+  for (const tab of [page, other]) await tab.goto(`/organize/events/${id}/edit`)
+  await other.getByLabel('Time zone').fill('Europe/Lisbon')
+  await other.getByRole('option', { name: /Lisbon/ }).click()
+  await other.getByLabel('Seats', { exact: true }).fill('17')
+  await save(other)
+  await expect(other.getByText('Saved.', { exact: true })).toBeVisible()
+
+  await page.getByLabel('Title').fill('Mine')
+  await save(page)
+  await expect(page.getByText('Someone else just saved this event')).toBeVisible()
+  await expect(page.locator('[aria-invalid="true"]')).toHaveCount(0)
+  await save(page)
+  await expect(page.getByRole('heading', { name: 'Mine', level: 1 })).toBeVisible()
+  const saved = await rowsOf(await siteDatabase(), 'SELECT "timeZone", "capacity" FROM "Event" WHERE "id" = $1', [id])
+  expect(saved).toEqual([{ timeZone: 'Europe/Lisbon', capacity: 17 }])
+})
+
 test('a picture that was chosen before the scripts had loaded gets its description field', async ({ page }) => {
   await signInAs(page, 'organizer')
   const loadScripts = await openWithoutScriptsYet(page, '/organize/events/new')

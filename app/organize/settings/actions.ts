@@ -4,7 +4,7 @@ import { refresh } from 'next/cache'
 import { redirect } from 'next/navigation'
 import { runForm } from '#app/run-form'
 import { type FormState, formValues } from '#components/desk/form-state.ts'
-import { settingsDifferences, settingsValues } from '#components/site/settings-values.ts'
+import { settingsConflict, settingsValues } from '#components/site/settings-values.ts'
 import { switchReminder } from '#lib/events/reminders/commands'
 import { reminderSwitch } from '#lib/events/reminders/schema'
 import { runAction, runActionWithFile } from '#lib/http/run-action'
@@ -29,7 +29,7 @@ export async function saveSettings(_before: FormState, form: FormData): Promise<
     done: () => done('saved'),
     stale: async (actor, _input, values) => {
       const theirs = settingsValues(await getSite(actor), await getSiteTexts(actor))
-      return { fields: settingsDifferences(values, theirs), values: { revision: theirs.revision ?? '' } }
+      return settingsConflict(values, theirs)
     },
   })
 }

@@ -14,7 +14,9 @@ import { formValues } from '../../desk/form-state.ts'
 import type { Fields } from './form-fields.ts'
 
 const hidden =
-  'id revision copyOf coverSeen placeSeen placeRevision coverAltWas photoAltWas directionsWas doorCodeWas'.split(' ')
+  'id revision opened copyOf coverSeen placeSeen placeRevision coverAltWas photoAltWas directionsWas doorCodeWas'.split(
+    ' ',
+  )
 
 /** The form of an event or a series: what every event needs, and beside it the cover and the folded rest. */
 export function EventLayout({

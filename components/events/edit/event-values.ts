@@ -1,4 +1,5 @@
 import { currentZoneName, formatTimeInput } from '#lib/date-format'
+import { questionRows } from '#lib/events/form/rules'
 import type { DeskEvent } from '#lib/events/queries'
 import { wantedFields } from '#lib/events/roles/rules'
 import type { EventMode } from '#lib/events/schema'
@@ -6,7 +7,7 @@ import { type EventSettings, eventSettings, mapSettings } from '#lib/events/sche
 import { type EventView, modeLabel } from '#lib/events/view'
 import type { Failure } from '#lib/result'
 import type { FormState, FormValues } from '../../desk/form-state.ts'
-import { differencesIn } from '../../desk/saved-values.ts'
+import { conflictIn } from '../../desk/saved-values.ts'
 
 type Shared = Pick<DeskEvent, 'id' | 'revision' | 'title' | 'summary' | 'startTime' | 'endTime' | 'timeZone' | 'mode'>
 
@@ -85,20 +86,20 @@ export const fieldWords: Readonly<Record<string, string>> = {
   links: 'list of links',
 }
 
-/** Differences between the form and the saved event, as a sentence for each field. */
-export function differences(typed: FormValues, saved: FormValues, words = fieldWords): Record<string, string[]> {
-  return differencesIn(words, typed, saved, (name, value) => (name === 'mode' ? modeLabel(value as EventMode) : null))
-}
+const inWords = (name: string, value: string) => (name === 'mode' ? modeLabel(value as EventMode) : null)
 
-/** A form after a stale save: it says what the other editor saved, and its next save replaces that. */
+/** A form after a stale save: it has the other editor's changes too, and names the fields that both changed. */
 export function afterStaleSave(failure: Failure, typed: FormValues, saved: FormValues, words = fieldWords): FormState {
   const extras = { directions: 'text of the directions', doorCode: 'door code', coverAlt: 'description of the cover' }
   // Of these, only what this editor changed is saved.
   const edited = Object.entries(extras).filter(([name]) => typed[name] !== typed[`${name}Was`])
-  const { seen: _seen, ...values } = typed
-  for (const name of ['revision', 'coverSeen', 'placeSeen', 'placeRevision']) values[name] = saved[name] ?? ''
-  return {
-    failure: { ...failure, fields: differences(typed, saved, { ...words, ...Object.fromEntries(edited) }) },
-    values,
+  const { seen: _seen, ...mine } = typed
+  const { fields, values } = conflictIn({ ...words, ...Object.fromEntries(edited) }, mine, saved, inWords)
+  for (const name of ['coverSeen', 'placeSeen', 'placeRevision']) values[name] = saved[name] ?? ''
+  // The form shows the questions as rows.
+  if (values.questions !== typed.questions) {
+    for (const name of Object.keys(questionRows(typed.questions ?? ''))) values[name] = ''
+    Object.assign(values, questionRows(values.questions ?? ''))
   }
+  return { failure: { ...failure, fields }, values }
 }

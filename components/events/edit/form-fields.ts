@@ -1,6 +1,7 @@
 import type { FieldProps } from '#components/ui/field.tsx'
 import { questionRows } from '#lib/events/form/rules'
 import type { FormState, FormValues } from '../../desk/form-state.ts'
+import { openedWith } from '../../desk/saved-values.ts'
 
 /** The fields of the form of an event or a series. */
 export type Fields = {
@@ -14,7 +15,7 @@ export type Fields = {
 
 /** The fields with their saved values, or those of a refused save. */
 export function fieldsOf(scope: string, saved: FormValues, { values, failure }: FormState): Fields {
-  const typed = { ...saved, ...questionRows(saved.questions ?? ''), ...values }
+  const typed: FormValues = { ...saved, opened: openedWith(saved), ...questionRows(saved.questions ?? ''), ...values }
   const errors = failure?.fields ?? {}
   return {
     typed,

@@ -114,6 +114,11 @@ function Mine({
             Check guests in
           </ButtonLink>
         ) : null}
+        {view.role === 'note-taker' ? (
+          <ButtonLink href={paths.organizeNotes(event.id)} size="small">
+            Edit notes
+          </ButtonLink>
+        ) : null}
         {unaccepted ? null : (
           <ActionForm action={acts.showName} fields={{ ...fields, named: mine.agreed ? 'off' : 'on' }} className={form}>
             <SubmitButton variant="secondary" size="small">

@@ -18,14 +18,14 @@ export async function getPhoto(_actor: Actor, event: { place: string | null }): 
   return event.place === null ? null : store.readPhoto(event.place)
 }
 
-/** A stored picture. One that no public page shows is for organizers, and for the moderators in whose notes it is. */
+/** A stored picture. One that no public page shows is for organizers, and for the editors of the notes that it is in. */
 export async function getPicture(
   actor: Actor,
   id: string,
   size: PictureSize,
 ): Promise<{ bytes: Bytes; isPublic: boolean } | null> {
   const picture = isId(id) ? await readPicture(db(), id, size, actor.kind === 'member' ? actor.id : null) : null
-  return picture?.isPublic || picture?.isModerated || mayEditEvents(actor) ? picture : null
+  return picture?.isPublic || picture?.isEdited || mayEditEvents(actor) ? picture : null
 }
 
 /** An event’s cover as JPEG, for emails and link previews. `version` changes with it. Null if the actor may see none. */

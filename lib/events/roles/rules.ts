@@ -1,6 +1,6 @@
 import { fail } from '../../result.ts'
 
-/** What members can do at an event. Two have more rights: moderators over the board, hosts at check-in. */
+/** What members can do at an event. Moderators run the board, note-takers edit the draft of the notes, hosts check guests in. */
 export const eventRoles = ['moderator', 'note-taker', 'host', 'speaker'] as const
 export type EventRole = (typeof eventRoles)[number]
 

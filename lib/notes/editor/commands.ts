@@ -5,12 +5,22 @@ import { paths } from '../../paths.ts'
 import { fail, ok, type Result } from '../../result.ts'
 import { type Bytes, preparePicture } from '../../site/pictures/queries.ts'
 import { createPicture } from '../../site/pictures/store.ts'
-import { createAutosave, deleteAutosaves, hasVersion, type OwnAutosaves } from '../../site/versions/store.ts'
+import {
+  createAutosave,
+  deleteAutosaves,
+  hasVersion,
+  type OwnAutosaves,
+  setAutosavesAside,
+} from '../../site/versions/store.ts'
 import { getVersion, openText } from './queries.ts'
 import type { AutosaveInput, TextRef } from './schema.ts'
 
 /** Keeps what someone is typing, for them alone. Never changes the saved text. */
 export async function autosaveText(actor: Actor, ref: TextRef, input: AutosaveInput): Promise<Result<null>> {
+  return keepTyped(actor, ref, input, false)
+}
+
+async function keepTyped(actor: Actor, ref: TextRef, input: AutosaveInput, setAside: boolean): Promise<Result<null>> {
   return transaction(async (tx) => {
     const text = await openText(tx, actor, ref)
     if (!text.ok) return text
@@ -19,15 +29,31 @@ export async function autosaveText(actor: Actor, ref: TextRef, input: AutosaveIn
     const { formId, markdown, revision } = input
     await deleteAutosaves(tx, authorId, input)
     if (markdown !== saved.trim())
-      await createAutosave(tx, owner, { authorId, formId, markdown, revision, savedAt: await clockTimestamp(tx) })
+      await createAutosave(tx, owner, {
+        authorId,
+        formId,
+        markdown,
+        revision,
+        setAside,
+        savedAt: await clockTimestamp(tx),
+      })
     return ok(null)
   })
 }
 
-/** Forgets what one of the actor's forms has autosaved, after it was saved or discarded. Idempotent. */
-export async function discardAutosaves(actor: Actor, autosaves: OwnAutosaves): Promise<Result<null>> {
-  if (actor.kind === 'member') await transaction((tx) => deleteAutosaves(tx, actor.id, autosaves))
-  return ok(null)
+/**
+ * Ends the actor's unsaved copy of a text, after a form was saved or discarded. What that form showed is deleted. What they typed
+ * in other tabs stays among the versions. Idempotent.
+ */
+export async function endAutosaves(actor: Actor, ref: TextRef, own: OwnAutosaves): Promise<Result<null>> {
+  return transaction(async (tx) => {
+    const text = await openText(tx, actor, ref)
+    if (!text.ok) return text
+    const { owner, editorId } = text.value
+    await deleteAutosaves(tx, editorId, own)
+    if (owner) await setAutosavesAside(tx, owner, editorId)
+    return ok(null)
+  })
 }
 
 /** Returns the text of a version for the editor. What was typed there stays among the versions. Publishes nothing. */
@@ -42,7 +68,7 @@ export async function restoreVersion(
   const text = await openText(db(), actor, ref)
   const isKept = text.ok && text.value.owner && (await hasVersion(db(), text.value.owner, typed.markdown))
   // Under an id of its own, because the form's next autosave replaces its last one.
-  const kept = isKept ? ok(null) : await autosaveText(actor, ref, { ...typed, formId: newId() })
+  const kept = isKept ? ok(null) : await keepTyped(actor, ref, { ...typed, formId: newId() }, true)
   return kept.ok ? ok(found.value.markdown) : kept
 }
 

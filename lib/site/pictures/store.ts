@@ -33,8 +33,8 @@ const uses = Prisma.sql`
   UNION ALL SELECT true, NULL FROM "SiteText" t WHERE ${shows('t."markdown"')}
   UNION ALL SELECT false, o."notesId" FROM "TextVersion" o WHERE ${shows('o."markdown"')}`
 
-/** `isModerated` is true if the reader needs it to edit notes: it is in those of their event, or was just uploaded. */
-type StoredPicture = { bytes: Uint8Array<ArrayBuffer>; isPublic: boolean; isModerated: boolean }
+/** `isEdited` is true if the reader needs it to edit notes: it is in those of their event, or was just uploaded. */
+type StoredPicture = { bytes: Uint8Array<ArrayBuffer>; isPublic: boolean; isEdited: boolean }
 
 /** A stored file, and who may see it. Null if nothing refers to it, unless it was uploaded in the editor. */
 export async function readPicture(
@@ -46,8 +46,10 @@ export async function readPicture(
   const column = size === 'small' ? Prisma.sql`p."small"` : Prisma.sql`p."large"`
   const [row = null] = await tx.$queryRaw<StoredPicture[]>`
     SELECT ${column} AS "bytes", coalesce(used."isPublic", false) AS "isPublic",
-      EXISTS (SELECT 1 FROM "EventModerator" m WHERE m."personId" = ${readerId}::uuid
-                 AND (used."count" = 0 OR m."eventId" = ANY(used."notesIds"))) AS "isModerated"
+      EXISTS (SELECT 1 FROM (SELECT "eventId", "personId" FROM "EventModerator"
+                UNION ALL SELECT "eventId", "personId" FROM "EventRole" WHERE "role" = 'note-taker') m
+               WHERE m."personId" = ${readerId}::uuid
+                 AND (used."count" = 0 OR m."eventId" = ANY(used."notesIds"))) AS "isEdited"
       FROM "Picture" p, LATERAL (
         SELECT count(*) AS "count", bool_or(u."isPublic") AS "isPublic", array_agg(u."notesId") AS "notesIds" FROM (${uses}) u
       ) used

@@ -1,5 +1,4 @@
 import { type ArrayChange, diffArrays, diffWordsWithSpace } from 'diff'
-import { z } from 'zod'
 import type { DiffBlock } from './view.ts'
 
 const linesOf = (text: string): string[] => (text === '' ? [] : text.split('\n'))
@@ -69,28 +68,17 @@ export function mergeTexts(base: string, theirs: string, mine: string): { text: 
 
 type Fields = Record<string, string>
 
-function fieldsIn(json: string): Fields {
-  try {
-    return z.record(z.string(), z.string()).parse(JSON.parse(json))
-  } catch {
-    return {}
-  }
-}
-
 /** Fields that list one thing per line. */
-const lists = new Set(['photos', 'ideas', 'sources'])
+const lists = ['photos', 'ideas', 'sources']
 
-/**
- * Joins what two people made of a form's fields. A field that only they changed gets their value, and a list gets the lines
- * of both.
- * @param seen - the fields that I started from, as JSON
- */
-export function mergeFields(seen: string, theirs: Fields, mine: Fields): Fields {
-  const merged = Object.entries(fieldsIn(seen)).map(([name, base]) => {
-    const [their = base, my = base] = [theirs[name], mine[name]?.replaceAll('\r\n', '\n')]
-    return [name, lists.has(name) ? mergeTexts(base, their, my).text : my === base ? their : my]
+/** Joins what two people made of a form's lists: each gets the lines of both. */
+export function mergeLists(opened: Fields, theirs: Fields, mine: Fields): Fields {
+  const merged = lists.flatMap((name) => {
+    const base = opened[name]
+    if (base === undefined) return []
+    return [[name, mergeTexts(base, theirs[name] ?? base, mine[name]?.replaceAll('\r\n', '\n') ?? base).text]]
   })
-  return { ...mine, ...Object.fromEntries(merged) }
+  return Object.fromEntries(merged)
 }
 
 /** How many unchanged lines are shown before and after a change. */

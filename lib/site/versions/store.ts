@@ -16,6 +16,8 @@ const mostVersions = 100
 const mostAutosaves = 20
 const latestFirst = [{ savedAt: 'desc' }, { revision: 'desc' }] satisfies Prisma.TextVersionOrderByWithRelationInput[]
 
+const isUnsaved = { formId: { not: null }, setAside: false }
+
 /** Autosaves are for their author alone. */
 const readableBy = (owner: VersionOwner, authorId: string) => ({ ...owner, OR: [{ formId: null }, { authorId }] })
 
@@ -52,11 +54,22 @@ export async function deleteAutosaves(tx: Tx, authorId: string, { formId, resume
   await tx.textVersion.deleteMany({ where: { authorId, OR: [{ formId }, ...resumed] } })
 }
 
+/** Sets aside a person's autosaves of a text, so that the editor opens with the saved text. */
+export async function setAutosavesAside(tx: Tx, owner: VersionOwner, authorId: string): Promise<void> {
+  await tx.textVersion.updateMany({ where: { ...owner, authorId, formId: { not: null } }, data: { setAside: true } })
+}
+
+/** Deletes the saved versions of a text, unless someone has unsaved changes, whose merge needs them. */
+export async function deleteIdleVersions(tx: Tx, owner: VersionOwner): Promise<void> {
+  const unsaved = await tx.textVersion.count({ where: { ...owner, ...isUnsaved } })
+  if (unsaved === 0) await tx.textVersion.deleteMany({ where: { ...owner, formId: null } })
+}
+
 /** Adds an autosave. Each gets a new id, so that a form which resumed an earlier one never deletes a later one. */
 export async function createAutosave(
   tx: Tx,
   owner: VersionOwner,
-  autosave: { authorId: string; formId: string; markdown: string; revision: number; savedAt: Date },
+  autosave: { authorId: string; formId: string; markdown: string; revision: number; savedAt: Date; setAside: boolean },
 ): Promise<void> {
   await tx.textVersion.createMany({ data: [{ id: newId(), ...owner, ...autosave }] })
   await keepLatest(tx, { ...owner, authorId: autosave.authorId, formId: { not: null } }, mostAutosaves)
@@ -95,14 +108,14 @@ export async function readVersion(
   return row && { version: toItem(row), markdown: row.markdown }
 }
 
-/** A person's latest autosave; null if there is none, or if they have saved since. */
+/** A person's unsaved copy of a text: their latest autosave that is not set aside. */
 export async function readUnsaved(
   tx: Tx,
   owner: VersionOwner,
   authorId: string,
 ): Promise<{ id: string; markdown: string; revision: number; savedAt: string } | null> {
-  const row = await tx.textVersion.findFirst({ where: { ...owner, authorId }, orderBy: latestFirst })
-  if (!row?.formId) return null
+  const row = await tx.textVersion.findFirst({ where: { ...owner, authorId, ...isUnsaved }, orderBy: latestFirst })
+  if (!row) return null
   return { id: row.id, markdown: row.markdown, revision: row.revision, savedAt: row.savedAt.toISOString() }
 }
 

@@ -1,8 +1,10 @@
 import { expect, it } from 'vitest'
 import { runBoardCommand } from '#lib/board/commands'
 import { db } from '#lib/db/client'
-import { draftFromBoard, publishNotes } from '#lib/notes/commands'
+import { draftFromBoard, publishNotes, saveDraft } from '#lib/notes/commands'
+import { forgetPerson } from '#lib/privacy/commands'
 import { aBoard, aCommand, accepted, joins, aMember as onBoard, run } from '#tests/support/board'
+import { runDueJobs } from '#tests/support/due-jobs'
 import { aMember, valued } from '#tests/support/factories'
 import { deliver, mailbox, queued } from '#tests/support/mails'
 
@@ -45,4 +47,39 @@ it('drops the email if the notes are published first', async () => {
   valued(await publishNotes(olga, eventId, { markdown, revision }))
   await deliver()
   expect(await mailbox(olga.email)).toEqual([])
+})
+
+/** A draft with Zora's question and action, and a function that deletes her with her texts. */
+async function aDraftWithZora() {
+  const [olga, eventId, zora] = [await aMember('Olga', 'organizer'), await aBoard(), await onBoard('Zora', 'organizer')]
+  await joins(zora, eventId)
+  accepted(await run(zora.claim, eventId, { type: 'propose', title: 'Burnout', details: 'How do you cope?' }))
+  const { id: topicId, authorId: ownerId } = await db().topic.findFirstOrThrow()
+  accepted(await run(zora.claim, eventId, { type: 'set-phase', phase: 'discussing' }))
+  await run(zora.claim, eventId, { type: 'start-topic', topicId })
+  accepted(await run(zora.claim, eventId, { type: 'add-line', topicId, kind: 'action', text: 'Share a list', ownerId }))
+  accepted(await run(zora.claim, eventId, { type: 'set-phase', phase: 'closed' }))
+  await runDueJobs()
+  const draft = async () => (await db().notes.findFirstOrThrow()).markdown
+  expect(await draft()).toMatch(/> How do you cope\?.*Share a list \(Zora\)/s)
+  const forget = async () => {
+    const { id: personId, email } = await db().person.findUniqueOrThrow({ where: { id: zora.personId } })
+    valued(await forgetPerson(olga, { personId, email, words: true }))
+    await runDueJobs()
+  }
+  return { olga, eventId, draft, forget }
+}
+
+it('takes a deleted person’s name and words out of a draft that no one has saved, and keeps no version of it', async () => {
+  const { draft, forget } = await aDraftWithZora()
+  await forget()
+  expect(await draft()).not.toMatch(/Zora|Burnout|cope|Share a list/)
+  expect(await db().textVersion.count()).toBe(0)
+})
+
+it('leaves a saved draft as it is when a person is deleted', async () => {
+  const { olga, eventId, draft, forget } = await aDraftWithZora()
+  valued(await saveDraft(olga, eventId, { markdown: 'Thanks, Zora', revision: 0 }))
+  await forget()
+  expect(await draft()).toBe('Thanks, Zora')
 })

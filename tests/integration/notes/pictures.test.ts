@@ -36,6 +36,17 @@ async function someNotes() {
   return { ...meeting, ref: { textKind: 'notes', textId: meeting.eventId } as const }
 }
 
+it('shows a picture in a draft to its note-taker, and not to those of other events', async () => {
+  const { eventId, ref } = await someNotes()
+  const [nora, other] = [await aMember('Nora'), await aMember('Other')]
+  await db().eventRole.create({ data: { eventId, personId: nora.id, role: 'note-taker' } })
+  await db().eventRole.create({ data: { eventId: (await anEvent()).id, personId: other.id, role: 'note-taker' } })
+  const { markdown, isSeenBy } = await anUpload(nora, ref)
+  expect(await isSeenBy(nora)).toBe(true)
+  valued(await saveNotes(nora, eventId, { markdown, revision: 0 }))
+  expect([await isSeenBy(nora), await isSeenBy(other), await isSeenBy(visitor)]).toEqual([true, false, false])
+})
+
 it.each(['text', 'photos'])(
   'shows a picture in the %s of notes to everyone only while they are published',
   async (place) => {

@@ -1,11 +1,13 @@
+import { globSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { type Actor, visitor } from '#lib/auth/actor'
 import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { mustRenderArticle } from '#lib/markdown/article'
 import { mustRender } from '#lib/markdown/render'
+import { markAction } from '#lib/notes/actions/commands'
 import { draftFromBoard, publishNotes, putNotes, saveDraft, saveNotes, startNotes } from '#lib/notes/commands'
-import { autosaveText, discardAutosaves, restoreVersion } from '#lib/notes/editor/commands'
+import { autosaveText, endAutosaves, restoreVersion } from '#lib/notes/editor/commands'
 import { getHistory, getVersion, mergeWithSaved, previewText } from '#lib/notes/editor/queries'
 import type { TextRef } from '#lib/notes/editor/schema'
 import { entryRef } from '#lib/notes/editor/view'
@@ -73,9 +75,9 @@ describe.each(Object.entries(subjects))('%s', (_name, aSubject) => {
     expect(await textsOf(ana, ref)).toEqual([start])
     expect(await getHistory(bo, ref)).toMatchObject({ resumed: null, versions: [{ author: 'Olga' }] })
     expect(codeOf(await getVersion(bo, ref, resumed?.id ?? ''))).toBe('no-such-version')
-    await discardAutosaves(bo, { formId })
+    await endAutosaves(bo, ref, { formId })
     expect((await getHistory(ana, ref)).resumed).toEqual(resumed)
-    await discardAutosaves(ana, { formId: newId(), resumedId: resumed?.id })
+    await endAutosaves(ana, ref, { formId: newId(), resumedId: resumed?.id })
     expect((await getHistory(ana, ref)).resumed).toBeNull()
   })
 
@@ -87,6 +89,7 @@ describe.each(Object.entries(subjects))('%s', (_name, aSubject) => {
     await autosaveText(ana, ref, { formId: one, markdown: 'Tea and milk', revision })
     await autosaveText(ana, ref, { formId: other, resumedId, markdown: 'Tea and cake', revision })
     await write(ana, 'Coffee', revision)
+    valued(await endAutosaves(ana, ref, { formId: newId() }))
     expect((await getHistory(ana, ref)).resumed).toBeNull()
     expect(await textsOf(ana, ref)).toEqual(['Coffee', 'Tea and cake', 'Tea and milk', start])
   })
@@ -101,6 +104,31 @@ describe.each(Object.entries(subjects))('%s', (_name, aSubject) => {
     await autosaveText(ana, ref, { ...typed, markdown: start })
     expect(await stored()).toMatchObject({ markdown: 'Shorter' })
     expect(await textsOf(ana, ref)).toEqual(['Typed', 'Shorter', start])
+  })
+
+  it('offers nothing after one Discard, whatever other tabs and a restore have left', async () => {
+    const { ref, revision, ana, write } = await aSubject()
+    await write(ana, 'Shorter', revision)
+    const { versions, formId } = await getHistory(ana, ref)
+    const typed = { formId, markdown: 'Typed', revision: revision + 1 }
+    await autosaveText(ana, ref, { ...typed, formId: newId(), markdown: 'Other tab' })
+    await restoreVersion(ana, ref, versions[1]?.id ?? '', typed)
+    await autosaveText(ana, ref, { ...typed, markdown: start })
+    const { resumed } = await getHistory(ana, ref)
+    expect(resumed?.markdown).toBe(start)
+    valued(await endAutosaves(ana, ref, { formId: newId(), resumedId: resumed?.id }))
+    expect((await getHistory(ana, ref)).resumed).toBeNull()
+    expect(await textsOf(ana, ref)).toEqual(['Typed', 'Other tab', 'Shorter', start])
+  })
+
+  it('does not offer the text that restoring the saved version has replaced', async () => {
+    const { ref, revision, ana, write } = await aSubject()
+    await write(ana, 'Shorter', revision)
+    const { versions, formId } = await getHistory(ana, ref)
+    const typed = { formId, markdown: 'Typed', revision: revision + 1 }
+    const markdown = valued(await restoreVersion(ana, ref, versions[0]?.id ?? '', typed))
+    await autosaveText(ana, ref, { ...typed, markdown })
+    expect((await getHistory(ana, ref)).resumed).toBeNull()
   })
 
   it('joins the changes of two editors', async () => {
@@ -144,6 +172,32 @@ describe.each(Object.entries(subjects))('%s', (_name, aSubject) => {
     }
     expect(codeOf(await getVersion(ana, entryRef('new'), id))).toBe('no-such-version')
   })
+})
+
+it('still offers an autosave after its author has checked off an action, and merges the two', async () => {
+  const { eventId, organizer } = await aMeeting()
+  const ref = { textKind: 'notes', textId: eventId } as const
+  await startNotes(organizer, eventId)
+  valued(await saveNotes(organizer, eventId, { markdown: '- [ ] Book\n\nEnd', revision: 0 }))
+  const typed = { markdown: '- [ ] Book\n\nThe end', revision: 1 }
+  await autosaveText(organizer, ref, { ...typed, formId: newId() })
+  valued(await markAction(organizer, { eventId, text: 'Book', done: true }))
+  expect((await getHistory(organizer, ref)).resumed).toMatchObject(typed)
+  expect(valued(await mergeWithSaved(organizer, ref, typed)).markdown).toBe('- [x] Book\n\nThe end')
+})
+
+it('sets aside, on upgrading, the autosaves that a later version had ended', async () => {
+  const { eventId: notesId, organizer } = await aMeeting()
+  await startNotes(organizer, notesId)
+  const authorId = (await aMember('Bo')).id
+  const data = ['Ended', 'Saved', 'Open'].map((markdown, at) => {
+    const formId = markdown === 'Saved' ? null : newId()
+    return { id: newId(), notesId, authorId, formId, markdown, revision: 0, savedAt: new Date(at) }
+  })
+  await db().textVersion.createMany({ data })
+  const [file = ''] = globSync('prisma/migrations/*_autosaves_set_aside/migration.sql')
+  await db().$executeRawUnsafe(readFileSync(file, 'utf8').replace(/^ALTER .*$/m, ''))
+  expect(await db().textVersion.findMany({ where: { setAside: true } })).toMatchObject([{ markdown: 'Ended' }])
 })
 
 it('keeps the draft from the board as the first version', async () => {

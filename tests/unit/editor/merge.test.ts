@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { compareTexts, mergeFields, mergeTexts } from '#lib/site/versions/rules'
+import { compareTexts, mergeLists, mergeTexts } from '#lib/site/versions/rules'
 
 /** Each letter is a line. */
 const text = (letters: string) => [...letters].join('\n')
@@ -44,17 +44,17 @@ describe('merging two texts', () => {
   })
 })
 
-describe('merging fields', () => {
-  const seen = JSON.stringify({ title: 'Tea', author: 'Ana', tags: 'tea', photos: 'one' })
-
-  it('takes what only they changed, keeps what I changed, and joins lists', () => {
-    const theirs = { title: 'Coffee', author: 'Bo', tags: 'tea', photos: 'one\ntwo' }
-    const mine = { title: 'Tea', author: 'Cy', tags: 'milk', photos: 'one\r\nthree', intent: 'save' }
-    expect(mergeFields(seen, theirs, mine)).toEqual({ ...mine, title: 'Coffee', photos: 'one\ntwo\nthree' })
+describe('merging lists', () => {
+  it('gives a list the lines of both', () => {
+    const [opened, theirs] = [
+      { title: 'Tea', photos: 'one' },
+      { title: 'Coffee', photos: 'one\ntwo' },
+    ]
+    expect(mergeLists(opened, theirs, { title: 'Tea', photos: 'one\r\nthree' })).toEqual({ photos: 'one\ntwo\nthree' })
   })
 
-  it.each(['', '[1]', '{"title":1}'])('keeps mine if what I started from is %j', (broken) => {
-    expect(mergeFields(broken, { title: 'Coffee' }, { title: 'Tea' })).toEqual({ title: 'Tea' })
+  it('leaves a list alone if the lines that it started with are unknown', () => {
+    expect(mergeLists({}, { photos: 'two' }, { photos: 'three' })).toEqual({})
   })
 })
 

@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import type { Element, Nodes } from 'hast'
 import { describe, expect, it } from 'vitest'
 import { mustRender, renderMarkdown } from '#lib/markdown/render'
+import { actionsIn } from '#lib/notes/actions/rules'
 import { draftOf } from '#lib/notes/commands'
 import { type DraftTopic, draftMarkdown } from '#lib/notes/rules'
 import { topicsOf } from '#lib/notes/view'
@@ -92,6 +93,34 @@ describe('the draft of the notes', () => {
     expect(markdown).toBe(
       '## Not reached\n\n- Many (4 votes)\n  - read this first\n- Few (1 vote)\n- Also few (1 vote)\n',
     )
+  })
+
+  it('quotes the question of each topic, where it adds no topic and no action', () => {
+    const questions = ['Is it **safe**?\r\n\r\n## Why\n- [ ] Ask\n```\nopen fence']
+    const markdown = draftMarkdown([
+      aTopic({ discussedOrder: 1, questions, lines: [{ kind: 'note', text: 'Yes' }] }),
+      aTopic({ title: 'Cake', questions: ['Which one?'] }),
+    ])
+    expect(markdown).toBe(
+      '## Tea\n\n*0 votes, less than a minute*\n\n> Is it **safe**?\n>\n> ## Why\n> - [ ] Ask\n> ```\n> open fence\n\n- Yes\n\n' +
+        '## Not reached\n\n- Cake (0 votes)\n  > Which one?\n',
+    )
+    expect([topicsOf(mustRender(markdown).tree), actionsIn(markdown)]).toEqual([['Tea'], []])
+  })
+
+  it('leaves out questions before it cuts what was said', () => {
+    const topics = [
+      aTopic({ discussedOrder: 1, questions: ['Hot? '.repeat(40)], lines: [{ kind: 'note', text: 'Brew' }] }),
+      aTopic({ title: 'Cake', questions: ['Sweet? '.repeat(40)] }),
+    ]
+    const wordsWithin = (longest: number) => [
+      ...new Set(draftMarkdown(topics, { longest, links: true }).match(/Hot|Brew|Cake|Sweet/g)),
+    ]
+    expect([1_000, 400, 200].map(wordsWithin)).toEqual([
+      ['Hot', 'Brew', 'Cake', 'Sweet'],
+      ['Hot', 'Brew', 'Cake'],
+      ['Brew', 'Cake'],
+    ])
   })
 
   it('is empty without topics', () => {

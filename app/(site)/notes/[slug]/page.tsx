@@ -69,7 +69,7 @@ export default async function NotesPage({ params, searchParams }: Props): Promis
       />
       {status === 'draft' ? (
         <Notice tone="warning" title="This is a draft." className="mb-8">
-          Only organizers and this event’s moderators can see it.
+          Only organizers and this event’s moderators and note-takers can see it.
         </Notice>
       ) : null}
       <div className="grid gap-x-16 gap-y-10 lg:grid-cols-[minmax(0,1fr)_20rem]">

@@ -49,7 +49,7 @@ export async function saveSeries(_before: SeriesState, form: FormData): Promise<
   return showSaved(which.value.id)
 }
 
-/** Shows what another organizer has saved in the meantime. The next save replaces it. */
+/** Adds to the form what another organizer has saved in the meantime. */
 async function meanwhile(typed: FormValues, seriesId: string, failure: Failure): Promise<SeriesState> {
   const found = await getDeskSeries(await currentActor(), seriesId)
   if (!found.ok) return { failure: found.failure, values: typed, plan: null }

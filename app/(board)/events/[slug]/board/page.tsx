@@ -18,6 +18,7 @@ import { getCallUrl, getEvent } from '#lib/events/queries'
 import { keepQuery } from '#lib/http/kept-query'
 import { sharedUrl } from '#lib/http/shared-url'
 import { getActionsForBoard } from '#lib/notes/actions/queries'
+import { takesNotes } from '#lib/notes/queries-editors'
 import { getFrequentTopics } from '#lib/notes/queries-similar'
 import { getNextDate } from '#lib/notes/requests/queries'
 import { paths } from '#lib/paths'
@@ -52,7 +53,8 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
   const { me, kind, present, here: _here, now, going, joinCode, ...view } = board.value
   const member = actor.kind === 'member' ? { id: actor.id, name: actor.name } : null
   const organizer = isOrganizer(actor)
-  const writesNotes = organizer || event.moderates
+  const moderates = organizer || event.moderates
+  const writesNotes = moderates || (await takesNotes(actor, event.id))
   const invitedName = (await getRememberedSeat(actor, await currentCookies(), event.id))?.name
   const viewer = { member, invitedName, moderator: kind === 'moderator', going, organizer, writesNotes }
   const { idea, all, said, draft } = await searchParams
@@ -87,7 +89,7 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
       }}
       afterward={
         // Guests with a seat get the notes with the thank-you email.
-        going || writesNotes || view.cancelled ? null : (
+        going || moderates || view.cancelled ? null : (
           <NotesRequestForm
             slug={slug}
             email={actor.kind === 'member' ? actor.email : undefined}
@@ -98,7 +100,7 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
         )
       }
       frequent={frequent}
-      actions={<OpenActions actions={actions} checkOff={writesNotes ? checkOff : null} className="board-actions" />}
+      actions={<OpenActions actions={actions} checkOff={moderates ? checkOff : null} className="board-actions" />}
       earlier={earlier}
       idea={typeof idea === 'string' ? idea.slice(0, 140) : ''}
       whole={all !== undefined}

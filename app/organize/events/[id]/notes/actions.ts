@@ -7,7 +7,7 @@ import { afterConflict, afterUnpublishing, finishText, textStep } from '#app/org
 import { runForm } from '#app/run-form'
 import { type FormState, type FormValues, formValues } from '#components/desk/form-state.ts'
 import type { TextFormState } from '#components/editor/text-state.ts'
-import { notesDifferences, notesValues } from '#components/notes/notes-values.ts'
+import { notesConflict, notesValues } from '#components/notes/notes-values.ts'
 import { privacyChanged } from '#components/notes/record-values.ts'
 import { currentActor } from '#lib/auth/current'
 import { parse } from '#lib/http/handler/parse'
@@ -47,11 +47,11 @@ export async function writeNotes(_before: TextFormState, form: FormData): Promis
   })
   if (!input.ok) return refused(input.failure)
   const saved = await runAction((actor) => acts[intent](actor, eventId, input.value))
-  if (saved.ok) return finishText(values, paths.organizeNotes(eventId), done[intent])
+  if (saved.ok) return finishText(text, values, paths.organizeNotes(eventId), done[intent])
   const answer = await refused(saved.failure)
   const desk = saved.failure.code === 'edited-meanwhile' ? await getNotesForDesk(await currentActor(), eventId) : null
   if (!desk?.ok || !desk.value.notes) return answer
-  return afterConflict(text, { failure: answer.failure, values }, notesValues(desk.value.notes), notesDifferences)
+  return afterConflict(text, { failure: answer.failure, values }, notesValues(desk.value.notes), notesConflict)
 }
 
 /** The form's values, with the photos that a browser without JavaScript has sent as files. */
@@ -75,8 +75,7 @@ async function takenBack(
   const done = await runAction((actor) => unpublishNotes(actor, eventId, null))
   if (!done.ok) return { failure, values }
   refresh()
-  const message =
-    'The notes are unpublished, so only organizers and moderators can see them. Your changes aren’t saved yet.'
+  const message = 'The notes are unpublished, so only their editors can see them. Your changes aren’t saved yet.'
   const desk = await getNotesForDesk(await currentActor(), eventId)
   return { failure: { ...failure, message }, values: afterUnpublishing(values, desk.ok ? desk.value.notes : null) }
 }

@@ -25,7 +25,7 @@ const words: Record<string, string> = {
   saved: 'Saved.',
   discarded: 'Changes discarded.',
   published: 'Published. Everyone can read them now.',
-  'taken-back': 'Unpublished. Only organizers and moderators can see them now.',
+  'taken-back': 'Unpublished. Only their editors can see them now.',
 }
 
 export default async function NotesDeskPage({

@@ -4,7 +4,7 @@ import { refresh } from 'next/cache'
 import { afterConflict, afterUnpublishing, finishText, textStep } from '#app/organize/text-steps'
 import { type FormValues, formValues } from '#components/desk/form-state.ts'
 import type { TextFormState } from '#components/editor/text-state.ts'
-import { entryValues, libraryDifferences } from '#components/resources/library-values.ts'
+import { entryValues, libraryConflict } from '#components/resources/library-values.ts'
 import { currentActor } from '#lib/auth/current'
 import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
@@ -32,16 +32,18 @@ export async function writeEntry(_before: TextFormState, form: FormData): Promis
   if (!said.ok) return refused(said.failure)
   if (id === 'new') {
     const made = await runAction((actor) => createEntry(actor, said.value, intent))
-    return made.ok ? finishText(values, paths.organizeEntry(made.value.id), done[intent]) : refused(made.failure)
+    if (!made.ok) return refused(made.failure)
+    // By its new id, so that another new page in another tab stays unsaved.
+    return finishText(entryRef(made.value.id), values, paths.organizeEntry(made.value.id), done[intent])
   }
   const revision = parse(revisionNumber, values.revision)
   if (!revision.ok) return refused(revision.failure)
   const saved = await runAction((actor) => saveEntry(actor, { id, revision: revision.value }, said.value, intent))
-  if (saved.ok) return finishText(values, paths.organizeEntry(id), done[intent])
+  if (saved.ok) return finishText(entryRef(id), values, paths.organizeEntry(id), done[intent])
   const answer = await refused(saved.failure)
   const theirs = saved.failure.code === 'edited-meanwhile' ? await getEntryForDesk(await currentActor(), id) : null
   if (!theirs?.ok) return answer
-  return afterConflict(entryRef(id), { failure: answer.failure, values }, entryValues(theirs.value), libraryDifferences)
+  return afterConflict(entryRef(id), { failure: answer.failure, values }, entryValues(theirs.value), libraryConflict)
 }
 
 /** Unpublishes an entry even if the form cannot be saved, and explains that. */

@@ -4,7 +4,7 @@ import { redirect } from 'next/navigation'
 import { z } from 'zod'
 import { runForm } from '#app/run-form'
 import { type FormState, formValues } from '#components/desk/form-state.ts'
-import { libraryDifferences, resourceValues } from '#components/resources/library-values.ts'
+import { libraryConflict, resourceValues } from '#components/resources/library-values.ts'
 import { currentActor } from '#lib/auth/current'
 import { paths } from '#lib/paths'
 import { addResource, editResource, mergeResource, removeResource } from '#lib/resources/commands-resources'
@@ -27,9 +27,7 @@ export async function writeResource(_before: FormState, form: FormData): Promise
     done: () => redirect(`${paths.organizeLibrary()}?done=saved`),
     stale: async (actor, _input, values) => {
       const theirs = await getResourceForDesk(actor, id)
-      if (!theirs.ok) return null
-      const fields = libraryDifferences(values, resourceValues(theirs.value))
-      return { fields, values: { revision: String(theirs.value.revision) } }
+      return theirs.ok ? libraryConflict(values, resourceValues(theirs.value)) : null
     },
     refused: async ({ failure, values }, { url }) => {
       if (failure.code !== 'already-in-library') return { failure, values }

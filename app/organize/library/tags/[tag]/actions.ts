@@ -2,7 +2,7 @@
 
 import { runForm } from '#app/run-form'
 import { type FormState, formValues } from '#components/desk/form-state.ts'
-import { tagDifferences, tagValues } from '#components/resources/tag-values.ts'
+import { tagConflict, tagValues } from '#components/resources/tag-values.ts'
 import { showDone } from '#lib/http/show-done'
 import { paths } from '#lib/paths'
 import { saveTag } from '#lib/resources/tags/commands'
@@ -17,9 +17,7 @@ export async function writeTag(_before: FormState, form: FormData): Promise<Form
     done: () => showDone(paths.tag(tag), 'saved'),
     stale: async (actor, _input, values) => {
       const theirs = await getTag(actor, tag)
-      return (
-        theirs && { fields: tagDifferences(values, tagValues(theirs)), values: { revision: String(theirs.revision) } }
-      )
+      return theirs && tagConflict(values, tagValues(theirs))
     },
   })
 }

@@ -1,0 +1,48 @@
+import type { Actor } from '../auth/actor.ts'
+import { readPrivacy } from '../board/privacy.ts'
+import { seesNotes, viewKind } from '../board/rules/policy.ts'
+import { db, type Tx } from '../db/client.ts'
+import { fail, ok, type Result } from '../result.ts'
+import { mayEditNotes } from './policy.ts'
+import type { Meeting } from './store.ts'
+
+const findRole = (tx: Tx, eventId: string, personId: string) =>
+  tx.eventRole.findFirst({ where: { eventId, personId, role: 'note-taker' }, select: { accepted: true } })
+
+const refuse = (message: string) => fail('forbidden', 'not-your-notes', message)
+const notAnEditor = () => refuse('Only organizers and this event’s moderators and note-takers write its notes.')
+
+/** Whether the actor has the role of note-taker at an event. */
+export async function takesNotes(actor: Actor, eventId: string): Promise<boolean> {
+  return actor.kind === 'member' && (await findRole(db(), eventId, actor.id)) !== null
+}
+
+/**
+ * Whether someone may edit an event's draft as its note-taker. The draft repeats the board's notes, and any member can claim the
+ * role. So if those are private, a claim counts only for someone who took part.
+ */
+export async function judgeNoteTaker(tx: Tx, eventId: string, personId: string): Promise<Result<null>> {
+  const role = await findRole(tx, eventId, personId)
+  if (!role) return notAnEditor()
+  if (role.accepted || (await readsBoardNotes(tx, eventId, personId))) return ok(null)
+  return refuse(
+    'This event’s notes are for people who took part. You can edit them once you have, or if an organizer gives you the role.',
+  )
+}
+
+async function readsBoardNotes(tx: Tx, eventId: string, personId: string): Promise<boolean> {
+  const settings = await readPrivacy(tx, eventId)
+  const joined = await tx.participant.findFirst({ where: { boardId: eventId, personId } })
+  const checkIns = await tx.rsvp.count({
+    where: { eventId, personId, cameAt: { not: null }, event: { checkInsRead: true } },
+  })
+  const participant = joined && { attended: joined.attended, removedAt: joined.removedAt?.getTime() ?? null }
+  const kind = viewKind({ stage: 'closed', settings }, { moderator: false, checkedIn: checkIns > 0, participant })
+  return seesNotes({ settings }, kind)
+}
+
+/** Whether the actor may open the editor of an event's notes, and save a draft. */
+export async function judgeEditor(tx: Tx, actor: Actor, meeting: Meeting): Promise<Result<null>> {
+  if (mayEditNotes(actor, meeting)) return ok(null)
+  return actor.kind === 'member' ? judgeNoteTaker(tx, meeting.event.id, actor.id) : notAnEditor()
+}

@@ -1,0 +1,82 @@
+import { expect, it } from 'vitest'
+import { db } from '#lib/db/client'
+import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
+import { newId } from '#lib/ids'
+import { markAction } from '#lib/notes/actions/commands'
+import { draftFromBoard, publishNotes, saveDraft, saveNotes, unpublishNotes } from '#lib/notes/commands'
+import { autosaveText } from '#lib/notes/editor/commands'
+import { getHistory } from '#lib/notes/editor/queries'
+import { getNotes, getNotesForDesk } from '#lib/notes/queries'
+import { aClosedMeeting, aMeeting } from '#tests/support/closed-meeting'
+import { aMember, codeOf, valued } from '#tests/support/factories'
+import { deliver, mailbox } from '#tests/support/mails'
+
+/** A draft from a closed board, with Nora as the note-taker whom an organizer chose. */
+async function aDraft() {
+  const [meeting, nora] = [await aClosedMeeting(), await aMember('Nora')]
+  const { eventId } = meeting
+  const organizer = await aMember('Otto', 'organizer')
+  valued(await assignRole(organizer, eventId, { role: 'note-taker', email: nora.email }))
+  await draftFromBoard(eventId)
+  return { ...meeting, organizer, nora, ref: { textKind: 'notes', textId: eventId } as const }
+}
+
+it('emails the note-taker a link to the draft, which they can read, autosave and save', async () => {
+  const { eventId, slug, ref, nora } = await aDraft()
+  await deliver()
+  expect((await mailbox(nora.email))[0]?.text).toContain(`/organize/events/${eventId}/notes\n`)
+  expect(valued(await getNotesForDesk(nora, eventId))).toMatchObject({ mayPublish: false })
+  expect(await getNotes(nora, slug)).toMatchObject({ status: 'draft', mayEdit: true })
+  valued(await autosaveText(nora, ref, { formId: newId(), markdown: 'Typed', revision: 0 }))
+  expect((await getHistory(nora, ref)).resumed).toMatchObject({ markdown: 'Typed' })
+  valued(await saveDraft(nora, eventId, { markdown: 'Mine', revision: 0 }))
+  expect(await db().notes.findMany()).toMatchObject([{ markdown: 'Mine', status: 'draft' }])
+})
+
+it('does not let the note-taker publish, or change published notes', async () => {
+  const { eventId, slug, organizer, nora } = await aDraft()
+  const input = { markdown: 'Mine', revision: 0 }
+  expect(codeOf(await publishNotes(nora, eventId, input))).toBe('organizers-only')
+  valued(await publishNotes(organizer, eventId, { markdown: '- [ ] Book', revision: 0 }))
+  const answers = [
+    await saveNotes(nora, eventId, { ...input, revision: 1 }),
+    await saveDraft(nora, eventId, { ...input, revision: 1 }),
+    await unpublishNotes(nora, eventId, null),
+    await markAction(nora, { eventId, text: 'Book', done: true }),
+  ]
+  expect(answers.map(codeOf)).toEqual(['already-published', 'already-published', 'organizers-only', 'not-your-notes'])
+  expect(await getNotes(nora, slug)).toMatchObject({ mayEdit: false })
+})
+
+it('does not let the note-taker turn off the Chatham House Rule', async () => {
+  const { eventId, nora } = await aDraft()
+  const input = { markdown: 'Mine', revision: 0, board: { chathamHouse: false } }
+  expect(codeOf(await saveDraft(nora, eventId, input))).toBe('not-your-notes')
+})
+
+it('refuses other roles, the note-taker of another event, and one who was removed', async () => {
+  const { eventId, slug, organizer, nora } = await aDraft()
+  const other = await aMeeting()
+  valued(await removeRole(organizer, eventId, { role: 'note-taker', personId: nora.id }))
+  valued(await assignRole(organizer, other.eventId, { role: 'note-taker', email: nora.email }))
+  for (const role of ['host', 'speaker'] as const)
+    valued(await assignRole(organizer, eventId, { role, email: nora.email }))
+  expect(codeOf(await getNotesForDesk(nora, eventId))).toBe('not-your-notes')
+  expect(await getNotes(nora, slug)).toBeNull()
+})
+
+it('opens private notes to a member who claimed the role only if they took part', async () => {
+  const { eventId, organizer, nora } = await aDraft()
+  await db().eventRole.updateMany({ data: { accepted: false } })
+  expect(codeOf(await getNotesForDesk(nora, eventId))).toBe('ok')
+  await db().event.updateMany({ data: { notesHidden: true } })
+  expect(codeOf(await getNotesForDesk(nora, eventId))).toBe('not-your-notes')
+  const cy = await aMember('Cy')
+  await db().eventRole.create({ data: { eventId, personId: cy.id, role: 'note-taker' } })
+  await db().participant.updateMany({ data: { personId: cy.id, attended: false } })
+  expect(codeOf(await getNotesForDesk(cy, eventId))).toBe('not-your-notes')
+  await db().participant.updateMany({ data: { attended: true } })
+  expect(codeOf(await getNotesForDesk(cy, eventId))).toBe('ok')
+  valued(await assignRole(organizer, eventId, { role: 'note-taker', email: nora.email }))
+  expect(codeOf(await getNotesForDesk(nora, eventId))).toBe('ok')
+})
