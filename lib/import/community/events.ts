@@ -55,7 +55,10 @@ export async function writeEvents(tx: Tx, lists: Lists, advance: (count: number)
 }
 
 /** An event's privacy, also from an export of 0.3.0. There, a check-in didn't open the notes of a board. */
-function privacyOf(event: Omit<RecordOf<'events'>, 'formerSlugs' | 'boundLinks'>, board: RecordOf<'boards'> | undefined) {
+function privacyOf(
+  event: Omit<RecordOf<'events'>, 'formerSlugs' | 'boundLinks'>,
+  board: RecordOf<'boards'> | undefined,
+) {
   const { chathamHouse = false, notesHidden = false } = board ?? event
   return { chathamHouse, notesHidden, checkInsRead: event.checkInsRead ?? !board }
 }
