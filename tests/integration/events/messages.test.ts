@@ -241,9 +241,12 @@ it('is a draft again once its event is unpublished', async () => {
   const olga = await aMember('Olga', 'organizer')
   const event = await anEvent()
   await subscribe('eve')
-  const sent = aMessage(event, { subscribers: true, intent: 'send' })
+  await db().person.create({ data: { id: newId(), email: 'eve@example.org', name: 'Eve', tags: ['friend'] } })
+  // A sent message to subscribers would be an invitation, which keeps the event published.
+  const sent = aMessage(event, { tag: 'friend', intent: 'send' })
   valued(await writeMessage(olga, sent))
   await sendMessages(sent.id)
+  expect(await db().outgoingMail.count({ where: { recipient: 'eve@example.org' } })).toBe(1)
   const id = await aDueMessage(olga, event, { subscribers: true })
   expect(valued(await withdrawEvent(olga, event.id))).toEqual({ mailed: 0, stopped: 1 })
   await sendMessages(id)
