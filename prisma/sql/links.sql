@@ -151,7 +151,7 @@ LANGUAGE sql IMMUTABLE PARALLEL SAFE ROWS 20 SET search_path = pg_catalog, publi
     SELECT block, row_number() OVER (ORDER BY block, holders.nth, links.nth) AS nth, tree_words(link) AS label,
            CASE WHEN length(said) > 300 THEN regexp_replace(left(said, 299), ' \S*$', '') || '…' ELSE said END AS said,
            CASE WHEN href ~* '^https?://' THEN href END AS url,
-           coalesce(link #>> '{properties,dataWiki}', substring(href FROM '^/(?:resources|notes)/[^.?#]+(?=$|[?#])'),
+           coalesce(link #>> '{properties,dataWiki}', substring(href FROM '^/(?:resources|notes)/[^?#]+(?<!/picture[.]png)(?=$|[?#])'),
              '/resources/' || substring(href FROM '^(?:\./)?([^/:.?#]+)(?:#.*)?$')) AS name
       FROM holders,
            -- Without nested lists and paragraphs, which hold their own links.

@@ -80,6 +80,14 @@ describe('a mention', () => {
     expect(await counts(paper)).toEqual([3, 2, '2026-04-09'])
   })
 
+  it('counts a link to a slug with a period, as earlier releases made them', async () => {
+    const { id } = await aPaper('Vue')
+    const guide = await db().resource.update({ where: { id }, data: { slug: 'vue.js-guide' } })
+    await notesOn('2026-04-09', '[It](/resources/item/vue.js-guide), [a picture](/notes/2026-04-09/picture.png)')
+    expect(await counts(guide)).toEqual([1, 1, '2026-04-09'])
+    expect(await db().linkBinding.count()).toBe(1)
+  })
+
   it('is picked up by a resource or page that comes later', async () => {
     await notesOn('2026-04-09', `${url} and [[Clocks]]`)
     expect(await listLooseLinks(db(), 5)).toMatchObject([{ url, event: { slug: '2026-04-09' } }])
