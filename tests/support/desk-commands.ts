@@ -23,7 +23,7 @@ import { deleteSeries, endSeries } from '#lib/events/series/commands-end'
 import { newId } from '#lib/ids'
 import { allowAddress, sendAgain, sendAllAgain, sendTestMail } from '#lib/mail/commands'
 import { publishNotes, saveDraft, saveNotes, startNotes, unpublishNotes } from '#lib/notes/commands'
-import { setRole } from '#lib/people/commands'
+import { addOrganizer, setRole } from '#lib/people/commands'
 import { setTags } from '#lib/people/commands-tags'
 import {
   answerOffer,
@@ -232,6 +232,10 @@ export const deskCommands: Record<string, () => Promise<Case>> = {
     const { id } = await aPerson('Mo')
     const run = (actor: Actor) => setRole(actor, { personId: id, role: 'organizer' })
     return { run, act: 'role-changed', subjectId: id, again: 'ok' }
+  },
+  addOrganizer: async () => {
+    const { id, email } = await aMember('Mo')
+    return { run: (actor) => addOrganizer(actor, { email }), act: 'role-changed', subjectId: id, again: 'ok' }
   },
   setTags: async () => {
     const { id } = await aPerson('Mo')
