@@ -121,6 +121,7 @@ const guestLists = () =>
     paths.organizeDoor(eventId, world.bystander.id),
     paths.organizeModerators(eventId),
     paths.organizeNotes(eventId),
+    paths.api.guestsFile(eventId),
   ])
 
 /** Where people could find a topic. */
