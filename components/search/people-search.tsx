@@ -32,7 +32,7 @@ export function PeopleSearch({
   return (
     <>
       <ListFilter
-        label="Search by name, email address or tag"
+        label="Search by name, email or tag"
         typed={search}
         filter={{ similar, problem: null }}
         action={paths.organizePeople()}
