@@ -39,7 +39,7 @@ const COMMANDS = [
   'pack',
 ]
 /** How long each tier of tests takes on two cores, installation included. */
-const TEST_MINUTES = { test: 8, 'test-slow': 15 }
+const TEST_MINUTES = { test: 8, 'test-slow': 10 }
 const root = fileURLToPath(new URL('../..', import.meta.url))
 
 process.env.QUORUM_STARTED_AT = String(Date.now())

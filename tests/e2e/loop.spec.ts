@@ -35,7 +35,7 @@ test('a whole event, from the first visit to the published notes', async ({ brow
   const [organizer, visitor, watcher] = await Promise.all([newPerson(browser), newPerson(browser), newPerson(browser)])
   await signInByHand(organizer, 'organizer')
   await shortenTimeboxes(organizer)
-  const { id, slug } = await publishEvent(organizer, 'An hour for the whole loop')
+  const { id, slug } = await publishEvent(organizer, 'Node.js vs. Deno 2.0…')
 
   await saveSeat(visitor, slug, 'Who owns the clock?')
   await visitor.getByRole('link', { name: 'Vote on topics' }).click()
@@ -124,6 +124,6 @@ test('a whole event, from the first visit to the published notes', async ({ brow
   await expect(visitor.locator('.connection.on')).toBeVisible()
   await visitor.getByRole('button', { name: 'Bring back For another hour' }).click()
   await expect(visitor.getByRole('heading', { name: 'For another hour' })).toBeVisible()
-  await expect(visitor.getByRole('link', { name: /notes of An hour for the whole loop/ })).toBeVisible()
+  await expect(visitor.getByRole('link', { name: /notes of Node\.js vs\. Deno 2\.0…/ })).toBeVisible()
   for (const person of [organizer, visitor, watcher]) await person.context().close()
 })

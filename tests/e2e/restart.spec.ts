@@ -1,4 +1,5 @@
 import { once } from 'node:events'
+import { openSync } from 'node:fs'
 import { type IncomingMessage, request } from 'node:http'
 import { type APIRequestContext, expect, type Page } from '@playwright/test'
 import { Client } from 'pg'
@@ -14,7 +15,8 @@ let guest: Page
 
 test.describe.configure({ mode: 'serial' })
 test.beforeAll(async ({ browser, playwright }) => {
-  site = await OwnSite.start('restart')
+  // These tests make the site fail, so its errors go to a file.
+  site = await OwnSite.start('restart', undefined, openSync('tests/.results/restart.log', 'w'))
   moderator = await playwright.request.newContext({ baseURL: site.url })
   await signInByApi(moderator, 'organizer')
   guest = await browser.newPage({ baseURL: site.url })

@@ -101,7 +101,7 @@ test('npm start again: keeps the site if its successor crashes, and reports it; 
   // The file is no source, so both successors run the same new build.
   const curse = join(clone.folder, '.data', 'curse')
   writeFileSync(curse, '')
-  const dies = `if (process.env.QUORUM_SUCCEEDS && existsSync('${curse}')) throw new Error('It dies.')`
+  const dies = `if (process.env.QUORUM_SUCCEEDS && existsSync('${curse}')) process.exit(1)`
   change('lib/cli/start.ts', (text) => `import { existsSync } from 'node:fs'\n${dies}\n${text}`)
   const died = await startAgain()
   expect(died).toMatchObject({ code: 1, said: expect.stringContaining('The old version is still running.') })
