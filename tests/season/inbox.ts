@@ -35,6 +35,9 @@ type Row = Pick<Mail, 'kind' | 'to' | 'subject' | 'text'> & {
   attachments: { content: string }[]
 }
 
+/** Emails put right-to-left titles between these marks. */
+const withoutIsolates = (text: string) => text.replace(/[\u2068\u2069]/g, '')
+
 /** Moves new emails from the local mailbox to their readers, and returns them. */
 export async function collectMail(world: World): Promise<[Person, Mail][]> {
   const rows = await db().$queryRaw<Row[]>`
@@ -49,7 +52,8 @@ export async function collectMail(world: World): Promise<[Person, Mail][]> {
       (event) => event.id === messageEvent || [event, ...event.rsvps].some(({ id }) => payload.includes(id)),
     )
     // An email about several events leaves out those that changed again.
-    const named = about.length > 1 ? about.filter(({ title }) => row.text.includes(`${title}\n`)) : about
+    const text = withoutIsolates(row.text)
+    const named = about.length > 1 ? about.filter(({ title }) => text.includes(`${title}\n`)) : about
     const stored = JSON.parse(payload)
     const parts: MailPart[] = stored.parts ?? [{ kind: row.kind, payload: stored }]
     const invitations = parts.flatMap((part) =>

@@ -15,6 +15,7 @@ import { getWrittenSeries } from '#lib/events/series/queries'
 import { seriesBody } from '#lib/events/series/schema'
 import { saveVenue } from '#lib/events/venue/commands'
 import { writtenEvent } from '#lib/events/view-api'
+import { parse } from '#lib/http/handler/parse'
 import { newId } from '#lib/ids'
 import { removeSubscriber } from '#lib/people/subscriptions/commands'
 import { ok } from '#lib/result'
@@ -105,13 +106,9 @@ const changeSeries = step(
   async ({ world }, { change, choices }) => {
     world.choices = choices
     const saved = valued(await getWrittenSeries(world.organizer, world.seriesId))
-    return editSeries(
-      world.organizer,
-      world.seriesId,
-      saved.revision,
-      seriesBody.parse(filledIn(saved, change)),
-      choices,
-    )
+    // The form refuses a series that was ended before its first date, until it gets a later last date.
+    const input = parse(seriesBody, filledIn(saved, change))
+    return input.ok ? editSeries(world.organizer, world.seriesId, saved.revision, input.value, choices) : input
   },
 )
 
