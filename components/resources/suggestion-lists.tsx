@@ -64,8 +64,8 @@ export function OwnSuggestions({ suggestions }: { suggestions: readonly Suggesti
   )
 }
 
-/** Members' suggestions, with all that approving them would publish. */
-export function MemberSuggestions({
+/** Suggestions of members or imports, with all that approving them would publish. */
+export function SuggestionList({
   suggestions,
   approve,
   decline,
@@ -99,9 +99,11 @@ export function MemberSuggestions({
             {[resourceKinds[kind].one, author, year, tags.join(', ')].filter(Boolean).join(' · ')}
           </p>
           {line ? <p dir="auto">{line}</p> : null}
-          <p className="text-fine text-muted">
-            Suggested by <bdi>{by}</bdi>
-          </p>
+          {by === null ? null : (
+            <p className="text-fine text-muted">
+              Suggested by <bdi>{by}</bdi>
+            </p>
+          )}
         </Row>
       ))}
     </ul>

@@ -66,6 +66,8 @@ export type PlannedResource = Planned<'resource'> & {
   year?: number | undefined
   description: string
   tags: string[]
+  /** With a status, it waits under Suggestions and isn't public. `draft` means that its file calls it private. */
+  status?: 'suggested' | 'draft' | undefined
 }
 
 /** A page of the library. Without a `day`, it gets the day of the import. */

@@ -89,7 +89,7 @@ function detailsOf(item: Item): (string | false | undefined)[] {
     case 'series':
       return [patternWords(item.pattern), `${item.startTime} – ${item.endTime} ${item.timeZone}`]
     case 'resource':
-      return [item.url, item.author, item.year?.toString(), item.tags.join(', ')]
+      return [item.status && 'Goes to Suggestions', item.url, item.author, item.year?.toString(), item.tags.join(', ')]
     case 'entry':
       return [
         entryKinds[item.type],

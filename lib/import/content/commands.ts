@@ -10,12 +10,11 @@ import { fixUids } from '../../events/uids.ts'
 import { newId } from '../../ids.ts'
 import { renderArticle } from '../../markdown/article.ts'
 import { putEntry } from '../../resources/commands-entries.ts'
-import { guessKind } from '../../resources/rules-kind.ts'
-import { addManyResources, findResources } from '../../resources/store-batch.ts'
+import { findResources } from '../../resources/store-batch.ts'
 import { describeTags } from '../../resources/tags/store.ts'
 import { fail, ok, type Result } from '../../result.ts'
 import { lockSite } from '../../site/store.ts'
-import type { Item, ItemKind, PlannedEntry, PlannedResource, Problem, Verdict } from '../model.ts'
+import type { Item, ItemKind, PlannedEntry, Problem, Verdict } from '../model.ts'
 import { giveWay } from '../pace.ts'
 import type { Plan } from '../plan.ts'
 import type { Compared } from '../report.ts'
@@ -24,6 +23,7 @@ import * as store from '../store.ts'
 import type { Progress } from '../view.ts'
 import { type Places, placeEvents, writeEvent, writeSeries } from './events.ts'
 import { pictureSaver } from './pictures.ts'
+import { judgeSuggestions, resourceRow, writeResources } from './resources.ts'
 import { compareTexts, writeTexts } from './texts.ts'
 import { accepted, type Writing } from './writing.ts'
 
@@ -38,8 +38,11 @@ function fresh<K extends ItemKind>(verdicts: readonly Verdict[], kind: K): Verdi
   )
 }
 
-/** A text is remembered with its words, since other files can bring another text for the same place. */
-const memoryOf = (item: Item) => (item.kind === 'text' ? `${item.key}:${item.text}` : item.key)
+/** Other files can bring another text for the same place, or a public link for a suggested one. */
+function memoryOf(item: Item): string {
+  if (item.kind === 'text') return `${item.key}:${item.text}`
+  return item.kind === 'resource' && item.status ? `${item.key}:suggested` : item.key
+}
 
 /** Compares a plan's items with the site and, except in a dry run, writes the new ones. After a refusal, the caller must roll back. */
 export async function importItems(
@@ -81,13 +84,7 @@ export async function importItems(
   const resources = fresh(verdicts, 'resource')
   for (let at = 0; at < resources.length; at += batchSize) {
     const batch = resources.slice(at, at + batchSize)
-    const saved = await addManyResources(
-      tx,
-      batch.map(({ item }) => resourceRow(item)),
-    )
-    for (const [index, verdict] of batch.entries())
-      if (!saved[index]?.added)
-        Object.assign(verdict, { outcome: 'repeated', note: 'Another link leads to the same page.' })
+    await writeResources(tx, batch)
     await advance(batch.length)
   }
   for (const { item } of fresh(verdicts, 'entry')) {
@@ -175,12 +172,8 @@ async function compare(tx: Tx, verdicts: readonly Verdict[]): Promise<Places> {
     )
     for (const [index, verdict] of batch.entries()) if (found[index]) verdict.outcome = 'known'
   }
+  judgeSuggestions(fresh(verdicts, 'resource'))
   return placeEvents(tx, fresh(verdicts, 'event'))
-}
-
-function resourceRow({ title, url, type, author, year, description, tags }: PlannedResource) {
-  const kind = type ?? (url ? guessKind(url) : 'article')
-  return { title, url: url ?? null, kind, author: author ?? null, year: year ?? null, line: description, tags }
 }
 
 async function writeEntry({ tx, now, draft }: Writing, entry: PlannedEntry, siteZone: string): Promise<void> {

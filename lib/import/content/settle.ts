@@ -24,8 +24,9 @@ export async function settle(all: Item[], options: ImportOptions, now: Date, pro
   namePages(all.filter((item) => item.kind === 'entry'))
   await linkPages(all)
   const firsts = new Map<string, Item>()
-  // A README often describes only its folder, so a text from another file goes first.
-  const rank = ({ kind, file }: Item) => Number(kind === 'text' && /^readme\./i.test(file))
+  // A README often describes only its folder, so a text from another file goes first. A resource goes before a suggestion.
+  const rank = (item: Item) =>
+    Number(item.kind === 'resource' ? Boolean(item.status) : item.kind === 'text' && /^readme\./i.test(item.file))
   const verdicts = all
     .toSorted((a, b) => rank(a) - rank(b))
     .map((item): Verdict => {
@@ -71,7 +72,7 @@ export async function settle(all: Item[], options: ImportOptions, now: Date, pro
 function join(first: Item, again: Item): void {
   const both = (one = '', other = '') =>
     one.length > 100_000 || one.includes(other) ? one : `${one}\n\n${other}`.trim()
-  if (first.kind === 'resource' && again.kind === 'resource') {
+  if (first.kind === 'resource' && again.kind === 'resource' && (first.status || !again.status)) {
     first.tags = [...new Set([...first.tags, ...again.tags])].slice(0, 20)
     first.description ||= again.description
   }

@@ -12,6 +12,8 @@ const names = {
   title: ['title', 'name', 'label'],
   description: ['description', 'desc', 'summary', 'excerpt', 'extended', 'note'],
   author: ['author'],
+  private: ['private'],
+  public: ['shared', 'public'],
   tags: ['category', 'categories', 'tags', 'topics', 'keywords'],
 }
 const known = new Set(Object.values(names).flat())
@@ -86,7 +88,12 @@ export async function readLinkJson(json: unknown, { file, warn }: Reading): Prom
     const before = resources.length
     // With a list of its own, it's a collection that has a URL too.
     if (url && !parts.some(([name]) => container.test(name))) {
-      resources.push(resourceOf({ file, line: null, title, url, description, author: texts(...names.author)[0], tags }))
+      const says = (answer: RegExp, wanted: string[]) => wanted.some((name) => answer.test(String(fields.get(name))))
+      const status =
+        says(/^(?:yes|true|1)$/i, names.private) || says(/^(?:no|false|0)$/i, names.public) ? 'draft' : undefined
+      resources.push(
+        resourceOf({ file, line: null, title, url, description, author: texts(...names.author)[0], tags, status }),
+      )
       for (const name of fields.keys()) if (!known.has(name)) unused.add(name)
     } else
       for (const [name, inner] of parts)

@@ -27,6 +27,7 @@ type Listed = Origin & {
   description?: string | undefined
   author?: string | undefined
   type?: ResourceKind | undefined
+  status?: PlannedResource['status']
   /** Also headings, of which "Books" and the like tell the kind. */
   tags: readonly string[]
 }

@@ -15,6 +15,8 @@ import * as store from './store.ts'
 import type { LookUp, Suggestion } from './view.ts'
 
 const shown = 30
+const byMembers = { personId: { not: null } }
+const byImports = { personId: null }
 
 /** Finds a URL in the library or among suggestions, or else reads its page. If that fails, the form starts empty. */
 export async function lookUpAddress(actor: Actor, typed: string, reach?: Partial<Reach>): Promise<Result<LookUp>> {
@@ -53,15 +55,25 @@ export async function countWaitingSuggestions(actor: Actor): Promise<number> {
   return mayEditLibrary(actor) ? store.countSuggestions(db()) : 0
 }
 
-/** The oldest suggestions of members, and the latest links in published notes. For organizers. */
+/** The oldest suggestions of members and of imports, and the latest links in published notes. For organizers. */
 export async function getSuggestions(
   actor: Actor,
-): Promise<Result<{ waiting: number; ofMembers: Suggestion[]; ofNotes: LooseLink[] }>> {
+): Promise<
+  Result<{ waiting: number; imported: number; ofMembers: Suggestion[]; ofImports: Suggestion[]; ofNotes: LooseLink[] }>
+> {
   if (!mayEditLibrary(actor)) return notYours()
-  const [waiting, ofMembers, links] = await Promise.all([
-    store.countSuggestions(db()),
-    store.listSuggestions(db(), {}, shown),
+  const [waiting, imported, ofMembers, ofImports, links] = await Promise.all([
+    store.countSuggestions(db(), byMembers),
+    store.countSuggestions(db(), byImports),
+    store.listSuggestions(db(), byMembers, shown),
+    store.listSuggestions(db(), byImports, shown),
     listLooseLinks(db(), shown),
   ])
-  return ok({ waiting, ofMembers, ofNotes: links.filter((link) => addressBody.safeParse(link).success) })
+  return ok({
+    waiting,
+    imported,
+    ofMembers,
+    ofImports,
+    ofNotes: links.filter((link) => addressBody.safeParse(link).success),
+  })
 }

@@ -1,12 +1,15 @@
 import type { Tx } from '../../db/client.ts'
+import type { Prisma } from '../../db/generated/client.ts'
 import { newId } from '../../ids.ts'
+import { withoutTracking } from '../../markdown/addresses.ts'
+import type { NewResource } from '../store-batch.ts'
 import { kindOf } from '../view.ts'
 import type { Suggestion } from './view.ts'
 
 /** Waiting suggestions, oldest first. */
 export async function listSuggestions(
   tx: Tx,
-  where: { id?: string; personId?: string },
+  where: Prisma.SuggestionWhereInput,
   limit: number,
 ): Promise<Suggestion[]> {
   const rows = await tx.suggestion.findMany({
@@ -16,11 +19,11 @@ export async function listSuggestions(
     orderBy: [{ createdAt: 'asc' }, { id: 'asc' }],
     take: limit,
   })
-  return rows.map(({ person, kind, ...row }) => ({ ...row, kind: kindOf(kind), by: person.name }))
+  return rows.map(({ person, kind, ...row }) => ({ ...row, kind: kindOf(kind), by: person?.name ?? null }))
 }
 
 /** The number of waiting suggestions. */
-export async function countSuggestions(tx: Tx, where: { personId?: string } = {}): Promise<number> {
+export async function countSuggestions(tx: Tx, where: Prisma.SuggestionWhereInput = {}): Promise<number> {
   return tx.suggestion.count({ where })
 }
 
@@ -34,6 +37,23 @@ export async function findSuggestionAt(tx: Tx, url: string): Promise<Suggestion 
 /** Adds a suggestion. */
 export async function addSuggestion(tx: Tx, personId: string, said: Omit<Suggestion, 'id' | 'by'>): Promise<void> {
   await tx.suggestion.create({ data: { ...said, id: newId(), personId } })
+}
+
+/** Adds the suggestions of an import, except URLs that are already suggested or were dismissed. */
+export async function addManySuggestions(tx: Tx, items: readonly NewResource[]): Promise<void> {
+  const rows = items.map((item) => ({ ...item, id: newId(), url: item.url && withoutTracking(item.url) }))
+  await tx.$executeRaw`
+    INSERT INTO "Suggestion" ("id", "title", "url", "kind", "author", "year", "line", "tags")
+    SELECT DISTINCT ON (url_key("url")) * FROM json_to_recordset(${JSON.stringify(rows)}::json)
+      AS item("id" uuid, "title" text, "url" text, "kind" text, "author" text, "year" int, "line" text, "tags" text[])
+     WHERE url_key("url") NOT IN (
+       SELECT coalesce(url_key("url"), '') FROM (SELECT "url" FROM "DeclinedAddress" UNION SELECT "url" FROM "Suggestion") known)`
+}
+
+/** Deletes the suggestions of imports whose URL the library has. */
+export async function deleteSettledSuggestions(tx: Tx): Promise<void> {
+  await tx.$executeRaw`
+    DELETE FROM "Suggestion" s WHERE "personId" IS NULL AND EXISTS (SELECT FROM "Resource" WHERE "urlKey" = url_key(s."url"))`
 }
 
 /** Deletes the suggestion of a URL in any spelling. Returns false if there is none. */

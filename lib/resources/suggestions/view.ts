@@ -1,7 +1,7 @@
 import type { DeskResource, ResourceKind } from '../view.ts'
 
-/** A member's suggestion that waits for an organizer. `by` is the member's name. */
-export type Suggestion = Omit<DeskResource, 'slug' | 'url'> & { url: string; by: string }
+/** A suggestion that waits for an organizer. `by` is the member's name, or null for an import. */
+export type Suggestion = Omit<DeskResource, 'slug' | 'url'> & { url: string; by: string | null }
 
 /** The text fields with which the form for a URL starts. */
 export type Prefilled = {

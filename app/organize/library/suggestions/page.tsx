@@ -5,7 +5,7 @@ import { PastedAddresses } from '#components/board/dialogs/pasted-addresses.tsx'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
-import { MemberSuggestions, NotesLinks } from '#components/resources/suggestion-lists.tsx'
+import { NotesLinks, SuggestionList } from '#components/resources/suggestion-lists.tsx'
 import { Empty } from '#components/ui/empty.tsx'
 import { getPastedAddresses } from '#lib/board/queries-links'
 import { paths } from '#lib/paths'
@@ -20,7 +20,7 @@ export default async function SuggestionsPage({
   const actor = await requireMember(paths.organizeSuggestions())
   const suggestions = await getSuggestions(actor)
   if (!suggestions.ok) return refusedPage(suggestions.failure)
-  const { waiting, ofMembers, ofNotes } = suggestions.value
+  const { waiting, imported, ofMembers, ofImports, ofNotes } = suggestions.value
   const pasted = await getPastedAddresses(actor)
   const ofBoards = pasted.ok ? pasted.value : []
   return (
@@ -29,12 +29,17 @@ export default async function SuggestionsPage({
       <DoneNotice done={(await searchParams).done} />
       <PageHeader title="Suggestions" />
       <div>
-        {waiting + ofNotes.length + ofBoards.length === 0 ? (
+        {waiting + imported + ofNotes.length + ofBoards.length === 0 ? (
           <Empty>Nothing to review. Links that members suggest, or share in notes and on boards, show up here.</Empty>
         ) : null}
         {waiting > 0 ? (
           <Section title="From members" aside={waiting}>
-            <MemberSuggestions suggestions={ofMembers} approve={approve} decline={setAside} />
+            <SuggestionList suggestions={ofMembers} approve={approve} decline={setAside} />
+          </Section>
+        ) : null}
+        {imported > 0 ? (
+          <Section title="From imports" aside={imported}>
+            <SuggestionList suggestions={ofImports} approve={approve} decline={setAside} />
           </Section>
         ) : null}
         {ofNotes.length > 0 ? (

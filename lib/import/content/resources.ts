@@ -1,0 +1,31 @@
+import type { Tx } from '../../db/client.ts'
+import { guessKind } from '../../resources/rules-kind.ts'
+import { addressBody } from '../../resources/schema.ts'
+import { addManyResources, type NewResource } from '../../resources/store-batch.ts'
+import { addManySuggestions, deleteSettledSuggestions } from '../../resources/suggestions/store.ts'
+import type { PlannedResource, Verdict } from '../model.ts'
+
+/** A planned resource as the library takes it. */
+export function resourceRow({ title, url, type, author, year, description, tags }: PlannedResource): NewResource {
+  const kind = type ?? (url ? guessKind(url) : 'article')
+  return { title, url: url ?? null, kind, author: author ?? null, year: year ?? null, line: description, tags }
+}
+
+/** Leaves out what can't wait under Suggestions, which are approved and dismissed by their URL. */
+export function judgeSuggestions(verdicts: readonly Verdict<PlannedResource>[]): void {
+  const note = 'It isn’t for the public yet, and a suggestion needs a web address of up to 500 characters.'
+  for (const verdict of verdicts)
+    if (verdict.item.status && !addressBody.safeParse(verdict.item).success)
+      Object.assign(verdict, { outcome: 'excluded', note })
+}
+
+/** Adds resources to the library, and those with a status to its suggestions. */
+export async function writeResources(tx: Tx, verdicts: readonly Verdict<PlannedResource>[]): Promise<void> {
+  const { open = [], waiting = [] } = Object.groupBy(verdicts, ({ item }) => (item.status ? 'waiting' : 'open'))
+  const rowsOf = (some: typeof verdicts) => some.map(({ item }) => resourceRow(item))
+  const saved = await addManyResources(tx, rowsOf(open))
+  for (const [at, verdict] of open.entries())
+    if (!saved[at]?.added) Object.assign(verdict, { outcome: 'repeated', note: 'Another link leads to the same page.' })
+  if (waiting.length > 0) await addManySuggestions(tx, rowsOf(waiting))
+  await deleteSettledSuggestions(tx)
+}

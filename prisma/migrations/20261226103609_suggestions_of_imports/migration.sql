@@ -1,0 +1,2 @@
+-- AlterTable
+ALTER TABLE "Suggestion" ALTER COLUMN "personId" DROP NOT NULL;

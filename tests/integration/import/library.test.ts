@@ -1,0 +1,46 @@
+import { describe, expect, it } from 'vitest'
+import { db } from '#lib/db/client'
+import { importFile } from '#lib/import/commands'
+import { declineAddress } from '#lib/resources/commands-resources'
+import { approveSuggestion } from '#lib/resources/suggestions/commands'
+import { getSuggestions } from '#lib/resources/suggestions/queries'
+import { aMember, valued } from '#tests/support/factories'
+import { type Files, uploadOf } from '#tests/support/imports'
+
+const run = async (files: Files) => valued(await importFile(null, uploadOf(files), {}))
+const json = (...links: object[]) => ({ 'links.json': JSON.stringify(links) })
+const open = { title: 'Kettles', url: 'https://example.org/kettles', tags: ['tea'] }
+const hidden = { ...open, title: 'My kettles', tags: ['mine'], shared: 'no' }
+
+describe('a link that isn’t for the public', () => {
+  it('waits under Suggestions until an organizer approves it', async () => {
+    const olga = await aMember('Olga', 'organizer')
+    await run(json(hidden, { ...hidden, url: 'http://www.example.org/kettles/' }))
+    const { ofImports, ofMembers } = valued(await getSuggestions(olga))
+    expect([ofImports, ofMembers]).toMatchObject([[{ title: 'My kettles', by: null }], []])
+    expect([await db().resource.count(), await db().tag.count()]).toEqual([0, 0])
+    valued(await approveSuggestion(olga, ofImports[0]?.id ?? ''))
+    expect(await db().resource.findMany()).toMatchObject([{ title: 'My kettles', tags: ['mine'] }])
+  })
+
+  it('stays away once it was dismissed', async () => {
+    await run(json(hidden))
+    valued(await declineAddress(await aMember('Olga', 'organizer'), hidden.url))
+    expect((await run(json(hidden))).counts.known).toBe(1)
+    await run(json({ ...hidden, url: `${hidden.url}/` }))
+    expect(await db().suggestion.count()).toBe(0)
+  })
+
+  it.each([
+    ['the same import', [json(hidden, open)]],
+    ['a later import', [json(hidden), json(open)]],
+  ])('gives way to the public link of %s', async (_, imports) => {
+    for (const files of imports) await run(files)
+    expect([await db().resource.findMany(), await db().suggestion.count()]).toMatchObject([[open], 0])
+  })
+
+  it('is left out and named if its address is too long to suggest', async () => {
+    const { items } = await run(json({ ...hidden, url: `https://example.org/${'a'.repeat(500)}` }))
+    expect(items).toMatchObject([{ outcome: 'excluded', note: expect.stringContaining('500 characters') }])
+  })
+})
