@@ -7,7 +7,7 @@ import { paths } from '#lib/paths'
 /** Finds a board by its short code. Works without JavaScript. */
 export function FindBoard({ wrong = false }: { wrong?: boolean }): ReactNode {
   return (
-    <Card>
+    <Card tone="act">
       <form action={paths.findBoard()} className="grid gap-5">
         <TextInput
           name="code"

@@ -51,9 +51,7 @@ export function PeopleTable({
             {person.email}
           </span>,
           person.role === 'organizer' ? (
-            <Badge key="role" tone="rim">
-              Organizer
-            </Badge>
+            <Badge key="role">Organizer</Badge>
           ) : (
             <span key="role" className="text-muted">
               {person.role === 'subscriber' ? 'Subscriber' : person.subscribed ? 'Member, subscriber' : 'Member'}

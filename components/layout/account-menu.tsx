@@ -1,5 +1,6 @@
 'use client'
 
+import { ChevronDown } from 'lucide'
 import { lazy, type MouseEvent, type ReactNode, Suspense, useRef, useState } from 'react'
 import { Icon } from '#components/ui/icon.tsx'
 import { NavLink } from '#components/ui/nav-link.tsx'
@@ -57,7 +58,7 @@ export function AccountMenu({ name, links }: { name: string; links: readonly Men
         <span dir="auto" className="max-w-[12ch] truncate xl:max-w-[20ch]">
           {name}
         </span>
-        <Icon name="down" />
+        <Icon of={ChevronDown} />
       </summary>
       <ul className="popup account-links">
         {links.map(({ label, href }) => (

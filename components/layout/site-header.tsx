@@ -1,3 +1,4 @@
+import { Menu, Search } from 'lucide'
 import Link from 'next/link'
 import type { ReactNode } from 'react'
 import { AccountMenu } from '#components/layout/account-menu.tsx'
@@ -44,14 +45,14 @@ export function SiteHeader({
           ))}
           {person?.organizer ? <NavLink href={paths.organize()}>Organize</NavLink> : null}
           <NavLink href={paths.search()} className="min-w-6 justify-center">
-            <Icon name="search" />
+            <Icon of={Search} />
             <span className="sr-only">Search</span>
           </NavLink>
           <Account person={person} />
         </nav>
         <details className="menu shrink-0 lg:hidden">
           <summary className="button button-secondary px-4">
-            <Icon name="menu" />
+            <Icon of={Menu} />
             Menu
           </summary>
           <nav aria-label="Site" className="menu-sheet">
@@ -90,7 +91,7 @@ function Brand({ name, logoUrl }: { name: string; logoUrl: string | null }): Rea
     <Link
       href={paths.home()}
       prefetch={false}
-      className="relative flex min-h-11 min-w-0 items-center gap-3 no-underline"
+      className="relative flex min-h-11 min-w-0 items-center gap-3 text-ink no-underline"
     >
       <CommunityLogo url={logoUrl} className="h-10" />
       <span dir="auto" className="heading line-clamp-2 min-w-0 text-body leading-tight sm:text-lead">

@@ -1,5 +1,6 @@
 'use client'
 
+import { Monitor, Moon, Sun } from 'lucide'
 import { useRouter } from 'next/navigation'
 import { type ReactNode, type SubmitEvent, useState } from 'react'
 import { Icon } from '#components/ui/icon.tsx'
@@ -9,9 +10,9 @@ import { paths } from '#lib/paths'
 export type ThemeName = 'light' | 'dark' | 'system'
 
 const choices = [
-  { theme: 'light', label: 'Light colors', icon: 'sun' },
-  { theme: 'dark', label: 'Dark colors', icon: 'moon' },
-  { theme: 'system', label: 'Match my device', icon: 'device' },
+  { theme: 'light', label: 'Light colors', icon: Sun },
+  { theme: 'dark', label: 'Dark colors', icon: Moon },
+  { theme: 'system', label: 'Match my device', icon: Monitor },
 ] as const
 
 /** Chooses light, dark or the device’s colors. A plain form; with JavaScript, the page is not reloaded. */
@@ -39,7 +40,7 @@ export function ThemeSwitch({ theme }: { theme: ThemeName }): ReactNode {
       <form action={paths.api.theme()} method="post" onSubmit={choose} aria-label="Colors" className="theme-switch">
         {choices.map(({ theme: value, label, icon }) => (
           <button key={value} type="submit" name="theme" value={value} aria-pressed={chosen === value} data-tip={label}>
-            <Icon name={icon} size={18} />
+            <Icon of={icon} size={18} />
             <span className="sr-only">{label}</span>
           </button>
         ))}

@@ -51,7 +51,7 @@ export function LocalMailbox({ mails }: { mails: readonly LocalMailView[] }): Re
               <details key={attachment.filename} className="fold fold-head mt-4">
                 <summary>
                   <span>
-                    <Badge tone="rim">{attachment.filename}</Badge>{' '}
+                    <Badge>{attachment.filename}</Badge>{' '}
                     <span className="fact text-muted">{attachment.contentType}</span>
                   </span>
                 </summary>

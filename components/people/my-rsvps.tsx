@@ -5,7 +5,7 @@ import { Empty } from '#components/ui/empty.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'
 import { formatDayAhead, formatTime, shortZoneName } from '#lib/date-format'
-import { isExpected, type RsvpState } from '#lib/events/guests/rules'
+import { type RsvpState } from '#lib/events/guests/rules'
 import { stateNames } from '#lib/events/guests/view'
 import { paths } from '#lib/paths'
 
@@ -19,7 +19,7 @@ type Rsvp = {
 }
 
 const ownNames = { ...stateNames, going: 'You’re going', 'to-approve': 'Waiting for approval' }
-const toneOf = (state: RsvpState) => (state === 'going' ? 'yes' : isExpected(state) ? 'rim' : 'quiet')
+const toneOf = (state: RsvpState) => (state === 'going' ? 'yes' : 'quiet')
 
 /** A person’s RSVPs to upcoming events: their `own` in the settings, or as seen by organizers. */
 export function MyRsvps({ rsvps, own }: { rsvps: readonly Rsvp[]; own: boolean }): ReactNode {

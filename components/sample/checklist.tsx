@@ -1,3 +1,4 @@
+import { CircleCheck } from 'lucide'
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
 import { Card } from '#components/ui/card.tsx'
@@ -43,7 +44,7 @@ export function Checklist({ done, hide }: { done: FirstSteps; hide: FormAction }
           <li key={key} className="flex items-start gap-3">
             {done[key] ? (
               <span className="text-yes">
-                <Icon name="success" size={28} />
+                <Icon of={CircleCheck} size={28} />
               </span>
             ) : (
               <span

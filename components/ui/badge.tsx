@@ -1,13 +1,13 @@
 import type { ReactNode } from 'react'
 import { cx } from './cx.ts'
 
-/** One or two words on a status. Use `now` only for something live, or about to end. */
+/** One or two words on a status. No tone follows the accent color. Use `now` only for something live, or about to end. */
 export function Badge({
   tone = 'quiet',
   children,
 }: {
-  tone?: 'quiet' | 'rim' | 'now' | 'yes' | 'no'
+  tone?: 'quiet' | 'now' | 'yes' | 'no'
   children: ReactNode
 }): ReactNode {
-  return <span className={cx('badge fact', tone !== 'quiet' && `badge-${tone}`)}>{children}</span>
+  return <span className={cx('badge', tone !== 'quiet' && `badge-${tone}`)}>{children}</span>
 }

@@ -1,3 +1,4 @@
+import { ChevronDown, CircleX } from 'lucide'
 import type { ComponentProps, ReactNode } from 'react'
 import { Icon } from '#components/ui/icon.tsx'
 import { cx } from './cx.ts'
@@ -45,7 +46,7 @@ function Hints({ id, hint, errors }: { id: string } & Pick<FieldProps, 'hint' | 
       ) : null}
       {errors?.length ? (
         <p id={`${id}-error`} className="field-error">
-          <Icon name="error" />
+          <Icon of={CircleX} />
           <span>{errors.join(' ')}</span>
         </p>
       ) : null}
@@ -104,7 +105,7 @@ export function Select(props: FieldProps & Omit<ComponentProps<'select'>, keyof 
       {(control) => (
         <span className="select">
           <select {...rest} {...control} className={cx('input', rest.className)} />
-          <Icon name="down" />
+          <Icon of={ChevronDown} />
         </span>
       )}
     </Field>

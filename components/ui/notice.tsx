@@ -1,6 +1,9 @@
+import { CircleCheck, CircleX, Info, TriangleAlert } from 'lucide'
 import type { ReactNode } from 'react'
 import { Icon } from '#components/ui/icon.tsx'
 import { cx } from './cx.ts'
+
+const icons = { info: Info, success: CircleCheck, warning: TriangleAlert, error: CircleX }
 
 /**
  * A message on what happened and what to do next. Errors interrupt screen readers, others wait. `silent` is for messages
@@ -14,7 +17,7 @@ export function Notice({
   children,
   className,
 }: {
-  tone?: 'info' | 'success' | 'warning' | 'error'
+  tone?: keyof typeof icons
   title?: ReactNode
   silent?: boolean
   first?: boolean
@@ -27,7 +30,7 @@ export function Notice({
       role={silent ? undefined : tone === 'error' ? 'alert' : 'status'}
       className={cx('notice', `notice-${tone}`, className)}
     >
-      <Icon name={tone} size={20} />
+      <Icon of={icons[tone]} size={20} />
       <div className="grid min-w-0 gap-1">
         {title ? <p className="font-semibold">{title}</p> : null}
         {children}

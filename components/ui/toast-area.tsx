@@ -1,6 +1,7 @@
 'use client'
 
 import { Toast } from '@base-ui/react/toast'
+import { CircleCheck, X } from 'lucide'
 import { type ReactNode, useEffect, useRef } from 'react'
 import { Icon } from '#components/ui/icon.tsx'
 import type { Said } from './toasts.ts'
@@ -35,10 +36,10 @@ function Shown(): ReactNode {
   return toasts.map((toast) => (
     <Toast.Root key={toast.id} toast={toast} className="toast" swipeDirection={['down', 'right']}>
       <Toast.Content className="toast-content">
-        <Icon name="success" size={20} />
+        <Icon of={CircleCheck} size={20} />
         <Toast.Title render={<p />} className="min-w-0 font-semibold" />
         <Toast.Close aria-label="Close" className="toast-close">
-          <Icon name="cross" />
+          <Icon of={X} />
         </Toast.Close>
       </Toast.Content>
     </Toast.Root>

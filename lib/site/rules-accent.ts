@@ -1,10 +1,13 @@
 /** The light `--rim` of components/ui/tokens.css. */
 export const defaultAccent = '#1a48bc'
 
-/** An accent in one theme: for links and buttons, for hovered buttons, and as a background of text. */
-export type Shades = { rim: string; strong: string; soft: string }
+/**
+ * An accent in one theme. `fill` is the color itself, for buttons, with `on` for their text and `hover`. `rim` is for text
+ * and lines, and `soft` is a background of text.
+ */
+export type Shades = Record<'fill' | 'on' | 'hover' | 'rim' | 'soft', string>
 
-const [black, white, darkSurface] = ['#000000', '#ffffff', '#131e3a']
+const [black, white, ink, darkSurface] = ['#000000', '#ffffff', '#151d2e', '#131e3a']
 
 const channels = (color: string) => [1, 3, 5].map((at) => Number.parseInt(color.slice(at, at + 2), 16))
 
@@ -36,11 +39,14 @@ function mixUntil(color: string, other: string, isEnough: (luminance: number) =>
  */
 export function accentShades(accent: string | null): { light: Shades; dark: Shades } {
   const color = accent ?? defaultAccent
-  const light = mixUntil(color, black, (value) => value <= 0.14)
+  const [on, away] = luminance(color) <= 0.18 ? [white, black] : [black, white]
+  const filled = { fill: color, on, hover: mix(color, away, 16) }
+  // Darkened much, orange turns to rust and yellow to olive. Text then has the color of all other text.
+  const light = luminance(color) > 0.24 ? ink : mixUntil(color, black, (value) => value <= 0.14)
   const dark = mixUntil(color, white, (value) => value >= 0.33)
   return {
-    light: { rim: light, strong: mix(light, black, 20), soft: mixUntil(light, white, (value) => value >= 0.84) },
-    dark: { rim: dark, strong: mix(dark, white, 30), soft: mixUntil(dark, darkSurface, (value) => value <= 0.027) },
+    light: { ...filled, rim: light, soft: mixUntil(color, white, (value) => value >= 0.84) },
+    dark: { ...filled, rim: dark, soft: mixUntil(dark, darkSurface, (value) => value <= 0.027) },
   }
 }
 

@@ -24,7 +24,7 @@ export default async function SignInPage({ searchParams }: PageProps<'/sign-in'>
     <Page width="narrow">
       <PageHeader title="Sign in" lead="No password. We’ll email you a link and a code." />
       <CookiesNeeded />
-      <Card>
+      <Card tone="act">
         <form method="post" action={paths.api.signIn()} className="grid gap-5">
           <FormErrors failure={draft?.failure} />
           <input type="hidden" name="to" value={target ?? ''} />

@@ -21,7 +21,7 @@ export default async function SubscribePage({ searchParams }: PageProps<'/subscr
   return (
     <Page width="narrow">
       <PageHeader title="Invite me to future events" lead="One email when we announce a new event. That’s all." />
-      <Card as="section">
+      <Card tone="act" as="section">
         {sent ? (
           <MailSent mailbox={env().mode === 'local' ? paths.localMail() : null} again={paths.subscribe()}>
             We sent you a link. Open it and confirm, and you’re on the list.

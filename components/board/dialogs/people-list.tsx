@@ -36,7 +36,7 @@ function Person({ person }: { person: PersonView }): ReactNode {
   return (
     <li>
       <PersonName person={person} mine={mine} />
-      {moderates ? <Badge tone="rim">Moderator</Badge> : null}
+      {moderates ? <Badge>Moderator</Badge> : null}
       {hidden && (moderator || mine) ? (
         <span className="fact text-muted">
           {mine ? 'A moderator hid your name. Others see “Someone”.' : 'Name hidden'}

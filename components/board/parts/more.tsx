@@ -1,5 +1,6 @@
 'use client'
 
+import { Ellipsis } from 'lucide'
 import { type MouseEvent, type ReactNode, useEffect, useRef, useState } from 'react'
 import { Icon } from '#components/ui/icon.tsx'
 
@@ -45,7 +46,7 @@ export function More({ name, children }: { name: string; children: ReactNode }):
   return (
     <div ref={menu} className="more needs-script">
       <button ref={button} type="button" aria-label={`More for ${name}`} aria-expanded={open} onClick={toggle}>
-        <Icon name="more" size={20} />
+        <Icon of={Ellipsis} size={20} />
       </button>
       {side ? (
         <div

@@ -25,7 +25,7 @@ export function PersonName({
         <bdi>{name}</bdi>
         {guest ? <span className="text-muted"> (guest)</span> : null}
       </span>
-      {mine ? <Badge tone="rim">You</Badge> : null}
+      {mine ? <Badge>You</Badge> : null}
       {away ? <span className="fact text-muted">Away</span> : null}
     </>
   )

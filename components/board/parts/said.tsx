@@ -1,5 +1,6 @@
 'use client'
 
+import { TriangleAlert } from 'lucide'
 import { type ReactNode, useEffect, useState } from 'react'
 import { createPortal } from 'react-dom'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
@@ -13,7 +14,7 @@ export function Said({ place, id }: { place: string; id?: string }): ReactNode {
   if (!refusal) return null
   return (
     <p id={id} className="said">
-      <Icon name="warning" />
+      <Icon of={TriangleAlert} />
       <span>{refusal.message}</span>
     </p>
   )

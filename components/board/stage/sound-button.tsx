@@ -1,5 +1,6 @@
 'use client'
 
+import { Volume2, VolumeX } from 'lucide'
 import type { ReactNode } from 'react'
 import { Button } from '#components/ui/button.tsx'
 import { Icon } from '#components/ui/icon.tsx'
@@ -21,7 +22,7 @@ export function SoundButton(): ReactNode {
       aria-label={on ? 'Turn off sound' : undefined}
       onClick={() => void turn()}
     >
-      <Icon name={on ? 'sound' : 'silent'} />
+      <Icon of={on ? Volume2 : VolumeX} />
       {on ? null : 'Turn on sound'}
     </Button>
   )

@@ -1,5 +1,6 @@
 'use client'
 
+import { ChevronDown } from 'lucide'
 import { type ReactNode, useEffect, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { ActButton } from '#components/board/parts/act-button.tsx'
@@ -145,7 +146,7 @@ function RaiseForm({ topicId }: { topicId: Id }): ReactNode {
             </option>
           ))}
         </select>
-        <Icon name="down" />
+        <Icon of={ChevronDown} />
       </span>
       {id ? (
         <ActButton variant="secondary" place="hands" order={{ type: 'raise-hand', topicId, participantId: id }}>

@@ -32,7 +32,7 @@ export function Stage(): ReactNode {
   const current = useBoard((state) => state.view.current)
   const topic = useBoard((state) => state.index.topics.get(state.view.current?.topicId ?? ''))
   return (
-    <section aria-labelledby="stage" data-home="stage" className="card stage">
+    <section aria-labelledby="stage" data-home="stage" className="card card-act stage">
       {current && topic ? <OnStage key={current.topicId} current={current} topic={topic} /> : <NextUp />}
     </section>
   )

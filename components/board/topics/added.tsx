@@ -1,5 +1,6 @@
 'use client'
 
+import { CircleCheck } from 'lucide'
 import { type ReactNode, useEffect, useRef } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { Button } from '#components/ui/button.tsx'
@@ -23,7 +24,7 @@ export function TopicAdded(): ReactNode {
   if (added === null) return null
   return (
     <div ref={message} className="topic-added">
-      <Icon name="success" size={20} />
+      <Icon of={CircleCheck} size={20} />
       <p>Your topic is on the board.</p>
       <Button
         size="small"

@@ -1,5 +1,6 @@
 'use client'
 
+import { ChevronDown } from 'lucide'
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { Icon } from '#components/ui/icon.tsx'
@@ -24,7 +25,7 @@ export function Assign({ ownerId, due }: { ownerId: Id | undefined; due: string 
               </option>
             ))}
           </select>
-          <Icon name="down" />
+          <Icon of={ChevronDown} />
         </span>
       )}
       <label className="line-due">

@@ -1,5 +1,6 @@
 'use client'
 
+import { ChevronDown, TriangleAlert } from 'lucide'
 import { type FormEvent, type ReactNode, useCallback, useEffect, useId, useRef, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { useBusy } from '#components/board/parts/act-button.tsx'
@@ -127,7 +128,7 @@ export function LineForm({
             </option>
           ))}
         </select>
-        <Icon name="down" />
+        <Icon of={ChevronDown} />
       </span>
       <SendButton variant="secondary" busy={busy}>
         {line ? 'Save' : 'Add'}
@@ -136,7 +137,7 @@ export function LineForm({
       {line ? null : <WhoReads id={`${errorId}-readers`} />}
       {error ? (
         <p id={errorId} className="said">
-          <Icon name="warning" />
+          <Icon of={TriangleAlert} />
           <span>{error}</span>
         </p>
       ) : null}

@@ -35,7 +35,7 @@ export function WallQueue({ event, takeaways = 0 }: { event: MeetingEnd; takeawa
   const title = phase !== 'discussing' ? 'On the board' : nextIsOnStage ? 'After that' : 'Up next'
   return (
     <section aria-label={phase === 'discussing' ? title : 'Topics'} className="wall-queue">
-      <h2 className="wall-mono">
+      <h2 className="wall-label">
         {title}
         {waiting.some(({ placed }) => placed) ? byHand : ''}
       </h2>
@@ -47,7 +47,7 @@ export function WallQueue({ event, takeaways = 0 }: { event: MeetingEnd; takeawa
           </li>
         ))}
       </ol>
-      {rest.length > 0 ? <p className="wall-mono">{rest.join(' · ')}</p> : null}
+      {rest.length > 0 ? <p className="wall-label">{rest.join(' · ')}</p> : null}
     </section>
   )
 }

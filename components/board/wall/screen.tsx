@@ -55,7 +55,7 @@ function Wall({ event: first, address }: { event: WallEvent; address: string }):
   const event = useMeeting(first)
   return (
     <main id={contentId} className={cx('wall speckled', choosing && 'choosing', phase === 'closed' && 'after')}>
-      <header className="wall-head wall-mono">
+      <header className="wall-head wall-label">
         <h1 dir="auto">{event.title}</h1>
         <span>
           <HourFact event={event} />
@@ -188,7 +188,7 @@ function TheHour({ event }: { event: WallEvent }): ReactNode {
 function NextDate({ when }: { when: string }): ReactNode {
   return (
     <section className="wall-next">
-      <h2 className="wall-mono">We meet again on</h2>
+      <h2 className="wall-label">We meet again on</h2>
       <p className="heading-tight">{when}</p>
     </section>
   )
@@ -206,7 +206,7 @@ function HowToJoin({ address }: { address: string }): ReactNode {
       <p>
         {closed ? 'Get the notes and invitations by email' : 'Join on your phone'}
         <br />
-        <strong className="wall-mono wrap-anywhere">
+        <strong className="wall-label wrap-anywhere">
           {host}
           <wbr />
           {path}

@@ -50,7 +50,7 @@ export function WallTakeaways({ takeaways }: { takeaways: readonly LineView[] })
   if (takeaways.length === 0) return null
   return (
     <section aria-labelledby="takeaways" className="wall-queue wall-takeaways">
-      <h2 id="takeaways" className="wall-mono">
+      <h2 id="takeaways" className="wall-label">
         Latest takeaways
       </h2>
       <ul>

@@ -125,13 +125,13 @@ function Status({
 }): ReactNode {
   if (cameAt && !isTurnedAway(state))
     return (
-      <Badge tone="rim">
+      <Badge tone="yes">
         {past ? 'Came' : 'Here'}
         {cameOnline ? ' online' : null}
       </Badge>
     )
   if (state === 'going' && past) return <span className="text-muted">{counted ? 'Didn’t come' : 'Had a seat'}</span>
-  if (state === 'going') return <Badge tone="rim">{stillComing ? 'Still coming' : 'Going'}</Badge>
+  if (state === 'going') return <Badge tone="yes">{stillComing ? 'Still coming' : 'Going'}</Badge>
   return <span className="text-muted">{stateNames[state]}</span>
 }
 

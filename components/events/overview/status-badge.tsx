@@ -12,5 +12,5 @@ export function StatusBadge({
   if (event.status === 'cancelled') return <Badge tone="no">Canceled</Badge>
   if (event.status === 'draft') return <Badge>Draft</Badge>
   const live = event.hasTime && new Date(event.startsAt) <= now && now < new Date(event.endsAt)
-  return live ? <Badge tone="now">Live now</Badge> : <Badge tone="rim">Published</Badge>
+  return live ? <Badge tone="now">Live now</Badge> : <Badge tone="yes">Published</Badge>
 }

@@ -18,7 +18,7 @@ export function AddressLink({ link, token }: { link: Link; token: string }): Rea
     <>
       <PageHeader title={title} lead={lead} />
       {link.state === 'open' || link.state === 'waiting' ? (
-        <Card>
+        <Card tone="act">
           <form method="post" action={paths.api.addressChange()} className="flex flex-wrap gap-3">
             <input type="hidden" name="token" value={token} />
             {link.state === 'open' ? (

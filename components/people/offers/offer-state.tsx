@@ -5,7 +5,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { type OfferState, offerStateNames, offerStates } from '#lib/people/offers/view'
 import type { FormAction } from '../../desk/form-state.ts'
 
-const tones = { new: 'now', talking: 'rim', planned: 'yes', done: 'quiet', declined: 'quiet' } as const
+const tones = { new: 'now', talking: 'quiet', planned: 'yes', done: 'quiet', declined: 'quiet' } as const
 
 export function OfferBadge({ state }: { state: OfferState }): ReactNode {
   return <Badge tone={tones[state]}>{offerStateNames[state]}</Badge>

@@ -34,7 +34,7 @@ export function ReportCard({
         <h2 className="heading text-lead">
           <DeskTime at={report.createdAt} zone={zone} />
         </h2>
-        <Badge tone={report.closedAt ? 'quiet' : 'rim'}>{report.closedAt ? 'closed' : 'open'}</Badge>
+        <Badge tone={report.closedAt ? 'quiet' : 'now'}>{report.closedAt ? 'closed' : 'open'}</Badge>
       </header>
       <p dir="auto" className="whitespace-pre-wrap wrap-anywhere">
         {report.what}

@@ -19,7 +19,7 @@ export function UnsubscribeCard({
   failure: Failure | undefined
 }): ReactNode {
   return (
-    <Card as="section" className="grid gap-5">
+    <Card tone="act" as="section" className="grid gap-5">
       <FormErrors failure={failure} />
       {link.state === 'subscribed' ? (
         <Act token={token} action="unsubscribe" label="Unsubscribe">

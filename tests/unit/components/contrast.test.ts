@@ -35,7 +35,7 @@ function contrast(one: Oklch | string, other: Oklch | string): number {
 function readTokens(): Map<string, [Oklch, Oklch]> {
   const css = readFileSync(new URL('../../../components/ui/tokens.css', import.meta.url), 'utf8')
   const tokens = new Map<string, [Oklch, Oklch]>()
-  for (const [, name = '', value = ''] of css.matchAll(/--([a-z-]+): ([^;]+);/g)) {
+  for (const [, name = '', value = ''] of css.matchAll(/--([a-z\d-]+): ([^;]+);/g)) {
     const [light, dark = light] = [...value.matchAll(/oklch\(([\d.]+) ([\d.]+) ([\d.]+)/g)].map(
       ([, l, c, h]): Oklch => [Number(l), Number(c), Number(h)],
     )
@@ -44,7 +44,8 @@ function readTokens(): Map<string, [Oklch, Oklch]> {
   return tokens
 }
 
-const grounds = ['enamel', 'surface', 'rim-soft']
+const grounds = ['enamel', 'surface', 'rim-soft', 'soft']
+const papers = [0, 1, 2, 3, 4, 5].map((number) => `pale-${number}`)
 const softs = ['yes-soft', 'no-soft', 'now-soft']
 const across = (some: readonly string[], others: readonly string[]) =>
   some.flatMap((one) => others.map((other) => [one, other] as const))
@@ -53,7 +54,10 @@ const texts = [
   ...across(['ink', 'muted', 'rim', 'yes', 'no'], grounds),
   ...across(['ink', 'muted', 'rim'], softs),
   ['on-rim', 'rim'],
-  ['on-rim', 'rim-strong'],
+  ...across(['on-accent'], ['accent', 'hover']),
+  ...across(['on-pale'], papers),
+  ['yes', 'yes-soft'],
+  ['no', 'no-soft'],
   ['on-no', 'no'],
   ['on-now', 'now'],
   ['enamel', 'ink'],
@@ -71,7 +75,7 @@ const shapes = [
 ] as const
 
 /** Decorative colors, which carry no information. */
-const ornaments = ['line', 'speckle', 'shade', 'coffee', 'now', 'notice-edge', 'notice-ground']
+const ornaments = ['line', 'speckle', 'shade', 'coffee', 'now', 'notice-edge', 'notice-ground', 'paper']
 
 /** The tokens used in stylesheets and class names: for text, backgrounds, and edges or marks. */
 function tokensInUse(): Record<'text' | 'ground' | 'shape', Set<string>> {
@@ -81,9 +85,9 @@ function tokensInUse(): Record<'text' | 'ground' | 'shape', Set<string>> {
   }
   for (const file of globSync('{app,components}/**/*.{css,tsx}')) {
     const text = readFileSync(file, 'utf8')
-    collect('text', text, /(?<![a-z-])color: var\(--([a-z-]+)\)/g)
-    collect('ground', text, /background(?:-color)?: [^;]*var\(--([a-z-]+)\)/g)
-    collect('shape', text, /(?:border(?!-radius)|outline|stroke|fill)[a-z-]*: [^;]*var\(--([a-z-]+)\)/g)
+    collect('text', text, /(?<![a-z-])color: var\(--([a-z\d-]+)\)/g)
+    collect('ground', text, /background(?:-color)?: [^;]*var\(--([a-z\d-]+)\)/g)
+    collect('shape', text, /(?:border(?!-radius)|outline|stroke|fill)[a-z-]*: [^;]*var\(--([a-z\d-]+)\)/g)
   }
   return used
 }
@@ -116,8 +120,8 @@ describe.each([
     const levels = ['00', '20', '40', '60', '80', 'a0', 'c0', 'e0', 'ff']
     const accents = levels.flatMap((red) => across(levels, levels).map(([green, blue]) => `#${red}${green}${blue}`))
     const weak = accents.flatMap((accent) => {
-      const { rim, strong, soft } = accentShades(accent)[themeName]
-      const own: Record<string, string> = { rim, 'rim-strong': strong, 'rim-soft': soft }
+      const { fill, on, hover, rim, soft } = accentShades(accent)[themeName]
+      const own: Record<string, string> = { accent: fill, 'on-accent': on, hover, rim, 'rim-soft': soft }
       const below =
         (least: number) =>
         ([one, other]: readonly [string, string]) =>
@@ -138,7 +142,19 @@ describe.each([
 
 it('uses every shade of the accent color, and keeps a readable color as it is', () => {
   const properties = accentProperties('#be123c')
-  const used = readFileSync('components/ui/tokens.css', 'utf8').match(/--accent-[a-z-]+/g)
+  const used = readFileSync('components/ui/tokens.css', 'utf8').match(/--accent-(?:light|dark)-[a-z]+/g)
   expect(used?.toSorted()).toEqual(Object.keys(properties).toSorted())
   expect(properties['--accent-light-rim']).toBe('#be123c')
+})
+
+it.each(['#f97316', '#facc15'])('fills buttons with %s itself, and darkens no text to rust or olive', (accent) => {
+  const { light, dark } = accentShades(accent)
+  expect([light.fill, dark.fill, dark.rim]).toEqual([accent, accent, expect.stringMatching(/^#f/)])
+  expect(light).toMatchObject({ on: '#000000', rim: '#151d2e' })
+})
+
+it('keeps muted text readable on sticky notes, which have the light theme', () => {
+  const tokens = readTokens()
+  const light = (name: string) => tokens.get(name)?.[0] ?? '#000000'
+  expect(papers.filter((paper) => contrast(light('muted'), light(paper)) < 4.5)).toEqual([])
 })

@@ -41,7 +41,7 @@ export default async function NotesRequestPage({
   return (
     <Page width="narrow">
       <PageHeader title="Get the notes by email" kicker={event.title} />
-      <Card as="section" className="grid gap-5">
+      <Card tone="act" as="section" className="grid gap-5">
         <FormErrors failure={draft?.failure} />
         {confirmed ? (
           <>

@@ -31,7 +31,7 @@ export default async function OfferLinkPage({ params, searchParams }: PageProps<
   return (
     <Page width="narrow">
       <PageHeader kicker="Your offer" title={formFor(kind, answers).title} />
-      <Card as="section" className="grid gap-6">
+      <Card tone="act" as="section" className="grid gap-6">
         <FormErrors failure={draft?.failure} />
         {done ? (
           <Notice tone="success" title="Thank you. The organizers have it.">

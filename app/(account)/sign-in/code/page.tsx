@@ -51,7 +51,7 @@ export default async function SignInCodePage({ searchParams }: PageProps<'/sign-
           </>
         }
       />
-      <Card>
+      <Card tone="act">
         <form method="post" action={paths.api.signInCode()} className="grid gap-5">
           <FormErrors failure={draft?.failure} />
           <input type="hidden" name="request" value={String(request)} />

@@ -35,7 +35,7 @@ export default async function ConfirmPage({
   return (
     <Page width="narrow">
       <PageHeader title="Invitations to future events" kicker={site.name} />
-      <Card as="section" className="grid gap-5">
+      <Card tone="act" as="section" className="grid gap-5">
         <FormErrors failure={draft?.failure} />
         {link.unsubscribe ? (
           <>

@@ -36,7 +36,7 @@ export default async function OfferPage({ params, searchParams }: Props): Promis
       {said === 'kept' ? <OfferKept /> : null}
       {kind === 'speaker' && !said ? <TalkSides side={side} /> : null}
       {said ? null : (
-        <Card size="roomy">
+        <Card tone="act" size="roomy">
           <OfferForm
             kind={kind}
             side={side}

@@ -45,7 +45,7 @@ export default async function SignInLinkPage({
         }
       />
       <CookiesNeeded />
-      <Card>
+      <Card tone="act">
         <form method="post" action={paths.api.signInLink()} className="grid gap-5">
           <FormErrors failure={draft?.failure} />
           <input type="hidden" name="token" value={token} />

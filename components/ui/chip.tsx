@@ -1,0 +1,54 @@
+import { X } from 'lucide'
+import Link from 'next/link'
+import type { ReactNode } from 'react'
+import { Icon } from '#components/ui/icon.tsx'
+import { LinkHint } from '#components/ui/nav-link.tsx'
+import { cx } from './cx.ts'
+
+/** A list of `Chip`s. */
+export function Chips({
+  label,
+  className,
+  children,
+}: {
+  label?: string
+  className?: string | undefined
+  children: ReactNode
+}): ReactNode {
+  return (
+    <ul aria-label={label} className={cx('flex flex-wrap gap-2', className)}>
+      {children}
+    </ul>
+  )
+}
+
+/** A small link for a tag, a filter or an order. A `removable` one is an active filter, and leads to the list without it. */
+export function Chip({
+  href,
+  current = false,
+  removable = false,
+  count,
+  children,
+}: {
+  href: string
+  current?: boolean
+  removable?: boolean
+  count?: number | undefined
+  children: ReactNode
+}): ReactNode {
+  return (
+    <li className="flex min-w-0">
+      <Link
+        href={href}
+        prefetch={false}
+        aria-current={current ? 'page' : undefined}
+        className={cx('chip', (current || removable) && 'chip-on')}
+      >
+        {removable ? <span className="sr-only">Remove filter: </span> : null}
+        {children} {count === undefined ? null : <span className="chip-count">{count.toLocaleString('en-US')}</span>}
+        {removable ? <Icon of={X} size={14} /> : null}
+        <LinkHint />
+      </Link>
+    </li>
+  )
+}

@@ -1,0 +1,51 @@
+import type { ReactNode } from 'react'
+import { cx } from './cx.ts'
+import { paperOf } from './paper.ts'
+
+type Size = 'small' | 'medium' | 'large'
+
+const look = (size: Size) => cx('face', size !== 'medium' && `face-${size}`)
+
+/** The first letters of the first and last word, without remarks in parentheses. For a name without letters, its first sign. */
+export function initialsOf(name: string): string {
+  const words = name.replace(/\([^()]*\)/g, ' ').split(/\s+/)
+  const letters = words.flatMap((word) => /\p{L}\p{M}*/u.exec(word) ?? [])
+  const [first = [...name.trim()][0] ?? '', ...others] = letters.map((letter) => letter.toUpperCase())
+  // Two Arabic letters would join into a word.
+  return /\p{sc=Arabic}/u.test(first) ? first : first + (others.at(-1) ?? '')
+}
+
+/**
+ * A person's initials on a color that follows from the name. Use it only where the name may show. Screen readers skip it, so
+ * write the name beside it.
+ */
+export function Face({ name, size = 'medium' }: { name: string; size?: Size }): ReactNode {
+  return <span aria-hidden="true" className={look(size)} style={paperOf(name)} data-initials={initialsOf(name)} />
+}
+
+/** The first few faces in a row, then how many more people there are of `total`. Nothing if there are no names. */
+export function Faces({
+  names,
+  total = names.length,
+  most = 5,
+  size = 'medium',
+}: {
+  names: readonly string[]
+  total?: number
+  most?: number
+  size?: Size
+}): ReactNode {
+  const shown = names.slice(0, most)
+  if (shown.length === 0) return null
+  return (
+    <span aria-hidden="true" className="faces">
+      {shown.map((name, at) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: two people can have the same name
+        <Face key={at} name={name} size={size} />
+      ))}
+      {total > shown.length ? (
+        <span className={cx(look(size), 'face-more')} data-initials={`+${total - shown.length}`} />
+      ) : null}
+    </span>
+  )
+}

@@ -1,0 +1,15 @@
+import type { ComponentProps, ReactNode } from 'react'
+import { cx } from './cx.ts'
+import { paperOf } from './paper.ts'
+
+/** A topic on pale paper, in both themes. The color follows from `seed`, which must not reveal the author. */
+export function StickyNote({
+  as: Tag = 'div',
+  seed,
+  className,
+  ...rest
+}: ComponentProps<'div'> & { as?: 'div' | 'li'; seed: string }): ReactNode {
+  // Both tags take the props of a div.
+  const Element = Tag as 'div'
+  return <Element data-theme="light" className={cx('sticky-note', className)} style={paperOf(seed)} {...rest} />
+}

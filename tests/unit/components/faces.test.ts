@@ -1,0 +1,33 @@
+import { createElement } from 'react'
+import { renderToStaticMarkup } from 'react-dom/server'
+import { expect, it } from 'vitest'
+import { Faces, initialsOf } from '#components/ui/face.tsx'
+import { DateTile } from '#components/ui/tile.tsx'
+
+it.each([
+  ['Inês Carvalho', 'IC'],
+  ['søren', 'S'],
+  ['Ana María de la Cruz', 'AC'],
+  ['Sam (2) (guest)', 'S'],
+  ['  "Kit" O’Neil 🎉', 'KO'],
+  ['E\u0301mile Zola', 'E\u0301Z'],
+  ['李明', '李'],
+  ['ليلى حسن', 'ل'],
+  ['🦀', '🦀'],
+  ['', ''],
+])('takes the initials of “%s”', (name, initials) => {
+  expect(initialsOf(name)).toBe(initials)
+})
+
+it('shows five faces, and counts the other people', () => {
+  const names = ['Ana', 'Bo', 'Cy', 'Di', 'Ed', 'Flo']
+  const html = renderToStaticMarkup(createElement(Faces, { names, total: 12 }))
+  expect([...html.matchAll(/data-initials="(.*?)"/g)].map(([, text]) => text)).toEqual([...'ABCDE', '+7'])
+  expect(new Set(html.match(/pale-\d/g)).size).toBeGreaterThan(2)
+  expect(renderToStaticMarkup(createElement(Faces, { names: [], total: 12 }))).toBe('')
+})
+
+it('shows the day of a date tile in the zone of the event', () => {
+  const tile = createElement(DateTile, { at: new Date('2027-02-01T02:00Z'), timeZone: 'America/Los_Angeles' })
+  expect(renderToStaticMarkup(tile)).toContain('data-month="Jan" data-day="31"')
+})
