@@ -94,6 +94,7 @@ export const paths = {
   organizeNewResource: (url: string, title?: string) => `/organize/library/resources/new${query({ url, title })}`,
   logo: (version: number, as?: 'icon' | 'app' | 'banner') => `/logo${query({ v: String(version), as })}`,
   mailCover: (eventId: string) => `/covers/${part(eventId)}`,
+  table: (name: string) => `/covers/tables/${part(name)}`,
   storedPicture: (id: string) => `/pictures/${part(id)}`,
   search: (typed = '', page = 1) => `/search${query({ q: typed, page })}`,
   getInvolved: () => '/get-involved',

@@ -50,6 +50,8 @@ const event = z.strictObject({
   links: z.array(z.strictObject({ label: z.string(), url: z.string() })),
   /** The cover picture. `url` is a path on this site, `alt` says what the picture shows. */
   cover: z.strictObject({ url: z.string(), alt: z.string(), width: count, height: count }).nullable(),
+  /** What the cover is drawn from if none was uploaded. `/covers/{id}` is a published event’s cover of either kind. */
+  generatedCover: z.strictObject({ accent: z.string().nullable(), seed: count }),
 }) satisfies z.ZodType<EventView>
 
 export const listEvents = operation({

@@ -6,7 +6,7 @@ import { walkIns } from './check-in/store-walk-ins.ts'
 import type { RsvpState } from './guests/rules.ts'
 import { onWaitlist, stateOf } from './guests/store-state.ts'
 import type { DeskGuest } from './guests/view.ts'
-import { coverJson } from './pictures/store.ts'
+import { coverJson, generatedCoverJson } from './pictures/store.ts'
 import { type Answer, questionsOf } from './rules-questions.ts'
 import type { SeatMode } from './schema.ts'
 import { pick, publicSettings } from './schema-settings.ts'
@@ -49,7 +49,8 @@ const settingsJson = Prisma.raw(publicSettings.map((name) => `'${name}', e."${na
 const columns = Prisma.sql`
   e."id", e."slug", e."title", e."status"::text AS "status", e."mode", e."startsAt", e."endsAt", e."timeZone", e."startTime",
   e."place", ${totalSeats} AS "capacity", ${poolsJson} AS "pools", ${peopleWhoCame} AS "came", e."sequence", e."links",
-  ${coverJson} AS "cover", ${settingColumns}, ${rsvpsUntil} AS "rsvpsUntil",
+  ${coverJson} AS "cover", ${generatedCoverJson} AS "generatedCover",
+  ${settingColumns}, ${rsvpsUntil} AS "rsvpsUntil",
   (SELECT ${people} FROM "Rsvp" q WHERE q."eventId" = e."id" AND q."status" = 'going') + ${walkIns} AS "going",
   (SELECT ${people} FROM "Rsvp" q WHERE q."eventId" = e."id" AND ${onWaitlist('q')}) AS "waiting",
   (SELECT ${people} FROM "Rsvp" q WHERE q."eventId" = e."id" AND ${isOffered}) AS "offered",
@@ -72,7 +73,7 @@ const pageColumns = (
 
 function toView(row: ViewRow): EventView {
   const { startTime, startsAt, endsAt, id, slug, title, status, mode, timeZone, place, capacity, sequence, links } = row
-  const { cover, going, waiting, offered, pools, came, rsvpsUntil: until, hasNotes } = row
+  const { cover, generatedCover, going, waiting, offered, pools, came, rsvpsUntil: until, hasNotes } = row
   return {
     id,
     slug,
@@ -96,6 +97,7 @@ function toView(row: ViewRow): EventView {
     sequence,
     links,
     cover,
+    generatedCover,
   }
 }
 
@@ -204,7 +206,7 @@ export async function readEventsJson(which: {
       'offered', coalesce(r."offered", 0), 'pools', ${poolsJson}, 'came', ${peopleWhoCame}, ${settingsJson},
       'rsvpsUntil', ${iso(rsvpsUntil)},
       'hasNotes', n."eventId" IS NOT NULL, 'sequence', e."sequence", 'links', e."links",
-      'cover', ${coverJson})::text AS "json"
+      'cover', ${coverJson}, 'generatedCover', ${generatedCoverJson})::text AS "json"
       FROM "Event" e
       LEFT JOIN LATERAL (
         SELECT ${peopleWhere(Prisma.sql`q."status" = 'going'`)} AS "going",

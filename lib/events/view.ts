@@ -2,6 +2,7 @@ import type { Root } from 'hast'
 import { excerptOf } from '../markdown/excerpt.ts'
 import type { PictureView } from '../site/pictures/view.ts'
 import type { RsvpState } from './guests/rules.ts'
+import type { GeneratedCover } from './pictures/view.ts'
 import type { Answer, Question } from './rules-questions.ts'
 import type { EventMode, SeatMode } from './schema.ts'
 import type { PublicSettings } from './schema-settings.ts'
@@ -40,7 +41,9 @@ export type EventView = PublicSettings & {
   hasNotes: boolean
   sequence: number
   links: { label: string; url: string }[]
+  /** The uploaded cover. Without one, the event shows its generated cover. */
   cover: PictureView | null
+  generatedCover: GeneratedCover
 }
 
 export const eventsPerPage = 20

@@ -6,6 +6,7 @@ import { MarkdownEditor } from '#components/editor/markdown-editor.tsx'
 import { Choice } from '#components/events/edit/choice.tsx'
 import { EventOptions } from '#components/events/edit/event-options.tsx'
 import { PictureFields } from '#components/events/edit/picture-fields.tsx'
+import { ShuffleCover } from '#components/events/edit/shuffle-cover.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import type { SavedExtras } from '#lib/events/form/queries'
@@ -105,7 +106,15 @@ export function EventLayout({
         />
       </div>
       <div className="lg:row-span-2">
-        <PictureFields fields={fields} name="cover" label="Cover" saved={extras.cover} />
+        <PictureFields fields={fields} name="cover" label="Cover" saved={extras.cover}>
+          {typed.id && extras.table ? (
+            <ShuffleCover table={extras.table} fields={fields} />
+          ) : (
+            <p className="text-fine text-muted">
+              Without a cover, each event gets a café table of its own. You can shuffle it under Edit.
+            </p>
+          )}
+        </PictureFields>
         <div className="mt-5 border-line border-b">
           <EventOptions fields={fields} live={live} photo={extras.photo} />
           {options(live)}

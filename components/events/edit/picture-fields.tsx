@@ -13,11 +13,14 @@ export function PictureFields({
   name,
   label,
   saved,
+  children,
 }: {
   fields: Fields
   name: 'cover' | 'photo'
   label: string
   saved: PictureView | null
+  /** Shown while there is no picture. */
+  children?: ReactNode
 }): ReactNode {
   const [chosen, setChosen] = useState(false)
   const { scope, errors } = field(name)
@@ -25,6 +28,7 @@ export function PictureFields({
   return (
     <div className="grid gap-3">
       {saved && !uploaded && !chosen ? <UploadedPicture picture={saved} tallest={8} lazy /> : null}
+      {saved || uploaded || chosen ? null : children}
       <PictureField
         {...{ name, scope, errors, label }}
         hint={uploaded ? 'We have your new picture.' : 'PNG, JPEG, or WebP, up to 25 MB.'}

@@ -5,7 +5,7 @@ import { hasPicture } from '../../site/pictures/store.ts'
 import { coverVersion } from '../../site/pictures/view.ts'
 import { writeCover } from '../pictures/commands.ts'
 import type { CoverOwner } from '../pictures/schema.ts'
-import { findCover } from '../pictures/store.ts'
+import { changeSeed, findCover } from '../pictures/store.ts'
 import { wrongField } from '../rules-row.ts'
 import { saveVenueRow } from '../venue/store.ts'
 import type { Extras } from './schema.ts'
@@ -23,6 +23,8 @@ export async function saveExtras(
     if (id && !extras[`${name}Removed`] && !(await hasPicture(tx, id)))
       return wrongField(name, 'We no longer have that upload. Choose the picture again.')
   }
+  const { coverSeed } = extras
+  if (coverSeed && owner.of === 'event') await changeSeed(tx, owner.id, () => coverSeed)
   const cover = await changeCover(tx, owner, extras)
   return cover.ok && place ? changeVenue(tx, place, extras) : cover
 }

@@ -1,12 +1,19 @@
 import type { Actor } from '../../auth/actor.ts'
 import type { PictureView } from '../../site/pictures/view.ts'
 import { coverVersion } from '../../site/pictures/view.ts'
-import { getDeskCover, getPhoto } from '../pictures/queries.ts'
+import { getCovers, getDeskCover, getPhoto } from '../pictures/queries.ts'
 import type { CoverOwner } from '../pictures/schema.ts'
+import { type Table, tableOf } from '../pictures/view.ts'
 import { getVenue } from '../venue/queries.ts'
 
 /** The saved pictures of a form, and its first values for them and for the place. */
-export type SavedExtras = { cover: PictureView | null; photo: PictureView | null; values: Record<string, string> }
+export type SavedExtras = {
+  cover: PictureView | null
+  /** The generated cover; null for a series, whose events each have their own. */
+  table?: Table | null
+  photo: PictureView | null
+  values: Record<string, string>
+}
 
 /** The cover of an event or a series, and the details of a place. For organizers. */
 export async function getExtras(
@@ -29,5 +36,6 @@ export async function getExtras(
     ]),
   )
   const seen = { coverSeen: coverVersion(cover), placeSeen: place ?? '', placeRevision: String(venue?.revision ?? 0) }
-  return { cover, photo, values: { ...values, ...seen } }
+  const event = owner?.of === 'event' ? await getCovers(actor, owner.id) : null
+  return { cover, table: event && tableOf(event), photo, values: { ...values, ...seen } }
 }

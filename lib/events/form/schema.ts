@@ -1,8 +1,10 @@
 import { z } from 'zod'
 import { choice, id, optional, revisionNumber } from '../../text.ts'
 import { altText } from '../pictures/schema.ts'
+import { largestSeed } from '../pictures/view.ts'
 import { venueBody } from '../venue/schema.ts'
 
+const badSeed = 'Shuffle the cover again.'
 const { directions, doorCode } = venueBody.shape
 const texts = { coverAlt: optional(altText), photoAlt: optional(altText), directions, doorCode }
 
@@ -12,6 +14,8 @@ export const extrasBody = z.object({
   /** Pictures that were uploaded with the form. */
   coverId: optional(id),
   photoId: optional(id),
+  /** The seed of the generated cover, if it was shuffled. */
+  coverSeed: optional(z.coerce.number(badSeed).int(badSeed).min(1, badSeed).max(largestSeed, badSeed)),
   coverRemoved: choice,
   photoRemoved: choice,
   /** The texts when the form was opened. Only what differs is saved, so a door code never follows to another place by itself. */

@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { operation } from '../../http/handler/operation.ts'
 import { eventParams } from '../schema-organizers.ts'
 import { seriesParams } from '../series/schema.ts'
-import { coverBody } from './schema.ts'
+import { coverBody, eventCoverBody } from './schema.ts'
 
 const shared = {
   method: 'POST',
@@ -33,7 +33,9 @@ export const changeEventCover = operation({
   ...shared,
   path: '/api/organize/events/{eventId}/cover',
   summary:
-    'Saves or removes the cover picture of an event. `picture` is a PNG, JPEG or WebP file in base64, and `alt` says what it shows. Without `picture`, only `alt` changes. `GET /api/events/{slug}` returns its address.',
+    'Saves or removes the cover picture of an event. `picture` is a PNG, JPEG or WebP file in base64, and `alt` says what it shows. Without `picture`, only `alt` changes. `GET /api/events/{slug}` returns its address. `shuffle` changes the generated cover, which an event without a picture shows.',
+  body: eventCoverBody,
+  examples: [...shared.examples, { action: 'shuffle' }],
   params: eventParams,
   refusals: { ...refusals, 404: ['no-such-event'] },
 })

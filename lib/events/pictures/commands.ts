@@ -10,6 +10,7 @@ import { noSuchEvent, noSuchSeries } from '../rules.ts'
 import { addOwnFields, lockOccurrences, lockSeries } from '../series/store.ts'
 import type { CoverAction, CoverOwner } from './schema.ts'
 import * as store from './store.ts'
+import { shuffled } from './view.ts'
 
 /** A picture as uploaded, and what it shows. Without bytes, the one that is there stays. */
 export type PictureInput = { bytes: Bytes; alt: string }
@@ -37,6 +38,17 @@ export async function saveCover(actor: Actor, owner: CoverOwner, { bytes, alt }:
 export async function removeCover(actor: Actor, owner: CoverOwner): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   return changeCover(actor, owner, async () => ok({ coverId: null, coverAlt: '' }))
+}
+
+/** Gives an event another generated cover. An uploaded cover stays, and still shows instead. */
+export async function shuffleCover(actor: Actor, id: string): Promise<Result<null>> {
+  if (!mayEditEvents(actor)) return organizersOnly('manage events')
+  return transaction(async (tx) => {
+    if (!(await store.lockEvent(tx, id))) return noSuchEvent()
+    await store.changeSeed(tx, id, shuffled)
+    await recordAct(tx, actor, { act: 'event-edited', subject: 'event', subjectId: id, detail: { moved: false } })
+    return ok(null)
+  })
 }
 
 /** What a program does to a cover picture. */

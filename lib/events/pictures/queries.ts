@@ -7,6 +7,8 @@ import type { PictureSize, PictureView } from '../../site/pictures/view.ts'
 import { mayEditEvents } from '../policy.ts'
 import type { CoverOwner } from './schema.ts'
 import * as store from './store.ts'
+import { type CoveredEvent, tableOf, tableUrl } from './view.ts'
+import { drawTable } from './view-table.ts'
 
 /** The cover picture of an event or a series, for its page in Organize; null if there is none. */
 export async function getDeskCover(actor: Actor, owner: CoverOwner): Promise<PictureView | null> {
@@ -28,10 +30,22 @@ export async function getPicture(
   return picture?.isPublic || picture?.isEdited || mayEditEvents(actor) ? picture : null
 }
 
-/** An event’s cover as JPEG, for emails and link previews. `version` changes with it. Null if the actor may see none. */
+/** The covers of an event; null if the actor may not see it. */
+export async function getCovers(actor: Actor, eventId: string): Promise<CoveredEvent | null> {
+  const event = isId(eventId) ? await store.readCovers(eventId) : null
+  return event && (!event.isDraft || mayEditEvents(actor)) ? event : null
+}
+
+/**
+ * An event’s cover for emails and link previews: the uploaded one as JPEG, or the generated one as PNG. `version` changes with
+ * it. Null if the actor may not see the event.
+ */
 export async function getCoverCopy(actor: Actor, eventId: string): Promise<(PictureCopy & { version: string }) | null> {
-  const cover = isId(eventId) ? await store.readCover({ of: 'event', id: eventId }) : null
-  const id = cover?.url.split('/').at(-1) ?? ''
-  const picture = await getPicture(actor, id, 'large')
-  return picture && { ...(await copyPicture(picture.bytes, 'cover')), version: id }
+  const event = await getCovers(actor, eventId)
+  if (!event) return null
+  const version = (event.cover?.url ?? tableUrl(tableOf(event))).split('/').at(-1) ?? ''
+  if (!event.cover)
+    return { ...(await copyPicture(new TextEncoder().encode(drawTable(tableOf(event))), 'drawing')), version }
+  const picture = await getPicture(actor, version, 'large')
+  return picture && { ...(await copyPicture(picture.bytes, 'cover')), version }
 }

@@ -19,3 +19,9 @@ export const coverBody = z.discriminatedUnion('action', [
   z.object({ action: z.literal('remove') }),
 ])
 export type CoverAction = z.output<typeof coverBody>
+
+/** The same for one event, whose generated cover can also be shuffled. */
+export const eventCoverBody = z.discriminatedUnion('action', [
+  ...coverBody.options,
+  z.object({ action: z.literal('shuffle') }),
+])

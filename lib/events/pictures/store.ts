@@ -1,8 +1,9 @@
-import { db, type Tx } from '../../db/client.ts'
+import { clockTimestamp, db, type Tx } from '../../db/client.ts'
 import { Prisma } from '../../db/generated/client.ts'
 import { paths } from '../../paths.ts'
 import type { PictureView } from '../../site/pictures/view.ts'
 import type { CoverOwner } from './schema.ts'
+import type { CoveredEvent } from './view.ts'
 
 /** The columns for the cover picture of an event or a series. */
 export type CoverColumns = { coverId: string | null; coverAlt: string }
@@ -20,6 +21,24 @@ const coverAlt = Prisma.sql`coalesce(nullif(e."coverAlt", ''), e."title")`
 
 /** The cover picture of the event `e`. */
 export const coverJson = pictureJson(Prisma.sql`e."coverId"`, coverAlt)
+
+/** What the generated cover of the event `e` follows from. */
+export const generatedCoverJson = Prisma.sql`json_build_object('accent', (SELECT s."accent" FROM "Site" s), 'seed', e."coverSeed")`
+
+/** The covers of an event; null if there is no such event. */
+export async function readCovers(id: string): Promise<(CoveredEvent & { isDraft: boolean }) | null> {
+  const [row] = await db().$queryRaw<(CoveredEvent & { isDraft: boolean })[]>`
+    SELECT e."title", e."status" = 'draft' AS "isDraft", ${coverJson} AS "cover", ${generatedCoverJson} AS "generatedCover"
+      FROM "Event" e WHERE e."id" = ${id}::uuid`
+  return row ?? null
+}
+
+/** Changes the seed of a locked event’s generated cover. */
+export async function changeSeed(tx: Tx, id: string, change: (seed: number) => number): Promise<void> {
+  const { coverSeed } = await tx.event.findUniqueOrThrow({ where: { id }, select: { coverSeed: true } })
+  const data = { coverSeed: change(coverSeed), updatedAt: await clockTimestamp(tx) }
+  await tx.event.update({ where: { id }, data, select: { id: true } })
+}
 
 /** The cover picture of an event or a series. For a form, its description is as it was typed, and may be blank. */
 export async function readCover({ of, id }: CoverOwner, use: 'page' | 'form' = 'page'): Promise<PictureView | null> {

@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import { dueDate } from '../../board/model/schema.ts'
 import { isTimeZone } from '../../dates.ts'
+import { largestSeed } from '../../events/pictures/view.ts'
 import { eventRoles } from '../../events/roles/rules.ts'
 import { eventModes, longestLinks, seatModes } from '../../events/schema.ts'
 import { type EachSetting, eventSettings, mapSettings } from '../../events/schema-settings.ts'
@@ -145,6 +146,7 @@ export const records = {
     ...gathering,
     slug: storedSlug,
     formerSlugs: z.array(storedSlug),
+    coverSeed: count.max(largestSeed).default(0),
     status: z.enum(['draft', 'published', 'cancelled']),
     date: day,
     startTime: time.nullable(),

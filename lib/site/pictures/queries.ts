@@ -124,6 +124,8 @@ const copies = {
   banner: (picture: Sharp, ratio: number) =>
     picture.resize(Math.min(576, Math.ceil(96 * ratio)), 96, { fit: 'contain', background: '#fff' }).png(),
   cover: (picture: Sharp) => picture.resize(within(1024)).jpeg({ quality: 85 }),
+  // For an SVG drawing of our own.
+  drawing: (picture: Sharp) => picture.resize({ width: 1140 }).png(),
 }
 
 export type PictureCopy = { bytes: Bytes; type: string; width: number; height: number }

@@ -70,7 +70,8 @@ it('puts logo, color and cover in an email', async () => {
   expect(html).toContain(`src="${env().siteUrl}/covers/${event.id}" width="160" alt="&quot;&gt;&lt;b&gt;"`)
   expect(html).toContain('bgcolor="#be123c"')
   expect(text).toMatch(/^Open:/)
-  expect(await coverBlocks(await anEvent())).toEqual([])
+  const plain = await anEvent()
+  expect(await coverBlocks(plain)).toMatchObject([{ cover: { url: `${env().siteUrl}/covers/${plain.id}`, alt: '' } }])
 })
 
 it('serves the current cover to sent emails, but not that of a draft', async () => {

@@ -55,6 +55,7 @@ export const routeRows: Readonly<Record<string, Row>> = {
   'GET sitemap.xml/route.ts': all('/sitemap.xml'),
   'GET robots.txt/route.ts': all('/robots.txt'),
   'GET manifest.ts': all('/manifest.webmanifest'),
+  'GET covers/tables/[name]/route.ts': all('/covers/tables/1a48bc-9-04.svg', '200'),
   'GET covers/[eventId]/route.ts': all('/covers/nonsense', '404'),
   'GET logo/route.ts': all('/logo', '404'),
   'GET pictures/[id]/route.ts': { cells: '404', at: ({ unknown }) => `/pictures/${unknown}` },

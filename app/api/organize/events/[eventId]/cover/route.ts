@@ -1,9 +1,13 @@
 import { changeEventCover } from '#lib/events/pictures/api'
-import { actOnCover } from '#lib/events/pictures/commands'
+import { actOnCover, shuffleCover } from '#lib/events/pictures/commands'
 import { handle } from '#lib/http/handler/handle'
 import { runForActor } from '#lib/http/run-action'
 
-/** Saves or removes the cover picture of an event. */
+/** Saves, removes or shuffles the cover of an event. */
 export const POST = handle(changeEventCover, ({ actor, params, body }) =>
-  runForActor(actor, (organizer) => actOnCover(organizer, { of: 'event', id: params.eventId }, body)),
+  runForActor(actor, (organizer) =>
+    body.action === 'shuffle'
+      ? shuffleCover(organizer, params.eventId)
+      : actOnCover(organizer, { of: 'event', id: params.eventId }, body),
+  ),
 )

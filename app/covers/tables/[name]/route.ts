@@ -1,0 +1,15 @@
+import { tableNamed } from '#lib/events/pictures/view'
+import { drawTable } from '#lib/events/pictures/view-table'
+import { answerWithFile } from '#lib/http/stored-file'
+import { noPicture } from '#lib/images/link-preview'
+
+type Context = { params: Promise<{ name: string }> }
+
+/** A generated cover. Its name describes the drawing, so it needs no database and never changes. */
+export async function GET(request: Request, { params }: Context): Promise<Response> {
+  const { name } = await params
+  const table = tableNamed(name)
+  if (!table) return noPicture()
+  const bytes = new TextEncoder().encode(drawTable(table))
+  return answerWithFile(request, { bytes, type: 'image/svg+xml', version: name, kept: 'forever' })
+}

@@ -1,0 +1,46 @@
+'use client'
+
+import { type ReactNode, useState } from 'react'
+import { Button } from '#components/ui/button.tsx'
+import { Checkbox } from '#components/ui/field.tsx'
+import { useHydrated } from '#components/ui/use-hydrated.ts'
+import { shuffled, type Table, tableSize, tableUrl } from '#lib/events/pictures/view'
+import type { Fields } from './form-fields.ts'
+
+/** An event's generated cover. Shuffle shows another, which is saved with the form. Without JavaScript, it is a checkbox. */
+export function ShuffleCover({ table, fields: { field, typed } }: { table: Table; fields: Fields }): ReactNode {
+  const [seed, setSeed] = useState(Number(typed.coverSeed) || null)
+  const hydrated = useHydrated()
+  return (
+    <div className="grid gap-2">
+      {/* biome-ignore lint/performance/noImgElement: it is an SVG file */}
+      <img
+        src={tableUrl({ ...table, seed: seed ?? table.seed })}
+        {...tableSize}
+        alt="The generated cover: a café table from above"
+        className="h-auto w-full rounded-field"
+      />
+      {hydrated ? (
+        <div className="flex min-h-11 items-center gap-3">
+          <input type="hidden" name="coverSeed" value={seed ?? ''} readOnly />
+          <Button type="button" variant="secondary" onClick={() => setSeed(shuffled(seed ?? table.seed))}>
+            Shuffle
+          </Button>
+          <p className="text-fine text-muted" role="status">
+            {seed ? 'Save to keep this one.' : 'Or upload your own.'}
+          </p>
+        </div>
+      ) : (
+        <div className="flex min-h-11 items-center">
+          <Checkbox
+            scope={field('coverSeed').scope}
+            name="coverSeed"
+            value={String(seed ?? shuffled(table.seed))}
+            label="Shuffle the cover"
+            defaultChecked={seed !== null}
+          />
+        </div>
+      )}
+    </div>
+  )
+}

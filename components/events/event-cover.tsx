@@ -1,0 +1,74 @@
+import type { ReactNode } from 'react'
+import { type CoveredEvent, tableOf, tableSize, tableUrl } from '#lib/events/pictures/view'
+import { tableColors } from '#lib/events/pictures/view-colors'
+import { type PictureView, sourcesOf } from '#lib/site/pictures/view'
+import { cx } from '../ui/cx.ts'
+
+// Every event has a picture: its uploaded cover, or else a generated café table. `EventView` is a `CoveredEvent`.
+// Emails get the same picture from `mailCover` in lib/events/pictures/mail.ts, as the absolute address of a JPEG or PNG file.
+
+/**
+ * An event's picture, in a box of a fixed shape that is as wide as its parent. An uploaded cover is never cropped: it lies on a
+ * blurred copy of itself. The corners are round; a class or the property `--cover-radius` changes them.
+ */
+export function EventCover({
+  event,
+  shape,
+  photo = null,
+  lazy = false,
+  decorative = shape === 'card',
+  className,
+}: {
+  event: CoveredEvent
+  /** A square, or 4:3. */
+  shape: 'square' | 'card'
+  /** A photo of a past event, to show instead. It is cropped to fill the box. */
+  photo?: PictureView | null | undefined
+  /** For pictures below the first screen. */
+  lazy?: boolean
+  /** Hides an upload's description from screen readers, as on cards, where the title says enough. */
+  decorative?: boolean
+  className?: string
+}): ReactNode {
+  const upload = photo ?? event.cover
+  const file = upload
+    ? {
+        src: upload.url,
+        srcSet: sourcesOf(upload),
+        sizes: 'min(100vw, 26rem)',
+        width: upload.width,
+        height: upload.height,
+      }
+    : { src: tableUrl(tableOf(event)), ...tableSize }
+  const image = (alt: string, fit: string) => (
+    // biome-ignore lint/performance/noImgElement: it is stored in the sizes that pages need
+    <img {...file} alt={alt} loading={lazy ? 'lazy' : 'eager'} decoding="async" className={fit} />
+  )
+  const alt = upload && !decorative ? upload.alt : ''
+  const whole = upload !== null && photo === null
+  return (
+    <span
+      className={cx('event-cover', className)}
+      data-shape={shape}
+      style={upload ? undefined : { background: topOf(event) }}
+    >
+      {whole ? image('', 'event-cover-ground') : null}
+      {image(alt, whole ? 'event-cover-whole' : 'event-cover-fill')}
+    </span>
+  )
+}
+
+/**
+ * Tints the top of the page in the colors of the event's cover, behind the site's header, and fades into the ground. Put it
+ * anywhere on the page outside positioned elements. It takes no room.
+ */
+export function CoverTint({ event }: { event: CoveredEvent }): ReactNode {
+  const background = event.cover ? `url("${event.cover.url}?size=small") center / 100% 100%` : topOf(event)
+  return (
+    <div className="cover-tint" aria-hidden="true">
+      <div style={{ background }} />
+    </div>
+  )
+}
+
+const topOf = ({ generatedCover: { accent, seed } }: CoveredEvent) => tableColors(accent, seed).top

@@ -1,0 +1,108 @@
+import { defaultAccent } from '../../site/rules-accent.ts'
+
+/** A color in OKLCH: lightness from 0 to 1, chroma, and hue in degrees. */
+type Oklch = readonly [lightness: number, chroma: number, hue: number]
+
+/** The colors of a generated cover, as hex codes. */
+export type TableColors = {
+  top: string
+  /** Shadows, and the pattern of the top. */
+  shade: string
+  /** The event's number. */
+  ink: string
+  /** The rims of cups: the community's color. */
+  rim: string
+  /** For things that must stand out from the top. */
+  others: readonly string[]
+  /** The sticky notes that show on the top. */
+  papers: readonly string[]
+}
+
+/** How many colors of tables a community has. prisma/sql/covers.sql has the same number. */
+export const tableCount = 9
+
+/** Tomato, teal, mustard, violet, pink, leaf and sky. Neighbors in this list look far apart. */
+const guests: readonly Oklch[] = [
+  [0.65, 0.185, 36],
+  [0.54, 0.1, 182],
+  [0.82, 0.155, 83],
+  [0.53, 0.19, 293],
+  [0.75, 0.135, 5],
+  [0.64, 0.135, 148],
+  [0.68, 0.125, 238],
+]
+
+const papers = ['#ffe27a', '#ffe27a', '#ffc9b8', '#c4ecd4', '#d3e0ff', '#fff4dc']
+
+const dot = (row: readonly number[], values: readonly number[]) =>
+  row.reduce((sum, factor, at) => sum + factor * (values[at] ?? 0), 0)
+
+function toOklch(color: string): Oklch {
+  const linear = [1, 3, 5]
+    .map((at) => Number.parseInt(color.slice(at, at + 2), 16) / 255)
+    .map((value) => (value <= 0.04045 ? value / 12.92 : ((value + 0.055) / 1.055) ** 2.4))
+  const cones = [
+    [0.41222, 0.53633, 0.05145],
+    [0.2119, 0.6807, 0.1074],
+    [0.0883, 0.28172, 0.62998],
+  ].map((row) => Math.cbrt(dot(row, linear)))
+  const [a, b] = [dot([1.978, -2.42859, 0.45059], cones), dot([0.0259, 0.78277, -0.80867], cones)]
+  return [dot([0.21045, 0.79362, -0.00407], cones), Math.hypot(a, b), ((Math.atan2(b, a) * 180) / Math.PI + 360) % 360]
+}
+
+function toHex([lightness, chroma, hue]: Oklch): string {
+  const lab = [lightness, chroma * Math.cos((hue * Math.PI) / 180), chroma * Math.sin((hue * Math.PI) / 180)]
+  const cones = [
+    [1, 0.39634, 0.2158],
+    [1, -0.10556, -0.06385],
+    [1, -0.08948, -1.29149],
+  ].map((row) => dot(row, lab) ** 3)
+  const channels = [
+    [4.07674, -3.30771, 0.23097],
+    [-1.26844, 2.60976, -0.34132],
+    [-0.0042, -0.70342, 1.70762],
+  ]
+    .map((row) => Math.min(1, Math.max(0, dot(row, cones))))
+    .map((value) => (value <= 0.0031308 ? value * 12.92 : 1.055 * value ** (1 / 2.4) - 0.055))
+  const pairs = channels.map((value) => Math.round(value * 255).toString(16))
+  return `#${pairs.map((pair) => pair.padStart(2, '0')).join('')}`
+}
+
+const apart = (one: number, other: number) => 180 - Math.abs(Math.abs(one - other) - 180)
+
+/** Dark yellow looks muddy, so yellow darkens toward brown. */
+const darkHue = (hue: number) => (hue > 65 && hue < 120 ? 62 : hue)
+
+/** The accent, a deep and a pale shade of it, and six other hues, which are as vivid or as muted as the accent. */
+function topsOf(accent: Oklch): Oklch[] {
+  const [lightness, chroma, hue] = accent
+  const deep: Oklch = [lightness < 0.38 ? 0.56 : 0.28, Math.min(chroma * 0.45, 0.07), darkHue(hue)]
+  const pale: Oklch = [
+    lightness > 0.78 ? 0.66 : 0.85,
+    Math.min(chroma * 0.5, 0.075),
+    lightness > 0.78 ? darkHue(hue) : hue,
+  ]
+  const vivid = Math.min(1, 0.78 + chroma * 1.5)
+  const nearest = guests.reduce((best, one) => (apart(one[2], hue) < apart(best[2], hue) ? one : best))
+  const rest = guests.filter((one) => one !== nearest).map(([l, c, h]): Oklch => [l, c * vivid, h])
+  // The accent's neighbor must not look like it.
+  if (apart(rest[0]?.[2] ?? 0, hue) < 50) rest.reverse()
+  return [accent, ...rest.slice(0, 3), deep, ...rest.slice(3, 5), pale, ...rest.slice(5)]
+}
+
+/** The colors of the table with this seed. The first of a community's tables has its accent. */
+export function tableColors(accent: string | null, seed: number): TableColors {
+  const rim = accent ?? defaultAccent
+  const tops = topsOf(toOklch(rim))
+  const at = seed % tableCount
+  const [lightness, chroma, hue] = tops[at] ?? toOklch(rim)
+  const standsOut = ([l, , h]: Oklch) => Math.abs(l - lightness) > 0.22 || apart(h, hue) > 70
+  return {
+    top: at === 0 ? rim : toHex([lightness, chroma, hue]),
+    shade: toHex([lightness * 0.5, chroma * 0.75, darkHue(hue)]),
+    ink: lightness > 0.72 ? toHex([0.27, Math.min(chroma, 0.07), darkHue(hue)]) : '#ffffff',
+    rim,
+    others: guests.filter(standsOut).map(toHex),
+    papers: papers.filter((paper) => toOklch(paper)[0] - lightness > 0.13 || apart(toOklch(paper)[2], hue) > 45),
+  }
+}

@@ -1,0 +1,142 @@
+import { type Table, tableSize } from './view.ts'
+import { type TableColors, tableColors } from './view-colors.ts'
+import { cup, type Dice, largeThings, mug, note, numberThing, smallThings, type Thing } from './view-things.ts'
+
+// The origin is the middle of the table. Every crop shows its full height, and at least the square in the middle.
+const { width, height } = tableSize
+const half = height / 2
+
+/** The least room between two things. */
+const gap = 13
+
+type Point = { x: number; y: number }
+type Placed = Point & { thing: Thing; scale: number; angle: number; radius: number; spine: Point[] }
+
+/** Where a thing may lie: whole in the square, in the square but cut by its edge, or anywhere. */
+type Zone = 'whole' | 'square' | 'table'
+
+function diceOf(seed: number): Dice {
+  let count = 0
+  const between = (least: number, most: number) => {
+    count += 1
+    let mixed = Math.imul(seed, 0x9e3779b1) + Math.imul(count, 0x632be5ab)
+    for (const factor of [0x85ebca6b, 0xc2b2ae35]) mixed = Math.imul(mixed ^ (mixed >>> 15), factor)
+    return least + (((mixed ^ (mixed >>> 16)) >>> 0) % (most - least + 1))
+  }
+  return { between, pick: <T>(from: readonly T[]) => from[between(0, from.length - 1)] as T }
+}
+
+function put(thing: Thing, scale: number, x: number, y: number, angle: number): Placed {
+  const [radius, reach] = [thing.radius * scale, (thing.reach ?? 0) * scale]
+  const [across, down] = [Math.cos((angle * Math.PI) / 180) * reach, Math.sin((angle * Math.PI) / 180) * reach]
+  const steps = reach === 0 ? [0] : [-1, -0.5, 0, 0.5, 1]
+  return {
+    thing,
+    scale,
+    x,
+    y,
+    angle,
+    radius,
+    spine: steps.map((step) => ({ x: x + across * step, y: y + down * step })),
+  }
+}
+
+/** The room between two things; negative if they overlap. */
+export function roomBetween(one: Placed, other: Placed): number {
+  let least = Number.POSITIVE_INFINITY
+  for (const a of one.spine) for (const b of other.spine) least = Math.min(least, (a.x - b.x) ** 2 + (a.y - b.y) ** 2)
+  return Math.sqrt(least) - one.radius - other.radius
+}
+
+/** An edge must miss a thing or clearly cut it. Small things are never cut. */
+function suitsEdges(one: Placed, zone: Zone): boolean {
+  const clears = (axis: 'x' | 'y', edge: number) => {
+    const distances = one.spine.map((point) => Math.abs(point[axis]))
+    const [inside, outside] = [edge + one.radius - Math.min(...distances), Math.max(...distances) + one.radius - edge]
+    if (outside < -12) return true
+    if (zone === 'table' && axis === 'x' && inside < -2) return true
+    return zone !== 'whole' && one.radius > 36 && outside > 20 && inside > 36
+  }
+  return clears('y', half) && clears('x', half) && clears('x', (half * 4) / 3)
+}
+
+/** The things on a table, none of which touches another. The important ones come first and get the square. */
+export function setTable({ seed, number }: Table, colors: TableColors): Placed[] {
+  const dice = diceOf(seed)
+  const { between, pick } = dice
+  const placed: Placed[] = []
+  /** Takes the free spot that is nearest to the others, so that gaps are even. Leaves the thing out if there is none. */
+  const add = (thing: Thing, zone: Zone, scale = 1) => {
+    let best: { one: Placed; room: number } | undefined
+    const across = zone === 'table' ? width / 2 : half - 10
+    for (let tries = placed.length === 0 ? 400 : 160; tries > 0; tries -= 1) {
+      const one = put(thing, scale, between(-across, across), between(-half, half), between(-thing.turn, thing.turn))
+      if (!suitsEdges(one, zone)) continue
+      const [nearest = gap, second = 0] = placed.map((other) => roomBetween(one, other)).sort((a, b) => a - b)
+      if (nearest >= gap && (!best || nearest + second < best.room)) best = { one, room: nearest + second }
+    }
+    if (best) placed.push(best.one)
+  }
+  const shuffled = <T>(list: readonly T[]) =>
+    list
+      .map((item) => ({ item, order: between(0, 9999) }))
+      .sort((a, b) => a.order - b.order)
+      .map(({ item }) => item)
+
+  const [side, level] = [pick([-1, 1]), pick([-1, 1])]
+  if (number) {
+    const thing = numberThing(number, colors)
+    placed.push(put(thing, 1, Math.round(side * (half - 18 - thing.radius - (thing.reach ?? 0))), level * 134, 0))
+  }
+  const scale = between(110, 142) / 100
+  const far = Math.floor(half - 16 - 80 * scale)
+  placed.push(put(cup(dice, colors), scale, pick([-1, 1]) * between(far - 30, far), -level * between(far - 14, far), 0))
+
+  const [first, ...large] = shuffled(largeThings).map((draw) => draw(dice, colors))
+  add(note(dice, colors), 'whole', 1.1)
+  if (first) add(first, 'square', 1.1)
+  add(pick([note, note, mug])(dice, colors), 'square', 1.05)
+  const rest = [cup(dice, colors), ...large.slice(0, 3), note(dice, colors), mug(dice, colors), note(dice, colors)]
+  for (const thing of rest) add(thing, 'table', 1.05)
+  for (const [at, draw] of shuffled(smallThings).entries()) add(draw(dice, colors), at < 3 ? 'whole' : 'table')
+  return placed
+}
+
+const stripes = (step: number, thickness: number, angle: number) =>
+  `<path d="M-600 0H600" stroke-width="1200" stroke-dasharray="${thickness} ${step - thickness}" transform="rotate(${angle})"/>`
+
+/** The pattern of the top: plain, planks, tiles, gingham, stripes, a runner, or a round cloth. */
+function patternOf({ between, pick }: Dice): string {
+  const angle = pick([-24, -12, 12, 24, 45])
+  return pick([
+    '',
+    `<g opacity=".2">${stripes(84, 3, 90 + angle)}</g>`,
+    `<g opacity=".16">${stripes(67, 3, angle)}${stripes(67, 3, 90 + angle)}</g>`,
+    `<g opacity=".09">${stripes(76, 38, angle)}</g><g opacity=".09">${stripes(76, 38, 90 + angle)}</g>`,
+    `<g opacity=".1">${stripes(44, 22, angle)}</g>`,
+    `<g opacity=".16" transform="rotate(${angle})"><path d="M-600 0H600" stroke-width="190"/><path d="M-600-110H600M-600 110H600" stroke-width="7"/></g>`,
+    `<circle cx="${between(-90, 90)}" cy="${pick([-70, 70])}" r="640" fill="none" stroke-width="780" opacity=".2"/>`,
+  ])
+}
+
+/**
+ * A café table from above, as an SVG file. The same table always gives the same text.
+ * @param keep - which things to draw, by their middle's distance from the table's
+ */
+export function drawTable(table: Table, keep: (x: number) => boolean = () => true): string {
+  const colors = tableColors(table.accent, table.seed)
+  const placed = setTable(table, colors).filter(({ x }) => keep(x))
+  const at = ({ x, y, angle, scale }: Placed, offset: number, inner: string) =>
+    `<g transform="translate(${x + offset} ${y + Math.round(offset * 1.3)}) rotate(${angle}) scale(${scale})">${inner}</g>`
+  return [
+    `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="${-width / 2} ${-half} ${width} ${height}">`,
+    `<rect x="-600" y="-600" width="1200" height="1200" fill="${colors.top}"/>`,
+    `<g stroke="${colors.shade}">${patternOf(diceOf(-table.seed))}</g>`,
+    '<g stroke-linecap="round" stroke-linejoin="round">',
+    `<g fill="${colors.shade}" color="${colors.shade}" opacity=".42">`,
+    ...placed.map((one) => at(one, one.thing.height, one.thing.outline)),
+    '</g>',
+    ...placed.map((one) => at(one, 0, one.thing.body)),
+    '</g></svg>',
+  ].join('')
+}

@@ -1,0 +1,23 @@
+-- The seed of a generated cover. Its remainder by 9 is the table's color, and the rest follows from the event's id.
+CREATE FUNCTION cover_seed(event uuid, color bigint) RETURNS integer LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE AS $$
+  SELECT ((('x' || left(md5(event::text), 6))::bit(24)::integer + 1) * 9 + color % 9)::integer
+$$;
+
+-- A new event gets the color that is farthest away in the list of events. It keeps it when it moves.
+CREATE FUNCTION event_cover() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+  SELECT cover_seed(NEW."id", color) INTO NEW."coverSeed"
+    FROM generate_series(0, 8) AS color
+    LEFT JOIN (
+      (SELECT e."coverSeed", row_number() OVER (ORDER BY e."startsAt" DESC) AS distance FROM "Event" e
+        WHERE e."startsAt" <= NEW."startsAt" ORDER BY e."startsAt" DESC LIMIT 8)
+      UNION ALL
+      (SELECT e."coverSeed", row_number() OVER (ORDER BY e."startsAt") FROM "Event" e
+        WHERE e."startsAt" > NEW."startsAt" ORDER BY e."startsAt" LIMIT 8)
+    ) near ON near."coverSeed" % 9 = color
+    GROUP BY color ORDER BY min(near.distance) DESC NULLS FIRST, color LIMIT 1;
+  RETURN NEW;
+END $$;
+
+CREATE TRIGGER event_cover BEFORE INSERT ON "Event"
+  FOR EACH ROW WHEN (NEW."coverSeed" = 0) EXECUTE FUNCTION event_cover();
