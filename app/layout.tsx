@@ -12,6 +12,7 @@ import { env } from '#lib/env'
 import { requestContext } from '#lib/http/context'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/current'
+import { outsideName } from '#lib/site/queries'
 import { accentProperties } from '#lib/site/rules-accent'
 import { unnamedSite } from '#lib/site/view'
 import { fontVariables } from './fonts.ts'
@@ -19,10 +20,11 @@ import './globals.css'
 
 export async function generateMetadata(): Promise<Metadata> {
   await connection()
-  const { name, tagline, logoVersion } = await currentSite()
+  const site = await currentSite()
+  const { name, tagline, logoVersion } = site
   return {
     metadataBase: new URL(env().siteUrl),
-    title: { default: name, template: titlePattern(name) },
+    title: { default: outsideName(site), template: titlePattern(outsideName(site)) },
     description: tagline,
     ...pictured(name, { url: paths.picture(), alt: `${name}: a cup of coffee and a ring of dots, one for each guest` }),
     icons: iconsOf(logoVersion),

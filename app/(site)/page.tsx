@@ -25,7 +25,6 @@ import { getRememberedSeat } from '#lib/events/announcements/invitation'
 import { getNextEvent } from '#lib/events/queries'
 import { getLaterEvents } from '#lib/events/queries-lists'
 import { seatsInvite, seatsTaken } from '#lib/events/seats/view'
-import { localOnly } from '#lib/http/local'
 import { listNotes } from '#lib/notes/queries'
 import { paths } from '#lib/paths'
 import { getSubscribed } from '#lib/people/subscriptions/queries'
@@ -52,7 +51,7 @@ export default async function HomePage(): Promise<ReactNode> {
   const held = board?.stage === 'closed'
   return (
     <Page flush>
-      <StartNotice stage={site.stage} local={localOnly().ok} />
+      <StartNotice stage={site.stage} />
       <Hero
         kicker={[site.name, site.frequency, zoneName(site.timeZone)].filter(Boolean).join(' · ')}
         title={<bdi>{site.headline || defaultHeadline}</bdi>}

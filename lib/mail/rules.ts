@@ -77,3 +77,6 @@ export function senderRecords(mailFrom: string, host: string | null): SenderReco
     },
   ]
 }
+
+/** The domain of the sample community's made-up guests, who never get an email. */
+export const sampleGuestDomain = 'sample.example.org'

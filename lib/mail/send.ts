@@ -5,6 +5,7 @@ import { env } from '../env.ts'
 import type { Attempt } from '../jobs/worker.ts'
 import { log } from '../log.ts'
 import { farewells, type MailKind, type MailTemplates, type RenderedMail } from './kinds.ts'
+import { sampleGuestDomain } from './rules.ts'
 import { cleanResponse } from './rules-bounce.ts'
 import { adviceFor, causeOf, type DeliveryError, isFinal } from './rules-delivery.ts'
 import { beginTry, deleteMail, markMail, reserveTurn } from './store.ts'
@@ -19,6 +20,7 @@ export async function sendQueuedMail(templates: MailTemplates, mailId: string, {
   // Written before sending: if the database is read-only, the email is not sent. Otherwise each retry would send it again.
   const mail = await beginTry(mailId)
   if (!mail) return
+  if (mail.recipient.endsWith(`@${sampleGuestDomain}`)) return endMail(mail, { dropped: true })
   const render = templates[mail.kind as MailKind] as (payload: unknown, to: string) => Promise<RenderedMail | null>
   let response: string | null
   try {

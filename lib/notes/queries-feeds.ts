@@ -3,7 +3,7 @@ import { env } from '../env.ts'
 import { getEventNews, getEventPages } from '../events/calendar/queries-feeds.ts'
 import { paths } from '../paths.ts'
 import { getResourceSlugs, listEntries } from '../resources/queries.ts'
-import { getSite } from '../site/queries.ts'
+import { getSite, outsideName } from '../site/queries.ts'
 import { listLatestNotes, listNotesPages, listTopicPages } from './store-feed.ts'
 import { excerptOf, topicsOf } from './view.ts'
 import type { FeedItem, FeedView, SitemapPage } from './view-feed.ts'
@@ -28,7 +28,7 @@ export async function getFeed(actor: Actor): Promise<FeedView> {
   // Notes are news when they are published, not when they are imported or edited.
   const timeOf = ({ publishedAt, updatedAt }: FeedItem) => (publishedAt ?? updatedAt).getTime()
   const latest = items.toSorted((a, b) => timeOf(b) - timeOf(a)).slice(0, most)
-  return { name: site.name, about: site.tagline, home: siteUrl + paths.home(), items: latest }
+  return { name: outsideName(site), about: site.tagline, home: siteUrl + paths.home(), items: latest }
 }
 
 /** All public pages that search engines should know, the most important first. */

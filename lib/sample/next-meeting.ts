@@ -1,18 +1,18 @@
-import { people } from '#prisma/seed/people'
+import { meetings } from '#prisma/seed/meetings'
+import { cafe, madeUp } from '#prisma/seed/site'
 import { topics } from '#prisma/seed/topics'
 import { runOnBoard } from '../board/write/batch.ts'
 import type { Ledger } from '../board/write/ledger.ts'
 import { dayOf } from '../dates.ts'
 import { clockTimestamp, type Tx, transaction } from '../db/client.ts'
-import type { Series } from '../db/generated/client.ts'
+import type { Event, Series } from '../db/generated/client.ts'
 import { env } from '../env.ts'
 import { mergeSettings } from '../events/rules-row.ts'
 import { fillSeries, upcomingDays } from '../events/series/commands-occurrences.ts'
 import { createSeries, lockWhole } from '../events/series/store.ts'
-import { createRsvps } from '../events/store.ts'
-import { newId } from '../ids.ts'
 import { mustRender } from '../markdown/render.ts'
 import { readSite } from '../site/store.ts'
+import { ensureGuests, guestsOf, seatOf } from './guests.ts'
 import { type Member, runAs } from './played-board.ts'
 import * as store from './store.ts'
 
@@ -24,44 +24,52 @@ const seriesId = '2b1f4c60-6c1e-4d0e-9c0a-5f0c6e7a4d21'
 const summary = `One hour, no agenda. Add a topic here or at the table, then vote: the topic with the most votes goes first, five \
 minutes each.
 
-The board is already open.`
+${madeUp}`
 
-// Sample people who are going and propose the topics. The others have no RSVP, so that visitors can try it.
-const guests = people.slice(0, 4)
+/** The topics that the first guests have already voted for, by index. */
+const earlyVotes = [[2, 4], [0, 2], [0, 3, 4], [0], [2, 5], [0, 1], [2], [0, 4]]
 
-/** The topics that each of them has already voted for, by index. */
-const earlyVotes = [[2, 4], [0, 2], [0, 3, 4], [0]]
-
-/** The minimum notice for a new event, so that it does not begin while someone tries the site. */
+/** The minimum notice for the first event, so that it does not begin while someone tries the site. */
 const noticeMs = 86_400_000
 
 /**
- * Creates the sample community's next event if none is planned, by its series: second Thursdays, 18:00 to 19:00 Pacific. The
- * event gets some RSVPs and a board that collects topics. Idempotent. Does nothing in production or without the sample.
+ * Keeps the sample's series going: three dates ahead, on second Thursdays from 18:00 to 19:00 Pacific, one of them in person.
+ * The next one gets guests and topics, unless someone has used its board. Idempotent. Does nothing in production or without
+ * the sample.
  */
 export async function ensureNextMeeting(now: Date = new Date()): Promise<void> {
   if (env().mode !== 'local') return
   await transaction(async (tx) => {
     await store.lockSite(tx)
-    if ((await readSite(tx))?.stage !== 'sample' || (await store.isMeetingAhead(tx, now))) return
-    const soonest = new Date(now.getTime() + noticeMs)
-    const series = (await lockWhole(tx, seriesId))?.series ?? (await startSeries(tx, soonest))
-    const [eventId] = await fillSeries(tx, series, soonest)
-    if (!eventId) return
-    const members = await store.findPeople(
-      tx,
-      guests.map((person) => person.email),
-    )
-    const at = await clockTimestamp(tx)
-    // The series took `soonest` for the current time.
-    await store.setUpdatedAt(tx, eventId, at)
-    const seat = { eventId, status: 'going', sequence: 0, now: at } as const
-    await createRsvps(
-      tx,
-      members.map(({ id: personId }) => ({ ...seat, id: newId(), personId })),
-    )
-    if (members.length > 0) await runOnBoard(tx, eventId, [], (ledger) => fillBoard(ledger, members))
+    if ((await readSite(tx))?.stage !== 'sample') return
+    const existing = (await lockWhole(tx, seriesId))?.series
+    if (!existing && (await store.isMeetingAhead(tx, now))) return
+    const made = await fillSeries(tx, existing ?? (await startSeries(tx, new Date(now.getTime() + noticeMs))), now)
+    const [next, ...later] = await store.listUpcoming(tx, seriesId, now)
+    if (!next) return
+    const added = later.filter(({ id }) => made.includes(id))
+    if (added[0] && [next, ...later].every(({ mode }) => mode === 'online'))
+      await store.moveToPlace(tx, added[0].id, cafe.place)
+    if (next.board?.version) return
+    const guests = await ensureGuests(tx)
+    const going = guestsOf(guests, meetings.length)
+    await addGuests(tx, next, going)
+    for (const [at, event] of added.entries()) await addGuests(tx, event, guests.slice(at, 6 - 2 * at))
+    await runOnBoard(tx, next.id, [], (ledger) => fillBoard(ledger, going))
   })
+}
+
+/** Gives guests seats, as far as there are any. */
+async function addGuests(tx: Tx, event: Event, guests: readonly Member[]): Promise<void> {
+  const { _count, _sum } = await tx.rsvp.aggregate({
+    where: { eventId: event.id },
+    _count: true,
+    _sum: { plusOnes: true },
+  })
+  const free = (event.capacity ?? Infinity) - _count - (_sum.plusOnes ?? 0)
+  const now = await clockTimestamp(tx)
+  const data = guests.slice(0, Math.max(0, free)).map((guest, at) => seatOf(event.id, guest, at, now))
+  await tx.rsvp.createMany({ data, skipDuplicates: true })
 }
 
 /** Creates the sample's series, from the first second Thursday that starts after `soonest`. */
@@ -81,9 +89,9 @@ async function startSeries(tx: Tx, soonest: Date): Promise<Series> {
     fromDate: firstDate,
     place: null,
     joinUrl: 'https://meet.example.org/coffee-chat',
-    capacity: 20,
+    capacity: 30,
     ...mergeSettings({ mode: 'online' }),
-    ahead: 1,
+    ahead: 3,
     inviteDays: null,
     publishes: true,
   })

@@ -1,6 +1,7 @@
 import { meetings } from '#prisma/seed/meetings'
 import { people } from '#prisma/seed/people'
 import { resources } from '#prisma/seed/resources'
+import { cafe, madeUp } from '#prisma/seed/site'
 import type { SeedDiscussion, SeedMeeting } from '#prisma/seed/types'
 import { lockSources, type Ref } from '../board/store/carry.ts'
 import { daysOf } from '../calendar/recurrence.ts'
@@ -9,6 +10,7 @@ import type { Tx } from '../db/client.ts'
 import { draftMarkdown } from '../notes/rules.ts'
 import { readClosedBoard } from '../notes/store.ts'
 import { slugFrom } from '../slugs.ts'
+import { ensureGuests, guestsOf, loadAttendance } from './guests.ts'
 import { loadEvent, loadNotes } from './past-event.ts'
 import { type Member, PlayedBoard } from './played-board.ts'
 import * as store from './store.ts'
@@ -18,24 +20,31 @@ const timeZone = 'America/Los_Angeles'
 /** The latest events, whose second action is still open. */
 const withOpenAction = 2
 
+/** The minutes of each topic. With proposing, voting and closing, they fill the hour. */
+const minutes = [18, 15, 13]
+
 /**
- * Loads the made-up events of the past year, each with a closed board and published notes. Skips those that exist, whatever
- * their date.
+ * Loads the made-up events of the past year, each with guests, a closed board and published notes. Skips those that exist,
+ * whatever their date.
  */
 export async function loadPastMeetings(tx: Tx, now: Date): Promise<void> {
   const emails = people.map(({ email }) => email)
   const [moderator, ...others] = await store.findPeople(tx, emails)
   if (!moderator) return
+  const guests = await ensureGuests(tx)
   const dated = meetings
     .map((meeting) => ({ ...meeting, date: lastDate(meeting.month, dayOf(now, timeZone)) }))
     .toSorted((one, other) => one.date.localeCompare(other.date))
   let left: Ref | null = null
   for (const [at, meeting] of dated.entries()) {
-    const event = await loadEvent(tx, eventOf(meeting))
+    const seed = eventOf(meeting)
+    const event = await loadEvent(tx, seed)
     if (!event) {
       left = null
       continue
     }
+    const online = seed.mode === 'online'
+    await loadAttendance(tx, { ...event, online }, at, [moderator, ...others], guestsOf(guests, at))
     const board = await PlayedBoard.open(tx, event.id, event.startsAt)
     board.learn(await lockSources(tx, event.id, left ? [left] : []))
     const notReached = (dated[(at + 1) % dated.length] ?? meeting).topics[2]
@@ -46,22 +55,24 @@ export async function loadPastMeetings(tx: Tx, now: Date): Promise<void> {
   }
 }
 
-/** The second Thursday of this month, the last time that the month was over. So May is always in the last spring. */
+/** The latest second Thursday of this month before today. */
 function lastDate(month: number, today: string): string {
-  const year = Number(today.slice(0, 4)) - (month < Number(today.slice(5, 7)) ? 0 : 1)
-  const first = `${year}-${String(month).padStart(2, '0')}-01`
-  const [date = first] = daysOf('FREQ=MONTHLY;BYDAY=2TH', first)
-  return date
+  const inYear = (year: number) => {
+    const first = `${year}-${String(month).padStart(2, '0')}-01`
+    const [date = first] = daysOf('FREQ=MONTHLY;BYDAY=2TH', first)
+    return date
+  }
+  const year = Number(today.slice(0, 4))
+  return inYear(year) < today ? inYear(year) : inYear(year - 1)
 }
 
-function eventOf({ theme, date }: SeedMeeting & { date: string }) {
+function eventOf({ month, theme, about, date }: SeedMeeting & { date: string }) {
   return {
     slug: slugFrom(`sample ${theme}`, 60),
-    title: `Sample: ${theme}`,
-    summary:
-      'We made this one up, to show how a board becomes notes. The people are fictional, and the links are real.',
-    ...{ date, startTime: '18:00', endTime: '18:45', timeZone },
-    ...{ mode: 'online' as const, place: null, links: [] },
+    title: theme,
+    summary: `${about} ${madeUp}`,
+    ...{ date, startTime: '18:00', endTime: '19:00', timeZone, links: [] },
+    ...(month % 3 === 2 ? { mode: 'in-person' as const, place: cafe.place } : { mode: 'online' as const, place: null }),
   }
 }
 
@@ -81,21 +92,22 @@ function play(
       ? board.run(member(at), { type: 'carry-in', fromBoardId: carried.boardId, fromTopicId: carried.topicId })
       : board.run(member(at), { type: 'propose', title, details }),
   )
-  board.wait(5)
+  board.wait(7)
   lead({ type: 'set-phase', phase: 'voting' })
   // Five votes for the first topic, then one less for each, and no more than three from anyone.
   const voted = ids.flatMap((topicId, at) => Array.from({ length: members.length - 1 - at }, () => topicId))
   for (const [nth, topicId] of voted.entries()) board.run(member(nth), { type: 'vote', topicId })
-  board.wait(2)
+  board.wait(3)
   lead({ type: 'set-phase', phase: 'discussing' })
   for (const [at, topic] of topics.entries()) {
     const topicId = ids[at]
     const timeboxId = lead({ type: 'start-topic', topicId })
     for (const [nth, line] of linesOf(topic).entries())
       board.run(member(at + nth), { type: 'add-line', topicId, ...line })
-    board.wait(topic.minutes)
+    board.wait(minutes[at] ?? 0)
     lead({ type: 'finish-topic', timeboxId })
   }
+  board.wait(2)
   lead({ type: 'set-phase', phase: 'closed' })
   return ids.at(-1) ?? ''
 }

@@ -3,8 +3,8 @@ import { events } from '#prisma/seed/events'
 import { flowing } from '#prisma/seed/flowing'
 import { people } from '#prisma/seed/people'
 import { resources } from '#prisma/seed/resources'
-import { site as sampleSite } from '#prisma/seed/site'
-import { definitions, tagsOf } from '#prisma/seed/tags'
+import { cafe, site as sampleSite } from '#prisma/seed/site'
+import { curve, definitions, tagsOf } from '#prisma/seed/tags'
 import { db, type Tx, transaction } from '../db/client.ts'
 import { env } from '../env.ts'
 import { newId } from '../ids.ts'
@@ -12,6 +12,7 @@ import { mustRenderArticle } from '../markdown/article.ts'
 import { addResources } from '../resources/store.ts'
 import { createEntry } from '../resources/store-entries.ts'
 import { describeTags } from '../resources/tags/store.ts'
+import { stageOrder } from '../resources/tags/view.ts'
 import { createSite, createTexts, readSite } from '../site/store.ts'
 import { createEmptySite, renderTexts } from './empty-site.ts'
 import { loadEvent, loadNotes } from './past-event.ts'
@@ -48,6 +49,11 @@ async function loadSample(tx: Tx, now: Date): Promise<void> {
     })
   }
   await describeTags(tx, definitions)
+  await describeTags(
+    tx,
+    stageOrder.flatMap((stage) => curve[stage].map((name) => ({ name, stage }))),
+  )
+  await tx.venue.createMany({ data: [cafe], skipDuplicates: true })
   for (const { notes, ...seed } of events) {
     const event = await loadEvent(tx, seed)
     if (event && notes !== null) await loadNotes(tx, event, notes)

@@ -31,7 +31,17 @@ export async function countMeetings(tx: Tx, title: string): Promise<number> {
   return tx.event.count({ where: { status: { not: 'draft' }, title: { startsWith: title } } })
 }
 
-/** Sets when an event was last changed. */
-export async function setUpdatedAt(tx: Tx, id: string, updatedAt: Date): Promise<void> {
-  await tx.event.update({ where: { id }, data: { updatedAt } })
+/** The published events of a series that have not started, in order. */
+export async function listUpcoming(tx: Tx, seriesId: string, now: Date) {
+  return tx.event.findMany({
+    where: { seriesId, status: 'published', startsAt: { gt: now } },
+    include: { board: { select: { version: true } } },
+    orderBy: { startsAt: 'asc' },
+  })
+}
+
+/** Moves a new event of an online series to a place. */
+export async function moveToPlace(tx: Tx, id: string, place: string): Promise<void> {
+  const data = { mode: 'in-person', place, joinUrl: null, ownFields: ['mode', 'place'] }
+  await tx.event.update({ where: { id }, data })
 }

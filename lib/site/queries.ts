@@ -1,5 +1,6 @@
 import type { Actor } from '../auth/actor.ts'
 import { db } from '../db/client.ts'
+import { env } from '../env.ts'
 import { mustRender } from '../markdown/render.ts'
 import * as store from './store.ts'
 import { type SiteTexts, type SiteView, siteTextKind, unnamedSite } from './view.ts'
@@ -10,6 +11,16 @@ export type { SiteView } from './view.ts'
 /** The site’s settings, or defaults before there are any. */
 export async function getSite(_actor: Actor): Promise<SiteView> {
   return (await store.readSite(db())) ?? unnamedSite
+}
+
+/** Whether the site shows the sample. One that was restored in production has become someone’s community. */
+export function isSample({ stage }: Pick<SiteView, 'stage'>): boolean {
+  return stage === 'sample' && env().mode === 'local'
+}
+
+/** The site’s name where its pages’ notice is not seen: in link previews, feeds and calendars. */
+export function outsideName(site: Pick<SiteView, 'name' | 'stage'>): string {
+  return isSample(site) ? `${site.name} (sample)` : site.name
 }
 
 /** The site’s longer texts. All but the code of conduct can be empty. */

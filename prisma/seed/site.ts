@@ -81,3 +81,12 @@ export const site: SeedSite = {
   ],
   contactEmail: 'hello@coffee-chat.example.org',
 }
+
+/** Where the sample meets in person. */
+export const cafe = {
+  place: 'The Example Café, 12 Sample Street',
+  directions: 'We’re at the long table in the back, past the counter. The entrance has no steps.',
+}
+
+/** Ends the description of each made-up event, and so reaches feeds, calendars and exports. */
+export const madeUp = 'This is a made-up sample event.'

@@ -54,7 +54,16 @@ export function tagsOf(key: string): string[] {
 /** Everything that has a tag. */
 export const taggedKeys: readonly string[] = Object.values(tagged).flat()
 
-/** What some tags mean. None has a place on the adoption curve, because our sources give none. */
+/** The tags at each place on the adoption curve. The places are made up. */
+export const curve = {
+  innovators: ['peer to peer'],
+  'early-adopters': ['rust', 'resilience'],
+  'early-majority': ['raft', 'kubernetes', 'go'],
+  'late-majority': ['microservices', 'messaging', 'monitoring'],
+  laggards: ['caching', 'rpc'],
+}
+
+/** What some tags mean. */
 export const definitions: readonly { name: string; definition: string; source?: string }[] = [
   {
     name: 'distributed systems',

@@ -75,7 +75,6 @@ export type SeedEntry = {
 
 /** A topic that was discussed. `links` are keys of resources. */
 export type SeedDiscussion = SeedTopic & {
-  minutes: number
   notes: string[]
   takeaway: string
   action?: string
@@ -83,4 +82,9 @@ export type SeedDiscussion = SeedTopic & {
 }
 
 /** A made-up event in a month from 1 to 12, with its topics in the order of discussion. */
-export type SeedMeeting = { month: number; theme: string; topics: [SeedDiscussion, SeedDiscussion, SeedDiscussion] }
+export type SeedMeeting = {
+  month: number
+  theme: string
+  about: string
+  topics: [SeedDiscussion, SeedDiscussion, SeedDiscussion]
+}

@@ -72,7 +72,7 @@ export async function listEvents(site: Site): Promise<ListedEvent[]> {
 
 /** The sample's next monthly event. */
 export async function nextMeeting(site: Site): Promise<ListedEvent> {
-  const next = (await listEvents(site)).find(
+  const next = (await listEvents(site)).findLast(
     (event) => isMonthly(event.slug) && Date.parse(event.startsAt) > Date.now(),
   )
   if (!next) throw new Error('The sample community has no upcoming event.')

@@ -13,7 +13,9 @@ test.beforeAll(async () => {
 test.afterAll(() => site.remove())
 
 test('a visitor turns the sample into their own community', async ({ page }) => {
-  await page.goto(site.url)
+  await page.goto(`${site.url}/notes/sample-slow-requests`)
+  await expect(page.getByText('This is a sample')).toBeVisible()
+  await expect(page.locator('meta[property="og:title"]')).toHaveAttribute('content', /\(sample\)$/)
   await page.getByRole('link', { name: 'Start your own community' }).click()
   const zone = page.getByRole('combobox', { name: 'Time zone' })
   await expect(zone).toHaveValue('Asia/Kolkata')

@@ -54,10 +54,10 @@ export function linkTo(mail: SentMail, part: string): string {
   return link
 }
 
-/** The sample's next monthly event, regardless of other events: 20 seats, some taken, and topics. */
+/** The sample's next monthly event, regardless of other events: 30 seats, some taken, and topics. */
 export async function monthlyMeeting(request: APIRequestContext): Promise<ApiEvent> {
   const { events } = (await (await request.get('/api/events')).json()) as { events: ApiEvent[] }
-  const monthly = events.find(({ slug, startsAt }) => isMonthly(slug) && new Date(startsAt) > new Date())
+  const monthly = events.findLast(({ slug, startsAt }) => isMonthly(slug) && new Date(startsAt) > new Date())
   if (!monthly) throw new Error('The sample community has no upcoming monthly event.')
   return monthly
 }

@@ -4,19 +4,20 @@ import { formatEventTime, type HourCycle } from '../../date-format.ts'
 import { db } from '../../db/client.ts'
 import { excerptOf } from '../../markdown/excerpt.ts'
 import { findCalendarOwner } from '../../people/calendar/queries.ts'
-import { getSite } from '../../site/queries.ts'
+import { getSite, outsideName } from '../../site/queries.ts'
 import type { RsvpState } from '../guests/rules.ts'
 import { joinUrlOf } from '../join/queries-link.ts'
 import { joinDetailsOf, joinLink } from '../rules.ts'
 import type { EventMode } from '../schema.ts'
 import { placeLabel } from '../view.ts'
-import { calendarEvent, eventUrl, organizerOf } from './queries.ts'
+import { aboutEvent, calendarEvent, eventUrl, organizerOf } from './queries.ts'
 import { calendarSpan } from './rules-feeds.ts'
 import * as store from './store-feeds.ts'
 
 /** The calendar of all public events, as iCalendar text. Never contains what only people with a seat may know. */
 export async function getPublicCalendar(actor: Actor): Promise<string> {
-  const [{ name }, events] = await Promise.all([getSite(actor), store.listPublicEvents(calendarSpan(new Date()))])
+  const [site, events] = await Promise.all([getSite(actor), store.listPublicEvents(calendarSpan(new Date()))])
+  const name = outsideName(site)
   const entries = events.map((event) => entryOf(event, name, { sequence: event.sequence }))
   return toFeed(name, entries, organizerOf(name))
 }
@@ -40,8 +41,7 @@ type Own = { sequence: number; joinUrl?: string | null; tentative?: boolean; tit
 
 function entryOf(event: store.PublicEvent, community: string, own: Own): FeedEvent {
   const { sequence, joinUrl = null, tentative = false, title = event.title, first = [] } = own
-  const about = excerptOf(event.summaryTree, 400)
-  const description = [...first, ...(about ? [about] : []), `Details and topics: ${eventUrl(event)}`].join('\n\n')
+  const description = [...first, ...aboutEvent(event)].join('\n\n')
   const entry = calendarEvent(event, sequence, community, joinUrl)
   return { ...entry, title, description, tentative, stampedAt: event.updatedAt }
 }

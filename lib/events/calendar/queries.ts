@@ -1,3 +1,4 @@
+import type { Root } from 'hast'
 import { makeToken } from '../../auth/token.ts'
 import { googleCalendarUrl } from '../../calendar/google.ts'
 import { type CalendarEvent, type CalendarPerson, toCalendar } from '../../calendar/ics.ts'
@@ -8,6 +9,7 @@ import { env } from '../../env.ts'
 import { takesReplies } from '../../mail/inbound/queries.ts'
 import { isolate, mailedUrl } from '../../mail/layout.ts'
 import { senderOf } from '../../mail/rules.ts'
+import { excerptOf } from '../../markdown/excerpt.ts'
 import { paths } from '../../paths.ts'
 import { joinUrlOf } from '../join/queries-link.ts'
 import { joinDetailsOf, linkExpiry, rsvpScope } from '../rules.ts'
@@ -127,9 +129,14 @@ export function withdrawalOf(
   return toCalendar({ method: 'CANCEL', attendee }, entry, organizerOf(community))
 }
 
+/** What a calendar entry says about an event, in paragraphs. */
+export function aboutEvent(event: { slug: string; summaryTree: Root }): string[] {
+  return [excerptOf(event.summaryTree, 400), `Details and topics: ${eventUrl(event)}`].filter(Boolean)
+}
+
 /** A public calendar entry, without the link to join. */
-export function publicationOf(event: Told & { sequence: number }, community: string): string {
-  const description = `Details and topics: ${eventUrl(event)}`
+export function publicationOf(event: Event, community: string): string {
+  const description = aboutEvent({ ...event, summaryTree: event.summaryTree as unknown as Root }).join('\n\n')
   const entry = { ...calendarEvent(event, event.sequence, community, null), title: event.title, description }
   return toCalendar({ method: 'PUBLISH' }, entry, organizerOf(community))
 }

@@ -4,7 +4,13 @@ import { type Board, newBoard } from '#lib/board/model/state'
 import { readBoard } from '#lib/board/store/read'
 import { db } from '#lib/db/client'
 import { env, setEnv } from '#lib/env'
+import { getPublicCalendar } from '#lib/events/calendar/queries-feeds'
+import { getEventCalendar } from '#lib/events/queries'
+import { remindGuests } from '#lib/events/reminders/commands'
+import { getEventRatings } from '#lib/notes/feedback'
 import { getNotes, getNotesPage } from '#lib/notes/queries'
+import { getFeed } from '#lib/notes/queries-feeds'
+import { signInLocally } from '#lib/people/commands'
 import { listEntries } from '#lib/resources/queries'
 import { getResources } from '#lib/resources/queries-library'
 import { ensureNextMeeting } from '#lib/sample/next-meeting'
@@ -15,19 +21,26 @@ import { getSite, getSiteTexts } from '#lib/site/queries'
 import { entries } from '#prisma/seed/entries'
 import { events } from '#prisma/seed/events'
 import { meetings } from '#prisma/seed/meetings'
-import { people } from '#prisma/seed/people'
+import { guestNames, people } from '#prisma/seed/people'
 import { resources } from '#prisma/seed/resources'
+import { cafe, madeUp } from '#prisma/seed/site'
 import { taggedKeys } from '#prisma/seed/tags'
 import { topics } from '#prisma/seed/topics'
 import { accepted } from '#tests/support/board'
 import { databaseUrl } from '#tests/support/database'
 import { fingerprint } from '#tests/support/dump'
+import { deliver, outbox } from '#tests/support/mails'
 import { replay, withoutWords } from '#tests/support/replay'
 
 const now = new Date('2026-11-20T12:00:00Z')
 
 /** The events of the sample's series. */
-const monthly = () => db().event.findMany({ where: { seriesId: { not: null } }, orderBy: { startsAt: 'asc' } })
+const monthly = () =>
+  db().event.findMany({
+    where: { seriesId: { not: null } },
+    orderBy: { startsAt: 'asc' },
+    include: { _count: { select: { rsvps: true } } },
+  })
 
 /** The log of a board replays to the same board. */
 async function expectReplay(boardId: string, board: Board): Promise<void> {
@@ -48,7 +61,9 @@ it('loads the community with its events, notes, people and library', async () =>
   expect((await getResources(visitor, { limit: 1 })).total).toBe(resources.length)
   expect((await listEntries(visitor)).map(({ kind }) => kind)).toEqual(['article', 'study-notes', 'topic'])
   expect(await db().person.count({ where: { role: 'organizer' } })).toBe(1)
-  expect(await db().person.count()).toBe(people.length)
+  expect(await db().person.count()).toBe(people.length + guestNames.length)
+  expect(await db().tag.groupBy({ by: ['stage'], where: { stage: { not: null }, uses: { gt: 0 } } })).toHaveLength(5)
+  expect(accepted(await signInLocally('member', '')).email).toBe('ananya@example.org')
   expect(await db().event.count({ where: { status: 'published', startTime: null } })).toBe(events.length)
   expect((await getNotesPage(visitor, 1)).notes.at(-1)).toMatchObject({
     slug: '2023-04-06-coffee-chat-01',
@@ -74,28 +89,32 @@ it('loads the community with its events, notes, people and library', async () =>
 
 it('has a made-up past year with closed boards, notes, links, actions and a topic that returns', async () => {
   await seedSample(now)
-  const where = { title: { startsWith: 'Sample: ' } }
+  const where = { slug: { startsWith: 'sample-' } }
   const past = await db().event.findMany({ where, orderBy: { date: 'asc' }, include: { notes: true } })
   expect(past.map(({ date }) => date)).toEqual(
-    ['2025-11-13', '2026-01-08', '2026-03-12'].concat('2026-05-14', '2026-07-09', '2026-09-10'),
+    ['2025-12-11', '2026-01-08', '2026-02-12', '2026-03-12', '2026-04-09', '2026-05-14'].concat([
+      '2026-06-11',
+      '2026-07-09',
+      '2026-08-13',
+      '2026-09-10',
+      '2026-10-08',
+      '2026-11-12',
+    ]),
   )
   for (const { id, startsAt, endsAt, notes } of past) {
     const board = (await readBoard(db(), id))?.board
     if (!board) throw new Error('There is no board.')
     expect(board.stage).toBe('closed')
-    expect(board.lastAt).toBeGreaterThan(startsAt.getTime())
+    expect(board.lastAt).toBeGreaterThan(startsAt.getTime() + 55 * 60_000)
     expect(board.lastAt).toBeLessThan(endsAt.getTime())
     await expectReplay(id, board)
     expect(notes).toMatchObject({
       status: 'published',
-      markdown: expect.stringMatching(/5 votes, 10 minutes.*- \[x\]/s),
+      markdown: expect.stringMatching(/5 votes, 18 minutes.*- \[x\]/s),
     })
   }
   expect(past.map(({ notes }) => /Actions\n\n- \w/.test(notes?.markdown ?? ''))).toEqual([
-    false,
-    false,
-    false,
-    false,
+    ...Array(10).fill(false),
     true,
     true,
   ])
@@ -104,6 +123,45 @@ it('has a made-up past year with closed boards, notes, links, actions and a topi
   expect(await db().notesTopic.count({ where: { title: 'Retry storms' } })).toBe(2)
   expect(await db().topic.count({ where: { carriedTopicId: { not: null } } })).toBe(meetings.length - 1)
   expect(await db().outgoingMail.count()).toBe(0)
+})
+
+it('has guests at each made-up event: new and returning ones, most of whom came and rated it', async () => {
+  await seedSample(now)
+  const past = await db().event.findMany({ orderBy: { date: 'asc' }, include: { rsvps: true } })
+  expect(past.slice(0, events.length).flatMap(({ rsvps }) => rsvps)).toEqual([])
+  const seen = new Set<string>()
+  for (const [nth, { id, rsvps }] of past.slice(events.length).entries()) {
+    const came = rsvps.filter(({ cameAt }) => cameAt).map(({ personId }) => personId)
+    expect(came.length).toBeGreaterThan(rsvps.length * 0.7)
+    expect(came.some((person) => seen.has(person))).toBe(nth > 0)
+    expect(came.some((person) => !seen.has(person))).toBe(true)
+    for (const person of came) seen.add(person)
+    expect(new Set(rsvps.map(({ named }) => named)).size).toBe(2)
+    expect((await getEventRatings(visitor, id))?.count).toBeGreaterThanOrEqual(5)
+  }
+  expect(await db().rsvp.count({ where: { cameAt: null } })).toBeGreaterThan(meetings.length)
+  expect(await db().rsvp.count({ where: { cameAt: null, rating: { not: null } } })).toBe(0)
+})
+
+it('says in feeds and calendars that it is a sample, and sends its guests no email', async () => {
+  await seedSample()
+  await ensureNextMeeting()
+  const feed = await getFeed(visitor)
+  expect(feed.name).toBe('Distributed Systems Coffee Chat (sample)')
+  const unmarked = feed.items.filter(({ url, text }) => url.includes('/events/') && !text.includes(madeUp))
+  expect(unmarked.map(({ title }) => title).sort()).toEqual(events.map(({ title }) => title))
+  expect(await getPublicCalendar(visitor)).toContain('X-WR-CALNAME:Distributed Systems Coffee Chat (sample)')
+  const [next] = await monthly()
+  const entry = await getEventCalendar(visitor, next?.slug ?? '')
+  expect(entry?.text.replaceAll('\r\n ', '')).toContain(madeUp)
+
+  const startsAt = new Date(Date.now() + 5 * 86_400_000)
+  const endsAt = new Date(startsAt.getTime() + 3_600_000)
+  await db().event.update({ where: { id: next?.id ?? '' }, data: { startsAt, endsAt } })
+  await remindGuests()
+  expect((await outbox()).length).toBeGreaterThan(10)
+  await deliver()
+  expect((await outbox()).filter(({ droppedAt }) => !droppedAt)).toEqual([])
 })
 
 it('is idempotent, also in another month', async () => {
@@ -135,12 +193,12 @@ it('creates one community when two processes load it at once', async () => {
   // Early in a month two months could have the next event, so the second process must not add another.
   const early = new Date('2026-12-01T12:00:00Z')
   await Promise.all([1, 2, 3, 4, 5, 6].map(() => ensureNextMeeting(early)))
-  expect(await db().event.count()).toBe(events.length + meetings.length + 1)
+  expect(await db().event.count()).toBe(events.length + meetings.length + 3)
   expect(await db().notes.count()).toBe(1 + meetings.length)
   expect(await db().topic.count({ where: { board: { stage: 'before' } } })).toBe(topics.length)
 })
 
-it('adds the next second Thursday, with RSVPs and a board that regular commands fill', async () => {
+it('adds three second Thursdays, one in person, and the next with guests and a board that regular commands fill', async () => {
   await seedSample(now)
   await ensureNextMeeting(now)
   const meeting = await db().event.findFirstOrThrow({ where: { date: '2026-12-10' } })
@@ -150,9 +208,13 @@ it('adds the next second Thursday, with RSVPs and a board that regular commands 
     status: 'published',
     startsAt: new Date('2026-12-11T02:00:00Z'),
     endsAt: new Date('2026-12-11T03:00:00Z'),
-    capacity: 20,
+    capacity: 30,
   })
-  expect(await db().rsvp.count({ where: { eventId: meeting.id, status: 'going' } })).toBe(4)
+  expect(await monthly()).toMatchObject([
+    { date: '2026-12-10', mode: 'online', _count: { rsvps: 13 } },
+    { date: '2027-01-14', mode: 'in-person', place: cafe.place, joinUrl: null, _count: { rsvps: 6 } },
+    { date: '2027-02-11', mode: 'online', _count: { rsvps: 3 } },
+  ])
   const board = (await readBoard(db(), meeting.id))?.board
   if (!board) throw new Error('There is no board.')
   expect(board).toMatchObject({ stage: 'before', proposing: true, voting: true })
@@ -169,20 +231,38 @@ it('chooses the month by the time that is left, also over the turn of the year',
     ['2026-12-31T12:00:00Z', '2027-01-14'],
   ] as const) {
     await ensureNextMeeting(new Date(at))
-    expect(await monthly(), at).toMatchObject([{ date }])
+    expect((await monthly())[0], at).toMatchObject({ date })
     await db().series.deleteMany()
-    await db().event.deleteMany({ where: { date } })
+    await db().event.deleteMany({ where: { date: { gte: date } } })
   }
 })
 
-it('adds no event if one is planned, and skips a month whose event was canceled', async () => {
+it('adds no event if three are planned, and skips a month whose event was canceled', async () => {
   await seedSample(now)
   await ensureNextMeeting(now)
   await ensureNextMeeting(now)
-  expect(await monthly()).toHaveLength(1)
+  expect(await monthly()).toHaveLength(3)
   await db().event.updateMany({ where: { date: '2026-12-10' }, data: { status: 'cancelled' } })
   await ensureNextMeeting(new Date('2026-12-01T12:00:00Z'))
-  expect(await monthly()).toMatchObject([{ status: 'cancelled' }, { date: '2027-01-14', status: 'published' }])
+  expect(await monthly()).toMatchObject([
+    { status: 'cancelled' },
+    { date: '2027-01-14', status: 'published', _count: { rsvps: 15 } },
+    {},
+    {},
+  ])
+})
+
+it('gives the next month guests and topics on a site of an earlier release, within its seats', async () => {
+  await seedSample(now)
+  await ensureNextMeeting(now)
+  await db().event.deleteMany({ where: { date: { gt: '2026-12-10' } } })
+  await db().series.updateMany({ data: { ahead: 1, capacity: 10 } })
+  await db().person.updateMany({ where: { name: { in: [...guestNames] } }, data: { name: 'Gone' } })
+  await db().$executeRaw`UPDATE "Person" SET "email" = "id" || '@example.org' WHERE "name" = 'Gone'`
+  await ensureNextMeeting(new Date('2026-12-20T12:00:00Z'))
+  const [, next, ...later] = await monthly()
+  expect([next, later]).toMatchObject([{ date: '2027-01-14', mode: 'online', _count: { rsvps: 10 } }, []])
+  expect(await db().topic.count({ where: { boardId: next?.id ?? '' } })).toBe(topics.length)
 })
 
 it("creates a community from its name once, without the sample's events", async () => {

@@ -97,7 +97,7 @@ it('keeps the sample for other machines, after bad input, and if the backup fail
   rmSync(folder, { recursive: true })
   writeFileSync(folder, '')
   expect(await start(visitor, true)).toMatchObject({ failure: { message: expect.stringContaining('is not a folder') } })
-  expect([(await getSite(visitor)).stage, await db().event.count()]).toEqual(['sample', 9])
+  expect([(await getSite(visitor)).stage, await db().event.count()]).toEqual(['sample', 15])
 })
 
 it('checks off the first steps until an organizer hides them', async () => {

@@ -1,0 +1,17 @@
+import type { ReactNode } from 'react'
+import { TextLink } from '#components/ui/text-link.tsx'
+import { localOnly } from '#lib/http/local'
+import { paths } from '#lib/paths'
+import { currentSite } from '#lib/site/current'
+import { isSample } from '#lib/site/queries'
+
+/** One line that says that the site is a sample. On the site’s own machine, it offers to replace it. */
+export async function SampleNotice(): Promise<ReactNode> {
+  if (!isSample(await currentSite())) return null
+  return (
+    <aside aria-label="Sample" className="bg-rim-soft px-3 py-1.5 text-center text-fine">
+      This is a sample<span className="max-sm:hidden"> community, with made-up guests and monthly events</span>.{' '}
+      {localOnly().ok ? <TextLink href={paths.welcome()}>Start your own community</TextLink> : null}
+    </aside>
+  )
+}

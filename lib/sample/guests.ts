@@ -1,0 +1,65 @@
+import { comments, guestNames } from '#prisma/seed/people'
+import type { Tx } from '../db/client.ts'
+import { newId } from '../ids.ts'
+import { sampleGuestDomain } from '../mail/rules.ts'
+import { slugFrom } from '../slugs.ts'
+import type { Member } from './played-board.ts'
+import * as store from './store.ts'
+
+const guests = guestNames.map((name) => ({
+  name,
+  email: `${slugFrom(name, 60)}@${sampleGuestDomain}`,
+  role: 'member' as const,
+  timeZone: 'America/Los_Angeles',
+}))
+
+/** The sample's guests, in the order in which they first came. Creates them if the site has none. */
+export async function ensureGuests(tx: Tx): Promise<Member[]> {
+  const emails = guests.map(({ email }) => email)
+  const found = await store.findPeople(tx, emails)
+  if (found.length > 0) return found
+  await store.createPeople(tx, guests)
+  return store.findPeople(tx, emails)
+}
+
+/** How many guests had been to an event by each month of the past year. The rest are new at the next one. */
+const known = [4, 6, 9, 10, 13, 16, 17, 19, 23, 26, 28, 32]
+
+/** The guests of the nth month: its first-timers, and some who return, the earliest most often. */
+export function guestsOf(all: readonly Member[], nth: number): Member[] {
+  const before = nth === 0 ? 0 : (known[nth - 1] ?? all.length)
+  const returns = (at: number) => (at < 6 ? (at + nth) % 4 > 0 : (at * 7 + nth * 3) % 5 === 0)
+  return all.slice(0, known[nth]).filter((_, at) => at >= before || returns(at))
+}
+
+/** An RSVP with a seat. Two of three guests show their name. */
+export function seatOf(eventId: string, { id: personId }: Member, at: number, savedAt: Date) {
+  const createdAt = new Date(savedAt.getTime() + at)
+  return { id: newId(), eventId, personId, status: 'going' as const, named: at % 3 < 2, createdAt, queuedAt: createdAt }
+}
+
+const ratings = [5, 4, 5, null, 4, 5, 3, null, 5, 4, 4]
+
+/** Records who had a seat at the nth past event, who came, and their ratings. `members` always come. */
+export async function loadAttendance(
+  tx: Tx,
+  event: { id: string; startsAt: Date; endsAt: Date; online: boolean },
+  nth: number,
+  members: readonly Member[],
+  invited: readonly Member[],
+): Promise<void> {
+  const weekBefore = new Date(event.startsAt.getTime() - 7 * 86_400_000)
+  const data = [...invited, ...members].map((person, at) => {
+    const seat = seatOf(event.id, person, at, weekBefore)
+    if (at < invited.length && (at + nth) % 5 === 4) return seat
+    return {
+      ...seat,
+      cameAt: event.startsAt,
+      cameOnline: event.online,
+      thankedAt: event.endsAt,
+      rating: ratings[(at * (1 + (nth % 3)) + nth) % ratings.length] ?? null,
+      comment: at === 1 ? (comments[nth % comments.length] ?? null) : null,
+    }
+  })
+  await tx.rsvp.createMany({ data })
+}
