@@ -45,11 +45,12 @@ export function readPlan(
       const problems = read.value.warnings.map((message) => ({ file: only.path, line: null, message }))
       return ok({ ...blank, people: read.value.people, problems })
     }
-    const { items, problems, questions, files } = await readContent(source, options, site, onProgress)
+    const { items, problems, questions, files, pictures } = await readContent(source, options, site, onProgress)
     if (items.length === 0)
       return refusalAt(
         problems[0] ?? { file: source.name ?? '', line: null, message: 'We found nothing to import here.' },
       )
+    blank.source = { ...source, files: [...source.files, ...pictures.values()] }
     const isSkipped = skipper(options.skip)
     const open = Map.groupBy(
       questions.filter(({ file }) => !isSkipped({ file, line: null })),

@@ -16,6 +16,8 @@ export const limits = {
   /** Of all text that is read, and of one Markdown file. */
   textBytes: 50_000_000,
   markdownBytes: 5_000_000,
+  /** HTML is parsed in one go, while other requests wait. */
+  htmlBytes: 1_000_000,
   /** Of one event that repeats. */
   dates: 2000,
   /** Characters, as in the site's forms. */

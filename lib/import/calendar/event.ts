@@ -1,8 +1,7 @@
 import type ical from 'ical.js'
-import { escapeMarkdown } from '../../markdown/escape.ts'
 import { dateInWords } from '../dates.ts'
 import { whereOf } from '../formats/gathering.ts'
-import { htmlToMarkdown, linkTo } from '../markdown/html.ts'
+import { tidyField } from '../markdown/tidy.ts'
 import type { PlannedEvent, Reading } from '../model.ts'
 import { type Moment, momentsOf, wallTimeOf, type Zones } from './moments.ts'
 
@@ -16,19 +15,10 @@ export function textIn(event: ical.Component, name: string): string {
   return String(event.getFirstProperty(name)?.jCal.slice(3) ?? '').trim()
 }
 
-/** Google writes HTML, and the others write plain text. Backslashes would break URLs. */
-function descriptionOf(text: string): string {
-  const escaped = (plain: string) =>
-    plain.replace(/(https?:\/\/[^\s<>]+)|(?:(?!https?:\/\/).){1,300}/g, (part, url) => url ?? escapeMarkdown(part))
-  const targets = {
-    link: (words: string, url: string) => (words && words !== url ? linkTo(words, url) : url),
-    picture: () => '',
-  }
-  const isHtml = /<(?:a|b|br|p|ul|div|span|html-blob)\b[^<>]*>/i.test(text)
-  return (isHtml ? htmlToMarkdown(text, targets, escaped).replace(/\\$/gm, '') : escaped(text))
-    .replace(/^[ \t]+|^(?:\\?[-_:~]){10,}$/gm, '')
-    .replace(/\n{3,}/g, '\n\n')
-    .trim()
+/** Google writes HTML, Meetup writes Markdown, and the others write plain text, in which indents and rules mean nothing. */
+function descriptionOf(event: ical.Component, line: number, reading: Reading): string {
+  const text = textIn(event, 'description').slice(0, 20_000)
+  return tidyField(text.replace(/^[ \t]+(?![ \t]|[-*] )|^[-_:~=]{3,}$/gm, ''), line, reading)
 }
 
 /** Makes a function that returns an entry's event for one of its starts. */
@@ -42,12 +32,7 @@ export function eventsOf(
   const conference = ['conference', 'x-google-conference', 'x-microsoft-skypeteamsmeetingurl', 'url'].map((name) =>
     textIn(event, name),
   )
-  const where = whereOf(
-    title,
-    location,
-    descriptionOf(textIn(event, 'description').slice(0, 20_000)),
-    conference.join(' '),
-  )
+  const where = whereOf(title, location, descriptionOf(event, line, reading), conference.join(' '))
   const page = [textIn(event, 'url'), /https?:\/\/\S+/.exec(location)?.[0]].find(
     (url) => url?.startsWith('http') && url !== where.joinUrl,
   )

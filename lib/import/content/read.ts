@@ -4,8 +4,9 @@ import { fileFinder } from '../files/finder.ts'
 import { Unreadable } from '../files/refusal.ts'
 import { formatOf, hasKnownEnding } from '../formats/choose.ts'
 import { decodeText } from '../formats/text.ts'
+import { withoutEmbedded } from '../markdown/embedded.ts'
 import { pictureFile, textFile } from '../markdown/tidy.ts'
-import type { Item, Problem, Question, Reading, Source } from '../model.ts'
+import type { Item, Problem, Question, Reading, Source, SourceFile } from '../model.ts'
 import { giveWay } from '../pace.ts'
 import type { ImportOptions } from '../schema.ts'
 import {
@@ -22,8 +23,14 @@ import {
 /** What readers need to know of the site. */
 export type Surroundings = { now: Date; timeZone: string }
 
-/** What the readers made of all files. */
-export type Content = { items: Item[]; problems: Problem[]; questions: Question[]; files: Report['files'] }
+/** What the readers made of all files. `pictures` were inside the texts. */
+export type Content = {
+  items: Item[]
+  problems: Problem[]
+  questions: Question[]
+  files: Report['files']
+  pictures: Map<string, SourceFile>
+}
 
 /** Files that belong to a repository, not to its community. */
 const aboutRepository =
@@ -41,8 +48,8 @@ export async function readContent(
   site: Surroundings,
   onProgress: (progress: Progress) => void,
 ): Promise<Content> {
-  const content: Content = { items: [], problems: [...source.problems], questions: [], files: [] }
-  const { texts, orders, zones } = await loadTexts(source, content.problems)
+  const content: Content = { items: [], problems: [...source.problems], questions: [], files: [], pictures: new Map() }
+  const { texts, orders, zones } = await loadTexts(source, content)
   // What one file leaves open, the others can settle, if they agree.
   const dayFirst = options.dates ? options.dates === 'day-first' : (onlyOne(orders) ?? null)
   const zone = options.timeZone ?? onlyOne(zones)
@@ -56,7 +63,7 @@ export async function readContent(
     const reading: Reading = {
       ...{ file, root: source.name ?? '', now: site.now, dayFirst, timeZone: zone ?? site.timeZone },
       inVault: source.vaults.some((vault) => isWithin(file, vault)),
-      find: (target) => find(target, file),
+      find: (target) => (content.pictures.has(target) ? target : find(target, file)),
       warn: (line, message) => void content.problems.push({ file, line, message }),
       ask(name, line, example) {
         if (asked.has(name) || (name === 'dates' ? dayFirst !== null : zone !== undefined)) return
@@ -95,7 +102,7 @@ export async function readContent(
 const onlyOne = <T>(values: ReadonlySet<T>) => (values.size === 1 ? [...values][0] : undefined)
 
 /** Decodes the files that a reader may take, and reports the others. Notes the orders of dates and the zones that they show. */
-async function loadTexts(source: Source, problems: Problem[]) {
+async function loadTexts(source: Source, { problems, pictures }: Content) {
   const wanted = source.files.filter(({ path: file, size }) => {
     const message = source.name === null ? null : reasonAgainst(file, size, source)
     if (message) problems.push({ file, line: null, message })
@@ -109,7 +116,8 @@ async function loadTexts(source: Source, problems: Problem[]) {
     )
   const [texts, orders, zones] = [[] as { file: string; text: string }[], new Set<boolean>(), new Set<string>()]
   for (const { path: file, read } of wanted) {
-    const text = decodeText(await read())
+    const decoded = decodeText(await read())
+    const text = decoded && (/\.(?:ics|json)$/i.test(file) ? decoded : withoutEmbedded(decoded, pictures))
     await giveWay()
     if (!text?.trim()) {
       problems.push({

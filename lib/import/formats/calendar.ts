@@ -73,9 +73,12 @@ function* componentsOf(text: string, reading: Reading): Generator<{ name: string
     reading.warn(lines.length, 'The file ends too early. Events after this line are missing.')
 }
 
+/** iCloud writes bare line breaks in this property, which we don't use. */
+const appleLocation = /^X-APPLE-STRUCTURED-LOCATION.*\n(?:(?![A-Z][A-Z-]+[:;]).*\n)*/gm
+
 function parse(source: string, line: number, reading: Reading): ical.Component | null {
   try {
-    return new ical.Component(ical.parse(source))
+    return new ical.Component(ical.parse(source.replace(appleLocation, '')))
   } catch (error) {
     reading.warn(line, `This entry is damaged, so we left it out: ${(error as Error).message.slice(0, 120)}`)
     return null

@@ -1,3 +1,4 @@
+import { htmlFile, htmlStart, isHtmlPage } from '../markdown/document.ts'
 import { textFile } from '../markdown/tidy.ts'
 import type { Item, Reading } from '../model.ts'
 import { limits, megabytes, type TextKind } from '../view.ts'
@@ -28,6 +29,7 @@ const formats: readonly Format[] = [
     read: async (text, reading) => ({ items: await readOpml(text, reading) }),
   },
   { endings: /\.json$/i, start: /^(?:\{\s*"|\[\s*(?:\{|"https?:))/, read: readJson },
+  { endings: htmlFile, start: htmlStart, read: readText },
   { endings: textFile, read: readText },
 ]
 
@@ -52,7 +54,7 @@ async function readJson(text: string, reading: Reading): Promise<Read> {
     reading.warn(lineOfError(text, message), `This isn’t valid JSON: ${cause}. Correct it, or export it again.`)
     return { items: [] }
   }
-  return { items: readTrello(json, reading) ?? (await readLinkJson(json, reading)) }
+  return { items: (await readTrello(json, reading)) ?? (await readLinkJson(json, reading)) }
 }
 
 /** Node names a position, or quotes the ten characters on each side of it. */
@@ -66,7 +68,8 @@ function lineOfError(text: string, message: string): number | null {
 }
 
 async function readText(text: string, reading: Reading, chosen?: TextKind): Promise<Read> {
-  if (text.length <= limits.markdownBytes) return readMarkdown(text, reading, chosen)
-  reading.warn(null, `This text is over ${megabytes(limits.markdownBytes)}. Split it, and import each part.`)
+  const most = isHtmlPage(reading.file, text) ? limits.htmlBytes : limits.markdownBytes
+  if (text.length <= most) return readMarkdown(text, reading, chosen)
+  reading.warn(null, `This text is over ${megabytes(most)}. Split it, and import each part.`)
   return { items: [] }
 }

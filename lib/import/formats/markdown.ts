@@ -65,7 +65,7 @@ export async function readMarkdown(
   reading: Reading,
   chosen?: TextKind,
 ): Promise<{ as: TextKind; items: Item[] }> {
-  const document = await parseDocument(text, reading)
+  const document = await parseDocument(text, reading, partNamed)
   const as = chosen ?? guessKind(document)
   return { as, items: await readers[as](document) }
 }

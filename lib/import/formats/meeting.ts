@@ -186,7 +186,7 @@ function eventOf(
   // The label of a folded part, such as "Meeting Notes".
   const text = blocks.filter(
     (block) =>
-      !linked.get(block) && !(block.type === 'html' && /^<details>\s*<summary>.*<\/summary>$/.test(block.value)),
+      !linked.get(block) && !(block.type === 'paragraph' && block.data?.isSummary && saysNothing.test(textOf(block))),
   )
   const written = tidy(text, document, 'text')
   const whole = without

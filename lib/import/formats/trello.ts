@@ -1,7 +1,10 @@
 import { z } from 'zod'
 import { escapeMarkdown } from '../../markdown/escape.ts'
-import { linkTo } from '../markdown/html.ts'
+import { textNode } from '../markdown/nodes.ts'
+import { tidyField } from '../markdown/tidy.ts'
+import { writeBlock } from '../markdown/write.ts'
 import type { PlannedTopic, Reading } from '../model.ts'
+import { giveWay } from '../pace.ts'
 
 const text = z.string().catch('')
 const number = z.coerce.number().catch(0)
@@ -13,13 +16,15 @@ const board = z.object({
   cards: z.array(
     z.object({
       ...{ id: text, idList: text, name: text, desc: text, closed: flag, pos: number },
-      badges: z.object({ votes: number }).catch({ votes: 0 }),
+      badges: z.object({ votes: number, comments: number }).catch({ votes: 0, comments: 0 }),
       idMembersVoted: many(z.unknown()),
       labels: many(z.object({ name: text })),
-      attachments: many(z.object({ name: text, url: text })),
+      attachments: many(z.object({ name: text, url: text, isUpload: flag })),
     }),
   ),
-  checklists: many(z.object({ idCard: text, checkItems: many(z.object({ name: text, state: text })) })),
+  checklists: many(
+    z.object({ idCard: text, pos: number, checkItems: many(z.object({ name: text, state: text, pos: number })) }),
+  ),
   actions: many(
     z.object({
       type: text,
@@ -31,11 +36,16 @@ const board = z.object({
   ),
 })
 
+const inOrder = <T extends { pos: number }>(all: readonly T[]) => all.toSorted((a, b) => a.pos - b.pos)
+const linkTo = (words: string, url: string) =>
+  writeBlock({ type: 'paragraph', children: [{ type: 'link', url, children: [textNode(words)] }] })
+
 /**
  * The cards of a Trello board as topics, in the board's order; null for other JSON. Checklists, comments, attachments and labels
  * become part of a topic's details. Members are not imported.
  */
-export function readTrello(json: unknown, { file, warn }: Reading): PlannedTopic[] | null {
+export async function readTrello(json: unknown, reading: Reading): Promise<PlannedTopic[] | null> {
+  const { file, warn } = reading
   const { data } = board.safeParse(json)
   if (!data) return null
   const lists = new Map(data.lists.map((list) => [list.id, list]))
@@ -45,32 +55,41 @@ export function readTrello(json: unknown, { file, warn }: Reading): PlannedTopic
     (action) => action.data?.card.id,
   )
   const placeOf = (card: { idList: string }) => lists.get(card.idList)?.pos ?? 0
-  return data.cards
-    .toSorted((a, b) => placeOf(a) - placeOf(b) || a.pos - b.pos)
-    .flatMap((card) => {
-      const list = lists.get(card.idList)
-      if (card.closed || list?.closed) {
-        warn(null, `The card “${card.name}” is archived, so we left it out.`)
-        return []
-      }
-      const steps = (checklists.get(card.id) ?? []).flatMap(({ checkItems }) => checkItems)
-      const labels = card.labels.flatMap(({ name }) => name || [])
-      const details = [
-        card.desc,
-        steps.map(({ name, state }) => `- [${state === 'complete' ? 'x' : ' '}] ${name}`).join('\n'),
-        ...(comments.get(card.id) ?? []).map((comment) => comment.data?.text.replace(/^/gm, '> ')),
-        card.attachments.map(({ name, url }) => `- ${linkTo(escapeMarkdown(name || url), url)}`).join('\n'),
-        labels.length > 0 && `Labels: ${escapeMarkdown(labels.join(', '))}`,
-      ]
-      return {
-        kind: 'topic' as const,
-        key: `topic:${card.id || card.name}`,
-        file,
-        line: null,
-        title: card.name,
-        details: details.filter(Boolean).join('\n\n'),
-        votes: Math.min(100_000, Math.max(Math.trunc(card.badges.votes), card.idMembersVoted.length)),
-        list: list?.name ?? '',
-      }
+  const topics: PlannedTopic[] = []
+  for (const card of data.cards.toSorted((a, b) => placeOf(a) - placeOf(b) || a.pos - b.pos)) {
+    await giveWay()
+    const list = lists.get(card.idList)
+    if (card.closed || list?.closed) {
+      warn(null, `The card “${card.name}” is archived, so we left it out.`)
+      continue
+    }
+    const steps = inOrder(checklists.get(card.id) ?? []).flatMap(({ checkItems }) => inOrder(checkItems))
+    const said = comments.get(card.id) ?? []
+    // An export has only the board's last 1,000 actions.
+    if (card.badges.comments > said.length)
+      warn(null, `Trello’s export lacks ${card.badges.comments - said.length} of the comments on “${card.name}”.`)
+    if (card.attachments.some(({ isUpload }) => isUpload))
+      warn(null, `The files of “${card.name}” stay at Trello, where their links may need a sign-in.`)
+    const labels = card.labels.flatMap(({ name }) => name || [])
+    const details = [
+      tidyField(card.desc.slice(0, 20_000), null, reading),
+      steps.map(({ name, state }) => `- [${state === 'complete' ? 'x' : ' '}] ${name}`).join('\n'),
+      ...said
+        .slice(0, 100)
+        .map(({ data }) => tidyField(data?.text.slice(0, 20_000) ?? '', null, reading).replace(/^/gm, '> ')),
+      card.attachments.map(({ name, url }) => `- ${linkTo(name || url, url)}`).join('\n'),
+      labels.length > 0 && `Labels: ${escapeMarkdown(labels.join(', '))}`,
+    ]
+    topics.push({
+      kind: 'topic',
+      key: `topic:${card.id || card.name}`,
+      file,
+      line: null,
+      title: card.name,
+      details: details.filter(Boolean).join('\n\n'),
+      votes: Math.min(100_000, Math.max(Math.trunc(card.badges.votes), card.idMembersVoted.length)),
+      list: list?.name ?? '',
     })
+  }
+  return topics
 }

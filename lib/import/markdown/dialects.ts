@@ -1,19 +1,21 @@
 import { findDate } from '../dates.ts'
 import type { Reading } from '../model.ts'
 
-const code = /(^ {0,3}(?:```|~~~)[\s\S]*?(?:^ {0,3}(?:```|~~~)|(?![\s\S]))|`[^`\n]{1,500}`)/m
+/** Fenced code, also within a list or a quotation, and code within a line. */
+export const codePattern = [
+  String.raw`^[ \t>]{0,40}(?:[-*+] )?(?<fence>\`{3,}(?!.*\`)|~{3,})[\s\S]*?(?:^[ \t>]{0,40}\k<fence>|(?![\s\S]))`,
+  '(?<![\\\\`])(?<ticks>`{1,3})[^`\\n].{0,500}?(?<!`)\\k<ticks>(?!`)',
+].join('|')
 
 /** Changes a Markdown text, but not its code. `change` gets each part with the number of its first line. */
 export function outsideCode(markdown: string, change: (text: string, line: number) => string): string {
-  let line = 1
-  return markdown
-    .split(code)
-    .map((part, at) => {
-      const changed = at % 2 === 1 ? part : change(part, line)
-      line += part.split('\n').length - 1
-      return changed
-    })
-    .join('')
+  let [changed, from, line] = ['', 0, 1]
+  for (const { 0: code, index } of markdown.matchAll(new RegExp(codePattern, 'gm'))) {
+    changed += change(markdown.slice(from, index), line) + code
+    line += markdown.slice(from, index + code.length).split('\n').length - 1
+    from = index + code.length
+  }
+  return changed + change(markdown.slice(from), line)
 }
 
 const breaksOf = (text: string) => text.replace(/.+/g, '')
@@ -24,22 +26,34 @@ export function withoutDialects(text: string, reading: Reading): string {
   const fenced = text
     .replace(/^\{% ?highlight (\w+) [^%\n]*%\}$/gm, '```$1')
     .replace(/^\{% ?endhighlight ?%\}$/gm, '```')
-    // Obsidian's comments are private.
-    .replace(/%%[\s\S]*?%%/g, (comment) => (reading.inVault ? breaksOf(comment) : comment))
   const markdown = outsideCode(fenced, (part, first) =>
     withoutTemplateTags(part, first, reading)
-      .replace(/\{\{ ?site\.(?:base)?url ?\}\}|\{: ?[.#:\w][^{}\n]{0,100}\}|^\[\[?_?TOC_?\]\]?$/gim, '')
+      .replace(/\{: ?[.#:\w][^{}\n]{0,100}\}|^\[\[?_?TOC_?\]\]?$/gim, '')
       .replace(/\] \((?=https?:)/g, '](')
       // A parenthesis in a URL that is never closed.
       .replace(/(\]\(https?:[^\s()]{1,500})\((?=[^\s()]{0,500}\)(?![^\s(]{0,500}\)))/g, '$1%28')
       .replace(/^[ \t]+(?=\n)|^\*\*$| \^[a-z\d]{6}$/gm, '')
       .replace(/^([ \t]{0,40})[•◦▪‣–][ \t]+/gm, '$1- ')
-      .replace(/^> \[!(\w+)\][+-]? *(.*)/gm, (_, kind: string, title: string) => `> **${title.trim() || kind}**`),
+      // Obsidian's callouts, highlights, footnotes within a line, names of blocks, and links in tables.
+      .replace(
+        /^((?:> {0,3}){1,9})\[!([\w-]+)(?:\|[^\]\n]{0,100})?\][+-]? *(.*)/gm,
+        (_, marks: string, kind: string, title: string) => `${marks}**${title.replaceAll('**', '').trim() || kind}**`,
+      )
+      .replace(/(?<![^\s(])==(?=[^\s=])([^=\n]{0,500}[^\s=])==(?![\w=])/g, '**$1**')
+      .replace(/(?<=[\p{L}.,!?]) ?\^\[([^[\]\n]{1,500} [^[\]\n]{1,500})\](?!\()/gu, ' ($1)')
+      .replace(/(?:^| )\^[a-z][\w-]{2,40}$/gim, (name) => (reading.inVault ? '' : name))
+      .replace(/^\|.*\[\[.*/gm, (row) => row.replace(/(\[\[[^[\]|\\]{1,300})\|(?=[^[\]|]{0,300}\]\])/g, '$1\\|')),
   )
   return /^#{1,6} /m.test(markdown) ? markdown : withDatedHeadings(markdown)
 }
 
-function withoutTemplateTags(text: string, firstLine: number, reading: Reading): string {
+/** How Jekyll and Hugo write the address of one of their own files. */
+const ownAddress =
+  /\{\{ ?["']([^"'\n]{1,300})["'] ?\| ?(?:relative_url|absolute_url|prepend: ?site\.\w+) ?\}\}|\{%-? ?(?:post_url|link) (\S{1,300}) ?-?%\}|\{\{[<%] ?(?:rel)?ref "([^"\n]{1,300})" ?[>%]\}\}|\{\{ ?site\.(?:base)?url ?\}\}/g
+
+/** A text without the tags of a site generator. Those that stand for an address become it. */
+export function withoutTemplateTags(written: string, firstLine: number, reading: Reading): string {
+  const text = written.replace(ownAddress, '$1$2$3')
   let [line, seen] = [firstLine, 0]
   return text.replace(templateTag, (tag, at: number) => {
     line += text.slice(seen, at).split('\n').length - 1

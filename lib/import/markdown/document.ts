@@ -1,12 +1,15 @@
 import type { Heading, Nodes, RootContent } from 'mdast'
-import remarkGfm from 'remark-gfm'
-import remarkParse from 'remark-parse'
-import { unified } from 'unified'
-import { costsTooMuch } from '../../markdown/limits.ts'
+import { findDate } from '../dates.ts'
 import type { Reading } from '../model.ts'
 import { giveWay } from '../pace.ts'
-import { outsideCode, withoutDialects } from './dialects.ts'
+import { limits } from '../view.ts'
+import { outsideCode, withoutDialects, withoutTemplateTags } from './dialects.ts'
 import { type FrontMatter, splitFrontMatter } from './front-matter.ts'
+import { withoutHidden } from './hidden.ts'
+import { lineOf, textOf } from './nodes.ts'
+import { labelOf, type Piece, parseHtml, parseMarkdown, unparsed } from './parse.ts'
+
+export { lineOf, nodesIn, textOf } from './nodes.ts'
 
 /** A heading, the blocks up to the next one, and the sections below it. The root has no heading. */
 export type Section = {
@@ -17,92 +20,144 @@ export type Section = {
   children: Section[]
 }
 
-/** A Markdown or text file. The positions of its nodes count in `body`, which has the lines of the file. */
-export type Document = {
-  data: FrontMatter
-  body: string
-  blocks: RootContent[]
-  root: Section
-  /** The URLs of reference links. */
-  urls: ReadonlyMap<string, string>
-  reading: Reading
-}
+/** A file of Markdown, plain text or HTML. Its blocks have no HTML, no comments and no references, and know their lines. */
+export type Document = { data: FrontMatter; body: string; blocks: RootContent[]; root: Section; reading: Reading }
 
-const parser = unified()
-  .data('micromarkExtensions', [{ disable: { null: ['emailAutolink'] } }])
-  .use(remarkParse)
-  .use(remarkGfm, { singleTilde: false })
-  .freeze()
+export const htmlFile = /\.x?html?$/i
+export const htmlStart = /^(?:<\?xml[^>]*>\s*)?(?:<!doctype html|<html[\s>])/i
+
+/** Whether a file is HTML from start to end. */
+export const isHtmlPage = (file: string, text: string): boolean =>
+  htmlFile.test(file) || htmlStart.test(text.slice(0, 500).trimStart())
 
 /** The parser takes quadratic time in places, and can't pause. So it gets pieces of about this length. */
 const pieceLength = 4000
-const longestPiece = 40_000
 
 /** The target of reference links. A line such as "[Ana]: agreed" is none. */
 const definition = /^ {0,3}\[([^\]^\n]{1,200})\]:[ \t]{0,99}<?((?=\S*[./#])[^\s>]{1,2000})>?(?: +["'(].*)?$/gm
 
-const labelOf = (text: string) => text.trim().replace(/\s+/g, ' ').toLowerCase()
-
-/** Parses a text of any length, in linear time. */
-export async function parseDocument(text: string, reading: Reading): Promise<Document> {
-  const { data, body: written } = splitFrontMatter(withPlainSpaces(text), reading)
+/**
+ * Parses a text of any length, in linear time.
+ * @param partOf - the part of a community's site that a heading announces
+ */
+export async function parseDocument(
+  text: string,
+  reading: Reading,
+  partOf: (title: string) => string | undefined = () => undefined,
+): Promise<Document> {
+  const isHtml = isHtmlPage(reading.file, text)
+  const { data, body: written } = splitFrontMatter(shownIn(text, reading, isHtml), reading)
   const urls = new Map<string, string>()
-  const body = outsideCode(withoutDialects(written, reading), (part) =>
-    part.replace(definition, (_, label: string, url: string) => {
-      urls.set(labelOf(label), url)
+  const body = isHtml
+    ? withoutTemplateTags(written, 1, reading)
+    : withoutDefinitions(withoutDialects(written, reading), urls)
+  const blocks = isHtml ? blocksOfPage(body, reading) : []
+  const isNeeded = needOfPieces(partOf)
+  for (const piece of isHtml ? [] : piecesOf(body)) {
+    await giveWay()
+    const isWhole = isNeeded(piece)
+    if (!isWhole) blocks.push(unparsed(piece))
+    for (const block of parseMarkdown(isWhole ? piece : linksOf(piece), { urls, warn: reading.warn }))
+      blocks.push(block)
+  }
+  return { data, body, blocks, root: outline(blocks), reading }
+}
+
+/** Parses a short text from within another file, such as the description in a calendar. */
+export function parseField(text: string, reading: Reading): RootContent[] {
+  const urls = new Map<string, string>()
+  const body = withoutDefinitions(shownIn(text, reading, false), urls)
+  return parseMarkdown({ text: body, line: 1 }, { urls, warn: reading.warn })
+}
+
+function shownIn(text: string, { warn }: Reading, isHtml: boolean): string {
+  const { shown, lines } = withoutHidden(text, isHtml)
+  if (lines[0]) warn(lines[0], `We left out a hidden comment${lines[1] ? `, and ${lines.length - 1} more` : ''}.`)
+  // Text from a web page has no-break spaces, also after # and -. One space at the end of a line means nothing.
+  return shown.replaceAll('\u00A0', ' ').replace(/(?<=\S)[ \t]$/gm, '')
+}
+
+function withoutDefinitions(text: string, urls: Map<string, string>): string {
+  return outsideCode(text, (part) =>
+    // Browsers read an address without quotes, but the parser of Markdown doesn't.
+    part.replace(/(?<=<a href=)https?:[^\s"<>]+/gi, '"$&"').replace(definition, (_, label: string, url: string) => {
+      urls.set(labelOf(label), url.replace(/\\(?=\W|_)/g, ''))
       return ''
     }),
   )
-  const blocks: RootContent[] = []
-  for (const piece of piecesOf(body)) {
-    await giveWay()
-    for (const block of parsePiece(piece, urls, reading)) blocks.push(block)
+}
+
+/** A whole page of HTML, without its menus. Its title is the heading if it has no other. */
+function blocksOfPage(html: string, reading: Reading): RootContent[] {
+  const words = html.replace(/<(script|style|svg)\b[\s\S]*?(?:<\/\1>|$)|<[^<>]*>|\s/gi, '')
+  // It will be refused for its length.
+  if (words.length > 4 * limits.text) return [unparsed({ text: html, line: 1 })]
+  const menu = html.search(/<nav[\s>]/i)
+  if (menu >= 0) reading.warn(html.slice(0, menu).split('\n').length, 'We left out the menus of this page.')
+  const text = html.replace(/<nav(?=[\s>])/gi, '<nav data-mdast="ignore"')
+  const titled = /<h1[\s>]/i.test(text) ? text : text.replace(/<title>([^<]*)<\/title>/i, '<h1>$1</h1>')
+  return parseHtml({ text: titled, line: 1 }, { urls: new Map(), warn: reading.warn })
+}
+
+/**
+ * Makes a function that says whether the next piece is worth parsing. A text that is far beyond the limit will be refused. After
+ * that, only links or the start of another text can still give an item.
+ */
+function needOfPieces(partOf: (title: string) => string | undefined): (piece: Piece) => boolean {
+  let [length, inList] = [0, false]
+  return ({ text }) => {
+    const wasInList = inList
+    for (const [line, title] of text.matchAll(/^#{1,6} (.{1,200})|^(?:.{1,200}(?=\n[=-]{3})|.*\d[\d./-]{3}.*)/gm)) {
+      const part = partOf(title ?? line.slice(0, 200))
+      // Books and problems need no links.
+      if (title || part) inList = part === 'resources' || part === 'problems' || (inList && line.startsWith('###'))
+      if (part || (length > 0 && (findDate(line.slice(0, 300)) || findDate(`${title} 2000`)))) length = 0
+    }
+    const isNeeded = length <= 2 * limits.text || inList || wasInList || isMostlyLinks(text)
+    length += text.replace(/<[^<>]*>|\s/g, '').length
+    return isNeeded
   }
-  return { data, body, blocks, root: outline(blocks), urls, reading }
 }
 
-/** Text from a web page has no-break spaces, also after # and -. One space at the end of a line means nothing. */
-function withPlainSpaces(text: string): string {
-  return text.replaceAll('\u00A0', ' ').replace(/(?<=\S)[ \t]$/gm, '')
+const linkLine = /:\/\/|www\.|\][([]/
+
+function isMostlyLinks(text: string): boolean {
+  const lines = text.split('\n').filter((line) => line.trim())
+  return lines.filter((line) => linkLine.test(line)).length >= lines.length / 5
 }
 
-type Piece = { text: string; offset: number; line: number }
+/** A piece with only its links, the lines that continue them, and the headings above them. */
+function linksOf({ text, line }: Piece): Piece {
+  const lines = text.split('\n')
+  const hasLinks = linkLine.test(text)
+  const lastHeading = lines.findLastIndex((one) => one.startsWith('#'))
+  let goesOn = false
+  const kept = lines.map((one, at) => {
+    goesOn = linkLine.test(one) || (goesOn && /^\s+[^\s*+-]/.test(one))
+    return goesOn || at === lastHeading || (hasLinks && one.startsWith('#')) ? one.trimStart() : ''
+  })
+  const first = Math.max(0, kept.findIndex(Boolean))
+  return { text: kept.slice(first).join('\n').trimEnd(), line: line + first }
+}
 
 /** Cuts a text outside of code, before a heading, a bullet, or a paragraph. */
 function* piecesOf(body: string): Generator<Piece> {
-  let [start, startLine, offset, fence, wasEmpty] = [0, 1, 0, '', false]
+  let [start, startLine, offset, fence, wasEmpty, inPre] = [0, 1, 0, '', false, false]
   for (const [at, line] of body.split('\n').entries()) {
     const beginsBlock = wasEmpty ? /^(?!\s)/.test(line) : /^(?:#+|[*+-]|\d+\.)\s/.test(line)
     // A list can be nested under one bullet from start to end.
     const mustCut = offset - start > 4 * pieceLength && /^ {1,3}[*+-]\s/.test(line)
-    if (!fence && ((beginsBlock && offset - start > pieceLength) || mustCut)) {
-      yield { text: body.slice(start, offset), offset: start, line: startLine }
+    if (!fence && !inPre && ((beginsBlock && offset - start > pieceLength) || mustCut)) {
+      yield { text: body.slice(start, offset), line: startLine }
       ;[start, startLine] = [offset, at + 1]
     }
     const marks = /^ {0,3}(`{3,}(?!.*`)|~{3,})/.exec(line)?.[1]
     if (marks?.startsWith(fence)) fence = fence ? '' : marks
+    inPre = (inPre || (!fence && /^<(?:pre|script|style)\b/i.test(line))) && !/<\/(?:pre|script|style)>/i.test(line)
     wasEmpty = line.trim() === ''
     offset += line.length + 1
   }
-  yield { text: body.slice(start), offset: start, line: startLine }
-}
-
-function parsePiece({ text, offset, line }: Piece, urls: Document['urls'], reading: Reading): RootContent[] {
-  if (text.length > longestPiece || costsTooMuch(text)) {
-    reading.warn(line, 'The text from here on has a paragraph, table, or list that’s too long or too nested to read.')
-    const position = { start: { line, column: 1, offset }, end: { line, column: 1, offset: offset + text.length } }
-    return [{ type: 'code', value: text, position }]
-  }
-  // A reference is a link only if its definition is in the same piece.
-  const labels = [...text.matchAll(/\[([^[\]\n]{1,200})\]/g)].map(([, label = '']) => labelOf(label))
-  const borrowed = [...new Set(labels)].filter((label) => urls.has(label)).map((label) => `\n\n[${label}]: #`)
-  const blocks = parser.parse(text + borrowed.join('')).children.filter((node) => startOf(node) < text.length)
-  for (const node of blocks.flatMap(nodesIn))
-    for (const point of node.position ? [node.position.start, node.position.end] : []) {
-      point.offset = offset + Math.min(point.offset ?? 0, text.length)
-      point.line += line - 1
-    }
-  return blocks
+  yield { text: body.slice(start), line: startLine }
 }
 
 function outline(blocks: readonly RootContent[]): Section {
@@ -121,11 +176,6 @@ function outline(blocks: readonly RootContent[]): Section {
   return root
 }
 
-/** A node and all nodes within it, in the order of the text. */
-export function nodesIn(node: Nodes): Nodes[] {
-  return 'children' in node ? [node, ...node.children.flatMap(nodesIn)] : [node]
-}
-
 /** A section and all sections below it. */
 export function sectionsIn(section: Section): Section[] {
   return [section, ...section.children.flatMap(sectionsIn)]
@@ -136,26 +186,10 @@ export function blocksIn({ blocks, children }: Section): RootContent[] {
   return [...blocks, ...children.flatMap((child) => [...(child.heading ? [child.heading] : []), ...blocksIn(child)])]
 }
 
-/** The words of a node, without markup and pictures. */
-export function textOf(node: Nodes): string {
-  if (node.type === 'html') return /^<br/i.test(node.value) ? ' ' : ''
-  if (node.type === 'break') return '\n'
-  if ('value' in node) return node.value
-  const between = /^(?:list|listItem|blockquote|table)$/.test(node.type) ? '\n' : node.type === 'tableRow' ? ' | ' : ''
-  return 'children' in node ? node.children.map(textOf).join(between) : ''
-}
-
 /** Where a link or picture leads; undefined for other nodes. */
-export function targetOf(node: Nodes, { urls }: Document): string | undefined {
-  if (node.type === 'link' || node.type === 'image') return node.url
-  return node.type === 'linkReference' || node.type === 'imageReference'
-    ? urls.get(labelOf(node.identifier))
-    : undefined
+export function targetOf(node: Nodes, _document?: Document): string | undefined {
+  return node.type === 'link' || node.type === 'image' ? node.url : undefined
 }
-
-export const lineOf = (node: Nodes): number => node.position?.start.line ?? 1
-export const startOf = (node: Nodes): number => node.position?.start.offset ?? 0
-export const endOf = (node: Nodes): number => node.position?.end.offset ?? 0
 
 /** A file's name without its folders and its ending. */
 export function nameOf(path: string): string {

@@ -9,7 +9,7 @@ const fenced = /^(\s{0,100})(---|\+\+\+)[ \t]*\n([\s\S]{0,20000}?)^(?:\2|\.\.\.)
 /** Takes YAML, or Hugo's TOML, off the top of a text. Empty lines take its place, so that line numbers stay true. */
 export function splitFrontMatter(text: string, reading: Reading): { data: FrontMatter; body: string } {
   const [all, before = '', fence, inside = ''] = new RegExp(fenced).exec(text) ?? []
-  const source = fence === '+++' ? inside.replace(/^([\w-]+)\s*=\s*/gm, '$1: ').replace(/^\[.*/gm, '') : inside
+  const source = fence === '+++' ? asYaml(inside) : inside
   // Otherwise these are two rules around some text.
   if (!all || !/^(?:$|["']?[\p{L}_][^:\n]{0,40}:)/u.test(source.replace(/^#.*/gm, '').trim()))
     return { data: new Map(), body: text }
@@ -35,6 +35,16 @@ export function splitFrontMatter(text: string, reading: Reading): { data: FrontM
     if (values.length > 0) data.set(name.toLowerCase(), { name, values, line })
   }
   return { data, body: all.replace(/.+/g, '') + text.slice(all.length) }
+}
+
+/** Flat TOML. A name in a table, such as the title of a menu entry, doesn't replace an earlier one. */
+function asYaml(toml: string): string {
+  const seen = new Set<string>()
+  return toml.replace(/^\[.*/gm, '').replace(/^([\w-]+)[ \t]*=[ \t]*(.*)/gm, (_, name: string, value: string) => {
+    const isFirst = !seen.has(name)
+    seen.add(name)
+    return isFirst ? `${name}: ${value}` : ''
+  })
 }
 
 function pairIn(line: string): [string, unknown][] {

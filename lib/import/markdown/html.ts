@@ -1,76 +1,146 @@
+import type { Element, ElementContent, Root } from 'hast'
 import { Parser } from 'htmlparser2'
-import { escapeMarkdown } from '../../markdown/escape.ts'
+import type { RootContent } from 'mdast'
+import rehypeParse from 'rehype-parse'
+import rehypeRemark from 'rehype-remark'
+import { unified } from 'unified'
+import { holdsWords, joinTexts, nodesIn, textNode, textOf, withChildren } from './nodes.ts'
 
-/** Makes the Markdown for a link's words or for a picture, which may be a file of the import. */
-export type Targets = { link: (words: string, url: string) => string; picture: (alt: string, url: string) => string }
+const blockTags =
+  `address article aside blockquote center dd details div dl dt fieldset figcaption figure footer form h1 h2 h3 h4 h5 h6
+  header hr li main menu nav ol p pre section summary table tbody td tfoot th thead tr ul`.split(/\s+/)
+const otherTags =
+  `a abbr audio b bdi big body br button caption cite code col colgroup del dfn em embed font head html html-blob i iframe
+  img input ins kbd label link mark meta nobr noscript object picture q s samp script small source span strike strong style sub sup svg
+  template time title tt u var video wbr`.split(/\s+/)
+const known = new Set([...blockTags, ...otherTags])
 
-const marks: Record<string, string> = {
-  b: '**',
-  strong: '**',
-  i: '*',
-  em: '*',
-  code: '`',
-  kbd: '`',
-  s: '~~',
-  del: '~~',
-}
-const blocks =
-  'p div details summary center section figure figcaption table tr ul ol blockquote pre hr h1 h2 h3 h4 h5 h6'
-const unseen = new Set(['script', 'style', 'head', 'title'])
-const others =
-  'a img br li td th tbody thead span u sub sup small big font mark picture source iframe video audio html body'
-const blockTags = new Set(blocks.split(' '))
-const known = new Set([...Object.keys(marks), ...blockTags, ...unseen, ...others.split(' ')])
+const deepest = 200
 
-/** Whether a text begins with a tag of HTML. `List<String>` has none. */
-export function isHtml(text: string): boolean {
-  return /^\s*<!--/.test(text) || known.has(/^\s*<\/?(\w+)/.exec(text)?.[1]?.toLowerCase() ?? '')
+/** The name of the tag of HTML that a text begins with; undefined if there is none, as in `<String>`. */
+export function tagAt(text: string): string | undefined {
+  const name = /^\s*<\/?([\w-]+)(?=[\s/>]|$)/.exec(text)?.[1]?.toLowerCase()
+  return name && known.has(name) ? name : undefined
 }
 
-/**
- * Turns HTML into Markdown, since the site shows HTML as text.
- * @param textOf - makes Markdown of the text between tags
- */
-export function htmlToMarkdown(html: string, targets: Targets, textOf = escapeMarkdown): string {
-  const open: { name: string; attributes: Record<string, string>; before: string }[] = []
-  let markdown = ''
-  const parser = new Parser({
-    onopentag(name, attributes) {
-      open.push({ name, attributes, before: markdown })
-      markdown = ''
-    },
-    ontext(text) {
-      markdown += textOf(text)
+const parser = unified().use(rehypeParse, { fragment: true }).freeze()
+const converter = unified().use(rehypeRemark, { newlines: true, document: false }).freeze()
+const blockConverter = unified().use(rehypeRemark, { newlines: true }).freeze()
+
+/** HTML as blocks of Markdown, since the site shows HTML as text. Null if it's too nested to read. */
+export function blocksOfHtml(html: string): RootContent[] | null {
+  return convert(`<div>${html}</div>`, blockConverter)
+}
+
+/** Converts the tags among the words of a paragraph, which the parser gives one by one. */
+export function withoutTags(nodes: readonly RootContent[]): RootContent[] {
+  const tags = nodes.flatMap((node) => (node.type === 'html' ? node.value : [])).join('')
+  // In "the <table> element", the tag is a word.
+  const isTag = (node: RootContent) => {
+    const name = node.type === 'html' && tagAt(node.value)
+    return (
+      name && (/^<(?:\/|(?:br|hr|p|li|wbr)\b|[^>]*=)/i.test(textOf(node)) || tags.toLowerCase().includes(`</${name}`))
+    )
+  }
+  const asText = (node: RootContent) => (node.type === 'html' ? textNode(node.value) : node)
+  if (!nodes.some(isTag)) return nodes.map(asText)
+  // The Markdown between the tags goes through as numbered placeholders.
+  const html = nodes.map((node, at) => {
+    if (isTag(node)) return textOf(node)
+    const isText = node.type === 'text' || node.type === 'html'
+    return isText ? node.value.replaceAll('&', '&amp;').replaceAll('<', '&lt;') : `\uFDD0${at}\uFDD1`
+  })
+  const filled = (value: string) =>
+    value
+      .split(/\uFDD0(\d+)\uFDD1/)
+      .map((part, at) => (at % 2 ? (nodes[Number(part)] ?? textNode('')) : textNode(part)))
+  const fill = (node: RootContent): RootContent[] => {
+    if (node.type === 'text') return filled(node.value)
+    if ('value' in node) return [{ ...node, value: filled(node.value).map(textOf).join('') }]
+    return ['children' in node ? withChildren(node, joinTexts(node.children.flatMap(fill))) : node]
+  }
+  const converted = convert(`<span>\uFDD2${html.join('')}\uFDD2</span>`, converter)
+  if (!converted) return nodes.map(asText)
+  // Positions count in the made-up HTML. The marks at both ends have kept the spaces there.
+  for (const node of converted.flatMap(nodesIn)) {
+    node.position = undefined
+    if ('value' in node) node.value = node.value.replaceAll('\uFDD2', '')
+  }
+  return joinTexts(converted.flatMap(fill))
+}
+
+/** Blocks as lines of words, for a place that can't hold blocks. */
+export function asWords(nodes: readonly RootContent[]): RootContent[] {
+  return nodes.flatMap((node, at): RootContent[] => {
+    if (node.type === 'thematicBreak') return []
+    if (!isBlock(node)) return isBlock(nodes[at - 1]) ? [{ type: 'break' }, node] : [node]
+    const words = 'children' in node ? asWords(node.children) : [{ type: 'inlineCode', value: textOf(node) } as const]
+    return at > 0 && words.length > 0 ? [{ type: 'break' }, ...words] : words
+  })
+}
+
+/** Whether a node can't stand among words. */
+export const isBlock = (node: RootContent | undefined): boolean =>
+  /^(?:paragraph|heading|list|listItem|blockquote|code|table\w*|thematicBreak)$/.test(node?.type ?? '')
+
+function convert(html: string, processor: typeof converter): RootContent[] | null {
+  if (isTooNested(html)) return null
+  const tree = parser.parse(html)
+  const summaries = new Set<number | undefined>()
+  prepare(tree, summaries)
+  const { children } = processor.runSync(tree)
+  for (const node of children.flatMap(nodesIn)) {
+    if (node.type === 'paragraph' && summaries.has(node.position?.start.offset ?? -1)) node.data = { isSummary: true }
+    if (holdsWords(node) && 'children' in node) Object.assign(node, { children: asWords(node.children) })
+  }
+  return children
+}
+
+/** The parser takes quadratic time for deep nesting, and the converter runs out of stack. */
+function isTooNested(html: string): boolean {
+  let depth = 0
+  const counter = new Parser({
+    onopentagname() {
+      if (++depth > deepest) counter.pause()
     },
     onclosetag() {
-      const { name = '', attributes = {}, before = '' } = open.pop() ?? {}
-      markdown = before + elementOf(name, attributes, markdown, targets)
+      if (depth <= deepest) depth--
     },
   })
-  parser.end(html)
-  return markdown.replace(/(?<!\s)\s*\n[ \t]*\n\s*/g, '\n\n').trim()
+  counter.write(html)
+  return depth > deepest
 }
 
-function elementOf(
-  name: string,
-  { href, src, alt = '' }: Record<string, string>,
-  inner: string,
-  targets: Targets,
-): string {
-  const words = inner.trim()
-  const mark = Object.hasOwn(marks, name) ? marks[name] : ''
-  if (unseen.has(name)) return ''
-  if (mark) return words ? inner.replace(words, () => mark + words + mark) : inner
-  if (name === 'a' && href) return targets.link(words, href)
-  if (src) return name === 'img' ? targets.picture(alt, src) : targets.link('Embedded media', src)
-  if (name === 'br') return '\\\n'
-  if (name === 'li') return `\n- ${words}`
-  if (name === 'td' || name === 'th') return `${words} `
-  if (/^h\d$/.test(name)) return `\n\n${'#'.repeat(Number(name[1]))} ${words}\n\n`
-  return blockTags.has(name) ? `\n\n${words}\n\n` : inner
-}
+const elementsIn = ({ children }: Element): Element[] =>
+  children.flatMap((child) => (child.type === 'element' ? [child, ...elementsIn(child)] : []))
 
-/** A Markdown link to a URL, which may have spaces and parentheses. */
-export function linkTo(words: string, url: string): string {
-  return `[${words}](${/[\s()<>]/.test(url) ? `<${url.replace(/[<>\s]/g, encodeURIComponent)}>` : url})`
+/** Rewrites what the converter would drop or garble. */
+function prepare(parent: Root | Element, summaries: Set<number | undefined>): void {
+  parent.children = parent.children.flatMap((node): ElementContent[] => {
+    if (node.type !== 'element') return node.type === 'text' ? [node] : []
+    const { tagName, properties } = node
+    if (tagName === 'summary') summaries.add(node.position?.start.offset)
+    if (/^(?:iframe|embed|video|audio)$/.test(tagName)) {
+      const href = [node, ...elementsIn(node)].find((one) => one.properties.src)?.properties.src
+      const value = String(properties.title || 'Embedded media')
+      return href ? [{ ...node, tagName: 'a', properties: { href }, children: [{ type: 'text', value }] }] : []
+    }
+    const inner = tagName === 'table' ? elementsIn(node) : []
+    // A table of Markdown has only a line in each cell. Other tables are there for the layout.
+    if (inner.some((one) => /^(?:table|ul|ol|li|h\d|pre|blockquote)$/.test(one.tagName)))
+      for (const one of [node, ...inner]) if (/^t(?:able|head|body|foot|r|d|h)$/.test(one.tagName)) one.tagName = 'div'
+    if (node.tagName === 'table' && !inner.some((one) => one.tagName === 'th'))
+      for (const cell of inner.find((one) => one.tagName === 'tr')?.children ?? [])
+        if (cell.type === 'element') cell.tagName = 'th'
+    for (const span of ['colSpan', 'rowSpan']) if (Number(properties[span]) > 20) properties[span] = 1
+    if (/^(?:caption|dialog)$/.test(tagName)) node.tagName = 'div'
+    if (tagName === 'menu') node.tagName = 'ul'
+    if (/^(?:u|math)$/.test(tagName) || (tagName === 'a' && !properties.href)) node.tagName = 'span'
+    // Google Docs wraps what was copied from it in bold type that isn't bold.
+    if (tagName === 'b' && /font-weight: ?normal/.test(String(properties.style))) node.tagName = 'span'
+    const caption = inner.find((one) => one.tagName === 'caption' && node.children.includes(one))
+    prepare(node, summaries)
+    if (!caption) return tagName === 'base' ? [] : [node]
+    return [caption, { ...node, children: node.children.filter((child) => child !== caption) }]
+  })
 }

@@ -1,14 +1,19 @@
-import type { Nodes, RootContent } from 'mdast'
+import type { Image, Link, RootContent } from 'mdast'
+import { findAddresses } from '../../markdown/addresses.ts'
 import { urlOf } from '../../markdown/links.ts'
-import { outsideCode } from './dialects.ts'
-import { type Document, endOf, lineOf, nameOf, startOf, targetOf } from './document.ts'
-import { htmlToMarkdown, isHtml, linkTo, type Targets } from './html.ts'
+import type { Reading } from '../model.ts'
+import { limits } from '../view.ts'
+import { htmlFile, nameOf, parseField } from './document.ts'
+import { holdsWords, joinTexts, lineOf, textNode, textOf, withChildren } from './nodes.ts'
+import { writeBlock } from './write.ts'
 
 /**
  * What a line break means in the file, and where the text goes. The site keeps each line of a `text`, so wrapped lines are
- * joined. It joins those of an `article`, so `lines` from a notes app get explicit breaks.
+ * joined, but not those of a `field`. It joins those of an `article`, so `lines` from a notes app get explicit breaks.
  */
-export type Style = 'text' | 'article' | 'lines'
+export type Style = 'text' | 'field' | 'article' | 'lines'
+
+type Context = { reading: Reading; style: Style; inLink?: boolean }
 
 export const pictureFile = /\.(?:png|jpe?g|gif|webp)$/i
 export const textFile = /\.(?:md|markdown|mdown|mdx|txt|text)$/i
@@ -21,78 +26,60 @@ export const plannedPicture = /!\[([^\]\n]*)\]\(import:([^)\s]+)\)/g
  * Blocks as Markdown that the site shows as the author meant it. Headings begin at level 2. A link to another file becomes
  * `[[/its/path|words]]`, since its title isn't known yet.
  */
-export function tidy(blocks: readonly RootContent[], document: Document, style: Style): string {
+export function tidy(blocks: readonly RootContent[], { reading }: { reading: Reading }, style: Style): string {
+  const words = blocks.map(textOf).join('\n\n')
+  // It will be refused for its length.
+  if (words.length > 2 * limits.text) return words
   const top = blocks.reduce((least, node) => (node.type === 'heading' ? Math.min(least, node.depth) : least), 6)
   let markdown = ''
-  for (const [at, node] of blocks.entries()) {
-    const text = blockOf(node, document, style, top)
+  for (const [at, block] of blocks.entries()) {
+    const before = blocks[at - 1]
+    const leveled = block.type === 'heading' ? { ...block, depth: Math.min(6, block.depth - top + 2) as 2 } : block
+    const text = rewritten(leveled, { reading, style }, 1).map(writeBlock).join('\n\n')
     // A long list was parsed in pieces.
-    const goesOn = node.type === 'list' && blocks[at - 1]?.type === 'list'
-    if (text.trim()) markdown += (goesOn ? '\n' : '\n\n') + text.trimEnd()
+    const goesOn = block.type === 'list' && before?.type === 'list' && before.ordered === block.ordered
+    if (text.trim()) markdown += (goesOn ? '\n' : '\n\n') + text
   }
   return markdown.replace(/^\n+/, '')
 }
 
-function blockOf(node: RootContent, document: Document, style: Style, top: number): string {
-  const { body } = document
-  if (node.type === 'heading') {
-    const words = inlineOf(node, document)
-    return words && `${'#'.repeat(Math.min(6, node.depth - top + 2))} ${words.replaceAll('\n', ' ')}`
-  }
-  const indent = /^ */.exec(body.slice(startOf(node) - (node.position?.start.column ?? 1) + 1, startOf(node)))?.[0]
-  const text = indent + sourceOf(node, document)
-  if (node.type === 'code') return text
-  const linked = withWikiLinks(text, lineOf(node), document)
-  if (style === 'text' && /^(?:paragraph|list)$/.test(node.type)) return outsideCode(linked, unwrapped)
-  return style === 'lines' && node.type === 'paragraph' ? linked.replace(/(?<![\\ ]) *\n/g, '\\\n') : linked
+/** A short text from within another file, as the site's Markdown. It can be plain, Markdown, HTML, or a mix. */
+export function tidyField(text: string, line: number | null, outer: Reading): string {
+  if (/^\p{L}[\p{L}\p{N} ,.!?'’]*$/u.test(text)) return text.trim()
+  const reading: Reading = { ...outer, find: () => null, warn: (_, message) => outer.warn(line, message) }
+  return tidy(parseField(text, reading), { reading }, 'field')
 }
 
-/** The Markdown within a heading, a paragraph or a link. */
-export function inlineOf(node: Extract<Nodes, { children: unknown }>, document: Document): string {
-  const placed = node.children.filter(({ position }) => position)
-  const [first, last] = [placed[0], placed.at(-1)]
-  if (first && last && placed.length === node.children.length)
-    return stitched(node, startOf(first), endOf(last), document).trim()
-  return document.body.slice(startOf(node), endOf(node)).replace(/^#+ |\n[=-]+$/g, '')
+function rewritten(node: RootContent, context: Context, outerLine: number): RootContent[] {
+  const line = node.position ? lineOf(node) : outerLine
+  const keepsLines = context.style === 'text' || context.style === 'field'
+  if (node.type === 'image') return pictureOf(node, line, context)
+  if (node.type === 'text') return wordsOf(node.value, line, context)
+  if (node.type === 'break' && keepsLines) return [textNode('\n')]
+  if (!('children' in node)) return [node]
+  const isWrapped = node.type === 'paragraph' && context.style === 'text'
+  const inner = node.type === 'link' ? { ...context, inLink: true } : context
+  const all = isWrapped ? unwrapped(node.children) : node.children
+  const children = joinTexts(all.flatMap((child) => rewritten(child, inner, line)))
+  if (node.type === 'link') return linkOf(withChildren(node, children), line, context)
+  if (!holdsWords(node)) return [withChildren(node, children)]
+  const words = trimmed(children)
+  return words.length > 0 || node.type === 'tableCell' ? [withChildren(node, words)] : []
 }
 
-function sourceOf(node: Nodes, document: Document): string {
-  const source = document.body.slice(startOf(node), endOf(node))
-  const targets = targetsAt(lineOf(node), document)
-  const url = targetOf(node, document)
-  if (node.type === 'html')
-    return isHtml(source) ? htmlToMarkdown(source, targets, (text) => text.replace(/\n\s*/g, '\n')) : source
-  // Google Docs leaves a pair of stars around what was copied from it.
-  if (node.type === 'text') return source === '**' && !document.body[endOf(node)]?.trim() ? '' : source
-  if (url !== undefined && !('children' in node)) return targets.picture(('alt' in node && node.alt) || '', url)
-  if (!('children' in node)) return source
-  if (url !== undefined)
-    return source.startsWith('[')
-      ? targets.link(node.children.length > 0 ? inlineOf(node, document) : url, url)
-      : source
-  return stitched(node, startOf(node), endOf(node), document)
-}
-
-/** The source between two offsets, with each child rewritten. */
-function stitched(node: Extract<Nodes, { children: unknown }>, from: number, to: number, document: Document): string {
-  const { body } = document
-  const isInline = (child: Nodes) =>
-    child.type === 'html' && /^(?:paragraph|heading|tableCell|strong|emphasis|link)/.test(node.type)
-  const hasTags = node.children.some((child) => isInline(child) && child.type === 'html' && isHtml(child.value))
-  // Tags within a line come one by one, so they are converted together. The Markdown between them is kept from the parser.
-  const kept = (text: string) => (hasTags ? text.replaceAll('&', '&amp;').replaceAll('<', '&lt;') : text)
-  let [text, at] = ['', from]
-  for (const child of node.children.filter(({ position }) => position)) {
-    const isTag = child.type === 'html' && isInline(child) && isHtml(child.value)
-    text += kept(body.slice(at, startOf(child))) + (isTag ? child.value : kept(sourceOf(child, document)))
-    at = endOf(child)
-  }
-  text += kept(body.slice(at, to))
-  if (!hasTags) return text
-  const markdown = htmlToMarkdown(text, targetsAt(lineOf(node), document), (between) => between)
-  return node.type === 'paragraph'
-    ? markdown.replace(/\\\n\s*\n?/g, '\\\n').replace(/\\$/, '')
-    : markdown.replace(/\\?\n/g, ' ')
+/** Words without the spaces and breaks that a picture has left behind. */
+function trimmed(nodes: readonly RootContent[]): RootContent[] {
+  const says = (node: RootContent) => node.type !== 'break' && (node.type !== 'text' || node.value.trim() !== '')
+  const words = nodes.slice(Math.max(0, nodes.findIndex(says)), nodes.findLastIndex(says) + 1)
+  return words.map((node, at) => {
+    if (node.type !== 'text') return node
+    const [before, after] = [words[at - 1]?.type ?? 'break', words[at + 1]?.type ?? 'break']
+    let value = node.value.replace(/\s+/g, (space) =>
+      space.includes('\n') ? space.replace(/[^\n]/g, '').slice(0, 2) : space,
+    )
+    if (before === 'break') value = value.trimStart()
+    return { ...node, value: after === 'break' ? value.trimEnd() : value }
+  })
 }
 
 function decoded(target: string): string {
@@ -105,7 +92,7 @@ function decoded(target: string): string {
 }
 
 /** The path of the imported file that a link's target names; null if there is none. */
-export function fileAt(target: string, { reading }: Document): string | null {
+export function fileAt(target: string, { reading }: { reading: Reading }): string | null {
   return /^[a-z]+:/i.test(target) ? null : reading.find(decoded(target))
 }
 
@@ -116,78 +103,100 @@ export function outerUrl(target: string): string | null {
   return url && /^[a-z]+:/.test(url) ? url : null
 }
 
-/** How links and pictures in one line of a file are written. */
-export function targetsAt(line: number, document: Document): Targets {
-  const { reading } = document
-  return {
-    link(words, target) {
-      const file = fileAt(target, document)
-      const url = outerUrl(target)
-      if (!words) return ''
-      if (file && textFile.test(file)) return `[[/${file}|${words.replace(/[[\]|]/g, '')}]]`
-      if (url && !file)
-        return linkTo(
-          words.replace(/^!\[([^\]]*)\]\(http.*\)$/, (_, alt: string) => alt || 'Picture'),
-          url,
-        )
-      if (/^[^#]/.test(target))
-        reading.warn(line, `The link to “${decoded(target)}” leads to no page here, so we kept only its words.`)
-      return words
-    },
-    picture(alt, target) {
-      const file = fileAt(target, document)
-      const url = outerUrl(target)
-      const words = alt.replace(/[[\]\n]/g, '')
-      if (file && pictureFile.test(file))
-        return `![${words}](import:${encodeURIComponent(file).replaceAll(')', '%29').replaceAll('(', '%28')})`
-      if (url && badge.test(url)) return ''
-      if (url) reading.warn(line, 'This picture is on another site, so it stays a link.')
-      else if (file) reading.warn(line, `We left out “${file}”. Pictures can be PNG, JPEG, GIF, or WebP.`)
-      else
-        reading.warn(line, `The picture “${decoded(target).slice(0, 100)}” isn’t among the files, so we left it out.`)
-      return url ? `!${linkTo(words, url)}` : ''
-    },
+const raw = (value: string): RootContent => ({ type: 'text', value, data: { isRaw: true } })
+const isPage = (file: string) => textFile.test(file) || htmlFile.test(file)
+
+function linkOf(link: Link, line: number, context: Context): RootContent[] {
+  const { url: target, children } = link
+  const [file, url, words] = [fileAt(target, context), outerUrl(target), textOf(link)]
+  if (children.length === 0) {
+    if (url) context.reading.warn(line, `The link to ${url} has no words, so we left it out.`)
+    return []
   }
+  if (file && isPage(file))
+    return [raw(`[[/${file}|${words.replace(/[[\]|]/g, '').replace(/\s+/g, ' ') || nameOf(file)}]]`)]
+  // The site links these by itself.
+  if (target === `mailto:${words}` || (words.startsWith('www.') && target === `http://${words}`))
+    return [textNode(words)]
+  if (url && !file) return [{ ...link, url }]
+  if (/^[^#]/.test(target))
+    context.reading.warn(line, `The link to “${decoded(target)}” leads to no page here, so we kept only its words.`)
+  return children
+}
+
+function pictureOf({ url: target, alt }: Image, line: number, context: Context): RootContent[] {
+  const { warn } = context.reading
+  const [file, url, words] = [fileAt(target, context), outerUrl(target), (alt ?? '').replace(/[[\]\n]/g, '')]
+  if (file && pictureFile.test(file)) {
+    const path = encodeURIComponent(file).replaceAll(')', '%29').replaceAll('(', '%28')
+    return [{ type: 'image', alt: words, url: `import:${path}` }]
+  }
+  if (url && badge.test(url)) return []
+  if (url && context.inLink) return [textNode(words || 'Picture')]
+  if (url) warn(line, 'This picture is on another site, so it stays a link.')
+  else if (file) warn(line, `We left out “${file}”. Pictures can be PNG, JPEG, GIF, or WebP.`)
+  else warn(line, `The picture “${decoded(target).slice(0, 100)}” isn’t among the files, so we left it out.`)
+  return url ? [{ type: 'image', alt: words, url }] : []
 }
 
 /** `[[name]]`, `[[name#heading|words]]`, and `![[name]]` for what Obsidian shows in place. In a table, the bar is escaped. */
 export const wikiLink = /(!?)\[\[([^[\]|\n]{1,300}?)(?:(\\?\|)([^[\]\n]{0,300}))?\]\]/g
 
-function withWikiLinks(markdown: string, line: number, document: Document): string {
-  if (!markdown.includes('[[')) return markdown
-  return outsideCode(markdown, (text, first) =>
-    text.replace(wikiLink, (all, embeds: string, target: string, bar = '|', words = '') => {
-      if (target.startsWith('/')) return all
-      const name = target.replace(/[#^].*/, '').trim()
-      const file = document.reading.find(name)
-      if (embeds && pictureFile.test(name))
-        return targetsAt(line + first - 1, document).picture(
-          /^[\dx]*$/.test(words) ? nameOf(name) : words,
-          encodeURI(name),
-        )
-      if (file && textFile.test(file)) return `[[/${file}${bar}${words || name.split('/').at(-1)}]]`
-      if (!file && name) return words ? `[[${name}${bar}${words}]]` : `[[${name}]]`
-      if (file) document.reading.warn(line + first - 1, `We can’t show “${name}”, so we kept only its name.`)
-      return words || name || target.slice(1)
-    }),
-  )
+/** What needs a node of its own in a text: a `[[link]]`, the mark of a footnote, an address, and a line break. */
+const special = new RegExp(String.raw`${wikiLink.source}|\[\^[\w-]{1,50}\]|https?://[^\s<>"]+|\n`, 'g')
+
+function wordsOf(text: string, firstLine: number, context: Context): RootContent[] {
+  // Google Docs leaves a pair of stars around what was copied from it.
+  if (text === '**') return []
+  const nodes: RootContent[] = []
+  let [from, line] = [0, firstLine]
+  for (const match of text.matchAll(special)) {
+    const [found, embeds, target, , words = ''] = match
+    const address = found.startsWith('http') ? (findAddresses(found)[0]?.typed ?? '') : null
+    if (address === '' || (address && context.inLink)) continue
+    nodes.push(textNode(text.slice(from, match.index)))
+    from = match.index + (address ?? found).length
+    if (address) nodes.push({ type: 'link', url: address, children: [textNode(address)] })
+    else if (target) nodes.push(...wikiLinkOf(target, words, Boolean(embeds), line, context))
+    else if (found !== '\n') nodes.push(raw(found))
+    else {
+      nodes.push(context.style === 'lines' ? { type: 'break' } : textNode('\n'))
+      line++
+    }
+  }
+  return [...nodes, textNode(text.slice(from))]
 }
 
-/** Joins lines that an editor wrapped in the middle of a sentence. */
-function unwrapped(text: string): string {
-  return text
-    .split('\n')
-    .map((line, at, lines) => {
-      const [before = '', next = ''] = [lines[at - 1], lines[at + 1]]
-      const wraps = (one: string, other: string) =>
-        one.length >= 60 &&
-        /[^\s\\]$/.test(one) &&
-        /^\s*(?![-*+>|#] |\d+[.)] )\S/.test(other) &&
-        (!/[.!?:]$/.test(one) || /^\s*\p{Ll}/u.test(other))
-      return (
-        (wraps(before, line) ? line.trimStart() : line) +
-        (at === lines.length - 1 ? '' : wraps(line, next) ? ' ' : '\n')
-      )
-    })
-    .join('')
+function wikiLinkOf(target: string, words: string, embeds: boolean, line: number, context: Context): RootContent[] {
+  const name = target.replace(/[#^].*/, '').trim()
+  const file = context.reading.find(name)
+  if (embeds && pictureFile.test(name)) {
+    const alt = /^[\dx]*$/.test(words) ? nameOf(name) : words
+    return pictureOf({ type: 'image', alt, url: encodeURI(name.toWellFormed()) }, line, context)
+  }
+  if (file && isPage(file)) return [raw(`[[/${file}|${words || name.split('/').at(-1)}]]`)]
+  if (!file && name) return [raw(words ? `[[${name}|${words}]]` : `[[${name}]]`)]
+  if (file) context.reading.warn(line, `We can’t show “${name}”, so we kept only its name.`)
+  return [textNode(words || name || target.slice(1))]
+}
+
+/** Joins the lines of a paragraph that an editor wrapped in the middle of a sentence. */
+function unwrapped(nodes: readonly RootContent[]): RootContent[] {
+  const lines = nodes.map(textOf).join('').split('\n')
+  // A link's address makes its line longer than its words are.
+  const hasLinks = nodes.some((node) => node.type === 'link' && !node.url.endsWith(textOf(node)))
+  let at = 0
+  const wraps = (one = '', next = '') =>
+    (one.length >= 60 || (hasLinks && /^\p{Ll}/u.test(next))) &&
+    !/:\/\/\S+$/.test(one.slice(-300)) &&
+    !/^[\p{L}-]+(?: [\p{L}-]+){0,2} ?[:：]/u.test(next.slice(0, 30)) &&
+    (!/[.!?:]$/.test(one) || /^\p{Ll}/u.test(next))
+  const visit = (node: RootContent): RootContent => {
+    if ('children' in node) return withChildren(node, node.children.map(visit))
+    if (node.type === 'text')
+      return { ...node, value: node.value.replace(/\n/g, () => (wraps(lines[at], lines[++at]) ? ' ' : '\n')) }
+    at += textOf(node).split('\n').length - 1
+    return node
+  }
+  return nodes.map(visit)
 }

@@ -123,7 +123,9 @@ describe('an article', () => {
     ['[a](https://example.org/(b) c', '[a](https://example.org/%28b) c'],
     ['[gone](other.md) and [up](#top)', 'gone and up'],
   ])('turns %j into Markdown of the site', async (text, markdown) => {
-    expect((await readFiles({ 'a.md': `---\ntitle: A\n---\n${text}` })).all('entry')).toMatchObject([{ markdown }])
+    expect((await readFiles({ 'a.md': `---\ntitle: A\ndescription: B\n---\n${text}` })).all('entry')).toMatchObject([
+      { markdown },
+    ])
   })
 })
 
@@ -148,7 +150,10 @@ it('keeps the links, tags and pictures of a vault', async () => {
     { title: 'Cup (a)', markdown: 'One\\\nTwo' },
     { title: 'Cup (b)' },
   ])
-  expect(said).toEqual([expect.stringMatching(/^Home.md:4 The picture “gone.png”/)])
+  expect(said).toEqual([
+    'Home.md:2 We left out a hidden comment.',
+    expect.stringMatching(/^Home.md:4 The picture “gone.png”/),
+  ])
 })
 
 it('takes the links and questions of study notes', async () => {

@@ -1,0 +1,18 @@
+import { createHash } from 'node:crypto'
+import type { SourceFile } from '../model.ts'
+import { outsideCode } from './dialects.ts'
+
+const dataUrl = /(?<=\]\(<?|\]: {0,9}<?|src=["']?)data:image\/(\w+)[\w+.;=-]{0,60};base64,([\w+/=%]+)/gi
+
+/** Moves the pictures that are inside a text, as Google Docs exports them, to `files`. Their names take their place. */
+export function withoutEmbedded(text: string, files: Map<string, SourceFile>): string {
+  if (!text.includes(';base64,')) return text
+  return outsideCode(text, (part) =>
+    part.replace(dataUrl, (_, type: string, data: string) => {
+      const bytes = Buffer.from(data.replace(/%(?:2B|2F|3D)/gi, decodeURIComponent), 'base64')
+      const path = `picture-${createHash('sha256').update(bytes).digest('hex').slice(0, 12)}.${type.toLowerCase()}`
+      files.set(path, { path, size: bytes.length, read: async () => bytes })
+      return path
+    }),
+  )
+}

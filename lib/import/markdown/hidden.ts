@@ -1,0 +1,60 @@
+import { codePattern } from './dialects.ts'
+
+/** How each kind of comment opens and closes: HTML, Obsidian, Liquid, kramdown, MDX and Hugo, Jinja, CriticMarkup, link definitions. */
+const comments: readonly [RegExp, RegExp][] = [
+  [/<!--/, /-->/g],
+  [/(?<!\d)%%|%%(?=[^\s.,])/, /%%/g],
+  [/\{%-?\s*comment\s*-?%\}/, /\{%-?\s*endcomment\s*-?%\}/g],
+  [/\{::comment\}/, /\{:\/(?:comment)?\}/g],
+  [/\{\{?-? ?\/\*/, /\*\/ ?-?\}\}?/g],
+  [/\{#\s/, /#\}/g],
+  [/\{>>/, /<<\}/g],
+  [/^ {0,3}\[[^\]\n]{1,200}\]: ?(?:#|<>)(?= )/, /$/gm],
+]
+const hiddenElement =
+  /<(?<tag>[a-z][a-z\d]*)(?:\s+[\w:-]+(?:=(?:"[^"<>]*"|'[^'<>]*'|[^\s"'<>]+))?){0,30}?\s+(?:hidden(?=[\s=>/])|style=["'][^<>]{0,500}?(?:display:\s*none|visibility:\s*hidden))[^<>]{0,2000}>/
+const openers = [hiddenElement.source, ...comments.map(([opens], at) => `(?<kind${at}>${opens.source})`)].join('|')
+
+/**
+ * A text without its comments and hidden elements, and the lines on which they began. Each line stays where it is. Comments can
+ * span blocks, so they go before parsing.
+ * @param isHtml - HTML has no code in backticks
+ */
+export function withoutHidden(text: string, isHtml: boolean): { shown: string; lines: number[] } {
+  const next = new RegExp(isHtml ? openers : `${codePattern}|${openers}`, 'gim')
+  const neverClosed = new Set<RegExp>()
+  const lines: number[] = []
+  let [shown, from, line] = ['', 0, 1]
+  for (let found = next.exec(text); found; found = next.exec(text)) {
+    const { index, groups = {} } = found
+    const closer = comments.find((_, at) => groups[`kind${at}`] !== undefined)?.[1]
+    if (!closer && !groups.tag) continue
+    let end = closer ? null : endOfElement(text, groups.tag ?? '', next.lastIndex)
+    if (closer && !neverClosed.has(closer)) {
+      closer.lastIndex = next.lastIndex
+      if (closer.test(text)) end = closer.lastIndex
+      else neverClosed.add(closer)
+    }
+    // Editors hide the rest of the file. Within a line, the mark is more likely meant as text.
+    if (end === null && !/(?:^|\n)[ \t]*$/.test(text.slice(Math.max(0, index - 40), index))) continue
+    end ??= text.length
+    const [before, breaks] = [text.slice(from, index), text.slice(index, end).replace(/[^\n]+/g, '')]
+    line += before.split('\n').length - 1
+    lines.push(line)
+    line += breaks.length
+    shown += before + breaks
+    from = next.lastIndex = end
+  }
+  return { shown: shown + text.slice(from), lines }
+}
+
+function endOfElement(text: string, name: string, from: number): number {
+  if (/^(?:img|input|br|hr|source|embed)$/i.test(name)) return from
+  const tags = new RegExp(`<(/?)${name}(?:\\s[^<>]*)?>`, 'gi')
+  tags.lastIndex = from
+  for (let depth = 1, tag = tags.exec(text); tag; tag = tags.exec(text)) {
+    depth += tag[1] ? -1 : 1
+    if (depth === 0) return tags.lastIndex
+  }
+  return text.length
+}

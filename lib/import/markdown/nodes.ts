@@ -1,0 +1,52 @@
+import type { Nodes, Parent, RootContent, Text } from 'mdast'
+
+declare module 'mdast' {
+  interface TextData {
+    /** Written without escapes, as `[[links]]` are. */
+    isRaw?: true
+  }
+  interface ListItemData {
+    /** Its number as it was typed. The site shows that one. */
+    number?: number
+  }
+  interface ParagraphData {
+    /** The label of a folded part. */
+    isSummary?: true
+  }
+}
+
+export const textNode = (value: string): Text => ({ type: 'text', value })
+
+/** A node and all nodes within it, in the order of the text. */
+export function nodesIn(node: Nodes): Nodes[] {
+  return 'children' in node ? [node, ...node.children.flatMap(nodesIn)] : [node]
+}
+
+/** The words of a node, without markup and pictures. */
+export function textOf(node: Nodes): string {
+  if (node.type === 'break') return '\n'
+  if ('value' in node) return node.value
+  const between = /^(?:list|listItem|blockquote|table)$/.test(node.type) ? '\n' : node.type === 'tableRow' ? ' | ' : ''
+  return 'children' in node ? node.children.map(textOf).join(between) : ''
+}
+
+export const lineOf = (node: Nodes): number => node.position?.start.line ?? 1
+
+/** A copy of a node with other children. The caller sees to it that they may stand there. */
+export const withChildren = <T extends Parent>(node: T, children: readonly RootContent[]): T => ({ ...node, children })
+
+/** Whether a node's children are words and links, and no blocks. */
+export const holdsWords = ({ type }: Nodes): boolean =>
+  /^(?:paragraph|heading|tableCell|strong|emphasis|delete|link|linkReference)$/.test(type)
+
+/** Joins neighboring texts. */
+export function joinTexts(nodes: readonly RootContent[]): RootContent[] {
+  const joined: RootContent[] = []
+  for (const node of nodes) {
+    const last = joined.at(-1)
+    if (node.type === 'text' && last?.type === 'text' && !node.data && !last.data)
+      joined[joined.length - 1] = { ...last, value: last.value + node.value }
+    else if (node.type !== 'text' || node.value) joined.push(node)
+  }
+  return joined
+}

@@ -1,0 +1,193 @@
+import type { Link, RootContent } from 'mdast'
+import remarkGfm from 'remark-gfm'
+import remarkParse from 'remark-parse'
+import { unified } from 'unified'
+import { costsTooMuch } from '../../markdown/limits.ts'
+import type { Reading } from '../model.ts'
+import { asWords, blocksOfHtml, isBlock, tagAt, withoutTags } from './html.ts'
+import { holdsWords, joinTexts, lineOf, nodesIn, textNode, textOf, withChildren } from './nodes.ts'
+
+/** A part of a text, with the number of its first line. */
+export type Piece = { text: string; line: number }
+
+/** `urls` are those of reference links. `depth` counts how often Markdown was found within HTML. */
+type Context = { urls: ReadonlyMap<string, string>; warn: Reading['warn']; depth?: number }
+
+const parser = unified()
+  .data('micromarkExtensions', [{ disable: { null: ['emailAutolink'] } }])
+  .use(remarkParse)
+  .use(remarkGfm, { singleTilde: false })
+  .freeze()
+
+const longestPiece = 40_000
+
+/** The name of a reference link, in the form that is looked up. */
+export const labelOf = (text: string): string => text.trim().replace(/\s+/g, ' ').toLowerCase()
+
+/** A piece that isn't parsed, as a block of code. */
+export function unparsed({ text, line }: Piece): RootContent {
+  return { type: 'code', value: text.trimEnd(), position: { start: { line, column: 1 }, end: { line, column: 1 } } }
+}
+
+function tooNested(piece: Piece, { warn }: Context): RootContent[] {
+  warn(piece.line, 'The text from here on has a paragraph, table, or list that’s too long or too nested to read.')
+  return [unparsed(piece)]
+}
+
+/** Gives nodes the lines of the file. One without a position gets that of the node before it. */
+function placed(blocks: RootContent[], first: number): RootContent[] {
+  let before = { line: first, column: 1 }
+  for (const node of blocks.flatMap(nodesIn)) {
+    const { start, end } = node.position ?? {}
+    if (start) before = { ...start, line: start.line + first - 1 }
+    node.position = { start: before, end: end ? { ...end, line: end.line + first - 1 } : before }
+  }
+  return blocks
+}
+
+/** Parses HTML into the blocks that Markdown has. */
+export function parseHtml(piece: Piece, context: Context): RootContent[] {
+  const blocks = blocksOfHtml(piece.text)
+  return blocks ? placed(blocks, piece.line).flatMap(tidied) : tooNested(piece, context)
+}
+
+/** Parses Markdown into blocks that have no HTML and no references. */
+export function parseMarkdown(piece: Piece, context: Context): RootContent[] {
+  const { text, line } = piece
+  if (text.length > longestPiece || costsTooMuch(text)) return tooNested(piece, context)
+  // A reference is a link only if its definition is in the same piece.
+  const labels = [...text.matchAll(/\[([^[\]\n]{1,200})\]/g)].map(([, label = '']) => labelOf(label))
+  const borrowed = [...new Set(labels)].filter((label) => context.urls.has(label)).map((label) => `\n\n[${label}]: #`)
+  let blocks = parser.parse(text + borrowed.join('')).children.filter((node) => startOf(node) < text.length)
+  // Code or HTML that is never closed has swallowed the definitions.
+  const last = blocks.at(-1)
+  if (last && 'value' in last && borrowed.length > 0) last.value = last.value.replace(borrowed.join(''), '')
+  blocks = blocksOf(placed(blocks, line), text, context)
+  return blocks.flatMap(tidied)
+}
+
+const startOf = (node: RootContent) => node.position?.start.offset ?? 0
+const sourceOf = (node: RootContent, text: string) => text.slice(startOf(node), node.position?.end.offset)
+
+function blocksOf(nodes: readonly RootContent[], text: string, context: Context): RootContent[] {
+  const joined: RootContent[] = []
+  for (const node of nodes) {
+    const last = joined.at(-1)
+    // An empty line within HTML ends the block, and makes code of what is indented.
+    const goesOn = node.type === 'html' || (node.type === 'code' && !/^[`~]/.test(sourceOf(node, text)))
+    if (last?.type === 'html' && last.position && node.position && goesOn && tagAt(last.value) && tagAt(textOf(node))) {
+      last.value += '\n'.repeat(lineOf(node) - last.position.end.line) + textOf(node)
+      last.position.end = node.position.end
+    } else joined.push(node)
+  }
+  return joined.flatMap((node): RootContent[] => {
+    const { position } = node
+    if (node.type === 'html') return htmlBlock({ text: node.value, line: lineOf(node) }, context)
+    // A line such as "[Ana]: agreed".
+    if (node.type === 'definition') return [{ type: 'paragraph', position, children: [textNode(sourceOf(node, text))] }]
+    if (node.type === 'listItem') {
+      const number = Number.parseInt(sourceOf(node, text).slice(0, 10), 10)
+      if (number >= 0) node.data = { number }
+    }
+    if (!('children' in node)) return [node]
+    if (!holdsWords(node)) return [withChildren(node, blocksOf(node.children, text, context))]
+    const words = wordsOf(node.children, text, context)
+    if (node.type !== 'paragraph') return [withChildren(node, asWords(words))]
+    // Tags within a paragraph can make lists and other blocks.
+    const blocks: RootContent[] = []
+    for (const [at, word] of words.entries()) {
+      if (isBlock(word)) blocks.push(word)
+      else if (at === 0 || isBlock(words[at - 1])) blocks.push(withChildren(node, [word]))
+      else (blocks.at(-1) as { children: RootContent[] }).children.push(word)
+    }
+    for (const inner of blocks.flatMap(nodesIn)) inner.position ??= position
+    return blocks
+  })
+}
+
+/** Lines of tags that only wrap or part what follows them. */
+const wrappers =
+  /^(?:[ \t]*(?:<\/?(?:aside|div|center|details|section|br|hr|img)\b[^<>]*>[ \t]*|<summary>.*<\/summary>){1,9}\n)+(?=[ \t]{0,3}[^<\s])/i
+
+function htmlBlock({ text, line }: Piece, context: Context): RootContent[] {
+  const { depth = 0 } = context
+  const inner = { ...context, depth: depth + 1 }
+  if (!tagAt(text))
+    return depth < 2
+      ? parseMarkdown({ text: `\\${text.trimStart()}`, line }, inner)
+      : placed([{ type: 'paragraph', children: [textNode(text)] }], line)
+  // Notion and many authors write Markdown right below such tags.
+  const tags = depth < 2 ? wrappers.exec(text)?.[0] : undefined
+  if (!tags) return parseHtml({ text, line }, context)
+  const rest = { text: text.slice(tags.length), line: line + tags.split('\n').length - 1 }
+  return [...parseHtml({ text: tags, line }, context), ...parseMarkdown(rest, inner)]
+}
+
+function wordsOf(nodes: readonly RootContent[], text: string, context: Context): RootContent[] {
+  const words = nodes.flatMap((node, at): RootContent[] => {
+    if (node.type === 'linkReference' || node.type === 'imageReference') {
+      const [url, { position }] = [context.urls.get(labelOf(node.identifier)), node]
+      if (url === undefined) return [textNode(sourceOf(node, text))]
+      if (node.type === 'imageReference') return [{ type: 'image', url, alt: node.alt, position }]
+      return wordsOf([withChildren<Link>({ type: 'link', url, position, children: [] }, node.children)], text, context)
+    }
+    // As in `handlers[i](event)`.
+    if (node.type === 'link' && /^\w+$/.test(node.url) && /\w/.test(text.charAt(startOf(node) - 1)))
+      return [textNode(sourceOf(node, text))]
+    if (node.type === 'link' && node.url.endsWith(textOf(node)) && /^[hw]/i.test(sourceOf(node, text)))
+      return [wholeAddress(node, nodes[at + 1])]
+    return ['children' in node ? withChildren(node, asWords(wordsOf(node.children, text, context))) : node]
+  })
+  return joinTexts(withoutTags(words))
+}
+
+/** In a bare address, the parser takes escapes for part of it, and a last underscore for none. */
+function wholeAddress(link: Link, next: RootContent | undefined): Link {
+  const end = (next?.type === 'text' && /^_+(?![^\s.,)])/.exec(next.value)?.[0]) || ''
+  if (next?.type === 'text') next.value = next.value.slice(end.length)
+  const whole = (text: string) => (text + end).replace(/\\(?=[!-/:-@[-`{-~]|$)/g, '').replaceAll('&amp;', '&')
+  return { ...link, url: whole(link.url), children: [textNode(whole(textOf(link)))] }
+}
+
+/** A node without empty parts, links within links, and spaces around line breaks. */
+function tidied(node: RootContent): RootContent[] {
+  if (!('children' in node)) return [node]
+  let children = joinTexts(node.children.flatMap(tidied))
+  if (node.type === 'link')
+    children = children.flatMap((child): RootContent[] => (child.type === 'link' ? child.children : [child]))
+  if (node.type === 'heading' || node.type === 'tableCell')
+    for (const inner of children.flatMap(nodesIn)) {
+      if (inner.type === 'break') Object.assign(inner, textNode(' '))
+      if (inner.type === 'text') inner.value = inner.value.replaceAll('\n', ' ')
+    }
+  for (const [at, child] of children.entries()) {
+    if (child.type !== 'text') continue
+    if (children[at - 1]?.type === 'break') child.value = child.value.trimStart()
+    if (children[at + 1]?.type === 'break') child.value = child.value.trimEnd()
+  }
+  children = joinTexts(children)
+  const isKept = /^(?:tableCell|tableRow|link)$/.test(node.type)
+  if (!holdsWords(node)) {
+    const isEmpty = node.type === 'table' && !children.flatMap(nodesIn).some((one) => 'value' in one || 'url' in one)
+    return isKept || (children.length > 0 && !isEmpty) ? [withChildren(node, children)] : []
+  }
+  // Marks can't begin or end with a space or a break, so those move out of them.
+  const [before, after] = [takeSpace(children, false), takeSpace(children, true)]
+  const kept = isKept || children.length > 0 ? [withChildren(node, children)] : []
+  return isBlock(node) ? kept : [...before, ...kept, ...after]
+}
+
+function takeSpace(nodes: RootContent[], atEnd: boolean): RootContent[] {
+  const taken: RootContent[] = []
+  for (let edge = nodes.at(atEnd ? -1 : 0); edge; edge = nodes.at(atEnd ? -1 : 0)) {
+    if (edge.type !== 'break' && (edge.type !== 'text' || edge.value.trim())) {
+      if (edge.type !== 'text') break
+      const words = atEnd ? edge.value.trimEnd() : edge.value.trimStart()
+      taken.push(textNode(atEnd ? edge.value.slice(words.length) : edge.value.slice(0, -words.length)))
+      edge.value = words
+      break
+    }
+    taken.push(...nodes.splice(atEnd ? -1 : 0, 1))
+  }
+  return atEnd ? taken.reverse() : taken
+}

@@ -1,0 +1,56 @@
+import type { ListItem, Parents, RootContent, Text } from 'mdast'
+import remarkGfm from 'remark-gfm'
+import remarkStringify, { type Options } from 'remark-stringify'
+import { unified } from 'unified'
+import { costsTooMuch } from '../../markdown/limits.ts'
+import { parseStored } from '../../markdown/render.ts'
+
+const handlers: Options['handlers'] = {
+  text({ value, data }: Text, _parent, state, info) {
+    // Two line breaks of HTML part paragraphs.
+    if (!data?.isRaw) return state.safe(value, info).replace(/(?:&#xA;|\n){2}/g, '\n\n')
+    return state.stack.includes('tableCell') ? value.replaceAll('|', '\\|') : value
+  },
+  // The library's own handler would number the items anew.
+  listItem(item: ListItem, list: Parents | undefined, state, info) {
+    const counted = list?.type === 'list' && list.ordered ? (list.start ?? 1) + list.children.indexOf(item) : null
+    const mark = counted === null ? '-' : `${item.data?.number ?? counted}.`
+    const exit = state.enter('listItem')
+    const text = state.containerFlow(item, info)
+    exit()
+    return state.indentLines(text, (line, at, isBlank) =>
+      isBlank ? (at ? '' : mark) : `${at ? ' '.repeat(mark.length) : mark} ${line}`,
+    )
+  },
+}
+
+const writer = unified()
+  .use(remarkStringify, { bullet: '-', rule: '-', handlers })
+  .use(remarkGfm, { singleTilde: false, tablePipeAlign: false })
+  .freeze()
+
+/** A block as Markdown that is pleasant to edit. */
+export function writeBlock(block: RootContent): string {
+  return plainest(writer.stringify({ type: 'root', children: [block] }).trimEnd())
+}
+
+const escaped = /\\([!-/:-@[-`{-~])/g
+const withBareAddresses = (markdown: string) =>
+  markdown.replace(/(?<![^\s(])<(https?:\/\/[^\s<>]*[^\s<>_*~.,:;!?)])>(?=[.,;:!?)]{0,3}(?:\s|$))/g, '$1')
+const meaningOf = (markdown: string) =>
+  JSON.stringify(parseStored(markdown), (key, value) => (key === 'position' ? undefined : value))
+
+/** The library escapes whatever could be markup. This drops the escapes without which the site reads the same. */
+function plainest(markdown: string): string {
+  const barest = withBareAddresses(markdown).replace(escaped, '$1')
+  if (barest === markdown || costsTooMuch(barest) || costsTooMuch(markdown)) return markdown
+  const meaning = meaningOf(markdown)
+  if (meaningOf(barest) === meaning) return barest
+  const signs = [...new Set([...markdown.matchAll(escaped)].map(([, sign]) => sign))].slice(0, 8)
+  const unescaping = (sign?: string) => (text: string) =>
+    text.replace(escaped, (all, one) => (one === sign ? one : all))
+  return [withBareAddresses, ...signs.map(unescaping)].reduce((text, change) => {
+    const changed = change(text)
+    return changed !== text && meaningOf(changed) === meaning ? changed : text
+  }, markdown)
+}
