@@ -1,6 +1,6 @@
 'use client'
 
-import { type ReactNode, useRef, useState } from 'react'
+import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { ErrorSummary } from '#components/desk/error-summary.tsx'
 import { Imported } from '#components/import/imported.tsx'
 import { Guesses, Publishing, Questions } from '#components/import/item-fields.tsx'
@@ -37,17 +37,20 @@ export function ImportForm({
   const [failure, setFailure] = useState<Failure | null>(null)
   const [busy, setBusy] = useState<'preview' | 'import' | null>(null)
   const [progress, setProgress] = useState<Progress | null>(null)
-  const latest = useRef(0)
+  const request = useRef<AbortController>(null)
+  useEffect(() => () => request.current?.abort(), [])
   const keep = (part: ImportOptions) => setOptions((before) => ({ ...before, ...part }))
 
   async function send(upload: Upload, next: ImportOptions, step: 'preview' | 'import') {
-    const turn = ++latest.current
+    request.current?.abort()
+    request.current = new AbortController()
+    const { signal } = request.current
     setOptions(next)
     setBusy(step)
     setProgress(null)
     const preview = step === 'preview' && { dryRun: true, source: undefined, message: undefined, skip: undefined }
-    const answer = await sendImport(upload, { ...next, ...preview }, setProgress)
-    if (turn !== latest.current) return
+    const answer = await sendImport(upload, { ...next, ...preview }, setProgress, signal)
+    if (signal.aborted) return
     setBusy(null)
     setFailure(answer.ok ? null : answer.failure)
     if (!answer.ok) return
@@ -65,7 +68,7 @@ export function ImportForm({
   }
 
   function back() {
-    latest.current++
+    request.current?.abort()
     setBusy(null)
     setFailure(null)
     setShown(null)

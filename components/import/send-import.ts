@@ -34,17 +34,19 @@ export async function encodeFiles(files: readonly File[]): Promise<Result<Upload
   })
 }
 
-/** Sends an upload to the site, for a preview or to import it. */
+/** Sends an upload to the site, for a preview or to import it. The signal ends the request, which stops only a preview. */
 export async function sendImport(
   upload: Upload,
   options: ImportOptions,
   onProgress: (progress: Progress) => void,
+  signal: AbortSignal,
 ): Promise<Result<Report>> {
   try {
     const response = await fetch(paths.api.import(), {
       method: 'POST',
       headers: { 'content-type': 'application/json', accept: progressType },
       body: JSON.stringify({ ...options, ...upload }),
+      signal,
     })
     // A proxy can have a lower limit than ours, and answers with a page.
     if (response.status === 413 && !response.headers.get('content-type')?.includes('json'))

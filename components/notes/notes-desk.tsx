@@ -5,6 +5,7 @@ import { Empty } from '#components/ui/empty.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
+import type { ThanksDue } from '#lib/events/feedback/rules'
 import type { BoardRecord } from '#lib/notes/board-privacy'
 import type { DeskNotes } from '#lib/notes/view'
 import { paths } from '#lib/paths'
@@ -20,7 +21,7 @@ export function NotesDesk({
   record = null,
   write,
   begin,
-  thanks = 0,
+  thanks = null,
   isOver = true,
 }: {
   /** The id of the signed-in person, for the draft. */
@@ -30,8 +31,7 @@ export function NotesDesk({
   record?: BoardRecord | null
   write: TextFormAction
   begin: FormAction
-  /** How many guests get the notes by email when they are published. */
-  thanks?: number
+  thanks?: ThanksDue | null
   /** Whether the event has ended. The email waits for that. */
   isOver?: boolean
 }): ReactNode {
@@ -41,15 +41,37 @@ export function NotesDesk({
     return <Notice title="These notes are published.">Only an organizer can change them now.</Notice>
   return (
     <NotesForm {...{ who, notes, history, record, mayPublish }} action={write} eventId={event.id} came={desk.came}>
-      {thanks > 0 && mayPublish && (notes.status === 'draft' || !isOver) ? (
-        <p className="text-muted">
-          {notes.status === 'draft' ? 'When you publish, we’ll' : 'We’ll'} email the notes to the{' '}
-          {thanks === 1 ? 'guest' : `${thanks} guests`} who had a seat or came
-          {isOver ? '' : ', once the event is over'}.{' '}
-          <TextLink href={paths.organizeMessages(event.id)}>Turn that off</TextLink>
-        </p>
+      {thanks && mayPublish ? (
+        <Recipients {...thanks} eventId={event.id} isDraft={notes.status === 'draft'} isOver={isOver} />
       ) : null}
     </NotesForm>
+  )
+}
+
+/** Says who gets the notes by email, and when. */
+function Recipients({
+  guests,
+  asked,
+  isQueued,
+  eventId,
+  isDraft,
+  isOver,
+}: ThanksDue & { eventId: string; isDraft: boolean; isOver: boolean }): ReactNode {
+  const groups = [
+    guests > 0 && `the ${guests === 1 ? 'guest' : `${guests} guests`} who had a seat or came`,
+    asked > 0 && `the ${asked === 1 ? 'person' : `${asked} people`} who asked for them`,
+  ].filter(Boolean)
+  const isGoingOut = !isDraft && isQueued && isOver
+  if (groups.length === 0 || isGoingOut) return null
+  return (
+    <p className="text-muted">
+      {isDraft ? 'When you publish, we’ll' : isQueued ? 'We’ll' : 'When you save, we’ll'} email the notes to{' '}
+      {groups.join(', and to ')}
+      {isOver ? '' : ', once the event is over'}.{' '}
+      {guests > 0 ? (
+        <TextLink href={paths.organizeMessages(eventId)}>Turn that off{asked > 0 ? ' for guests' : ''}</TextLink>
+      ) : null}
+    </p>
   )
 }
 

@@ -1,5 +1,5 @@
 import type { Tx } from '../db/client.ts'
-import { eventSlugOf, numberedSlug } from '../slugs.ts'
+import { eventSlugOf, numberedSlug, slugDispenser } from '../slugs.ts'
 import * as store from './store-slugs.ts'
 
 /** A slug from the date and the title, with a number added if another event has it or had it before. */
@@ -10,4 +10,12 @@ export async function freeSlug(tx: Tx, eventId: string, event: { title: string; 
     const slug = numberedSlug(wanted, attempt)
     if (await store.isSlugFree(tx, slug, eventId)) return slug
   }
+}
+
+/** As `freeSlug`, for many new events: makes a function that hands out their slugs without further queries. */
+export async function slugMaker(tx: Tx): Promise<(event: { title: string; date: string }) => string> {
+  await store.lockSlugs(tx)
+  const taken = await store.readTakenSlugs(tx)
+  const dispense = slugDispenser((slug) => taken.has(slug))
+  return (event) => dispense(eventSlugOf(event))
 }

@@ -12,6 +12,14 @@ export async function isSlugFree(tx: Tx, slug: string, eventId: string): Promise
   return (await tx.formerSlug.count({ where: { slug, eventId: { not: eventId } } })) === 0
 }
 
+/** All slugs that events have or had. */
+export async function readTakenSlugs(tx: Tx): Promise<Set<string>> {
+  const rows = await tx.$queryRaw<
+    { slug: string }[]
+  >`SELECT "slug" FROM "Event" UNION ALL SELECT "slug" FROM "FormerSlug"`
+  return new Set(rows.map(({ slug }) => slug))
+}
+
 /** Changes an event’s slug. The old one keeps redirecting to the event, unless only a draft had it. */
 export async function changeSlug(
   tx: Tx,

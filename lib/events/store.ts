@@ -140,15 +140,20 @@ export type EventRow = {
   links: { label: string; url: string }[]
 } & EventSettings
 
+type NewEvent = EventRow & Partial<CoverColumns> & { id: string; slug: string; seriesId?: string; seriesDate?: string }
+
 /** Creates an event. Returns false if another event has or had its slug. */
-export async function createEvent(
-  tx: Tx,
-  event: EventRow & Partial<CoverColumns> & { id: string; slug: string; seriesId?: string; seriesDate?: string },
-): Promise<boolean> {
-  if (!(await isSlugFree(tx, event.slug, event.id))) return false
-  const row = { ...event, summaryTree: json(event.summaryTree) }
-  const made = await tx.event.createMany({ data: [row], skipDuplicates: true })
-  return made.count === 1
+export async function createEvent(tx: Tx, event: NewEvent): Promise<boolean> {
+  return (await isSlugFree(tx, event.slug, event.id)) && createEvents(tx, [event])
+}
+
+/** An event to create in its final state. It sets off no webhook. */
+export type WholeEvent = NewEvent & Partial<Pick<Event, 'status' | 'revision' | 'uid' | 'updatedAt'>>
+
+/** Creates events in one statement. The caller has checked former slugs. Returns false if a slug or an id was taken. */
+export async function createEvents(tx: Tx, events: readonly WholeEvent[]): Promise<boolean> {
+  const data = events.map((event) => ({ ...event, summaryTree: json(event.summaryTree) }))
+  return (await tx.event.createMany({ data, skipDuplicates: true })).count === events.length
 }
 
 /** Publishes an event that was just created. */

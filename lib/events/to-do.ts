@@ -1,10 +1,11 @@
 import { type Actor, isOrganizer } from '../auth/actor.ts'
 import { db } from '../db/client.ts'
+import { notesAreQueued, waitingForNotes } from './feedback/store.ts'
 import { toApprove } from './guests/store-state.ts'
 
-/** Something that waits for an organizer. The first four kinds are about an event. */
+/** Something that waits for an organizer. The first five kinds are about an event. */
 export type ToDo = {
-  kind: 'approve' | 'publish' | 'announce' | 'notes' | 'offers' | 'reports' | 'failed-mails'
+  kind: 'approve' | 'publish' | 'announce' | 'notes' | 'send-notes' | 'offers' | 'reports' | 'failed-mails'
   eventId: string | null
   title: string | null
   count: number
@@ -12,7 +13,7 @@ export type ToDo = {
 
 /**
  * What waits for organizers, the most pressing first. Of a series, only the next event needs publishing or announcing. Notes are
- * asked for until a month after their event.
+ * asked for until a month after their event. Imported notes are emailed only when they are saved.
  */
 export async function getToDos(actor: Actor): Promise<ToDo[]> {
   if (!isOrganizer(actor)) return []
@@ -31,6 +32,10 @@ export async function getToDos(actor: Actor): Promise<ToDo[]> {
       UNION ALL SELECT 5, 'notes', e."id", e."title", e."startsAt", 1 FROM "Event" e
        WHERE e."status" = 'published' AND e."endsAt" BETWEEN now() - interval '30 days' AND now()
          AND NOT EXISTS (SELECT 1 FROM "Notes" n WHERE n."eventId" = e."id" AND n."status" = 'published')
+      UNION ALL SELECT 5, 'send-notes', e."id", e."title", e."startsAt", ${waitingForNotes}
+        FROM "Event" e JOIN "Notes" n ON n."eventId" = e."id"
+       WHERE e."id" IN (SELECT "eventId" FROM "NotesRequest" WHERE "sentAt" IS NULL)
+         AND e."status" = 'published' AND n."status" = 'published' AND NOT ${notesAreQueued}
       UNION ALL SELECT 6, 'publish', "id", "title", "startsAt", 1 FROM next WHERE "status" = 'draft'
       UNION ALL SELECT 6, 'announce', e."id", e."title", e."startsAt", 1 FROM next e
        WHERE e."status" = 'published' AND NOT EXISTS (SELECT 1 FROM "Announcement" a WHERE a."eventId" = e."id")

@@ -8,6 +8,7 @@ import { importItems } from './content/commands.ts'
 import { openUpload } from './files/open.ts'
 import { orRefusal } from './files/refusal.ts'
 import type { Source } from './model.ts'
+import { untilAborted } from './pace.ts'
 import { importPeople } from './people/commands.ts'
 import { judgeConsent } from './people/rules.ts'
 import { type Plan, readPlan } from './plan.ts'
@@ -21,16 +22,23 @@ type OnProgress = (progress: Progress) => void
 const timeout = 30 * 60_000
 const notYours = () => organizersOnly('import')
 
-/** Imports an uploaded file or archive, as `importSource` does. */
+/**
+ * Imports an uploaded file or archive, as `importSource` does.
+ * @param clientLeft - stops a dry run; an import goes on
+ */
 export async function importFile(
   actor: Actor | null,
   file: { name: string; bytes: Buffer },
   options: ImportOptions,
   onProgress?: OnProgress,
+  clientLeft?: AbortSignal,
 ): Promise<Result<Report>> {
   if (actor && !isOrganizer(actor)) return notYours()
-  const source = await openUpload(file.name, file.bytes)
-  return source.ok ? importSource(actor, source.value, options, onProgress) : source
+  const work = async () => {
+    const source = await openUpload(file.name, file.bytes)
+    return source.ok ? importSource(actor, source.value, options, onProgress) : source
+  }
+  return options.dryRun && clientLeft ? untilAborted(clientLeft, work) : work()
 }
 
 /**

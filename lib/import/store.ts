@@ -58,8 +58,3 @@ export async function listTitles(tx: Tx) {
     entries: await tx.entry.findMany({ select: { title: true, kind: true, day: true } }),
   }
 }
-
-/** Cancels an event that was just created, so there is no one to tell. */
-export async function markCancelled(tx: Tx, id: string, updatedAt: Date): Promise<void> {
-  await tx.event.update({ where: { id }, data: { status: 'cancelled', updatedAt } })
-}

@@ -11,7 +11,7 @@ import { mustRender, type Rendered, renderMarkdown } from '../markdown/render.ts
 import { organizerAddresses } from '../people/reports/store.ts'
 import { editedMeanwhile, fail, ok, organizersOnly, type Result } from '../result.ts'
 import { readSizes } from '../site/pictures/store.ts'
-import { deleteIdleVersions, keepVersion } from '../site/versions/store.ts'
+import { createVersions, deleteIdleVersions, keepVersion } from '../site/versions/store.ts'
 import { keepPrivacy } from './board-privacy.ts'
 import { mayEditNotes, mayPublishNotes } from './policy.ts'
 import { judgeEditor } from './queries-editors.ts'
@@ -188,7 +188,7 @@ async function write(
     if (!(await reviseNotes(tx, eventId, notes, change, actor.kind === 'member' ? actor.id : null)))
       return editedMeanwhile('saved these notes')
     if (input.board) await keepPrivacy(tx, actor, eventId, input.board)
-    if (status === 'published') await thankLater(tx, meeting.value.event)
+    if ((status ?? notes.status) === 'published') await thankLater(tx, meeting.value.event)
     const act = status === 'published' ? 'notes-published' : status === 'draft' ? 'notes-withdrawn' : 'notes-saved'
     await recordAct(tx, actor, { act, subject: 'notes', subjectId: eventId })
     return ok(null)
@@ -212,17 +212,25 @@ export async function reviseNotes(
   return true
 }
 
-/** Creates or replaces the notes of an event, for imports. Emails no one. Without `publishedAt`, they are a draft. */
-export async function putNotes(
-  tx: Tx,
-  eventId: string,
-  notes: { text: Rendered; publishedAt: Date | null; extras?: Partial<NotesExtras> },
-): Promise<void> {
-  await store.createNotes(tx, eventId, notes.text)
-  await store.lockNotes(tx, eventId)
-  const before = (await store.readMeeting(tx, { id: eventId }))?.notes
-  const status = notes.publishedAt ? 'published' : 'draft'
-  if (before) await reviseNotes(tx, eventId, before, { ...notes, status, now: await clockTimestamp(tx) }, null)
+/** Creates or replaces the notes of events, for imports. Emails no one. */
+export async function putManyNotes(tx: Tx, all: readonly store.NewNotes[]): Promise<void> {
+  if (all.length === 0) return
+  const saved = { revision: 1, updatedAt: await clockTimestamp(tx) }
+  const made = await store.createManyNotes(tx, all, saved)
+  const { fresh = [], existing = [] } = Object.groupBy(all, ({ eventId }) => (made.has(eventId) ? 'fresh' : 'existing'))
+  const versions = fresh.map(({ eventId, text: { markdown } }) => ({ ...versionsOf(eventId), markdown, ...saved }))
+  await createVersions(tx, versions, null)
+  for (const { eventId, ...notes } of existing) {
+    await store.lockNotes(tx, eventId)
+    const before = (await store.readMeeting(tx, { id: eventId }))?.notes
+    const status = notes.publishedAt ? 'published' : 'draft'
+    if (before) await reviseNotes(tx, eventId, before, { ...notes, status, now: await clockTimestamp(tx) }, null)
+  }
+}
+
+/** As `putManyNotes`, for one event. */
+export function putNotes(tx: Tx, eventId: string, notes: Omit<store.NewNotes, 'eventId'>): Promise<void> {
+  return putManyNotes(tx, [{ eventId, ...notes }])
 }
 
 /** The extras that were sent, with the sizes of the photos. */
@@ -248,7 +256,7 @@ async function extrasOf(tx: Tx, input: NotesInput): Promise<Result<Partial<Notes
   return fail('invalid', 'no-such-picture', message, { fields: { photos: [message] } })
 }
 
-/** Emails the notes to the guests. If they are published during the event, waits for its end. */
+/** Emails the notes to guests and requesters who haven't got them, as after an import. Waits for the event's end. */
 function thankLater(tx: Tx, { id, endsAt }: store.Meeting['event']): Promise<void> {
   return enqueueJob(tx, 'thank-guests', { eventId: id }, { key: `thanks:${id}`, runAt: new Date(endsAt) })
 }

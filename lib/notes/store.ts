@@ -5,7 +5,7 @@ import { json } from '../db/json.ts'
 import type { EventMode } from '../events/schema.ts'
 import type { Rendered } from '../markdown/render.ts'
 import type { DraftTopic } from './rules.ts'
-import { areTopicsPublic, keepTopics } from './topics/store.ts'
+import { areTopicsPublic, keepTopics, topicRowsOf } from './topics/store.ts'
 import type { NotesEvent, NotesExtras, NotesStatus } from './view.ts'
 
 const eventColumns = {
@@ -159,12 +159,43 @@ export async function readHidden(tx: Tx, eventId: string): Promise<string[]> {
 
 const content = (text: Rendered) => ({ markdown: text.markdown, tree: json(text.tree) })
 
+/** Notes to create. Without `publishedAt`, they are a draft. */
+export type NewNotes = { eventId: string; text: Rendered; publishedAt: Date | null; extras?: Partial<NotesExtras> }
+
+/**
+ * Creates notes with their topics, and returns the ids of their events. Skips events that have notes. It's one statement, so
+ * that the triggers of the notes find the topics and run once.
+ * @param saved - the revision of notes that count as saved, and its time; otherwise they are a board's draft
+ */
+export async function createManyNotes(
+  tx: Tx,
+  all: readonly NewNotes[],
+  saved?: { revision: number; updatedAt: Date },
+): Promise<Set<string>> {
+  const notes = all.map(({ eventId, text, publishedAt, extras }) => ({
+    ...{ eventId, ...content(text), photos: [], ...extras },
+    ...{ status: publishedAt ? 'published' : 'draft', publishedAt, fromBoard: !saved, revision: 0, ...saved },
+  }))
+  const topics = all.flatMap(({ eventId, text }) => topicRowsOf(eventId, text))
+  const made = await tx.$queryRaw<{ eventId: string }[]>`
+    WITH made AS (
+      INSERT INTO "Notes" ("eventId", "markdown", "tree", "photos", "recordingUrl", "slidesUrl", "came", "status", "publishedAt",
+        "fromBoard", "revision", "updatedAt")
+      SELECT "eventId", "markdown", "tree", "photos", "recordingUrl", "slidesUrl", "came", "status", "publishedAt",
+        "fromBoard", "revision", coalesce("updatedAt", clock_timestamp())
+        FROM jsonb_populate_recordset(NULL::"Notes", ${JSON.stringify(notes)}::jsonb)
+      ON CONFLICT DO NOTHING RETURNING "eventId"
+    ), topics AS (
+      INSERT INTO "NotesTopic" ("eventId", "position", "title", "slug", "text", "firstBlock", "lastBlock")
+      SELECT "eventId", "position", "title", "slug", "text", "firstBlock", "lastBlock"
+        FROM jsonb_populate_recordset(NULL::"NotesTopic", ${JSON.stringify(topics)}::jsonb) JOIN made USING ("eventId"))
+    SELECT "eventId" FROM made`
+  return new Set(made.map(({ eventId }) => eventId))
+}
+
 /** Creates notes from a board’s draft. Returns false if there are notes already. */
 export async function createNotes(tx: Tx, eventId: string, text: Rendered): Promise<boolean> {
-  const data = [{ eventId, ...content(text), fromBoard: true }]
-  const made = await tx.notes.createMany({ data, skipDuplicates: true })
-  if (made.count === 1) await keepTopics(tx, eventId, text)
-  return made.count === 1
+  return (await createManyNotes(tx, [{ eventId, text, publishedAt: null }])).has(eventId)
 }
 
 /**

@@ -1,4 +1,4 @@
-import { execFileSync } from 'node:child_process'
+import { execFileSync, spawnSync } from 'node:child_process'
 import { copyFileSync, existsSync, mkdirSync } from 'node:fs'
 import { chmod, mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -6,16 +6,32 @@ import { delimiter, dirname, join } from 'node:path'
 import { root } from '#lib/cli/data-folder'
 import type { Bench } from '#tests/bench/bench'
 
+const remove = (folder: string) => rm(folder, { recursive: true, force: true })
+
 /** A folder like a fresh clone: all files that git tracks or would track, nothing installed. Deleted at the end. */
 export function freshClone({ stops }: Bench): Promise<string> {
-  return stops.open(copyFiles, (folder) => rm(folder, { recursive: true, force: true }), 60_000)
+  return stops.open(copyFiles, remove, 60_000)
+}
+
+/** The same for an earlier commit. Null if the repository lacks it, as a shallow clone does. */
+export async function cloneAt({ stops }: Bench, commit: string): Promise<string | null> {
+  if (spawnSync('git', ['cat-file', '-e', commit], { cwd: root }).status !== 0) return null
+  const folder = await stops.open(emptyFolder, remove, 60_000)
+  const input = execFileSync('git', ['archive', commit], { cwd: root, maxBuffer: 2 ** 30 })
+  execFileSync('tar', ['-x', '-C', folder], { input })
+  return folder
+}
+
+async function emptyFolder(): Promise<string> {
+  const folder = await mkdtemp(join(tmpdir(), 'quorum-bench-'))
+  // Readable by other accounts, like a normal clone; PostgreSQL may run as one.
+  await chmod(folder, 0o755)
+  return folder
 }
 
 /** Copies all files that git tracks or would track into a new folder. */
 export async function copyFiles(): Promise<string> {
-  const folder = await mkdtemp(join(tmpdir(), 'quorum-bench-'))
-  // Readable by other accounts, like a normal clone; PostgreSQL may run as one.
-  await chmod(folder, 0o755)
+  const folder = await emptyFolder()
   const list = execFileSync('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], { cwd: root })
   const names = list
     .toString()

@@ -5,6 +5,7 @@ import type { Report } from '#lib/import/view'
 import { paths } from '#lib/paths'
 import type { Bench, Findings } from '#tests/bench/bench'
 import { exchange } from '#tests/bench/client'
+import { cloneAt } from '#tests/bench/clone'
 import { addMeetingsAhead, withDatabase } from '#tests/bench/community'
 import { p50p99 } from '#tests/bench/numbers'
 import { openRoom, signInAsModerator } from '#tests/bench/room'
@@ -12,6 +13,8 @@ import { openSite, type Site } from '#tests/bench/site'
 import { row } from '#tests/bench/table'
 import { calendarOf, type Files, uploadOf } from '#tests/support/imports'
 
+/** The yardstick: it wrote each note twice, one by one. */
+const RELEASE = { name: '0.3.0', commit: 'dffa8319' }
 const VOTE_EVERY_MS = 100
 /** They take turns, because one guest would reach the hourly limit of commands. */
 const VOTERS = 10
@@ -28,10 +31,14 @@ function notesOf(number: number): string {
   return [`# Coffee ${number}`, ...topics].join('\n\n')
 }
 
-/** For each format: how many items stand for one set of notes, and files with the items of these numbers. */
-const formats: Record<string, { times: number; filesOf: (all: number[]) => Files }> = {
+/**
+ * For each format: how many items stand for one set of notes, files with the items of these numbers, and how many times the
+ * release's speed we ask for.
+ */
+const formats: Record<string, { times: number; faster?: number; filesOf: (all: number[]) => Files }> = {
   notes: {
     times: 1,
+    faster: 3,
     filesOf: (all) => Object.fromEntries(all.map((number) => [`${dayOf(number)}.md`, notesOf(number)])),
   },
   links: {
@@ -60,29 +67,18 @@ const formats: Record<string, { times: number; filesOf: (all: number[]) => Files
   },
 }
 
-/** Uploads of each format beside a tenth of them, and the answers of a live board in the same process meanwhile. */
+/** Uploads of each format beside a tenth of them and beside an earlier release, and the answers of a live board meanwhile. */
 export async function measureImport(bench: Bench): Promise<Findings> {
-  const { importedNotes, seconds } = bench.size
-  const site = await openSite(bench)
-  const agent = await bench.stops.open(
-    async () => new Agent({ keepAlive: true }),
-    async (opened) => opened.destroy(),
-  )
-  const [boardId = ''] = await withDatabase(site.databaseUrl, (client) => addMeetingsAhead(client, 1))
-  const voteDuring = await voter(site, agent, boardId)
-  const upload = await uploader(site, agent)
-  const idle = await voteDuring(wait(seconds * 1000))
+  const clone = await cloneAt(bench, RELEASE.commit)
+  bench.say(clone ? `import: installing and building ${RELEASE.name}` : `import: git has no commit ${RELEASE.commit}`)
+  const release = clone ? await importer(bench, await openSite(bench, async (url) => url, clone)) : null
+  const ours = await importer(bench, await openSite(bench))
   const rows = []
-  for (const [name, { times, filesOf }] of Object.entries(formats)) {
-    const many = times * importedNotes
-    const tenth = many / 10
-    bench.say(`import: ${many} ${name}`)
-    // The first upload only warms up.
-    await upload(filesOf(numbers(0, tenth)), tenth)
-    const [small, large] = [filesOf(numbers(tenth, tenth)), filesOf(numbers(2 * tenth, many))]
-    const few = await voteDuring(upload(small, tenth))
-    const all = await voteDuring(upload(large, many))
+  for (const [name, { times, faster, filesOf }] of Object.entries(formats)) {
+    const many = times * bench.size.importedNotes
     const what = `import of ${many.toLocaleString('en')} ${name}`
+    bench.say(what)
+    const { idle, few, all } = await ours(filesOf, many)
     rows.push(
       row(`${what}; of a tenth`, { ours: all.seconds, yardstick: few.seconds }, 's', { figure: 'ratio', atMost: 12 }),
       row(`${what}, answer to a vote, p99; idle`, { ours: all.p99, yardstick: idle.p99 }, 'ms', {
@@ -90,13 +86,43 @@ export async function measureImport(bench: Bench): Promise<Findings> {
         atMost: 250,
       }),
     )
+    if (!release) continue
+    bench.say(`${what} in ${RELEASE.name}`)
+    const { all: old } = await release(filesOf, many)
+    const speeds = { ours: many / all.seconds, yardstick: many / old.seconds }
+    rows.push(
+      row(`${what}, a second; ${RELEASE.name}`, speeds, '', faster ? { figure: 'ratio', atLeast: faster } : null),
+      row(`${what}, answer to a vote, p99; ${RELEASE.name}`, { ours: all.p99, yardstick: old.p99 }, 'ms', null),
+    )
   }
   return {
     rows,
     notes: [
       'Import: one upload to the API for each figure, into the same site, until it is saved. Notes have five topics and five links ' +
-        `each. Meanwhile a guest votes every ${VOTE_EVERY_MS} ms on a board that the same process serves.`,
+        `each. Meanwhile a guest votes every ${VOTE_EVERY_MS} ms on a board that the same process serves. ` +
+        (release
+          ? `Release ${RELEASE.name} (${RELEASE.commit}) gets the same uploads in turn, with its own packages, build and database.`
+          : `Release ${RELEASE.name} was not measured: this clone lacks the commit ${RELEASE.commit}.`),
     ],
+  }
+}
+
+/** Makes a function that times a site without an import, with a tenth of the items, and with all. */
+async function importer(bench: Bench, site: Site) {
+  const agent = await bench.stops.open(
+    async () => new Agent({ keepAlive: true }),
+    async (opened) => opened.destroy(),
+  )
+  const [boardId = ''] = await withDatabase(site.databaseUrl, (client) => addMeetingsAhead(client, 1))
+  const voteDuring = await voter(site, agent, boardId)
+  const upload = await uploader(site, agent)
+  const idle = await voteDuring(wait(bench.size.seconds * 1000))
+  return async (filesOf: (all: number[]) => Files, many: number) => {
+    const tenth = many / 10
+    // The first upload only warms up.
+    await upload(filesOf(numbers(0, tenth)), tenth)
+    const [small, large] = [filesOf(numbers(tenth, tenth)), filesOf(numbers(2 * tenth, many))]
+    return { idle, few: await voteDuring(upload(small, tenth)), all: await voteDuring(upload(large, many)) }
   }
 }
 

@@ -1,6 +1,7 @@
 import { identityOf, root } from '#lib/cli/data-folder'
 import { startEmbedded } from '#lib/db/embedded/start'
 import type { Bench } from '#tests/bench/bench'
+import { shellEnv } from '#tests/bench/clone'
 import { cpuSeconds } from '#tests/bench/cpu'
 import { startProgram } from '#tests/bench/program'
 import { isMonthly } from '#tests/support/meeting'
@@ -23,8 +24,13 @@ export type Site = {
 /**
  * Starts a site as `npm start` does. Its data is on the same disk as that of a real site, and is deleted at the end.
  * @param via - returns a different database URL for the site, such as that of a proxy
+ * @param clone - runs `npm start` in this folder, which installs and builds it, instead of our build
  */
-export async function openSite(bench: Bench, via?: (databaseUrl: string) => Promise<string>): Promise<Site> {
+export async function openSite(
+  bench: Bench,
+  via?: (databaseUrl: string) => Promise<string>,
+  clone?: string,
+): Promise<Site> {
   const { stops } = bench
   const folder = await stops.open(() => makeSiteFolder('bench-'), removeSiteFolder, 5_000)
   const database = await stops.open(
@@ -36,9 +42,18 @@ export async function openSite(bench: Bench, via?: (databaseUrl: string) => Prom
   const outside = via ? { DATABASE_URL: await via(database.url), DIRECT_URL: database.url } : {}
   const identity = identityOf(folder)
   const key = { NEXTAUTH_SECRET: identity.secret }
-  const env = { ...process.env, ...outside, ...key, QUORUM_DATA: folder, PORT: String(port), LOG_LEVEL: 'warn' }
-  const command = [process.execPath, '--disable-warning=ExperimentalWarning', 'lib/cli/start.ts']
-  const start = () => startProgram(bench, command, { cwd: root, env }, /Quorum is at/)
+  const env = {
+    ...(clone ? shellEnv() : process.env),
+    ...outside,
+    ...key,
+    QUORUM_DATA: folder,
+    PORT: String(port),
+    LOG_LEVEL: 'warn',
+  }
+  const command = clone
+    ? ['npm', 'start']
+    : [process.execPath, '--disable-warning=ExperimentalWarning', 'lib/cli/start.ts']
+  const start = () => startProgram(bench, command, { cwd: clone ?? root, env }, /Quorum is at/)
   let program = await start()
   return {
     url: `http://127.0.0.1:${port}`,

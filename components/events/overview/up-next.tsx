@@ -13,6 +13,7 @@ const links: Record<ToDo['kind'], (count: number, eventId: string) => [words: st
   publish: (_, id) => ['Finish the draft', paths.organizeEvent(id)],
   announce: (_, id) => ['Invite subscribers', paths.organizeAnnounce(id)],
   notes: (_, id) => ['Publish the notes', paths.organizeNotes(id)],
+  'send-notes': (count, id) => [`Email the notes to ${count} who asked`, paths.organizeNotes(id)],
   offers: (count) => [`Answer ${counted(count, 'offer')}`, paths.organizeOffers()],
   reports: (count) => [`Handle ${counted(count, 'report')}`, paths.organizeReports()],
   'failed-mails': (count) => [`Check ${counted(count, 'failed email')}`, paths.organizeMail()],

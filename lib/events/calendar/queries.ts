@@ -36,6 +36,11 @@ export function calendarHost(): string {
   return new URL(env().siteUrl).hostname
 }
 
+/** An event's UID in calendars: the stored one, or else a new one. */
+export function uidOf(event: { id: string; uid?: string | null }): string {
+  return event.uid ?? `${event.id}@${calendarHost()}`
+}
+
 /** The organizer has the sender's address, because email programs distrust invitations in which they differ. */
 export function organizerOf(community: string): CalendarPerson {
   return { name: community, email: senderOf(env().mailFrom) }
@@ -54,7 +59,7 @@ export function calendarEvent(
   joinUrl: string | null,
 ): Omit<CalendarEvent, 'description'> {
   return {
-    uid: event.uid ?? `${event.id}@${calendarHost()}`,
+    uid: uidOf(event),
     // A guest can download the entry before their first invitation.
     sequence: Math.max(0, sequence),
     title: `${isolate(event.title)}, ${community}`,

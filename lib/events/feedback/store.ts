@@ -1,6 +1,6 @@
 import { db, type Tx } from '../../db/client.ts'
 import { type Event, Prisma } from '../../db/generated/client.ts'
-import { thanksFor } from './rules.ts'
+import { type ThanksDue, thanksFor } from './rules.ts'
 
 const old = Prisma.sql`make_interval(secs => ${thanksFor / 1000})`
 
@@ -30,6 +30,28 @@ export async function takeThanks(tx: Tx, eventId: string, limit: number): Promis
 export async function countUnthanked(eventId: string): Promise<number> {
   const rows = await db().$queryRaw<{ count: number }[]>`SELECT count(*)::int AS count FROM ${unthanked(eventId)}`
   return rows[0]?.count ?? 0
+}
+
+/** SQL for how many people have asked for the notes of the event `e`, and haven't got them. */
+export const waitingForNotes = Prisma.sql`(SELECT count(DISTINCT q."email")::int FROM "NotesRequest" q
+  WHERE q."eventId" = e."id" AND q."confirmedAt" IS NOT NULL AND q."sentAt" IS NULL)`
+
+/** SQL for whether the email with the notes of the event `e` is scheduled or going out. */
+export const notesAreQueued = Prisma.sql`EXISTS (SELECT FROM graphile_worker.jobs j WHERE j."key" = 'thanks:' || e."id")`
+
+/** Who waits for an event's notes; null if there is no such event. */
+export async function readThanksDue(eventId: string): Promise<ThanksDue | null> {
+  const [row] = await db().$queryRaw<Omit<ThanksDue, 'guests'>[]>`
+    SELECT ${waitingForNotes} AS "asked", ${notesAreQueued} AS "isQueued" FROM "Event" e WHERE e."id" = ${eventId}::uuid`
+  return row ? { ...row, guests: await countUnthanked(eventId) } : null
+}
+
+/** How many people have asked for notes and haven't got them, by event. */
+export async function countWaiting(tx: Tx): Promise<Map<string, number>> {
+  const rows = await tx.$queryRaw<{ id: string; asked: number }[]>`
+    SELECT e."id", ${waitingForNotes} AS "asked" FROM "Event" e
+     WHERE e."id" IN (SELECT "eventId" FROM "NotesRequest" WHERE "sentAt" IS NULL)`
+  return new Map(rows.map(({ id, asked }) => [id, asked]))
 }
 
 /** Forgets a thank-you email that was not sent because the notes were unpublished. It is sent with the next publication. */

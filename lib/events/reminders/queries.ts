@@ -2,7 +2,8 @@ import type { Actor } from '../../auth/actor.ts'
 import type { Event } from '../../db/generated/client.ts'
 import { isId } from '../../ids.ts'
 import { ok, organizersOnly, type Result } from '../../result.ts'
-import { countUnthanked } from '../feedback/store.ts'
+import type { ThanksDue } from '../feedback/rules.ts'
+import { readThanksDue } from '../feedback/store.ts'
 import { mayEditEvents } from '../policy.ts'
 import { noSuchEvent } from '../rules.ts'
 import { findEvent } from '../store.ts'
@@ -52,7 +53,7 @@ export async function getRemindersOf(
   return event ? ok(await getReminders(actor, event)) : noSuchEvent()
 }
 
-/** How many guests get the notes by email when they are published. For organizers. */
-export async function getThanksDue(actor: Actor, eventId: string): Promise<number> {
-  return mayEditEvents(actor) && isId(eventId) ? countUnthanked(eventId) : 0
+/** Who gets the notes by email when they are next published or saved. Null for others than organizers. */
+export async function getThanksDue(actor: Actor, eventId: string): Promise<ThanksDue | null> {
+  return mayEditEvents(actor) && isId(eventId) ? readThanksDue(eventId) : null
 }

@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { type FeedEvent, toFeed } from '../../calendar/ics.ts'
 import type { Tx } from '../../db/client.ts'
-import { calendarHost } from '../../events/calendar/queries.ts'
+import { uidOf } from '../../events/calendar/queries.ts'
 import { peopleWhoCame } from '../../events/check-in/store.ts'
 import { linksIn } from '../../markdown/wiki.ts'
 import { paths } from '../../paths.ts'
@@ -130,7 +130,7 @@ function calendarOf(name: string, events: readonly EventItem[]): AsyncGenerator<
 
 function entryOf(event: EventItem): FeedEvent {
   return {
-    uid: event.uid ?? `${event.id}@${calendarHost()}`,
+    uid: uidOf(event),
     sequence: event.sequence,
     title: event.title,
     description: '',

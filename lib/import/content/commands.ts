@@ -1,12 +1,10 @@
 import { importTopics } from '../../board/commands-import.ts'
 import { dayOf } from '../../dates.ts'
 import { clockTimestamp, type Tx } from '../../db/client.ts'
-import { calendarHost } from '../../events/calendar/queries.ts'
 import { noSuchEvent } from '../../events/rules.ts'
 import { fillSeries } from '../../events/series/commands-occurrences.ts'
 import { patternOf } from '../../events/series/rules.ts'
 import { lockWhole } from '../../events/series/store.ts'
-import { fixUids } from '../../events/uids.ts'
 import { newId } from '../../ids.ts'
 import { renderArticle } from '../../markdown/article.ts'
 import { putEntry } from '../../resources/commands-entries.ts'
@@ -21,7 +19,7 @@ import type { Compared } from '../report.ts'
 import type { ImportOptions } from '../schema.ts'
 import * as store from '../store.ts'
 import type { Progress } from '../view.ts'
-import { type Places, placeEvents, writeEvent, writeSeries } from './events.ts'
+import { type Places, placeEvents, writePlaces, writeSeries } from './events.ts'
 import { pictureSaver } from './pictures.ts'
 import { judgeSuggestions, resourceRow, writeResources } from './resources.ts'
 import { compareTexts, writeTexts } from './texts.ts'
@@ -204,14 +202,10 @@ async function writeEvents(
         (leftOut.get(item.key) ?? []).map(({ date }) => date).filter((date) => date >= item.from),
       ),
     )
-  for (const [event, place] of places) {
-    await before(event)
-    await writeEvent(writing, event, place, seriesIds.get(event.series?.key ?? ''))
-  }
+  await writePlaces(writing, places, seriesIds, before)
   // Otherwise the job for series would do it within the hour, with webhooks.
   for (const id of seriesIds.values()) {
     const locked = await lockWhole(tx, id)
     if (locked) await fillSeries(tx, locked.series, now)
   }
-  if (places.size > 0) await fixUids(tx, calendarHost())
 }

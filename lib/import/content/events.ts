@@ -1,17 +1,20 @@
 import { dayOf } from '../../dates.ts'
 import type { Tx } from '../../db/client.ts'
-import { freeSlug } from '../../events/commands-slugs.ts'
+import { uidOf } from '../../events/calendar/queries.ts'
+import { slugMaker } from '../../events/commands-slugs.ts'
+import { countWaiting } from '../../events/feedback/store.ts'
 import { mergeSettings, toRow } from '../../events/rules-row.ts'
 import { ruleOf } from '../../events/series/rules.ts'
 import { createSeries, setSkipped } from '../../events/series/store.ts'
-import { createEvent, publishEventRow } from '../../events/store.ts'
+import { createEvents, type WholeEvent } from '../../events/store.ts'
 import { newId } from '../../ids.ts'
 import { renderMarkdown } from '../../markdown/render.ts'
-import { putNotes } from '../../notes/commands.ts'
+import { putManyNotes } from '../../notes/commands.ts'
+import type { NewNotes } from '../../notes/store.ts'
 import type { PlannedEvent, PlannedSeries, Verdict } from '../model.ts'
-import { type KnownEvent, listEventsOn, markCancelled } from '../store.ts'
+import { type KnownEvent, listEventsOn } from '../store.ts'
 import { seriesAhead } from '../view.ts'
-import { accepted, type Writing } from './writing.ts'
+import { accepted, inBatches, type Writing } from './writing.ts'
 
 /** The event that each planned one is saved as. With `isThere`, that event exists or comes earlier, and only gets the notes. */
 export type Places = Map<PlannedEvent, { id: string; isThere: boolean }>
@@ -28,6 +31,7 @@ export async function placeEvents(tx: Tx, verdicts: readonly Verdict<PlannedEven
     ),
     ({ date }) => date,
   )
+  const waiting = await countWaiting(tx)
   const places: Places = new Map()
   const added: KnownEvent[] = []
   const { calendar = [], others = [] } = Object.groupBy(verdicts, ({ item }) =>
@@ -50,7 +54,9 @@ export async function placeEvents(tx: Tx, verdicts: readonly Verdict<PlannedEven
     } else if (item.notes && !same.hasNotes) {
       same.hasNotes = true
       places.set(item, { id: same.id, isThere: true })
-      verdict.note = `Its notes go to “${same.title}”.`
+      const asked = waiting.get(same.id)
+      const advice = asked ? ` To email them to the ${asked} who asked, save them in Organize.` : ''
+      verdict.note = `Its notes go to “${same.title}”.${advice}`
     } else Object.assign(verdict, { outcome: 'known', note: `“${same.title}” is on this day.` })
   }
   calendar.forEach(place)
@@ -80,29 +86,55 @@ export async function writeSeries(
   return id
 }
 
-/** Creates an event and its notes. */
-export async function writeEvent(
+/**
+ * Creates events and their notes, each in its final state.
+ * @param seriesIds - the ids of the new series, by their keys
+ * @param before - runs before an event's texts are rendered
+ */
+export async function writePlaces(
   writing: Writing,
-  event: PlannedEvent,
-  place: { id: string; isThere: boolean },
-  seriesId?: string,
+  places: Places,
+  seriesIds: ReadonlyMap<string, string>,
+  before: (event: PlannedEvent) => Promise<void>,
 ): Promise<void> {
-  const { tx, now } = writing
-  const { id } = place
-  const isDraft = writing.draft || event.status === 'draft'
+  if (places.size === 0) return
+  const { tx } = writing
+  const slugOf = await slugMaker(tx)
+  await inBatches([...places], {
+    lengthOf: ([{ summary, notes = '' }]) => summary.length + notes.length,
+    async prepare([planned, { id, isThere }]) {
+      await before(planned)
+      const { event, notes } = rowsOf(writing, planned, id, seriesIds.get(planned.series?.key ?? ''))
+      return { events: isThere ? [] : [{ ...event, slug: slugOf(event) }], notes }
+    },
+    async write(batch) {
+      const [events, notes] = [batch.flatMap((rows) => rows.events), batch.flatMap((rows) => rows.notes ?? [])]
+      if (!(await createEvents(tx, events))) throw new Error('A free address was taken.')
+      await putManyNotes(tx, notes)
+    },
+  })
+}
+
+function rowsOf(
+  { now, draft }: Writing,
+  event: PlannedEvent,
+  id: string,
+  seriesId?: string,
+): { event: Omit<WholeEvent, 'slug'>; notes: NewNotes | null } {
+  const isDraft = draft || event.status === 'draft'
   const { mode = 'in-person', date, timeZone, notes } = event
   const row = accepted(event, toRow({ ...event, mode }))
   // Dated back, so that feeds don't show old events and notes as news.
   const at = new Date(Math.min(row.endsAt.getTime(), now.getTime()))
-  if (!place.isThere) {
-    const inSeries = seriesId && event.series && { seriesId, seriesDate: event.series.date }
-    if (!(await createEvent(tx, { ...row, id, slug: await freeSlug(tx, id, row), ...inSeries })))
-      throw new Error('A free address was taken.')
-    // In a series, a canceled date that was a draft would come back when it's published.
-    if (event.status === 'cancelled' && (!isDraft || inSeries)) await markCancelled(tx, id, at)
-    else if (!isDraft) await publishEventRow(tx, id, at)
-  }
-  if (!notes) return
+  const inSeries = seriesId && event.series && { seriesId, seriesDate: event.series.date }
+  // In a series, a canceled date that was a draft would come back when it's published.
+  const state =
+    event.status === 'cancelled' && (!isDraft || inSeries)
+      ? ({ status: 'cancelled', updatedAt: at } as const)
+      : !isDraft && ({ status: 'published', revision: 1, updatedAt: at } as const)
   const publishedAt = isDraft || date > dayOf(now, timeZone) ? null : at
-  await putNotes(tx, id, { text: accepted(event, renderMarkdown(notes)), publishedAt })
+  return {
+    event: { ...row, id, uid: uidOf({ id }), ...inSeries, ...state },
+    notes: notes ? { eventId: id, text: accepted(event, renderMarkdown(notes)), publishedAt } : null,
+  }
 }

@@ -11,3 +11,32 @@ export function accepted<T>({ file, title }: Item, result: Result<T>): T {
   if (result.ok) return result.value
   throw new Unreadable(file, `We can’t import “${title}”. ${result.failure.message} Or leave it out.`)
 }
+
+/** A batch is serialized without a pause, so it must be small enough for a live board not to notice. */
+const batchLimits = { items: 50, characters: 50_000 }
+
+/** Prepares items and writes them in batches, in order. The next batch is prepared while the database writes the last. */
+export async function inBatches<From, To>(
+  items: readonly From[],
+  steps: { lengthOf(item: From): number; prepare(item: From): Promise<To>; write(batch: To[]): Promise<void> },
+): Promise<void> {
+  let next = 0
+  const prepareBatch = async () => {
+    const batch: To[] = []
+    let characters = 0
+    for (const item of items.slice(next, next + batchLimits.items)) {
+      batch.push(await steps.prepare(item))
+      characters += steps.lengthOf(item)
+      if (characters >= batchLimits.characters) break
+    }
+    next += batch.length
+    return batch
+  }
+  for (let batch = await prepareBatch(); batch.length > 0; ) {
+    // Both must have ended before an error rolls the transaction back.
+    const [written, prepared] = await Promise.allSettled([steps.write(batch), prepareBatch()])
+    if (written.status === 'rejected') throw written.reason
+    if (prepared.status === 'rejected') throw prepared.reason
+    batch = prepared.value
+  }
+}

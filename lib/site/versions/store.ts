@@ -36,15 +36,28 @@ export async function readRevision(tx: Tx, owner: VersionOwner, revision?: numbe
   return row?.markdown ?? null
 }
 
+/** Adds a version to each of these texts. Enough for new texts; others need `keepVersion`. */
+export async function createVersions(
+  tx: Tx,
+  texts: readonly (VersionOwner & SavedText)[],
+  authorId: string | null,
+): Promise<void> {
+  const data = texts.map(({ notesId, entryId, markdown, revision, updatedAt: savedAt }) => ({
+    ...{ id: newId(), notesId, entryId },
+    ...{ markdown, revision, authorId, savedAt },
+  }))
+  await tx.textVersion.createMany({ data })
+}
+
 /** Keeps a saved text as a version, unless the latest one is the same. The caller has locked the text's row. */
 export async function keepVersion(
   tx: Tx,
   owner: VersionOwner,
-  { markdown, revision, updatedAt: savedAt }: SavedText,
+  text: SavedText,
   authorId: string | null,
 ): Promise<void> {
-  if ((await readRevision(tx, owner)) === markdown) return
-  await tx.textVersion.createMany({ data: [{ id: newId(), ...owner, markdown, revision, authorId, savedAt }] })
+  if ((await readRevision(tx, owner)) === text.markdown) return
+  await createVersions(tx, [{ ...text, ...owner }], authorId)
   await keepLatest(tx, { ...owner, formId: null }, mostVersions)
 }
 

@@ -67,7 +67,7 @@ it('thanks people who came without a seat', async () => {
     db().rsvp.updateMany({ where: { person: { name: { in: names } } }, data: { status: 'waitlisted', ...data } })
   await waited(['Bo'], { cameAt: event.startsAt })
   await waited(['Cy'], {})
-  expect(await getThanksDue(olga, event.id)).toBe(2)
+  expect(await getThanksDue(olga, event.id)).toEqual({ guests: 2, asked: 0, isQueued: false })
   await publish(olga, event)
   await thankGuests(event.id)
   await deliver()

@@ -1,3 +1,4 @@
+import { finished } from 'node:stream'
 import { isOrganizer } from '#lib/auth/actor'
 import { requestContext } from '#lib/http/context'
 import { handle } from '#lib/http/handler/handle'
@@ -9,10 +10,15 @@ import { type Progress, progressType } from '#lib/import/view'
 
 /** Imports files or a pasted list, or previews that. */
 export const POST = handle(runImport, ({ actor, request, body: { text = '', file, fileName = '', ...options } }) => {
+  const { response } = requestContext()
+  const clientLeft = new AbortController()
+  finished(response, () => clientLeft.abort())
   // Thousands of notes take longer than a connection may usually be silent. The transaction has a limit of its own.
-  if (isOrganizer(actor)) requestContext().response.setTimeout(0)
+  if (isOrganizer(actor)) response.setTimeout(0)
   const bytes = file ? Buffer.from(file, 'base64') : Buffer.from(text)
   const run = (onProgress?: (progress: Progress) => void) =>
-    runForActor(actor, (organizer) => importFile(organizer, { name: fileName, bytes }, options, onProgress))
+    runForActor(actor, (organizer) =>
+      importFile(organizer, { name: fileName, bytes }, options, onProgress, clientLeft.signal),
+    )
   return request.headers.get('accept') === progressType ? withProgress(run) : run()
 })
