@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { ConsentFields } from '#components/import/consent-fields.tsx'
+import { MeaningFields } from '#components/import/meaning-fields.tsx'
 import { ColumnFields, Outcomes } from '#components/import/preview.tsx'
 import { Select } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
@@ -22,9 +23,20 @@ export function PeoplePreview({
   onChange: (part: ImportOptions) => void
   onText: (part: ImportOptions) => void
 }): ReactNode {
+  const canAsk = report.statusColumns.some(({ values }) => values.some(({ means }) => means === 'unconfirmed'))
   return (
     <>
-      <ColumnFields report={report} chosen={options.columns} onChange={(columns) => onChange({ columns })} />
+      <ColumnFields
+        report={report}
+        chosen={options.columns}
+        onChange={(columns) => onChange({ columns, meanings: undefined })}
+      />
+      <MeaningFields
+        columns={report.statusColumns}
+        decisions={options.meanings}
+        forGuests={options.eventId !== undefined}
+        onChange={(meanings) => onChange({ meanings })}
+      />
       {separateSeats ? (
         <Select
           name="mode"
@@ -37,7 +49,7 @@ export function PeoplePreview({
         </Select>
       ) : null}
       <Outcomes report={report} />
-      {report.counts.new > 0 || options.consent ? (
+      {report.counts.new > 0 || options.consent || canAsk ? (
         <ConsentFields
           options={options}
           errors={errors}
@@ -45,7 +57,7 @@ export function PeoplePreview({
           onText={onText}
         />
       ) : null}
-      {report.counts.new === 0 ? <Notice title="There’s no one new in this list." /> : null}
+      {report.counts.new + report.undecided === 0 ? <Notice title="There’s no one new in this list." /> : null}
     </>
   )
 }

@@ -19,6 +19,9 @@ export const flagFor = {
   timeZone: 'Add it, as in --time-zone Europe/Berlin.',
 }
 
+export const meansAdvice =
+  'Say what a value means with --means COLUMN:VALUE=yes or =no. --means COLUMN=yes accepts all unknown values of a column.'
+
 /** A report for a terminal. */
 export function inWords(report: Report, options: ImportOptions, usesSite: boolean): string {
   const isPeople = report.items.length === 0
@@ -36,16 +39,23 @@ function whatWasDone({ counts, added }: Report, { consent }: ImportOptions, isPe
   return `Imported ${isPeople ? peopleCount(counts.new) : addedInWords(added) || 'nothing new'}. No email was sent.`
 }
 
-function peopleLines({ found, problems, headers, columns, rows }: Report): string[] {
+function peopleLines({ found, problems, headers, columns, statusColumns, undecided, rows }: Report): string[] {
   return [
     `Found ${peopleCount(found.people)}.`,
     ...columnKinds
       .filter((kind) => columns[kind])
       .map((kind) => `${columnLabels[kind]}: column ${columns[kind]} (${headers[columns[kind] - 1]})`),
+    ...statusColumns.flatMap(({ column, header, values }) => [
+      `Values in column ${column}${header && ` (${header})`}:`,
+      ...values.map(
+        ({ value, count, means }) => `  ${value || '(empty)'}: ${peopleCount(count)}, ${means ?? 'not decided'}`,
+      ),
+    ]),
     ...rows
       .filter(({ outcome }) => outcome === 'repeated' || outcome === 'excluded')
       .map(({ line, email, note }) => `Line ${line}: ${email}: ${note}`),
     ...problems.map(({ line, message }) => (line === null ? message : `Line ${line}: ${message}`)),
+    ...(undecided > 0 ? [meansAdvice] : []),
   ]
 }
 

@@ -10,7 +10,7 @@ import { type ImportOptions, importOptions } from '#lib/import/schema'
 import { columnKinds, type Progress, type Report } from '#lib/import/view'
 import { ok, type Result } from '#lib/result'
 import { call, home, root } from './data-folder.ts'
-import { flagFor, inWords } from './import-words.ts'
+import { flagFor, inWords, meansAdvice } from './import-words.ts'
 import { Refusal } from './refusal.ts'
 import { runCommand, step } from './steps.ts'
 import type { Stops } from './stops.ts'
@@ -21,7 +21,7 @@ const [flag, text, texts] = [{ type: 'boolean' }, { type: 'string' }, { type: 's
 const flags = {
   ...{ 'dry-run': flag, compare: flag, json: flag, event: text, mode: text },
   ...{ draft: flag, skip: texts, as: texts, dates: text, 'time-zone': text, 'replace-texts': flag },
-  ...{ agreed: flag, ask: text, source: text, columns: text },
+  ...{ agreed: flag, ask: text, source: text, columns: text, means: texts },
 }
 const readArguments = () => parseArgs({ options: flags, allowPositionals: true })
 const nothing = { people: 0, events: 0, notes: 0, resources: 0, entries: 0, topics: 0 }
@@ -47,11 +47,16 @@ await runCommand(async (stops) => {
       ...origin,
       message: `${message} ${flagFor[name]}`,
     }))
-    const { found, counts } = report
+    const { found, counts, statusColumns, undecided } = report
     const problems = [...questions, ...report.problems]
     await print(
       values.json
-        ? JSON.stringify({ found, problems, ...(usesSite && { counts }) })
+        ? JSON.stringify({
+            found,
+            problems,
+            ...(usesSite && { counts }),
+            ...(statusColumns.length > 0 && { statusColumns, undecided }),
+          })
         : inWords({ ...report, problems }, options, usesSite),
     )
   } catch (error) {
@@ -72,11 +77,12 @@ function optionsOf(values: ReturnType<typeof readArguments>['values']): ImportOp
   if (agreed && message) throw new Refusal('Use --agreed or --ask, not both.')
   const pairs = values.columns?.split(',').map((pair) => pair.trim().split('=')) ?? []
   if (pairs.some(([name]) => !columnKinds.some((kind) => kind === name)))
-    throw new Refusal('Name columns by number, or 0 for none: --columns email=3,name=1,lastName=2,status=0')
+    throw new Refusal('Name columns by number, or 0 for none: --columns email=3,name=1,lastName=2,status=4')
   const options = importOptions.safeParse({
     ...{ consent, source, message, mode, draft, skip, dates },
     ...{ dryRun: values['dry-run'], timeZone: values['time-zone'], replaceTexts: values['replace-texts'] },
     columns: Object.fromEntries(pairs.map(([kind, column]) => [kind, Number(column)])),
+    meanings: values.means?.map(decisionOf),
     as: values.as?.map((pair) => ({
       path: pair.slice(0, Math.max(0, pair.lastIndexOf('='))),
       kind: pair.split('=').at(-1),
@@ -84,6 +90,12 @@ function optionsOf(values: ReturnType<typeof readArguments>['values']): ImportOp
   })
   if (!options.success) throw new Refusal(options.error.issues.map((issue) => issue.message).join(' '))
   return options.data
+}
+
+function decisionOf(flag: string): object {
+  const [, column, value, means] = /^(\d+)(?::(.*))?=([^=]*)$/s.exec(flag) ?? []
+  if (!column) throw new Refusal(`We can’t read --means ${flag}. ${meansAdvice}`)
+  return { column: Number(column), value, means }
 }
 
 async function readOnly(source: Source, options: ImportOptions): Promise<Result<Report>> {

@@ -40,7 +40,7 @@ export function readPlan(
     }
     const [only] = source.files.length === 1 ? source.files : []
     if (only && (await isPeople(only, source, options))) {
-      const read = await readPeople(await only.read(), options.columns)
+      const read = await readPeople(await only.read(), options)
       if (!read.ok) return read
       const problems = read.value.warnings.map((message) => ({ file: only.path, line: null, message }))
       return ok({ ...blank, people: read.value.people, problems })

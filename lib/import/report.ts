@@ -5,7 +5,7 @@ import type { ExportRow } from './community/view.ts'
 import { dateInWords } from './dates.ts'
 import type { Item, ItemKind, Problem, Verdict } from './model.ts'
 import { outcomes } from './model.ts'
-import type { Entry } from './people/rules.ts'
+import { countUndecided, type Entry } from './people/rules.ts'
 import type { Plan } from './plan.ts'
 import { itemKinds, listedRows, type Report, type ReportItem } from './view.ts'
 
@@ -29,7 +29,7 @@ export function reportOf(plan: Plan, compared: Compared = {}): Report {
   const groups = Map.groupBy(verdicts, ({ item, outcome }) => `${item.kind} ${outcome}`)
   const group = (kind: ItemKind, outcome: string) => groups.get(`${kind} ${outcome}`) ?? []
   const file = plan.source.files[0]?.path ?? ''
-  const problems = [...plan.problems, ...(compared.problems ?? [])]
+  const problems = [...plan.problems, ...(compared.problems ?? plan.exported?.remarks ?? [])]
   const more = problems.length - mostProblems
   return {
     found: {
@@ -58,6 +58,8 @@ export function reportOf(plan: Plan, compared: Compared = {}): Report {
     isExport: plan.exported !== undefined,
     headers: plan.people?.headers ?? [],
     columns: plan.people?.columns ?? { email: 0, name: 0, lastName: 0, status: 0 },
+    statusColumns: plan.people?.statusColumns ?? [],
+    undecided: countUndecided(plan.people?.entries ?? []),
     counts: Object.fromEntries(
       outcomes.map((outcome) => [
         outcome,

@@ -2,6 +2,7 @@ import { z } from 'zod'
 import { timeZone } from '../dates.ts'
 import { seatModes } from '../events/schema.ts'
 import { id, label, optional, prose } from '../text.ts'
+import { longestValue, meanings } from './people/view.ts'
 import { textKinds } from './view.ts'
 
 const column = z.int('Use the number of a column.').min(0).max(16_384).optional()
@@ -11,6 +12,16 @@ export const importOptions = z.object({
   eventId: id.optional(),
   mode: z.enum(seatModes, 'Choose in-person or online.').optional(),
   columns: z.object({ email: column, name: column, lastName: column, status: column }).optional(),
+  meanings: z
+    .array(
+      z.object({
+        column: z.int('Use the number of a column.').min(1, 'Columns count from 1.').max(16_384),
+        value: z.string().max(longestValue).optional(),
+        means: z.enum(meanings, `A value means one of: ${meanings.join(', ')}.`),
+      }),
+    )
+    .max(1000)
+    .optional(),
   consent: z.enum(['agreed', 'ask']).optional(),
   source: optional(label('The source', 100)),
   message: optional(prose('The message', 1000)),

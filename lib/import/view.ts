@@ -1,5 +1,6 @@
 import { counted, withAnd } from '../wording.ts'
 import type { ItemKind, Outcome, PlannedText, Problem, Question } from './model.ts'
+import type { StatusColumn } from './people/view.ts'
 
 export const mostRows = 50_000
 /** In base64, this still passes the proxies in lib/cli/deploy. */
@@ -126,6 +127,9 @@ export type Report = {
   /** Each column's header, or else its first value. Empty for a plain list of addresses. */
   headers: string[]
   columns: Columns
+  statusColumns: StatusColumn[]
+  /** How many people are left out until someone says what a value means. */
+  undecided: number
   counts: Record<Outcome, number>
   rows: ReportRow[]
 }

@@ -95,6 +95,9 @@ export const afterDeletion: readonly { what: string; tables?: readonly string[] 
     tables: ['WebhookDelivery'],
   },
   {
+    what: 'A code made from your email address, for as long as listed above. We use it only to keep you out of imports.',
+  },
+  {
     what: 'If you unsubscribed: when, and a code made from your email address. We use it only to keep you unsubscribed, and delete it if you sign up again.',
     tables: ['OptOut'],
   },

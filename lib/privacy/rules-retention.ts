@@ -192,6 +192,13 @@ export const retention: readonly Kept[] = [
     table: 'Subscription',
     since: '"endedAt"',
   },
+  {
+    what: 'If your account is deleted or you change your email address: when, and a code (a keyed hash) made from the old address, but not the address itself',
+    why: 'so importing an old list or export doesn’t bring you back. You can still sign up again yourself.',
+    seconds: 3 * year,
+    table: 'RetiredEmail',
+    since: '"retiredAt"',
+  },
 ]
 
 /** How many backups to keep of each kind: manual or scheduled ones, and those made before migrations. */

@@ -27,6 +27,23 @@ test('an organizer uploads a workbook, corrects a column, and imports subscriber
   await expect(page.getByRole('row', { name: email })).toContainText(/Ana Lima.*Our form/)
 })
 
+test('an organizer says what the values of a column mean', async ({ page }) => {
+  const [stays, gone] = [freshAddress('stays'), freshAddress('gone')]
+  await signInAs(page, 'organizer')
+  await page.goto(paths.organizeImport())
+  await page.getByLabel('Or paste email addresses').fill(`Email,Tila\n${stays},Tilattu\n${gone},Peruttu`)
+  await page.getByRole('button', { name: 'Preview' }).click()
+  await expect(page.getByText('We leave out 2 people until you say')).toBeVisible()
+  await page.getByLabel('This column doesn’t matter').check()
+  await expect(page.getByRole('button', { name: 'Import 2 people' })).toBeVisible()
+  await page.getByLabel('“Peruttu” 1 person').selectOption('Leave out')
+  await page.getByLabel('Yes, they agreed').check()
+  await page.getByLabel('Where is this list from?').fill('Our form')
+  await page.getByRole('button', { name: 'Import 1 person' }).click()
+  await expect(page.getByText('Imported 1 person.')).toBeVisible()
+  await expect(page.getByRole('list', { name: 'New' })).toContainText(stays)
+})
+
 test('an organizer pastes guests and asks them, and one confirms', async ({ page, request }) => {
   const email = freshAddress('asked')
   await signInAs(page, 'organizer')

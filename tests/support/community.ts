@@ -236,6 +236,7 @@ async function somePeople({ past, next }: Events) {
     ],
   })
   await db().subscription.delete({ where: { email: address('dee') } })
+  await db().person.delete({ where: { id: (await person('fay')).id } })
   await db().suppressedAddress.create({ data: { email: address('eve'), reason: 'No such mailbox' } })
   await db().report.create({ data: { id: newId(), what: 'UNLISTED report' } })
   await db().webhook.create({ data: { id: newId(), url: 'https://example.org/UNLISTED-hook', kinds: [] } })

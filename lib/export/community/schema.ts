@@ -120,6 +120,7 @@ export const records = {
     invitedTo: z.array(id),
   }),
   'opt-outs': z.object({ emailHash: z.hash('sha256'), endedAt: instant, formerIds: z.array(id) }),
+  'retired-emails': z.object({ hash: z.hash('sha256'), key: id, retiredAt: instant }),
   bounces: z.object({ email, reason: text, createdAt: instant }),
   venues: z.object({
     place: words,
@@ -314,12 +315,16 @@ export type Lists = { [Name in ListName]: RecordOf<Name>[] }
 /** Pictures come last, because an export holds only those that the other lists use. */
 export const listNames = Object.keys(records) as ListName[]
 
+/** The lists that earlier exports lack. */
+export const laterLists: readonly ListName[] = ['retired-emails']
+
 /** The table of each list. */
 export const tables = {
   texts: 'SiteText',
   people: 'Person',
   subscribers: 'Subscription',
   'opt-outs': 'OptOut',
+  'retired-emails': 'RetiredEmail',
   bounces: 'SuppressedAddress',
   venues: 'Venue',
   series: 'Series',

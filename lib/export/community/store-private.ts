@@ -45,6 +45,7 @@ const sources: Record<ListName, Source> = {
   people: { order: byEmail },
   subscribers: { order: byEmail },
   'opt-outs': { order: 't."emailHash"', fields: { emailHash: `encode("emailHash", 'hex')` } },
+  'retired-emails': { order: 't."hash"', fields: { hash: `encode("hash", 'hex')` } },
   bounces: { order: byEmail },
   venues: { order: '"place" COLLATE "C"' },
   series: { order: '"id"' },

@@ -9,12 +9,13 @@ import { wordsIn } from '../../resources/view-entry.ts'
 import { ok, type Result } from '../../result.ts'
 import { readTexts, saveLogo, saveText } from '../../site/store.ts'
 import { siteTextKeys } from '../../site/view.ts'
-import { readStandings } from '../people/store.ts'
+import type { Problem } from '../model.ts'
+import { findRetired, readStandings } from '../people/store.ts'
 import { readImported, recordImported } from '../store.ts'
 import type { Progress } from '../view.ts'
 import { writeEvents } from './events.ts'
 import { readLogoFile, writePictures } from './pictures.ts'
-import { withFreeSlugs } from './rules.ts'
+import { emailsIn, remarksOn, withFreeSlugs, withoutPeople } from './rules.ts'
 import * as store from './store.ts'
 import { inSteps, renderStored } from './texts.ts'
 import { type CommunityPlan, type ExportPlan, keyOf } from './view.ts'
@@ -27,10 +28,14 @@ type OnProgress = (progress: Progress) => void
  */
 export async function importCommunity(
   tx: Tx,
-  { community, verdicts: wanted }: ExportPlan,
+  { community: whole, verdicts: wanted, file }: ExportPlan,
   dryRun: boolean,
   onProgress: OnProgress,
-): Promise<Result<{ verdicts: ExportPlan['verdicts'] }>> {
+): Promise<Result<{ verdicts: ExportPlan['verdicts']; problems: Problem[] }>> {
+  if (!dryRun) await store.holdPeople(tx, [...emailsIn(whole.lists)])
+  const retired = await retiredSince(tx, whole.lists)
+  const community = { ...whole, lists: withoutPeople(whole.lists, retired) }
+  const problems = remarksOn(community.lists, retired.size, file)
   const known = await findKnown(tx, community)
   const verdicts = wanted.map((one) =>
     one.outcome === 'new' && known.has(one.item.key) ? { ...one, outcome: 'known' as const } : one,
@@ -38,11 +43,18 @@ export async function importCommunity(
   const unwanted = new Set([...known, ...wanted.flatMap(({ item, outcome }) => (outcome === 'new' ? [] : item.key))])
   const isNew = (key: string) => !unwanted.has(key)
   const added = [...community.rows.map(({ key }) => key), community.peopleKey].filter(isNew)
-  if (dryRun || added.length === 0) return ok({ verdicts })
+  if (dryRun || added.length === 0) return ok({ verdicts, problems })
   const written = await write(tx, community, isNew, onProgress)
   if (!written.ok) return written
   await recordImported(tx, added)
-  return ok({ verdicts })
+  return ok({ verdicts, problems })
+}
+
+/** The addresses that were deleted or changed here. If the export has that hash too, its person had come back on their own. */
+async function retiredSince(tx: Tx, lists: Lists): Promise<Set<string>> {
+  const before = new Map(lists['retired-emails'].map(({ hash, retiredAt }) => [hash, new Date(retiredAt)]))
+  const retired = await findRetired(tx, [...emailsIn(lists)])
+  return new Set(retired.filter(({ hash, retiredAt }) => retiredAt > (before.get(hash) ?? 0)).map(({ email }) => email))
 }
 
 async function write(
@@ -156,6 +168,11 @@ async function writePeople(tx: Tx, lists: Lists): Promise<void> {
     tx,
     'OptOut',
     lists['opt-outs'].map((one) => ({ ...one, emailHash: `\\x${one.emailHash}` })),
+  )
+  await store.insertRows(
+    tx,
+    'RetiredEmail',
+    lists['retired-emails'].map((one) => ({ ...one, hash: `\\x${one.hash}` })),
   )
   await store.insertRows(tx, 'SuppressedAddress', lists.bounces)
 }

@@ -3,7 +3,7 @@ import { skipper } from '../content/settle.ts'
 import { readExport } from '../formats/quorum.ts'
 import type { Problem, Source } from '../model.ts'
 import type { ImportOptions } from '../schema.ts'
-import { peopleCount } from '../view.ts'
+import { remarksOn } from './rules.ts'
 import type { ExportPlan } from './view.ts'
 
 /** The plan for the export in the folder `root`, and what else the organizer should know before importing it. */
@@ -23,14 +23,10 @@ export async function planExport(
     outcome: isSkipped(item) ? ('excluded' as const) : ('new' as const),
     note: '',
   }))
-  const organizers = community.lists.people.filter(({ role }) => role === 'organizer').map(({ email }) => email)
-  const remarks = [
-    community.people > 0 && `This also brings ${peopleCount(community.people)}, with their RSVPs and subscriptions.`,
-    organizers.length > 0 && `Unless they have an account here, these become organizers: ${organizers.join(', ')}.`,
-    source.files.some(({ path }) => !path.startsWith(root)) &&
-      'We read only this export. Import the files beside it on their own.',
-  ]
   const file = root.slice(0, -1) || (source.name ?? '')
-  const problems = remarks.flatMap((message) => (message ? { file, line: null, message } : []))
-  return ok({ exported: { community, verdicts }, problems: [...source.problems, ...problems] })
+  const beside = source.files.some(({ path }) => !path.startsWith(root))
+    ? [{ file, line: null, message: 'We read only this export. Import the files beside it on their own.' }]
+    : []
+  const exported = { community, verdicts, file, remarks: remarksOn(community.lists, 0, file) }
+  return ok({ exported, problems: [...source.problems, ...beside] })
 }

@@ -1,8 +1,8 @@
 import { patternOf, patternWords } from '../../events/series/rules.ts'
 import type { ListName, Lists, RecordOf, SiteRecord } from '../../export/community/schema.ts'
 import { dayInWords } from '../../export/community/view-pages.ts'
-import type { ItemKind, Origin } from '../model.ts'
-import { textLabels } from '../view.ts'
+import type { ItemKind, Origin, Problem } from '../model.ts'
+import { peopleCount, textLabels } from '../view.ts'
 import { type ExportRow, keyOf } from './view.ts'
 
 const statusWords = { draft: 'Draft', cancelled: 'Canceled', published: null }
@@ -52,6 +52,28 @@ export function rowsOf(
     ),
     ...rows('tags', (tag) => row('tag', keyOf.tag(tag), tag.name)),
   ]
+}
+
+/** The different email addresses of an export's people and subscribers. */
+export function emailsIn({ people, subscribers }: Lists): Set<string> {
+  return new Set([...people, ...subscribers].map(({ email }) => email))
+}
+
+/** The lists without anything about these email addresses. */
+export function withoutPeople(lists: Lists, emails: ReadonlySet<string>): Lists {
+  const stays = (record: object) => !('email' in record && emails.has(String(record.email)))
+  return Object.fromEntries(Object.entries(lists).map(([name, records]) => [name, records.filter(stays)])) as Lists
+}
+
+/** What the preview says about an export's people, of whom `retired` were taken out of the lists. */
+export function remarksOn(lists: Lists, retired: number, file: string): Problem[] {
+  const { size } = emailsIn(lists)
+  const organizers = lists.people.filter(({ role }) => role === 'organizer').map(({ email }) => email)
+  return [
+    size > 0 && `This also brings ${peopleCount(size)}, with their RSVPs and subscriptions.`,
+    retired > 0 && `We leave out ${peopleCount(retired)} who deleted their data or changed their address here.`,
+    organizers.length > 0 && `Unless they have an account here, these become organizers: ${organizers.join(', ')}.`,
+  ].flatMap((message) => (message ? { file, line: null, message } : []))
 }
 
 /** Fields, with spaces between, that no two records of a list share. */

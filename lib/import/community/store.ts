@@ -17,6 +17,11 @@ export async function insertRows(tx: Tx, table: Prisma.ModelName, rows: readonly
       ON CONFLICT DO NOTHING`
 }
 
+/** Until commit, none of these people can be deleted or change their address. They can do everything else. */
+export async function holdPeople(tx: Tx, emails: string[]): Promise<void> {
+  await tx.$executeRaw`SELECT 1 FROM "Person" WHERE "email" IN (SELECT unnest(${emails}::text[])) ORDER BY "id" FOR KEY SHARE`
+}
+
 /** Whether the site has no events, resources or pages yet. */
 export async function isBare(tx: Tx): Promise<boolean> {
   const [row] = await tx.$queryRaw<{ bare: boolean }[]>`

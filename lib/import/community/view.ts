@@ -1,11 +1,11 @@
 import type { Lists, RecordOf, SiteRecord } from '../../export/community/schema.ts'
-import type { Exported, SourceFile, Verdict } from '../model.ts'
+import type { Exported, Problem, SourceFile, Verdict } from '../model.ts'
 
 /** A row of the preview. `detail` is its date, its address or the like. */
 export type ExportRow = Exported & { detail: string }
 
-/** An export, with which of its rows the organizer wants. */
-export type ExportPlan = { community: CommunityPlan; verdicts: Verdict<ExportRow>[] }
+/** An export, with which of its rows the organizer wants. `remarks` are about its people, whatever the site has. */
+export type ExportPlan = { community: CommunityPlan; verdicts: Verdict<ExportRow>[]; file: string; remarks: Problem[] }
 
 /** What an export of this site holds, read and checked. */
 export type CommunityPlan = {

@@ -3,6 +3,7 @@ import { z } from 'zod'
 import {
   type ListName,
   type Lists,
+  laterLists,
   listNames,
   manifest,
   manifestFile,
@@ -11,7 +12,7 @@ import {
   siteRecord,
 } from '../../export/community/schema.ts'
 import { ok, type Result } from '../../result.ts'
-import { findFlaw, rowsOf } from '../community/rules.ts'
+import { emailsIn, findFlaw, rowsOf } from '../community/rules.ts'
 import type { CommunityPlan } from '../community/view.ts'
 import { refusalAt } from '../files/refusal.ts'
 import type { Origin, SourceFile } from '../model.ts'
@@ -43,7 +44,7 @@ export async function readExport(files: readonly SourceFile[], root: string): Pr
   const byPath = new Map(files.map((file) => [file.path, file]))
   try {
     return await readCommunity((name) => {
-      const file = byPath.get(folder + name)
+      const file = byPath.get(folder + name) ?? emptyList(folder, name)
       if (!file) throw new Damage({ file: folder + name, line: null }, 'This file is missing.')
       return file
     })
@@ -52,6 +53,12 @@ export async function readExport(files: readonly SourceFile[], root: string): Pr
       return refusalAt({ ...error.origin, message: `${error.message} Export the community again.` })
     throw error
   }
+}
+
+/** Stands in for a list that an earlier release didn't export. */
+function emptyList(folder: string, name: string): SourceFile | undefined {
+  if (!laterLists.some((list) => name === `${list}.json`)) return undefined
+  return { path: folder + name, size: 2, read: async () => Buffer.from('[]') }
 }
 
 async function readCommunity(fileOf: (name: string) => SourceFile): Promise<Result<CommunityPlan>> {
@@ -81,7 +88,7 @@ async function readCommunity(fileOf: (name: string) => SourceFile): Promise<Resu
   const people = [lists.people, lists.subscribers, lists['opt-outs'], lists.bounces]
   return ok({
     rows: rowsOf(site, lists, originOf),
-    people: new Set([...lists.people, ...lists.subscribers].map(({ email }) => email)).size,
+    people: emailsIn(lists).size,
     peopleKey: `quorum people ${createHash('sha256').update(JSON.stringify(people)).digest('base64url')}`,
     site,
     logo: site?.logo ? fileOf(site.logo) : null,

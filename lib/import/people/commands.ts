@@ -25,7 +25,9 @@ export async function importPeople(
   if (!destination.ok) return destination
   const { target, free, mode } = destination.value
   const standings = await store.readStandings(tx, emails, eventId, consent === 'ask')
-  const judged = listed.map((entry) => judgeEntry(entry, standings.get(entry.email), target))
+  for (const { email } of await store.findRetired(tx, emails))
+    if (!standings.has(email)) standings.set(email, 'retired')
+  const judged = listed.map((entry) => judgeEntry(entry, standings.get(entry.email), target, consent === 'ask'))
   const entries = free === undefined ? judged : seatEntries(judged, free)
   const added = dryRun ? [] : entries.filter(isNew)
   for (let at = 0; at < added.length; at += mailBatch) {
@@ -54,7 +56,7 @@ async function destinationOf(tx: Tx, options: ImportOptions): Promise<Result<Des
   const open = judgeOpen(event, now)
   if (options.consent === 'ask') {
     const inTime = open.ok ? judgeInTime(event, now) : open
-    return inTime.ok ? ok({ target: 'invited', mode }) : inTime
+    return inTime.ok ? ok({ target: 'guests', mode }) : inTime
   }
   if (!open.ok) return ok({ target: 'past-guests', mode })
   const pool = poolOf(event, mode)

@@ -4,60 +4,121 @@ import { personName } from '../../people/schema.ts'
 import { fail, ok, type Result } from '../../result.ts'
 import { emailAddress, prose } from '../../text.ts'
 import { type Mailbox, readAddresses } from '../formats/addresses.ts'
-import { type Row, tooLong, topRows, unreadable } from '../formats/rules.ts'
-import { type ColumnChoice, type Columns, columnKinds, mostRows } from '../view.ts'
+import { type Row, tooLong, unreadable } from '../formats/rules.ts'
+import type { ImportOptions } from '../schema.ts'
+import { type Columns, columnKinds, mostRows } from '../view.ts'
 import type { Entry } from './rules.ts'
-import { findHeader, guessColumns, statuses, statusOf } from './rules-columns.ts'
+import { findHeader, guessColumns } from './rules-columns.ts'
+import { type ColumnStatuses, keyOf, outweighs, readStatuses } from './rules-statuses.ts'
+import { readAsStatus, readHeader, statusIn } from './rules-words.ts'
+import type { StatusColumn } from './view.ts'
 
 /** The people in a file, before they are compared with the site. */
-export type PeopleList = { headers: string[]; columns: Columns; entries: Entry[] }
+export type PeopleList = { headers: string[]; columns: Columns; statusColumns: StatusColumn[]; entries: Entry[] }
 
-type Written = Mailbox & { line: number; status: string }
+/** With `eventId`, it's a list of guests. */
+export type ListOptions = Pick<ImportOptions, 'columns' | 'meanings' | 'eventId'>
 
+type Said = Pick<Entry, 'status' | 'note'>
+type Written = Mailbox & Said & { line: number }
+
+const nothingSaid: Said = { status: 'yes', note: '' }
 const mostColumns = 500
 
-/** The people in a table. `choice` replaces guessed columns. */
-export async function listFromTable(all: readonly Row[], choice: ColumnChoice): Promise<Result<PeopleList>> {
+/** The people in a table. Chosen columns replace guessed ones. */
+export async function listFromTable(all: readonly Row[], options: ListOptions): Promise<Result<PeopleList>> {
   const header = findHeader(all)
-  const rows = header ? all.slice(all.indexOf(header) + 1) : all
-  const width = all.slice(0, topRows).reduce((most, { cells }) => Math.max(most, cells.findLastIndex(Boolean) + 1), 0)
+  const below = header ? all.slice(all.indexOf(header) + 1) : all
+  const width = all.reduce((most, { cells }) => Math.max(most, cells.findLastIndex(Boolean) + 1), 0)
   if (width > mostColumns)
     return unreadable(`This table has more than ${mostColumns} columns. Delete the ones you don’t need.`)
-  const sample = rows.filter(({ cells }) => cells.some((cell) => cell.includes('@'))).slice(0, 1000)
-  const columns = guessColumns(header?.cells ?? [], sample, width)
-  for (const kind of columnKinds) {
-    columns[kind] = choice[kind] ?? columns[kind]
-    if (columns[kind] > width)
-      return fail('invalid', 'no-such-column', `There’s no column ${columns[kind]}. The last one is ${width}.`)
-  }
+  const titles = Array.from({ length: width }, (_, at) => header?.cells[at] ?? '')
+  const sample = below.filter(hasAt).slice(0, 1000)
+  const guessed = guessColumns(titles, sample, width)
+  const columns = { ...guessed }
+  for (const kind of columnKinds) columns[kind] = options.columns?.[kind] ?? guessed[kind]
+  const last = Math.max(...Object.values(columns), ...(options.meanings ?? []).map(({ column }) => column))
+  if (last > width) return fail('invalid', 'no-such-column', `There’s no column ${last}. The last one is ${width}.`)
+  // Joined files repeat their header.
+  const emailTitle = titles[columns.email - 1]
+  const rows = below.filter(({ cells }) => !emailTitle || cells[columns.email - 1] !== emailTitle)
+  const unread = [columns.email, columns.name, columns.lastName, columns.status === 0 ? guessed.status : 0]
+  const read = await readColumns(rows.filter(hasAt), titles, unread, options)
+  if (!read.ok) return read
   const written = rows.flatMap(({ line, cells }) => {
-    const [address = '', first = '', last = '', status = ''] = columnKinds.map((kind) => cells[columns[kind] - 1])
-    // Joined files repeat their header.
-    if (address && address === header?.cells[columns.email - 1]) return []
+    const [address = '', first = '', last = ''] = columnKinds.map((kind) => cells[columns[kind] - 1])
+    const said = { line, ...saidIn(cells, read.value) }
     const name = first.endsWith(` ${last}`) ? first : `${first} ${last}`.trim()
     const isPlain = !/[<:;,]/.test(address) && address.split('@').length <= 2
     const found = isPlain ? [] : readAddresses(address)
-    if (found.length === 0) return [{ line, status, name, address }]
-    return found.map((one) => ({ line, status, name: name || one.name, address: one.address }))
+    if (found.length === 0) return [{ ...said, name, address }]
+    return found.map((one) => ({ ...said, name: name || one.name, address: one.address }))
   })
-  const headers = Array.from({ length: width }, (_, at) => shorten((header ?? sample[0])?.cells[at] ?? ''))
-  const entries = await entriesOf(written)
-  return entries.ok ? ok({ headers, columns, entries: entries.value }) : entries
+  const headers = titles.map((title, at) => shorten(header ? title : (sample[0]?.cells[at] ?? '')))
+  const statusColumns = read.value.map(({ statuses: _statuses, ...column }) => column)
+  const entries = await entriesOf(written, options)
+  return entries.ok ? ok({ headers, columns, statusColumns, entries: entries.value }) : entries
+}
+
+const hasAt = ({ cells }: Row) => cells.some((cell) => cell.includes('@'))
+
+type ReadColumn = StatusColumn & ColumnStatuses
+
+/** The columns that could say who opted out or isn't coming. Those in `unread` count only if they are chosen or decided. */
+async function readColumns(
+  rows: readonly Row[],
+  titles: readonly string[],
+  unread: readonly number[],
+  { columns, meanings = [], eventId }: ListOptions,
+): Promise<Result<ReadColumn[]>> {
+  const found: ReadColumn[] = []
+  for (const [at, title] of titles.entries()) {
+    const column = at + 1
+    const decisions = meanings.filter((one) => one.column === column)
+    const isChosen = column === columns?.status
+    if (unread.includes(column) && !isChosen && decisions.length === 0) continue
+    await pause()
+    const reading = (isChosen ? readAsStatus : readHeader)(title, Boolean(eventId))
+    const cells = rows.map((row) => row.cells[at] ?? '')
+    const read = readStatuses(cells, reading, decisions, Boolean(eventId))
+    if (!read) continue
+    const listed = new Set(read.values.map(({ value }) => keyOf(value)))
+    const stray = decisions.find(({ value }) => value !== undefined && !listed.has(keyOf(value)))
+    if (stray) return fail('invalid', 'no-such-value', `Column ${column} has no value “${stray.value}”.`)
+    found.push({ column, header: shorten(title, 200), ...read })
+  }
+  return ok(found)
+}
+
+/** The status of a row, and the cell that it's from. */
+function saidIn(cells: readonly string[], columns: readonly ReadColumn[]): Said {
+  return columns.reduce((said, { column, header, statuses }) => {
+    const cell = cells[column - 1] ?? ''
+    const status = statuses.get(keyOf(cell)) ?? 'unknown'
+    if (!outweighs(status, said.status)) return said
+    const place = header ? `“${shorten(header)}”` : `Column ${column}`
+    return { status, note: `${place} is ${cell ? `“${shorten(cell)}”` : 'empty'}` }
+  }, nothingSaid)
 }
 
 /** The people in lines of addresses. */
-export async function listFromText(text: string): Promise<Result<PeopleList>> {
+export async function listFromText(text: string, options: ListOptions): Promise<Result<PeopleList>> {
   // An address can be its own name, and so appear twice.
   if (text.split('@', 2 * mostRows + 2).length > 2 * mostRows + 1) return tooLong()
+  // Such as `ana@example.org (unsubscribed)`.
+  const withStatus = ({ name, address }: Mailbox): Mailbox & Said => {
+    const status = statusIn(name, Boolean(options.eventId))
+    return status ? { name: '', address, status, note: `Marked “${shorten(name)}”` } : { name, address, ...nothingSaid }
+  }
   const written = text
     .split('\n')
-    .flatMap((line, at) => (line ? readAddresses(line).map((one) => ({ ...one, line: at + 1, status: '' })) : []))
-  const entries = await entriesOf(written)
+    .flatMap((line, at) => (line ? readAddresses(line).map((one) => ({ ...withStatus(one), line: at + 1 })) : []))
+  const entries = await entriesOf(written, options)
   const columns = { email: 0, name: 0, lastName: 0, status: 0 }
-  return entries.ok ? ok({ headers: [], columns, entries: entries.value }) : entries
+  return entries.ok ? ok({ headers: [], columns, statusColumns: [], entries: entries.value }) : entries
 }
 
-async function entriesOf(written: readonly Written[]): Promise<Result<Entry[]>> {
+async function entriesOf(written: readonly Written[], { eventId }: ListOptions): Promise<Result<Entry[]>> {
   if (written.length > mostRows) return tooLong()
   const entries: Entry[] = []
   const firsts = new Map<string, Entry>()
@@ -69,16 +130,17 @@ async function entriesOf(written: readonly Written[]): Promise<Result<Entry[]>> 
     entries.push(first ? { ...entry, outcome: 'repeated', note: `Same address as line ${first.line}` } : entry)
     if (first) {
       first.name ||= entry.name
-      if (statuses.indexOf(entry.status) < statuses.indexOf(first.status)) first.status = entry.status
+      if (outweighs(entry.status, first.status, Boolean(eventId)))
+        Object.assign(first, { status: entry.status, note: entry.note })
     } else if (entry.outcome === 'new') firsts.set(entry.email, entry)
   }
   return ok(entries)
 }
 
-const shorten = (text: string) => (text.length > 60 ? `${text.slice(0, 59).toWellFormed()}…` : text)
+const shorten = (text: string, most = 60) => (text.length > most ? `${text.slice(0, most - 1).toWellFormed()}…` : text)
 const cleanName = prose('The name', 60, 'one').pipe(personName)
 
-function entryOf({ line, name: given, address, status }: Written): Entry {
+function entryOf({ line, name: given, address, status, note: said }: Written): Entry {
   // Other guests can see names, so an address must not become one.
   const name =
     !given || /\S@\S/.test(given)
@@ -86,8 +148,8 @@ function entryOf({ line, name: given, address, status }: Written): Entry {
       : (cleanName.safeParse(shorten(stripVTControlCharacters(given).replace(/[\s\p{Cc}]+/gu, ' '))).data ?? '')
   // Outlook puts addresses in single quotes, and spreadsheets mark text with one.
   const email = emailAddress.safeParse(address.slice(0, 300).replace(/^['‘“]|['’”.]$/g, '')).data
-  const entry = { line, name, status: statusOf(status) }
-  if (email) return { ...entry, email, outcome: 'new', note: '' }
+  const entry = { line, name, status }
+  if (email) return { ...entry, email, outcome: 'new', note: said }
   const note = address ? `“${shorten(address)}” isn’t an email address.` : 'The email address is missing.'
   return { ...entry, email: '', outcome: 'unusable', note }
 }

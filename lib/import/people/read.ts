@@ -3,26 +3,29 @@ import { readCsv } from '../formats/csv.ts'
 import { readExcel, type Sheet } from '../formats/excel.ts'
 import { best, looksLikeAddress, unreadable } from '../formats/rules.ts'
 import { decodeText } from '../formats/text.ts'
-import type { ColumnChoice } from '../view.ts'
-import { listFromTable, listFromText, type PeopleList } from './list.ts'
+import { type ListOptions, listFromTable, listFromText, type PeopleList } from './list.ts'
+import { undecidedInWords } from './rules.ts'
 import { findHeader, isTable } from './rules-columns.ts'
 
 /** The people in a file. `warnings` are about the whole file. */
 type Read = { people: PeopleList; warnings: string[] }
 
 /** Reads a list of people. Its content decides the format, since names often mislead. */
-export async function readPeople(bytes: Buffer, choice: ColumnChoice = {}): Promise<Result<Read>> {
+export async function readPeople(bytes: Buffer, options: ListOptions = {}): Promise<Result<Read>> {
   const isZip = bytes.toString('hex', 0, 4) === '504b0304'
-  const read = await (isZip ? fromWorkbook : fromText)(bytes, choice)
-  if (!read.ok || choice.email !== undefined) return read
-  const { entries } = read.value.people
-  if (entries.some(({ email }) => email)) return read
+  const read = await (isZip ? fromWorkbook : fromText)(bytes, options)
+  if (!read.ok) return read
+  const { people, warnings } = read.value
+  const { entries } = people
+  const undecided = undecidedInWords(entries, people.statusColumns)
+  if (options.columns?.email !== undefined || entries.some(({ email }) => email))
+    return ok({ people, warnings: undecided ? [...warnings, undecided] : warnings })
   const typo = entries.find(({ note }) => note.includes('@'))
   const advice = typo ? `Line ${typo.line}: ${typo.note}` : 'We need one for each person.'
   return fail('invalid', 'no-addresses', `We found no email addresses. ${advice}`)
 }
 
-async function fromWorkbook(bytes: Buffer, choice: ColumnChoice): Promise<Result<Read>> {
+async function fromWorkbook(bytes: Buffer, options: ListOptions): Promise<Result<Read>> {
   const sheets = await readExcel(bytes)
   if (!sheets.ok) return sheets
   const addressesIn = ({ rows }: Sheet) => rows.filter(({ cells }) => cells.some(looksLikeAddress)).length
@@ -30,14 +33,14 @@ async function fromWorkbook(bytes: Buffer, choice: ColumnChoice): Promise<Result
   const warnings = sheets.value
     .filter((sheet) => sheet !== chosen && addressesIn(sheet) > 0)
     .map((sheet) => `We read only the sheet “${chosen?.name}”. To import “${sheet.name}”, save it as its own file.`)
-  const people = await listFromTable(chosen?.rows ?? [], choice)
+  const people = await listFromTable(chosen?.rows ?? [], options)
   return people.ok ? ok({ people: people.value, warnings }) : people
 }
 
 /** How PDF, RTF, HTML, XML, JSON, contacts and calendars begin. They can hold addresses, but are no lists of people. */
 const otherFormat = /^(?:%PDF|\{|\[\s*[{"]|<(?:!doctype|\?xml|html[ >]|table[ >])|BEGIN:V)/i
 
-async function fromText(bytes: Buffer, choice: ColumnChoice): Promise<Result<Read>> {
+async function fromText(bytes: Buffer, options: ListOptions): Promise<Result<Read>> {
   if (bytes.toString('hex', 0, 4) === 'd0cf11e0')
     return unreadable(
       'This is an old Excel file, or it has a password. Save it as CSV, or as .xlsx without a password.',
@@ -49,12 +52,12 @@ async function fromText(bytes: Buffer, choice: ColumnChoice): Promise<Result<Rea
   const rows = await readCsv(text)
   if (!rows.ok) return rows
   const header = findHeader(rows.value)
-  const hasColumns = header ? header.cells.length > 1 : isTable(rows.value)
+  const hasColumns = (header?.cells.length ?? 0) > 1 || isTable(rows.value)
   const belowHeader = () =>
     text
       .split('\n')
       .fill('', 0, header?.line ?? 0)
       .join('\n')
-  const people = await (hasColumns ? listFromTable(rows.value, choice) : listFromText(belowHeader()))
+  const people = await (hasColumns ? listFromTable(rows.value, options) : listFromText(belowHeader(), options))
   return people.ok ? ok({ people: people.value, warnings: [] }) : people
 }

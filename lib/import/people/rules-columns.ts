@@ -1,9 +1,6 @@
 import { best, looksLikeAddress, type Row, topRows } from '../formats/rules.ts'
 import type { Columns } from '../view.ts'
-
-/** Only the letters of a text, in lower case and without accents. */
-const lettersOf = (text: string) => text.slice(0, 100).normalize('NFKD').toLowerCase().replace(/\P{L}/gu, '')
-const words = (list: string) => list.split(',').map(lettersOf)
+import { lettersOf, readHeader, statusIn, words } from './rules-words.ts'
 
 const emailWords = words(
   'mail, correo, courriel, e-post, sähköposti, почт, пошт, メール, 邮箱, 邮件, 郵件, 이메일, بريد, ईमेल',
@@ -25,38 +22,6 @@ const keyOf = (header: string) => lettersOf(header).replace(/^(?:whatisyour|what
 const isKnown = (header: string) => Object.values(headerWords).some((list) => list.includes(keyOf(header)))
 const mentionsEmail = (header: string) =>
   !/@|\w\.\w/.test(header) && emailWords.some((word) => lettersOf(header).includes(word))
-
-/** What another service says about someone. If an address is repeated, the earliest of these counts. */
-export const statuses = [
-  'unsubscribed',
-  'going',
-  'waitlisted',
-  'to-approve',
-  'invited',
-  'not-going',
-  'unknown',
-] as const
-export type Status = (typeof statuses)[number]
-
-const statusWords: Record<Status, string[]> = {
-  unsubscribed: words('unsubscribed, undeliverable, bounced, cleaned, blocked, banned, abgemeldet, désabonné'),
-  going: words(
-    'going, approved, attending, checked in, confirmed, registered, subscribed, yes, true, ja, oui, sí, sim',
-  ),
-  waitlisted: words('waitlist, waitlisted, waiting list, offered, warteliste'),
-  'to-approve': words('pending approval, pending, to approve'),
-  invited: words('invited, maybe, unconfirmed'),
-  'not-going': words(
-    'not going, not attending, declined, canceled, cancelled, removed, refunded, no, false, nein, non, não',
-  ),
-  unknown: [],
-}
-
-/** The status in a cell. Someone without one is going. */
-export function statusOf(cell: string): Status {
-  const word = lettersOf(cell)
-  return cell ? (statuses.find((status) => statusWords[status].includes(word)) ?? 'unknown') : 'going'
-}
 
 const widthOf = ({ cells }: Row) => cells.filter(Boolean).length
 const hasAddress = ({ cells }: Row) => cells.some(looksLikeAddress)
@@ -82,8 +47,10 @@ export function isTable(rows: readonly Row[]): boolean {
   const places = new Set(data.map(({ cells }) => cells.findIndex(looksLikeAddress)))
   const cells = data.flatMap((row) => row.cells.filter(Boolean))
   const addresses = cells.filter(looksLikeAddress)
-  const share = addresses.length / cells.length
-  return !addresses.some((cell) => cell.includes('<')) && share <= (places.size === 1 ? 1 / 2 : 1 / 3)
+  if (addresses.length === 0 || addresses.some((cell) => cell.includes('<'))) return false
+  // A remark beside only one address can say that its owner opted out.
+  const hasRemark = addresses.length === data.length && cells.length > addresses.length
+  return (places.size === 1 && hasRemark) || addresses.length / cells.length <= (places.size === 1 ? 1 / 2 : 1 / 3)
 }
 
 /** Guesses which column is what, from the headers if there are any, and from the values. */
@@ -96,13 +63,25 @@ export function guessColumns(headers: readonly string[], rows: readonly Row[], w
   const exact = titled('email')
   const weight = (column: number) => (exact.includes(column) ? 100 : mentionsEmail(headers[column - 1] ?? '') ? 10 : 1)
   const email = best(all, (column) => count(column, (cell) => /[^\s/]@\S/.test(cell)) * weight(column)) ?? 0
-  const status = titled('status').find((column) => count(column, (cell) => statusOf(cell) !== 'unknown') > 0) ?? 0
+  const namesStatus = (column: number) => count(column, (cell) => statusIn(cell, true) !== undefined) > 0
+  const status =
+    titled('status').find((column) => namesStatus(column) || readHeader(headers[column - 1] ?? '', true).yes) ??
+    all.find((column) => readHeader(headers[column - 1] ?? '', true).isStatus && count(column, Boolean) > 0) ??
+    0
   const [[name = 0], [first = 0], [last = 0]] = [titled('name'), titled('firstName'), titled('lastName')]
   const mostly = (column: number, pattern: RegExp) => count(column, (cell) => pattern.test(cell)) > rows.length / 2
   if (name && (first ? last || mostly(name, / /) : !last)) return { email, name, lastName: 0, status }
   // Beside "Vorname", "Name" is the last name. Beside "Apellido", "Nombre" is the first.
   if (first || name) return { email, name: first || name, lastName: last || name, status }
   if (headers.some(isKnown)) return { email, name: 0, lastName: last, status }
-  const [one = 0, next = 0] = all.filter((column) => mostly(column, /^\p{Lu}[\p{L}\p{M} .,'’-]*$|^[\p{Lo}\p{M} ]+$/u))
+  const varies = (column: number) =>
+    new Set(rows.map(({ cells }) => cells[column - 1])).size > Math.min(12, rows.length / 2)
+  // A form can ask about several people. "Parent email" belongs with "Parent forename".
+  const owner = /^(.{3,}?)e-?mail/i.exec(headers[email - 1] ?? '')?.[1]
+  const owned = all.filter((column) => owner && column !== email && headers[column - 1]?.startsWith(owner))
+  const [one = 0, next = 0] = (owned.length > 0 ? owned : all).filter(
+    (column) =>
+      mostly(column, /^\p{Lu}[\p{L}\p{M} .,'’-]*$|^[\p{Lo}\p{M} ]+$/u) && varies(column) && !namesStatus(column),
+  )
   return { email, name: one, lastName: next === one + 1 && !mostly(one, / /) ? next : 0, status }
 }

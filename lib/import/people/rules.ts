@@ -1,16 +1,19 @@
 import { fail, ok, type Result } from '../../result.ts'
+import { withAnd } from '../../wording.ts'
 import type { Outcome } from '../model.ts'
 import type { ImportOptions } from '../schema.ts'
-import type { ReportRow } from '../view.ts'
-import type { Status } from './rules-columns.ts'
+import { peopleCount, type ReportRow } from '../view.ts'
+import type { Status } from './rules-words.ts'
+import type { StatusColumn } from './view.ts'
 
-/** Someone in a file, and what becomes of them. */
+/** Someone in a file, and what becomes of them. At first, `note` quotes the cell that their status is from. */
 export type Entry = ReportRow & { status: Status }
 
 const verdicts = {
   blocked: ['excluded', 'Blocked'],
   bounced: ['excluded', 'Email bounced'],
   unsubscribed: ['excluded', 'Unsubscribed'],
+  retired: ['excluded', 'Deleted their data or changed their address here'],
   cancelled: ['excluded', 'Their RSVP here was canceled or declined'],
   subscribed: ['known', 'Already subscribed'],
   guest: ['known', 'Already on the guest list'],
@@ -20,8 +23,8 @@ const verdicts = {
 /** Why the site does not import an address. */
 export type Standing = keyof typeof verdicts
 
-/** Who is imported: subscribers, people to invite to an event, or its guests. */
-export type Target = 'subscribers' | 'invited' | 'guests' | 'past-guests'
+/** Who is imported. */
+export type Target = 'subscribers' | 'guests' | 'past-guests'
 
 /** Refuses an import that does not say where the people are from, and whether they agreed. */
 export function judgeConsent({ consent, source, message }: ImportOptions): Result<null> {
@@ -34,23 +37,40 @@ export function judgeConsent({ consent, source, message }: ImportOptions): Resul
   return first ? fail('invalid', 'consent-needed', first, { fields }) : ok(null)
 }
 
-/** What becomes of someone, by what the site and the file say about them. */
-export function judgeEntry(entry: Entry, standing: Standing | undefined, target: Target): Entry {
+/**
+ * What becomes of someone, by what the site and the file say about them.
+ * @param asks - whether the import asks people to confirm
+ */
+export function judgeEntry(entry: Entry, standing: Standing | undefined, target: Target, asks = false): Entry {
   const as = (outcome: Outcome, note: string) => ({ ...entry, outcome, note })
   const { outcome, status } = entry
   if (outcome !== 'new') return entry
   if (standing) return as(verdicts[standing][0], verdicts[standing][1])
-  if (status === 'unsubscribed') return as('excluded', 'Unsubscribed, bounced or blocked in this list')
-  if (target === 'subscribers' || (target === 'invited' && status !== 'not-going')) return entry
-  if (status === 'unknown')
-    return as('unusable', 'We don’t know this status. Change it to “going”, or choose no status column.')
-  const isAbsent = target === 'past-guests' ? status !== 'going' : status === 'not-going' || status === 'invited'
-  return isAbsent ? as('excluded', 'Not going in this list') : entry
+  if (status === 'unknown') return as('excluded', `Not decided: ${entry.note}`)
+  if (status === 'unconfirmed') return asks ? entry : as('excluded', entry.note)
+  const isOut = target === 'past-guests' ? status !== 'yes' : status === 'no' || status === 'unsubscribed'
+  return isOut ? as('excluded', entry.note) : entry
+}
+
+/** How many people have a value that no one has decided on. */
+export function countUndecided(entries: readonly Entry[]): number {
+  return entries.filter(({ outcome, status }) => outcome === 'new' && status === 'unknown').length
+}
+
+/** Says who is left out until someone decides, and for which values. Null if no one is. */
+export function undecidedInWords(entries: readonly Entry[], columns: readonly StatusColumn[]): string | null {
+  const count = countUndecided(entries)
+  if (count === 0) return null
+  const places = columns.flatMap(({ column, header, values }) => {
+    const open = values.filter(({ means }) => !means).map(({ value }) => (value ? `“${value}”` : 'an empty cell'))
+    return open.length > 0 ? `${withAnd(open)} in column ${column}${header && ` (${header})`}` : []
+  })
+  return `We leave out ${peopleCount(count)} until you say what these values mean: ${places.join('; ')}.`
 }
 
 /** Gives the free seats to new guests, and returns the entries in that order: people on the file's waitlist come last. */
 export function seatEntries(entries: readonly Entry[], free: number): Entry[] {
-  const waits = ({ outcome, status }: Entry) => Number(outcome === 'new' && status === 'waitlisted')
+  const waits = ({ outcome, status }: Entry) => Number(outcome === 'new' && status === 'waitlist')
   let taken = 0
   return entries
     .toSorted((a, b) => waits(a) - waits(b))
@@ -58,7 +78,7 @@ export function seatEntries(entries: readonly Entry[], free: number): Entry[] {
       if (entry.outcome !== 'new') return entry
       if (entry.status === 'to-approve') return { ...entry, note: 'To approve' }
       return taken++ < free
-        ? { ...entry, status: 'going', note: 'Going' }
-        : { ...entry, status: 'waitlisted', note: 'Waitlist' }
+        ? { ...entry, status: 'yes', note: 'Going' }
+        : { ...entry, status: 'waitlist', note: 'Waitlist' }
     })
 }

@@ -7,6 +7,15 @@ export async function lockPeople(tx: Tx, emails: string[]): Promise<void> {
   await tx.$executeRaw`SELECT 1 FROM "Person" WHERE "email" IN (SELECT unnest(${emails}::text[])) ORDER BY "id" FOR NO KEY UPDATE`
 }
 
+/** The hashes that these addresses left when their person was deleted or changed them. `hash` is in hex. */
+export function findRetired(tx: Tx, emails: string[]): Promise<{ email: string; hash: string; retiredAt: Date }[]> {
+  // There is one key, and one more for each site whose export was imported.
+  return tx.$queryRaw`
+    SELECT a."email", encode(r."hash", 'hex') AS "hash", r."retiredAt"
+      FROM (SELECT DISTINCT "key" FROM "RetiredEmail") k, unnest(${emails}::text[]) a("email"),
+           LATERAL (SELECT * FROM "RetiredEmail" WHERE "hash" = keyed_email_hash(k."key", a."email") LIMIT 1) r`
+}
+
 /**
  * The addresses that must not be imported, as subscribers or as guests of an event.
  * @param asks - whether the import asks people to confirm, which it does once
@@ -67,7 +76,7 @@ export async function addGuests(
   await tx.$executeRaw`
     INSERT INTO "Rsvp" ("id", "eventId", "personId", "status", "awaitsApproval", "mode", "queuedAt", "sequence", "importedFrom")
     SELECT gen_random_uuid(), ${eventId}::uuid, (SELECT "id" FROM "Person" WHERE "email" = a."email"),
-           (CASE "status" WHEN 'going' THEN 'going' ELSE 'waitlisted' END)::"RsvpStatus", "status" = 'to-approve', ${mode},
+           (CASE "status" WHEN 'yes' THEN 'going' ELSE 'waitlisted' END)::"RsvpStatus", "status" = 'to-approve', ${mode},
            statement_timestamp() + "place" * interval '1 microsecond', -1, ${source}
       FROM ${tableOf(people)}`
 }

@@ -46,6 +46,21 @@ it('imports the guests of an event', async () => {
   expect(await rsvpsOf(event)).toMatchObject([{ status: 'going', importedFrom: 'Our form' }])
 })
 
+it('leaves out people with an unknown value until --means decides', () => {
+  const runWith = (...args: string[]) =>
+    run('Email,Status\nana@example.org,a=b: c\nbo@example.org,gone', ['--dry-run', ...args])
+  expect(runWith()).toMatchObject({ status: 0, found: { people: 2 }, undecided: 2, problems: [{ line: null }] })
+  expect(runWith('--means', '2:a=b: c=yes', '--means', '2=no')).toMatchObject({
+    undecided: 0,
+    problems: [],
+    statusColumns: [{ values: [{ means: 'yes' }, { means: 'no' }] }],
+  })
+  expect(runWith('--means', 'gone')).toMatchObject({
+    status: 1,
+    problems: [{ message: expect.stringContaining('COLUMN:VALUE') }],
+  })
+})
+
 it('names the flag that answers a question, and imports with it', async () => {
   const runWith = (...args: string[]) =>
     run('Coffee 02-03-2024\n\nWe met.', args, { DATABASE_URL: databaseUrl }, 'notes.md')

@@ -94,6 +94,18 @@ it('replaces the organizer’s word with a person’s own consent', async () => 
   expect(await db().subscription.findMany()).toMatchObject([{ source: 'settings', importedFrom: null }])
 })
 
+it('subscribes no one with an unknown status until it’s decided, and only asks the unconfirmed', async () => {
+  const list = ['Ana,active', 'Bo,VIP', 'Cy,unconfirmed', 'Di,opted out']
+  expect(valued(await run(list))).toMatchObject({ found: { people: 4 }, counts: { new: 1, excluded: 3 }, undecided: 1 })
+  await run(list, ask)
+  expect(await queued()).toEqual(['subscriber-asked cy@example.org'])
+  await run(list, { meanings: [{ column: 3, value: 'VIP', means: 'yes' }] })
+  expect(await db().subscription.findMany({ orderBy: { name: 'asc' } })).toMatchObject([
+    { name: 'Ana' },
+    { name: 'Bo' },
+  ])
+})
+
 describe('guests', () => {
   const states = async (event: Event) =>
     (await rsvpsOf(event)).map((rsvp) => `${rsvp.person.name} ${guestState(rsvp, rsvp.person)}`)
@@ -104,7 +116,7 @@ describe('guests', () => {
     await aPerson('Cyrus', { email: 'cy@example.org' })
     const [olga, event] = [await aMember('Olga', 'organizer'), await anEvent({ capacity: 1, approves: true })]
     const list = ['Ana,waitlist', 'Bo,approved', 'Cy', 'Di,pending_approval', 'Ed,declined', 'Flo,invited', 'Gus,VIP']
-    expect(valued(await run(list, { eventId: event.id })).counts).toMatchObject({ new: 4, excluded: 2, unusable: 1 })
+    expect(valued(await run(list, { eventId: event.id })).counts).toMatchObject({ new: 4, excluded: 3, unusable: 0 })
     expect(await states(event)).toEqual(['Ana waitlisted', 'Bo going', 'Cyrus waitlisted', 'Di to-approve'])
     expect([await jobs(), await db().subscription.count()]).toEqual([[], 0])
 

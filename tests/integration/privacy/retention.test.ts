@@ -65,6 +65,8 @@ const makers: Record<string, (since: Date, seconds: number) => Promise<unknown>>
   },
   SuppressedAddress: (createdAt) =>
     db().suppressedAddress.create({ data: { email: `${newId()}@example.org`, reason: 'x', createdAt } }),
+  RetiredEmail: (retiredAt) =>
+    db().retiredEmail.create({ data: { hash: Buffer.from(newId()), key: newId(), retiredAt } }),
   WebhookDelivery: async (createdAt) => {
     const { id: webhookId } = await db().webhook.create({ data: { id: newId(), url: 'https://hooks.example.org/' } })
     const message = { messageId: newId(), kind: 'event.published', body: '{}' }

@@ -35,6 +35,7 @@ const impersonal = new Set([
 const notInDownload = {
   FormDraft: 'belongs to a browser, and anyone can type any address',
   RateLimit: 'counters under a keyed hash',
+  RetiredEmail: 'the keyed hash of an address that an account no longer has',
   SearchItem: 'a copy of the name',
   WalkIn: 'a name without account or address',
 }

@@ -36,6 +36,7 @@ it.each(
     Japanese: `氏名,メールアドレス\n${rows}`,
     'an unknown language': `Jina,Barua pepe\n${rows}`,
     'a second column of addresses': `Buyer email,Attendee name,Attendee email\n${b},José Lima,${a}\n${b},Bo O’Neil,${b}`,
+    'a form about two people': `Child’s name,Parent forename,Parent family,Parent email\n${split.replace(/^/gm, 'Kid,').replace('Kid', 'Sam')}`,
     'a To line': `To: "José Lima" <${a}>, Bo O’Neil <BO@example.org>`,
     'a list with bullets': `- José Lima <mailto:${a}>\n- ${b} (Bo O’Neil)`,
   }),

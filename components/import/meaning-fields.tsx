@@ -1,0 +1,121 @@
+import { type ReactNode, useId } from 'react'
+import { Checkbox, Select } from '#components/ui/field.tsx'
+import {
+  anyDate,
+  anyOther,
+  type Decision,
+  type Meaning,
+  type StatusColumn,
+  type StatusValue,
+} from '#lib/import/people/view'
+import { peopleCount } from '#lib/import/view'
+
+const others = { unconfirmed: 'Only if asked first', no: 'Leave out' }
+const subscriberLabels = { yes: 'Import', ...others }
+const guestLabels = { yes: 'Going', waitlist: 'Waitlist', 'to-approve': 'To approve', ...others }
+
+const valueLabels = new Map([
+  ['', 'Empty'],
+  [anyDate, 'A date'],
+  [anyOther, 'Anything else'],
+])
+
+const hasUnknown = ({ values }: StatusColumn) => values.some(({ known }) => !known)
+
+/** The columns that could say who opted out or isn't coming, with a choice for each value. */
+export function MeaningFields({
+  columns,
+  decisions = [],
+  forGuests,
+  onChange,
+}: {
+  columns: StatusColumn[]
+  decisions: Decision[] | undefined
+  forGuests: boolean
+  onChange: (decisions: Decision[]) => void
+}): ReactNode {
+  const id = useId()
+  if (columns.length === 0) return null
+  const open = columns.filter(hasUnknown)
+  const decided = (column: number, value?: string) =>
+    decisions.find((one) => one.column === column && one.value === value)?.means
+  const decide = (places: Omit<Decision, 'means'>[], means: Meaning | '') =>
+    onChange([
+      ...decisions.filter((one) => !places.some(({ column, value }) => one.column === column && one.value === value)),
+      ...(means ? places.map((place) => ({ ...place, means })) : []),
+    ])
+  // The organizer's choice shows at once, before the next preview arrives.
+  const chosen = (column: number, { value, known, means }: StatusValue) =>
+    decided(column, value) ?? (known ? means : decided(column)) ?? ''
+  const acceptAll = (name: string, label: string, some: StatusColumn[]) => (
+    <Checkbox
+      name={name}
+      label={label}
+      checked={some.every(({ column }) => decided(column))}
+      onChange={({ target }) =>
+        decide(
+          some.map(({ column }) => ({ column })),
+          target.checked ? 'yes' : '',
+        )
+      }
+    />
+  )
+  return (
+    <section aria-labelledby={id} className="grid min-w-0 gap-3">
+      <div>
+        <h3 id={id} className="field-label">
+          {forGuests ? 'Who is coming?' : 'Who wants your emails?'}
+        </h3>
+        <p className="field-hint">
+          {open.length > 0
+            ? 'Some values could mean no. We leave those people out until you decide.'
+            : 'Check what each value means.'}
+        </p>
+      </div>
+      {open.length > 1 ? acceptAll('accept-all', 'Import everyone with an unknown value', open) : null}
+      {[...open, ...columns.filter((one) => !hasUnknown(one))].map((one) => (
+        <div key={one.column} className="card card-small min-w-0">
+          <fieldset className="grid min-w-0 gap-3">
+            <legend className="mb-3 font-semibold wrap-anywhere">
+              <bdi>{one.header || `Column ${one.column}`}</bdi>
+            </legend>
+            <div className="grid items-end gap-3 sm:grid-cols-2 md:grid-cols-3">
+              {one.values.map((value, at) => (
+                <Select
+                  key={value.value}
+                  name={`meaning-${one.column}-${at}`}
+                  label={
+                    <span className="wrap-anywhere">
+                      <bdi>{valueLabels.get(value.value) ?? `“${value.value}”`}</bdi>{' '}
+                      <span className="font-normal whitespace-nowrap text-muted">{peopleCount(value.count)}</span>
+                    </span>
+                  }
+                  value={chosen(one.column, value)}
+                  onChange={({ target }) =>
+                    decide([{ column: one.column, value: value.value }], target.value as Meaning | '')
+                  }
+                >
+                  {value.known || decided(one.column) ? null : <option value="">Not decided</option>}
+                  {Object.entries(forGuests ? guestLabels : subscriberLabels).map(([means, label]) => (
+                    <option key={means} value={means}>
+                      {label}
+                    </option>
+                  ))}
+                </Select>
+              ))}
+            </div>
+            {hasUnknown(one)
+              ? acceptAll(
+                  `accept-${one.column}`,
+                  one.values.some(({ known, means }) => known && means !== 'yes')
+                    ? 'Import those with an unknown value'
+                    : 'This column doesn’t matter',
+                  [one],
+                )
+              : null}
+          </fieldset>
+        </div>
+      ))}
+    </section>
+  )
+}

@@ -1,0 +1,167 @@
+import type { Meaning } from './view.ts'
+
+// The words that we know in headers and cells. They only spare the organizer a question: a missing word never lets someone in.
+
+/** What a list says about someone. Unlike `no`, `unsubscribed` also outweighs a guest's valid ticket on another line. */
+export type Status = Meaning | 'unsubscribed' | 'unknown'
+
+/** Only the letters of a text, in lower case and without accents. */
+export function lettersOf(text: string): string {
+  return text.slice(0, 100).normalize('NFKD').toLowerCase().replace(/\P{L}/gu, '')
+}
+
+/** The letters of each word in a list with commas. */
+export function words(list: string): string[] {
+  return list.split(',').map(lettersOf)
+}
+
+const meaningAll = <T>(meaning: T, list: string) => words(list).map((word) => [word, meaning] as const)
+
+const statusWords = new Map<string, Status>([
+  ...meaningAll<Status>(
+    'unsubscribed',
+    `unsubscribed, unsubscribe, opted out, opt-out, do not email, do not contact, undeliverable, bounced, hard bounce, cleaned,
+    complained, spam, suppressed, blocked, blocklisted, blacklisted, banned, abgemeldet, abbestellt, désabonné, désinscrit,
+    dado de baja, disiscritto, descadastrado, afgemeld, uitgeschreven`,
+  ),
+  ...meaningAll<Status>(
+    'no',
+    `not going, not attending, not coming, not subscribed, never subscribed, declined, rejected, canceled, cancelled, withdrawn,
+    removed, deleted, refunded, inactive, disabled, archived, abgesagt, storniert, erstattet, inaktiv, annulé, annulée, remboursé,
+    refusé, cancelado, cancelada, reembolsado, annullato, rimborsato, geannuleerd`,
+  ),
+  ...meaningAll<Status>('unconfirmed', 'invited, maybe, tentative, unconfirmed, unactivated, eingeladen, unbestätigt'),
+  ...meaningAll<Status>('to-approve', 'pending approval, pending, to approve'),
+  ...meaningAll<Status>('waitlist', 'waitlist, waitlisted, waiting list, offered, warteliste, liste d’attente'),
+  ...meaningAll<Status>(
+    'yes',
+    `going, approved, accepted, attending, attended, checked in, confirmed, registered, complete, completed, paid, subscribed,
+    opted in, active, enabled, regular, premium, angemeldet, bestätigt, zugesagt, aktiv, abonniert, abonné, inscrit, confirmé,
+    actif, suscrito, confirmado, activo, ativo, inscrito, iscritto, confermato, attivo, aangemeld, bevestigd, actief`,
+  ),
+])
+
+/** The status that a cell names in any column. */
+export function statusIn(cell: string, forGuests: boolean): Status | undefined {
+  const word = /[\d?]/.test(cell) ? '' : lettersOf(cell)
+  const status = statusWords.get(word)
+  if (forGuests) return status
+  // Newsletter services say "pending" until someone confirms. A guest who waits for a seat did sign up.
+  return word === 'pending' ? 'unconfirmed' : status === 'waitlist' || status === 'to-approve' ? 'yes' : status
+}
+
+const answers = new Map([
+  ...meaningAll(true, 'yes, y, true, ja, wahr, oui, vrai, sí, sim, verdadero, vero, waar, tak, kyllä, да, はい, 是'),
+  ...meaningAll(false, 'no, n, false, nein, falsch, non, faux, não, falso, nee, nej, nei, nie, ei, нет, いいえ, 否'),
+])
+
+/** Whether a cell says yes or no; undefined if it says something else. */
+export function answerIn(cell: string): boolean | undefined {
+  if (cell === '1' || cell === '0') return cell === '1'
+  return /[\d?]/.test(cell) ? undefined : answers.get(lettersOf(cell))
+}
+
+/** A test for the words in a list with spaces. `*` stands for any letters. */
+function oneOf(list: string): (word: string) => boolean {
+  const pattern = new RegExp(`^(?:${list.trim().replace(/\s+/g, '|').replaceAll('*', '.*')})$`)
+  return (word) => pattern.test(word)
+}
+
+const isStatus = oneOf('*status statut estado stato etat state')
+const isNegation = oneOf('no not non dont never kein* nicht pas sans nao geen niet')
+const isMail = oneOf('email* mail* contact')
+const isFiller =
+  oneOf(`a all am an are at be by can date datum de did do e el em fecha for from has i is le like may me on our
+  receive the this time timestamp to us utc want was we will would you your event attendee guest member order ticket`)
+const isMarketing = oneOf('newsletter* marketing updates')
+const isJoining =
+  oneOf(`subscribe subscribed subscription optin consent* accepts active enabled confirm confirmed verified approv*
+  rsvp attend attending attendance coming going registered registration abonniert abonne angemeldet einwilligung teilnahme
+  zusage inscrit suscrito inscrito iscritto`)
+const isUnsubscribing =
+  oneOf(`unsub* optout disabled bounce* blocked blocklist* blacklist* banned suppress* complain* spam clean
+  cleaned abgemeldet abmeld* abbestell* desabonn* desinscri* baja disiscri* descadastr* afgemeld uitgeschreven`)
+const isLeaving =
+  oneOf(`cancel* refund* delet* remov* withdr* declin* inactive archived ended abgesagt absage storn* erstatt*
+  annul* rembours* reembols* rimbors* geannuleerd`)
+const isWaiting = oneOf('waitlist* warteliste')
+const isVague = oneOf('subscri* confirm* agree* permission gdpr dsgvo rgpd')
+const isCode = oneOf('id uuid ip url link token number no nr')
+const isOpenQuestion = oneOf('what whats which how where who why anything welche* wie woher woruber quel* cual como')
+/** Subjects that are harmless even in a long question with yes or no. */
+const isPersonal = oneOf('firsttime checkin vegetari* vegan diet* allerg* shirt photo* wheelchair speaker volunteer*')
+const isPlace =
+  oneOf(`city town country region province zip postal postcode address location shipping billing home work stadt ort
+  land plz ville pays ciudad pais cidade citta stad woonplaats`)
+const isDetail =
+  oneOf(`*name first company organi* employer school job title role position team department industry phone mobile
+  gender pronouns age birth* language locale timezone cc ticket* ordertype price tier* plan paid amount currency fees coupon discount
+  quantity guests brings joins host source through imported referr* utm tags labels note notes comment* topic* answers question*
+  feedback rating level experience track size created updated changed joined last expiry attended rsvped linkedin github twitter
+  website firma unternehmen anrede telefon rolle entreprise societe telephone empresa telefono azienda bedrijf`)
+
+/** Columns of Substack, Mailchimp and our own export that sound like a status, but are about payment or the sign-up form. */
+const misleading = words('active_subscription, OPTIN_TIME, confirmed from')
+
+/** How to read the cells below a header. */
+export type Reading = {
+  /**
+   * When unknown values need a decision. `if-mixed`: if they are yes and no, dates with gaps, or a few repeated words.
+   * `if-any`: also if all say yes, or all say no. `if-answers`: only for yes and no. `unless-codes`: not for "CA" and "NY".
+   */
+  asks: 'always' | 'if-any' | 'if-mixed' | 'if-answers' | 'unless-codes' | 'never'
+  /** What a yes, a no, a date and an empty cell mean. Empty cells are a yes by default. */
+  yes?: Status
+  no?: Status
+  date?: Status
+  empty?: Status
+  /** Words such as "confirmed" could mean the opposite here. */
+  inverts?: boolean
+  isStatus?: boolean
+}
+
+function wordsOf(header: string): string[] {
+  return header
+    .slice(0, 300)
+    .replace(/(\p{Ll})(\p{Lu})/gu, '$1 $2')
+    .normalize('NFKD')
+    .toLowerCase()
+    .replace(/[\p{M}'’]/gu, '')
+    .replace(/\P{L}+/gu, ' ')
+    .replace(/\b(opt|check|wait|first|order)(?:ed|ing)? (in|out|list|time|type)/g, '$1$2')
+    .split(' ')
+    .filter(Boolean)
+}
+
+/** What a header says about its cells. A yes or no gets a meaning only if we know every word of the header. */
+export function readHeader(header: string, forGuests: boolean): Reading {
+  const all = wordsOf(header)
+  if (isCode(all.at(-1) ?? '') || misleading.includes(all.join(''))) return { asks: 'never' }
+  const core = all.filter((word) => ![isFiller, isMail, isStatus, isNegation].some((test) => test(word)))
+  const only = (test: (word: string) => boolean) => core.length > 0 && core.every(test)
+  const isFor = (word: string) => isJoining(word) || isMarketing(word)
+  const isAgainst = (word: string) => isUnsubscribing(word) || isLeaving(word)
+  const against = (yes: Status): Reading => ({ asks: 'always', yes, date: yes, no: 'yes', inverts: true })
+  const negated = all.some(isNegation)
+  const inverts = negated || core.some(isAgainst)
+  const mayBePlace = all.includes('state') && all.every((word) => word === 'state' || isPlace(word))
+  const status = all.some(isStatus) && !mayBePlace
+  if (forGuests && only(isFor) && core.some(isMarketing)) return { asks: 'never' }
+  if (negated && (only(isFor) || (core.length === 0 && all.some(isMail)))) return against('no')
+  if (!negated && only(isAgainst)) return against(core.some(isUnsubscribing) ? 'unsubscribed' : 'no')
+  if (!negated && only(isWaiting)) return against(forGuests ? 'waitlist' : 'yes')
+  if (status)
+    return { asks: 'always', isStatus: true, inverts, ...(!inverts && core.every(isFor) && { yes: 'yes', no: 'no' }) }
+  if (mayBePlace) return { asks: all.length > 1 ? 'never' : 'unless-codes' }
+  if (only(isFor)) return { asks: 'always', yes: 'yes', date: 'yes', no: 'no', empty: 'unknown' }
+  if (core.some((word) => isFor(word) || isAgainst(word) || isVague(word))) return { asks: 'if-any', inverts }
+  if (all.some(isPersonal) || (all.length <= 3 && !negated && (all.some(isDetail) || all.some(isPlace))))
+    return { asks: 'never' }
+  return { asks: isOpenQuestion(all[0] ?? '') ? 'if-answers' : 'if-mixed', inverts }
+}
+
+/** The same for the column that an organizer chose as the status. */
+export function readAsStatus(header: string, forGuests: boolean): Reading {
+  const usual = readHeader(header, forGuests)
+  return usual.asks === 'always' || usual.inverts ? { ...usual, asks: 'always' } : readHeader('status', forGuests)
+}
