@@ -1,46 +1,32 @@
 'use client'
 
-import { type ReactNode, useEffect, useRef, useState } from 'react'
-import { Field, type FieldProps } from '#components/ui/field.tsx'
+import { type ReactNode, useState } from 'react'
+import { DropZone } from '#components/ui/drop-zone.tsx'
+import type { FieldProps } from '#components/ui/field.tsx'
 import { mostPictureBytes, pictureTooLarge } from '#lib/site/pictures/rules'
 
 /** A field to choose a picture from the device. */
 export function PictureField({
   errors,
-  required = false,
   onChoose,
   ...field
-}: FieldProps & { required?: boolean; onChoose?: (chosen: boolean) => void }): ReactNode {
+}: FieldProps & { required?: boolean; thumbnail?: string | null; onChoose?: (chosen: boolean) => void }): ReactNode {
   // Checked before the upload, which would take long on a phone, only to be refused.
   const [tooLarge, setTooLarge] = useState(false)
-  const input = useRef<HTMLInputElement>(null)
-  // A file may have been chosen before the page's scripts had loaded.
-  useEffect(() => {
-    if (input.current?.files?.length) onChoose?.(true)
-  }, [onChoose])
   return (
-    <Field
+    <DropZone
+      what={field.thumbnail ? 'another picture' : 'a picture'}
       hint="PNG, JPEG, or WebP, up to 25 MB and 100 megapixels. A photo from your phone is fine. We’ll resize it."
+      // Without HEIC, so that iPhones convert their photos to JPEG.
+      accept="image/png,image/jpeg,image/webp,image/gif,image/avif"
       {...field}
       errors={tooLarge ? [pictureTooLarge] : errors}
-    >
-      {(control) => (
-        <input
-          {...control}
-          ref={input}
-          type="file"
-          // Without HEIC, so that iPhones convert their photos to JPEG.
-          accept="image/png,image/jpeg,image/webp,image/gif,image/avif"
-          required={required}
-          className="input"
-          onChange={({ target }) => {
-            const large = (target.files?.[0]?.size ?? 0) > mostPictureBytes
-            setTooLarge(large)
-            if (large) target.value = ''
-            onChoose?.((target.files?.length ?? 0) > 0)
-          }}
-        />
-      )}
-    </Field>
+      onFiles={([file], input) => {
+        const large = (file?.size ?? 0) > mostPictureBytes
+        setTooLarge(large)
+        if (large) input.value = ''
+        onChoose?.(file !== undefined && !large)
+      }}
+    />
   )
 }

@@ -1,11 +1,11 @@
 /** Sets a field as typing would, so that the form's drafts and autosave hear of it. */
-export function typeInto(field: HTMLTextAreaElement, value: string): void {
+export function typeInto(field: HTMLTextAreaElement | HTMLInputElement, value: string): void {
   field.value = value
   field.dispatchEvent(new Event('input', { bubbles: true }))
 }
 
 /** Calls `listener` when a field has changed, also by a reset of its form, as after each answer. Returns how to stop. */
-export function watchField(field: HTMLTextAreaElement, listener: () => void): () => void {
+export function watchField(field: HTMLTextAreaElement | HTMLInputElement, listener: () => void): () => void {
   const stop = new AbortController()
   field.addEventListener('input', listener, stop)
   // The event comes before the values are reset.

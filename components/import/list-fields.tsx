@@ -1,13 +1,14 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { Formats } from '#components/import/formats.tsx'
 import { Button } from '#components/ui/button.tsx'
-import { TextArea, TextInput } from '#components/ui/field.tsx'
+import { DropZone } from '#components/ui/drop-zone.tsx'
+import { TextArea } from '#components/ui/field.tsx'
 
 const peopleFiles = {
   hint: 'CSV or Excel, from Google Forms, Luma, Meetup, or Eventbrite. Up to 50,000 rows.',
   accept: '.csv,.tsv,.txt,.xlsx,.xls',
 }
-const anyFiles = { hint: 'Or several, or a folder as a ZIP. Up to 20 MB. You’ll see a preview first.', multiple: true }
+const anyFiles = { hint: 'A folder goes in as a ZIP file. Up to 20 MB. You’ll see a preview first.', multiple: true }
 
 /** Takes files, or pasted email addresses. */
 export function ListFields({
@@ -23,16 +24,16 @@ export function ListFields({
   useEffect(() => setReady(true), [])
   return (
     <div className="grid gap-6">
-      <TextInput
+      <DropZone
         name="file"
-        type="file"
+        what={onlyPeople ? 'a file' : 'files'}
         disabled={!ready}
         label="Upload a file"
         {...(onlyPeople ? peopleFiles : anyFiles)}
-        onChange={async ({ target }) => {
-          if (target.files?.[0]) await onFiles([...target.files])
+        onFiles={async (files, input) => {
+          if (files.length > 0) await onFiles(files)
           // So that the same file can be chosen again once it is corrected.
-          target.value = ''
+          input.value = ''
         }}
       />
       <TextArea

@@ -2,7 +2,8 @@
 
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { Button } from '#components/ui/button.tsx'
-import { Field, type FieldProps, TextArea } from '#components/ui/field.tsx'
+import { DropZone } from '#components/ui/drop-zone.tsx'
+import { type FieldProps, TextArea } from '#components/ui/field.tsx'
 import { pictureMarkdown, picturesIn } from '#lib/markdown/links'
 import type { TextRef } from '#lib/notes/editor/schema'
 import { typeInto, watchField } from '../editor/field-value.ts'
@@ -32,29 +33,22 @@ export function PhotosField({
   }
   return (
     <div className="grid gap-4">
-      <Field
+      <DropZone
         scope={scope}
         name="photos"
+        inputName="photoFiles"
         label="Photos"
+        what="photos"
         optional
+        multiple
+        accept={pictureTypes}
         hint={<span role="status">{progress || 'Ask people before you show their faces.'}</span>}
         errors={[...errors, ...refused]}
-      >
-        {(control) => (
-          <input
-            {...control}
-            name="photoFiles"
-            type="file"
-            multiple
-            accept={pictureTypes}
-            className="input"
-            onChange={({ target }) => {
-              void upload([...(target.files ?? [])], (url) => change((all) => [...all, { url, alt: '' }]))
-              target.value = ''
-            }}
-          />
-        )}
-      </Field>
+        onFiles={(files, input) => {
+          void upload(files, (url) => change((all) => [...all, { url, alt: '' }]))
+          input.value = ''
+        }}
+      />
       <ol className="grid gap-4 empty:hidden noscript:hidden">
         {photos.map(({ url, alt }, at) => (
           <li key={url} className="grid grid-cols-[5rem_minmax(0,1fr)] items-start gap-3">

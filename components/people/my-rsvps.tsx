@@ -5,7 +5,7 @@ import { Empty } from '#components/ui/empty.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'
 import { formatDayAhead, formatTime, shortZoneName } from '#lib/date-format'
-import { type RsvpState } from '#lib/events/guests/rules'
+import type { RsvpState } from '#lib/events/guests/rules'
 import { stateNames } from '#lib/events/guests/view'
 import { paths } from '#lib/paths'
 

@@ -3,6 +3,7 @@
 import { type FormEvent, type ReactNode, startTransition, useActionState, useSyncExternalStore } from 'react'
 import { ErrorSummary } from '#components/desk/error-summary.tsx'
 import { PictureField } from '#components/desk/picture-field.tsx'
+import { AccentField } from '#components/site/accent-field.tsx'
 import { Checkbox, TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
@@ -70,6 +71,7 @@ export function WelcomeForm({
         required
       />
       <PictureField name="logo" scope={scope} label="Logo" optional errors={errors?.logo} />
+      <AccentField {...field('accent')} />
       <Checkbox scope={scope} {...notesHiddenBox} defaultChecked={!state.failure || typed.notesHidden === 'on'} />
       {backupFolder ? (
         <Notice silent title="This replaces the sample, and anything you added to it.">

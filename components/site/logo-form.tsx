@@ -36,15 +36,12 @@ export function LogoForm({
       <form action={submit} className="grid gap-6">
         <FormErrors failure={state.failure} scope={scope} />
         <input type="hidden" name="seen" value={seen} />
-        {logoUrl ? (
-          // biome-ignore lint/performance/noImgElement: the logo is small already and needs no optimization
-          <img src={logoUrl} alt="Current logo" className="community-logo h-24 justify-self-start" />
-        ) : null}
         <PictureField
           name="logo"
           scope={scope}
           label={logoUrl ? 'New picture' : 'Picture'}
           errors={state.failure?.fields?.logo}
+          thumbnail={logoUrl}
           required
         />
         <div>

@@ -3,22 +3,19 @@
 import { type ReactNode, useActionState } from 'react'
 import { ErrorSummary } from '#components/desk/error-summary.tsx'
 import { MarkdownEditor } from '#components/editor/markdown-editor.tsx'
+import { AccentField } from '#components/site/accent-field.tsx'
 import { BoardRuleFields } from '#components/site/board-rule-fields.tsx'
 import { Select, TextArea, TextInput } from '#components/ui/field.tsx'
 import { FormFold } from '#components/ui/form-fold.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { SuggestInput, type Suggestion } from '#components/ui/suggest-input.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
-import { defaultAccent } from '#lib/site/rules-accent'
 import { defaultHeadline } from '#lib/site/view'
 import { type FormAction, type FormValues, untouched } from '../desk/form-state.ts'
 import { openedWith } from '../desk/saved-values.ts'
 import { hourCycleWords, settingsBoxes } from './settings-values.ts'
 
 const scope = 'site'
-
-/** The swatches that the color picker offers first. */
-const accents = [defaultAccent, '#0f766e', '#15803d', '#b45309', '#be123c', '#7e22ce']
 
 const boardFields = ['votesEach', 'ladder', 'extensions', 'admission', 'romanVoteSeconds', ...settingsBoxes]
 
@@ -82,28 +79,14 @@ export function SettingsForm({
         optional
         hint="One sentence below the headline on the home page."
       />
-      <div className="grid items-start gap-6 sm:grid-cols-2">
-        <TextInput
-          {...field('hosts')}
-          label="Hosted by"
-          optional
-          placeholder={values.name}
-          hint="Shown on every event."
-        />
-        <TextInput
-          {...field('accent')}
-          type="color"
-          list="site-accents"
-          label="Accent color"
-          hint="We adjust its shade to keep text readable."
-          className="h-11 max-w-28 cursor-pointer p-1.5"
-        />
-        <datalist id="site-accents">
-          {accents.map((color) => (
-            <option key={color} value={color} />
-          ))}
-        </datalist>
-      </div>
+      <TextInput
+        {...field('hosts')}
+        label="Hosted by"
+        optional
+        placeholder={values.name}
+        hint="Shown on every event."
+      />
+      <AccentField {...field('accent')} />
       <div className="border-line border-t">
         <FormFold
           title="Contact and times"

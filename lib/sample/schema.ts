@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import { timeZone } from '../dates.ts'
 import { personName } from '../people/schema.ts'
+import { accent } from '../site/schema.ts'
 import { checkbox, emailAddress, label, optional } from '../text.ts'
 
 /** The form that starts a community. Someone who is already its organizer gives no `email`. */
@@ -11,6 +12,7 @@ export const newCommunity = z.object({
   /** Whether the organizer’s address becomes the public contact address. */
   isContact: checkbox,
   timeZone,
+  accent,
   notesHidden: checkbox,
 })
 

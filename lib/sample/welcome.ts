@@ -15,6 +15,7 @@ import {
 import { fail, ok, organizersOnly, type Result } from '../result.ts'
 import type { Bytes } from '../site/pictures/queries.ts'
 import { convertLogo } from '../site/queries-logo.ts'
+import { ownAccent } from '../site/rules-accent.ts'
 import { readSite, saveLogo } from '../site/store.ts'
 import { createEmptySite } from './empty-site.ts'
 import type { NewCommunity } from './schema.ts'
@@ -83,6 +84,7 @@ export async function startCommunity(
         name,
         timeZone,
         notesHidden,
+        accent: ownAccent(input.accent),
         hosts: ownName,
         ...(input.isContact && { contactEmail: email }),
         stage: 'starting',

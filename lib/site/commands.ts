@@ -5,7 +5,7 @@ import { renderMarkdown } from '../markdown/render.ts'
 import { editedMeanwhile, type Failure, fail, ok, organizersOnly, type Result } from '../result.ts'
 import { judgePicture } from './pictures/rules.ts'
 import { mayEditSite } from './policy.ts'
-import { defaultAccent } from './rules-accent.ts'
+import { ownAccent } from './rules-accent.ts'
 import type { SiteSettings } from './schema.ts'
 import * as store from './store.ts'
 import { type SiteTextKey, type SiteTexts, siteTextKeys, siteTextKind } from './view.ts'
@@ -30,8 +30,8 @@ function renderTexts(input: Pick<SiteSettings, SiteTextKey>): Result<SiteTexts> 
 export async function saveSiteSettings(actor: Actor, input: SiteSettings): Promise<Result<null>> {
   if (!mayEditSite(actor)) return organizersOnly('change site settings')
   const { revision, about, format, problems, credits, call, conduct, privacy, imprint, ...given } = input
-  const { contactEmail = null, accent: color = defaultAccent, extensions = [], noThumbLimit, ...row } = given
-  const accent = color === defaultAccent ? null : color
+  const { contactEmail = null, accent: color, extensions = [], noThumbLimit, ...row } = given
+  const accent = ownAccent(color)
   row.ladder = [...row.ladder, ...extensions]
   if (noThumbLimit) row.romanVoteSeconds = 0
   const texts = renderTexts({ about, format, problems, credits, call, conduct, privacy, imprint })

@@ -1,6 +1,9 @@
 /** The light `--rim` of components/ui/tokens.css. */
 export const defaultAccent = '#1a48bc'
 
+/** The accent as the site stores it: null for the default, which has its own colors in the dark theme. */
+export const ownAccent = (color = defaultAccent): string | null => (color === defaultAccent ? null : color)
+
 /**
  * An accent in one theme. `fill` is the color itself, for buttons, with `on` for their text and `hover`. `rim` is for text
  * and lines, and `soft` is a background of text.

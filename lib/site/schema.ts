@@ -23,7 +23,7 @@ function count(what: string, least: number, most: number, unset: number): z.ZodD
 
 const text = (what: string) => prose(what, 20_000).default('')
 
-const accent = optional(
+export const accent = optional(
   z
     .string()
     .trim()

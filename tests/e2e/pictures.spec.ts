@@ -45,6 +45,7 @@ for (const scripts of [true, false]) {
     await page.getByRole('button', { name: 'Save draft' }).click()
     // The upload outlasts a refusal.
     await expect(page.getByText('We have your new picture.')).toBeVisible()
+    await expect(page.locator('.drop-thumbnail img')).not.toHaveJSProperty('naturalWidth', 0)
     await page.getByLabel('Place').fill(`Room ${newId()}`)
     await page.getByRole('button', { name: 'Save draft' }).click()
     await page.getByRole('link', { name: 'Edit', exact: true }).click()

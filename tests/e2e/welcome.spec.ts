@@ -23,6 +23,10 @@ test('a visitor turns the sample into their own community', async ({ page }) => 
   await page.getByLabel('Your name').fill('Tara Rao')
   await page.getByRole('main').getByLabel('Your email').fill('tara@example.org')
   await page.getByLabel('Logo').setInputFiles('public/icon-192.png')
+  await expect(page.locator('.drop-zone')).toContainText('icon-192.png')
+  await expect(page.locator('.drop-zone canvas')).toHaveAttribute('width', '240')
+  await page.getByRole('button', { name: 'Orange' }).click()
+  await expect(page.getByText('Save a seat')).toHaveCSS('background-color', 'rgb(249, 115, 22)')
   await zone.fill('Seattle')
   await page.getByRole('option', { name: 'America/Los Angeles Seattle' }).click()
   const start = page.getByRole('button', { name: 'Start my community' })
@@ -47,6 +51,7 @@ test('a visitor turns the sample into their own community', async ({ page }) => 
 
   await page.goto(`${site.url}/organize/settings`)
   await expect(zone).toHaveValue('America/Los_Angeles')
+  await expect(page.getByRole('button', { name: 'Orange' })).toHaveAttribute('aria-pressed', 'true')
   await page.getByLabel('Headline').fill('Tea first, then questions.')
   await page.getByLabel('Accent color').fill('#ffee00')
   const save = page.getByRole('button', { name: 'Save', exact: true })

@@ -2,8 +2,8 @@
 
 import { type ReactNode, useState } from 'react'
 import { PictureField } from '#components/desk/picture-field.tsx'
-import { UploadedPicture } from '#components/events/uploaded-picture.tsx'
 import { Checkbox, TextInput } from '#components/ui/field.tsx'
+import { paths } from '#lib/paths'
 import type { PictureView } from '#lib/site/pictures/view'
 import type { Fields } from './form-fields.ts'
 
@@ -25,14 +25,15 @@ export function PictureFields({
   const [chosen, setChosen] = useState(false)
   const { scope, errors } = field(name)
   const uploaded = typed[`${name}Id`]
+  const url = uploaded ? paths.storedPicture(uploaded) : saved?.url
   return (
     <div className="grid gap-3">
-      {saved && !uploaded && !chosen ? <UploadedPicture picture={saved} tallest={8} lazy /> : null}
       {saved || uploaded || chosen ? null : children}
       <PictureField
         {...{ name, scope, errors, label }}
         hint={uploaded ? 'We have your new picture.' : 'PNG, JPEG, or WebP, up to 25 MB.'}
         optional
+        thumbnail={url ? `${url}?size=small` : null}
         onChoose={setChosen}
       />
       <input type="hidden" name={`${name}Id`} value={uploaded ?? ''} readOnly />

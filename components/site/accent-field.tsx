@@ -1,0 +1,72 @@
+'use client'
+
+import { type ReactNode, useEffect, useRef, useState } from 'react'
+import { typeInto, watchField } from '#components/editor/field-value.ts'
+import { Field, type FieldProps } from '#components/ui/field.tsx'
+import { Pips } from '#components/ui/pips.tsx'
+import { accentProperties, defaultAccent } from '#lib/site/rules-accent'
+import { buttonClass } from '../ui/button-class.ts'
+
+const swatches = {
+  Cobalt: defaultAccent,
+  Teal: '#0f766e',
+  Green: '#15803d',
+  Yellow: '#facc15',
+  Orange: '#f97316',
+  Red: '#be123c',
+  Purple: '#7e22ce',
+}
+
+/** The community's color: swatches, the browser's picker for any other, and a preview. */
+export function AccentField({
+  defaultValue = defaultAccent,
+  ...field
+}: Omit<FieldProps, 'label'> & { defaultValue?: string | undefined }): ReactNode {
+  const input = useRef<HTMLInputElement>(null)
+  const [color, setColor] = useState(defaultValue)
+  useEffect(() => {
+    const element = input.current
+    if (!element) return
+    const read = () => setColor(element.value)
+    read()
+    return watchField(element, read)
+  }, [])
+  return (
+    <Field {...field} label="Accent color" hint="For buttons and covers. We choose the text on it to be readable.">
+      {(control) => (
+        <div className="flex flex-wrap items-center gap-x-6 gap-y-3">
+          <div className="flex flex-wrap items-center gap-2">
+            {Object.entries(swatches).map(([name, swatch]) => (
+              <button
+                key={name}
+                type="button"
+                aria-label={name}
+                aria-pressed={swatch === color}
+                className="size-8 rounded-pill ring-ink ring-offset-2 ring-offset-enamel forced-color-adjust-none aria-pressed:ring-2 noscript:hidden"
+                style={{ background: swatch }}
+                onClick={() => input.current && typeInto(input.current, swatch)}
+              />
+            ))}
+            <input
+              {...control}
+              ref={input}
+              type="color"
+              defaultValue={defaultValue}
+              className="input h-10 min-h-0 w-14 cursor-pointer p-1"
+            />
+          </div>
+          {/* Any `data-theme` makes tokens.css work out the colors anew. */}
+          <div
+            aria-hidden="true"
+            data-theme="inherit"
+            style={accentProperties(color)}
+            className="flex items-center gap-3 noscript:hidden"
+          >
+            <span className={`${buttonClass({ size: 'small' })} pointer-events-none`}>Save a seat</span>
+            <Pips filled={4} total={7} label="Seats" />
+          </div>
+        </div>
+      )}
+    </Field>
+  )
+}

@@ -1,0 +1,111 @@
+'use client'
+
+import { Upload } from 'lucide'
+import { type ComponentProps, type ReactNode, useEffect, useRef, useState } from 'react'
+import { Field, type FieldProps } from '#components/ui/field.tsx'
+import { Icon } from '#components/ui/icon.tsx'
+
+type InputProps = Pick<ComponentProps<'input'>, 'accept' | 'multiple' | 'required' | 'disabled'>
+
+/**
+ * A field on which to drop files, or to click and choose them. The browser's own input covers it, so both work without
+ * JavaScript. `onFiles` may clear the input, to refuse the files or after it has taken them.
+ */
+export function DropZone({
+  what,
+  thumbnail,
+  inputName,
+  onFiles,
+  accept,
+  multiple,
+  required,
+  disabled,
+  ...field
+}: FieldProps &
+  InputProps & {
+    /** Such as "a picture". */
+    what: string
+    /** The address of the picture that the server has already. */
+    thumbnail?: string | null | undefined
+    /** The name under which the files are sent, if it is not that of the field. */
+    inputName?: string
+    onFiles: (files: File[], input: HTMLInputElement) => void | Promise<void>
+  }): ReactNode {
+  const input = useRef<HTMLInputElement>(null)
+  const [files, setFiles] = useState<File[]>([])
+  const [isOver, setOver] = useState(false)
+  const read = async (element: HTMLInputElement) => {
+    const chosen = () => [...(element.files ?? [])]
+    setFiles(chosen())
+    await onFiles(chosen(), element)
+    setFiles(chosen())
+  }
+  // biome-ignore lint/correctness/useExhaustiveDependencies: once, for a file that was chosen before the scripts had loaded
+  useEffect(() => {
+    const form = input.current?.form
+    const clear = () => setFiles([])
+    if (input.current?.files?.length) void read(input.current)
+    form?.addEventListener('reset', clear)
+    return () => form?.removeEventListener('reset', clear)
+  }, [])
+  const [first] = files
+  return (
+    <Field {...field}>
+      {(control) => (
+        <div className="drop-zone" data-over={isOver || undefined}>
+          <span className="drop-thumbnail">
+            {first?.type.startsWith('image/') ? (
+              <Thumbnail file={first} />
+            ) : thumbnail ? (
+              // biome-ignore lint/performance/noImgElement: it is stored in the sizes that pages need
+              <img src={thumbnail} alt="" />
+            ) : (
+              <Icon of={Upload} size={24} />
+            )}
+          </span>
+          <span className="drop-words" aria-hidden="true">
+            <b dir="auto">{first ? files.map(({ name }) => name).join(', ') : `Choose ${what}`}</b>
+            {first ? 'Choose again to change it' : `or drop ${multiple ? 'them' : 'it'} here`}
+          </span>
+          <input
+            {...control}
+            {...{ accept, multiple, required, disabled }}
+            ref={input}
+            type="file"
+            name={inputName ?? control.name}
+            onChange={({ target }) => void read(target)}
+            onDragEnter={() => setOver(true)}
+            onDragLeave={() => setOver(false)}
+            onDrop={() => setOver(false)}
+          />
+        </div>
+      )}
+    </Field>
+  )
+}
+
+/** Drawn on a canvas, since the content security policy allows no `blob:` address. Empty if the file is no picture. */
+function Thumbnail({ file }: { file: File }): ReactNode {
+  const canvas = useRef<HTMLCanvasElement>(null)
+  useEffect(() => {
+    const element = canvas.current
+    if (!element) return
+    let isCurrent = true
+    element.width = 0
+    createImageBitmap(file, { resizeWidth: 240, resizeQuality: 'high' }).then(
+      (bitmap) => {
+        if (isCurrent) {
+          Object.assign(element, { width: bitmap.width, height: bitmap.height })
+          element.getContext('2d')?.drawImage(bitmap, 0, 0)
+        }
+        bitmap.close()
+      },
+      // The server says what is wrong with the file.
+      () => undefined,
+    )
+    return () => {
+      isCurrent = false
+    }
+  }, [file])
+  return <canvas ref={canvas} />
+}
