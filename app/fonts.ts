@@ -34,7 +34,8 @@ const textLatin = localFont({
   weight: '400 700',
   display: 'swap',
   preload: true,
-  adjustFontFallback: 'Arial',
+  // Next's fallback needs Arial, which Android and Linux lack. components/ui/tokens.css has one for them too.
+  adjustFontFallback: false,
 })
 
 const textExt = localFont({

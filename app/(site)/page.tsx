@@ -1,31 +1,31 @@
 import type { Metadata } from 'next'
 import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
-import { BoardLink, boardAct } from '#components/events/board-link.tsx'
+import { BoardLink } from '#components/events/board-link.tsx'
+import { CoverTint } from '#components/events/event-cover.tsx'
 import { HomeActions } from '#components/events/home-actions.tsx'
 import { HowItGoes } from '#components/events/how-it-goes.tsx'
 import { LaterEvents } from '#components/events/later-events.tsx'
-import { NextMeeting } from '#components/events/next-meeting.tsx'
+import { NextEvent, NoNextEvent } from '#components/events/next-event.tsx'
+import { PastEvents } from '#components/events/past-events.tsx'
 import { HomeRsvp } from '#components/events/rsvp/home-rsvp.tsx'
-import { TopicCards } from '#components/events/topic-cards.tsx'
+import { TopicsSoFar } from '#components/events/topics-so-far.tsx'
 import { Hero } from '#components/layout/hero.tsx'
 import { Page, Section } from '#components/layout/page.tsx'
 import { SubscribeOffer } from '#components/layout/subscribe-form.tsx'
-import { LatestNotes } from '#components/notes/latest-notes.tsx'
 import { StartNotice } from '#components/sample/start-notice.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
-import { Cup } from '#components/ui/cup.tsx'
-import { Empty } from '#components/ui/empty.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { readerZone } from '#lib/auth/actor'
 import { currentActor, currentCookies } from '#lib/auth/current'
-import { getTopicsOf } from '#lib/board/queries'
+import { getWaitingTopics } from '#lib/board/queries-carry'
+import { getGathering } from '#lib/board/queries-gathering'
 import { zoneName } from '#lib/date-format'
 import { getRememberedSeat } from '#lib/events/announcements/invitation'
+import { isExpected } from '#lib/events/guests/rules'
 import { getNextEvent } from '#lib/events/queries'
-import { getLaterEvents } from '#lib/events/queries-lists'
-import { seatsInvite, seatsTaken } from '#lib/events/seats/view'
-import { listNotes } from '#lib/notes/queries'
+import { getLaterEvents, getRecentEvents } from '#lib/events/queries-lists'
+import { getTeasers } from '#lib/notes/queries-highlights'
 import { paths } from '#lib/paths'
 import { getSubscribed } from '#lib/people/subscriptions/queries'
 import { currentSite } from '#lib/site/current'
@@ -36,97 +36,82 @@ export const metadata: Metadata = { alternates: { canonical: paths.home() } }
 
 export default async function HomePage(): Promise<ReactNode> {
   const actor = await currentActor()
-  const [site, next, notes, subscribed] = await Promise.all([
+  const [site, next, recent, subscribed] = await Promise.all([
     currentSite(),
     getNextEvent(actor),
-    listNotes(actor),
+    getRecentEvents(actor, 4),
     getSubscribed(actor),
   ])
   if (site.stage === 'empty' && mayEditSite(actor)) redirect(paths.welcome())
-  const [board, later] = next
-    ? await Promise.all([getTopicsOf(actor, next.id), getLaterEvents(actor, next, 3)])
-    : [null, []]
-  const remembered = next && (await getRememberedSeat(actor, await currentCookies(), next.id))
+  const [teasers, gathering, later, waiting, remembered] = await Promise.all([
+    getTeasers(actor, recent),
+    next && getGathering(actor, next.id),
+    next ? getLaterEvents(actor, next, 3) : [],
+    next ? getWaitingTopics(actor, next.id) : [],
+    next && getRememberedSeat(actor, await currentCookies(), next.id),
+  ])
+  const board = gathering?.board ?? null
+  // Once its board is closed, the event is over, even if its end time has not passed.
+  const open = board?.stage === 'closed' ? null : next
   const state = next?.mine?.state ?? remembered?.state
-  const held = board?.stage === 'closed'
+  // Members RSVP on the event’s page.
+  const form = actor.kind === 'visitor' && open !== null && !open.rsvpsClosed && !isExpected(state)
+  const invite = <SubscribeOffer subscribed={subscribed} source="home" />
   return (
-    <Page flush>
+    <Page tight>
       <StartNotice stage={site.stage} />
+      {next ? <CoverTint event={next} /> : null}
       <Hero
-        kicker={[site.name, site.frequency, zoneName(site.timeZone)].filter(Boolean).join(' · ')}
+        kicker={[site.frequency, zoneName(site.timeZone)].filter(Boolean).join(' · ')}
         title={<bdi>{site.headline || defaultHeadline}</bdi>}
         lead={
-          site.tagline ||
-          'One hour, a handful of topics, five minutes each. When the cup is empty, the room decides: another sip, or the next topic.'
+          <bdi>
+            {site.tagline ||
+              'One hour, a handful of topics, five minutes each. When the cup is empty, the room decides: another sip, or the next topic.'}
+          </bdi>
+        }
+        figure={
+          next && gathering ? (
+            <NextEvent event={next} gathering={gathering} readerZone={readerZone(actor)}>
+              {board?.stage === 'running' ? (
+                <BoardLink slug={next.slug} board={board} />
+              ) : (
+                <HomeActions next={open} state={state} later={later} form={form} />
+              )}
+            </NextEvent>
+          ) : (
+            <NoNextEvent>{invite}</NoNextEvent>
+          )
         }
         actions={
           <>
-            {next && board?.stage === 'running' ? (
-              <BoardLink slug={next.slug} board={board} />
-            ) : (
-              <HomeActions next={held ? null : next} state={state} later={later} signedIn={actor.kind === 'member'} />
-            )}
-            <ButtonLink href={paths.howItGoes()} variant="secondary">
+            <ButtonLink href={paths.practiceBoard()} variant="secondary">
+              Try a live board
+            </ButtonLink>
+            <ButtonLink href={paths.howItGoes()} variant="quiet">
               How it works
             </ButtonLink>
           </>
         }
-        figure={
-          <figure className="grid w-full max-w-80 justify-items-center gap-4">
-            <Cup
-              total={next?.capacity ?? Math.max(next?.going ?? 0, 7)}
-              filled={next?.going ?? 0}
-              label={next ? seatsTaken(next) : 'An empty table'}
-            />
-            {next && !held ? (
-              <figcaption className="fact max-w-[26ch] text-center text-balance text-muted">
-                {seatsInvite(next)}
-              </figcaption>
-            ) : null}
-          </figure>
-        }
       />
-      <div className="frame pt-14">
-        {board && board.topics.length > 0 && next && !held ? (
-          <Section
-            title="Next on the table"
-            aside={<TextLink href={paths.board(next.slug)}>{boardAct(board)}</TextLink>}
-          >
-            <TopicCards topics={board.topics.slice(0, 3)} />
-          </Section>
-        ) : null}
-        <Section title="Next event">
-          {next ? (
-            <div className="grid items-start gap-6 lg:grid-cols-[minmax(0,1fr)_22rem]">
-              <div className="grid gap-6 self-stretch">
-                <NextMeeting
-                  event={next}
-                  state={state}
-                  readerZone={readerZone(actor)}
-                  board={held || (board && board.topics.length > 0) ? undefined : board}
-                />
-                <LaterEvents events={later} />
-              </div>
-              {held ? null : <HomeRsvp event={next} state={state} signedIn={actor.kind === 'member'} />}
-            </div>
-          ) : (
-            <Empty>No event on the calendar yet. We’ll post the next date here.</Empty>
-          )}
+      {later.length > 0 ? (
+        <Section title="Later dates" aside={<TextLink href={paths.events()}>See all events</TextLink>}>
+          <LaterEvents events={later} />
         </Section>
-        {subscribed ? null : (
-          <Section title={next ? 'Can’t make it this time?' : 'Be the first to know'}>
-            <SubscribeOffer subscribed={subscribed} source="home" />
-          </Section>
-        )}
-        <Section title="How it works" aside={<TextLink href={paths.howItGoes()}>More about the format</TextLink>}>
-          <HowItGoes />
+      ) : null}
+      {open ? (
+        <TopicsSoFar title="Next on the table" board={board} slug={open.slug} past={false} waiting={waiting} most={4} />
+      ) : null}
+      {form ? <HomeRsvp event={open} /> : null}
+      {recent.length > 0 ? (
+        <Section title="Past events" aside={<TextLink href={paths.allNotes()}>See all notes</TextLink>}>
+          <PastEvents events={recent} teasers={teasers} />
         </Section>
-        {notes.length > 0 ? (
-          <Section title="Latest notes" aside={<TextLink href={paths.allNotes()}>See all notes</TextLink>}>
-            <LatestNotes notes={notes.slice(0, 3)} />
-          </Section>
-        ) : null}
-      </div>
+      ) : null}
+      <Section title="How it works" aside={<TextLink href={paths.howItGoes()}>More about the format</TextLink>}>
+        <HowItGoes />
+      </Section>
+      {next && !subscribed ? <Section title="Can’t make it this time?">{invite}</Section> : null}
     </Page>
   )
 }

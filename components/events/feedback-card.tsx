@@ -27,7 +27,7 @@ export function FeedbackCard({
   return (
     <div className="grid gap-6">
       <FormErrors failure={draft?.failure} />
-      <Card as="section" aria-labelledby="rate" className="grid gap-5">
+      <Card as="section" tone="act" aria-labelledby="rate" className="grid gap-5">
         <h2 id="rate" className="text-title">
           Was the hour worth your time?
         </h2>
@@ -85,7 +85,7 @@ export function FeedbackCard({
         {next ? (
           <>
             <p>We meet again on {next.when}.</p>
-            <ButtonLink href={paths.event(next.slug)} wide>
+            <ButtonLink href={paths.event(next.slug)} variant={rating ? 'secondary' : 'primary'} wide>
               See the next event
             </ButtonLink>
           </>

@@ -1,19 +1,40 @@
+import { MapPin, Video } from 'lucide'
 import type { ReactNode } from 'react'
 import { UploadedPicture } from '#components/events/uploaded-picture.tsx'
-import { type EventAccess, mapUrl } from '#lib/events/venue/view'
+import { IconTile } from '#components/ui/tile.tsx'
+import type { EventMode } from '#lib/events/schema'
+import { type EventAccess, mapUrl, splitWhere } from '#lib/events/venue/view'
 import type { PictureView } from '#lib/site/pictures/view'
 
-/** The place of an event with a link to a map. */
-export function Where({ words, place, past }: { words: string; place: string | null; past: boolean }): ReactNode {
+/** The place of an event beside an icon. `words` start with the place. `map` adds a link to a map. */
+export function WhereRow({
+  event: { mode, place },
+  words,
+  map,
+}: {
+  event: { mode: EventMode; place: string | null }
+  words: string
+  map: boolean
+}): ReactNode {
+  const [name, joint, rest] = splitWhere(words, place)
   return (
-    <>
-      <span dir="auto">{words}</span>
-      {place && !past ? (
-        <a href={mapUrl(place)} rel="noopener nofollow" className="text-link flex min-h-8 w-fit items-center">
-          Open the map
-        </a>
-      ) : null}
-    </>
+    <div className="tile-row">
+      <IconTile of={mode === 'online' ? Video : MapPin} />
+      <p>
+        <strong>
+          <bdi>{name}</bdi>
+        </strong>
+        <span className="sr-only">{joint}</span>
+        <span>
+          <bdi className="me-1 empty:hidden">{rest}</bdi>{' '}
+          {place && map ? (
+            <a href={mapUrl(place)} rel="noopener nofollow">
+              Open the map
+            </a>
+          ) : null}
+        </span>
+      </p>
+    </div>
   )
 }
 

@@ -12,18 +12,19 @@ export const homeForm = 'save-a-seat'
 export const dayOf = ({ startsAt, timeZone }: EventView) => formatShortDay(new Date(startsAt), timeZone)
 const toForm = ({ slug }: EventView) => `${paths.event(slug)}#rsvp`
 
-/** The main buttons on the home page, depending on the visitor’s RSVP and the free seats. */
+/** The buttons of the next event, depending on the visitor’s RSVP and the free seats. */
 export function HomeActions({
   next,
   state,
   later,
-  signedIn,
+  form,
 }: {
   next: EventPageView | null
   /** That of the viewer’s RSVP. */
   state: RsvpState | undefined
   later: readonly EventView[]
-  signedIn: boolean
+  /** Whether this page has the RSVP form. */
+  form: boolean
 }): ReactNode {
   const free = later.find((event) => !isFull(event))
   if (!next)
@@ -34,13 +35,12 @@ export function HomeActions({
     )
   if (isExpected(state)) return <ButtonLink href={toForm(next)}>View my RSVP</ButtonLink>
   if (next.moderates || next.rsvpsClosed) return <ButtonLink href={toForm(next)}>Event details</ButtonLink>
-  // Visitors use the form on this page; members RSVP on the event’s page.
-  const form = signedIn ? { href: toForm(next) } : { href: `#${homeForm}`, plain: true }
-  if (!isFull(next)) return <ButtonLink {...form}>Save a seat for {dayOf(next)}</ButtonLink>
+  const way = form ? { href: `#${homeForm}`, plain: true } : { href: toForm(next) }
+  if (!isFull(next)) return <ButtonLink {...way}>{next.approves ? 'Ask for a seat' : 'Save a seat'}</ButtonLink>
   return (
     <>
       {free ? <ButtonLink href={toForm(free)}>Save a seat for {dayOf(free)}</ButtonLink> : null}
-      <ButtonLink {...form} variant={free ? 'secondary' : 'primary'}>
+      <ButtonLink {...way} variant={free ? 'secondary' : 'primary'}>
         Join the waitlist for {dayOf(next)}
       </ButtonLink>
     </>

@@ -1,27 +1,37 @@
+import { CircleDot, Coffee, MessagesSquare, NotebookPen, StickyNote } from 'lucide'
 import type { ReactNode } from 'react'
+import { IconTile } from '#components/ui/tile.tsx'
 
 const steps = [
-  { title: 'Collect', text: 'Everyone adds topics, before the event or in the first few minutes.' },
+  { icon: StickyNote, title: 'Collect', text: 'Everyone adds topics, before the event or in the first few minutes.' },
+  { icon: CircleDot, title: 'Vote', text: 'Everyone gets a few votes. The topic with the most goes first.' },
   {
-    title: 'Vote',
-    text: 'Everyone gets a few votes. The topic with the most goes first.',
+    icon: MessagesSquare,
+    title: 'Discuss',
+    text: 'Five minutes per topic. The moderator keeps time, and anyone can take notes.',
   },
-  { title: 'Discuss', text: 'Five minutes per topic. The moderator keeps time, and anyone can take notes.' },
   {
+    icon: Coffee,
     title: 'Another sip?',
     text: 'When the cup is empty, vote with your thumb: up for a few more minutes, down for the next topic.',
   },
-  { title: 'Keep', text: 'The board turns into the notes. Topics we didn’t get to wait for next time.' },
+  {
+    icon: NotebookPen,
+    title: 'Keep',
+    text: 'The board turns into the notes. Topics we didn’t get to wait for next time.',
+  },
 ]
 
 export function HowItGoes(): ReactNode {
   return (
-    <ol className="grid gap-x-8 gap-y-6 sm:grid-cols-2 lg:grid-cols-5">
-      {steps.map(({ title, text }, at) => (
-        <li key={title} className="border-rim border-t-4 pt-4">
-          <p className="fact text-muted">{at + 1}</p>
-          <h3 className="mt-1 text-lead">{title}</h3>
-          <p className="mt-2 text-muted">{text}</p>
+    <ol className="steps">
+      {steps.map(({ icon, title, text }) => (
+        <li key={title}>
+          <IconTile of={icon} />
+          <div>
+            <h3 className="text-lead">{title}</h3>
+            <p className="text-muted">{text}</p>
+          </div>
         </li>
       ))}
     </ol>

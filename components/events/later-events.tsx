@@ -1,35 +1,56 @@
 import type { ReactNode } from 'react'
-import { CoverThumbnail } from '#components/events/uploaded-picture.tsx'
+import { EventCover } from '#components/events/event-cover.tsx'
+import { StatusMark } from '#components/events/past-events.tsx'
 import { Card } from '#components/ui/card.tsx'
+import { cx } from '#components/ui/cx.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { formatDayAhead } from '#lib/date-format'
+import { TimeText } from '#components/ui/time-text.tsx'
+import { formatDayAhead, formatTime, shortZoneName } from '#lib/date-format'
 import { seatsNote } from '#lib/events/seats/view'
+import { placeName } from '#lib/events/venue/view'
 import type { EventView } from '#lib/events/view'
 import { paths } from '#lib/paths'
 
-/** The events after the next one, with their free seats. */
+/** Upcoming events after the next one, as small cards. */
 export function LaterEvents({ events }: { events: readonly EventView[] }): ReactNode {
-  if (events.length === 0) return null
   const now = new Date()
   return (
-    <Card as="section" size="roomy" aria-labelledby="later-events">
-      <h3 id="later-events" className="text-lead">
-        Later events
-      </h3>
-      <ul className="mt-2">
-        {events.map((event) => (
-          <li key={event.id} className="flex gap-4 border-line border-b py-4 last:border-0 last:pb-0">
-            <div className="min-w-0 flex-1">
-              <p className="fact text-muted">{formatDayAhead(new Date(event.startsAt), event.timeZone, now)}</p>
-              <p dir="auto" className="wrap-anywhere">
-                <TextLink href={paths.event(event.slug)}>{event.title}</TextLink>
+    <ul className="grid gap-4 sm:grid-cols-2 lg:has-[>:nth-child(3)]:grid-cols-3">
+      {events.map((event) => {
+        const { id, slug, title, startsAt, timeZone, status } = event
+        const at = new Date(startsAt)
+        const seats = status === 'published' ? seatsNote(event) : ''
+        return (
+          <Card key={id} as="li" className="card-linked later-event">
+            <EventCover
+              event={event}
+              shape="square"
+              decorative
+              lazy
+              className={cx(status === 'cancelled' && 'grayscale')}
+            />
+            <div className="grid gap-1">
+              <p className="fact font-semibold">
+                <time dateTime={startsAt}>{formatDayAhead(at, timeZone, now)}</time> <StatusMark status={status} />
               </p>
-              <p className="text-muted">{seatsNote(event)}</p>
+              <h3 dir="auto" className="line-clamp-3 text-lead leading-tight wrap-anywhere">
+                <TextLink href={paths.event(slug)} className="card-link static">
+                  {title}
+                </TextLink>
+              </h3>
+              <p className="fact text-muted wrap-anywhere">
+                {event.hasTime ? (
+                  <>
+                    <TimeText write={(hourCycle) => formatTime(at, timeZone, hourCycle)} /> {shortZoneName(timeZone)} ·{' '}
+                  </>
+                ) : null}
+                <bdi>{placeName(event)}</bdi>
+                {seats ? ` · ${seats.replaceAll(' ', '\u00a0')}` : null}
+              </p>
             </div>
-            <CoverThumbnail cover={event.cover} />
-          </li>
-        ))}
-      </ul>
-    </Card>
+          </Card>
+        )
+      })}
+    </ul>
   )
 }

@@ -4,42 +4,41 @@ import { seatModes } from '#lib/events/schema'
 import { isFull, seatRule, seatsLeft, seatsTaken } from '#lib/events/seats/view'
 import { modeNames, type Pools, type PoolView } from '#lib/events/view'
 
-/** The number of guests, as dots and in words, and of people on the waitlist; one line each for in person and online. */
+/**
+ * The seats left, as dots and in words, and the length of the waitlist; one line each for in person and online. Nothing if seats
+ * are unlimited. For a row that wraps, in which the rule of the waitlist takes a line of its own.
+ */
 export function Seats({ event }: { event: PoolView & { pools: Pools | null } }): ReactNode {
   const { pools } = event
+  if (!pools && event.capacity === null) return null
   // While there are free seats, how the waitlist moves is of no interest.
   const waits = (pools ? Object.values(pools) : [event]).some((seats) => isFull(seats) || seats.waiting > 0)
   return (
-    <span className="grid gap-2">
-      {pools ? <SeparateSeats pools={pools} /> : <PoolSeats seats={event} />}
-      {waits ? <span className="text-fine text-muted">{seatRule}</span> : null}
-    </span>
+    <>
+      <div className="fact grid gap-1 text-muted">
+        {pools ? (
+          seatModes.map((mode) => <PoolSeats key={mode} seats={pools[mode]} name={`${modeNames[mode]}: `} />)
+        ) : (
+          <PoolSeats seats={event} name="" />
+        )}
+      </div>
+      {waits ? <p className="basis-full text-fine text-muted">{seatRule}</p> : null}
+    </>
   )
 }
 
-function SeparateSeats({ pools }: { pools: Pools }): ReactNode {
-  return (
-    <span className="grid gap-2">
-      {seatModes.map((mode) => (
-        <span key={mode} className="flex flex-wrap items-center gap-x-4 gap-y-2">
-          <span>{modeNames[mode]}:</span>
-          <PoolSeats seats={pools[mode]} />
-        </span>
-      ))}
-    </span>
-  )
-}
-
-function PoolSeats({ seats }: { seats: PoolView }): ReactNode {
+function PoolSeats({ seats, name }: { seats: PoolView; name: string }): ReactNode {
   const { going, capacity, waiting } = seats
-  if (capacity === null) return going === 0 ? 'No one yet. Be the first.' : seatsLeft(seats)
   return (
-    <span className="flex flex-wrap items-center gap-x-4 gap-y-2">
-      <Pips filled={Math.min(going, capacity)} total={capacity} size="large" label={seatsTaken(seats)} />
+    <p className="flex flex-wrap items-center gap-x-3 gap-y-1 [&_.fact]:hidden">
+      {capacity === null ? null : (
+        <Pips filled={Math.min(going, capacity)} total={capacity} label={seatsTaken(seats)} />
+      )}
       <span>
-        {seatsLeft(seats)}
+        {name}
+        {capacity === null && going === 0 ? 'No one yet. Be the first.' : seatsLeft(seats)}
         {waiting > 0 ? `, ${waiting} on the waitlist` : ''}
       </span>
-    </span>
+    </p>
   )
 }

@@ -1,8 +1,9 @@
 import type { ReactNode } from 'react'
 import { BoardLink } from '#components/events/board-link.tsx'
-import { type TopicLine, TopicList } from '#components/events/topic-list.tsx'
+import { type TopicLine, TopicNotes } from '#components/events/topic-notes.tsx'
 import { Section } from '#components/layout/page.tsx'
 import { Empty } from '#components/ui/empty.tsx'
+import { counted } from '#lib/wording'
 
 export type TopicsView = {
   stage: 'before' | 'running' | 'closed'
@@ -14,38 +15,53 @@ export type TopicsView = {
 }
 
 /**
- * The board’s topics on an event’s page, with a link to the board. While the board is open, that link is at the top of the
- * page instead.
+ * The board’s topics, with a link to the board. While the board is running, that link is at the top of the page instead.
+ * Topics of earlier events fill the places that are left, as long as the board takes them.
  */
 export function TopicsSoFar({
   board,
   slug,
   past,
+  waiting = [],
+  title = past || board?.stage === 'closed' ? 'Topics' : 'Topics so far',
+  most = 12,
 }: {
   board: TopicsView | null
   slug: string
   past: boolean
+  waiting?: readonly { id: string; title: string }[] | undefined
+  title?: string
+  most?: number
 }): ReactNode {
-  const topics = board?.topics ?? []
-  if (topics.length === 0 && (past || board?.stage === 'closed')) return null
-  const way = board?.stage === 'running' ? null : <BoardLink slug={slug} board={board} variant="secondary" />
+  const { topics = [], secret = 0, proposing = true, stage = 'before' } = board ?? {}
+  const over = past || stage === 'closed'
+  if (topics.length === 0 && over) return null
+  const earlier = proposing && !over ? waiting.slice(0, Math.max(0, Math.min(most, 6) - topics.length)) : []
+  const way = stage === 'running' ? null : <BoardLink slug={slug} board={board} variant="secondary" />
+  if (topics.length + earlier.length === 0)
+    return (
+      <Section title={title}>
+        <Empty action={way} className="py-4!">
+          {secret > 0 ? secretWords(secret) : 'No topics yet. Propose the first one.'}
+        </Empty>
+      </Section>
+    )
+  const remarks = [
+    topics.length > most ? `${counted(topics.length - most, 'more topic')} on the board.` : '',
+    topics.length === 0 && secret > 0 ? secretWords(secret) : '',
+    earlier.length > 0 ? 'Bring back a topic that we didn’t get to, or add your own.' : '',
+  ]
   return (
-    <Section title={past || board?.stage === 'closed' ? 'Topics' : 'Topics so far'}>
-      {topics.length > 0 ? (
-        <>
-          <TopicList topics={topics} />
-          {way ? <p className="mt-5">{way}</p> : null}
-        </>
-      ) : (
-        <Empty action={way}>{emptyText(board?.secret ?? 0)}</Empty>
-      )}
+    <Section title={title}>
+      <TopicNotes topics={topics.slice(0, most)} waiting={earlier} />
+      <p className="mt-5 flex flex-wrap items-center gap-x-5 gap-y-3 text-muted">
+        {way}
+        <span className="fact">{remarks.filter(Boolean).join(' ')}</span>
+      </p>
     </Section>
   )
 }
 
-function emptyText(secret: number): string {
-  if (secret === 0) return 'No topics yet. Propose the first one.'
-  return secret === 1
-    ? '1 topic so far. You’ll see it when voting starts.'
-    : `${secret} topics so far. You’ll see them when voting starts.`
+function secretWords(secret: number): string {
+  return `${counted(secret, 'topic')} so far. You’ll see ${secret === 1 ? 'it' : 'them'} when voting starts.`
 }

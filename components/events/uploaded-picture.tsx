@@ -34,13 +34,3 @@ export function UploadedPicture({
     />
   )
 }
-
-/** An event’s cover in a list, whole. The title beside it says what it is. */
-export function CoverThumbnail({ cover }: { cover: PictureView | null }): ReactNode {
-  if (!cover) return null
-  return (
-    <div className="flex w-24 shrink-0 items-start justify-end sm:w-36">
-      <UploadedPicture picture={{ ...cover, alt: '' }} tallest={6} lazy />
-    </div>
-  )
-}

@@ -1,7 +1,15 @@
 import type { ReactNode } from 'react'
 import { LocalTime } from '#components/ui/local-time.tsx'
+import { DateTile } from '#components/ui/tile.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'
-import { formatEventTime, formatRange, isFarAhead, showsSameTime, timeForReader } from '#lib/date-format'
+import {
+  formatEventTime,
+  formatRange,
+  type HourCycle,
+  isFarAhead,
+  showsSameTime,
+  timeForReader,
+} from '#lib/date-format'
 import { sameTime } from '../ui/local-time-text.ts'
 
 type Timed = { startsAt: string; endsAt: string; timeZone: string; hasTime: boolean }
@@ -34,6 +42,42 @@ export function When({
         </span>
       )}
     </>
+  )
+}
+
+/** The same in lines beside a date tile: the day, the time, and the reader’s time. `children` follow the time. */
+export function WhenRow({
+  event,
+  past = false,
+  readerZone,
+  children,
+}: {
+  event: Timed
+  past?: boolean
+  readerZone: string | null
+  children?: ReactNode
+}): ReactNode {
+  const { timeZone, hasTime } = event
+  const times = { startsAt: new Date(event.startsAt), endsAt: new Date(event.endsAt), timeZone, hasTime }
+  const withYear = past || isFarAhead(times.startsAt, new Date())
+  const day = formatEventTime({ ...times, hasTime: false }, 'h12', withYear)
+  const time = (hourCycle: HourCycle) => formatEventTime(times, hourCycle, withYear).slice(`${day}, `.length)
+  return (
+    <div className="tile-row">
+      <DateTile at={times.startsAt} timeZone={timeZone} />
+      <p>
+        <strong>{day}</strong>
+        <span className="sr-only">, </span>
+        <span>
+          <span className="me-1">{hasTime ? <TimeText write={time} /> : 'Time not recorded'}</span> {children}
+        </span>
+        {past || !hasTime ? null : (
+          <small>
+            <ForReader event={event} zone={readerZone} />
+          </small>
+        )}
+      </p>
+    </div>
   )
 }
 

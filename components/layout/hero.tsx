@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 
-/** The header of the home page. */
+/** The top of the home page: the community beside a `figure`. On a phone, the figure comes right after the title. */
 export function Hero({
   kicker,
   title,
@@ -8,22 +8,22 @@ export function Hero({
   actions,
   figure,
 }: {
-  kicker?: ReactNode
+  kicker: ReactNode
   title: ReactNode
-  lead?: ReactNode
-  actions?: ReactNode
-  figure?: ReactNode
+  lead: ReactNode
+  actions: ReactNode
+  figure: ReactNode
 }): ReactNode {
   return (
-    <div className="hero speckled">
-      <div className="frame grid items-center gap-12 py-14 sm:py-20 lg:grid-cols-[minmax(0,7fr)_minmax(0,4fr)] lg:gap-20">
-        <div className="min-w-0">
-          {kicker ? <p className="fact mb-4 text-muted">{kicker}</p> : null}
-          <h1 className="heading-tight max-w-[11em] text-hero wrap-anywhere">{title}</h1>
-          {lead ? <p className="mt-6 max-w-[34rem] text-lead text-pretty text-muted">{lead}</p> : null}
-          {actions ? <div className="mt-8 flex flex-wrap gap-3">{actions}</div> : null}
-        </div>
-        {figure ? <div className="mx-auto grid w-full max-w-64 justify-items-center lg:max-w-80">{figure}</div> : null}
+    <div className="grid grid-cols-1 gap-x-16 gap-y-3 sm:gap-y-6 lg:grid-cols-[minmax(0,1fr)_30rem]">
+      <div className="self-end">
+        <p className="eyebrow mb-4 first-letter:uppercase max-lg:hidden">{kicker}</p>
+        <h1 className="heading-tight text-title wrap-anywhere sm:text-display lg:text-hero">{title}</h1>
+      </div>
+      <div className="lg:row-span-2">{figure}</div>
+      <div className="max-sm:mt-6">
+        <p className="max-w-[34rem] text-lead text-muted wrap-anywhere">{lead}</p>
+        <div className="mt-4 flex flex-wrap gap-3 lg:mt-8">{actions}</div>
       </div>
     </div>
   )

@@ -7,17 +7,17 @@ import { cx } from '../ui/cx.ts'
  */
 export function Page({
   width = 'wide',
-  flush = false,
+  tight = false,
   className,
   children,
 }: {
   width?: 'wide' | 'text' | 'narrow' | 'desk'
-  /** Without padding and frame, for pages that start with a Hero. */
-  flush?: boolean
+  /** With little room above, for pages that start with a picture. */
+  tight?: boolean
   className?: string
   children: ReactNode
 }): ReactNode {
-  const look = flush ? 'flex-1 pb-20' : cx('frame flex-1 pt-10 pb-20 sm:pt-14', width !== 'wide' && `frame-${width}`)
+  const look = cx('frame flex-1 pb-20', tight ? 'pt-2 sm:pt-6' : 'pt-10 sm:pt-14', width !== 'wide' && `frame-${width}`)
   return (
     <main id={contentId} tabIndex={-1} className={cx(look, 'outline-none', className)}>
       {children}

@@ -23,53 +23,55 @@ export function SiteFooter({
 }): ReactNode {
   return (
     <footer className="site-footer">
-      <div className="frame grid gap-8 py-10">
-        <div className="flex flex-wrap items-start justify-between gap-x-12 gap-y-8">
+      <div className="frame grid gap-x-16 gap-y-8 py-10 md:grid-cols-[minmax(0,1fr)_auto]">
+        <div className="grid content-start gap-6">
           <div className="flex min-w-0 items-center gap-3">
             <CommunityLogo url={logoUrl} className="h-8" />
-            <p dir="auto" className="min-w-0 font-semibold wrap-anywhere">
+            <p dir="auto" className="heading min-w-0 text-lead leading-tight wrap-anywhere">
               {name}
             </p>
           </div>
+          {member ? null : (
+            <div className="footer-invite">
+              <SubscribeForm source="footer" />
+            </div>
+          )}
+        </div>
+        <div className="grid content-start justify-items-start gap-6">
+          <ul className="footer-links grid grid-cols-2 gap-x-8 gap-y-2.5 wrap-anywhere md:max-w-96">
+            <li>
+              <TextLink href={paths.howItGoes()}>How it works</TextLink>
+            </li>
+            <li>
+              <TextLink href={paths.allNotes()}>Notes from past events</TextLink>
+            </li>
+            <li>
+              <TextLink href={paths.getInvolved()}>Get involved</TextLink>
+            </li>
+            {member ? (
+              <li>
+                <TextLink href={`${paths.settings()}#invitations`}>Invitations to future events</TextLink>
+              </li>
+            ) : null}
+            <li>
+              <TextLink href={paths.conduct()}>Code of conduct</TextLink>
+            </li>
+            <li>
+              <TextLink href={paths.privacy()}>Privacy</TextLink>
+            </li>
+            <li>
+              <a href={paths.atomFeed()} className="text-link">
+                RSS feed
+              </a>
+            </li>
+            {contactEmail ? (
+              <li className="min-w-0">
+                <MailAddress {...halvesOf(contactEmail)} />
+              </li>
+            ) : null}
+          </ul>
           <ThemeSwitch theme={theme} />
         </div>
-        {member ? null : (
-          <div className="footer-invite">
-            <SubscribeForm source="footer" />
-          </div>
-        )}
-        <ul className="flex flex-wrap gap-x-7 gap-y-3 text-muted">
-          <li>
-            <TextLink href={paths.howItGoes()}>How it works</TextLink>
-          </li>
-          <li>
-            <TextLink href={paths.allNotes()}>Notes from past events</TextLink>
-          </li>
-          <li>
-            <TextLink href={paths.getInvolved()}>Get involved</TextLink>
-          </li>
-          {member ? (
-            <li>
-              <TextLink href={`${paths.settings()}#invitations`}>Invitations to future events</TextLink>
-            </li>
-          ) : null}
-          <li>
-            <TextLink href={paths.conduct()}>Code of conduct</TextLink>
-          </li>
-          <li>
-            <TextLink href={paths.privacy()}>Privacy</TextLink>
-          </li>
-          <li>
-            <a href={paths.atomFeed()} className="text-link">
-              RSS feed
-            </a>
-          </li>
-          {contactEmail ? (
-            <li className="min-w-0">
-              <MailAddress {...halvesOf(contactEmail)} />
-            </li>
-          ) : null}
-        </ul>
       </div>
     </footer>
   )

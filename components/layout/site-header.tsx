@@ -35,7 +35,7 @@ export function SiteHeader({
 }): ReactNode {
   return (
     <header className="site-header">
-      <div className="frame flex min-h-18 items-center justify-between gap-4 py-2 sm:min-h-20 sm:gap-8">
+      <div className="frame flex min-h-15 items-center justify-between gap-4 py-2 sm:min-h-18 sm:gap-8">
         <Brand name={name} logoUrl={logoUrl} />
         <nav aria-label="Site" className="hidden shrink-0 items-center gap-5 lg:flex xl:gap-7">
           {pages.map(({ label, href }) => (
@@ -51,7 +51,7 @@ export function SiteHeader({
           <Account person={person} />
         </nav>
         <details className="menu shrink-0 lg:hidden">
-          <summary className="button button-secondary px-4">
+          <summary className="button button-secondary min-h-11 px-4">
             <Icon of={Menu} />
             Menu
           </summary>
@@ -93,7 +93,7 @@ function Brand({ name, logoUrl }: { name: string; logoUrl: string | null }): Rea
       prefetch={false}
       className="relative flex min-h-11 min-w-0 items-center gap-3 text-ink no-underline"
     >
-      <CommunityLogo url={logoUrl} className="h-10" />
+      <CommunityLogo url={logoUrl} className="h-9" />
       <span dir="auto" className="heading line-clamp-2 min-w-0 text-body leading-tight sm:text-lead">
         {name}
       </span>

@@ -7,7 +7,7 @@ import type { SiteStage } from '#lib/site/view'
 export function StartNotice({ stage }: { stage: SiteStage }): ReactNode {
   if (stage !== 'empty') return null
   return (
-    <p className="bg-rim-soft px-3 py-2.5 text-center max-sm:text-fine">
+    <p className="mb-6 rounded-field bg-rim-soft px-3 py-2.5 text-center max-sm:text-fine">
       This site is new. Are you its organizer? <TextLink href={paths.welcome()}>Set it up</TextLink>
     </p>
   )

@@ -1,18 +1,23 @@
 import type { ReactNode } from 'react'
 import { CommunityLogo } from '#components/ui/community-logo.tsx'
+import { Faces } from '#components/ui/face.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import type { SiteView } from '#lib/site/view'
-import { cx } from '../ui/cx.ts'
 
-/** Who is behind an event: the names from the site’s settings, or else the community. */
-export function HostedBy({ site, className }: { site: SiteView; className?: string }): ReactNode {
+/** Who is behind an event: the names from the site’s settings with their faces, or else the community with its logo. */
+export function HostedBy({ site, faces }: { site: SiteView; faces: boolean }): ReactNode {
+  const names = faces ? site.hosts.split(/,? and |[,&]/).filter((name) => name.trim()) : []
   return (
-    <p className={cx('flex items-center gap-3 text-muted', className)}>
-      <CommunityLogo url={site.logoVersion === null ? null : paths.logo(site.logoVersion)} className="h-7" />
-      <span className="min-w-0 wrap-anywhere">
+    <p className="people-row">
+      {names.length > 0 ? (
+        <Faces names={names.map((name) => name.trim())} most={3} />
+      ) : (
+        <CommunityLogo url={site.logoVersion === null ? null : paths.logo(site.logoVersion)} className="h-7 lg:h-9" />
+      )}
+      <span>
         Hosted by{' '}
-        <TextLink href={paths.about()}>
+        <TextLink href={paths.about()} className="title-link font-semibold text-ink">
           <bdi>{site.hosts || site.name}</bdi>
         </TextLink>
       </span>

@@ -1,49 +1,65 @@
+import { CalendarDays, CircleDot, Coffee } from 'lucide'
 import type { ReactNode } from 'react'
+import { HostedBy } from '#components/site/hosted-by.tsx'
 import { Card } from '#components/ui/card.tsx'
-import { Facts } from '#components/ui/facts.tsx'
+import { StickyNote } from '#components/ui/sticky-note.tsx'
+import { IconTile } from '#components/ui/tile.tsx'
 import { zoneName } from '#lib/date-format'
 import type { SiteView } from '#lib/site/view'
-import { withAnd } from '#lib/wording'
+import { counted, withAnd } from '#lib/wording'
 
 function duration(seconds: number): string {
   if (seconds % 60 !== 0) return `${seconds} seconds`
   return seconds === 60 ? '1 minute' : `${seconds / 60} minutes`
 }
 
-/** The community at a glance: how often it meets, its time zone, code of conduct and topics. */
+/** The community at a glance: when it meets, its rules, hosts and topics. */
 export function SiteFacts({ site }: { site: SiteView }): ReactNode {
   const { votesEach, ladder } = site.board
   const [first = 300, ...more] = ladder
+  const facts = [
+    { icon: CalendarDays, name: site.frequency || 'Time zone', text: zoneName(site.timeZone) },
+    { icon: CircleDot, name: counted(votesEach, 'vote'), text: 'per person' },
+    {
+      icon: Coffee,
+      name: `${duration(first)} per topic`,
+      text: more.length > 0 ? `then extensions of ${withAnd(more.map(duration))}` : '',
+    },
+  ]
   return (
-    <Card as="aside" aria-label="At a glance" className="self-start">
-      <Facts
-        items={[
-          ...(site.frequency
-            ? [{ label: 'Meets', value: <span className="inline-block first-letter:uppercase">{site.frequency}</span> }]
-            : []),
-          { label: 'Time zone', value: zoneName(site.timeZone) },
-          { label: 'Votes', value: `${votesEach} per person` },
-          {
-            label: 'Time per topic',
-            value:
-              more.length > 0
-                ? `${duration(first)}, then extensions of ${withAnd(more.map(duration))}`
-                : duration(first),
-          },
-        ]}
-      />
+    <aside aria-label="At a glance" className="grid gap-8 self-start">
+      <Card className="grid gap-4">
+        {facts.map(({ icon, name, text }) => (
+          <div key={name} className="tile-row">
+            <IconTile of={icon} />
+            <p>
+              <strong dir="auto" className="first-letter:uppercase">
+                {name}
+              </strong>{' '}
+              {text}
+            </p>
+          </div>
+        ))}
+        {site.hosts ? <HostedBy site={site} faces /> : null}
+      </Card>
       {site.topics.length > 0 ? (
-        <>
-          <h2 className="mt-8 text-lead">Popular topics</h2>
-          <ul className="mt-3 grid gap-1.5 text-muted">
+        <div>
+          <h2 className="mb-4 text-lead">Popular topics</h2>
+          <ul className="grid grid-cols-2 gap-3">
             {site.topics.map((topic) => (
-              <li key={topic} dir="auto" className="wrap-anywhere">
+              <StickyNote
+                key={topic}
+                as="li"
+                seed={topic}
+                dir="auto"
+                className="font-semibold leading-tight wrap-anywhere"
+              >
                 {topic}
-              </li>
+              </StickyNote>
             ))}
           </ul>
-        </>
+        </div>
       ) : null}
-    </Card>
+    </aside>
   )
 }

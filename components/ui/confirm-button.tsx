@@ -15,9 +15,10 @@ export function ConfirmButton({
   question,
   text,
   yes,
+  no = 'Cancel',
   children,
   ...look
-}: ButtonLook & { question: string; text: string; yes: string; children: ReactNode }): ReactNode {
+}: ButtonLook & { question: string; text: string; yes: string; no?: string; children: ReactNode }): ReactNode {
   const id = useId()
   const dialog = useRef<HTMLDialogElement>(null)
   const [submitter, leaving] = useLeaving()
@@ -59,7 +60,7 @@ export function ConfirmButton({
             {yes}
           </button>
           <Button variant="secondary" popoverTarget={id} popoverTargetAction="hide" onClick={close}>
-            Cancel
+            {no}
           </Button>
         </div>
       </dialog>

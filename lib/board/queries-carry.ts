@@ -98,3 +98,8 @@ export async function getCarryQuestions(
     })),
   }
 }
+
+/** The titles of topics that can be carried over to an event, as its board shows them to everyone. The caller may see the event. */
+export async function getWaitingTopics(_actor: Actor, eventId: string): Promise<{ id: string; title: string }[]> {
+  return (await readWaiting(db(), eventId)).map(({ topicId, title }) => ({ id: topicId, title }))
+}

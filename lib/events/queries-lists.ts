@@ -39,6 +39,12 @@ export async function getLaterEvents(_actor: Actor, after: EventView, limit: num
   return rows.listLater(after, limit)
 }
 
+/** The latest events that were held, for the home page. */
+export async function getRecentEvents(_actor: Actor, limit: number): Promise<EventView[]> {
+  const events = await rows.listEvents({ ahead: false, drafts: false, limit: 2 * limit })
+  return events.filter(({ status }) => status === 'published').slice(0, limit)
+}
+
 /**
  * The API's list of events, latest first, as the JSON text of `{ events, next }`. PostgreSQL builds the JSON, which
  * keeps long lists fast. Organizers also get drafts. `next` is the cursor of the next page, if there is one.

@@ -95,6 +95,12 @@ export function isPast(event: { endsAt: string }, now: Date): boolean {
   return new Date(event.endsAt) <= now
 }
 
+/** What the page of a past event says if it has no notes. After a month, it no longer promises any. */
+export function missingNotes(event: { endsAt: string }, now: Date): string {
+  const days = (now.getTime() - Date.parse(event.endsAt)) / 86_400_000
+  return days > 30 ? 'There are no notes from this event.' : 'Notes aren’t up yet.'
+}
+
 /** The format of an event, within a sentence. */
 export function modeLabel(mode: EventMode): string {
   return mode === 'in-person' ? 'in person' : mode === 'online' ? 'online' : 'in person and online'

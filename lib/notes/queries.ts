@@ -2,7 +2,9 @@ import type { Actor } from '../auth/actor.ts'
 import { db } from '../db/client.ts'
 import { env } from '../env.ts'
 import { countAttendance } from '../events/check-in/store.ts'
+import { findNextDate } from '../events/feedback/store.ts'
 import { getPicture } from '../events/pictures/queries.ts'
+import { findEvent } from '../events/store.ts'
 import { isId } from '../ids.ts'
 import { excerptOf } from '../markdown/excerpt.ts'
 import { pictureIdOf } from '../markdown/links.ts'
@@ -26,11 +28,6 @@ function toItems(rows: Awaited<ReturnType<typeof store.listPublished>>): NotesLi
     topics: topicsOf(tree),
     excerpt: excerptOf(tree),
   }))
-}
-
-/** The latest published notes. */
-export async function listNotes(_actor: Actor, limit = 3): Promise<NotesListItem[]> {
-  return toItems(await store.listPublished(db(), { skip: 0, take: limit }))
 }
 
 /** A page of published notes, latest event first. */
@@ -63,10 +60,12 @@ export async function getPhotoCopy(actor: Actor, { url }: { url: string }): Prom
   return picture && copyPicture(picture.bytes, 'cover')
 }
 
-function recapFor({ event, notes }: store.Meeting, came: number | null): string | null {
+async function recapFor({ event, notes }: store.Meeting, came: number | null): Promise<string | null> {
   if (notes?.status !== 'published' || event.status === 'draft') return null
   const url = env().siteUrl + paths.notes(event.slug)
-  return recapOf(event, { url, topics: topicsOf(notes.tree), excerpt: excerptOf(notes.tree, 300), came })
+  const next = await findNextDate(db(), (await findEvent(event.id))?.seriesId ?? null, event.id)
+  const said = { url, topics: topicsOf(notes.tree), excerpt: excerptOf(notes.tree, 300), came }
+  return recapOf(event, said, next && { ...next, url: env().siteUrl + paths.event(next.slug) })
 }
 
 /** An event with its notes for editing; `notes` is null if they were not started. */
@@ -84,7 +83,7 @@ export async function getNotesForDesk(actor: Actor, eventId: string): Promise<Re
     event,
     board,
     came,
-    recap: recapFor(meeting, came),
+    recap: await recapFor(meeting, came),
     notes: notes && {
       markdown: notes.markdown,
       tree: notes.tree,

@@ -1,4 +1,4 @@
-import { formatDay } from '../date-format.ts'
+import { formatDay, formatUpcomingDay } from '../date-format.ts'
 import type { NotesEvent } from './view.ts'
 
 // LinkedIn takes 3,000 characters in a post.
@@ -12,6 +12,7 @@ const shortened = (title: string) =>
 export function recapOf(
   event: Pick<NotesEvent, 'title' | 'startsAt' | 'timeZone'>,
   notes: { url: string; topics: readonly string[]; excerpt: string; came: number | null },
+  next: { startsAt: Date; timeZone: string; url: string } | null = null,
 ): string {
   const { url, topics, excerpt, came } = notes
   const guests = came !== null && came > 1 ? `the ${came} people` : 'everyone'
@@ -21,6 +22,7 @@ export function recapOf(
     `Thank you to ${guests} who came to ${event.title} on ${formatDay(new Date(event.startsAt), event.timeZone)}.`,
     list.length > 0 ? ['We talked about:', ...list].join('\n') : excerpt,
     `Read the notes: ${url}`,
+    next && `We meet again on ${formatUpcomingDay(next.startsAt, next.timeZone)}: ${next.url}`,
   ]
     .filter(Boolean)
     .join('\n\n')

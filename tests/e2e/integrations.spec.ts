@@ -73,7 +73,7 @@ test('an organizer revokes two tokens in a row, and the list follows', async ({ 
 
 test('a visitor finds the calendar to subscribe to on the events page', async ({ page }) => {
   await page.goto('/events')
-  await page.getByText('Subscribe', { exact: true }).click()
+  await page.getByText('Add all to my calendar').click()
   await expect(page.getByRole('link', { name: 'Apple and other apps' })).toHaveAttribute('href', /^webcal:/)
   const feed = await page.request.get(await page.getByLabel('Calendar address').inputValue())
   expect(feed.headers()['content-type']).toContain('text/calendar')

@@ -7,7 +7,7 @@ import { rowsOf } from '#tests/support/rows'
 import { awaitMail, freshAddress, linkTo, readEvent, signInAs } from '#tests/support/site'
 
 // What a phone's browser leaves for the page.
-test.use({ viewport: { width: 390, height: 700 } })
+test.use({ viewport: { width: 390, height: 664 } })
 
 async function aSubscriber(name: string): Promise<string> {
   const email = freshAddress('invited')
@@ -48,7 +48,9 @@ test('a late subscriber on a phone has a seat after two taps, and the ticket on 
   const main = page.getByRole('main')
   await expect(main).toContainText('This invitation is for Ana')
   await expect(main.getByRole('link', { name: 'Not you?' })).toHaveAttribute('href', `/events/${event.slug}#rsvp`)
-  await expect(main.getByRole('button')).toBeInViewport({ ratio: 1 })
+  const words = [/July 9/, 'Back room', 'Hosted by'].map((some) => main.getByText(some).first())
+  for (const part of [main.locator('.event-cover'), ...words, main.getByRole('button')])
+    await expect(part).toBeInViewport({ ratio: 1 })
   expect([...(await axeFindings(page)), ...(await sidewaysFindings(page))]).toEqual([])
   expect((await readEvent(request, event.slug)).going).toBe(0)
   await main.getByRole('button', { name: 'Save my seat' }).click()

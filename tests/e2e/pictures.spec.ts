@@ -57,7 +57,7 @@ for (const scripts of [true, false]) {
     await expect(page.getByText('Preview. Only organizers see this page.')).toBeVisible()
     await expect(page.getByRole('img', { name: 'A blue door' })).toBeVisible()
     await expect(page.locator('meta[name=robots]')).toHaveAttribute('content', /noindex/)
-    await expect(page.getByText('Save a seat')).toBeVisible()
+    await expect(page.locator('#rsvp').getByText('Save a seat')).toBeVisible()
     const cover = page.getByRole('img', { name: 'People around a table' })
     const file = (await cover.getAttribute('src')) ?? ''
     const address = new URL(page.url()).pathname

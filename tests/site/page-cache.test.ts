@@ -50,6 +50,9 @@ test('after any change, each server’s kept page equals a fresh one', async () 
   const soon = { startsAt: new Date(Date.now() + 600_000), endsAt: new Date(Date.now() + 4_200_000) }
   const { id, slug } = await meeting(site, { ...soon, capacity: 30 })
   const sql = (text: string, ...values: unknown[]) => site.client.query(text, values)
+  // Both pages show the notes of the event before it.
+  const before = await meeting(site, { startsAt: new Date(Date.now() - 60_000), endsAt: new Date(Date.now() - 30_000) })
+  await insert(site, 'Notes', { eventId: before.id, markdown: '', tree: { type: 'root', children: [] } })
   const command = async (body: object, cookie: string) => {
     const headers = { 'content-type': 'application/json', cookie }
     await (
@@ -84,6 +87,12 @@ test('after any change, each server’s kept page equals a fresh one', async () 
     },
     vote: (pick) =>
       command({ id: randomUUID(), type: 'vote', topicId: topics[pick % topics.length] }, guests[pick % 3] ?? ''),
+    notes: (pick) =>
+      sql(
+        'UPDATE "Notes" SET "status" = $2, "publishedAt" = $3 WHERE "eventId" = $1',
+        ...(pick % 3 ? [before.id, 'published', new Date()] : [before.id, 'draft', null]),
+      ),
+    rule: (pick) => set('chathamHouse', pick % 2 === 0),
     seats: (pick) => set('capacity', 30 + pick),
     status: (pick) => set('status', ['published', 'published', 'cancelled', 'draft'][pick % 4]),
     tagline: (pick) => sql('UPDATE "Site" SET "tagline" = $1', `Tagline ${pick}`),
@@ -112,7 +121,7 @@ test('after any change, each server’s kept page equals a fresh one', async () 
     }
   } finally {
     await sql('UPDATE "Site" SET "tagline" = $1', tagline)
-    await sql('DELETE FROM "Event" WHERE "id" = $1', id)
+    await sql('DELETE FROM "Event" WHERE "id" = ANY($1)', [id, before.id])
     await sql('DELETE FROM "Person" WHERE "id" = ANY($1)', people)
   }
   expect(kept).toBeGreaterThan(80)

@@ -5,6 +5,7 @@ import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { AboutText } from '#components/site/about-text.tsx'
 import { JoinIn } from '#components/site/join-in.tsx'
 import { SiteFacts } from '#components/site/site-facts.tsx'
+import { ButtonLink } from '#components/ui/button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { currentActor } from '#lib/auth/current'
 import { zoneName } from '#lib/date-format'
@@ -53,6 +54,9 @@ export default async function AboutPage(): Promise<ReactNode> {
       </div>
       <Section id="format" title="How Lean Coffee works here">
         {texts.format.markdown ? <AboutText text={texts.format} /> : <HowItGoes />}
+        <ButtonLink href={paths.practiceBoard()} variant="secondary" className="mt-6">
+          Try a live board
+        </ButtonLink>
       </Section>
       {texts.problems.markdown ? (
         <Section id="problems" title="Problems worth a coffee">

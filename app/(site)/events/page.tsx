@@ -1,16 +1,29 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { Pager } from '#components/desk/pager.tsx'
+import { BoardLink } from '#components/events/board-link.tsx'
 import { CalendarSubscription } from '#components/events/calendar/calendar-subscription.tsx'
-import { EventList } from '#components/events/event-list.tsx'
-import { Page, PageHeader, Section } from '#components/layout/page.tsx'
+import { CoverTint } from '#components/events/event-cover.tsx'
+import { HomeActions } from '#components/events/home-actions.tsx'
+import { LaterEvents } from '#components/events/later-events.tsx'
+import { NextEvent, NoNextEvent } from '#components/events/next-event.tsx'
+import { PastEvents } from '#components/events/past-events.tsx'
+import { Page, Section } from '#components/layout/page.tsx'
+import { SubscribeOffer } from '#components/layout/subscribe-form.tsx'
+import { ButtonLink } from '#components/ui/button.tsx'
 import { buttonClass } from '#components/ui/button-class.ts'
-import { Empty } from '#components/ui/empty.tsx'
-import { currentActor } from '#lib/auth/current'
+import { Card } from '#components/ui/card.tsx'
+import { readerZone } from '#lib/auth/actor'
+import { currentActor, currentCookies } from '#lib/auth/current'
+import { getGathering } from '#lib/board/queries-gathering'
 import { calendarLinks } from '#lib/calendar/subscribe'
 import { env } from '#lib/env'
+import { getRememberedSeat } from '#lib/events/announcements/invitation'
+import { getNextEvent } from '#lib/events/queries'
 import { getEventsPage } from '#lib/events/queries-lists'
+import { getTeasers } from '#lib/notes/queries-highlights'
 import { paths } from '#lib/paths'
+import { getSubscribed } from '#lib/people/subscriptions/queries'
 import { currentSite } from '#lib/site/current'
 import { pageNumber } from '#lib/text'
 
@@ -23,40 +36,67 @@ export const metadata: Metadata = {
 export default async function EventsPage({ searchParams }: PageProps<'/events'>): Promise<ReactNode> {
   const wish = await searchParams
   const [aheadPage, pastPage] = [pageNumber.parse(wish.upcoming), pageNumber.parse(wish.page)]
+  const isFirstPage = aheadPage === 1 && pastPage === 1
   const actor = await currentActor()
-  const [site, ahead, past] = await Promise.all([
+  const [site, next, ahead, past] = await Promise.all([
     currentSite(),
+    isFirstPage ? getNextEvent(actor) : null,
     getEventsPage(actor, 'upcoming', aheadPage),
     getEventsPage(actor, 'past', pastPage),
   ])
+  const [teasers, gathering, remembered] = await Promise.all([
+    getTeasers(actor, past.events),
+    next && getGathering(actor, next.id),
+    next && getRememberedSeat(actor, await currentCookies(), next.id),
+  ])
+  const later = pastPage > 1 ? [] : ahead.events.filter(({ id }) => id !== next?.id)
+  const board = gathering?.board ?? null
   return (
-    <Page>
-      <PageHeader
-        kicker={site.frequency ? <span className="block first-letter:uppercase">{site.frequency}</span> : null}
-        title="Events"
-        lead="Join the next one, or see what we talked about before."
-      />
-      <details className="mb-10">
-        <summary className={buttonClass({ variant: 'secondary' })}>Subscribe</summary>
-        <div className="mt-5">
-          <CalendarSubscription links={calendarLinks(env().siteUrl + paths.calendar(), site.name)}>
-            New events and changes show up in your calendar by themselves.
-          </CalendarSubscription>
-        </div>
-      </details>
-      {pastPage > 1 ? null : (
-        <Section title="Upcoming">
-          {ahead.events.length > 0 ? (
-            <EventList events={ahead.events} />
+    <Page tight>
+      {next ? <CoverTint event={next} /> : null}
+      <header className="relative mb-4 sm:mb-6">
+        <h1 className="heading-tight text-display">Events</h1>
+        <details className="max-[22rem]:mt-2">
+          <summary
+            className={`${buttonClass({ variant: 'secondary', size: 'small' })} end-0 top-0 min-[22rem]:absolute sm:top-2`}
+          >
+            Add all to my calendar
+          </summary>
+          <Card className="mt-5">
+            <CalendarSubscription links={calendarLinks(env().siteUrl + paths.calendar(), site.name)}>
+              New events and changes show up in your calendar by themselves.
+            </CalendarSubscription>
+          </Card>
+        </details>
+      </header>
+      {next && gathering ? (
+        <NextEvent event={next} gathering={gathering} readerZone={readerZone(actor)}>
+          {board?.stage === 'running' ? (
+            <BoardLink slug={next.slug} board={board} />
+          ) : board?.stage === 'closed' ? (
+            <ButtonLink href={paths.event(next.slug)}>Event details</ButtonLink>
           ) : (
-            <Empty>No event on the calendar yet. We’ll post the next date here.</Empty>
+            <HomeActions next={next} state={next.mine?.state ?? remembered?.state} later={[]} form={false} />
           )}
+        </NextEvent>
+      ) : isFirstPage ? (
+        <NoNextEvent>
+          <SubscribeOffer subscribed={await getSubscribed(actor)} source="page" />
+        </NoNextEvent>
+      ) : null}
+      {later.length > 0 ? (
+        <Section
+          title={next ? 'Later dates' : 'Upcoming'}
+          aside={<bdi className="block first-letter:uppercase">{site.frequency}</bdi>}
+          className="mt-10!"
+        >
+          <LaterEvents events={later} />
           <Pager page={ahead.page} pages={ahead.pages} href={(page) => `${paths.events()}?upcoming=${page}`} />
         </Section>
-      )}
-      {aheadPage > 1 ? null : (
-        <Section title="Past">
-          {past.events.length > 0 ? <EventList events={past.events} past /> : <Empty>No past events yet.</Empty>}
+      ) : null}
+      {aheadPage > 1 || past.events.length === 0 ? null : (
+        <Section title="Past events">
+          <PastEvents events={past.events} teasers={teasers} />
           <Pager page={past.page} pages={past.pages} href={(page) => `${paths.events()}?page=${page}`} />
         </Section>
       )}

@@ -2,7 +2,7 @@ import { createElement, type ReactNode } from 'react'
 import { counted } from '#lib/wording'
 
 /** How many names are shown before the rest is folded away. */
-const mostShown = 5
+const mostShown = 2
 
 const list = new Intl.ListFormat('en-US')
 
@@ -19,9 +19,11 @@ export function GuestNames({ names, going }: { names: readonly string[]; going: 
   )
   if (names.length <= mostShown) return <span className="wrap-anywhere">{sentence}</span>
   return (
-    <details className="fold">
-      <summary className="wrap-anywhere">{sentence}</summary>
-      <p className="text-muted wrap-anywhere">{inLine(names)}</p>
+    <details className="fold fold-head">
+      <summary className="text-[length:inherit] wrap-anywhere">
+        <span>{sentence}</span>
+      </summary>
+      <p className="wrap-anywhere">{inLine(names)}</p>
     </details>
   )
 }

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
+import { Faces } from '#components/ui/face.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { type RoleView, roleNames, roleWords } from '#lib/events/roles/view'
 import { paths } from '#lib/paths'
@@ -15,6 +16,7 @@ export function RoleList({
   roles,
   acts,
   over,
+  faces,
 }: {
   event: { id: string; slug: string }
   roles: readonly RoleView[]
@@ -22,6 +24,7 @@ export function RoleList({
   acts: RoleActs | null
   /** Whether the event is past or canceled, so that no role can be given back. */
   over: boolean
+  faces: boolean
 }): ReactNode {
   const needsPeople = roles.some(({ open }) => open > 0)
   return (
@@ -30,10 +33,11 @@ export function RoleList({
         {roles.map((view) => (
           <li key={view.role} className="grid gap-3 border-line border-b py-4">
             <div className="flex flex-wrap items-center justify-between gap-x-6 gap-y-3">
-              <div className="min-w-0">
+              <div className="min-w-0 flex-[1_1_12rem]">
                 <p className="font-semibold">{roleNames[view.role].one}</p>
                 <p className="text-muted wrap-anywhere">{about(view)}</p>
               </div>
+              {faces ? <Faces names={view.names} most={3} /> : null}
               {acts && view.open > 0 && !view.mine ? (
                 <ActionForm action={acts.claim} fields={fieldsOf(event, view)} className={form}>
                   <SubmitButton variant="secondary" size="small">

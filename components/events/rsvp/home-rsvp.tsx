@@ -1,55 +1,38 @@
 import type { ReactNode } from 'react'
 import { dayOf, homeForm } from '#components/events/home-actions.tsx'
 import { RsvpForm } from '#components/events/rsvp/rsvp-form.tsx'
-import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
-import { isExpected, type RsvpState } from '#lib/events/guests/rules'
-import { isFull } from '#lib/events/seats/view'
+import { Cup } from '#components/ui/cup.tsx'
+import { isFull, seatsInvite, seatsTaken } from '#lib/events/seats/view'
 import type { EventPageView } from '#lib/events/view'
-import { paths } from '#lib/paths'
+import { openingOf } from '#lib/markdown/plain'
 
-/** The RSVP on the home page: a form for visitors, whose answer is shown on the event’s page; a link for members and guests. */
-export function HomeRsvp({
-  event,
-  state,
-  signedIn,
-}: {
-  event: EventPageView
-  /** That of the viewer’s RSVP. */
-  state: RsvpState | undefined
-  signedIn: boolean
-}): ReactNode {
-  const full = isFull(event)
-  const late = event.rsvpsClosed && !event.moderates
-  const answered = isExpected(state)
+/** The RSVP form on the home page, beside a cup with a dot for each seat. The event’s page shows the answer. */
+export function HomeRsvp({ event }: { event: EventPageView }): ReactNode {
   return (
-    <Card as="section" id={homeForm} aria-labelledby="home-rsvp" className="scroll-mt-6">
-      <h3 id="home-rsvp" className="mb-5 text-title">
-        {answered
-          ? state === 'to-approve'
-            ? 'Waiting for approval'
-            : 'You’re on the list'
-          : event.moderates
-            ? 'You moderate this event'
-            : late
-              ? 'RSVPs are closed'
-              : full
-                ? `Join the waitlist for ${dayOf(event)}`
-                : `Save a seat for ${dayOf(event)}`}
-      </h3>
-      {signedIn || answered || late ? (
-        <ButtonLink href={`${paths.event(event.slug)}#rsvp`} wide>
-          {answered
-            ? 'View my RSVP'
-            : event.moderates || late
-              ? 'Event details'
-              : full
-                ? 'Join the waitlist'
-                : 'Save my seat'}
-        </ButtonLink>
-      ) : (
+    <Card
+      as="section"
+      size="roomy"
+      tone="act"
+      id={homeForm}
+      aria-labelledby="home-rsvp"
+      className="mt-12 grid scroll-mt-6 items-center gap-x-14 gap-y-6 sm:mt-16 md:grid-cols-[minmax(0,1fr)_15rem]"
+    >
+      <div className="grid gap-4">
+        <h2 id="home-rsvp" className="text-title">
+          {isFull(event) ? 'Join the waitlist' : 'Save a seat'} for {dayOf(event)}
+        </h2>
+        {event.summary ? (
+          <p dir="auto" className="whitespace-pre-line text-muted wrap-anywhere">
+            {openingOf(event.summaryTree, 320)}
+          </p>
+        ) : null}
         <RsvpForm event={event} draft={null} />
-      )}
+      </div>
+      <figure className="mx-auto grid w-44 gap-3 md:w-full">
+        <Cup total={event.capacity ?? Math.max(event.going, 7)} filled={event.going} label={seatsTaken(event)} />
+        <figcaption className="fact text-center text-balance text-muted">{seatsInvite(event)}</figcaption>
+      </figure>
     </Card>
   )
 }

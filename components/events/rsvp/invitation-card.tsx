@@ -3,6 +3,7 @@ import { BoardLink, type BoardState } from '#components/events/board-link.tsx'
 import { InvitedSeat, NotYou } from '#components/events/rsvp/invited-seat.tsx'
 import { SeatFields, seatAct } from '#components/events/rsvp/seat-fields.tsx'
 import { ZoneField } from '#components/events/rsvp/zone-field.tsx'
+import { Seats } from '#components/events/seats.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { TextInput } from '#components/ui/field.tsx'
@@ -34,7 +35,7 @@ export function InvitationCard({
       </Card>
     )
   return (
-    <Card as="section" className="grid gap-5">
+    <Card as="section" tone="act" className="grid gap-4">
       <div className="wrap-anywhere">
         This invitation is for{' '}
         <strong>
@@ -61,7 +62,7 @@ export function InvitationCard({
           </form>
         </>
       ) : (
-        <form method="post" action={paths.api.invitation(token)} className="grid gap-5">
+        <form method="post" action={paths.api.invitation(token)} className="grid gap-4">
           <FormErrors failure={draft?.failure} scope="rsvp" />
           <ZoneField />
           {name ? null : (
@@ -78,6 +79,9 @@ export function InvitationCard({
           )}
           <SeatFields event={event} draft={draft} />
           <SubmitButton wide>{seatAct(event)}</SubmitButton>
+          <div className="flex flex-wrap justify-center gap-2 empty:hidden">
+            <Seats event={event} />
+          </div>
         </form>
       )}
     </Card>

@@ -8,19 +8,30 @@ const seat = {
   question: 'Give up your seat?',
   text: 'It can go to the next person on the waitlist right away, so you may not get it back.',
   yes: 'Give up my seat',
+  no: 'Keep my seat',
 }
-const waitlist = { question: 'Leave the waitlist?', text: 'You’ll lose your place in line.', yes: 'Leave the waitlist' }
-const request = { question: 'Withdraw your RSVP?', text: 'You can ask again later.', yes: 'Withdraw my RSVP' }
+const waitlist = {
+  question: 'Leave the waitlist?',
+  text: 'You’ll lose your place in line.',
+  yes: 'Leave the waitlist',
+  no: 'Stay on it',
+}
+const request = {
+  question: 'Withdraw your RSVP?',
+  text: 'You can ask again later.',
+  yes: 'Withdraw my RSVP',
+  no: 'Keep my RSVP',
+}
 
 /**
  * Cancels an RSVP. Asks first, because the seat goes to the next person at once.
  * @param props.roles - the roles at the event that they give back with it
  */
 export function LeaveButton({ state, roles }: { state: GuestState; roles: readonly EventRole[] }): ReactNode {
-  const { question, text, yes } = state === 'going' ? seat : state === 'to-approve' ? request : waitlist
+  const { question, text, yes, no } = state === 'going' ? seat : state === 'to-approve' ? request : waitlist
   const duty = roles.length > 0 ? ` You also give up ${doingWords(roles)}, so we can ask someone else.` : ''
   return (
-    <ConfirmButton variant="quiet" wide question={question} text={text + duty} yes={yes}>
+    <ConfirmButton variant="quiet" wide question={question} text={text + duty} yes={yes} no={no}>
       I can’t make it
     </ConfirmButton>
   )

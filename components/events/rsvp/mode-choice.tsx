@@ -18,7 +18,7 @@ export function ModeChoice({
   return (
     <fieldset className="field" aria-describedby={errors ? `${scope}-mode-error` : undefined}>
       <legend className="field-label">How will you join?</legend>
-      <div className="mt-2 grid gap-3">
+      <div className="mt-2 grid gap-3 @md:grid-cols-2">
         {seatModes.map((mode, at) => {
           // Errors at the top of the form link to the first one.
           const id = at === 0 ? `${scope}-mode` : `${scope}-mode-${mode}`

@@ -7,6 +7,7 @@ import { RsvpForm } from '#components/events/rsvp/rsvp-form.tsx'
 import { SeatFields, seatAct } from '#components/events/rsvp/seat-fields.tsx'
 import { TurnedAway, Unapproved } from '#components/events/rsvp/unapproved.tsx'
 import { ZoneField } from '#components/events/rsvp/zone-field.tsx'
+import { Seats } from '#components/events/seats.tsx'
 import { MailSent } from '#components/people/mail-sent.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
@@ -20,7 +21,7 @@ import { isExpected, isTurnedAway } from '#lib/events/guests/rules'
 import type { EventRole } from '#lib/events/roles/rules'
 import { type UndoView, undoWords } from '#lib/events/rsvp/view-undo'
 import { isFull } from '#lib/events/seats/view'
-import type { EventPageView } from '#lib/events/view'
+import { type EventPageView, missingNotes } from '#lib/events/view'
 import type { Draft } from '#lib/http/handler/drafts'
 import { paths } from '#lib/paths'
 
@@ -57,42 +58,47 @@ export type RsvpCardProps = {
   mailbox: string | null
 }
 
-/** The card next to an event: a way to RSVP, or the viewer’s RSVP. */
-export function RsvpCard(props: RsvpCardProps): ReactNode {
-  const { event, past, closed } = props
+/** What the card offers this viewer now, and its heading. `isNew` is true if that is a new RSVP. */
+export function rsvpStanding({ event, past, closed, member, remembered }: RsvpCardProps) {
   // An organizer decides before the waitlist matters.
   const full = isFull(event) && !event.approves
-  const state = event.mine?.state ?? props.remembered?.state
+  const state = event.mine?.state ?? remembered?.state
   const answered = isExpected(state)
   // Moderators need no seat, so they are not offered the waitlist.
-  const undo = event.moderates && !props.member?.undo?.seat ? null : (props.member?.undo ?? null)
-  const open = event.status === 'published' && !past && !closed && (answered || undo !== null || !event.rsvpsClosed)
-  // Guests without an account may need their link after the deadline, too.
-  const asks = props.member === null && event.status === 'published' && !past && !closed
-  const title = open
-    ? answered
-      ? state === 'going'
+  const undo = event.moderates && !member?.undo?.seat ? null : (member?.undo ?? null)
+  const upcoming = event.status === 'published' && !past && !closed
+  const open = upcoming && (answered || undo !== null || !event.rsvpsClosed)
+  const title = (): string => {
+    if (event.status !== 'published') return event.status === 'draft' ? 'Draft' : 'Canceled'
+    if (!open) return upcoming ? 'RSVPs are closed' : 'This event is over'
+    if (answered)
+      return state === 'going'
         ? 'You’re going'
         : state === 'to-approve'
           ? 'Waiting for approval'
           : 'You’re on the waitlist'
-      : undo
-        ? undoWords(undo).title
-        : event.moderates
-          ? 'You moderate this event'
-          : full
-            ? 'Join the waitlist'
-            : event.approves
-              ? 'Ask for a seat'
-              : 'Save a seat'
-    : past || closed
-      ? 'This event is over'
-      : 'RSVPs are closed'
+    if (undo) return undoWords(undo).title
+    if (event.moderates) return 'You moderate this event'
+    return full ? 'Join the waitlist' : event.approves ? 'Ask for a seat' : 'Save a seat'
+  }
+  return { full, undo, upcoming, open, title: title(), isNew: open && !answered && !undo && !event.moderates }
+}
+
+/** The card of an event’s page: its seats, and a way to RSVP or the viewer’s RSVP. */
+export function RsvpCard(props: RsvpCardProps): ReactNode {
+  const { event, past, closed } = props
+  const { full, undo, upcoming, open, title } = rsvpStanding(props)
+  // Guests without an account may need their link after the deadline, too.
+  const asks = props.member === null && upcoming
   return (
-    <Card as="section" id="rsvp" aria-labelledby="rsvp-title" className="scroll-mt-6">
-      <h2 id="rsvp-title" className="mb-5 text-title">
-        {event.status === 'cancelled' ? 'Canceled' : event.status === 'draft' ? 'Draft' : title}
-      </h2>
+    <Card as="section" tone={open ? 'act' : 'plain'} id="rsvp" aria-labelledby="rsvp-title" className="scroll-mt-6">
+      <div className="mb-4 flex flex-wrap items-center justify-between gap-x-6 gap-y-2">
+        <h2 id="rsvp-title" className="text-title">
+          {title}
+        </h2>
+        {/* Moderators need no seat. */}
+        {upcoming && !event.moderates ? <Seats event={event} /> : null}
+      </div>
       {asks && props.sent === 'link' ? (
         <MailSent mailbox={props.mailbox} again={`${paths.event(event.slug)}#rsvp`}>
           If you have an RSVP with this address, we’ve sent you its link.
@@ -275,7 +281,7 @@ function Moderating({ event, acts, full }: { event: EventPageView; acts: MemberA
 function Closed({ event, over }: { event: EventPageView; over: boolean }): ReactNode {
   if (event.status === 'cancelled')
     return (
-      <div className="grid gap-4">
+      <div className="grid justify-items-start gap-4">
         <p>This event won’t take place.</p>
         <NextOnes />
       </div>
@@ -283,27 +289,25 @@ function Closed({ event, over }: { event: EventPageView; over: boolean }): React
   if (event.status === 'draft') return <p>Only organizers can see this page. Publish it so people can RSVP.</p>
   if (!over)
     return (
-      <div className="grid gap-4">
+      <div className="grid justify-items-start gap-4">
         <p>The deadline has passed. Maybe you can make it next time.</p>
         <NextOnes />
       </div>
     )
   return (
-    <div className="grid gap-4">
-      <p>{event.hasNotes ? 'Missed it? Read what we talked about.' : 'Notes aren’t up yet.'}</p>
-      {event.hasNotes ? (
-        <ButtonLink href={paths.notes(event.slug)} wide>
-          Read the notes
-        </ButtonLink>
-      ) : null}
-      <NextOnes />
+    <div className="grid justify-items-start gap-4">
+      <p>{event.hasNotes ? 'Missed it? Read what we talked about.' : missingNotes(event, new Date())}</p>
+      <p className="flex flex-wrap gap-3">
+        {event.hasNotes ? <ButtonLink href={paths.notes(event.slug)}>Read the notes</ButtonLink> : null}
+        <NextOnes />
+      </p>
     </div>
   )
 }
 
 function NextOnes(): ReactNode {
   return (
-    <ButtonLink href={paths.events()} variant="secondary" wide>
+    <ButtonLink href={paths.events()} variant="secondary">
       See upcoming events
     </ButtonLink>
   )

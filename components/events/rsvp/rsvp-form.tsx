@@ -11,28 +11,30 @@ import { paths } from '#lib/paths'
 export function RsvpForm({ event, draft }: { event: EventPageView; draft: Draft | null }): ReactNode {
   const fields = draft?.failure.fields
   return (
-    <form method="post" action={paths.api.rsvps(event.slug)} className="grid gap-5">
+    <form method="post" action={paths.api.rsvps(event.slug)} className="@container grid gap-4">
       <FormErrors failure={draft?.failure} scope="rsvp" />
-      <TextInput
-        scope="rsvp"
-        name="name"
-        label="Your name"
-        autoComplete="name"
-        maxLength={60}
-        required
-        defaultValue={draft?.values.name}
-        errors={fields?.name}
-      />
-      <TextInput
-        scope="rsvp"
-        name="email"
-        type="email"
-        label="Email"
-        autoComplete="email"
-        required
-        defaultValue={draft?.values.email}
-        errors={fields?.email}
-      />
+      <div className="grid items-start gap-4 @md:grid-cols-2">
+        <TextInput
+          scope="rsvp"
+          name="name"
+          label="Your name"
+          autoComplete="name"
+          maxLength={60}
+          required
+          defaultValue={draft?.values.name}
+          errors={fields?.name}
+        />
+        <TextInput
+          scope="rsvp"
+          name="email"
+          type="email"
+          label="Email"
+          autoComplete="email"
+          required
+          defaultValue={draft?.values.email}
+          errors={fields?.email}
+        />
+      </div>
       <SeatFields event={event} draft={draft} />
       <TextInput
         scope="rsvp"
@@ -50,10 +52,12 @@ export function RsvpForm({ event, draft }: { event: EventPageView; draft: Draft 
         label="Invite me to future events too"
         defaultChecked={draft?.values.subscribe === 'on'}
       />
-      <SubmitButton wide>{seatAct(event)}</SubmitButton>
-      <p className="text-muted text-fine">
-        No password. We’ll email you a link to confirm.{event.approves ? ' An organizer approves each RSVP.' : null}
-      </p>
+      <div className="grid items-center gap-x-6 gap-y-3 @md:grid-cols-[auto_1fr]">
+        <SubmitButton>{seatAct(event)}</SubmitButton>
+        <p className="text-muted text-fine">
+          No password. We’ll email you a link to confirm.{event.approves ? ' An organizer approves each RSVP.' : null}
+        </p>
+      </div>
     </form>
   )
 }

@@ -1,35 +1,35 @@
 import type { ReactNode } from 'react'
-import { When } from '#components/events/when.tsx'
+import { CoverTint, EventCover } from '#components/events/event-cover.tsx'
+import { TextLink } from '#components/ui/text-link.tsx'
 import type { EventView } from '#lib/events/view'
+import { paths } from '#lib/paths'
 
-/** The event in a few lines, so that a phone's first screen has room for what the guest came to do. */
+/**
+ * The event on a guest's own page, small enough that a phone's first screen has room for what the guest came to do. `children`
+ * are its date and place.
+ */
 export function RsvpHeader({
   kicker,
   event,
-  past,
-  readerZone,
-  place,
+  children,
 }: {
   kicker: string
   event: EventView
-  past: boolean
-  readerZone: string | null
-  place: string | null
+  children?: ReactNode
 }): ReactNode {
   return (
-    <header className="mb-5 grid gap-1 max-sm:-mt-5">
-      <p className="fact text-muted">{kicker}</p>
-      <h1 dir="auto" className="text-title wrap-anywhere">
-        {event.title}
-      </h1>
-      <p>
-        <When event={event} past={past} readerZone={readerZone} />
-      </p>
-      {place ? (
-        <p dir="auto" className="wrap-anywhere">
-          {place}
-        </p>
-      ) : null}
+    <header className="mb-4 grid gap-3 max-sm:-mt-8 sm:-mt-6 sm:mb-6 sm:gap-4">
+      <CoverTint event={event} />
+      <div className="grid grid-cols-[5rem_minmax(0,1fr)] items-center gap-4 sm:grid-cols-[8rem_minmax(0,1fr)] sm:gap-6">
+        <EventCover event={event} shape="square" decorative />
+        <div>
+          <p className="eyebrow mb-1">{kicker}</p>
+          <h1 dir="auto" className="line-clamp-2 text-lead leading-tight wrap-anywhere sm:line-clamp-3 sm:text-title">
+            <TextLink href={paths.event(event.slug)}>{event.title}</TextLink>
+          </h1>
+        </div>
+      </div>
+      {children}
     </header>
   )
 }

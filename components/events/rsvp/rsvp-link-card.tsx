@@ -54,7 +54,7 @@ export type RsvpLinkCardProps = {
 export function RsvpLinkCard(props: RsvpLinkCardProps): ReactNode {
   const { link, draft, past } = props
   return (
-    <Card as="section" className="grid gap-4">
+    <Card as="section" tone="act" className="grid gap-4">
       <FormErrors failure={draft?.failure} />
       {past ? (
         <>
@@ -228,7 +228,7 @@ function Undo({ token, link: { undo, state } }: RsvpLinkCardProps): ReactNode {
 /** The code that a host scans at the door with any phone camera. */
 function DoorCode({ address }: { address: string }): ReactNode {
   return (
-    <section aria-labelledby="door-code" className="grid justify-items-center gap-2 text-center">
+    <section aria-labelledby="door-code" className="ticket-stub grid justify-items-center gap-2 text-center">
       <h2 id="door-code" className="font-semibold">
         Show this at the door
       </h2>

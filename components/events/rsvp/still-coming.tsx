@@ -35,6 +35,7 @@ export function StillComing({
               question="Give up your seat?"
               text="People are on the waitlist, so you may not get it back."
               yes="Give up my seat"
+              no="Keep my seat"
             >
               Release my seat
             </ConfirmButton>

@@ -3,7 +3,7 @@ import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { draftFromBoard, publishNotes, saveNotes, startNotes, unpublishNotes } from '#lib/notes/commands'
-import { getNotes, getNotesForDesk, getNotesPage, listNotes } from '#lib/notes/queries'
+import { getNotes, getNotesForDesk, getNotesPage } from '#lib/notes/queries'
 import { accepted, aMember, run } from '#tests/support/board'
 import { aClosedMeeting, aMeeting } from '#tests/support/closed-meeting'
 
@@ -144,14 +144,14 @@ it("shows a draft only to organizers and the event's moderators", async () => {
   await draftFromBoard(eventId)
   for (const actor of [visitor, member]) {
     expect(await getNotes(actor, slug)).toBeNull()
-    expect(await listNotes(actor)).toEqual([])
+    expect((await getNotesPage(actor, 1)).notes).toEqual([])
     expect(await getNotesForDesk(actor, eventId)).toMatchObject({ ok: false })
   }
   for (const actor of [organizer, moderator]) {
     expect(await getNotes(actor, slug)).toMatchObject({ status: 'draft', mayEdit: true })
     expect(await getNotesForDesk(actor, eventId)).toMatchObject({ value: { notes: { status: 'draft' } } })
   }
-  expect(await listNotes(organizer), 'lists hold what is published').toEqual([])
+  expect((await getNotesPage(organizer, 1)).notes, 'lists hold what is published').toEqual([])
 })
 
 it('lets organizers publish and unpublish', async () => {
@@ -188,7 +188,7 @@ it('hides the notes of a draft event from everyone else', async () => {
   await publishNotes(organizer, eventId, { markdown: 'Words', revision: 0 })
   await db().event.update({ where: { id: eventId }, data: { status: 'draft' } })
   expect(await getNotes(visitor, slug)).toBeNull()
-  expect(await listNotes(visitor)).toEqual([])
+  expect((await getNotesPage(visitor, 1)).notes).toEqual([])
 })
 
 it('lets moderators write, but only organizers publish or change published notes', async () => {

@@ -17,8 +17,8 @@ it.each([
 })
 
 it('folds away the names that are too many for a sentence', () => {
-  expect(html(['A', 'B', 'C', 'D', 'E'], 9)).not.toContain('<details')
+  expect(html(['A', 'B'], 9)).not.toContain('<details')
   const names = ['A', 'B', 'C', 'D', 'E', 'F']
   expect(html(names, 8)).toContain('<details')
-  expect(text(names, 8)).toBe('A, B, C, D, E, and 3 others are going.A, B, C, D, E, and F')
+  expect(text(names, 8)).toBe('A, B, and 6 others are going.A, B, C, D, E, and F')
 })

@@ -2,7 +2,6 @@ import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
 import { HomeActions } from '#components/events/home-actions.tsx'
-import { HomeRsvp } from '#components/events/rsvp/home-rsvp.tsx'
 import { RsvpCard } from '#components/events/rsvp/rsvp-card.tsx'
 import type { EventPageView } from '#lib/events/view'
 
@@ -27,10 +26,8 @@ const rest = { past: false, closed: false, draft: null, againDraft: null, sent: 
 const offers = {
   'the event page': (change: object) =>
     createElement(RsvpCard, { event: event(change), member, remembered: null, ...rest }),
-  'the card on the home page': (change: object) =>
-    createElement(HomeRsvp, { event: event(change), state: event(change).mine?.state, signedIn: true }),
   'the top of the home page': (change: object) =>
-    createElement(HomeActions, { next: event(change), state: event(change).mine?.state, later: [], signedIn: true }),
+    createElement(HomeActions, { next: event(change), state: event(change).mine?.state, later: [], form: false }),
 }
 
 it.each(Object.entries(offers))('%s does not offer the waitlist to a moderator of a full event', (_where, offer) => {

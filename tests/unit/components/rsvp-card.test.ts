@@ -64,6 +64,7 @@ it('says which roles someone gives up by canceling, and gets back by undoing it'
       event: { ...event, mine: { state: status } },
     } as unknown as RsvpCardProps)
   expect(as({ roles }, 'going')).toContain('You also give up taking notes and hosting, so we can ask someone else.')
+  expect(as({ roles }, 'going')).toMatch(/Give up my seat.*Keep my seat/)
   expect(as({ roles: [] }, 'going')).not.toContain('also give up')
   const undo = { from: 'seat', seat: true, roles }
   expect(as({ roles: [], undo }, 'cancelled')).toContain('You’ll be taking notes and hosting again.')

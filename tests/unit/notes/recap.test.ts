@@ -12,6 +12,13 @@ it('thanks the guests, lists the topics, and links to the notes', () => {
   ])
 })
 
+it('ends with the next date', () => {
+  const next = { startsAt: new Date('2026-05-15T01:00:00Z'), timeZone: event.timeZone, url: 'https://example.org/may' }
+  expect(recapOf(event, notes, next).split('\n\n').at(-1)).toBe(
+    'We meet again on Thursday, May 14: https://example.org/may',
+  )
+})
+
 it('does without a number and without topics', () => {
   expect(recapOf(event, { ...notes, topics: [], came: null })).toMatch(
     /^Thank you to everyone who came.*\n\nThey drift\.\n\n/,

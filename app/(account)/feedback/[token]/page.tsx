@@ -2,8 +2,10 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { brokenLinkPage } from '#app/guard'
 import { FeedbackCard } from '#components/events/feedback-card.tsx'
+import { RsvpHeader } from '#components/events/rsvp/rsvp-header.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { currentActor, currentDraft } from '#lib/auth/current'
+import { getEvent } from '#lib/events/queries'
 import { markTokenPage } from '#lib/http/context'
 import { getFeedbackLink } from '#lib/notes/feedback'
 
@@ -16,15 +18,18 @@ export default async function FeedbackPage({
 }: PageProps<'/feedback/[token]'>): Promise<ReactNode> {
   markTokenPage()
   const { token } = await params
-  const link = await getFeedbackLink(await currentActor(), token)
+  const actor = await currentActor()
+  const link = await getFeedbackLink(actor, token)
   if (!link)
     return brokenLinkPage({
       lead: 'Feedback links work for 90 days after the event. If yours is newer, part of it may be missing.',
     })
   const draft = await currentDraft('feedback-link', (await searchParams).draft)
+  const event = await getEvent(actor, link.slug)
+  const kicker = 'Thank you for coming'
   return (
     <Page width="narrow">
-      <PageHeader kicker="Thank you for coming" title={link.title} />
+      {event ? <RsvpHeader kicker={kicker} event={event} /> : <PageHeader kicker={kicker} title={link.title} />}
       <FeedbackCard token={token} link={link} draft={draft} />
     </Page>
   )

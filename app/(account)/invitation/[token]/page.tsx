@@ -1,18 +1,27 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { brokenLinkPage } from '#app/guard'
+import { EventPeople } from '#components/events/event-people.tsx'
+import { EventPoster } from '#components/events/event-poster.tsx'
+import { WhereRow } from '#components/events/getting-there.tsx'
+import { HighlightsCard } from '#components/events/highlights-card.tsx'
 import { InvitationCard } from '#components/events/rsvp/invitation-card.tsx'
-import { RsvpHeader } from '#components/events/rsvp/rsvp-header.tsx'
+import { TopicsSoFar } from '#components/events/topics-so-far.tsx'
+import { WhenRow } from '#components/events/when.tsx'
 import { Page, Section } from '#components/layout/page.tsx'
+import { privacyFacts } from '#components/site/privacy-words.ts'
+import { Facts } from '#components/ui/facts.tsx'
 import { Markdown } from '#components/ui/markdown.tsx'
 import { readerZone } from '#lib/auth/actor'
 import { currentActor, currentDraft } from '#lib/auth/current'
-import { getTopicsOf } from '#lib/board/queries'
+import { getGathering } from '#lib/board/queries-gathering'
 import { getInvitation } from '#lib/events/announcements/invitation'
 import { isPast, placeInWords } from '#lib/events/view'
 import { markTokenPage } from '#lib/http/context'
 import { statusOf } from '#lib/http/handler/problem'
+import { getWarmUp } from '#lib/notes/queries-warm-up'
 import { resolveLinks } from '#lib/resources/mentions/queries'
+import { currentSite } from '#lib/site/current'
 
 export const metadata: Metadata = { title: 'Your invitation' }
 
@@ -27,26 +36,43 @@ export default async function InvitationPage({
   const found = await getInvitation(actor, token)
   if (!found.ok) return brokenLinkPage({ lead: found.failure.message }, statusOf(found.failure))
   const { event } = found.value
+  const past = isPast(event, new Date())
+  const over = past || event.status === 'cancelled'
+  const [site, gathering, warmUp, draft] = await Promise.all([
+    currentSite(),
+    getGathering(actor, event.id),
+    over ? null : getWarmUp(actor, event.id),
+    currentDraft('invitation', (await searchParams).draft),
+  ])
+  const { board, privacy } = gathering
+  const rules = privacyFacts(privacy)
   return (
-    <Page width="narrow">
-      <RsvpHeader
-        kicker="You’re invited"
+    <Page tight>
+      <EventPoster
         event={event}
-        past={isPast(event, new Date())}
-        readerZone={readerZone(actor)}
-        place={placeInWords(event)}
-      />
-      <InvitationCard
-        token={token}
-        invitation={found.value}
-        board={await getTopicsOf(actor, event.id)}
-        draft={await currentDraft('invitation', (await searchParams).draft)}
-      />
-      {event.summary ? (
-        <Section title="About this event">
-          <Markdown tree={await resolveLinks(actor, event.summaryTree, { source: `event:${event.id}` })} />
-        </Section>
-      ) : null}
+        compact
+        kicker={<p className="eyebrow">You’re invited</p>}
+        facts={
+          <>
+            <WhenRow event={event} past={past} readerZone={readerZone(actor)} />
+            <WhereRow event={event} words={placeInWords(event)} map={!over} />
+          </>
+        }
+        people={<EventPeople event={event} site={site} gathering={gathering} past={past} />}
+        aside={warmUp?.lastTime ? <HighlightsCard heading="Last time" of={warmUp.lastTime} /> : null}
+      >
+        <InvitationCard token={token} invitation={found.value} board={board} draft={draft} />
+        {rules.length > 0 ? <Facts items={rules} /> : null}
+        {event.summary ? (
+          <Section title="About this event">
+            <Markdown tree={await resolveLinks(actor, event.summaryTree, { source: `event:${event.id}` })} />
+          </Section>
+        ) : null}
+        {/* With a seat, the card leads to the board. */}
+        {found.value.state === 'going' ? null : (
+          <TopicsSoFar board={board} slug={event.slug} past={over} waiting={warmUp?.waiting} />
+        )}
+      </EventPoster>
     </Page>
   )
 }

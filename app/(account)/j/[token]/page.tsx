@@ -2,10 +2,9 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { brokenLinkPage } from '#app/guard'
 import { JoinCard } from '#components/events/join-card.tsx'
-import { When } from '#components/events/when.tsx'
+import { WhenRow } from '#components/events/when.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
-import { Facts } from '#components/ui/facts.tsx'
 import { currentActor, currentDraft } from '#lib/auth/current'
 import { getJoinLink } from '#lib/events/join/queries'
 import { markTokenPage } from '#lib/http/context'
@@ -27,19 +26,10 @@ export default async function JoinPage({ params, searchParams }: PageProps<'/j/[
   return (
     <Page width="narrow">
       <PageHeader kicker="Join online" title={title} />
-      <Facts
-        items={[
-          {
-            label: 'When',
-            value: (
-              <When
-                event={{ startsAt, endsAt, timeZone, hasTime: true }}
-                past={barrier === 'over'}
-                readerZone={readerZone}
-              />
-            ),
-          },
-        ]}
+      <WhenRow
+        event={{ startsAt, endsAt, timeZone, hasTime: true }}
+        past={barrier === 'over'}
+        readerZone={readerZone}
       />
       <div className="mt-8 grid gap-5">
         <JoinCard token={token} link={link} now={new Date()} failure={draft?.failure} />

@@ -3,9 +3,10 @@ import type { ReactNode } from 'react'
 import { brokenLinkPage } from '#app/guard'
 import { StillInterested } from '#components/board/topics/still-interested.tsx'
 import { AddToCalendar } from '#components/events/calendar/add-to-calendar.tsx'
-import { accessFacts, Directions, Where } from '#components/events/getting-there.tsx'
+import { accessFacts, Directions, WhereRow } from '#components/events/getting-there.tsx'
 import { RsvpHeader } from '#components/events/rsvp/rsvp-header.tsx'
 import { RsvpLinkCard } from '#components/events/rsvp/rsvp-link-card.tsx'
+import { WhenRow } from '#components/events/when.tsx'
 import { Page } from '#components/layout/page.tsx'
 import { Facts } from '#components/ui/facts.tsx'
 import { readerZone } from '#lib/auth/actor'
@@ -52,13 +53,10 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
   const joinUrl = soon && !past ? (access?.joinUrl ?? null) : null
   return (
     <Page width="narrow">
-      <RsvpHeader
-        kicker="Your RSVP"
-        event={event}
-        past={past}
-        readerZone={readerZone(actor)}
-        place={confirmed ? null : placeInWords(event)}
-      />
+      <RsvpHeader kicker="Your RSVP" event={event}>
+        <WhenRow event={event} past={past} readerZone={readerZone(actor)} />
+        {confirmed ? null : <WhereRow event={event} words={placeInWords(event)} map={false} />}
+      </RsvpHeader>
       <RsvpLinkCard
         token={token}
         link={link.value}
@@ -87,35 +85,31 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
         />
       ) : null}
       {confirmed ? (
-        <Facts
-          className="mt-8"
-          items={[
-            {
-              label: 'Where',
-              value: (
-                <Where
-                  words={whereLabel(attended, past, { state, access })}
-                  place={attended.place}
-                  past={past || event.status !== 'published'}
-                />
-              ),
-            },
-            ...accessFacts(access && joinUrl ? { ...access, joinUrl: null } : access),
-            ...(directions || photo
-              ? [{ label: 'Getting there', value: <Directions text={directions} photo={photo} /> }]
-              : []),
-            ...(add ? [{ label: 'Calendar', value: <AddToCalendar links={add} /> }] : []),
-            {
-              label: 'You',
-              value: (
-                <>
-                  {speaks ? <bdi className="block wrap-anywhere">{link.value.name}</bdi> : null}
-                  <span className="wrap-anywhere">{link.value.email}</span>
-                </>
-              ),
-            },
-          ]}
-        />
+        <div className="mt-8 grid gap-6">
+          <WhereRow
+            event={attended}
+            words={whereLabel(attended, past, { state, access })}
+            map={!past && event.status === 'published'}
+          />
+          <Facts
+            items={[
+              ...accessFacts(access && joinUrl ? { ...access, joinUrl: null } : access),
+              ...(directions || photo
+                ? [{ label: 'Getting there', value: <Directions text={directions} photo={photo} /> }]
+                : []),
+              ...(add ? [{ label: 'Calendar', value: <AddToCalendar links={add} /> }] : []),
+              {
+                label: 'You',
+                value: (
+                  <>
+                    {speaks ? <bdi className="block wrap-anywhere">{link.value.name}</bdi> : null}
+                    <span className="wrap-anywhere">{link.value.email}</span>
+                  </>
+                ),
+              },
+            ]}
+          />
+        </div>
       ) : null}
     </Page>
   )

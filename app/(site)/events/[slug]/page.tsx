@@ -5,42 +5,43 @@ import { notFoundPage } from '#app/guard'
 import { BoardLink } from '#components/events/board-link.tsx'
 import { CancelReason } from '#components/events/cancel-reason.tsx'
 import { EventJsonLd } from '#components/events/event-json-ld.tsx'
-import { accessFacts, Directions, Where } from '#components/events/getting-there.tsx'
-import { GuestNames } from '#components/events/guests/guest-names.tsx'
+import { EventPeople } from '#components/events/event-people.tsx'
+import { EventPoster } from '#components/events/event-poster.tsx'
+import { accessFacts, Directions, WhereRow } from '#components/events/getting-there.tsx'
+import { HighlightsCard } from '#components/events/highlights-card.tsx'
 import { PreviewNotice } from '#components/events/overview/preview-notice.tsx'
 import { RoleList } from '#components/events/roles/role-list.tsx'
 import { Deadline } from '#components/events/rsvp/deadline.tsx'
-import { RsvpCard } from '#components/events/rsvp/rsvp-card.tsx'
-import { Seats } from '#components/events/seats.tsx'
+import { RsvpCard, type RsvpCardProps, rsvpStanding } from '#components/events/rsvp/rsvp-card.tsx'
 import { TopicsSoFar } from '#components/events/topics-so-far.tsx'
 import { UploadedPicture } from '#components/events/uploaded-picture.tsx'
-import { When } from '#components/events/when.tsx'
+import { WhenRow } from '#components/events/when.tsx'
 import { pictured, titled } from '#components/layout/head.ts'
-import { Page, PageHeader, Section } from '#components/layout/page.tsx'
+import { Page, Section } from '#components/layout/page.tsx'
 import { SubscribeOffer } from '#components/layout/subscribe-form.tsx'
-import { HostedBy } from '#components/site/hosted-by.tsx'
 import { privacyFacts } from '#components/site/privacy-words.ts'
+import { Badge } from '#components/ui/badge.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
+import { cx } from '#components/ui/cx.ts'
 import { Facts } from '#components/ui/facts.tsx'
 import { Markdown } from '#components/ui/markdown.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { isOrganizer, readerZone } from '#lib/auth/actor'
 import { currentActor, currentCookies, currentDraft } from '#lib/auth/current'
-import { getPrivacy } from '#lib/board/privacy'
-import { getTopicsOf } from '#lib/board/queries'
+import { getGathering } from '#lib/board/queries-gathering'
 import { env } from '#lib/env'
 import { getRememberedSeat } from '#lib/events/announcements/invitation'
-import { getGuestNames } from '#lib/events/guests/queries'
 import { getMyJoinPath } from '#lib/events/join/queries'
 import { getPhoto } from '#lib/events/pictures/queries'
 import { getDeskEvent, getEvent, getMyRsvpLink } from '#lib/events/queries'
 import { getEventRoles, getTalks } from '#lib/events/roles/queries'
 import { getMyUndo } from '#lib/events/rsvp/queries-undo'
-import { people } from '#lib/events/seats/view'
 import { getAccess, getDirections } from '#lib/events/venue/queries'
 import { whereLabel } from '#lib/events/venue/view'
-import { asAttended, asPublished, describeEvent, type EventPageView, isPast, modeLabel } from '#lib/events/view'
+import { asAttended, asPublished, describeEvent, isPast } from '#lib/events/view'
 import { keepQuery } from '#lib/http/kept-query'
+import { getHighlights } from '#lib/notes/queries-highlights'
+import { getWarmUp } from '#lib/notes/queries-warm-up'
 import { paths } from '#lib/paths'
 import { getSubscribed } from '#lib/people/subscriptions/queries'
 import { resolveLinks } from '#lib/resources/mentions/queries'
@@ -70,12 +71,6 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
   }
 }
 
-/** How many people came to a past event. If no one counted them, how many RSVP’d. */
-function numbersOf({ came, going }: EventPageView): { label: string; value: string }[] {
-  if (came !== null) return [{ label: 'Came', value: people(came) }]
-  return going === 0 ? [] : [{ label: 'RSVPs', value: going.toLocaleString('en-US') }]
-}
-
 function talkFacts(talks: readonly string[]): { label: string; value: ReactNode }[] {
   const value = talks.map((talk) => (
     <span key={talk} dir="auto" className="block wrap-anywhere">
@@ -101,7 +96,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
   const over = past || cancelled
   const [
     site,
-    board,
+    gathering,
     subscribed,
     kept,
     againDraft,
@@ -111,13 +106,13 @@ export default async function EventPage({ params, searchParams }: Props): Promis
     directions,
     photo,
     roles,
-    names,
     undo,
     talks,
-    privacy,
+    warmUp,
+    highlights,
   ] = await Promise.all([
     currentSite(),
-    getTopicsOf(actor, event.id),
+    getGathering(actor, event.id),
     getSubscribed(actor),
     currentDraft('rsvp', draft),
     currentDraft('rsvp-again', draft),
@@ -127,162 +122,160 @@ export default async function EventPage({ params, searchParams }: Props): Promis
     over ? '' : getDirections(actor, asAttended(event)),
     over ? null : getPhoto(actor, asAttended(event)),
     getEventRoles(actor, event.id),
-    over ? [] : getGuestNames(actor, event.id),
     over ? null : getMyUndo(actor, event),
     getTalks(actor, found),
-    getPrivacy(actor, event.id),
+    over || event.hasNotes ? null : getWarmUp(actor, event.id),
+    event.hasNotes ? getHighlights(actor, event.id) : null,
   ])
+  const { board, privacy, faces } = gathering
   // Someone who has filled in the form since gets its answer instead.
   const remembered =
     over || kept || sent === '1' ? null : await getRememberedSeat(actor, await currentCookies(), event.id)
   const access = known && { ...known, joinUrl: joinPath ?? known.joinUrl }
-  // On a phone, newcomers read about the event before the form. Guests see their RSVP first.
-  const answered = event.mine !== null || remembered !== null
-  const about = event.summary ? (
-    <Section title="About this event">
-      <Markdown tree={await resolveLinks(actor, event.summaryTree, { source: `event:${event.id}` })} />
-    </Section>
-  ) : null
-  const local = env().mode === 'local'
+  const live = !over && board?.stage === 'running'
+  const card: RsvpCardProps = {
+    event,
+    past,
+    closed: board?.stage === 'closed',
+    member:
+      actor.kind === 'member' && !preview
+        ? {
+            name: actor.name,
+            acts: { rsvp: saveSeat, cancel: cancelSeat, undo: undoCancel },
+            subscribed: subscribed ?? false,
+            link,
+            // Moderators keep theirs.
+            roles: roles.flatMap(({ role, mine }) => (mine && role !== 'moderator' ? [role] : [])),
+            undo,
+          }
+        : null,
+    remembered,
+    draft: kept,
+    againDraft,
+    sent: sent === undefined ? null : sent === 'link' ? 'link' : 'request',
+    later: said === 'later',
+    mailbox: env().mode === 'local' ? paths.localMail() : null,
+  }
+  const { isNew, title } = rsvpStanding(card)
+  // A phone has room for one button. The card with the form then follows what the event is about.
+  const shortcut =
+    isNew && !sent
+      ? { href: '#rsvp', plain: true, children: title }
+      : past && event.hasNotes && { href: paths.notes(event.slug), children: 'Read the notes' }
+  const facts = [
+    ...accessFacts(access),
+    ...talkFacts(talks),
+    ...privacyFacts(privacy),
+    ...(event.rsvpsUntil && !over
+      ? [
+          {
+            label: 'RSVP by',
+            value: <Deadline until={event.rsvpsUntil} timeZone={event.timeZone} readerZone={readerZone(actor)} />,
+          },
+        ]
+      : []),
+  ]
+  const inert = preview !== null
   return (
-    <Page>
+    <Page tight>
       {preview ? (
         <PreviewNotice event={preview} past={past} publish={publishDraft} />
       ) : (
         <EventJsonLd event={event} url={env().siteUrl + paths.event(event.slug)} community={site.name} />
       )}
-      <div className="grid gap-x-16 gap-y-10 lg:grid-cols-[minmax(0,1fr)_22rem] lg:grid-rows-[auto_1fr]">
-        <div className="min-w-0">
-          {event.cover ? <UploadedPicture picture={event.cover} tallest={22} className="mb-8" /> : null}
-          <PageHeader
-            kicker={<span className="block first-letter:uppercase">{modeLabel(event.mode)}</span>}
-            title={event.title}
-            className="mb-4!"
-          />
-          <HostedBy site={site} className="mb-8" />
-          {cancelled ? (
-            <Notice tone="warning" title="This event is canceled." className="mb-6">
-              {event.cancelReason ? <CancelReason text={event.cancelReason} /> : null}
-            </Notice>
-          ) : null}
-          <Facts
-            items={[
-              { label: 'When', value: <When event={event} past={past} readerZone={readerZone(actor)} /> },
-              {
-                label: 'Where',
-                value: (
-                  <Where
-                    words={whereLabel(asAttended(event), past, { state: event.mine?.state, access })}
-                    place={asAttended(event).place}
-                    past={over}
-                  />
-                ),
-              },
-              ...accessFacts(access),
-              ...talkFacts(talks),
-              ...privacyFacts(privacy),
-              ...(cancelled ? [] : past ? numbersOf(event) : [{ label: 'Seats', value: <Seats event={event} /> }]),
-              ...(names.length > 0 && board?.stage !== 'closed'
-                ? [{ label: 'Guests', value: <GuestNames names={names} going={event.going} /> }]
-                : []),
-              ...(event.rsvpsUntil && !past && !cancelled
-                ? [
-                    {
-                      label: 'RSVP by',
-                      value: (
-                        <Deadline until={event.rsvpsUntil} timeZone={event.timeZone} readerZone={readerZone(actor)} />
-                      ),
-                    },
-                  ]
-                : []),
-            ]}
-          />
-          <p className="mt-6 flex flex-wrap gap-3 empty:hidden" inert={preview !== null}>
-            {over ? null : (
-              <>
-                {board?.stage === 'running' ? <BoardLink slug={event.slug} board={board} /> : null}
-                {about && !answered && !event.rsvpsClosed && (board?.stage ?? 'before') === 'before' ? (
-                  <ButtonLink href="#rsvp" plain className="lg:hidden">
-                    RSVP
-                  </ButtonLink>
-                ) : null}
-                <ButtonLink href={paths.eventCalendar(event.slug)} variant="secondary" plain>
-                  Add to calendar
-                </ButtonLink>
-              </>
-            )}
-            {!preview && (event.moderates || isOrganizer(actor)) ? (
-              <ButtonLink href={paths.organizeEvent(event.id)} variant="secondary">
-                {past ? 'See who RSVP’d' : 'See who’s going'}
-              </ButtonLink>
+      <EventPoster
+        event={event}
+        kicker={live ? <Badge tone="now">Live now</Badge> : null}
+        facts={
+          <>
+            {cancelled ? (
+              <Notice tone="warning" title="This event is canceled." className="basis-full">
+                {event.cancelReason ? <CancelReason text={event.cancelReason} /> : null}
+              </Notice>
             ) : null}
+            <WhenRow event={event} past={past} readerZone={readerZone(actor)}>
+              {over ? null : (
+                <a href={paths.eventCalendar(event.slug)} inert={inert}>
+                  Add to calendar
+                </a>
+              )}
+            </WhenRow>
+            <WhereRow
+              event={asAttended(event)}
+              words={whereLabel(asAttended(event), past, { state: event.mine?.state, access })}
+              map={!over}
+            />
+          </>
+        }
+        people={<EventPeople event={event} site={site} gathering={gathering} past={past} />}
+        aside={
+          warmUp?.lastTime ? (
+            <HighlightsCard heading="Last time" of={warmUp.lastTime} />
+          ) : highlights?.takeaways.length ? (
+            <HighlightsCard heading="Takeaways" of={highlights} />
+          ) : null
+        }
+      >
+        {live ? (
+          <p inert={inert}>
+            <BoardLink slug={event.slug} board={board} wide />
           </p>
-          {answered ? null : about}
-        </div>
-        <div className="lg:row-span-2" inert={preview !== null}>
-          <RsvpCard
-            event={event}
-            past={past}
-            closed={board?.stage === 'closed'}
-            member={
-              actor.kind === 'member' && !preview
-                ? {
-                    name: actor.name,
-                    acts: { rsvp: saveSeat, cancel: cancelSeat, undo: undoCancel },
-                    subscribed: subscribed ?? false,
-                    link,
-                    // Moderators keep theirs.
-                    roles: roles.flatMap(({ role, mine }) => (mine && role !== 'moderator' ? [role] : [])),
-                    undo,
-                  }
-                : null
-            }
-            remembered={remembered}
-            draft={kept}
-            againDraft={againDraft}
-            sent={sent === undefined ? null : sent === 'link' ? 'link' : 'request'}
-            later={said === 'later'}
-            mailbox={local ? paths.localMail() : null}
-          />
-          {over ? (
-            <div className="mt-8">
-              <SubscribeOffer subscribed={subscribed} source="event" />
-            </div>
+        ) : shortcut ? (
+          <p inert={inert} className="lg:hidden">
+            <ButtonLink {...shortcut} wide />
+          </p>
+        ) : null}
+        {facts.length > 0 ? <Facts items={facts} /> : null}
+        <div inert={inert} className={cx('grid gap-3', shortcut && 'max-lg:order-1', live && 'second-choice')}>
+          <RsvpCard {...card} />
+          {!preview && (event.moderates || isOrganizer(actor)) ? (
+            <ButtonLink href={paths.organizeEvent(event.id)} variant="secondary">
+              {past ? 'See who RSVP’d' : 'See who’s going'}
+            </ButtonLink>
           ) : null}
         </div>
-        <div className="min-w-0">
-          {answered ? about : null}
-          {directions || photo ? (
-            <Section title="Getting there">
-              <Directions text={directions} photo={photo} />
-            </Section>
-          ) : null}
-          <TopicsSoFar board={board} slug={event.slug} past={over} />
-          {roles.length > 0 ? (
-            <Section id="roles" title={roles.some(({ open }) => open > 0) ? 'Help out' : 'Who does what'}>
-              <RoleList
-                event={event}
-                roles={roles}
-                acts={actor.kind === 'member' && !preview ? { claim, giveBack, showName } : null}
-                over={over}
-              />
-            </Section>
-          ) : null}
-          {event.links.length > 0 ? (
-            <Section title="Links">
-              <ul className="grid gap-2">
-                {event.links.map(({ label, url }) => (
-                  <li key={url}>
-                    <a href={url} rel="noopener nofollow" className="text-link wrap-anywhere">
-                      {label}
-                    </a>
-                  </li>
-                ))}
-              </ul>
-            </Section>
-          ) : null}
-        </div>
-      </div>
+        {highlights?.photo ? <UploadedPicture picture={highlights.photo} lazy /> : null}
+        {event.summary ? (
+          <Section title="About this event">
+            <Markdown tree={await resolveLinks(actor, event.summaryTree, { source: `event:${event.id}` })} />
+          </Section>
+        ) : null}
+        <TopicsSoFar board={board} slug={event.slug} past={over} waiting={warmUp?.waiting} />
+        {directions || photo ? (
+          <Section title="Getting there">
+            <Directions text={directions} photo={photo} />
+          </Section>
+        ) : null}
+        {roles.length > 0 ? (
+          <Section id="roles" title={roles.some(({ open }) => open > 0) ? 'Help out' : 'Who does what'}>
+            <RoleList
+              event={event}
+              roles={roles}
+              acts={actor.kind === 'member' && !preview ? { claim, giveBack, showName } : null}
+              over={over}
+              faces={faces}
+            />
+          </Section>
+        ) : null}
+        {event.links.length > 0 ? (
+          <Section title="Links">
+            <ul className="grid gap-2">
+              {event.links.map(({ label, url }) => (
+                <li key={url}>
+                  <a href={url} rel="noopener nofollow" className="text-link wrap-anywhere">
+                    {label}
+                  </a>
+                </li>
+              ))}
+            </ul>
+          </Section>
+        ) : null}
+        {over ? (
+          <div className="order-1 mt-5 empty:hidden">
+            <SubscribeOffer subscribed={subscribed} source="event" />
+          </div>
+        ) : null}
+      </EventPoster>
     </Page>
   )
 }

@@ -1,0 +1,49 @@
+import { Users } from 'lucide'
+import type { ReactNode } from 'react'
+import { GuestNames } from '#components/events/guests/guest-names.tsx'
+import { HostedBy } from '#components/site/hosted-by.tsx'
+import { Faces } from '#components/ui/face.tsx'
+import { Icon } from '#components/ui/icon.tsx'
+import type { Gathering } from '#lib/board/queries-gathering'
+import { people, rsvps } from '#lib/events/seats/view'
+import type { EventView } from '#lib/events/view'
+import type { SiteView } from '#lib/site/view'
+
+/** Who hosts an event, and who is going or came. */
+export function EventPeople({
+  event,
+  site,
+  gathering: { names, faces },
+  past,
+}: {
+  event: EventView
+  site: SiteView
+  gathering: Pick<Gathering, 'names' | 'faces'>
+  past: boolean
+}): ReactNode {
+  const count = event.status === 'cancelled' ? '' : countOf(event, past)
+  return (
+    <div className="event-people">
+      <HostedBy site={site} faces={faces} />
+      {names.length > 0 || count ? (
+        <div className="people-row">
+          {faces && names.length > 0 ? (
+            <Faces names={names} total={event.going} most={3} />
+          ) : (
+            <span className="people-mark">
+              <Icon of={Users} />
+            </span>
+          )}
+          <div>{names.length > 0 ? <GuestNames names={names} going={event.going} /> : count}</div>
+        </div>
+      ) : null}
+    </div>
+  )
+}
+
+/** If no one counted who came to a past event, its RSVPs stand in. Never “0 going”, which puts people off. */
+function countOf({ came, going }: EventView, past: boolean): string {
+  if (past && came !== null) return `${people(came)} came`
+  if (going === 0) return ''
+  return past ? rsvps(going) : `${going.toLocaleString('en-US')} going`
+}

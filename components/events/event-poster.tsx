@@ -1,0 +1,56 @@
+import type { CSSProperties, ReactNode } from 'react'
+import { CoverTint, EventCover } from '#components/events/event-cover.tsx'
+import { cx } from '#components/ui/cx.ts'
+import type { EventView } from '#lib/events/view'
+
+/** Titles above this length are set smaller, so that the first screen keeps room for the rest. */
+const longTitle = 44
+
+/**
+ * The layout of an event's page and its invitation. On a laptop, cover, people and `aside` stand beside the rest. A phone shows
+ * them in the order of these props.
+ */
+export function EventPoster({
+  event,
+  compact = false,
+  kicker,
+  facts,
+  people,
+  children,
+  aside,
+}: {
+  event: EventView
+  /** On a phone, puts the cover beside the title, which leaves room for a form. */
+  compact?: boolean
+  kicker: ReactNode
+  facts: ReactNode
+  people: ReactNode
+  children: ReactNode
+  aside: ReactNode
+}): ReactNode {
+  const { cover, title, status } = event
+  // The box takes the shape of an upload, within limits. That leaves no bars beside the common shapes.
+  const ratio = cover ? Math.min(2.5, Math.max(2 / 3, cover.width / cover.height)) : 1
+  // Above the title, a phone would have to show a square or tall upload very small, with gaps on both sides.
+  const beside = compact || (cover !== null && ratio < 1.3)
+  return (
+    <div className={cx('poster', beside && 'poster-compact')} style={{ '--ratio': ratio.toFixed(3) } as CSSProperties}>
+      <CoverTint event={event} />
+      <EventCover
+        event={event}
+        shape="square"
+        className={cx('poster-cover', cover && 'poster-upload', status === 'cancelled' && 'grayscale')}
+      />
+      <header className="poster-title">
+        {kicker}
+        <h1 dir="auto" className={cx('heading-tight wrap-anywhere', title.length > longTitle && 'poster-long')}>
+          {title}
+        </h1>
+      </header>
+      <div className="poster-facts">{facts}</div>
+      {people}
+      <div className="poster-body [&>section:not(.card)]:mt-5">{children}</div>
+      {aside ? <div className="poster-aside">{aside}</div> : null}
+    </div>
+  )
+}

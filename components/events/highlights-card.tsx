@@ -1,0 +1,28 @@
+import type { ReactNode } from 'react'
+import { Card } from '#components/ui/card.tsx'
+import { TextLink } from '#components/ui/text-link.tsx'
+import { formatMonth, formatShortDay, isFarAhead } from '#lib/date-format'
+import { cutAtWord } from '#lib/markdown/excerpt'
+import type { Highlights } from '#lib/notes/queries-highlights'
+import { paths } from '#lib/paths'
+
+/** A few takeaways of an event, and the way to its notes. */
+export function HighlightsCard({ heading, of }: { heading: string; of: Highlights }): ReactNode {
+  const { slug, title, startsAt, timeZone, takeaways } = of
+  const day = (isFarAhead(new Date(), startsAt) ? formatMonth : formatShortDay)(startsAt, timeZone)
+  return (
+    <Card as="section" tone="remember" className="grid gap-3">
+      <h2 className="eyebrow">{heading}</h2>
+      <ul className="grid gap-3 font-medium leading-snug wrap-anywhere">
+        {(takeaways.length > 0 ? [...new Set(takeaways)] : [title]).map((text) => (
+          <li key={text} dir="auto">
+            {cutAtWord(text, 200)}
+          </li>
+        ))}
+      </ul>
+      <p className="fact font-semibold">
+        <TextLink href={paths.notes(slug)}>Notes from {day}</TextLink>
+      </p>
+    </Card>
+  )
+}

@@ -1,0 +1,65 @@
+import type { ReactNode } from 'react'
+import { EventCover } from '#components/events/event-cover.tsx'
+import { WhereRow } from '#components/events/getting-there.tsx'
+import { WhenRow } from '#components/events/when.tsx'
+import { Badge } from '#components/ui/badge.tsx'
+import { Card } from '#components/ui/card.tsx'
+import { EmptyCup } from '#components/ui/empty.tsx'
+import { Faces } from '#components/ui/face.tsx'
+import { TextLink } from '#components/ui/text-link.tsx'
+import type { Gathering } from '#lib/board/queries-gathering'
+import { seatsNote } from '#lib/events/seats/view'
+import { type EventView, placeInWords } from '#lib/events/view'
+import { paths } from '#lib/paths'
+
+/** The next event, as it leads the home page and Events. `children` are its buttons. The cover is on top in a narrow place. */
+export function NextEvent({
+  event,
+  gathering: { board, names, faces },
+  readerZone,
+  children,
+}: {
+  event: EventView
+  gathering: Gathering
+  readerZone: string | null
+  children: ReactNode
+}): ReactNode {
+  const going = event.going > 0 ? `${event.going.toLocaleString('en-US')} going` : ''
+  const numbers = board?.stage === 'closed' ? [] : [...new Set([going, seatsNote(event)])].filter(Boolean)
+  return (
+    <div className="@container">
+      <Card as="article" className="next-event">
+        <EventCover event={event} shape="card" />
+        {board?.stage === 'running' ? <Badge tone="now">Live now</Badge> : <Badge>Next event</Badge>}
+        <div>
+          <h2 dir="auto" className="wrap-anywhere">
+            <TextLink href={paths.event(event.slug)}>{event.title}</TextLink>
+          </h2>
+          <WhenRow event={event} readerZone={readerZone} />
+          <WhereRow event={event} words={placeInWords(event)} map={false} />
+          <div className="next-event-foot">
+            <p className="people-row">
+              {faces ? <Faces names={names} total={event.going} most={3} /> : null}
+              {numbers.join(' · ')}
+            </p>
+            {children}
+          </div>
+        </div>
+      </Card>
+    </div>
+  )
+}
+
+/** Stands in for the next event while there is none. `children` offer invitations. */
+export function NoNextEvent({ children }: { children: ReactNode }): ReactNode {
+  return (
+    <Card as="section" size="roomy" className="grid justify-items-center gap-4">
+      <EmptyCup className="w-28" />
+      <h2 className="text-title">Be the first to know</h2>
+      <p className="mb-2 text-center text-balance text-muted">
+        No event on the calendar yet. We’ll post the next date here.
+      </p>
+      {children}
+    </Card>
+  )
+}

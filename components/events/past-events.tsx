@@ -1,0 +1,64 @@
+import type { ReactNode } from 'react'
+import { EventCover } from '#components/events/event-cover.tsx'
+import { Badge } from '#components/ui/badge.tsx'
+import { cx } from '#components/ui/cx.ts'
+import { TextLink } from '#components/ui/text-link.tsx'
+import { formatDay } from '#lib/date-format'
+import type { EventView } from '#lib/events/view'
+import { cutAtWord } from '#lib/markdown/excerpt'
+import type { Teaser } from '#lib/notes/queries-highlights'
+import { paths } from '#lib/paths'
+
+/** Past events as cards, each with its first photo or else its cover. */
+export function PastEvents({
+  events,
+  teasers,
+}: {
+  events: readonly EventView[]
+  /** By event id. */
+  teasers: ReadonlyMap<string, Teaser>
+}): ReactNode {
+  return (
+    <ul className="past-events">
+      {events.map((event) => {
+        const { id, slug, title, startsAt, timeZone, status, came, hasNotes } = event
+        const { photo, topic, topics = 0 } = teasers.get(id) ?? {}
+        return (
+          <li key={id}>
+            <EventCover
+              event={event}
+              photo={photo}
+              shape="card"
+              lazy
+              className={cx(status === 'cancelled' && 'grayscale')}
+            />
+            <h3 dir="auto">
+              <TextLink href={paths.event(slug)} className="card-link static">
+                {title}
+              </TextLink>
+            </h3>
+            <p>
+              <time dateTime={startsAt} className="block">
+                {formatDay(new Date(startsAt), timeZone).replace(/^\w+, /, '')}
+              </time>
+              {came ? `${came.toLocaleString('en-US')} came${hasNotes ? ' · ' : ''}` : null}
+              {hasNotes ? <TextLink href={paths.notes(slug)}>Notes</TextLink> : null} <StatusMark status={status} />
+            </p>
+            {topic ? (
+              <p className="max-sm:hidden">
+                <q dir="auto">{cutAtWord(topic, 80)}</q>
+                {topics > 1 ? ` and ${topics - 1} more` : null}
+              </p>
+            ) : null}
+          </li>
+        )
+      })}
+    </ul>
+  )
+}
+
+/** A badge for an event in a list, unless it is published. */
+export function StatusMark({ status }: { status: EventView['status'] }): ReactNode {
+  if (status === 'published') return null
+  return status === 'draft' ? <Badge>Draft</Badge> : <Badge tone="no">Canceled</Badge>
+}

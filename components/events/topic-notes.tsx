@@ -1,0 +1,41 @@
+import type { ReactNode } from 'react'
+import { Pips } from '#components/ui/pips.tsx'
+import { StickyNote } from '#components/ui/sticky-note.tsx'
+import { counted } from '#lib/wording'
+
+/** `votes` is missing while they are secret. `mine`: the viewer voted for it. */
+export type TopicLine = { id: string; title: string; votes?: number; mine: boolean }
+
+/**
+ * Topics as sticky notes, with a dot for each vote, then those that earlier events didn't get to. They show no authors, like the
+ * public view of a board.
+ */
+export function TopicNotes({
+  topics,
+  waiting,
+}: {
+  topics: readonly TopicLine[]
+  waiting: readonly { id: string; title: string }[]
+}): ReactNode {
+  return (
+    <ol className="topic-notes">
+      {topics.map(({ id, title, votes, mine }) => (
+        <StickyNote key={id} as="li" seed={id}>
+          <p dir="auto">{title}</p>
+          {votes ? (
+            <p>
+              <b aria-hidden="true">{votes}</b>
+              <Pips filled={votes} own={mine ? 1 : 0} label={counted(votes, 'vote') + (mine ? ', one is yours' : '')} />
+            </p>
+          ) : null}
+        </StickyNote>
+      ))}
+      {waiting.map(({ id, title }) => (
+        <li key={id} className="topic-waiting">
+          <p dir="auto">{title}</p>
+          <p className="text-fine text-muted">From an earlier event</p>
+        </li>
+      ))}
+    </ol>
+  )
+}

@@ -1,0 +1,26 @@
+import type { Actor } from '../auth/actor.ts'
+import { getGuestNames } from '../events/guests/queries.ts'
+import type { Privacy } from './model/state.ts'
+import { getPrivacy } from './privacy.ts'
+import { getTopicsOf, type OpenTopics } from './queries.ts'
+
+/** What pages show of an event's topics and people. */
+export type Gathering = {
+  /** Null until someone has opened the board. */
+  board: OpenTopics | null
+  privacy: Privacy
+  /** The guests who chose to be named. None once the event is over, or its board is closed. */
+  names: string[]
+  /** Whether names come with faces. Under the Chatham House Rule, they don't. */
+  faces: boolean
+}
+
+/** The topics and people of an event that the actor may see. */
+export async function getGathering(actor: Actor, eventId: string): Promise<Gathering> {
+  const [board, privacy, names] = await Promise.all([
+    getTopicsOf(actor, eventId),
+    getPrivacy(actor, eventId),
+    getGuestNames(actor, eventId),
+  ])
+  return { board, privacy, names: board?.stage === 'closed' ? [] : names, faces: !privacy.chathamHouse }
+}

@@ -1,0 +1,64 @@
+import type { Root } from 'hast'
+import type { Actor } from '../auth/actor.ts'
+import { db } from '../db/client.ts'
+import { Prisma } from '../db/generated/client.ts'
+import type { PictureView } from '../site/pictures/view.ts'
+import { takeawaysOf } from './topics/view.ts'
+
+// What pages about events show of published notes. Drafts never count, whoever asks.
+
+/** The first takeaways and the first photo of an event's notes. */
+export type Highlights = {
+  slug: string
+  title: string
+  startsAt: Date
+  timeZone: string
+  takeaways: string[]
+  photo: PictureView | null
+}
+
+const mostTakeaways = 3
+
+const published = Prisma.sql`"Notes" n JOIN "Event" e ON e."id" = n."eventId" AND n."status" = 'published' AND e."status" <> 'draft'`
+
+async function readHighlights(eventId: Prisma.Sql): Promise<Highlights | null> {
+  const [row] = await db().$queryRaw<(Omit<Highlights, 'takeaways'> & { tree: Root })[]>`
+    SELECT e."slug", e."title", e."startsAt", e."timeZone", n."tree", n."photos" -> 0 AS "photo"
+      FROM ${published} WHERE e."id" = ${eventId}`
+  if (!row) return null
+  const { tree, ...event } = row
+  return { ...event, takeaways: takeawaysOf(tree).slice(0, mostTakeaways) }
+}
+
+/** The highlights of an event; null unless its notes are published. */
+export async function getHighlights(_actor: Actor, eventId: string): Promise<Highlights | null> {
+  return readHighlights(Prisma.sql`${eventId}::uuid`)
+}
+
+/**
+ * The highlights of the last event that was held before this one: of its series, or else of the site. Null unless the notes of
+ * that very event are published, since older ones are not "last time".
+ */
+export async function getLastTime(_actor: Actor, eventId: string): Promise<Highlights | null> {
+  const last = (among: Prisma.Sql) => Prisma.sql`(
+    SELECT l."id" FROM "Event" l WHERE ${among} AND l."status" = 'published' AND l."startsAt" < here."startsAt"
+       AND (l."endsAt" <= clock_timestamp() OR EXISTS (SELECT FROM "Board" b WHERE b."id" = l."id" AND b."stage" = 'closed'))
+     ORDER BY l."startsAt" DESC, l."id" LIMIT 1)`
+  return readHighlights(Prisma.sql`(
+    SELECT coalesce(${last(Prisma.sql`l."seriesId" = here."seriesId"`)}, ${last(Prisma.sql`true`)})
+      FROM "Event" here WHERE here."id" = ${eventId}::uuid)`)
+}
+
+/** What the card of a past event shows of its notes: the first photo, the first topic, and the number of topics. */
+export type Teaser = { photo: PictureView | null; topic: string | null; topics: number }
+
+/** The teasers of those events whose notes are published, by event id. */
+export async function getTeasers(_actor: Actor, events: readonly { id: string }[]): Promise<Map<string, Teaser>> {
+  if (events.length === 0) return new Map()
+  const rows = await db().$queryRaw<(Teaser & { id: string })[]>`
+    SELECT e."id", n."photos" -> 0 AS "photo",
+      (SELECT t."title" FROM "NotesTopic" t WHERE t."eventId" = e."id" ORDER BY t."position" LIMIT 1) AS "topic",
+      (SELECT count(*)::int FROM "NotesTopic" t WHERE t."eventId" = e."id") AS "topics"
+      FROM ${published} WHERE e."id" = ANY(${events.map(({ id }) => id)}::uuid[])`
+  return new Map(rows.map(({ id, ...teaser }) => [id, teaser]))
+}

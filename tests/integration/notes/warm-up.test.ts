@@ -1,0 +1,103 @@
+import { expect, it } from 'vitest'
+import { type Actor, visitor } from '#lib/auth/actor'
+import { getGathering } from '#lib/board/queries-gathering'
+import { db } from '#lib/db/client'
+import { createSeries } from '#lib/events/series/commands'
+import { newId } from '#lib/ids'
+import { publishNotes, saveNotes, startNotes, unpublishNotes } from '#lib/notes/commands'
+import { getHighlights, getTeasers } from '#lib/notes/queries-highlights'
+import { getWarmUp } from '#lib/notes/queries-warm-up'
+import { aClosedMeeting } from '#tests/support/closed-meeting'
+import { aMember, anEvent, aPerson, valued } from '#tests/support/factories'
+import { seriesInput } from '#tests/support/series'
+import { statementsOf } from '#tests/support/statements'
+
+const held = (day: string, change: object = {}) =>
+  anEvent({ startsAt: new Date(`${day}T18:00:00Z`), endsAt: new Date(`${day}T19:00:00Z`), ...change })
+
+async function write(organizer: Actor, eventId: string, takeaways: string[]): Promise<void> {
+  valued(await startNotes(organizer, eventId))
+  const markdown = `## Clocks\n\n### Takeaways\n\n${takeaways.map((line) => `- ${line}\n`).join('')}\n## Queues\n\nLong.`
+  valued(await saveNotes(organizer, eventId, { markdown, revision: 0 }))
+}
+
+async function publish(organizer: Actor, eventId: string): Promise<void> {
+  const { markdown, revision } = await db().notes.findUniqueOrThrow({ where: { eventId } })
+  valued(await publishNotes(organizer, eventId, { markdown, revision }))
+}
+
+it('offers the topics that an earlier board left over, but none that are hidden, dropped or of a draft', async () => {
+  const { eventId } = await aClosedMeeting()
+  const next = await held('2026-02-01')
+  const waiting = async () => (await getWarmUp(visitor, next.id)).waiting
+  expect(await waiting()).toEqual([{ id: expect.any(String), title: 'Left over' }])
+  for (const column of ['hidden', 'dropped']) {
+    await db().topic.updateMany({ data: { [column]: true } })
+    expect(await waiting(), column).toEqual([])
+    await db().topic.updateMany({ data: { [column]: false } })
+  }
+  await db().event.update({ where: { id: eventId }, data: { status: 'draft' } })
+  expect(await waiting()).toEqual([])
+})
+
+it('shows takeaways, photo and topics only while the notes are published, also to organizers', async () => {
+  const olga = await aMember('Olga', 'organizer')
+  const [last, next] = [await held('2024-01-01'), await anEvent()]
+  await write(olga, last.id, ['Add **jitter**.', 'Two', 'Three', 'Four'])
+  const photo = { url: `/pictures/${newId()}`, alt: 'Us', width: 4, height: 3 }
+  await db().notes.updateMany({ data: { photos: [photo] } })
+  const shown = async () => [
+    (await getWarmUp(olga, next.id)).lastTime,
+    await getHighlights(olga, last.id),
+    (await getTeasers(olga, [last])).get(last.id) ?? null,
+  ]
+  expect(await shown()).toEqual([null, null, null])
+  await publish(olga, last.id)
+  const highlights = { slug: last.slug, takeaways: ['Add jitter.', 'Two', 'Three'], photo }
+  expect(await shown()).toMatchObject([highlights, highlights, { photo, topic: 'Clocks', topics: 2 }])
+  expect(await statementsOf(() => getWarmUp(visitor, next.id))).toBe(2)
+  await db().event.update({ where: { id: last.id }, data: { status: 'draft' } })
+  expect(await shown()).toEqual([null, null, null])
+  await db().event.update({ where: { id: last.id }, data: { status: 'published' } })
+  valued(await unpublishNotes(olga, last.id, null))
+  expect(await shown()).toEqual([null, null, null])
+})
+
+it('takes as last time the latest event that was held, and prefers the same series', async () => {
+  const olga = await aMember('Olga', 'organizer')
+  const [january, february] = [await held('2024-01-01'), await held('2024-02-01')]
+  for (const { id } of [january, february]) {
+    await write(olga, id, ['Tea'])
+    await publish(olga, id)
+  }
+  await held('2024-03-01', { status: 'cancelled' })
+  await anEvent()
+  const later = await held('2099-01-01')
+  const lastTime = async () => (await getWarmUp(visitor, later.id)).lastTime?.slug
+  expect(await lastTime()).toBe(february.slug)
+  await held('2024-04-01')
+  expect(await lastTime(), 'it has no notes').toBeUndefined()
+  const { id: seriesId } = valued(await createSeries(olga, seriesInput({ from: '2099-06-01' })))
+  await db().event.updateMany({ where: { id: { in: [january.id, later.id] } }, data: { seriesId } })
+  expect(await lastTime()).toBe(january.slug)
+})
+
+it('names only guests who agreed, gives topics no author, and shows no faces under the Chatham House Rule', async () => {
+  const { eventId } = await aClosedMeeting()
+  const event = await anEvent()
+  const guests = { Ana: { named: true }, Bo: { named: false }, Cy: { named: true, nameHidden: true } }
+  for (const [name, { named, ...person }] of Object.entries(guests)) {
+    const { id: personId } = await aPerson(name, person)
+    await db().rsvp.create({
+      data: { id: newId(), eventId: event.id, personId, status: 'going', named, queuedAt: new Date() },
+    })
+  }
+  expect(await getGathering(visitor, event.id)).toMatchObject({ names: ['Ana'], faces: true })
+  await db().event.update({ where: { id: event.id }, data: { chathamHouse: true } })
+  expect((await getGathering(visitor, event.id)).faces).toBe(false)
+  const { board } = await getGathering(await aMember('Olive', 'organizer'), eventId)
+  expect(board?.topics.map((topic) => Object.keys(topic).join())).toEqual([
+    'id,title,votes,mine',
+    'id,title,votes,mine',
+  ])
+})

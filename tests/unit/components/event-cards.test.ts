@@ -1,0 +1,114 @@
+import { createElement, type ReactElement } from 'react'
+import { renderToStaticMarkup } from 'react-dom/server'
+import { expect, it } from 'vitest'
+import { EventPeople } from '#components/events/event-people.tsx'
+import { LaterEvents } from '#components/events/later-events.tsx'
+import { NextEvent } from '#components/events/next-event.tsx'
+import { PastEvents } from '#components/events/past-events.tsx'
+import { TopicsSoFar, type TopicsView } from '#components/events/topics-so-far.tsx'
+import { WhenRow } from '#components/events/when.tsx'
+import type { Gathering } from '#lib/board/queries-gathering'
+import { placeName, splitWhere } from '#lib/events/venue/view'
+import { type EventView, missingNotes } from '#lib/events/view'
+import type { SiteView } from '#lib/site/view'
+
+const day = 24 * 3600_000
+const cover = { url: '/pictures/1', alt: 'Cups', width: 160, height: 90 }
+const anEvent = (change: Partial<EventView> = {}) =>
+  ({
+    ...{ id: 'e', slug: 'chat', title: 'Chat', status: 'published', mode: 'online', place: null, timeZone: 'UTC' },
+    ...{ startsAt: '2024-03-14T18:00:00Z', endsAt: '2024-03-14T19:00:00Z', hasTime: true, capacity: null, going: 0 },
+    ...{ came: null, cover: null, generatedCover: { accent: null, seed: 1 }, ...change },
+  }) as EventView
+
+const html = (element: ReactElement) => renderToStaticMarkup(element)
+const text = (element: ReactElement) => html(element).replace(/<[^>]*>/g, '')
+const faces = (element: ReactElement) => [...html(element).matchAll(/data-initials="([^"]*)"/g)].map(([, one]) => one)
+
+it('names the year of an event that people would take for a nearer one', () => {
+  const shown = (days: number) => {
+    const startsAt = new Date(Date.now() + days * day).toISOString()
+    const list = createElement(LaterEvents, { events: [anEvent({ startsAt })] })
+    return html(list).includes(`, ${startsAt.slice(0, 4)}</time>`)
+  }
+  expect([30, 290, 310, 400].map(shown)).toEqual([false, false, true, true])
+})
+
+it('shows covers, and does not say that no one is going', () => {
+  const list = html(createElement(LaterEvents, { events: [anEvent({ cover })] }))
+  expect(list).toContain('src="/pictures/1"')
+  expect(list).not.toContain('going')
+})
+
+it('shows a past event with its first photo, or else its cover, and marks one that was canceled', () => {
+  const photo = { ...cover, url: '/pictures/photo' }
+  const events = [anEvent({ cover, came: 14, hasNotes: true }), anEvent({ id: 'f', cover, status: 'cancelled' })]
+  const list = createElement(PastEvents, { events, teasers: new Map([['e', { photo, topic: 'Clocks', topics: 3 }]]) })
+  const [held, canceled] = html(list).split('</li>')
+  expect(held).toMatch(/pictures\/photo.*March 14, 2024.*14 came.*href="\/notes\/chat".*Clocks.* and 2 more/)
+  expect(held).not.toContain('/pictures/1')
+  expect(canceled).toMatch(/pictures\/1.*Canceled/)
+})
+
+const site = { name: 'Tea', hosts: 'Inês Carvalho and Bo Li', logoVersion: null } as SiteView
+const gathering = (names: string[], shown: boolean) => ({ board: null, names, faces: shown }) as Gathering
+
+it('gives faces to hosts and named guests, only counts the others, and has none where faces may not show', () => {
+  const event = anEvent({ going: 5 })
+  const onPage = (of: Gathering) => createElement(EventPeople, { event, site, gathering: of, past: false })
+  const onCard = (of: Gathering) =>
+    NextEvent({ event, gathering: of, readerZone: null, children: null }) as ReactElement
+  expect(faces(onPage(gathering(['Ana Rao'], true)))).toEqual(['IC', 'BL', 'AR', '+4'])
+  expect(faces(onCard(gathering(['Ana Rao'], true)))).toEqual(['AR', '+4'])
+  expect(faces(onCard(gathering([], true)))).toEqual([])
+  expect(text(onPage(gathering([], true)))).toContain('5 going')
+  for (const shown of [onPage, onCard]) expect(faces(shown(gathering(['Ana Rao'], false)))).toEqual([])
+})
+
+it('says who came to a past event, or else counts its RSVPs', () => {
+  const said = (change: Partial<EventView>) =>
+    text(createElement(EventPeople, { event: anEvent(change), site, gathering: gathering([], true), past: true }))
+  expect(said({ going: 5, came: 3 })).toMatch(/3 people came$/)
+  expect(said({ going: 5 })).toMatch(/5 RSVPs$/)
+  expect(said({ going: 5, status: 'cancelled' })).toMatch(/Bo Li$/)
+})
+
+it('fills free places with topics of earlier events, while the board takes them', () => {
+  const waiting = ['Clocks', 'Queues', 'Locks'].map((title) => ({ id: title, title }))
+  const open: TopicsView = { stage: 'before', proposing: true, voting: true, secret: 0, topics: [] }
+  const shown = (board: TopicsView | null, past = false) =>
+    text(createElement(TopicsSoFar, { board, slug: 'chat', past, waiting, most: 3 }))
+  const topics = (...titles: string[]) => titles.map((title) => ({ id: title, title, votes: 0, mine: false }))
+  expect(shown(null)).toMatch(/ClocksFrom an earlier event.*Queues.*Locks.*Propose a topic/)
+  expect(shown(null)).not.toContain('No topics yet')
+  expect(shown({ ...open, secret: 2 })).toMatch(/Clocks.*2 topics so far/)
+  expect(shown({ ...open, topics: topics('Tea', 'Naps') })).toMatch(/TeaNapsClocksFrom an earlier eventVote/)
+  expect(shown({ ...open, topics: topics('A', 'B', 'C', 'D', 'E') })).toMatch(/ABCVote on topics2 more topics/)
+  for (const late of [shown({ ...open, proposing: false }), shown({ ...open, stage: 'closed' }), shown(null, true)])
+    expect(late).not.toContain('Clocks')
+})
+
+it('writes the day above the time, also across midnight and without a time', () => {
+  const when = (change: Partial<EventView>) =>
+    html(createElement(WhenRow, { event: anEvent(change), past: true, readerZone: null })).replace(/\s/g, ' ')
+  expect(when({})).toMatch(/<strong>Thursday, March 14, 2024<\/strong>.*>6:00 – 7:00 PM UTC</)
+  expect(when({ endsAt: '2024-03-15T01:00:00Z' })).toContain('>6:00 PM – Friday, March 15, 2024, 1:00 AM UTC<')
+  expect(when({ hasTime: false })).toContain('>Time not recorded<')
+})
+
+it.each([
+  ['St. Mary’s Hall, 1 Pine St', 'St. Mary’s Hall, 1 Pine St', ['St. Mary’s Hall', ', ', '1 Pine St']],
+  ['Back room', 'Back room', ['Back room', '', '']],
+  ['Back room, or online', 'Back room', ['Back room', ', ', 'or online']],
+  ['Online. We’ll email you the link.', null, ['Online', '. ', 'We’ll email you the link.']],
+  ['In person (place not recorded)', null, ['In person (place not recorded)', '', '']],
+])('sets the name of the place apart in “%s”', (words, place, parts) => expect(splitWhere(words, place)).toEqual(parts))
+
+it('names a place without its address on a card', () => {
+  expect(placeName({ mode: 'hybrid', place: 'Roasters, 1 Pine St' })).toBe('Roasters, or online')
+})
+
+it('promises notes for a month', () => {
+  const after = (days: number) => missingNotes(anEvent(), new Date(Date.parse(anEvent().endsAt) + days * day))
+  expect([after(29), after(31)]).toEqual(['Notes aren’t up yet.', 'There are no notes from this event.'])
+})
