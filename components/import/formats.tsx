@@ -5,7 +5,7 @@ const formats = [
   ['About and past events', 'Your README, or a site in Markdown'],
   ['Events with notes', 'Markdown or plain text, with a date in each file'],
   ['Events and series', 'A calendar (.ics) from Luma, Google, Apple, or Outlook'],
-  ['Resources', 'Lists of links in Markdown, OPML, or JSON'],
+  ['Resources', 'Bookmarks, Pocket’s export, or links in Markdown, CSV, OPML, or JSON'],
   ['Library pages', 'Articles with front matter, or an Obsidian vault'],
   ['Topics', 'A Trello board, exported as JSON'],
   ['A whole community', 'The export of another Quorum site'],

@@ -3,7 +3,7 @@ import { FoldedList } from '#components/import/item-lists.tsx'
 import { Checkbox, Select } from '#components/ui/field.tsx'
 import { cityOf, formatDay } from '#lib/date-format'
 import type { ImportOptions } from '#lib/import/schema'
-import { placeOf, type Report, type TextKind, textKindLabels, textKinds } from '#lib/import/view'
+import { oldLinkWords, placeOf, type Report, type TextKind, textKindLabels, textKinds } from '#lib/import/view'
 
 type Props = { report: Report; options: ImportOptions; onChange: (part: ImportOptions) => void }
 
@@ -129,7 +129,7 @@ export function Guesses({ report: { files, added }, options: { as = [], mode }, 
 
 /** Whether what's imported is public, and whether it replaces the site's own texts. */
 export function Publishing({
-  report: { items, added, isExport },
+  report: { items, added, isExport, problems },
   options,
   onChange,
   onDraft,
@@ -145,6 +145,15 @@ export function Publishing({
           hint="Such as its name and its About page. Otherwise we only fill in what’s missing."
           checked={options.replaceTexts ?? false}
           onChange={({ target }) => onChange({ replaceTexts: target.checked })}
+        />
+      ) : null}
+      {options.replaceLinks || problems.some(({ message }) => message.includes(oldLinkWords)) ? (
+        <Checkbox
+          name="replaceLinks"
+          label="Link to this site instead of your old tools"
+          hint="Links to your old sign-up form, board, and event pages then lead here."
+          checked={options.replaceLinks ?? false}
+          onChange={({ target }) => onChange({ replaceLinks: target.checked })}
         />
       ) : null}
       {added.event + added.entry > 0 ? (

@@ -53,7 +53,7 @@ export async function sendImport(
       return fail(
         'too-large',
         'list-too-large',
-        'This file is too large for your server. Split it, and import each part.',
+        'This file is too large for your server. Import it on the command line.',
       )
     if (!response.ok || !response.body) return refusalOf(await response.json())
     for await (const line of linesOf(response.body.pipeThrough(new TextDecoderStream()))) {

@@ -7,6 +7,7 @@ import {
   itemCount,
   itemKinds,
   listedRows,
+  oldLinkWords,
   outcomeLabels,
   peopleCount,
   placeOf,
@@ -75,5 +76,7 @@ function itemLines({ items, added, problems, boards: [board] }: Report, { dryRun
       ...(dryRun && added[kind] > listedRows ? [`  These are the first ${listedRows}.`] : []),
     ]
   })
-  return [...listed, '', ...problems.map((problem) => `${placeOf(problem)}: ${problem.message}`)]
+  const offers = dryRun && problems.some(({ message }) => message.includes(oldLinkWords))
+  const offer = offers ? ['Add --replace-links to link to this site’s own pages instead.'] : []
+  return [...listed, '', ...problems.map((problem) => `${placeOf(problem)}: ${problem.message}`), ...offer]
 }

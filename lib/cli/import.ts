@@ -21,6 +21,7 @@ const [flag, text, texts] = [{ type: 'boolean' }, { type: 'string' }, { type: 's
 const flags = {
   ...{ 'dry-run': flag, compare: flag, json: flag, event: text, mode: text },
   ...{ draft: flag, skip: texts, as: texts, dates: text, 'time-zone': text, 'replace-texts': flag },
+  'replace-links': flag,
   ...{ agreed: flag, ask: text, source: text, columns: text, means: texts },
 }
 const readArguments = () => parseArgs({ options: flags, allowPositionals: true })
@@ -81,6 +82,7 @@ function optionsOf(values: ReturnType<typeof readArguments>['values']): ImportOp
   const options = importOptions.safeParse({
     ...{ consent, source, message, mode, draft, skip, dates },
     ...{ dryRun: values['dry-run'], timeZone: values['time-zone'], replaceTexts: values['replace-texts'] },
+    replaceLinks: values['replace-links'],
     columns: Object.fromEntries(pairs.map(([kind, column]) => [kind, Number(column)])),
     meanings: values.means?.map(decisionOf),
     as: values.as?.map((pair) => ({

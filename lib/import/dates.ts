@@ -3,8 +3,11 @@ import { Temporal } from 'temporal-polyfill'
 import { isDate, isTimeZone, readZone } from '../dates.ts'
 import type { PlannedEvent, Reading } from './model.ts'
 
-/** A date in a text. `dates` is empty if there's no such day, and has two if the day or the month can come first. */
-export type Written = { text: string; dates: string[] }
+/**
+ * A date in a text. `dates` is empty if there's no such day, and has two if the day or the month can come first. With
+ * `onlyMonth`, the text names no day, and the date is the first of its month.
+ */
+export type Written = { text: string; dates: string[]; onlyMonth?: true }
 
 export type When = Pick<PlannedEvent, 'date' | 'startTime' | 'endTime' | 'timeZone'>
 
@@ -35,6 +38,66 @@ export function findDate(line: string): Written | null {
       if (isDate(date) && words.includes(String(inYear))) return { text: words, dates: [date] }
     }
   return null
+}
+
+/** As `findDate`, in a value that is labeled as a date. There, 14.3.24 is no version number. */
+export function findLabeledDate(value: string): Written | null {
+  const [text, start, year] = /(?<![\d.])(\d\d?\.\d\d?\.)(\d\d)(?!\.?\d)/.exec(value.slice(0, 200)) ?? []
+  const padded = text ? findDate(`${start}20${year}`) : null
+  return findDate(value) ?? (text && padded ? { ...padded, text } : null)
+}
+
+const monthsIn = (locale: string, month: 'long' | 'short') =>
+  Array.from({ length: 12 }, (_, at): [string, number] => [
+    new Date(Date.UTC(2000, at)).toLocaleString(locale, { month, timeZone: 'UTC' }).toLowerCase(),
+    at + 1,
+  ])
+
+/** Other languages' short names are also English words, such as "set" and "out". */
+const months = new Map([
+  ...['en', 'de', 'fr', 'es', 'pt', 'nl', 'it'].flatMap((locale) => monthsIn(locale, 'long')),
+  ...monthsIn('en', 'short'),
+  ['sept', 9],
+])
+const monthName = String.raw`(?<!\p{L})(?<month>${[...months.keys()].join('|')})(?!\p{L})\.?`
+const dayNumber = String.raw`(?<![\d#:])(?<day>\d\d?)(?:st|nd|rd|th|er)?(?![\p{L}\d]|:\d)`
+const yearNumber = String.raw`(?<!\d)(?<year>(?:19|20)\d\d)(?!\d)`
+const patterns = (...sources: string[]) => sources.map((source) => new RegExp(source, 'iu'))
+const dayForms = patterns(`${monthName}[ -]${dayNumber}`, `${dayNumber}\\.?[ -](?:of |de )?${monthName}`)
+const monthForms = patterns(
+  `${monthName},?[ _-](?:de )?${yearNumber}`,
+  `${yearNumber}[ _-]${monthName}`,
+  String.raw`${yearNumber}[-_./](?<month>0[1-9]|1[0-2])(?![\p{L}\d]|[-_.]\d\d?(?!\d))`,
+)
+const onlyMonthName = patterns(`^${monthName}$`)
+
+function firstMatch(forms: readonly RegExp[], line: string) {
+  const text = line.slice(0, 200).replace(/https?:\S+/g, '')
+  const found = forms.map((form) => form.exec(text)).find(Boolean)
+  const { year, month = '', day = '' } = found?.groups ?? {}
+  return found && { text: found[0], year, month: months.get(month.toLowerCase()) ?? month, day }
+}
+
+/** A day and a month without a year, such as "March 6", in this year. */
+export function findDay(line: string, year: number): Written | null {
+  const numbers = /^(?:\p{L}+,? )?(\d\d?\/\d\d?)$/u.exec(line)?.[1]
+  if (numbers) return { text: numbers, dates: findDate(`${numbers}/${year}`)?.dates ?? [] }
+  const found = firstMatch(dayForms, line)
+  return found ? { text: found.text, dates: [dayFrom(year, found.month, found.day)].filter(isDate) } : null
+}
+
+/** A month without a day, such as "June 2018" or "2018-06". If the year is known, also a line that is just "June". */
+export function findMonth(line: string, year?: number): Written | null {
+  const found = firstMatch(year ? [...monthForms, ...onlyMonthName] : monthForms, line)
+  return found
+    ? { text: found.text, dates: [dayFrom(found.year ?? year ?? '', found.month, 1)], onlyMonth: true }
+    : null
+}
+
+/** The year in a text that names just one. */
+export function findYear(line: string): number | undefined {
+  const years = new Set(line.match(/(?<![\p{L}\d])(?:19|20)\d\d(?![\p{L}\d])/gu))
+  return years.size === 1 ? Number([...years][0]) : undefined
 }
 
 /** The date in a file's name, or else in the names of its folders. */
@@ -164,6 +227,11 @@ export function zonesIn(text: string): string[] {
 /** Such as "March 2, 2024". */
 export function dateInWords(date: string): string {
   return longDate.format(new Date(`${date}T12:00Z`))
+}
+
+/** Such as "March 2024". */
+export function monthInWords(date: string): string {
+  return dateInWords(date).replace(/ \d+,/, '')
 }
 
 const longDate = new Intl.DateTimeFormat('en-US', { dateStyle: 'long', timeZone: 'UTC' })

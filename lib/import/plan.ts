@@ -4,14 +4,15 @@ import type { ExportPlan } from './community/view.ts'
 import { readContent, type Surroundings } from './content/read.ts'
 import { settle, skipper } from './content/settle.ts'
 import { orRefusal, refusalAt } from './files/refusal.ts'
-import { formatOf } from './formats/choose.ts'
+import { formatOf, noEnding } from './formats/choose.ts'
+import { isLinkTable } from './formats/link-table.ts'
 import { findExport } from './formats/quorum.ts'
 import { decodeText } from './formats/text.ts'
 import type { Problem, Question, Source, SourceFile, Verdict } from './model.ts'
 import type { PeopleList } from './people/list.ts'
 import { readPeople } from './people/read.ts'
 import type { ImportOptions } from './schema.ts'
-import type { Progress, Report } from './view.ts'
+import { otherFormat, type Progress, type Report } from './view.ts'
 
 /** What files hold: a list of people, a site's export, or items. It's made without the database. */
 export type Plan = {
@@ -38,6 +39,8 @@ export function readPlan(
       const read = await planExport(source, root, options)
       return read.ok ? ok({ ...blank, ...read.value }) : read
     }
+    if (source.files.some(({ path }) => officePart.test(path)))
+      return refusalAt({ file: source.name ?? '', line: null, message: otherFormat })
     const [only] = source.files.length === 1 ? source.files : []
     if (only && (await isPeople(only, source, options))) {
       const read = await readPeople(await only.read(), options)
@@ -61,14 +64,20 @@ export function readPlan(
   })
 }
 
-/** Tables are lists of people, and so is plain text that is mostly email addresses or has no name. */
+/** Documents of LibreOffice and Apple are archives, and have one of these files. */
+const officePart = /^(?:mimetype|Index\/Document\.iwa)$/
+
+/** Tables are lists of people unless they list links. So is plain text that is mostly email addresses or has no name. */
 async function isPeople({ path, read }: SourceFile, source: Source, { consent, as }: ImportOptions): Promise<boolean> {
   const isTable = /\.(?:csv|tsv|xlsx?)$/i.test(path)
-  if (source.name !== null || as?.length) return isTable
+  if (!isTable && (source.name !== null || as?.length)) return false
   const text = decodeText((await read()).subarray(0, 65_536)) ?? ''
+  if (/\.[ct]sv$/i.test(path) && !consent && (as?.at(-1)?.kind === 'links' || (await isLinkTable(text)))) return false
   if (formatOf('', text)) return false
   const lines = text.split('\n').filter((line) => line.trim())
   const isAddresses =
     lines.filter((line) => /[^\s/]@\w/.test(line) && !/^\W*(?:\w+: |\[)/.test(line)).length >= lines.length / 3
-  return /\.te?xt$/i.test(path) ? isAddresses || consent !== undefined : isTable || !formatOf(path, text)
+  if (noEnding.test(path) && !/^(?:#+ |[-*] |={3}|-{3})/m.test(text)) return true
+  const isPlain = /\.te?xt$/i.test(path) || noEnding.test(path)
+  return isPlain ? isAddresses || consent !== undefined : isTable || !formatOf(path, text)
 }

@@ -39,6 +39,7 @@ export const importOptions = z.object({
   dates: z.enum(['day-first', 'month-first'], 'Choose day-first or month-first.').optional(),
   timeZone: optional(timeZone),
   replaceTexts: z.boolean().optional(),
+  replaceLinks: z.boolean().optional(),
   dryRun: z.boolean().optional(),
 })
 export type ImportOptions = z.output<typeof importOptions>

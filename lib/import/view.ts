@@ -6,7 +6,10 @@ export const mostRows = 50_000
 /** In base64, this still passes the proxies in lib/cli/deploy. */
 export const mostBytes = 20_000_000
 export const tooManyRows = 'This list has more than 50,000 rows. Split it, and import each part.'
-export const tooManyBytes = 'This file is over 20 MB. Take out what you don’t need, or split it.'
+export const tooManyBytes =
+  'This file is over 20 MB. Take out what you don’t need, or split it. Import a larger ZIP, such as an export, on the command line.'
+export const saveAs = 'Save a list of people or links as CSV in UTF-8, and a text as Markdown or plain text.'
+export const otherFormat = `We can’t read this kind of file. ${saveAs}`
 
 /** The limits of one import. */
 export const limits = {
@@ -67,6 +70,9 @@ export const textLabels: Record<PlannedText['field'], string> = {
   privacy: 'Privacy',
   imprint: 'Imprint',
 }
+
+/** In each remark on a link that the option `replaceLinks` would change. */
+export const oldLinkWords = 'still sends people to the'
 
 /** What a column can hold. With `lastName`, `name` is the first name. */
 export const columnKinds = ['email', 'name', 'lastName', 'status'] as const

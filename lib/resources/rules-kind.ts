@@ -1,20 +1,54 @@
 import type { ResourceKind } from './view.ts'
 
+/** What a title or a description can call a thing, at the end of its first words: "A short course on queues". */
+const nouns: readonly [RegExp, ResourceKind][] = [
+  [/(?:^|\s)(?:(?:reading|curated) list|curated (?:selection|collection)|bibliography|books|papers)$|^list$/, 'list'],
+  [
+    /(?:^|\s)(?:courses?|mooc|curriculum|syllabus|lectures|lecture (?:series|notes)|(?:class|course) materials?)$/,
+    'course',
+  ],
+  [/(?:^|\s)(?:e-?|text|hand)?book$/, 'book'],
+  [/(?:^|\s)(?:(?:research |white ?)paper|thesis|dissertation)$|^paper$/, 'paper'],
+  [/^(?:conference )?(?:talk|keynote|presentation|slides)$/, 'talk'],
+  [/^interview$/, 'interview'],
+  [/^(?:(?:youtube|yt) )?video$/, 'video'],
+  [/^ask hn$/, 'discussion'],
+]
+
+/** In a title, these are more often what an article is about. */
+const toolNouns = /(?:^|\s)(?:tool|toolkit|library|framework)$/
+
+/** The words that name a thing, before those that say what it's about. Empty if they are a clause: "Writing a book". */
+function headOf(text: string): string {
+  const [head = ''] = text
+    .slice(0, 200)
+    .toLowerCase()
+    .replace(/^(?:(?:an?|the) )?(?:(?:series|set) of )?/, '')
+    .split(/ (?:about|on|for|of|in|to|by|with|from|at|that|which|-|–|—|\|) |[:,(?!]|\.(?: |$)/)
+  return /\s(?:an?|the|my|your|our|this|is|are)\s|^(?:of|how|why|what)\s/.test(head) ? '' : head.trim()
+}
+
 /** Patterns for a URL's host, without "www.", and its path. The first match counts. */
 const signs: readonly [RegExp, ResourceKind][] = [
+  [/^(?!github\.com|gitlab\.com)[^/]+\/(?:.+\/)?books?\/./, 'book'],
+  [/^(?!github\.com|gitlab\.com)[^/]+\/(?:.+\/)?courses?\/./, 'course'],
   [/^(?:arxiv\.org|doi\.org|dl\.acm\.org|ieeexplore\.ieee\.org)\/.|\.pdf$/, 'paper'],
   [/^(?:(?:m\.)?youtube\.com|youtu\.be|vimeo\.com)\/./, 'video'],
   [/^(?:speakerdeck\.com|slideshare\.net|infoq\.com\/presentations)\/./, 'talk'],
   [/^(?:news\.ycombinator\.com|lobste\.rs|(?:old\.)?reddit\.com|stackoverflow\.com)\/./, 'discussion'],
   [/^(?:coursera\.org|edx\.org|ocw\.mit\.edu|udemy\.com)\/./, 'course'],
-  [/^(?:goodreads\.com\/book|oreilly\.com\/library|manning\.com\/books|pragprog\.com\/titles)\/./, 'book'],
+  [/^(?:oreilly\.com\/library|pragprog\.com\/titles)\/./, 'book'],
   [/^github\.com\/[^/]+\/awesome/, 'list'],
   [/^(?:github\.com|gitlab\.com|codeberg\.org)\/[^/]+\/[^/]+\/?$/, 'tool'],
-  [/^[^/]+\/$/, 'site'],
+  [/^[^/]+\/(?:about\/?|index\.html?)?$/, 'site'],
 ]
 
-/** The kind that a resource at this URL most likely is. */
-export function guessKind(url: string): ResourceKind {
+/** The kind that a resource most likely is. Its own words count before its URL. */
+export function guessKind(url: string, title = '', description = ''): ResourceKind {
+  const heads = [title, description].map(headOf)
+  const named = heads.map((head) => nouns.find(([noun]) => noun.test(head))?.[1]).find(Boolean)
+  if (named) return named
+  if (toolNouns.test(heads[1] ?? '')) return 'tool'
   const { hostname = '', pathname = '' } = URL.parse(url) ?? {}
   const address = (hostname.replace(/^www\./, '') + pathname).toLowerCase()
   return signs.find(([sign]) => sign.test(address))?.[1] ?? 'article'

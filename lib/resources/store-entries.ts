@@ -64,7 +64,7 @@ export async function lockEntry(tx: Tx, id: string): Promise<void> {
 export type EntryText = Pick<
   DeskEntry,
   'kind' | 'title' | 'description' | 'author' | 'day' | 'sources' | 'ideas' | 'tags'
-> & { text: Rendered }
+> & { text: Rendered; placeholderDay?: string | null }
 
 const columns = ({ text, sources, ideas, ...rest }: EntryText) => ({
   ...rest,

@@ -2,8 +2,8 @@ import { paths } from '../paths.ts'
 import { type ResourceKind, resourceKinds } from './view.ts'
 import { type EntryKind, entryKinds } from './view-entry.ts'
 
-/** What the library lists: our own pages, and each kind of resource. */
-export const libraryKinds = { page: { one: 'Page', many: 'Written by us' }, ...resourceKinds } as const
+/** What the library lists: pages, which an import can also bring from other authors, and each kind of resource. */
+export const libraryKinds = { page: { one: 'Page', many: 'Pages' }, ...resourceKinds } as const
 export type LibraryKind = keyof typeof libraryKinds
 export const libraryKindOrder = Object.keys(libraryKinds) as LibraryKind[]
 

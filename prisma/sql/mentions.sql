@@ -169,7 +169,7 @@ END $$;
 CREATE TRIGGER mentions_follow AFTER INSERT OR UPDATE ON "LinkBinding" FOR EACH ROW
   WHEN (NEW."source" ~ '^(?:notes|page):') EXECUTE FUNCTION mentions_follow_binding();
 
--- Counts the notes and pages that mention each resource and page that a statement has touched.
+-- Counts the notes and pages that mention each resource and page that a statement has touched. An undated imported page doesn't count.
 CREATE FUNCTION mentions_count() RETURNS trigger LANGUAGE plpgsql SET search_path = pg_catalog, public SET enable_seqscan = off SET jit = off AS $$
 DECLARE targets uuid[] := '{}'; target uuid;
 BEGIN
@@ -178,7 +178,8 @@ BEGIN
   FOR target IN SELECT DISTINCT id FROM unnest(targets) id WHERE id IS NOT NULL ORDER BY id LOOP
     WITH counted AS (
       SELECT count(DISTINCT coalesce("eventId", "pageId"))::int AS texts, count(DISTINCT "eventId")::int AS meetings, max("day") AS latest
-        FROM "Mention" WHERE "resourceId" = target OR "entryId" = target
+        FROM "Mention" m WHERE ("resourceId" = target OR "entryId" = target)
+         AND (SELECT p."placeholderDay" FROM "Entry" p WHERE p."id" = m."pageId") IS DISTINCT FROM m."day"
     ), page AS (
       UPDATE "Entry" SET "mentionCount" = texts, "meetingCount" = meetings, "lastMentionDay" = latest FROM counted
        WHERE "id" = target AND ("mentionCount", "meetingCount", "lastMentionDay") IS DISTINCT FROM (texts, meetings, latest)

@@ -20,6 +20,8 @@ export const metadata: Metadata = {
   alternates: { canonical: paths.about() },
 }
 
+const booksShown = 6
+
 export default async function AboutPage(): Promise<ReactNode> {
   const actor = await currentActor()
   const [site, texts, library] = await Promise.all([
@@ -42,13 +44,6 @@ export default async function AboutPage(): Promise<ReactNode> {
       <div className="grid gap-x-16 gap-y-12 lg:grid-cols-[minmax(0,1fr)_20rem]">
         <div className="min-w-0">
           <AboutText text={texts.about} under={1} />
-          {books > 0 ? (
-            <p className="mt-6">
-              <TextLink href={paths.resources('book')}>
-                {books === 1 ? 'See the book in our library' : `See all ${books} books in our library`}
-              </TextLink>
-            </p>
-          ) : null}
         </div>
         <SiteFacts site={site} />
       </div>
@@ -58,6 +53,29 @@ export default async function AboutPage(): Promise<ReactNode> {
           Try a live board
         </ButtonLink>
       </Section>
+      {books > 0 ? (
+        <Section
+          id="books"
+          title="Books"
+          aside={books > booksShown ? <TextLink href={paths.resources('book')}>See all {books} books</TextLink> : null}
+        >
+          <ul className="grid gap-2">
+            {library.items.slice(0, booksShown).map(({ slug, title, author }) => (
+              <li key={slug} className="wrap-anywhere">
+                <TextLink href={paths.resource(slug)}>
+                  <bdi>{title}</bdi>
+                </TextLink>
+                {author ? (
+                  <span className="text-muted">
+                    {' '}
+                    by <bdi>{author}</bdi>
+                  </span>
+                ) : null}
+              </li>
+            ))}
+          </ul>
+        </Section>
+      ) : null}
       {texts.problems.markdown ? (
         <Section id="problems" title="Problems worth a coffee">
           <AboutText text={texts.problems} />

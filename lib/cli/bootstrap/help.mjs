@@ -34,6 +34,7 @@ const operator = {
       ['--dates ORDER', 'day-first or month-first, for dates such as 02-03-2024'],
       ['--time-zone ZONE', 'for times that name none'],
       ['--replace-texts', 'replace texts of the site that you wrote, such as About'],
+      ['--replace-links', 'link to this site instead of your old form, board or event page'],
       ['--source TEXT', 'where a list of people is from, which their emails say'],
       ['--agreed', 'state that these people agreed to be invited'],
       ['--ask MESSAGE', 'or email them one request to confirm'],

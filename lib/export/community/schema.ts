@@ -294,6 +294,8 @@ export const records = {
     description: text,
     author: words.nullable(),
     day,
+    /** The day that an import gave it for lack of a date. */
+    placeholderDay: day.nullable().default(null),
     markdown: text,
     boundLinks,
     sources: z.array(z.object({ label: text, url: url.nullable() })),

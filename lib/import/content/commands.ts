@@ -178,7 +178,8 @@ async function writeEntry({ tx, now, draft }: Writing, entry: PlannedEntry, site
   const { type: kind, title, description, author = null, day = dayOf(now, siteZone), sources, ideas, tags } = entry
   const publishedAt = draft || entry.status ? null : new Date(Math.min(Date.parse(`${day}T12:00Z`), now.getTime()))
   const text = accepted(entry, renderArticle(entry.markdown))
-  await putEntry(tx, { id: newId(), publishedAt, kind, title, description, author, day, sources, ideas, tags, text })
+  const dates = { publishedAt, day, placeholderDay: entry.day ? null : day }
+  await putEntry(tx, { id: newId(), ...dates, kind, title, description, author, sources, ideas, tags, text })
 }
 
 async function writeEvents(

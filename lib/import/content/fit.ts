@@ -3,6 +3,7 @@ import { timesOf } from '../../events/rules-row.ts'
 import { costsTooMuch } from '../../markdown/limits.ts'
 import { clipped, hasWords, prose, tagLimits, webAddress } from '../../text.ts'
 import type { Gathering, Item, PlannedEvent } from '../model.ts'
+import { wholeSentences } from '../sentences.ts'
 import { limits } from '../view.ts'
 
 /** An item that the site can't take. */
@@ -23,6 +24,14 @@ class Fitting {
 
   line(text: string, what: string, most: number): string {
     return this.cut(cleaned(text.slice(0, 10 * most)).replace(/\s+/g, ' '), what, most)
+  }
+
+  description(text: string): string {
+    const whole = cleaned(text.slice(0, 3000)).replace(/\s+/g, ' ')
+    if (whole.length <= 300) return whole
+    const start = wholeSentences(whole)
+    this.changes.push(`A description has room for 300 characters, so we left out “${whole.slice(start.length).trim()}”`)
+    return start
   }
 
   optional(text: string | undefined, what: string, most: number): string | undefined {
@@ -112,17 +121,11 @@ class Fitting {
       case 'resource': {
         const url = item.url && this.url(item.url)
         if (item.url && !url) throw new Unfit(this.changes.pop())
-        const [description, author] = [
-          this.line(item.description, 'description', 300),
-          this.optional(item.author, 'author', 120),
-        ]
+        const [description, author] = [this.description(item.description), this.optional(item.author, 'author', 120)]
         return { ...item, title: this.title(item.title, 200), url, description, author, tags: this.tags(item.tags) }
       }
       case 'entry': {
-        const [description, author] = [
-          this.line(item.description, 'description', 300),
-          this.optional(item.author, 'author', 80),
-        ]
+        const [description, author] = [this.description(item.description), this.optional(item.author, 'author', 80)]
         const lists = { tags: this.tags(item.tags), ideas: item.ideas.map((idea) => this.line(idea, 'question', 140)) }
         return {
           ...item,

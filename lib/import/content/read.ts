@@ -138,8 +138,7 @@ async function loadTexts(source: Source, { problems, pictures }: Content) {
 /** Why a file in a folder isn't read: null if it is, and empty for a picture, which a text can use. */
 function reasonAgainst(file: string, size: number, { vaults }: Source): string | null {
   if (pictureFile.test(file)) return ''
-  if (/\.(?:csv|tsv|xlsx)$/i.test(file))
-    return 'If this is a list of people, import it by itself, and say whether they agreed.'
+  if (/\.xlsx$/i.test(file)) return 'If this is a list of people, import it by itself, and say whether they agreed.'
   if (!hasKnownEnding(file)) return 'We don’t read this kind of file, so we left it out.'
   if (aboutRepository.test(file) && !vaults.some((vault) => isWithin(file, vault)))
     return 'This seems to be about the files, not the community. To import it, choose it by itself.'

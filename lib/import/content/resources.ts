@@ -7,7 +7,7 @@ import type { PlannedResource, Verdict } from '../model.ts'
 
 /** A planned resource as the library takes it. */
 export function resourceRow({ title, url, type, author, year, description, tags }: PlannedResource): NewResource {
-  const kind = type ?? (url ? guessKind(url) : 'article')
+  const kind = type ?? guessKind(url ?? '', title, description)
   return { title, url: url ?? null, kind, author: author ?? null, year: year ?? null, line: description, tags }
 }
 

@@ -3,6 +3,8 @@ import { giveWay } from '../pace.ts'
 import type { ImportOptions } from '../schema.ts'
 import { kindNames, placeOf } from '../view.ts'
 import { fitToSite } from './fit.ts'
+import { findOldLinks } from './old-links.ts'
+import { joinFacts, matchMeetings } from './same-meeting.ts'
 import { linkPages, namePages } from './titles.ts'
 
 /** Makes a function that says whether `skip` names an item: by its key, its kind, its file and line, its file, or a folder. */
@@ -22,6 +24,7 @@ export function skipper(
 export async function settle(all: Item[], options: ImportOptions, now: Date, problems: Problem[]): Promise<Verdict[]> {
   const isSkipped = skipper(options.skip)
   namePages(all.filter((item) => item.kind === 'entry'))
+  matchMeetings(all.filter((item) => item.kind === 'event'))
   await linkPages(all)
   const firsts = new Map<string, Item>()
   // A README often describes only its folder, so a text from another file goes first. A resource goes before a suggestion.
@@ -40,6 +43,7 @@ export async function settle(all: Item[], options: ImportOptions, now: Date, pro
         ? { item, outcome: 'repeated', note: `Same as ${placeOf(first)}` }
         : { item, outcome: 'new', note: '' }
     })
+  for (const problem of findOldLinks([...firsts.values()], options.replaceLinks ?? false, now)) problems.push(problem)
   const unsaid = [...firsts.values()]
     .filter((item) => item.kind === 'event' || item.kind === 'series')
     .filter(({ mode }) => !mode)
@@ -79,5 +83,6 @@ function join(first: Item, again: Item): void {
   if (first.kind === 'event' && again.kind === 'event') {
     first.notes = both(first.notes, again.notes) || undefined
     first.summary = both(first.summary, again.summary)
+    joinFacts(first, again)
   }
 }

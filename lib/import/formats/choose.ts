@@ -2,8 +2,10 @@ import { htmlFile, htmlStart, isHtmlPage } from '../markdown/document.ts'
 import { textFile } from '../markdown/tidy.ts'
 import type { Item, Reading } from '../model.ts'
 import { limits, megabytes, type TextKind } from '../view.ts'
+import { bookmarksStart, readBookmarks } from './bookmarks.ts'
 import { readCalendar } from './calendar.ts'
 import { readLinkJson, readOpml } from './link-data.ts'
+import { readLinkTable } from './link-table.ts'
 import { readMarkdown } from './markdown.ts'
 import { readTrello } from './trello.ts'
 
@@ -11,11 +13,14 @@ import { readTrello } from './trello.ts'
 type Read = { items: Item[]; as?: TextKind }
 
 type Format = {
-  endings: RegExp
+  endings?: RegExp
   /** How its text begins. This counts before the ending, since names often mislead. */
   start?: RegExp
   read: (text: string, reading: Reading, chosen?: TextKind) => Promise<Read>
 }
+
+/** A note can lack an ending. So do CNAME, Makefile and scripts, whose names say so. */
+export const noEnding = /(?:^|\/)(?:README|(?![A-Z_-]+$|\w+file$)(?<!(?:^|\/)(?:bin|scripts?)\/)[^./]+)$/
 
 const formats: readonly Format[] = [
   {
@@ -29,19 +34,25 @@ const formats: readonly Format[] = [
     read: async (text, reading) => ({ items: await readOpml(text, reading) }),
   },
   { endings: /\.json$/i, start: /^(?:\{\s*"|\[\s*(?:\{|"https?:))/, read: readJson },
+  { start: bookmarksStart, read: async (text, reading) => ({ items: await readBookmarks(text, reading) }) },
+  {
+    endings: /\.[ct]sv$/i,
+    read: async (text, reading, chosen) => ({ items: await readLinkTable(text, reading, chosen === 'links') }),
+  },
   { endings: htmlFile, start: htmlStart, read: readText },
   { endings: textFile, read: readText },
+  { endings: noEnding, read: readText },
 ]
 
 /** Whether a file in a folder is worth opening. */
 export function hasKnownEnding(path: string): boolean {
-  return /\.xml$/i.test(path) || formats.some(({ endings }) => endings.test(path))
+  return /\.xml$/i.test(path) || formats.some(({ endings }) => endings?.test(path))
 }
 
 /** The format of a text; undefined if it has none that we read. */
 export function formatOf(path: string, text: string): Format | undefined {
   const beginning = text.slice(0, 2000).trimStart()
-  return formats.find(({ start }) => start?.test(beginning)) ?? formats.find(({ endings }) => endings.test(path))
+  return formats.find(({ start }) => start?.test(beginning)) ?? formats.find(({ endings }) => endings?.test(path))
 }
 
 async function readJson(text: string, reading: Reading): Promise<Read> {

@@ -1,12 +1,13 @@
 import type { List, RootContent } from 'mdast'
 import { findDate } from '../dates.ts'
-import { type Document, lineOf, nameOf, type Section, sectionsIn, textOf } from '../markdown/document.ts'
+import { type Document, lineOf, nameOf, type Section, textOf } from '../markdown/document.ts'
 import { take } from '../markdown/front-matter.ts'
 import { hasLink, isPointer, linesIn, resourceIn, wordsOf } from '../markdown/links.ts'
 import { fileAt, tidy } from '../markdown/tidy.ts'
 import type { Item, PlannedText } from '../model.ts'
 import { textLabels } from '../view.ts'
-import { isDated, meetingOfLine, meetingOfSection } from './meeting.ts'
+import { meetingOfLine, meetingOfSection } from './meeting.ts'
+import type { Meetings } from './meeting-dates.ts'
 import { kindNamed } from './resource.ts'
 
 type Part = Exclude<PlannedText['field'], 'name'> | 'events' | 'resources'
@@ -49,7 +50,7 @@ const howOften =
   /\b(?:(?:bi-?)?(?:weekly|monthly)|quarterly|fortnightly|(?:once|twice) a (?:week|month)|every (?:\w+ )?(?:weeks?|months?|\w+day))\b/i
 
 /** A community's README, or one page of its site: the site's texts, its books and problems, and its events. */
-export function readCommunity(document: Document): Item[] {
+export function readCommunity(document: Document, { dated, years }: Meetings): Item[] {
   const { root, data, reading } = document
   const { file } = reading
   const items: Item[] = []
@@ -80,14 +81,15 @@ export function readCommunity(document: Document): Item[] {
     }
     if (block.type !== 'list' && block.type !== 'table') return [block]
     if (part === 'events') {
-      const events = lines.flatMap((line) => meetingOfLine(line, document, community) ?? [])
+      const events = lines.flatMap((line) => meetingOfLine(line, document, community, years.get(section)) ?? [])
       for (const event of events) items.push(event)
-      return events.length === lines.length ? [] : [block]
+      const worded = lines.filter(({ runs }) => !/^\d{4}$/.test(wordsOf(runs)))
+      return events.length === worded.length ? [] : [block]
     }
     if (part === 'problems' || part === 'resources') {
       const type = part === 'problems' ? 'problem' : kindNamed(section.title)
       const listed = lines.filter((line) => type || hasLink(line))
-      for (const line of listed) items.push(resourceIn(line, document, { tags: [], type }))
+      for (const line of listed) items.push(resourceIn(line, document, { tags: [], type, inText: part === 'problems' }))
       return part === 'resources' && listed.length === lines.length ? [] : [block]
     }
     if (block.type !== 'list' || !listsTopics(block, before ? textOf(before) : section.title)) return [block]
@@ -98,10 +100,12 @@ export function readCommunity(document: Document): Item[] {
   const read = (section: Section, outer: Part): void => {
     // A code of conduct has sections about many things.
     const isWhole = /^(?:conduct|privacy|imprint)$/.test(outer)
+    const said = isWhole ? undefined : dated.get(section)
+    // A line with a date doesn't make the whole README an event, nor a part such as About.
+    const isPart = () =>
+      (section === top && isName) || (outer !== 'events' && (partNamed(section.title) ?? 'events') !== 'events')
     const event =
-      !isWhole &&
-      (isDated(section) || (outer === 'events' && !sectionsIn(section).some(isDated))) &&
-      meetingOfSection(section, document, community)
+      said && (said.line === section.line || !isPart()) && meetingOfSection(section, said, document, community)
     if (event) return void items.push(event)
     const named = isWhole ? undefined : partNamed(section.title)
     const part = named ?? outer

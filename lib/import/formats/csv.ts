@@ -6,9 +6,12 @@ import { best, looksLikeAddress, mostRead, type Row, tooLong, unreadable } from 
 
 const chunkSize = 64 * 1024
 
-/** The rows of a text with commas, semicolons, tabs or bars between its cells. */
-export async function readCsv(text: string): Promise<Result<Row[]>> {
-  const delimiter = delimiterOf(text.slice(0, chunkSize))
+/**
+ * The rows of a text with commas, semicolons, tabs or bars between its cells.
+ * @param isKey - recognizes the cell that each row should have
+ */
+export async function readCsv(text: string, isKey = looksLikeAddress): Promise<Result<Row[]>> {
+  const delimiter = delimiterOf(text.slice(0, chunkSize), isKey)
   const rows: Row[] = []
   let lastLine = 0
   const parser = parse({
@@ -47,12 +50,12 @@ export async function readCsv(text: string): Promise<Result<Row[]>> {
 const openQuote = (line: number) =>
   unreadable(`A quotation mark in line ${line} is never closed. Delete it and try again.`)
 
-/** The delimiter that sets the most email addresses apart, or else the most frequent one. */
-function delimiterOf(sample: string): string {
+/** The delimiter that sets the most keys apart, or else the most frequent one. */
+function delimiterOf(sample: string, isKey: (cell: string) => boolean): string {
   const lines = sample.replaceAll('"', '').split('\n')
   const score = (delimiter: string) => {
     const cells = lines.flatMap((line) => line.split(delimiter))
-    return cells.filter((cell) => looksLikeAddress(cell.trim())).length + cells.length / chunkSize
+    return cells.filter((cell) => isKey(cell.trim())).length + cells.length / chunkSize
   }
   return best([',', ';', '\t', '|'], score) ?? ','
 }

@@ -1,6 +1,7 @@
 import { unzipSync } from 'fflate'
 import readExcelFile from 'read-excel-file/node'
 import { fail, ok, type Result } from '../../result.ts'
+import { saveAs } from '../view.ts'
 import { mostRead, type Row, tooLong, unreadable } from './rules.ts'
 
 export type Sheet = { name: string; rows: Row[] }
@@ -16,7 +17,7 @@ export async function readExcel(bytes: Buffer): Promise<Result<Sheet[]>> {
     const sheets = await readExcelFile(bytes)
     return ok(sheets.map(({ sheet, data }) => ({ name: sheet, rows: data.flatMap(asRow) })))
   } catch {
-    return unreadable('This file is damaged, or isn’t an Excel workbook. Save it as CSV or .xlsx and try again.')
+    return unreadable(`This file is damaged, or isn’t an Excel workbook. ${saveAs}`)
   }
 }
 

@@ -1,22 +1,12 @@
 import { Parser } from 'htmlparser2'
 import type { PlannedResource, Reading } from '../model.ts'
 import { giveWay } from '../pace.ts'
+import { linkOf, warnOfOtherFields } from './link-fields.ts'
 import { resourceOf } from './resource.ts'
 
 const deepest = 20
 const chunkSize = 64 * 1024
 
-/** What JSON calls the fields of a link, and a list of links. */
-const names = {
-  url: ['url', 'link', 'href', 'uri', 'website', 'homepage'],
-  title: ['title', 'name', 'label'],
-  description: ['description', 'desc', 'summary', 'excerpt', 'extended', 'note'],
-  author: ['author'],
-  private: ['private'],
-  public: ['shared', 'public'],
-  tags: ['category', 'categories', 'tags', 'topics', 'keywords'],
-}
-const known = new Set(Object.values(names).flat())
 const container = /^(?:items|links|children|entries|data|results|resources|bookmarks|roots)$/i
 
 /** The links of an OPML outline, such as the export of a feed reader. The outlines around a link are its tags. */
@@ -62,7 +52,7 @@ export async function readOpml(text: string, { file, warn }: Reading): Promise<P
  */
 export async function readLinkJson(json: unknown, { file, warn }: Reading): Promise<PlannedResource[]> {
   const resources: PlannedResource[] = []
-  const unused = new Set<string>()
+  const used = new Set<string>()
   const visit = async (value: unknown, groups: string[], depth: number): Promise<void> => {
     await giveWay()
     if (typeof value === 'string' && /^https?:\/\/\S+$/.test(value))
@@ -73,28 +63,14 @@ export async function readLinkJson(json: unknown, { file, warn }: Reading): Prom
       return
     }
     const fields = new Map(Object.entries(value).map(([name, inner]) => [name.toLowerCase(), inner]))
-    const texts = (...wanted: string[]) =>
-      wanted
-        .flatMap((name) => fields.get(name))
-        .filter((text): text is string => typeof text === 'string' && text !== '')
-    const addresses = texts(...names.url)
-    const url = addresses.find((text) => /^https?:/i.test(text)) ?? addresses[0]
-    // In Pinboard's export, the title is called "description".
-    const [named = ''] = texts(...names.title)
-    const described = texts(...names.description)
-    const [title = '', description] = !named && fields.has('extended') ? described : [named, ...described]
-    const tags = [...groups, ...texts(...names.tags).flatMap((tag) => tag.split(','))]
+    const link = linkOf(fields)
+    const { title, url } = link
     const parts = Object.entries(value).filter(([, inner]) => typeof inner === 'object')
     const before = resources.length
     // With a list of its own, it's a collection that has a URL too.
     if (url && !parts.some(([name]) => container.test(name))) {
-      const says = (answer: RegExp, wanted: string[]) => wanted.some((name) => answer.test(String(fields.get(name))))
-      const status =
-        says(/^(?:yes|true|1)$/i, names.private) || says(/^(?:no|false|0)$/i, names.public) ? 'draft' : undefined
-      resources.push(
-        resourceOf({ file, line: null, title, url, description, author: texts(...names.author)[0], tags, status }),
-      )
-      for (const name of fields.keys()) if (!known.has(name)) unused.add(name)
+      resources.push(resourceOf({ ...link, file, line: null, tags: [...groups, ...link.tags] }))
+      for (const name of fields.keys()) used.add(name)
     } else
       for (const [name, inner] of parts)
         await visit(inner, [...groups, title || (container.test(name) ? '' : name)], depth + 1)
@@ -102,7 +78,6 @@ export async function readLinkJson(json: unknown, { file, warn }: Reading): Prom
       warn(null, `“${title}” has no web address, so we left it out.`)
   }
   await visit(json, [], 0)
-  if (unused.size > 0)
-    warn(null, `A resource has no place for these fields, so we left them out: ${[...unused].slice(0, 12).join(', ')}.`)
+  warnOfOtherFields(used, warn)
   return resources
 }

@@ -28,6 +28,10 @@ export async function readLinkList(document: Document): Promise<PlannedResource[
   const { warn } = document.reading
   const resources: PlannedResource[] = []
   const prose: number[] = []
+  // Above lists, a line of links is a menu or a row of badges.
+  const intro = document.root.children.length === 1 ? document.root.children[0] : document.root
+  const hasLists = intro?.children.flatMap(sectionsIn).some(({ blocks }) => blocks.some(({ type }) => type === 'list'))
+  const menus = new Set(hasLists ? intro?.blocks.filter(({ type }) => type === 'paragraph') : [])
   const read = async ({ title, blocks, children }: Section, above: string[]): Promise<void> => {
     const heading = wordsOf([{ text: title }]).replace(/^awesome[ -]/i, '')
     const tags = heading ? [...above, heading] : above
@@ -35,7 +39,7 @@ export async function readLinkList(document: Document): Promise<PlannedResource[
       await giveWay()
       for (const line of linesIn(block, document).filter((one) => !isPointer(one) && wordsOf(one.runs))) {
         const [first] = line.runs
-        const isEntry = line.listed && !housekeeping.test(heading)
+        const isEntry = line.listed && !menus.has(block) && !housekeeping.test(heading)
         if (isEntry && !hasLink(line) && first?.url === '')
           warn(line.line, `“${first.text}” has no web address, so we left it out.`)
         else if (isEntry && (hasLink(line) || kindNamed(heading) === 'book'))

@@ -1,20 +1,26 @@
+import { findYear } from '../dates.ts'
 import { type Document, nameOf, parseDocument, sectionsIn } from '../markdown/document.ts'
 import type { Item, Reading } from '../model.ts'
-import type { TextKind } from '../view.ts'
+import { type TextKind, textKindLabels } from '../view.ts'
 import { partNamed, readCommunity } from './community.ts'
 import { isLinkList, readLinkList } from './link-list.ts'
-import { dateOfFile, isDated, meetingWords, readMeeting, readMeetings } from './meeting.ts'
+import { isPlainTitle, readMeeting, readMeetings } from './meeting.ts'
+import {
+  type Dated,
+  dateOfFile,
+  findMeetings,
+  headingsWithoutYear,
+  type Meetings,
+  meetingWords,
+} from './meeting-dates.ts'
 import { readPage } from './page.ts'
 import { isTopicPage, readTopicPage } from './topic-page.ts'
 
 const meetingFolder = /(?:^|[/_ -])(?:meet-?ups?|meetings?|minutes|events|sessions)(?:[_ -]\w+)?\//i
-
-/** 0, 1, or 2 for several. */
-const datedSections = ({ root }: Document) =>
-  sectionsIn(root).values().take(500).filter(isDated).take(2).toArray().length
+const blogFolder = /(?:^|\/)_?(?:posts|blog|articles|news)\//i
 
 /** What a text most likely is. */
-function guessKind(document: Document): TextKind {
+function guessKind(document: Document, { dated }: Meetings): TextKind {
   const { data, root, reading } = document
   const { file } = reading
   const values = (...names: string[]) => names.flatMap((name) => data.get(name)?.values ?? [])
@@ -23,35 +29,48 @@ function guessKind(document: Document): TextKind {
   if (values('type', 'layout', 'category', 'categories').some((word) => /^(?:event|meetup|meeting)s?$/i.test(word)))
     return 'notes'
   if (isTopicPage(document)) return 'topic'
-  const hasDate = dateOfFile(document) !== null
-  const isMeeting = meetingWords.test(values('title').join()) || values('attendees', 'participants', 'venue').length > 0
+  const dates = [dateOfFile(document), ...dated.values()].map((said) => said?.written)
+  // Blogs and lists of links go by months too.
+  const goesByMonth = dates.every((date) => !date || date.onlyMonth) && (blogFolder.test(file) || isLinkList(document))
+  const hasDate = dates[0] !== undefined && !goesByMonth
+  const [top] = root.children
+  const titles = `${values('title').join()} ${root.children.length === 1 ? top?.title : ''}`
+  const isMeeting =
+    meetingWords.test(titles) ||
+    values('attendees', 'participants', 'venue').length > 0 ||
+    (data.has('location') && /\bnotes\b/i.test(`${file} ${titles}`))
   if (hasDate && data.has('title')) return isMeeting || (inMeetingFolder && file.includes('/')) ? 'notes' : 'page'
   const parts = new Set(sectionsIn(root).map(({ title }) => partNamed(title)))
   const ownParts = (['about', 'format', 'credits', 'call', 'frequency', 'events'] as const).filter((part) =>
     parts.has(part),
   )
-  const isHome = /^(?:readme|_?index)\.\w+$/i.test(file)
-  if (ownParts.length >= (isHome ? 1 : 3) && !/^awesome\b/i.test(root.children[0]?.title ?? '')) return 'community'
-  if (hasDate || datedSections(document) >= 2) return 'notes'
+  const isHome = /^(?:readme|_?index)(?:\.\w+)?$/i.test(file)
+  if (ownParts.length >= (isHome ? 1 : 3) && !/^awesome\b/i.test(top?.title ?? '')) return 'community'
+  const hasMeetings = dated.size >= 2 && !goesByMonth
+  const introduces = top && !dated.has(top) && top.blocks.length > 0 && !isPlainTitle(top.title)
+  if (isHome && hasMeetings && introduces) return 'community'
+  if (hasDate || hasMeetings) return 'notes'
   if (isLinkList(document)) return 'links'
   if (isHome || ownParts.length >= 2 || /^(?!resources$)./.test(partNamed(nameOf(file)) ?? '')) return 'community'
   return inMeetingFolder && file.includes('/') ? 'notes' : 'page'
 }
 
 /** Notes without a date can't be an event. A page keeps their text. */
-async function readNotes(document: Document): Promise<Item[]> {
-  if (datedSections(document) >= 2 && !document.data.has('date')) return readMeetings(document)
+async function readNotes(document: Document, meetings: Meetings): Promise<Item[]> {
+  const hasDay = (said?: Dated | null) => Boolean(said && !said.written.onlyMonth)
+  const isInSection = meetings.dated.values().some(hasDay) && dateOfFile(document)?.written.onlyMonth
+  if (meetings.dated.size >= 2 || isInSection) return readMeetings(document, meetings)
   const event = readMeeting(document)
   if (event) return [event]
-  if (datedSections(document) === 1) return readMeetings(document)
+  if (meetings.dated.size === 1) return readMeetings(document, meetings)
   document.reading.warn(
     null,
-    'We found no date for these notes, so they become a page. Add a line such as “Date: 2024-03-02”.',
+    'We found no date for these notes, so they become a page. Begin them with a line such as “Date: 2024-03-02”.',
   )
   return readPage(document)
 }
 
-const readers: Record<TextKind, (document: Document) => Item[] | Promise<Item[]>> = {
+const readers: Record<TextKind, (document: Document, meetings: Meetings) => Item[] | Promise<Item[]>> = {
   community: readCommunity,
   notes: readNotes,
   links: readLinkList,
@@ -66,6 +85,46 @@ export async function readMarkdown(
   chosen?: TextKind,
 ): Promise<{ as: TextKind; items: Item[] }> {
   const document = await parseDocument(text, reading, partNamed)
-  const as = chosen ?? guessKind(document)
-  return { as, items: await readers[as](document) }
+  const meetings = await findMeetings(document)
+  const as = chosen ?? guessKind(document, meetings)
+  const items = await readers[as](document, meetings)
+  if (as === 'notes' || (!chosen && !reading.inVault)) warnOfMissedMeetings(document, meetings, as, items)
+  return { as, items }
+}
+
+/** Says where dates suggest more meetings than we found. */
+function warnOfMissedMeetings(
+  document: Document,
+  { dated, within }: Meetings,
+  as: TextKind,
+  items: readonly Item[],
+): void {
+  const { file, warn } = document.reading
+  const asNotes = `change our guess to “${textKindLabels.notes}” (--as notes)`
+  const events = items.filter(({ kind }) => kind === 'event').length
+  if (events > 0)
+    for (const [section, count] of within)
+      if (count >= 2 && (dated.has(section) || !section.heading))
+        warn(
+          section.line,
+          `This became one event, though ${count} of its sections have other dates. If they are meetings, give each its own file.`,
+        )
+  if (events > 1 || as === 'links') return
+  const [first, ...others] =
+    dated.size < 2 && within.values().every((count) => count < 2) ? headingsWithoutYear(document) : []
+  const folder = file.split('/').slice(0, -1).findLast(findYear)
+  const isPage = items.some((item) => item.kind === 'entry' && (!item.day || !blogFolder.test(file)))
+  if (first && others.length > 0)
+    warn(
+      first.line,
+      `${others.length + 1} headings have a day but no year. If they are meetings, add a heading such as “# 2024” above them.`,
+    )
+  else if (as !== 'page' || !isPage) return
+  else if (dated.size >= 2)
+    warn(null, `This became a page, though ${dated.size} of its sections have dates. If they are meetings, ${asNotes}.`)
+  else if (folder)
+    warn(
+      null,
+      `This became a page, though its folder “${folder}” has a date. If it’s a meeting, begin its text with a line such as “Date: 2024-03-02”, and ${asNotes}.`,
+    )
 }

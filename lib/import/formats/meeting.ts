@@ -1,9 +1,29 @@
 import type { RootContent } from 'mdast'
 import { dayOf } from '../../dates.ts'
-import { dateInWords, findDate, findDateInPath, findTimes, settleDate, type Written, whenOf } from '../dates.ts'
+import {
+  dateInWords,
+  findDate,
+  findDateInPath,
+  findDay,
+  findTimes,
+  findYear,
+  monthInWords,
+  settleDate,
+  type Written,
+  whenOf,
+} from '../dates.ts'
 import { coverOf } from '../markdown/cover.ts'
 import { outsideCode } from '../markdown/dialects.ts'
-import { blocksIn, type Document, lineOf, nameOf, type Section, sectionsIn, textOf } from '../markdown/document.ts'
+import {
+  blocksIn,
+  type Document,
+  lineOf,
+  nameOf,
+  nodesIn,
+  type Section,
+  targetOf,
+  textOf,
+} from '../markdown/document.ts'
 import { listOfRest, take, takeDraft } from '../markdown/front-matter.ts'
 import { type Line, linesIn, wordsOf } from '../markdown/links.ts'
 import { tidy } from '../markdown/tidy.ts'
@@ -11,64 +31,39 @@ import type { Link, PlannedEvent } from '../model.ts'
 import { giveWay } from '../pace.ts'
 import { limits } from '../view.ts'
 import { modeIn, whereOf } from './gathering.ts'
+import {
+  type Dated,
+  dateOfFile,
+  type Facts,
+  factsIn,
+  type Meetings,
+  meetingWords,
+  openingOf,
+  weekday,
+} from './meeting-dates.ts'
 
-type Said = { text: string; line: number | null }
-type Facts = Partial<Record<'date' | 'time' | 'place', Said | undefined>>
+const saysNothing =
+  /^(?:(?:meeting |session )?(?:notes?|minutes|agenda)|readme|index|topics|events?|meetings?|\P{L}*)$/iu
+const saysNotes = /(?<![a-z])(?:notes|minutes|recap|protokoll)(?![a-z])/i
+const saysAgenda = /(?<![a-z])(?:agendas?|tagesordnung)(?![a-z])/i
 
-const labels = {
-  date: /^(?:date|when|day|date (?:and|&) time|datum|wann|fecha|data)$/i,
-  time: /^(?:time|start|zeit|uhrzeit|hora|heure)$/i,
-  place: /^(?:where|place|location|venue|wo|ort|lugar|lieu)$/i,
-}
+/** Whether a title is one that any meeting could have, such as "Meeting notes". */
+export const isPlainTitle = (title: string): boolean => saysNothing.test(title)
 
-/** Words in a title that name a meeting. */
-export const meetingWords =
-  /\b(?:meet-?ups?|meetings?|minutes|coffee ?(?:chat|ops)|lean coffee|stammtisch|treffen|session \d)/i
-const saysNothing = /^(?:(?:meeting |session )?notes?|minutes|readme|index|agenda|topics|events?|meetings?|\P{L}*)$/iu
-const weekday = /\b(?:mon|tues?|wed(?:nes)?|thu(?:rs)?|fri|sat(?:ur)?|sun)(?:day)?\b\.?/i
-
-/** Labeled facts at the top of a text: in lines, list items or table rows such as "When: March 2, 2024". */
-function factsIn(blocks: readonly RootContent[]): Facts {
-  const facts: Facts = {}
-  for (const block of blocks.slice(0, 8))
-    for (const [at, text] of textOf(block).split('\n', 20).entries()) {
-      const [, label = '', value = ''] = /^\P{L}{0,4}([\p{L} &]{2,14}?) ?[:|] ?(.+)/u.exec(text) ?? []
-      for (const name of ['date', 'time', 'place'] as const)
-        if (labels[name].test(label) && (name === 'place' || /\d/.test(value)))
-          facts[name] ??= { text: value.trim(), line: lineOf(block) + at + Number(block.type === 'table') }
-    }
-  return facts
-}
-
-/** The first lines with words, if they are short enough for a title. */
-function openingOf(blocks: readonly RootContent[]): (Said & { block: RootContent })[] {
-  return blocks
-    .filter((block) => textOf(block).trim())
-    .slice(0, 2)
-    .filter(({ type }) => type === 'heading' || type === 'paragraph')
-    .flatMap((block) =>
-      textOf(block)
-        .split('\n', 2)
-        .map((text, at) => ({ text, line: lineOf(block) + at, block })),
-    )
-    .filter(({ text }) => text.length <= 100 && !/^next\b/i.test(text))
-}
-
-/** Where a whole file says its date: in its front matter, in its text, or in its path. */
-export function dateOfFile({ data, blocks, reading }: Document): (Said & { written: Written }) | null {
-  const front = ['event_date', 'start', 'when', 'date', 'datum'].flatMap((name) => data.get(name) ?? [])
-  const title = data.get('title')
-  const candidates = [
-    ...[...front, ...(title ? [title] : [])].map(({ values, line }) => ({ text: values.join(' '), line })),
-    factsIn(blocks).date,
-    ...openingOf(blocks),
-  ]
-  for (const said of candidates) {
-    const written = said && findDate(said.text)
-    if (written) return { ...said, written }
-  }
-  const written = findDateInPath(`${reading.root}/${reading.file}`)
-  return written && { text: '', line: null, written }
+/** Whether a file says that it announces an event. Otherwise its text is what was said there. */
+function announces({ data, reading, root }: Document, hasPlace: boolean): boolean {
+  const [top] = root.children
+  // Notes often begin with the section "Agenda".
+  const heading = root.children.length === 1 && !/^agenda$/i.test(top?.title ?? '') ? top?.title : ''
+  const names = [nameOf(reading.file), `${data.get('title')?.values.join(' ') ?? ''} ${heading}`]
+  // The most specific name counts, since a folder of notes can hold agendas.
+  const telling = [...names, ...reading.file.split('/').toReversed()].find(
+    (name) => saysNotes.test(name) || saysAgenda.test(name),
+  )
+  if (telling) return !saysNotes.test(telling)
+  const kinds = ['type', 'layout', 'category', 'categories'].flatMap((name) => data.get(name)?.values ?? [])
+  const isEvent = [...kinds, ...reading.file.split('/')].some((name) => /^_?(?:event|meetup)s?$/i.test(name))
+  return isEvent && hasPlace && data.has('title')
 }
 
 /** A file about one meeting. Null if it has no date. */
@@ -78,6 +73,11 @@ export function readMeeting(document: Document): PlannedEvent | null {
   const inPath = findDateInPath(`${reading.root}/${reading.file}`)
   const date = said && settleDate(said.written, said.line, reading, inPath)
   if (!date) return null
+  if (said.line !== null && said.line === factsIn(blocks).created?.line)
+    reading.warn(
+      said.line,
+      'We found only the day on which this page was created, and took it for the day of the meeting.',
+    )
   if (inPath && !inPath.dates.includes(date))
     reading.warn(
       said.line,
@@ -90,6 +90,8 @@ export function readMeeting(document: Document): PlannedEvent | null {
   const time = take(data, 'time', 'start_time', 'starttime') ?? inText.time
   const facts = { date: said, time, place: take(data, 'location', 'venue', 'place', 'where') ?? inText.place }
 
+  const isAnnouncement = announces(document, facts.place !== undefined)
+
   const [first] = openingOf(blocks)
   const isHeading = first?.block.type === 'heading'
   const isOnlyTop = first?.block.type === 'heading' && first.block.depth === 1 && root.children.length === 1
@@ -100,20 +102,25 @@ export function readMeeting(document: Document): PlannedEvent | null {
         (first.text.includes(said.written.text) || (isHeading && meetingWords.test(first.text)))))
   const named = take(data, 'title', 'name')?.text
   const usesFirst = isTitle && (!named || named === first.text)
-  const fromName = nameOf(reading.file)
+  // A folder for each meeting has the title in its name.
+  const folder = /^(?:readme|index)$/i.test(nameOf(reading.file)) ? reading.file.split('/').at(-2) : undefined
+  const fromName = (folder ?? nameOf(reading.file))
+    .replace(said.written.text, '')
     .replace(inPath?.text ?? '', '')
     .replace(/[-_]+/g, ' ')
   const title = titleOf(
     named ?? (usesFirst ? first.text : fromName.replace(/\p{L}/u, (letter) => letter.toUpperCase())),
     date,
+    said.written,
   )
 
-  const rest = usesFirst && isHeading ? blocks.filter((block) => block !== first.block) : blocks
-  const isAnnouncement = Boolean(named && facts.place && !/notes|minutes/i.test(reading.file))
+  const isLabel = isOnlyTop && isPlainTitle(first.text)
+  const rest = (usesFirst && isHeading) || isLabel ? blocks.filter((block) => block !== first.block) : blocks
   const event = eventOf(document, {
     title,
     date,
     line: said.line,
+    onlyMonth: said.written.onlyMonth,
     facts,
     blocks: rest,
     isAnnouncement,
@@ -132,7 +139,7 @@ export function readMeeting(document: Document): PlannedEvent | null {
   const join = (...parts: (string | undefined)[]) => parts.filter(Boolean).join('\n\n')
   return {
     ...event,
-    status,
+    status: status ?? event.status,
     endTime: event.endTime ?? (event.startTime && endTime),
     summary: event.notes ? join(lead, event.summary) : join(lead, cover, event.summary, extra),
     notes: event.notes && join(cover, extra, event.notes),
@@ -149,20 +156,25 @@ const labelOf = (name: string) =>
  * A title without its date and time.
  * @param community - its name goes before a number, as in "03 Live Meet"
  */
-function titleOf(text: string, date: string, community = ''): string {
-  const written = findDate(text)?.text
+function titleOf(text: string, date: string, said: Written, community = ''): string {
+  const written = findDate(text)?.text ?? (text.includes(said.text) && said.text)
   const rest = written ? text.replace(written, ' ') : text
   const bare = written ? rest.replace(findTimes(rest, date)?.text ?? '', ' ').replace(weekday, ' ') : rest
-  const title = wordsOf([{ text: bare.replace(/\(\s*\)|\s(?:on|of|for|from|at|@|am|vom)\s*$/gi, ' ') }])
+  const closed = wordsOf([{ text: bare.replace(/\([\s,]*\)|\[\s*\]/g, ' ') }])
+    .replace(/( [-–—|·@]|[,:])(?: (?:[-–—|·,@]|at(?= [-–—|·,]))(?= |$))+/g, '$1')
+    .replaceAll(' ,', ',')
+  const title = wordsOf([{ text: closed.replace(/(?:(?:^| )(?:on|of|for|from|in|at|@|am|vom))+$/i, '') }])
   const [, number, words] = /^#?(\d{1,3})\b[.:)\s\p{Pd}]*(.*)/u.exec(title) ?? []
   if (number && (community || !words)) return `${community || 'Meetup'} #${number}${words ? `: ${words}` : ''}`
-  return saysNothing.test(title) ? `${community || 'Meetup'} on ${dateInWords(date)}` : title
+  const when = said.onlyMonth ? `in ${monthInWords(date)}` : `on ${dateInWords(date)}`
+  return isPlainTitle(title) ? `${community || 'Meetup'} ${when}` : title
 }
 
 type Draft = {
   title: string
   date: string
   line: number | null
+  onlyMonth?: true | undefined
   facts: Facts
   blocks: readonly RootContent[]
   /** Whether the text describes the event, rather than what was said there. */
@@ -173,10 +185,15 @@ type Draft = {
 
 function eventOf(
   document: Document,
-  { title, date, line, facts, blocks, isAnnouncement, without }: Draft,
+  { title, date, line, onlyMonth, facts, blocks, isAnnouncement, without }: Draft,
 ): PlannedEvent {
   const { reading } = document
   const when = whenOf(date, facts.time?.text ?? facts.date?.text ?? '', facts.time?.line ?? line, reading)
+  if (onlyMonth)
+    reading.warn(
+      line,
+      `“${title}” has only a month, so it becomes a draft on ${dateInWords(date)}. Set its day, then publish it.`,
+    )
   // Links at the top and at the end belong to the event, and those in between to its notes.
   const heading = blocks.findIndex(({ type }) => type === 'heading')
   const last = blocks.findLastIndex(({ type }) => type !== 'paragraph' && type !== 'html')
@@ -209,6 +226,7 @@ function eventOf(
     ...where,
     mode: where.mode ?? modeIn(links.map(({ label }) => label).join(' ')),
     links,
+    status: onlyMonth && 'draft',
     notes: isSummary ? undefined : withHeadings(notes) || undefined,
   }
 }
@@ -243,42 +261,51 @@ function withHeadings(notes: string): string {
     .trim()
 }
 
-/** Whether a section is one meeting: its heading has a date, and no heading below it does. */
-export function isDated(section: Section): boolean {
-  const [own, ...below] = sectionsIn(section)
-  return own !== undefined && findDate(own.title) !== null && !below.some(({ title }) => findDate(title))
-}
-
-/** The meeting that a section describes, with the date in its heading or at its top. */
-export function meetingOfSection(section: Section, document: Document, community = ''): PlannedEvent | null {
-  const blocks = blocksIn(section)
-  const facts = factsIn(section.blocks)
-  const said = [{ text: section.title, line: section.line }, facts.date].find((one) => one && findDate(one.text))
-  const written = findDate(said?.text ?? '')
-  const date = written && settleDate(written, said?.line ?? null, document.reading)
+/** The meeting that a dated section describes. Null if there is no such day. */
+export function meetingOfSection(
+  section: Section,
+  said: Dated,
+  document: Document,
+  community = '',
+): PlannedEvent | null {
+  const date = settleDate(said.written, said.line, document.reading)
   if (!date) return null
-  const isAnnouncement = community !== '' && blocks.every(({ type }) => type === 'paragraph')
-  const title = titleOf(section.title, date, community)
-  return eventOf(document, {
-    title,
+  // A rule at the end sets it apart from the next meeting.
+  const all = blocksIn(section)
+  const blocks = all.slice(0, all.findLastIndex(({ type }) => type !== 'thematicBreak') + 1)
+  const facts = factsIn(section.blocks)
+  const hasTime = facts.date && findTimes(facts.date.text, date)
+  const event = eventOf(document, {
+    title: titleOf(section.title, date, said.written, community),
     date,
     line: section.line,
-    facts: { ...facts, date: facts.date ?? said },
+    onlyMonth: said.written.onlyMonth,
+    facts: { ...facts, date: hasTime ? facts.date : said },
     blocks,
-    isAnnouncement,
+    isAnnouncement: community !== '' && blocks.every(({ type }) => type === 'paragraph'),
   })
+  const inHeading = (section.heading ? nodesIn(section.heading) : []).flatMap((node) => {
+    const url = node.type.startsWith('link') && targetOf(node, document)
+    return url && /^https?:/.test(url) ? { label: textOf(node) || 'Link', url } : []
+  })
+  const [top, ...others] = document.root.children
+  const ofAll = community || (others.length === 0 && top?.title) || ''
+  return { ...event, mode: event.mode ?? modeIn(ofAll), links: [...event.links, ...inHeading] }
 }
 
-/** The meeting that a list item or a table row stands for, if it has a date. */
-export function meetingOfLine(item: Line, document: Document, community: string): PlannedEvent | null {
+/**
+ * The meeting that a list item or a table row stands for, if it has a date.
+ * @param year - the one that stands above it
+ */
+export function meetingOfLine(item: Line, document: Document, community: string, year?: number): PlannedEvent | null {
   const text = wordsOf(item.runs)
-  const written = findDate(text)
+  const above = item.under.map(findYear).findLast(Boolean) ?? year
+  const written = findDate(text) ?? (above ? findDay(text, above) : null)
   const date = written && settleDate(written, item.line, document.reading)
   if (!date) return null
   const { line } = item
-  const title = titleOf(text.replace(/https?:\S+/g, '').replace(/(?: -)+ /g, ' - '), date, community)
   const event = eventOf(document, {
-    title,
+    title: titleOf(text.replace(/https?:\S+/g, ''), date, written, community),
     date,
     line,
     facts: { date: { text, line } },
@@ -289,13 +316,18 @@ export function meetingOfLine(item: Line, document: Document, community: string)
 }
 
 /** A file with a dated section for each meeting. */
-export async function readMeetings(document: Document, section = document.root): Promise<PlannedEvent[]> {
+export async function readMeetings(
+  document: Document,
+  meetings: Meetings,
+  section = document.root,
+): Promise<PlannedEvent[]> {
   await giveWay()
-  const event = isDated(section) ? meetingOfSection(section, document) : null
+  const said = meetings.dated.get(section)
+  const event = said && meetingOfSection(section, said, document)
   if (event) return [event]
-  const text = section.blocks.find((block) => textOf(block).trim())
+  const text = section.blocks.find((block) => /\p{L}/u.test(textOf(block)))
   if (text) document.reading.warn(lineOf(text), 'This text is under no date, so we left it out.')
   const events: PlannedEvent[][] = []
-  for (const child of section.children) events.push(await readMeetings(document, child))
+  for (const child of section.children) events.push(await readMeetings(document, meetings, child))
   return events.flat()
 }

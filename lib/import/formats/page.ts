@@ -1,19 +1,13 @@
 import type { RootContent } from 'mdast'
-import { findDate, findDateInPath, settleDate } from '../dates.ts'
+import { clipped } from '../../text.ts'
+import { findDate, findDateInPath, findLabeledDate, settleDate } from '../dates.ts'
 import { coverOf } from '../markdown/cover.ts'
 import { type Document, nameOf, textOf } from '../markdown/document.ts'
 import { type FrontMatter, listOfRest, take, takeDraft } from '../markdown/front-matter.ts'
 import { hasLink, linesIn, resourceIn, wordsOf } from '../markdown/links.ts'
 import { tidy } from '../markdown/tidy.ts'
 import type { Item, PlannedEntry } from '../model.ts'
-
-/** A text with its first sentences only, up to this length. */
-export function firstSentences(text: string, most: number): string {
-  const words = text.replace(/\s+/g, ' ').trim()
-  if (words.length <= most) return words
-  const start = words.slice(0, most)
-  return /^.{40,}[.!?。](?= )/.exec(start)?.[0] ?? `${start.slice(0, -1).replace(/\s\S*$/, '')}…`
-}
+import { wholeSentences } from '../sentences.ts'
 
 /** A page shows its description above its text, so a text that begins with it goes on from there. */
 export function afterLead(markdown: string, lead: string): string {
@@ -44,7 +38,7 @@ export function readPage(document: Document): Item[] {
     ...entryOf(file, isNote ? 'study-notes' : 'article', title, ''),
     // A note's first lines are rarely about all of it.
     description:
-      take(data, 'description', 'summary', 'excerpt', 'subtitle')?.text ?? (isNote ? '' : firstSentences(lead, 300)),
+      take(data, 'description', 'summary', 'excerpt', 'subtitle')?.text ?? (isNote ? '' : descriptionOf(blocks)),
     author: take(data, 'author', 'authors')?.text,
     day: dayOfPage(document),
     aliases: take(data, 'aliases', 'alias')?.values ?? [],
@@ -56,11 +50,22 @@ export function readPage(document: Document): Item[] {
     .filter(Boolean)
     .join('\n\n')
   const lines = isNote && !inVault ? blocks.flatMap((block) => linesIn(block, document)) : []
-  const eachLink = lines.filter(hasLink).map((line) => resourceIn(line, document, { tags: entry.tags }))
-  return [
-    entry,
-    ...eachLink.map((resource) => ({ ...resource, description: firstSentences(resource.description, 300) })),
-  ]
+  return [entry, ...lines.filter(hasLink).map((line) => resourceIn(line, document, { tags: entry.tags, inText: true }))]
+}
+
+const withoutWikiMarks = (text: string) => text.replace(/!?\[\[(?:[^[\]|]*\|)?([^[\]]*)\]\]/g, '$1')
+
+/** The end of a short line without a period, as in notes. The next line doesn't finish its sentence. */
+const afterFragment = /(?<=^.{0,58}[^.!?])\n(?=\p{Lu})/mu
+
+/** The first sentences of one of the first paragraphs. */
+function descriptionOf(blocks: readonly RootContent[]): string {
+  const paragraphs = blocks.slice(0, 20).filter(({ type }) => type === 'paragraph')
+  const leads = paragraphs
+    .slice(0, 3)
+    .map((block) => wholeSentences(withoutWikiMarks(textOf(block)).split(afterFragment, 1)[0] ?? ''))
+    .filter((lead) => lead && !/https?:/.test(lead))
+  return leads.find((lead) => lead.length >= 30) ?? leads[0] ?? ''
 }
 
 /** The first paragraph that says something. */
@@ -69,9 +74,7 @@ function leadOf(blocks: readonly RootContent[]): string {
     .slice(0, 20)
     .filter(({ type }) => type === 'paragraph' || type === 'list')
     .map(textOf)
-  const plain = texts.map((text) =>
-    text.replace(/!?\[\[(?:[^[\]|]*\|)?([^[\]]*)\]\]/g, '$1').replace(/https?:\S+/g, ''),
-  )
+  const plain = texts.map((text) => withoutWikiMarks(text).replace(/https?:\S+/g, ''))
   return plain.find((text) => text.length >= 30) ?? plain[0] ?? ''
 }
 
@@ -80,14 +83,16 @@ function titleOfFile(file: string, lead: string): string {
   const own = /^(?:index|readme)$/i.test(nameOf(file)) ? (file.split('/').at(-2) ?? '') : nameOf(file)
   const words = own.replace(findDate(own)?.text ?? '', '').replace(/(?<![a-z])(?=[a-f]*\d)[a-f\d]{12,}/i, '')
   const name = wordsOf([{ text: words.includes(' ') ? words : words.replace(/[-_]+/g, ' ') }])
-  const title = /\p{L}/u.test(name) ? name : firstSentences(lead.split(/ \p{Pd} |[.:\n]/u)[0] ?? '', 80)
+  const start = (lead.split(/ \p{Pd} |[.:\n]/u)[0] ?? '').replace(/\s+/g, ' ').trim()
+  const short = start.length <= 80 ? start : `${clipped(start, 79).replace(/\s\S*$/, '')}…`
+  const title = /\p{L}/u.test(name) ? name : short
   return title.replace(/^\p{Ll}/u, (letter) => letter.toUpperCase()) || nameOf(file)
 }
 
 function dayOfPage({ data, reading }: Document): string | undefined {
   const said = take(data, 'date', 'pubdate', 'publishdate', 'published_at', 'created')
   const inPath = findDateInPath(reading.file)
-  const written = said ? findDate(said.text) : inPath
+  const written = said ? findLabeledDate(said.text) : inPath
   if (said && !written) reading.warn(said.line, `We can’t read the date “${said.text}”. Write it as 2024-03-02.`)
   return (written && settleDate(written, said?.line ?? null, reading, inPath)) ?? undefined
 }

@@ -13,27 +13,43 @@ const kinds: readonly [RegExp, ResourceKind][] = [
   [/^(?:web ?)?sites?$|^blogs$/i, 'site'],
 ]
 
-/** Headings that say nothing about a subject. */
+/** Headings and a browser's own folders, which say nothing about a subject. */
 const vague =
-  /^(?:(?:useful |other |more |miscellaneous )?(?:links|resources|references|reading|bookmarks)|misc\w*|others?|general|by \w+|.*\?)$/i
+  /^(?:(?:useful |other |more |miscellaneous )?(?:links|resources|references|reading|bookmarks)|(?:bookmarks?|favou?rites)[ _](?:bar|menu|toolbar)|(?:mobile|unsorted) bookmarks|favou?rites|toolbar|unfiled|unsorted|unread|archive|imported|misc\w*|others?|general|by \w+|.*\?)$/i
 
 const person = String.raw`\p{Lu}[\p{L}.'’-]*(?: \p{Lu}[\p{L}.'’-]*){1,2}`
 const byAuthor = new RegExp(`^(.{3,}) by (${person}(?:(?:,| and| &) ${person})*)$`, 'u')
 const commaAuthor = new RegExp(`^(.{3,}), (${person})$`, 'u')
 
-type Listed = Origin & {
+/** What a list says about one of its links. */
+export type Listed = Origin & {
   title: string
   url?: string | undefined
   description?: string | undefined
   author?: string | undefined
+  year?: number | undefined
   type?: ResourceKind | undefined
   status?: PlannedResource['status']
   /** Also headings, of which "Books" and the like tell the kind. */
   tags: readonly string[]
 }
 
-/** Words of a link that say nothing without the text around them. */
-const pointsOnly = /^(?:|source|here|link|this|url)$/i
+/** Words that point at something without naming it. */
+const pointers = new Set(
+  `a an the this that these my our it its one of for to and on at here there link links url source sources see click read watch
+  more also original full official related another other example examples diagram picture image page site website home homepage
+  index blog post article paper pdf video talk slides recording demo code repo docs documentation details info download untitled new tab
+  hier ici aquí lien quelle`.split(/\s+/),
+)
+
+const isAddress = (title: string) => /^(?:https?:\/\/|www\.)\S+$/i.test(title)
+
+/** Whether a title says nothing without the text around it. */
+function isWeak(title: string): boolean {
+  // A number alone is a footnote's, and beside a word it tells two apart.
+  const words = title.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? []
+  return isAddress(title) || /^\W*\d\d?\W*$/.test(title) || words.every((word) => pointers.has(word))
+}
 
 /** The words at the end of a URL, or else the URL. */
 function titleOfUrl(url: string): string {
@@ -46,22 +62,23 @@ export function kindNamed(heading: string): ResourceKind | undefined {
   return kinds.find(([name]) => name.test(heading))?.[1]
 }
 
-/** A resource from any list of links. Takes year and author from a title such as "A talk by Ana Lima (2017)". */
+/** A resource from any list of links. Takes year and author from a title such as "A talk by Ana Lima (2017)". A link with a weak title is only suggested. */
 export function resourceOf({ title: written, description = '', tags, ...listed }: Listed): PlannedResource {
   const type = listed.type ?? tags.map(kindNamed).findLast(Boolean)
   const [, dated = written, year] = /^(.+) \(((?:19|20)\d\d)\)$/.exec(written) ?? []
   const short = dated.slice(0, 300)
   const [, named = dated, author] = byAuthor.exec(short) ?? (type === 'book' ? commaAuthor.exec(short) : null) ?? []
-  const title =
-    listed.url && pointsOnly.test(named) ? titleOfUrl(listed.url) : named.replace(/^["“]([^"”]+)["”]$/, '$1')
+  const isUnnamed = listed.url && (named === '' || isAddress(named))
+  const title = isUnnamed ? titleOfUrl(listed.url ?? '') : named.replace(/^["“]([^"”]+)["”]$/, '$1')
   return {
     ...listed,
     kind: 'resource',
     key: `resource:${listed.url ?? `${type}:${title.toLowerCase()}`}`,
     title,
+    status: listed.status ?? (listed.url && isWeak(named) ? 'suggested' : undefined),
     type,
     author: listed.author ?? author,
-    year: year ? Number(year) : undefined,
+    year: year ? Number(year) : listed.year,
     description,
     tags: tags.filter((tag) => !kindNamed(tag) && !vague.test(tag)),
   }

@@ -4,8 +4,9 @@ import type { ResourceKind } from '../../resources/view.ts'
 import { type Document, lineOf, nameOf, textOf } from '../markdown/document.ts'
 import { take } from '../markdown/front-matter.ts'
 import { type Line, linesIn, resourceIn, wordsOf } from '../markdown/links.ts'
-import type { Item } from '../model.ts'
-import { afterLead, entryOf, firstSentences } from './page.ts'
+import type { Item, PlannedResource } from '../model.ts'
+import { wholeSentences } from '../sentences.ts'
+import { afterLead, entryOf } from './page.ts'
 import { kindNamed } from './resource.ts'
 
 const curve = /^(?:(?:position|place) on the )?adoption curve\b:? ?(.*)/i
@@ -25,12 +26,17 @@ export function readTopicPage(document: Document): Item[] {
   )
   const named = take(document.data, 'title')?.text
   const title = named ?? (wordsOf(lines.shift()?.runs ?? []) || nameOf(file))
-  const [definition, excerpts, resources] = [[] as string[], [] as string[], [] as Item[]]
+  const [definition, resources] = [[] as string[], [] as PlannedResource[]]
+  const interviews: { resource: PlannedResource; title: string; text: string[] }[] = []
   let part: ResourceKind | 'definition' | 'curve' = 'definition'
   let source: string | null = null
   let stage: CurveStage | null = null
   for (const line of lines) {
     const text = wordsOf(line.runs)
+    const whole = line.runs
+      .map((run) => (run.url && run.url !== run.text ? `${run.text} (${run.url})` : run.text))
+      .join('')
+      .trim()
     const place = curve.exec(text)?.[1]
     const kind = kindNamed(text.replace(/ (?:about|on) .*/i, ''))
     const url = line.runs.find((run) => run.url)?.url
@@ -42,20 +48,38 @@ export function readTopicPage(document: Document): Item[] {
       if (said && !stage) warn(line.line, `“${said}” isn’t a place on the adoption curve, so we left it out.`)
     } else if (part === 'definition') {
       if (url && /^source\b/i.test(text)) source = url
-      else definition.push(text)
-    } else if (part !== 'interview' || url || !/[.?]$/.test(text)) {
-      resources.push(resourceIn(line, document, { tags: [title], type: part }))
-      if (part === 'interview') excerpts.push(`## Interview: ${escapeMarkdown(text)}`)
-    } else excerpts.push(text.endsWith('?') && text.length < 200 ? `**${escapeMarkdown(text)}**` : escapeMarkdown(text))
+      else definition.push(whole)
+    } else if (part !== 'interview' || url || !/[.?]$/.test(whole) || interviews.length === 0) {
+      const resource = resourceIn(line, document, { tags: [title], type: part })
+      resources.push(resource)
+      if (part === 'interview') interviews.push({ resource, title: resource.title, text: [] })
+    } else
+      interviews
+        .at(-1)
+        ?.text.push(text.endsWith('?') && text.length < 200 ? `**${escapeMarkdown(whole)}**` : escapeMarkdown(whole))
   }
-  const quoted = excerpts.filter((text, at) => !text.startsWith('## ') || /^[^#]/.test(excerpts[at + 1] ?? ''))
-  const lead = firstSentences(definition[0] ?? '', 300)
+  const printed = interviews.filter(({ text }) => text.length > 0)
+  // An interview often has the title of a talk, and a link goes by title.
+  const others = new Set(resources.filter(({ type }) => type !== 'interview').map((resource) => resource.title))
+  for (const { resource } of printed) if (others.has(resource.title)) resource.title += ' (interview)'
+  const quoted = printed.flatMap(({ resource, title: words, text }) => [
+    `## Interview: ${escapeMarkdown(words)}`,
+    ...text,
+    ...(/[[\]|#]/.test(resource.title) ? [] : [`[[${resource.title}]]`]),
+  ])
+  const lead = wholeSentences(definition[0] ?? '')
   const markdown = afterLead([...definition.map(escapeMarkdown), ...quoted].join('\n\n'), lead)
   return [
     {
       ...entryOf(file, 'topic', title, markdown),
       description: lead,
-      sources: source ? [{ label: URL.parse(source)?.hostname ?? source, url: source }] : [],
+      sources: [
+        ...(source ? [{ label: URL.parse(source)?.hostname ?? source, url: source }] : []),
+        ...printed.map(({ title: words, resource }) => ({
+          label: `the interview “${words}”`,
+          url: resource.url ?? null,
+        })),
+      ],
       tags: [title],
     },
     { kind: 'tag', key: `tag:${title.toLowerCase()}`, file, line: null, title, definition: lead, source, stage },

@@ -1,5 +1,5 @@
 import type { Heading, Nodes, RootContent } from 'mdast'
-import { findDate } from '../dates.ts'
+import { findDate, findMonth } from '../dates.ts'
 import type { Reading } from '../model.ts'
 import { giveWay } from '../pace.ts'
 import { limits } from '../view.ts'
@@ -111,7 +111,8 @@ function needOfPieces(partOf: (title: string) => string | undefined): (piece: Pi
       const part = partOf(title ?? line.slice(0, 200))
       // Books and problems need no links.
       if (title || part) inList = part === 'resources' || part === 'problems' || (inList && line.startsWith('###'))
-      if (part || (length > 0 && (findDate(line.slice(0, 300)) || findDate(`${title} 2000`)))) length = 0
+      if (part || (length > 0 && (findDate(line.slice(0, 300)) || findDate(`${title} 2000`) || findMonth(title ?? ''))))
+        length = 0
     }
     const isNeeded = length <= 2 * limits.text || inList || wasInList || isMostlyLinks(text)
     length += text.replace(/<[^<>]*>|\s/g, '').length

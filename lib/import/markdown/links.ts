@@ -2,6 +2,7 @@ import type { Nodes, RootContent } from 'mdast'
 import type { ResourceKind } from '../../resources/view.ts'
 import { resourceOf } from '../formats/resource.ts'
 import type { PlannedResource } from '../model.ts'
+import { wholeSentences } from '../sentences.ts'
 import { type Document, lineOf, targetOf, textOf } from './document.ts'
 import { outerUrl } from './tidy.ts'
 
@@ -75,28 +76,54 @@ export function isPointer({ runs }: Line): boolean {
   return links.length > 0 && links.every(isInner) && wordsOf(runs.filter((run) => !links.includes(run))) === ''
 }
 
+type Surrounding = {
+  tags: string[]
+  type?: ResourceKind | undefined
+  /** Whether the line also stays in a text. Its words were then not written as a title and a description. */
+  inText?: boolean
+}
+
 /** The resource that a line stands for. Without a link, its words are the title. */
-export function resourceIn(
-  { line, runs, under }: Line,
-  { reading }: Document,
-  { tags, type }: { tags: string[]; type?: ResourceKind | undefined },
-): PlannedResource {
+export function resourceIn(line: Line, { reading }: Document, { tags, type, inText }: Surrounding): PlannedResource {
+  const { title, description, url, isAround } = partsOf(line, type)
+  const common = { file: reading.file, line: line.line, type, title, url, tags: [...tags, ...line.under] }
+  if (inText) {
+    const sentences = wholeSentences(description)
+    const status = url && !type && /^\p{Ll}/u.test(title) ? 'suggested' : undefined
+    return resourceOf({ ...common, status, description: isAround && !sentences.includes(title) ? '' : sentences })
+  }
+  // As in "[Cups](…) [fr]".
+  const label = /^\[([^[\]]{1,30})\]$/.exec(description)?.[1]
+  if (label) return resourceOf({ ...common, tags: [...common.tags, label] })
+  // As in "[Cups](…) ([HN](…))".
+  const [, second, ...others] = line.runs.filter((run) => /[\p{L}\p{N}]/u.test(run.text))
+  if (!second?.url || isAround || second.url === url || !others.every((run) => run.url))
+    return resourceOf({ ...common, description })
+  for (const run of [second, ...others])
+    reading.warn(line.line, `A resource has one link, so we left out “${run.text}”: ${run.url}`)
+  return resourceOf(common)
+}
+
+/** With `isAround`, the description is the whole line, with the title in it. */
+type Parts = { title: string; description: string; url?: string | undefined; isAround?: boolean }
+
+function partsOf({ runs }: Line, type: ResourceKind | undefined): Parts {
   const at = runs.findIndex(({ url }) => url)
   const link = runs[at]
-  const common = { file: reading.file, line, type, tags: [...tags, ...under], url: link?.url }
   if (!link) {
     const [title = '', ...rest] = wordsOf(runs).split(/ \p{Pd} /u)
-    return resourceOf({ ...common, title, description: rest.join(' – ') })
+    return { title, description: rest.join(' – ') }
   }
+  const { url } = link
   const before = runs.slice(0, at)
   // A second link keeps its address, since a description is plain text.
   const spelled = runs
     .slice(at + 1)
     .map((run) => (run.url && !isBare(run.text) ? { text: `${run.text} (${run.url})` } : run))
-  const [lead, after] = [wordsOf(before), wordsOf(spelled).replace(/^\((.*\))\)$/, '$1')]
-  if (isBare(link.text)) return resourceOf({ ...common, title: lead || after, description: lead && after })
+  const [lead, after] = [wordsOf(before), wordsOf(spelled).replace(/^\(([^()]*)\)$/, '$1')]
+  if (isBare(link.text)) return { url, title: lead || after, description: lead && after }
   // As in "Two generals: [a video](…)".
-  if (type && /:\s*$/.test(before.at(-1)?.text ?? ''))
-    return resourceOf({ ...common, title: lead, description: link.text })
-  return resourceOf({ ...common, title: link.text, description: lead ? wordsOf([...before, link, ...spelled]) : after })
+  if (type && /:\s*$/.test(before.at(-1)?.text ?? '')) return { url, title: lead, description: link.text }
+  if (!lead) return { url, title: link.text, description: after }
+  return { url, title: link.text, description: wordsOf([...before, link, ...spelled]), isAround: true }
 }

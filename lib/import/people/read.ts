@@ -3,6 +3,7 @@ import { readCsv } from '../formats/csv.ts'
 import { readExcel, type Sheet } from '../formats/excel.ts'
 import { best, looksLikeAddress, unreadable } from '../formats/rules.ts'
 import { decodeText } from '../formats/text.ts'
+import { otherFormat, saveAs } from '../view.ts'
 import { type ListOptions, listFromTable, listFromText, type PeopleList } from './list.ts'
 import { undecidedInWords } from './rules.ts'
 import { findHeader, isTable } from './rules-columns.ts'
@@ -38,17 +39,14 @@ async function fromWorkbook(bytes: Buffer, options: ListOptions): Promise<Result
 }
 
 /** How PDF, RTF, HTML, XML, JSON, contacts and calendars begin. They can hold addresses, but are no lists of people. */
-const otherFormat = /^(?:%PDF|\{|\[\s*[{"]|<(?:!doctype|\?xml|html[ >]|table[ >])|BEGIN:V)/i
+const otherStart = /^(?:%PDF|\{|\[\s*[{"]|<(?:!doctype|\?xml|html[ >]|table[ >])|BEGIN:V)/i
 
 async function fromText(bytes: Buffer, options: ListOptions): Promise<Result<Read>> {
   if (bytes.toString('hex', 0, 4) === 'd0cf11e0')
-    return unreadable(
-      'This is an old Excel file, or it has a password. Save it as CSV, or as .xlsx without a password.',
-    )
+    return unreadable(`This is an old Excel file or Word file, or it has a password. ${saveAs}`)
   const text = decodeText(bytes)
-  if (text === null) return unreadable('This file has bytes that aren’t text. Save it as CSV in UTF-8, or as .xlsx.')
-  if (otherFormat.test(text.trimStart()))
-    return unreadable('We can’t read this kind of file. Save it as CSV in UTF-8, or as .xlsx.')
+  if (text === null) return unreadable(`This file has bytes that aren’t text. ${saveAs}`)
+  if (otherStart.test(text.trimStart())) return unreadable(otherFormat)
   const rows = await readCsv(text)
   if (!rows.ok) return rows
   const header = findHeader(rows.value)

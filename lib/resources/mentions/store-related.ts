@@ -9,7 +9,7 @@ const columns = Prisma.sql`
   CASE WHEN r."id" IS NULL THEN 'page' ELSE 'resource' END AS "kind", coalesce(r."slug", p."slug") AS "slug",
   coalesce(r."title", p."title") AS "title", coalesce(r."kind", p."kind") AS "type", coalesce(r."author", p."author") AS "author"`
 
-/** What came up in the same topics as a resource, then what shares its tags. A rare tag counts more than a common one. */
+/** What came up in the same topics as a resource, then what shares its tags. A rare tag counts more, and a very common one not at all. */
 export async function listRelated(tx: Tx, of: { id: string; tags: string[] }, limit: number): Promise<LibraryLink[]> {
   const tagged = of.tags.slice(0, most.tags).map(
     (tag) => Prisma.sql`UNION ALL SELECT "id", 1.0 / count(*) OVER () FROM (
@@ -22,7 +22,7 @@ export async function listRelated(tx: Tx, of: { id: string; tags: string[] }, li
         SELECT coalesce("resourceId", "entryId") AS "id", 2.0 AS "weight" FROM "Mention" WHERE "topicId" = ANY (ARRAY(
           SELECT "topicId" FROM "Mention" WHERE "resourceId" = ${of.id}::uuid AND "topicId" IS NOT NULL ORDER BY "day" DESC LIMIT ${most.topics}))
         ${Prisma.join([...tagged, Prisma.empty], ' ')}
-      ) near WHERE "id" <> ${of.id}::uuid GROUP BY "id" ORDER BY 2 DESC, "id" LIMIT ${limit}
+      ) near WHERE "id" <> ${of.id}::uuid AND "weight" * ${most.perTag} > 1 GROUP BY "id" ORDER BY 2 DESC, "id" LIMIT ${limit}
     ) best LEFT JOIN "Resource" r ON r."id" = best."id" LEFT JOIN "Entry" p ON p."id" = best."id"
     ORDER BY best."weight" DESC, "title"`
 }

@@ -34,7 +34,7 @@ export async function lookUpAddress(actor: Actor, typed: string, reach?: Partial
     return ok({ is: 'new', values, read: true })
   }
   const facts = (await limitFetches(actor.id)).ok ? await readPage(url, reach) : nothing
-  return ok({ is: 'new', values: { url, kind: guessKind(url), ...facts }, read: facts.title !== '' })
+  return ok({ is: 'new', values: { url, kind: guessKind(url, facts.title), ...facts }, read: facts.title !== '' })
 }
 
 const nothing: PageFacts = { title: '', author: '', year: '' }

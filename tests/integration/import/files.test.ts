@@ -256,7 +256,10 @@ it(
     await createEmptySite(db(), 'Distributed Systems')
     const names = readdirSync(seedsDir).filter((name) => name.endsWith('.txt'))
     const { questions } = await run(Object.fromEntries(names.map((name) => [name, readFileSync(join(seedsDir, name))])))
-    expect([questions, await countAll()]).toEqual([[], [3, 1, 85, 3]])
+    expect([questions, await countAll()]).toEqual([[], [3, 1, 77, 3]])
+    expect([await db().suggestion.count(), await db().resource.count({ where: { kind: 'course' } })]).toEqual([8, 3])
+    expect(await db().resource.findMany({ where: { mentionCount: { gt: 0 } } })).toEqual([])
+    expect((await db().resource.findMany()).filter(({ line }) => !/^$|^\p{Lu}.*\.$/u.test(line))).toEqual([])
     expect(await textOf('call')).toContain('We’re looking')
     expect(await db().event.findMany({ orderBy: { date: 'asc' } })).toMatchObject([
       { date: '2023-04-06', mode: 'in-person', timeZone: 'America/Los_Angeles' },

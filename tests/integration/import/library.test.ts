@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest'
+import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { importFile } from '#lib/import/commands'
 import { declineAddress } from '#lib/resources/commands-resources'
+import { getResourcePage } from '#lib/resources/mentions/queries'
 import { approveSuggestion } from '#lib/resources/suggestions/commands'
 import { getSuggestions } from '#lib/resources/suggestions/queries'
 import { aMember, valued } from '#tests/support/factories'
@@ -43,4 +45,35 @@ describe('a link that isn’t for the public', () => {
     const { items } = await run(json({ ...hidden, url: `https://example.org/${'a'.repeat(500)}` }))
     expect(items).toMatchObject([{ outcome: 'excluded', note: expect.stringContaining('500 characters') }])
   })
+})
+
+describe('the links of an imported page', () => {
+  const note = `Notes on [[Tea]].\n\n[Kettles](${open.url})`
+  const mentions = () => db().resource.findFirst({ select: { mentionCount: true, lastMentionDay: true } })
+
+  it('are no mentions until the page has a date of its own', async () => {
+    await run({ 'Water.md': note })
+    expect(await mentions()).toEqual({ mentionCount: 0, lastMentionDay: null })
+    expect((await getResourcePage(visitor, 'kettles'))?.mentions.items).toMatchObject([{ title: 'Water' }])
+    await db().entry.updateMany({ data: { day: '2021-03-02' } })
+    expect(await mentions()).toEqual({ mentionCount: 1, lastMentionDay: '2021-03-02' })
+  })
+
+  it('are mentions on the date in its file', async () => {
+    await run({ 'Water.md': `---\ncreated: 2021-03-02\n---\n${note}` })
+    expect(await mentions()).toEqual({ mentionCount: 1, lastMentionDay: '2021-03-02' })
+  })
+})
+
+it('leads from an interview to its text, and calls nothing related for a tag that a whole list has', async () => {
+  await run({
+    'Tea.txt':
+      'Tea\nA drink.\nSource: https://example.org/tea\nPresentations about Tea\nSteep\nInterviews\nSteep\nHow long?\nA while.',
+    ...json(...Array.from({ length: 45 }, (_, at) => ({ ...open, url: `${open.url}/${at}` }))),
+  })
+  const { slug } = await db().resource.findFirstOrThrow({ where: { kind: 'interview' } })
+  expect(await getResourcePage(visitor, slug)).toMatchObject({ mentions: { items: [{ title: 'Tea' }] }, related: [] })
+  expect(await db().entry.findMany()).toMatchObject([
+    { sources: [{ label: 'example.org' }, { label: 'the interview “Steep”' }] },
+  ])
 })

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { openPath } from '#lib/import/files/open'
@@ -80,5 +81,46 @@ describe('real files in SAMPLES_DIR', needs('SAMPLES_DIR, a folder of real files
   it('a calendar is shown in its own zone', async () => {
     const dates = (await read('ics/google-game-group.ics')).all('event').map(({ date }) => date)
     expect(dates.sort()[0]).toBe('2007-02-16')
+  })
+})
+
+const more = (path: string) => read(join('..', 'samples-more', path))
+const hasMore = samplesDir && existsSync(join(samplesDir, '..', 'samples-more'))
+
+describe('real files beside SAMPLES_DIR', needs('samples-more, a second folder beside SAMPLES_DIR', hasMore), () => {
+  it.each([
+    ['site/toronto-delphi', { events: 8, notes: 8 }],
+    ['links/awesome-boardgames-fr.md', { resources: 93 }],
+    ['links/blogroll.opml', { resources: 111 }],
+    ['articles/vcz-notes', { entries: 5 }],
+    ['articles/jug-ostfalen-2010', { events: 1, entries: 1 }],
+    ['vault/ionic-talk', { entries: 59 }],
+    ['ics/apple-same-uid.ics', { events: 2 }],
+    ['ics/outlook-live-invitation.ics', { events: 1 }],
+    ['trello/workshop-ideas-board.json', { topics: 206 }],
+    ['notes/greylurk', { events: 3, notes: 3, entries: 3 }],
+    ['new/virtual-meetups-README.md', { events: 18, notes: 18 }],
+    ['new/meetup-calendar.ics', { events: 1 }],
+    ['new/pinboard-spaced-tags.json', { resources: 11 }],
+  ])('%s has %o', async (path, found) => {
+    expect((await more(path)).found).toEqual({ ...nothing, ...found })
+  })
+
+  it('an empty calendar has nothing in it', async () => {
+    await expect(more('ics/empty-calendar.ics')).rejects.toThrow('nothing to import')
+  })
+
+  it('folders have the months of their meetings', async () => {
+    const months = (await more('site/toronto-delphi')).all('event').map(({ date }) => date.slice(0, 7))
+    expect(months.join(' ')).toBe('2017-06 2018-05 2018-06 2019-05 2019-06 2019-09 2019-10 2019-11')
+  })
+
+  it('a README has a day and a time for each meetup', async () => {
+    const events = (await more('new/virtual-meetups-README.md')).all('event')
+    expect(events.filter(({ startTime, endTime }) => !startTime || !endTime)).toEqual([])
+    expect([events[0], events.at(-1)]).toMatchObject([
+      { date: '2021-05-25', startTime: '16:00', mode: 'online' },
+      { date: '2014-12-18', startTime: '12:00' },
+    ])
   })
 })

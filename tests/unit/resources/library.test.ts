@@ -24,10 +24,25 @@ describe('the kinds', () => {
     ['https://www.youtube.com/watch?v=abc', 'video'],
     ['https://github.com/someone/awesome-queues', 'list'],
     ['https://github.com/someone/queue', 'tool'],
+    ['https://example.org/books/queues.html', 'book'],
     ['https://example.org', 'site'],
     ['https://example.org/youtube.com/post', 'article'],
     ['nonsense', 'article'],
   ])('take %s for: %s', (url, kind) => expect(guessKind(url)).toBe(kind))
+
+  it.each([
+    ['Queues course', '', 'course'],
+    ['Class materials for a lecture series', '', 'course'],
+    ['Talent Plan', 'Series of training courses about queues.', 'course'],
+    ['Consensus reading list', '', 'list'],
+    ['Books on queues', '', 'list'],
+    ['Queues', 'A short book about waiting.', 'book'],
+    ['Coursy', 'Tool for managing courses.', 'tool'],
+    ['Writing a book', '', 'tool'],
+    ['Linked list', '', 'tool'],
+  ])('take %j, %j on GitHub for: %s', (title, description, kind) => {
+    expect(guessKind('https://github.com/someone/queue', title, description)).toBe(kind)
+  })
 })
 
 describe('the address of a list', () => {

@@ -1,0 +1,79 @@
+import { dayOf } from '../../dates.ts'
+import { paths } from '../../paths.ts'
+import type { Item, PlannedEvent, PlannedText, Problem } from '../model.ts'
+import { oldLinkWords } from '../view.ts'
+
+type Tool = { address: RegExp; name: string; ours: string; path: string }
+
+const form = { ours: 'sign-up page', path: paths.subscribe() }
+const board = { ours: 'board', path: paths.events() }
+const page = { ours: 'events page', path: paths.events() }
+
+/** What a community used before it had this site, by host and path. */
+const tools: readonly Tool[] = [
+  { address: /^(?:forms\.gle|docs\.google\.com\/forms|goo\.gl\/forms)\//, name: 'Google Form', ...form },
+  {
+    address: /^(?:[\w-]+\.)*(?:typeform\.com|tally\.so|forms\.office\.com|eepurl\.com|list-manage\.com)\//,
+    name: 'form',
+    ...form,
+  },
+  { address: /^trello\.com\/(?:invite\/)?b\//, name: 'Trello board', ...board },
+  { address: /^(?:lu\.ma|luma\.com)\//, name: 'Luma page', ...page },
+  { address: /^meetup\.com\//, name: 'Meetup page', ...page },
+  { address: /^(?:[\w-]+\.)*eventbrite\.[a-z.]+\//, name: 'Eventbrite page', ...page },
+]
+
+const toolAt = (url: string) => tools.find(({ address }) => address.test(url.replace(/^https?:\/\/(?:www\.)?/i, '')))
+const link =
+  /(?<!!)\[([^[\]\n]{1,300})\]\(<?(https?:[^\s()<>]+)>?(?: "[^"\n]*")?\)|<?(https?:\/\/[^\s<>()[\]]*[^\s<>()[\].,;:!?*_\\])>?/g
+const namesTool = /google|typeform|trello|luma|lu\.ma|meetup\.com|on meetup|eventbrite|^https?:/i
+
+/** Texts that tell people how to take part. Others, such as who runs this, link to other communities. */
+const invites = /^(?:about|format|call)$/
+
+/** Points out links that send people to a form, board or event page that this site replaces. With `replaces`, changes them. */
+export function findOldLinks(items: readonly Item[], replaces: boolean, now: Date): Problem[] {
+  return items.flatMap((item) => {
+    const messages =
+      item.kind === 'text' && invites.test(item.field)
+        ? inText(item, replaces)
+        : item.kind === 'event'
+          ? inEvent(item, replaces, now)
+          : []
+    return [...new Set(messages)].map((message) => ({ file: item.file, line: item.line, message }))
+  })
+}
+
+function inText(item: PlannedText, replaces: boolean): string[] {
+  const messages: string[] = []
+  const changed = item.text.replace(link, (all, words = '', target?: string, bare?: string) => {
+    const url = target ?? bare ?? ''
+    const tool = toolAt(url)
+    if (!tool) return all
+    const { ours, path } =
+      item.field === 'call' && tool.path === form.path ? { ours: 'form', path: paths.getInvolved() } : tool
+    messages.push(
+      replaces
+        ? `“${item.title}” now links to ${path} instead of ${url}.`
+        : `“${item.title}” ${oldLinkWords} ${tool.name} ${url}. This site has its own: ${path}.`,
+    )
+    return `[${words && !namesTool.test(words) ? words : ours}](${path})`
+  })
+  if (replaces) item.text = changed
+  return messages
+}
+
+/** A calendar's past events all have such a link, and it does no harm. */
+function inEvent(event: PlannedEvent, replaces: boolean, now: Date): string[] {
+  if (event.fromCalendar && event.date < dayOf(now, event.timeZone)) return []
+  const old = event.links.flatMap(({ url }) => {
+    const tool = toolAt(url)
+    return tool?.ours === page.ours ? { url, name: tool.name } : []
+  })
+  if (replaces) event.links = event.links.filter(({ url }) => !old.some((one) => one.url === url))
+  return old.map(({ url, name }) =>
+    replaces
+      ? `“${event.title}” has its own page here, so we left out its link to ${url}.`
+      : `“${event.title}” ${oldLinkWords} ${name} ${url}. It gets its own page here.`,
+  )
+}

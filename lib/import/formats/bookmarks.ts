@@ -1,0 +1,58 @@
+import { Parser } from 'htmlparser2'
+import type { PlannedResource, Reading } from '../model.ts'
+import { giveWay } from '../pace.ts'
+import { linkOf } from './link-fields.ts'
+import { resourceOf } from './resource.ts'
+
+/** How the HTML export of a browser, a bookmark service, or Pocket begins. */
+export const bookmarksStart =
+  /^(?:<\?xml[^>]*>\s*)?<!DOCTYPE NETSCAPE-Bookmark|^<[\s\S]*<title>\s*(?:Pocket Export|Instapaper: Export)/i
+
+const deepest = 20
+const chunkSize = 64 * 1024
+
+type Words = { text: string }
+type Bookmark = { line: number; attributes: Record<string, string>; folders: string[]; title: Words; note: Words }
+
+/** The links of a file of bookmarks. The folders around a link are its tags. */
+export async function readBookmarks(text: string, { file }: Reading): Promise<PlannedResource[]> {
+  const bookmarks: Bookmark[] = []
+  const folders: string[] = []
+  let heading: Words = { text: '' }
+  /** Where text goes, and where it goes after a `<DD>`. The format leaves most tags open, so the next one ends a text. */
+  let [into, noted]: (Words | undefined)[] = []
+  let [line, seen] = [1, 0]
+  const parser = new Parser({
+    onopentag(name, attributes) {
+      if (name === 'dl') folders.push(heading.text.trim())
+      if (/^(?:dl|dt|h3|li|hr)$/.test(name)) [into, noted, heading] = [undefined, undefined, { text: '' }]
+      if (name === 'h3' && !Object.keys(attributes).some((key) => key.endsWith('_folder'))) into = heading
+      if (name === 'dd') into = noted
+      if (name === 'br' && into) into.text += ' '
+      if (name !== 'a' || !attributes.href || into) return
+      line += text.slice(seen, parser.startIndex).split('\n').length - 1
+      seen = parser.startIndex
+      ;[into, noted] = [{ text: '' }, { text: '' }]
+      bookmarks.push({ line, attributes, folders: folders.slice(0, deepest), title: into, note: noted })
+    },
+    ontext(words) {
+      if (into) into.text += words
+    },
+    onclosetag(name) {
+      if (name === 'dl') folders.pop()
+      if (/^(?:h3|dl)$/.test(name) || (name === 'a' && into !== noted)) into = undefined
+    },
+  })
+  for (let at = 0; at < text.length; at += chunkSize) {
+    parser.write(text.slice(at, at + chunkSize))
+    await giveWay()
+  }
+  parser.end()
+  const resources: PlannedResource[] = []
+  for (const { line, attributes, folders, title, note } of bookmarks) {
+    await giveWay()
+    const link = linkOf(new Map(Object.entries({ ...attributes, title: title.text.trim(), note: note.text.trim() })))
+    resources.push(resourceOf({ ...link, file, line, tags: [...folders, ...link.tags] }))
+  }
+  return resources
+}

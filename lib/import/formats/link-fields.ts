@@ -1,0 +1,52 @@
+import { findYear } from '../dates.ts'
+import type { Reading } from '../model.ts'
+import { kindNamed, type Listed } from './resource.ts'
+
+/** What JSON, tables and bookmarks call the fields of a link. */
+export const linkFields = {
+  url: ['url', 'link', 'href', 'uri', 'website', 'homepage'],
+  title: ['title', 'name', 'label', 'titel', 'titre', 'título'],
+  description: ['description', 'desc', 'summary', 'excerpt', 'extended', 'note', 'notes', 'comment', 'beschreibung'],
+  author: ['author', 'authors'],
+  year: ['year'],
+  tags: ['category', 'categories', 'tags', 'tag', 'topics', 'topic', 'keywords', 'folder'],
+  kind: ['kind', 'type'],
+  private: ['private', 'draft', 'hidden'],
+  public: ['shared', 'public', 'published', 'visibility'],
+}
+const known = new Set(Object.values(linkFields).flat())
+
+/** The link that some fields describe. Their names are in lower case. */
+export function linkOf(fields: ReadonlyMap<string, unknown>): Omit<Listed, 'file' | 'line'> {
+  const texts = (wanted: readonly string[]) =>
+    wanted.flatMap((name) => fields.get(name)).filter((text): text is string => typeof text === 'string' && text !== '')
+  const says = (answer: RegExp, wanted: readonly string[]) =>
+    wanted.some((name) => answer.test(String(fields.get(name) ?? '')))
+  const addresses = texts(linkFields.url)
+  const [named = ''] = texts(linkFields.title)
+  // Pinboard calls the title "description", and puts spaces between tags.
+  const isPinboard = !named && fields.has('extended')
+  const [title = '', description] = [...(isPinboard ? [] : [named]), ...texts(linkFields.description)]
+  const isPrivate =
+    says(/^(?!(?:no?|false|0)$)./i, linkFields.private) ||
+    says(/^(?:no?|false|0|private|hidden|unlisted)$/i, linkFields.public)
+  return {
+    title,
+    url: addresses.find((text) => /^https?:/i.test(text)) ?? addresses[0],
+    description,
+    author: texts(linkFields.author)[0],
+    year: findYear(String(fields.get('year') ?? '')),
+    type: texts(linkFields.kind).map(kindNamed).find(Boolean),
+    tags: texts(linkFields.tags)
+      .flatMap((tags) => tags.split(isPinboard ? /[\s,]+/ : /[,|;]/))
+      .map((tag) => tag.trim()),
+    status: isPrivate ? 'draft' : undefined,
+  }
+}
+
+/** Names the fields that `linkOf` doesn't read. */
+export function warnOfOtherFields(names: Iterable<string>, warn: Reading['warn']): void {
+  const others = [...names].filter((name) => name && !known.has(name))
+  if (others.length > 0)
+    warn(null, `A resource has no place for these fields, so we left them out: ${others.slice(0, 12).join(', ')}.`)
+}

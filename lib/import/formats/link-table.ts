@@ -1,0 +1,105 @@
+import type { PlannedResource, Reading } from '../model.ts'
+import { giveWay } from '../pace.ts'
+import { readCsv } from './csv.ts'
+import { linkFields, linkOf, warnOfOtherFields } from './link-fields.ts'
+import { resourceOf } from './resource.ts'
+import { best, looksLikeAddress, type Row, topRows } from './rules.ts'
+
+const isUrl = (cell = '') => /^(?:https?:\/\/|www\.)[^\s"]+$/i.test(cell)
+const hasEmail = ({ cells }: Row) => cells.some((cell) => looksLikeAddress(cell) && !isUrl(cell))
+
+/** A list of members can have the addresses of their profiles, and no email address. */
+const aboutPeople = /\b(?:e-?mail|members?|guests?|attendees?|profile|rsvp|phone|linkedin|(?:first|last|full) ?name)\b/i
+const profile = /\/(?:members?|users?|profiles?|in)\/[^/]+\/?$/
+
+/** Words, and not one in lower case such as "unread". */
+const likeTitle = /^(?![a-z_]+$).*\p{L}{2}/u
+
+/** So many characters are enough to tell. */
+const sampleSize = 65_536
+
+/** `names` are the columns' headers in lower case, with `url` and `title` for the columns that hold these. */
+type Table = { names: string[]; rows: Row[]; isOfPeople: boolean }
+
+/** Finds the columns by their values, since a header can be in any language, or missing. Null if none holds links. */
+function tableOf(all: readonly Row[]): Table | null {
+  const first = all.findIndex(({ cells }) => cells.some(isUrl))
+  if (first < 0) return null
+  const above = all
+    .slice(0, Math.min(first, topRows))
+    .filter(({ cells }) => cells.filter(Boolean).length >= Math.min(2, all[first]?.cells.length ?? 0))
+  const header =
+    above.find(({ cells }) => cells.some((cell) => linkFields.url.includes(cell.toLowerCase()))) ?? above[0]
+  const rows = all
+    .slice(header ? all.indexOf(header) + 1 : first)
+    .filter(({ cells }) => cells.join() !== header?.cells.join())
+  const sample = rows.slice(0, 200)
+  const names = (header ?? all[first])?.cells.slice(0, 100).map((cell) => (header ? cell.toLowerCase() : '')) ?? []
+  const columns = [...names.keys()]
+  const urlsIn = (column: number) => sample.map(({ cells }) => cells[column] ?? '').filter(isUrl)
+  const isNamed = (column: number) => linkFields.url.includes(names[column] ?? '')
+  const url = best(columns, (column) => urlsIn(column).length * (isNamed(column) ? 10 : 1)) ?? 0
+  if (urlsIn(url).length < sample.length / (isNamed(url) ? 10 : 2)) return null
+  const isOfPeople =
+    names.some((name) => aboutPeople.test(name)) ||
+    sample.filter(hasEmail).length > sample.length / 4 ||
+    urlsIn(url).every((address) => profile.test(address))
+  const known = Object.values(linkFields).flat()
+  const isWorded = (column: number) =>
+    !known.includes(names[column] ?? '') &&
+    sample.some(({ cells }) => likeTitle.test(cells[column] ?? '') && !isUrl(cells[column]))
+  const title = names.some((name) => linkFields.title.includes(name))
+    ? -1
+    : columns.find((column) => column !== url && isWorded(column))
+  const nameOf = (name: string, column: number) =>
+    column === url ? 'url' : column === title ? 'title' : name === 'url' || !name ? `column ${column + 1}` : name
+  return { names: names.map(nameOf), rows, isOfPeople }
+}
+
+/** Whether a CSV text lists links, and not people. */
+export async function isLinkTable(text: string): Promise<boolean> {
+  if (!/https?:\/\/|www\./i.test(text.slice(0, sampleSize))) return false
+  // The cut can fall within quotation marks, and a quotation mark can be left open.
+  const lines = text.slice(0, sampleSize).split('\n', 200).join('\n')
+  const rows = await readCsv(
+    lines.replace(/"[^"]*"?/g, (quoted) => (isUrl(quoted.slice(1, -1)) ? quoted : quoted.replace(/["\n,;|\t]/g, ' '))),
+    isUrl,
+  )
+  return rows.ok && tableOf(rows.value)?.isOfPeople === false
+}
+
+/**
+ * The links of a CSV text, such as the export of Pocket, Raindrop or Instapaper.
+ * @param isChosen - whether the organizer said that it's a list of links
+ */
+export async function readLinkTable(
+  text: string,
+  { file, warn }: Reading,
+  isChosen: boolean,
+): Promise<PlannedResource[]> {
+  if (!isChosen && !(await isLinkTable(text))) {
+    warn(
+      null,
+      /\w@\w/.test(text)
+        ? 'If this is a list of people, import it by itself, and say whether they agreed.'
+        : 'This table isn’t a list of links, and has no email addresses, so we left it out.',
+    )
+    return []
+  }
+  const read = await readCsv(text, isUrl)
+  if (!read.ok) warn(null, read.failure.message)
+  const { names = [], rows = [] } = (read.ok && tableOf(read.value)) || {}
+  const resources: PlannedResource[] = []
+  for (const { line, cells } of rows) {
+    await giveWay()
+    const link = linkOf(new Map(names.map((name, at) => [name, cells[at]])))
+    const url = link.url?.replace(/^(?=[\w-]+(?:\.[\w-]+)+(?:\/|$))/, 'https://')
+    if (url) resources.push(resourceOf({ ...link, url, file, line }))
+    else warn(line, `“${link.title || cells.find(Boolean)}” has no web address, so we left it out.`)
+  }
+  warnOfOtherFields(
+    names.filter((_, at) => rows.some(({ cells }) => cells[at])),
+    warn,
+  )
+  return resources
+}

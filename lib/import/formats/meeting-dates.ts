@@ -1,0 +1,194 @@
+import type { RootContent } from 'mdast'
+import {
+  findDate,
+  findDateInPath,
+  findDay,
+  findLabeledDate,
+  findMonth,
+  findTimes,
+  findYear,
+  type Written,
+} from '../dates.ts'
+import { blocksIn, type Document, lineOf, nameOf, type Section, sectionsIn, textOf } from '../markdown/document.ts'
+import { giveWay } from '../pace.ts'
+
+// Where a text says when a meeting was: for a whole file, and for each of its sections.
+
+export type Said = { text: string; line: number | null }
+export type Dated = Said & { written: Written }
+export type Facts = Partial<Record<keyof typeof labels, Said | undefined>>
+
+const labels = {
+  date: /^(?:(?:event |meeting |meetup |session |start )?date(?: ?(?:and|&|\/) ?time)?|when|day|datum|wann|termin|fecha|data|quand|cuándo)$/i,
+  time: /^(?:(?:event |meeting |start )?time|start|zeit|uhrzeit|hora|heure)$/i,
+  place: /^(?:where|place|location|venue|wo|ort|lugar|lieu)$/i,
+  created: /^created(?: time| at| on)?$/i,
+}
+
+/** Words in a title that name a meeting. */
+export const meetingWords =
+  /\b(?:meet-?ups?|meetings?|minutes|coffee ?(?:chat|ops)|lean coffee|stammtisch|treffen|session \d)/i
+export const weekday = /\b(?:mon|tues?|wed(?:nes)?|thu(?:rs)?|fri|sat(?:ur)?|sun)(?:day)?\b\.?/i
+
+/** How a line begins whose date is that of another meeting, or of the file. */
+const otherDate = /^(?:next|due|deadline|created|last (?:edited|updated|modified)|updated|modified)\b/i
+
+/** Labeled facts at the top of a text: in lines, list items or table rows such as "When: March 2, 2024". */
+export function factsIn(blocks: readonly RootContent[]): Facts {
+  const facts: Facts = {}
+  const top = blocks.slice(0, 8)
+  const end = top.findIndex((block, at) => at > 0 && block.type === 'heading' && otherDate.test(textOf(block)))
+  for (const block of end < 0 ? top : top.slice(0, end))
+    for (const [at, text] of textOf(block).split('\n', 20).entries()) {
+      const [, label = '', value = ''] = /^\P{L}{0,4}([\p{L} &/]{2,24}?) ?[:|] ?(.+)/u.exec(text) ?? []
+      for (const name of ['date', 'time', 'place', 'created'] as const)
+        if (labels[name].test(label) && (name === 'place' || /\d/.test(value)))
+          facts[name] ??= { text: value.trim(), line: lineOf(block) + at + Number(block.type === 'table') }
+    }
+  return facts
+}
+
+/** The first lines with words, if they are short enough for a title. */
+export function openingOf(blocks: readonly RootContent[]): (Said & { block: RootContent })[] {
+  return blocks
+    .values()
+    .filter((block) => textOf(block).trim())
+    .take(2)
+    .filter(({ type }) => type === 'heading' || type === 'paragraph')
+    .flatMap((block) =>
+      textOf(block)
+        .split('\n', 2)
+        .map((text, at) => ({ text, line: lineOf(block) + at, block })),
+    )
+    .filter(({ text }) => text.length <= 100 && !otherDate.test(text))
+    .toArray()
+}
+
+function firstDated(candidates: readonly (Said | undefined)[], find: (text: string) => Written | null): Dated | null {
+  for (const said of candidates) {
+    const written = said && find(said.text)
+    if (written) return { text: said.text, line: said.line, written }
+  }
+  return null
+}
+
+/** A month in a name, unless the name is about that month, as in "Plans for June 2024". */
+function monthOfName(name: string, year?: number): Written | null {
+  const month = findMonth(name, year)
+  const before = month ? name.slice(0, name.indexOf(month.text)) : ''
+  return /(?:^\P{L}*|[(:,|–—] ?| - )$/u.test(before) || meetingWords.test(before) ? month : null
+}
+
+/** Where a whole file says its date: in its front matter, in its text, or in its path. Any day counts before a month. */
+export function dateOfFile({ data, blocks, reading }: Document): Dated | null {
+  const front = (...names: string[]) =>
+    names.flatMap((name) => data.get(name) ?? []).map(({ values, line }) => ({ text: values.join(' '), line }))
+  const facts = factsIn(blocks)
+  const [labeled, opening] = [front('event_date', 'start', 'when', 'date', 'datum'), openingOf(blocks)]
+  const titles = [...front('title'), ...opening.slice(0, 1)]
+  const ofPath = (written: Written | null | undefined) => written && { text: '', line: null, written }
+  const year = findYear(reading.file)
+  const path = reading.file.replace(/\.[a-z]+$/i, '')
+  // An archive's name often has the month in which it was made.
+  const names = [path, ...path.split('/'), /^(?:readme|index)$/i.test(path) ? reading.root : '']
+  return (
+    firstDated(labeled, findLabeledDate) ??
+    firstDated(front('title'), findDate) ??
+    firstDated([facts.date, facts.time], findLabeledDate) ??
+    firstDated(opening, findDate) ??
+    ofPath(findDateInPath(`${reading.root}/${reading.file}`)) ??
+    firstDated([facts.date, ...titles], (text) => (year ? findDay(text, year) : null)) ??
+    firstDated([facts.created], findDate) ??
+    firstDated([...labeled, facts.date], findMonth) ??
+    ofPath(names.map((name) => monthOfName(name)).findLast(Boolean)) ??
+    firstDated(titles, (text) => (meetingWords.test(text) ? findMonth(text) : null))
+  )
+}
+
+/** What a date without a year can go by: a year that stands above it, or else the date of the meeting before it. */
+type Above = { year?: number | undefined; date?: string | undefined }
+
+const halfYear = 183 * 86_400_000
+
+function dayBelow(text: string, { year, date }: Above): Written | null {
+  if (year || !date) return year ? findDay(text, year) : null
+  const isNear = (written: Written | null) =>
+    Math.abs(Date.parse(written?.dates[0] ?? '') - Date.parse(date)) <= halfYear
+  return [0, -1, 1].map((step) => findDay(text, Number(date.slice(0, 4)) + step)).find(isNear) ?? null
+}
+
+/** A line that has nothing but a date and its times. */
+function isOnlyDate({ text, written }: Dated): boolean {
+  const rest = text.replace(written.text, ' ').replace(weekday, ' ')
+  return !/\p{L}{4}/u.test(rest.replace(findTimes(rest, '2000-01-01')?.text ?? '', ''))
+}
+
+/** A section's own date: in its heading, in a labeled line, or alone in its first line. */
+function dateOfSection({ title, line, blocks }: Section, above: Above): Dated | null {
+  const heading = { text: title, line }
+  const { date, time } = factsIn(blocks)
+  const withDay = (text: string) => findDate(text) ?? dayBelow(text, above)
+  const first = firstDated(openingOf(blocks).slice(0, 1), withDay)
+  const listsDates = () =>
+    blocks.some((block) => /^(?:list|table)$/.test(block.type) && textOf(block).split('\n', 2).some(withDay))
+  const day =
+    firstDated([heading], findDate) ??
+    firstDated([date, time], findLabeledDate) ??
+    (first && isOnlyDate(first) ? first : null) ??
+    firstDated([heading, date], (text) => dayBelow(text, above))
+  const month = day
+    ? null
+    : (firstDated([heading], (text) => monthOfName(text, above.year)) ?? firstDated([date], findMonth))
+  return day ?? (month && !listsDates() ? month : null)
+}
+
+/** The sections of a text that are meetings, and what else its dates say. */
+export type Meetings = {
+  dated: Map<Section, Dated>
+  /** The year that stands above a section. */
+  years: Map<Section, number | undefined>
+  /** For a meeting, or for the root: how many sections within it have other dates, yet were not taken for meetings. */
+  within: Map<Section, number>
+}
+
+/** Finds the meetings of a text. A part with its own date is one meeting, unless most of it is sections with other dates. */
+export async function findMeetings(document: Document): Promise<Meetings> {
+  const { root, data, reading } = document
+  const { years, within }: Omit<Meetings, 'dated'> = { years: new Map(), within: new Map() }
+  const onlyYear = (text: string) => (/^\P{L}{4,8}$/u.test(text.trim()) ? findYear(text) : undefined)
+
+  const walk = async (section: Section, own: Dated | null, above: Above): Promise<[Section, Dated][]> => {
+    await giveWay()
+    const year = (own?.written.onlyMonth === undefined && own ? undefined : findYear(section.title)) ?? above.year
+    years.set(section, year)
+    const inner: Above = { year, date: own?.written.dates[0] }
+    const below: [Section, Dated][] = []
+    let before = section.blocks.at(-1)
+    for (const child of section.children) {
+      inner.year = onlyYear(child.title) ?? (before && onlyYear(textOf(before))) ?? inner.year
+      const isAside = own !== null && !own.written.onlyMonth && otherDate.test(child.title)
+      const found = isAside ? [] : await walk(child, dateOfSection(child, inner), inner)
+      for (const one of found) below.push(one)
+      inner.date = found.at(-1)?.[1].written.dates[0] ?? inner.date
+      before = blocksIn(child).at(-1)
+    }
+    if (!own || (own.written.onlyMonth && below.some(([, { written }]) => !written.onlyMonth))) return below
+    const others = below.filter(([, { written }]) => written.dates[0] !== own.written.dates[0])
+    const size = (some: Section) => blocksIn(some).reduce((sum, block) => sum + textOf(block).length, some.title.length)
+    if (others.length >= 2 && 2 * others.reduce((sum, [other]) => sum + size(other), 0) > size(section)) return below
+    within.set(section, others.length)
+    return section === root ? [] : [[section, own]]
+  }
+
+  // A date in the text belongs to a section, and a month in the path is that of a file with several meetings.
+  const ofFile = dateOfFile(document)
+  const isOfAll = ofFile && (ofFile.line ?? 0) < (root.children[0]?.line ?? 0)
+  const named = [data.get('year'), data.get('title')].map((value) => value?.values.join(' ') ?? '')
+  const year = [...named, nameOf(reading.file), reading.file].map(findYear).find(Boolean)
+  return { dated: new Map(await walk(root, isOfAll ? ofFile : null, { year })), years, within }
+}
+
+/** The headings that have a day and a month, for a text in which no year was found. */
+export function headingsWithoutYear({ root }: Document): Section[] {
+  return sectionsIn(root).filter(({ title }) => findDay(title, 2000) && !findDate(title))
+}

@@ -1,0 +1,19 @@
+const sentenceEnd = /[.!?]["”’»)]?(?= \P{Ll}|$)|[。！？]/gu
+const abbreviation = /(?:^|[\s(])(?:\p{L}\.\p{L}|\p{Lu}|Dr|Mrs?|Ms|Prof|St|No|vs|cf|approx|bzw|ca)\.$/u
+
+/** Whether each bracket and quotation mark in a text is closed. */
+function isClosed(text: string): boolean {
+  const count = (marks: RegExp) => text.match(marks)?.length ?? 0
+  return count(/\(/g) <= count(/\)/g) && count(/["“”„]/g) % 2 === 0
+}
+
+/** As many whole sentences from the start of a text as fit in a description. Empty if it doesn't begin with one. */
+export function wholeSentences(text: string, most = 300): string {
+  const words = text
+    .slice(0, 10 * most)
+    .replace(/\s+/g, ' ')
+    .trim()
+  if (/^\p{Ll}+(?:\s|$)/u.test(words)) return ''
+  const starts = words.matchAll(sentenceEnd).map((end) => words.slice(0, end.index + end[0].length))
+  return [...starts].findLast((start) => start.length <= most && !abbreviation.test(start) && isClosed(start)) ?? ''
+}
