@@ -4,7 +4,6 @@ import { env } from '../env.ts'
 import { countAttendance } from '../events/check-in/store.ts'
 import { findNextDate } from '../events/feedback/store.ts'
 import { getPicture } from '../events/pictures/queries.ts'
-import { findEvent } from '../events/store.ts'
 import { isId } from '../ids.ts'
 import { excerptOf } from '../markdown/excerpt.ts'
 import { pictureIdOf } from '../markdown/links.ts'
@@ -63,7 +62,8 @@ export async function getPhotoCopy(actor: Actor, { url }: { url: string }): Prom
 async function recapFor({ event, notes }: store.Meeting, came: number | null): Promise<string | null> {
   if (notes?.status !== 'published' || event.status === 'draft') return null
   const url = env().siteUrl + paths.notes(event.slug)
-  const next = await findNextDate(db(), (await findEvent(event.id))?.seriesId ?? null, event.id)
+  const row = await db().event.findUnique({ where: { id: event.id }, select: { seriesId: true } })
+  const next = await findNextDate(db(), row?.seriesId ?? null, event.id)
   const said = { url, topics: topicsOf(notes.tree), excerpt: excerptOf(notes.tree, 300), came }
   return recapOf(event, said, next && { ...next, url: env().siteUrl + paths.event(next.slug) })
 }

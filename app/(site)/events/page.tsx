@@ -9,7 +9,6 @@ import { LaterEvents } from '#components/events/later-events.tsx'
 import { NextEvent, NoNextEvent } from '#components/events/next-event.tsx'
 import { PastEvents } from '#components/events/past-events.tsx'
 import { Page, Section } from '#components/layout/page.tsx'
-import { SubscribeOffer } from '#components/layout/subscribe-form.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { buttonClass } from '#components/ui/button-class.ts'
 import { Card } from '#components/ui/card.tsx'
@@ -23,7 +22,6 @@ import { getNextEvent } from '#lib/events/queries'
 import { getEventsPage } from '#lib/events/queries-lists'
 import { getTeasers } from '#lib/notes/queries-highlights'
 import { paths } from '#lib/paths'
-import { getSubscribed } from '#lib/people/subscriptions/queries'
 import { currentSite } from '#lib/site/current'
 import { pageNumber } from '#lib/text'
 
@@ -81,7 +79,7 @@ export default async function EventsPage({ searchParams }: PageProps<'/events'>)
         </NextEvent>
       ) : isFirstPage ? (
         <NoNextEvent>
-          <SubscribeOffer subscribed={await getSubscribed(actor)} source="page" />
+          <ButtonLink href={paths.subscribe()}>Invite me to future events</ButtonLink>
         </NoNextEvent>
       ) : null}
       {later.length > 0 ? (
