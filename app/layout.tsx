@@ -26,7 +26,10 @@ export async function generateMetadata(): Promise<Metadata> {
     metadataBase: new URL(env().siteUrl),
     title: { default: outsideName(site), template: titlePattern(outsideName(site)) },
     description: tagline,
-    ...pictured(name, { url: paths.picture(), alt: `${name}: a cup of coffee and a ring of dots, one for each guest` }),
+    ...pictured(name, {
+      url: paths.picture(),
+      alt: `${name}: the name, beside a café table or the cover of the next event`,
+    }),
     icons: iconsOf(logoVersion),
   }
 }

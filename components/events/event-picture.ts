@@ -14,10 +14,13 @@ type Pictured = Pick<
 type PicturedSite = Pick<SiteView, 'name' | 'hourCycle' | 'accent' | 'logoVersion'>
 
 /** The logo’s version is among the facts, so that a new logo makes a new picture. */
-const brandOf = ({ accent, logoVersion }: PicturedSite) => ({ rim: accentShades(accent).light.rim, logoVersion })
+const brandOf = ({ accent, logoVersion }: PicturedSite) => {
+  const { fill, rim } = accentShades(accent).light
+  return { accent: fill, rim, logoVersion }
+}
 
-/** The numbers for the ring of dots. Without a seat limit, there are no empty dots. */
-function ringOf(event: Pictured, past: boolean): Pick<PictureFacts, 'count' | 'total' | 'filled'> {
+/** The numbers for the dots. Without a seat limit, there are no empty dots. */
+function dotsOf(event: Pictured, past: boolean): Pick<PictureFacts, 'count' | 'total' | 'filled'> {
   const { going, came, capacity } = event
   if (past && came !== null) return { count: `${people(came)} came`, total: Math.max(came, 7), filled: came }
   if (past) return { count: going > 0 ? rsvps(going) : '', total: Math.max(going, 7), filled: going }
@@ -41,17 +44,18 @@ export function eventPicture(event: Pictured, site: PicturedSite, past: boolean)
     title: event.title,
     instead: day,
     lines: cancelled ? ['Canceled', day] : [day, [time, modeLabel(event.mode)].filter(Boolean).join(', ')],
-    ...(cancelled ? { count: 'Canceled', total: 7, filled: 0 } : ringOf(event, past)),
+    ...(cancelled ? { count: '', total: 7, filled: 0 } : dotsOf(event, past)),
   }
 }
 
 /** The text and numbers on the preview picture of an event’s notes. */
-export function notesPicture(event: Pictured, site: PicturedSite): PictureFacts {
+export function notesPicture(event: Pictured, site: PicturedSite, topics: readonly string[]): PictureFacts {
   const day = formatDay(new Date(event.startsAt), event.timeZone)
   return {
     ...eventPicture(event, site, true),
-    kicker: event.title === site.name ? 'Notes' : `Notes · ${site.name}`,
-    lines: [day],
+    lines: [`Notes · ${day.replace(/^\w+, /, '')}`],
+    instead: 'What we talked about',
+    topics,
   }
 }
 

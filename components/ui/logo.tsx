@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 
-const dots = [
+export const logoDots = [
   [20, 3.4],
   [32.98, 9.65],
   [36.18, 23.69],
@@ -17,7 +17,7 @@ export function Logo({ className }: { className?: string }): ReactNode {
   return (
     <svg viewBox="0 0 40 40" aria-hidden="true" className={className}>
       <circle cx="20" cy="20" r="10.6" className="fill-coffee" />
-      {dots.map(([x, y], at) =>
+      {logoDots.map(([x, y], at) =>
         at < 4 ? (
           <circle key={x} cx={x} cy={y} r="3" className="fill-rim" />
         ) : (

@@ -1,133 +1,226 @@
 import type { CSSProperties, ReactElement, ReactNode } from 'react'
+import { logoDots } from '#components/ui/logo.tsx'
 import { mostDots } from '#components/ui/pips.tsx'
-import { ringDots } from '#components/ui/ring.tsx'
 
 // The light colors of tokens.css as hex codes: the image library supports neither oklch nor stylesheets.
-const colours = {
-  enamel: '#f4f7fa',
+const colors = {
   surface: '#fcfdff',
   ink: '#151d2d',
   muted: '#545e6f',
   rim: '#1a48bc',
-  soft: '#cfdcf3',
   coffee: '#4f2f1e',
-  crema: '#ae794c',
-  speckle: '#b7c5db',
 }
 
 export type PictureFacts = {
-  /** Short line above the title. */
+  /** The community's name, beside its logo. */
   kicker: string
   title: string
   /** Replaces a title that cannot be drawn. */
   instead: string
+  /** The day, then smaller lines. */
   lines: readonly string[]
-  /** The number of guests, below. */
+  /** What a meeting was about. */
+  topics?: readonly string[]
+  /** The number of guests, beside a dot for each seat. */
   count: string
   total: number
   filled: number
-  /** The community's color. */
+  /** The community's color, and its shade for text and dots. */
+  accent?: string
   rim?: string
 }
 
 /** A PNG or JPEG file with its size in pixels. */
 type Image = { bytes: Uint8Array; type: string; width: number; height: number }
 
-/** A cover replaces the ring of dots. */
-type Images = { logo?: Image | null; cover?: Image | null }
+/** `table` is an SVG drawing that fills the picture. An uploaded `cover` lies on the accent instead. */
+type Images = { logo?: Image | null; cover?: Image | null; table?: string }
 
 // One font family per file, because the library reads only one file for each.
 const face = (name: string): string => ['latin', 'latin-ext', 'vietnamese'].map((part) => `${name} ${part}`).join(', ')
 
 const column: CSSProperties = { display: 'flex', flexDirection: 'column' }
+const row: CSSProperties = { display: 'flex', alignItems: 'center' }
+const shadow = '7px 9px 0 rgba(0, 0, 0, 0.2)'
 
-/** The preview picture of a link on other sites, 1200 × 630 pixels, for next/og. */
-export function Picture(facts: PictureFacts, { logo, cover }: Images = {}): ReactElement {
-  const { kicker, title, instead, lines, count, total, filled, rim = colours.rim } = facts
-  const textScale = cover ? 0.76 : logo ? 0.9 : 1
-  const heading = drawable(title) ?? instead
-  const below = lines.map(drawable).filter((line) => line !== null && line !== heading)
+/** The preview picture of a link on other sites, 1200 × 630 pixels, for next/og: a card with the text, beside the cover. */
+export function Picture(facts: PictureFacts, { logo, cover, table }: Images = {}): ReactElement {
+  const { accent = colors.rim } = facts
   return (
     <div
-      style={{
-        ...column,
-        width: '100%',
-        height: '100%',
-        background: colours.enamel,
-        color: colours.ink,
-        fontFamily: face('Text'),
-        borderBottom: `20px solid ${rim}`,
-      }}
+      style={{ ...row, width: '100%', height: '100%', background: accent, color: colors.ink, fontFamily: face('Text') }}
     >
-      <Speckles />
-      <div style={{ display: 'flex', flexGrow: 1, alignItems: 'center', padding: '0 64px 0 72px' }}>
-        <div style={{ ...column, width: cover ? 488 : 660, marginRight: 56 }}>
-          {logo ? (
-            <div style={{ display: 'flex', marginBottom: 18 }}>
-              <Whole image={logo} width={432} height={72} radius={8} />
-            </div>
-          ) : null}
-          <Clamped lines={1} style={{ fontSize: 28, color: colours.muted }}>
-            {drawable(kicker) ?? ''}
-          </Clamped>
-          <Clamped
-            lines={3}
-            style={{ margin: '22px 0 30px', ...headingStyle, fontSize: titleSize(heading) * textScale }}
-          >
-            {heading}
-          </Clamped>
-          {below.map((line) => (
-            <Clamped key={line} lines={2} style={{ fontSize: cover ? 30 : 34, lineHeight: 1.35 }}>
-              {line}
-            </Clamped>
-          ))}
-          {cover && count ? <Count>{count}</Count> : null}
+      {table && !cover ? (
+        // biome-ignore lint/performance/noImgElement: this is drawn into a picture
+        <img
+          src={dataUrl('image/svg+xml', table)}
+          alt=""
+          width={1200}
+          height={630}
+          style={{ position: 'absolute', top: 0, left: 0 }}
+        />
+      ) : null}
+      <div
+        style={{
+          ...column,
+          width: 540,
+          height: 558,
+          marginLeft: 36,
+          borderRadius: 28,
+          background: colors.surface,
+          boxShadow: shadow,
+        }}
+      >
+        <Words {...facts} logo={logo ?? null} />
+      </div>
+      {cover ? (
+        <div style={{ ...row, justifyContent: 'center', width: 624 }}>
+          <Whole image={cover} width={552} height={558} style={{ borderRadius: 20, boxShadow: shadow }} />
         </div>
-        {cover ? (
-          <div style={{ ...column, alignItems: 'center', width: 520 }}>
-            <Whole image={cover} width={520} height={520} radius={12} />
-          </div>
+      ) : null}
+    </div>
+  )
+}
+
+function Words({ logo, ...facts }: PictureFacts & { logo: Image | null }): ReactNode {
+  const { kicker, title, instead, lines, count, total, filled, accent = colors.rim, rim = colors.rim } = facts
+  const heading = drawable(title) ?? instead
+  const [day, ...below] = lines.map(drawable).filter((line) => line !== null && line !== heading)
+  const topics = (facts.topics ?? []).flatMap((topic) => drawable(topic) ?? [])
+  const shown = topics.slice(0, 3)
+  const more = (facts.topics?.length ?? 0) - shown.length
+  const foot = [count, shown.length > 0 && more > 0 ? `${more} more ${more === 1 ? 'topic' : 'topics'}` : '']
+    .filter(Boolean)
+    .join(' · ')
+  const name = drawable(kicker) ?? ''
+  const brief = shown.length > 0
+  return (
+    <div style={{ ...column, flexGrow: 1, justifyContent: 'space-between', padding: '34px 38px' }}>
+      <div style={{ ...row, gap: 16 }}>
+        {logo ? (
+          <Whole image={logo} width={name.length > 40 ? 130 : 190} height={66} style={{ borderRadius: 8 }} />
         ) : (
-          <div style={{ ...column, alignItems: 'center', width: 348 }}>
-            <RingOf total={total} filled={filled} rim={rim} />
-            <Count>{count}</Count>
-          </div>
+          <Mark rim={rim} />
         )}
+        <Clamped
+          lines={4}
+          style={{
+            ...headingStyle,
+            letterSpacing: '-0.02em',
+            lineHeight: 1.12,
+            flex: 1,
+            fontSize: name.length > 40 ? 19 : 25,
+          }}
+        >
+          {name}
+        </Clamped>
+      </div>
+      <div style={column}>
+        <Clamped
+          lines={brief ? 2 : 5}
+          style={{ ...headingStyle, paddingBottom: 6, fontSize: titleSize(heading, brief) }}
+        >
+          {heading}
+        </Clamped>
+        <div style={{ ...row, alignItems: 'stretch', gap: 16, marginTop: brief ? 8 : 22 }}>
+          <div style={{ width: 8, borderRadius: 4, background: accent }} />
+          <div style={{ ...column, flex: 1 }}>
+            <Clamped
+              lines={below.length > 0 ? 2 : 4}
+              style={{
+                ...headingStyle,
+                letterSpacing: '-0.02em',
+                lineHeight: 1.25,
+                fontSize: brief ? 22 : (day?.length ?? 0) > 26 ? 26 : 30,
+              }}
+            >
+              {day ?? ''}
+            </Clamped>
+            {below.map((line) => (
+              <Clamped key={line} lines={1} style={{ fontSize: 26, lineHeight: 1.35, color: colors.muted }}>
+                {line}
+              </Clamped>
+            ))}
+          </div>
+        </div>
+      </div>
+      {brief ? <Topics titles={shown} /> : null}
+      <div style={{ ...row, gap: 14, height: brief ? 30 : 44, fontSize: brief ? 22 : 26, color: colors.muted }}>
+        {count && !brief ? <Seats total={total} filled={filled} rim={rim} /> : null}
+        {foot}
       </div>
     </div>
   )
 }
+
+const papers = ['#ffe9a0', '#d2f0de', '#dbe5ff']
+
+/** Topics as strips of sticky notes. */
+function Topics({ titles }: { titles: readonly string[] }): ReactNode {
+  return (
+    <div style={{ ...column, gap: 8 }}>
+      {titles.map((title, at) => (
+        <div
+          key={papers[at]}
+          style={{ ...column, padding: '7px 14px', borderRadius: '4px 4px 16px 4px', background: papers[at] }}
+        >
+          <Clamped lines={2} style={{ fontSize: 22, lineHeight: 1.15 }}>
+            {title}
+          </Clamped>
+        </div>
+      ))}
+    </div>
+  )
+}
+
+/** A dot for each seat, or ten dots that show the share of many seats. */
+function Seats({ total, filled, rim }: { total: number; filled: number; rim: string }): ReactNode {
+  const count = total > mostDots ? 10 : total
+  const taken = Math.floor((Math.min(filled, total) * count) / total)
+  const [side, across] = count > 12 ? [14, Math.ceil(count / 2)] : [16, count]
+  return (
+    <div style={{ display: 'flex', flexWrap: 'wrap', gap: 4, width: across * (side + 4) }}>
+      {Array.from({ length: count }, (_, at) => at).map((seat) => (
+        <div
+          key={seat}
+          style={{
+            width: side,
+            height: side,
+            borderRadius: side,
+            border: `2px solid ${rim}`,
+            background: seat < taken ? rim : colors.surface,
+          }}
+        />
+      ))}
+    </div>
+  )
+}
+
+const dataUrl = (type: string, content: Uint8Array | string) =>
+  `data:${type};base64,${Buffer.from(content).toString('base64')}`
 
 /** An image without cropping, as large as fits this size. */
 function Whole({
   image,
   width,
   height,
-  radius,
+  style,
 }: {
   image: Image
   width: number
   height: number
-  radius: number
+  style: CSSProperties
 }): ReactNode {
   const scale = Math.min(width / image.width, height / image.height)
   return (
     // biome-ignore lint/performance/noImgElement: this is drawn into a picture
     <img
-      src={`data:${image.type};base64,${Buffer.from(image.bytes).toString('base64')}`}
+      src={dataUrl(image.type, image.bytes)}
       alt=""
       width={Math.ceil(image.width * scale)}
       height={Math.ceil(image.height * scale)}
-      style={{ borderRadius: radius }}
+      style={style}
     />
-  )
-}
-
-function Count({ children }: { children: string }): ReactNode {
-  return (
-    <div style={{ display: 'flex', marginTop: 30, fontFamily: 'Mono latin', fontSize: 25, color: colours.muted }}>
-      {children}
-    </div>
   )
 }
 
@@ -142,60 +235,13 @@ function Clamped({ lines, style, children }: { lines: number; style: CSSProperti
   return <div style={{ display: 'block', lineClamp: lines, wordBreak: 'break-word', ...style }}>{children}</div>
 }
 
-function RingOf({ total, filled, rim }: { total: number; filled: number; rim: string }): ReactNode {
+/** Quorum's logo, for a community without one. */
+function Mark({ rim }: { rim: string }): ReactNode {
   return (
-    <svg width="348" height="348" viewBox="0 0 200 200" aria-hidden="true">
-      {total > mostDots ? arc(Math.min(1, filled / total), rim) : dots(total, filled, rim)}
-      <circle cx="100" cy="100" r="70" fill={colours.surface} stroke={rim} strokeWidth="3.5" />
-      <circle cx="100" cy="100" r="62.5" fill={colours.coffee} stroke={colours.crema} strokeWidth="1.6" />
-      <path
-        d="M63.2 84.4a40 40 0 0 1 40.3-24.2"
-        fill="none"
-        stroke={colours.crema}
-        strokeWidth="4.5"
-        strokeLinecap="round"
-      />
-    </svg>
-  )
-}
-
-// These are functions, because the library does not support components inside SVG.
-function dots(total: number, filled: number, rim: string): ReactNode {
-  return ringDots(total).map(({ x, y, r }, at) => (
-    <circle
-      key={`${x} ${y}`}
-      cx={x}
-      cy={y}
-      r={r - 1.1}
-      stroke={rim}
-      strokeWidth="2.2"
-      fill={at < filled ? rim : colours.enamel}
-    />
-  ))
-}
-
-function arc(share: number, rim: string): ReactNode {
-  const around = 2 * Math.PI * 88
-  return (
-    <g fill="none" strokeWidth="8" transform="rotate(-90 100 100)">
-      <circle cx="100" cy="100" r="88" stroke={colours.soft} />
-      <circle cx="100" cy="100" r="88" stroke={rim} strokeDasharray={`${around * share} ${around}`} />
-    </g>
-  )
-}
-
-// Scattered by a fixed formula, so that a picture always has the same bytes. Only near the edges, away from the text.
-const speckles = Array.from({ length: 64 }, (_, at) => ({
-  x: Math.round((at * 397 + 31 * (at % 7)) % 1200),
-  y: at % 2 === 0 ? Math.round((at * 53) % 92) : 630 - 20 - Math.round((at * 71) % 92),
-  r: 1.4 + (at % 4) * 0.7,
-}))
-
-function Speckles(): ReactNode {
-  return (
-    <svg width="1200" height="610" viewBox="0 0 1200 610" aria-hidden="true" style={{ position: 'absolute' }}>
-      {speckles.map(({ x, y, r }) => (
-        <circle key={`${x} ${y}`} cx={x} cy={y} r={r} fill={colours.speckle} />
+    <svg width="56" height="56" viewBox="0 0 40 40" aria-hidden="true">
+      <circle cx="20" cy="20" r="10.6" fill={colors.coffee} />
+      {logoDots.map(([x, y], at) => (
+        <circle key={x} cx={x} cy={y} r="2.25" stroke={rim} strokeWidth="1.5" fill={at < 4 ? rim : 'none'} />
       ))}
     </svg>
   )
@@ -220,7 +266,9 @@ export function drawable(text: string): string | null {
   return composed.replace(strange, '').replace(/ +/g, ' ').trim() || null
 }
 
-/** The font size at which a title fits on three lines. */
-function titleSize(title: string): number {
-  return title.length <= 24 ? 92 : title.length <= 48 ? 72 : 54
+/** The font size at which a title fits the card, also its longest word. Above topics, it has two lines. */
+function titleSize(title: string, brief: boolean): number {
+  const longestWord = Math.max(...title.split(' ').map((word) => word.length))
+  const fitting = brief ? 1500 / title.length : 340 / Math.sqrt(title.length)
+  return Math.round(Math.max(brief ? 26 : 34, Math.min(brief ? 42 : 80, fitting, 820 / longestWord)))
 }

@@ -17,7 +17,6 @@ type Face = { name: string; data: ArrayBuffer; weight: 400 | 700 }
 const files: [name: string, family: string, weight: 400 | 700, parts: string[]][] = [
   ['Heading', 'bricolage-grotesque', 700, ['latin', 'latin-ext', 'vietnamese']],
   ['Text', 'hanken-grotesk', 400, ['latin', 'latin-ext', 'vietnamese']],
-  ['Mono', 'spline-sans-mono', 400, ['latin']],
 ]
 
 let faces: Promise<Face[]> | undefined
@@ -35,9 +34,9 @@ async function readFaces(): Promise<Face[]> {
 
 type Draw = () => ReactElement | Promise<ReactElement>
 
-/** Rendered pictures, least recently used first. Each takes about 50 KB. */
+/** Rendered pictures, least recently used first. Each takes about 120 KB. */
 const drawn = new Map<string, Promise<ArrayBuffer>>()
-const kept = 500
+const kept = 200
 /** How many requests may wait for the renderer. */
 const mostWaiting = 20
 let waiting = 0

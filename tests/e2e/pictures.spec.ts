@@ -75,3 +75,31 @@ for (const scripts of [true, false]) {
     await page.context().close()
   })
 }
+
+for (const scripts of [true, false]) {
+  test(`an organizer shuffles a generated cover, ${scripts ? 'with' : 'without'} JavaScript`, async ({
+    browser,
+    baseURL,
+  }) => {
+    const page = await (await browser.newContext({ javaScriptEnabled: scripts, baseURL: baseURL ?? '' })).newPage()
+    await signInAs(page, 'organizer')
+    const data = { title: 'Shuffled #12', date: '2098-04-13', startTime: '18:00', endTime: '19:00', mode: 'online' }
+    const { id } = await (await page.request.post('/api/organize/events', { data })).json()
+    const cover = page.getByRole('img', { name: 'The generated cover' })
+    const open = async () => {
+      await page.goto(`/organize/events/${id}/edit`)
+      return Number(/-(\d+)-12\.svg$/.exec((await cover.getAttribute('src')) ?? '')?.[1])
+    }
+    const first = await open()
+    if (scripts) {
+      await page.getByRole('button', { name: 'Shuffle' }).click()
+      await expect(cover).toHaveAttribute('src', new RegExp(`-${first + 1}-12`))
+      await expect.poll(() => cover.evaluate((img: HTMLImageElement) => img.naturalWidth)).toBe(760)
+    } else await page.getByLabel('Shuffle the cover').check()
+    await page.getByRole('button', { name: 'Save', exact: true }).click()
+    await page.waitForURL((url) => !url.pathname.endsWith('/edit'))
+    expect(await open()).toBe(first + 1)
+    await expect(await page.request.post(`/api/organize/events/${id}/cover`, { data: { action: 'shuffle' } })).toBeOK()
+    expect(await open()).toBe(first + 2)
+  })
+}

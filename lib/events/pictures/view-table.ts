@@ -119,17 +119,21 @@ function patternOf({ between, pick }: Dice): string {
   ])
 }
 
-/**
- * A café table from above, as an SVG file. The same table always gives the same text.
- * @param keep - which things to draw, by their middle's distance from the table's
- */
-export function drawTable(table: Table, keep: (x: number) => boolean = () => true): string {
+/** The part of the table that a drawing shows. That of a link preview has the square on the right, and room for text on the left. */
+const frames = {
+  cover: { left: -width / 2, width, height, clearUntil: Number.NEGATIVE_INFINITY },
+  preview: { left: -600, width: 800, height: 420, clearUntil: -half + 10 },
+}
+
+/** A café table from above, as an SVG file. The same table always gives the same text. */
+export function drawTable(table: Table, use: keyof typeof frames = 'cover'): string {
+  const { left, width, height, clearUntil } = frames[use]
   const colors = tableColors(table.accent, table.seed)
-  const placed = setTable(table, colors).filter(({ x }) => keep(x))
+  const placed = setTable(table, colors).filter(({ x }) => x > clearUntil)
   const at = ({ x, y, angle, scale }: Placed, offset: number, inner: string) =>
     `<g transform="translate(${x + offset} ${y + Math.round(offset * 1.3)}) rotate(${angle}) scale(${scale})">${inner}</g>`
   return [
-    `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="${-width / 2} ${-half} ${width} ${height}">`,
+    `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="${left} ${-height / 2} ${width} ${height}">`,
     `<rect x="-600" y="-600" width="1200" height="1200" fill="${colors.top}"/>`,
     `<g stroke="${colors.shade}">${patternOf(diceOf(-table.seed))}</g>`,
     '<g stroke-linecap="round" stroke-linejoin="round">',

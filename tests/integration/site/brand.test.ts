@@ -46,8 +46,8 @@ it.each(['red', '#12345', '#123456;color:red'])('refuses the accent color %j', (
 })
 
 it.each([
-  [160, 90, 520 * 293],
-  [50, 100, 260 * 520],
+  [160, 90, 552 * 311],
+  [50, 100, 279 * 558],
 ])('draws logo, color and all of a %i x %i cover in the link preview', async (width, height, area) => {
   await brandSite()
   const { slug } = await anEvent({ coverId: await aCover(width, height) })

@@ -1,7 +1,9 @@
 import { createElement, type ReactElement } from 'react'
+import sharp from 'sharp'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
+import { tableColors } from '#lib/events/pictures/view-colors'
 import { answerWithPicture } from '#lib/images/link-preview'
 import { anEvent } from '#tests/support/factories'
 import { GET as pictureOfEvent } from '../../../app/(site)/events/[slug]/picture.png/route.ts'
@@ -32,6 +34,24 @@ describe('link previews', () => {
     await expectPicture(await pictureOfSite(ask()))
     await expectPicture(await pictureOfEvent(ask(), at(event.slug)))
     await expectPicture(await pictureOfNotes(ask(), at(event.slug)))
+  })
+
+  it('show the event’s generated cover', async () => {
+    const event = await anEvent({ coverSeed: 9001 })
+    await someNotes(event, 'published')
+    for (const answer of [
+      await pictureOfEvent(ask(), at(event.slug)),
+      await pictureOfNotes(ask(), at(event.slug)),
+      await pictureOfSite(ask()),
+    ]) {
+      const pixels = await sharp(await answer.arrayBuffer())
+        .removeAlpha()
+        .raw()
+        .toBuffer()
+      const colors = pixels.toString('hex').match(/.{6}/g) ?? []
+      const top = tableColors(null, 9001).top.slice(1)
+      expect(colors.filter((color) => color === top).length).toBeGreaterThan(30_000)
+    }
   })
 
   it('show nothing that is unpublished or missing', async () => {

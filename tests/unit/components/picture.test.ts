@@ -1,5 +1,7 @@
 import { inflateSync } from 'node:zlib'
+import sharp from 'sharp'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { eventPicture, notesPicture } from '#components/events/event-picture.ts'
 import { drawable, Picture, type PictureFacts } from '#components/ui/picture.tsx'
 import { drawPicture } from '#lib/images/link-preview'
 
@@ -73,6 +75,44 @@ describe('a link preview', () => {
   it('changes when one more seat is taken', async () => {
     const pixels = (png: Buffer) => inflateSync(idat(png))
     expect(pixels(await draw({ filled: 3 })).equals(pixels(await draw({ filled: 4 })))).toBe(false)
+  })
+})
+
+describe('the preview of a community', () => {
+  const event = {
+    title: 'Chat #04',
+    status: 'published',
+    mode: 'online',
+    timeZone: 'UTC',
+    hasTime: true,
+    startsAt: '2027-01-01T18:00:00Z',
+    going: 3,
+    came: 3,
+    capacity: 9,
+  } as const
+  const site = { name: 'Quorum', hourCycle: 'h12', accent: '#ffdd00', logoVersion: null } as const
+  const recap = (name: string, topics: string[]) => draw(notesPicture(event, { ...site, name }, topics))
+
+  it.each([
+    'Distributed Systems Coffee Cha',
+    'The Greater Seattle Area Distributed Systems and Reliability Engineering Societ',
+  ])('shows the last letter of “%s…” on the recap', async (name) =>
+    expect((await recap(`${name}t`, ['Tea'])).equals(await recap(`${name}y`, ['Tea']))).toBe(false),
+  )
+
+  it('shows the third topic on the recap, and skips those that it cannot draw', async () => {
+    const [one, other] = [
+      await recap('Q', ['قهوة', 'A', 'B', 'Clocks']),
+      await recap('Q', ['قهوة', 'A', 'B', 'Queues']),
+    ]
+    expect(one.equals(other)).toBe(false)
+  })
+
+  it('keeps a light accent true', async () => {
+    const pixels = await sharp(await draw(eventPicture(event, site, false)))
+      .raw()
+      .toBuffer()
+    expect([...pixels.subarray(0, 3)]).toEqual([0xff, 0xdd, 0])
   })
 })
 

@@ -66,7 +66,7 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
           url: paths.eventPicture(event.slug),
           alt: event.cover
             ? `${event.title}: the date, and a picture: ${event.cover.alt}`
-            : `${event.title}: the date, and a ring of dots, one for each RSVP`,
+            : `${event.title}: the date, beside a café table from above`,
         })),
   }
 }

@@ -1,0 +1,32 @@
+import { Picture, type PictureFacts } from '#components/ui/picture.tsx'
+import { visitor } from '#lib/auth/actor'
+import { getCoverCopy } from '#lib/events/pictures/queries'
+import { tableOf } from '#lib/events/pictures/view'
+import { drawTable } from '#lib/events/pictures/view-table'
+import type { EventView } from '#lib/events/view'
+import { answerWithPicture, pictureSize, postSize } from '#lib/images/link-preview'
+import { getPhotoCopy } from '#lib/notes/queries'
+import { getPreviewLogo } from '#lib/site/queries-logo'
+
+/** Whether the picture is for a post on LinkedIn. */
+export const isForPost = (request: Request): boolean => new URL(request.url).searchParams.get('for') === 'linkedin'
+
+/**
+ * Answers with a link preview: these facts beside a photo, or else the event's cover, or else a table in the community's color.
+ * Always the public view, since caches share it.
+ */
+export function answerWithPreview(
+  request: Request,
+  facts: PictureFacts,
+  event: EventView | null,
+  photo?: { url: string },
+): Promise<Response> {
+  const table = event ? tableOf(event) : { accent: facts.accent ?? null, seed: 0, number: null }
+  const draw = async () => {
+    const cover = photo ? await getPhotoCopy(visitor, photo) : event?.cover && (await getCoverCopy(visitor, event.id))
+    const logo = await getPreviewLogo(visitor)
+    return Picture(facts, cover ? { logo, cover } : { logo, table: drawTable(table, 'preview') })
+  }
+  const shown = { ...facts, table, upload: (photo ?? event?.cover)?.url }
+  return answerWithPicture(request, shown, draw, isForPost(request) ? postSize : pictureSize)
+}
