@@ -34,6 +34,11 @@ export async function getEventsPage(
   return { events: await rows.listEvents({ ...which, limit: eventsPerPage, offset }), page, pages, total }
 }
 
+/** The next published events, soonest first, with one that is running. */
+export async function getUpcomingEvents(_actor: Actor, limit: number): Promise<EventView[]> {
+  return rows.listLater({ id: '00000000-0000-0000-0000-000000000000', startsAt: new Date(0).toISOString() }, limit)
+}
+
 /** Upcoming events after this one, soonest first, for the home page. */
 export async function getLaterEvents(_actor: Actor, after: EventView, limit: number): Promise<EventView[]> {
   return rows.listLater(after, limit)

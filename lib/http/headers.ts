@@ -1,3 +1,5 @@
+import { paths } from '../paths.ts'
+
 /**
  * The Content-Security-Policy of a page. Inline scripts and style elements need the nonce; style attributes are allowed,
  * for computed sizes such as a bar's width. Development also needs eval, and inline styles for Next's overlay.
@@ -25,12 +27,22 @@ export function contentSecurityPolicy(nonce: string, options: { dev: boolean; ht
 export const barePolicy =
   "default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
 
-/** Pictures that other sites embed: link previews and webmail. */
-const shownElsewhere = /^\/(?:logo$|(?:pictures|covers)\/[^/]+$|(?:.*\/)?picture\.png$|[^/]+\.(?:ico|png|svg)$)/
+/** The policy of `/embed`, the only address that other sites may frame. It has pictures and styles, and no scripts or forms. */
+export const embedPolicy =
+  "default-src 'none'; img-src 'self'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'; frame-ancestors *"
 
-/** The Cross-Origin-Resource-Policy: other sites may embed only pictures. */
+/** Whether scripts of any origin may read this address: the public feeds and the list of events. */
+export function isOpenToAll(path: string): boolean {
+  return [paths.calendar(), paths.atomFeed(), paths.jsonFeed(), '/api/events'].includes(path)
+}
+
+/** Pictures that other sites embed: link previews and webmail. */
+const shownElsewhere =
+  /^\/(?:logo$|(?:pictures|covers|covers\/tables)\/[^/]+$|(?:.*\/)?picture\.png$|[^/]+\.(?:ico|png|svg)$)/
+
+/** The Cross-Origin-Resource-Policy: other sites may embed only pictures, and `/embed`. */
 export function resourcePolicy(path: string): 'same-origin' | 'cross-origin' {
-  return shownElsewhere.test(path) ? 'cross-origin' : 'same-origin'
+  return shownElsewhere.test(path) || path === paths.embed() ? 'cross-origin' : 'same-origin'
 }
 
 /** Security headers of every response. */

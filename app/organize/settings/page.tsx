@@ -1,6 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { forbiddenPage, requireMember } from '#app/guard'
+import { EmbedFold } from '#components/events/embed-fold.tsx'
 import { ReminderSwitches } from '#components/events/messages/reminder-switches.tsx'
 import { ExportFold } from '#components/export/export-fold.tsx'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
@@ -11,6 +12,7 @@ import { settingsValues } from '#components/site/settings-values.ts'
 import { FormFold } from '#components/ui/form-fold.tsx'
 import { SaidOnce } from '#components/ui/said-once.tsx'
 import { zoneOptions } from '#lib/dates'
+import { env } from '#lib/env'
 import { getReminders } from '#lib/events/reminders/queries'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/current'
@@ -57,6 +59,7 @@ export default async function SiteSettingsPage({ searchParams }: PageProps<'/org
         <FormFold title="Automatic emails" summary="Reminders and the thank-you" open={done === 'reminder'}>
           <ReminderSwitches reminders={(await getReminders(actor, null)).reminders} action={remind} />
         </FormFold>
+        <EmbedFold name={site.name} siteUrl={env().siteUrl} />
         <ExportFold />
       </div>
     </Page>

@@ -1,10 +1,12 @@
 import { randomBytes } from 'node:crypto'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { env } from '../../env.ts'
+import { paths } from '../../paths.ts'
 import { type RequestContext, withContext } from '../context.ts'
-import { contentSecurityPolicy, resourcePolicy, safetyHeaders } from '../headers.ts'
+import { contentSecurityPolicy, embedPolicy, isOpenToAll, resourcePolicy, safetyHeaders } from '../headers.ts'
 import { insideAddress, markInside, thisMachine } from '../inside.ts'
-import { isApi, pathOf } from '../request.ts'
+import { isOwnRequest, ownOrigins } from '../origin.ts'
+import { headerOf, isApi, pathOf } from '../request.ts'
 import { correctStatus } from '../status.ts'
 import { clientAddress, isThisMachine, isTrusted, trustedProxies } from './address.ts'
 import type { Verdict } from './guard.ts'
@@ -55,6 +57,7 @@ export function makeFront(
     const loopback =
       inside === null ? isThisMachine(request.socket, host) && !forwardedBy(request.headers) : inside === thisMachine
     const context: RequestContext = { response, address, loopback, nonce: '' }
+    if (isOpenToAll(pathOf(url))) openToAll(request, response, site)
     settleHeaders(request, site, address)
     correctStatus(request, response, context)
     const page = !url.startsWith('/_next/static/') && !files.has(pathOf(url))
@@ -67,6 +70,10 @@ export function makeFront(
       // Without a user agent, Next would move the metadata out of the head, whatever next.config.ts says.
       if (request.method === 'GET' && !isApi(url)) request.headers['user-agent'] ||= 'unknown'
     }
+    if (pathOf(url) === paths.embed()) {
+      response.setHeader('Content-Security-Policy', embedPolicy)
+      response.removeHeader('X-Frame-Options')
+    }
     const begin = () => withContext(context, () => handler(request, response).catch(() => void response.destroy()))
     // Internal requests belong to a page that already has a slot.
     if (!page || isApi(url) || inside !== null) return void begin()
@@ -78,6 +85,13 @@ export function makeFront(
       )
     else render()
   }
+}
+
+/** Lets any origin read the answer. Another site always gets what a visitor gets, even if the browser sends a session. */
+function openToAll(request: IncomingMessage, response: ServerResponse, { mode, siteUrl }: Site): void {
+  const header = (name: string) => headerOf(request, name)
+  response.setHeader('Access-Control-Allow-Origin', '*')
+  if (!isOwnRequest(header, ownOrigins(mode, siteUrl, header('host')))) delete request.headers.cookie
 }
 
 /**

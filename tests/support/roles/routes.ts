@@ -52,6 +52,8 @@ export const routeRows: Readonly<Record<string, Row>> = {
   'GET calendar/[token]/events.ics/route.ts': all('/calendar/nonsense/events.ics', '404'),
   'GET feed.xml/route.ts': all('/feed.xml'),
   'GET feed.json/route.ts': all('/feed.json'),
+  'GET embed/route.ts': all('/embed'),
+  'GET embed/picture.png/route.ts': all('/embed/picture.png'),
   'GET sitemap.xml/route.ts': all('/sitemap.xml'),
   'GET robots.txt/route.ts': all('/robots.txt'),
   'GET manifest.ts': all('/manifest.webmanifest'),

@@ -1,0 +1,78 @@
+import { formatDayAhead, formatTime, shortZoneName } from '../date-format.ts'
+import { escapeHtml } from '../html.ts'
+import { paths } from '../paths.ts'
+import { accentShades } from '../site/rules-accent.ts'
+import type { SiteView } from '../site/view.ts'
+import { tableOf, tableUrl } from './pictures/view.ts'
+import { type EventView, placeInWords } from './view.ts'
+
+export const embeddedEvents = 3
+
+/** The frame's height in pixels, which the page fills without scrolling. */
+const frameHeight = 360
+
+type Site = Pick<SiteView, 'name' | 'accent' | 'hourCycle'>
+
+/** The frame has its own ground, since it cannot know that of the page around it. */
+function styleOf(accent: string | null, theme: string | null): string {
+  const { light, dark } = accentShades(accent)
+  return `
+html{color-scheme:${theme === 'dark' ? 'dark' : theme === 'auto' ? 'light dark' : 'light'};font:15px/1.3 system-ui,sans-serif;
+--line:light-dark(#d9dfe9,#33405f);--muted:light-dark(#545e6f,#a8b3c7);--rim:light-dark(${light.rim},${dark.rim});
+background:light-dark(#fff,#131e3a);color:light-dark(#151d2d,#eef2f9)}
+*{box-sizing:border-box;margin:0}
+main{display:flex;flex-direction:column;min-height:100vh;padding:14px 8px 8px;border:1px solid var(--line);border-radius:16px}
+h1{padding:0 8px 6px;font-size:1rem}
+ul{padding:0;list-style:none}
+a{color:inherit;text-decoration:none}
+a:focus-visible{outline:2px solid var(--rim)}
+li a{display:flex;align-items:center;gap:12px;height:92px;padding:0 8px;border-radius:12px}
+li a:hover{background:light-dark(${light.soft},${dark.soft})}
+img{flex:none;width:76px;height:76px;border-radius:10px;object-fit:cover;background:var(--line)}
+.whole{object-fit:contain}
+li div{min-width:0}
+h1,small{display:block;overflow:hidden;white-space:nowrap;text-overflow:ellipsis}
+strong{display:-webkit-box;-webkit-box-orient:vertical;-webkit-line-clamp:2;overflow:hidden;overflow-wrap:anywhere;text-align:left}
+small{color:var(--muted);font-size:.87rem;line-height:1.4}
+p{margin:auto;padding:16px;color:var(--muted);text-align:center}
+main>a{margin-top:auto;padding:6px 8px;color:var(--rim);font-weight:600;text-decoration:underline}`
+}
+
+function itemOf(event: EventView, { hourCycle }: Site, siteUrl: string, now: Date): string {
+  const { cover, timeZone } = event
+  const start = new Date(event.startsAt)
+  const time = event.hasTime ? `${formatTime(start, timeZone, hourCycle)} ${shortZoneName(timeZone)} · ` : ''
+  const picture = cover ? `${cover.url}?size=small` : tableUrl(tableOf(event))
+  return `<li><a href="${escapeHtml(siteUrl + paths.event(event.slug))}" target="_blank">
+<img src="${escapeHtml(picture)}" alt=""${cover ? ' class="whole"' : ''}><div><strong dir="auto">${escapeHtml(event.title)}</strong>
+<small><time datetime="${event.startsAt}">${escapeHtml(formatDayAhead(start, timeZone, now))}</time></small>
+<small>${escapeHtml(time)}<bdi>${escapeHtml(placeInWords(event))}</bdi></small></div></a></li>`
+}
+
+/** The HTML of `/embed`. Its links open in a new tab, since no other page may be framed. `theme` is "dark", "auto", or else light. */
+export function embedPage(
+  site: Site,
+  events: readonly EventView[],
+  { siteUrl, theme, now }: { siteUrl: string; theme: string | null; now: Date },
+): string {
+  const name = escapeHtml(site.name)
+  const items = events.map((event) => itemOf(event, site, siteUrl, now))
+  const link = (path: string, words: string) => `<a href="${escapeHtml(siteUrl + path)}" target="_blank">${words}</a>`
+  const content =
+    items.length > 0
+      ? `<ul>${items.join('')}</ul>${link(paths.events(), 'All events')}`
+      : `<p>The next date isn’t set yet.</p>${link(paths.subscribe(), 'Get invited by email')}`
+  return `<!doctype html>
+<html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width,initial-scale=1">
+<meta name="robots" content="noindex"><title>Next events · ${name}</title><style>${styleOf(site.accent, theme)}</style></head>
+<body><main><h1><bdi>${name}</bdi></h1>${content}</main></body></html>`
+}
+
+/** What organizers paste into other sites: HTML for a frame, and Markdown for a README. */
+export function embedSnippets(name: string, siteUrl: string): { frame: string; readme: string } {
+  const style = 'width:100%;max-width:480px;border:0;border-radius:16px'
+  return {
+    frame: `<iframe src="${siteUrl + paths.embed()}" title="Next events of ${escapeHtml(name)}" height="${frameHeight}" style="${style}" loading="lazy"></iframe>`,
+    readme: `[![Our next event](${siteUrl + paths.embedPicture()})](${siteUrl + paths.home()})`,
+  }
+}
