@@ -110,7 +110,7 @@ export function ImportForm({
                 <Remarks report={report} />
                 <Guesses {...fields} />
               </div>
-              <Publishing {...fields} onDraft={(draft) => keep({ draft })} />
+              <Publishing {...fields} />
             </>
           )}
           <div className="flex flex-wrap gap-3">

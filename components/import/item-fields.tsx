@@ -128,12 +128,7 @@ export function Guesses({ report: { files, added }, options: { as = [], mode }, 
 }
 
 /** Whether what's imported is public, and whether it replaces the site's own texts. */
-export function Publishing({
-  report: { items, added, isExport, problems },
-  options,
-  onChange,
-  onDraft,
-}: Props & { onDraft: (draft: boolean) => void }): ReactNode {
+export function Publishing({ report: { items, added, isExport, problems }, options, onChange }: Props): ReactNode {
   if (isExport) return null
   const hasOwnTexts = items.some(({ kind, note }) => kind === 'text' && note.startsWith('You have'))
   return (
@@ -160,9 +155,9 @@ export function Publishing({
         <Checkbox
           name="draft"
           label="Import events, notes, and pages as drafts"
-          hint="Otherwise they’re public at once, like everything else. We send no email."
+          hint="Otherwise they’re public at once, unless their file says it’s private. We send no email."
           checked={options.draft ?? false}
-          onChange={({ target }) => onDraft(target.checked)}
+          onChange={({ target }) => onChange({ draft: target.checked })}
         />
       ) : null}
     </>

@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react'
+import { lazy, type ReactNode, Suspense, useState } from 'react'
 import { outcomes } from '#lib/import/model'
 import {
   itemCount,
@@ -9,6 +9,8 @@ import {
   type Report,
   type ReportItem,
 } from '#lib/import/view'
+
+const ItemText = lazy(() => import('#components/import/item-text.tsx'))
 
 /** A folded list that scrolls. */
 export function FoldedList({
@@ -29,7 +31,7 @@ export function FoldedList({
         // biome-ignore lint/a11y/noNoninteractiveTabindex: keyboards need the focus to scroll it
         tabIndex={0}
         aria-label={title.replace(/: [\d,]+$/, '')}
-        className="card card-small mb-2 grid max-h-80 gap-3 overflow-y-auto text-fine wrap-anywhere"
+        className="card card-small mb-2 grid max-h-[70vh] gap-3 overflow-y-auto text-fine wrap-anywhere"
       >
         {children}
       </ul>
@@ -46,26 +48,49 @@ function About({ item }: { item: ReportItem }): ReactNode {
   )
 }
 
+/** An item as people will read it. A list can have hundreds, so its Markdown is parsed only when it's opened. */
+function Texts({ item: { title, texts = [] } }: { item: ReportItem }): ReactNode {
+  const [isOpen, setOpen] = useState(false)
+  if (texts.length === 0) return null
+  return (
+    <details className="fold ms-8 min-w-0" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary>
+        Read it<span className="sr-only">: {title}</span>
+      </summary>
+      {isOpen ? (
+        <div className="grid gap-4 border-s-2 border-(--soft) ps-4">
+          <Suspense fallback="Loading…">
+            {texts.map((text) => (
+              <ItemText key={text.label} text={text} />
+            ))}
+          </Suspense>
+        </div>
+      ) : null}
+    </details>
+  )
+}
+
 function Choice({
   label,
   checked,
   onChange,
-  children,
+  item,
 }: {
   label: string
   checked: boolean
   onChange: () => void
-  children?: ReactNode
+  item?: ReportItem
 }): ReactNode {
   return (
-    <li>
+    <li className="min-w-0">
       <label className="checkbox">
         <input type="checkbox" checked={checked} onChange={onChange} />
         <span className="min-w-0">
           <bdi className="font-semibold">{label}</bdi>
-          {children}
+          {item ? <About item={item} /> : null}
         </span>
       </label>
+      {item ? <Texts item={item} /> : null}
     </li>
   )
 }
@@ -111,9 +136,13 @@ export function NewItems({
           />
         ) : null}
         {items.map((item) => (
-          <Choice key={item.key} label={item.title} checked={isIn(item.key)} onChange={() => toggle(item.key)}>
-            <About item={item} />
-          </Choice>
+          <Choice
+            key={item.key}
+            label={item.title}
+            checked={isIn(item.key)}
+            onChange={() => toggle(item.key)}
+            item={item}
+          />
         ))}
         {all > listedRows ? <li className="text-muted">These are the first {listedRows}.</li> : null}
       </FoldedList>

@@ -30,6 +30,7 @@ const report = z.strictObject({
       detail: text,
       outcome: z.enum(outcomes),
       note: text,
+      texts: z.array(z.strictObject({ label: text, markdown: text, kind: z.enum(['text', 'article']) })).optional(),
     }),
   ),
   added: z.strictObject({

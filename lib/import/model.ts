@@ -129,6 +129,8 @@ export type Reading = {
   /** The path of the file that a link in this file leads to; null if it's not part of the import. */
   find: (target: string) => string | null
   warn: (line: number | null, message: string) => void
+  /** Keeps all of the file from the public. The reason follows the words “This file”. */
+  markPrivate: (reason: string) => void
   /** Does nothing if the answer is known. */
   ask: (name: Question['name'], line: number | null, example: string) => void
 }

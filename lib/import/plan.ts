@@ -48,7 +48,12 @@ export function readPlan(
       const problems = read.value.warnings.map((message) => ({ file: only.path, line: null, message }))
       return ok({ ...blank, people: read.value.people, problems })
     }
-    const { items, problems, questions, files, pictures } = await readContent(source, options, site, onProgress)
+    const { items, problems, questions, files, pictures, privateFiles } = await readContent(
+      source,
+      options,
+      site,
+      onProgress,
+    )
     if (items.length === 0)
       return refusalAt(
         problems[0] ?? { file: source.name ?? '', line: null, message: 'We found nothing to import here.' },
@@ -59,7 +64,7 @@ export function readPlan(
       questions.filter(({ file }) => !isSkipped({ file, line: null })),
       ({ name }) => name,
     )
-    const verdicts = await settle(items, options, site.now, problems)
+    const verdicts = await settle(items, options, site.now, problems, privateFiles)
     return ok({ ...blank, verdicts, problems, files, questions: [...open.values()].flatMap(([first]) => first ?? []) })
   })
 }

@@ -7,6 +7,7 @@ import type { Item, ItemKind, Problem, Verdict } from './model.ts'
 import { outcomes } from './model.ts'
 import { countUndecided, type Entry } from './people/rules.ts'
 import type { Plan } from './plan.ts'
+import { textLister } from './report-texts.ts'
 import { itemKinds, listedRows, type Report, type ReportItem } from './view.ts'
 
 const mostProblems = 1000
@@ -30,6 +31,7 @@ export function reportOf(plan: Plan, compared: Compared = {}): Report {
   const group = (kind: ItemKind, outcome: string) => groups.get(`${kind} ${outcome}`) ?? []
   const file = plan.source.files[0]?.path ?? ''
   const problems = [...plan.problems, ...(compared.problems ?? plan.exported?.remarks ?? [])]
+  const textsOf = textLister()
   const more = problems.length - mostProblems
   return {
     found: {
@@ -51,7 +53,7 @@ export function reportOf(plan: Plan, compared: Compared = {}): Report {
     questions: plan.questions,
     items: itemKinds
       .flatMap((kind) => outcomes.flatMap((outcome) => group(kind, outcome).slice(0, listedRows)))
-      .map(rowOf),
+      .map((verdict) => rowOf(verdict, textsOf)),
     added: Object.fromEntries(itemKinds.map((kind) => [kind, group(kind, 'new').length])) as Report['added'],
     files: plan.files.slice(0, listedRows),
     boards,
@@ -70,10 +72,11 @@ export function reportOf(plan: Plan, compared: Compared = {}): Report {
   }
 }
 
-function rowOf({ item, outcome, note }: Verdict<Item | ExportRow>): ReportItem {
+function rowOf({ item, outcome, note }: Verdict<Item | ExportRow>, textsOf: ReturnType<typeof textLister>): ReportItem {
   const { key, kind, title, file, line } = item
   const detail = 'detail' in item ? item.detail : detailsOf(item).filter(Boolean).join(' · ')
-  return { key, kind, title: title.slice(0, 200), detail: detail.slice(0, 300), file, line, outcome, note }
+  const texts = outcome === 'new' && !('detail' in item) && { texts: textsOf(item) }
+  return { key, kind, title: title.slice(0, 200), detail: detail.slice(0, 300), file, line, outcome, note, ...texts }
 }
 
 function detailsOf(item: Item): (string | false | undefined)[] {

@@ -99,6 +99,9 @@ export const outcomeLabels: Record<Outcome, string> = {
 
 export type ReportRow = { line: number; email: string; name: string; outcome: Outcome; note: string }
 
+/** A text of an item, in Markdown. In the kind `text`, each line stays a line. */
+export type ReportText = { label: string; markdown: string; kind: 'text' | 'article' }
+
 /** Something other than a person. `detail` is its date, its address or the like, and `note` explains its outcome. */
 export type ReportItem = Omit<Problem, 'message'> & {
   key: string
@@ -107,6 +110,8 @@ export type ReportItem = Omit<Problem, 'message'> & {
   detail: string
   outcome: Outcome
   note: string
+  /** What people will read of a new item. */
+  texts?: ReportText[] | undefined
 }
 
 /** What the files hold, whatever the site has. Each counts different things; `entries` are library pages. */

@@ -72,7 +72,7 @@ test('an organizer pastes guests and asks them, and one confirms', async ({ page
 test('an organizer uploads notes and links, answers a question, and leaves a link out', async ({ page }) => {
   const word = `tea${newId().slice(0, 6)}`
   const files = {
-    'notes.md': `# Coffee ${word} 02-03-2014\n\n## Water\n\n- soft is best`,
+    'notes.md': `# Coffee ${word} 02-03-2014\n\nPasscode: 4711\n\n## Water\n\n- **soft** is best`,
     'links.md': `- [Kept ${word}](https://example.org/${word}/1)\n- [Dropped ${word}](https://example.org/${word}/2)`,
   }
   await signInAs(page, 'organizer')
@@ -87,6 +87,11 @@ test('an organizer uploads notes and links, answers a question, and leaves a lin
   await page.getByLabel('Does “02-03-2014” begin').selectOption('Day first')
   await page.getByText('1 event', { exact: true }).click()
   await expect(page.getByRole('list', { name: '1 event' })).toContainText('March 2, 2014')
+  await page.getByText('Read it').first().click()
+  const shown = page.getByRole('list', { name: '1 event' })
+  await expect(shown.getByRole('heading', { name: 'Water' })).toBeVisible()
+  await expect(shown).toContainText('soft is best')
+  await expect(shown).not.toContainText('4711')
   await page.getByText('2 resources', { exact: true }).click()
   await page.getByLabel(`Dropped ${word}`).uncheck()
   await page.getByRole('button', { name: 'Import', exact: true }).click()

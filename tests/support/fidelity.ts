@@ -45,10 +45,12 @@ export function faultsOf(source: Seen, result: Seen, remarks = ''): string[] {
   const wordsOf = (text: string) =>
     new Set(text.replace(/https?:\S+/g, (url) => withoutTracking(url)).match(/[\p{L}\p{N}]+/gu))
   const arrived = wordsOf(`${result.text} ${result.urls.join(' ')} ${remarks}`)
+  // A standard renderer cuts the last underscore off a bare address.
+  const urls = result.urls.flatMap((url) => [url, url.replace(/_$/, '')])
   const count = (text: string, mark: string) => text.split(mark).length
   return [
     ...[...wordsOf(source.text)].filter((word) => !arrived.has(word)).map((word) => `lost the word ${word}`),
-    ...source.urls.filter((url) => !result.urls.includes(url) && !remarks.includes(url)).map((url) => `lost ${url}`),
+    ...source.urls.filter((url) => !urls.includes(url) && !remarks.includes(url)).map((url) => `lost ${url}`),
     ...['\\', '<', '>', '*', '_', '`', '~', '[', ']', '|', '#', '&']
       .filter((mark) => count(result.text, mark) > count(source.text, mark))
       .map((mark) => `gained ${mark}`),

@@ -1,4 +1,5 @@
 import type ical from 'ical.js'
+import { findAddresses, isWebUrl } from '../../markdown/addresses.ts'
 import { dateInWords } from '../dates.ts'
 import { whereOf } from '../formats/gathering.ts'
 import { tidyField } from '../markdown/tidy.ts'
@@ -15,6 +16,9 @@ export function textIn(event: ical.Component, name: string): string {
   return String(event.getFirstProperty(name)?.jCal.slice(3) ?? '').trim()
 }
 
+/** RFC 5545 says to treat an unknown class as private. */
+export const isPrivateEntry = (event: ical.Component): boolean => !/^(?:public)?$/i.test(textIn(event, 'class'))
+
 /** Google writes HTML, Meetup writes Markdown, and the others write plain text, in which indents and rules mean nothing. */
 function descriptionOf(event: ical.Component, line: number, reading: Reading): string {
   const text = textIn(event, 'description').slice(0, 20_000)
@@ -29,14 +33,21 @@ export function eventsOf(
 ): (start: Moment, key: string) => PlannedEvent {
   const title = textIn(event, 'summary') || 'Event without a title'
   const location = textIn(event, 'location').slice(0, 2000)
-  const conference = ['conference', 'x-google-conference', 'x-microsoft-skypeteamsmeetingurl', 'url'].map((name) =>
-    textIn(event, name),
+  const conference = ['conference', 'x-google-conference', 'x-microsoft-skypeteamsmeetingurl']
+    .map((name) => textIn(event, name))
+    .find(isWebUrl)
+  const description = descriptionOf(event, line, reading)
+  const where = whereOf(title, location, description, conference)
+  // Luma has its own page as the location, and the street in the text, if everyone may know it.
+  const address = /^Address:\n((?:.+\n?){1,5})/m.exec(description)?.[1]?.trim()
+  if (!where.place && !where.joinUrl && (address || event.hasProperty('geo'))) {
+    where.mode = 'in-person'
+    where.place = /event page/i.test(address ?? '') ? undefined : address?.replaceAll('\n', ', ')
+  }
+  const page = [textIn(event, 'url'), findAddresses(location).find(({ typed }) => typed.startsWith('http'))?.url].find(
+    (url) => url?.startsWith('http') && url !== where.joinUrl && !where.joinDetails?.includes(url),
   )
-  const where = whereOf(title, location, descriptionOf(event, line, reading), conference.join(' '))
-  const page = [textIn(event, 'url'), /https?:\/\/\S+/.exec(location)?.[0]].find(
-    (url) => url?.startsWith('http') && url !== where.joinUrl,
-  )
-  const isPrivate = /private|confidential/i.test(textIn(event, 'class'))
+  const isPrivate = isPrivateEntry(event)
   if (isPrivate) reading.warn(line, `“${title}” is private in this calendar, so it becomes a draft.`)
   const status = isPrivate ? 'draft' : /cancel/i.test(textIn(event, 'status')) ? 'cancelled' : undefined
 

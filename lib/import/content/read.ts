@@ -30,6 +30,8 @@ export type Content = {
   questions: Question[]
   files: Report['files']
   pictures: Map<string, SourceFile>
+  /** Why files are private, by their paths. */
+  privateFiles: Map<string, string>
 }
 
 /** Files that belong to a repository, not to its community. */
@@ -48,7 +50,14 @@ export async function readContent(
   site: Surroundings,
   onProgress: (progress: Progress) => void,
 ): Promise<Content> {
-  const content: Content = { items: [], problems: [...source.problems], questions: [], files: [], pictures: new Map() }
+  const content: Content = {
+    items: [],
+    problems: [...source.problems],
+    questions: [],
+    files: [],
+    pictures: new Map(),
+    privateFiles: new Map(),
+  }
   const { texts, orders, zones } = await loadTexts(source, content)
   // What one file leaves open, the others can settle, if they agree.
   const dayFirst = options.dates ? options.dates === 'day-first' : (onlyOne(orders) ?? null)
@@ -65,6 +74,7 @@ export async function readContent(
       inVault: source.vaults.some((vault) => isWithin(file, vault)),
       find: (target) => (content.pictures.has(target) ? target : find(target, file)),
       warn: (line, message) => void content.problems.push({ file, line, message }),
+      markPrivate: (reason) => void content.privateFiles.set(file, reason),
       ask(name, line, example) {
         if (asked.has(name) || (name === 'dates' ? dayFirst !== null : zone !== undefined)) return
         asked.add(name)

@@ -48,7 +48,7 @@ export function joinFacts(first: PlannedEvent, again: PlannedEvent): void {
   first.joinUrl ??= again.joinUrl
   first.joinDetails ||= again.joinDetails
   // Private minutes must not become public through their agenda.
-  first.status ??= again.status
+  first.status = again.status === 'draft' ? 'draft' : (first.status ?? again.status)
   const known = new Set(first.links.map(({ url }) => url))
   first.links = [...first.links, ...again.links.filter(({ url }) => !known.has(url))]
 }

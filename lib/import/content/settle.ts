@@ -1,7 +1,9 @@
+import { takeCalls } from '../calls/items.ts'
 import type { Exported, Item, Problem, Verdict } from '../model.ts'
 import { giveWay } from '../pace.ts'
 import type { ImportOptions } from '../schema.ts'
 import { kindNames, placeOf } from '../view.ts'
+import { holdBack } from './drafts.ts'
 import { fitToSite } from './fit.ts'
 import { findOldLinks } from './old-links.ts'
 import { joinFacts, matchMeetings } from './same-meeting.ts'
@@ -21,8 +23,17 @@ export function skipper(
 }
 
 /** Joins what several files say about one thing, and decides what can be imported. Adds what it changes to `problems`. */
-export async function settle(all: Item[], options: ImportOptions, now: Date, problems: Problem[]): Promise<Verdict[]> {
+export async function settle(
+  all: Item[],
+  options: ImportOptions,
+  now: Date,
+  problems: Problem[],
+  privateFiles: ReadonlyMap<string, string>,
+): Promise<Verdict[]> {
   const isSkipped = skipper(options.skip)
+  const wanted = all.filter((item) => !isSkipped(item))
+  await takeCalls(wanted, { now, mode: options.mode }, problems)
+  const leftOut = holdBack(wanted, privateFiles, { asDrafts: options.draft ?? false, now }, problems)
   namePages(all.filter((item) => item.kind === 'entry'))
   matchMeetings(all.filter((item) => item.kind === 'event'))
   await linkPages(all)
@@ -34,6 +45,8 @@ export async function settle(all: Item[], options: ImportOptions, now: Date, pro
     .toSorted((a, b) => rank(a) - rank(b))
     .map((item): Verdict => {
       if (isSkipped(item)) return { item, outcome: 'excluded', note: '' }
+      if (leftOut.has(item))
+        return { item, outcome: 'excluded', note: 'It can’t be a draft, and its file isn’t for the public yet.' }
       const first = firsts.get(item.key)
       if (first?.kind === 'text' && item.kind === 'text' && first.text !== item.text)
         return { item, outcome: 'excluded', note: `We took this text from ${placeOf(first)}.` }

@@ -1,5 +1,5 @@
 import ical from 'ical.js'
-import { type Entry, eventsOf, textIn } from '../calendar/event.ts'
+import { type Entry, eventsOf, isPrivateEntry, textIn } from '../calendar/event.ts'
 import { momentsOf, Zones } from '../calendar/moments.ts'
 import { readRepeating } from '../calendar/series.ts'
 import type { Item, Reading } from '../model.ts'
@@ -49,6 +49,7 @@ async function readSameId(all: Entry[], key: string, zones: Zones, reading: Read
   )
   if (!main)
     return changes.map((change) => eventsOf(change, zones, reading)(change.start, `${key}:${change.start.date}`))
+  if (isPrivateEntry(main.event)) for (const { event } of changes) event.updatePropertyWithValue('class', 'PRIVATE')
   for (const { line } of older)
     reading.warn(line, `This event has the same UID as the one in line ${main.line}, so we left it out.`)
   const repeats = changes.length > 0 || main.event.hasProperty('rrule') || main.event.hasProperty('rdate')

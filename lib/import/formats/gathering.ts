@@ -1,9 +1,8 @@
 import type { EventMode } from '../../events/schema.ts'
+import { findAddresses } from '../../markdown/addresses.ts'
+import { kindOfAddress } from '../calls/addresses.ts'
 import type { Gathering } from '../model.ts'
 
-const meetingUrl =
-  /https:\/\/(?:[\w-]+\.)*(?:zoom\.us\/(?:j|my|w)|meet\.google\.com|teams\.(?:microsoft|live)\.com\/(?:l\/meetup-join|meet)|meet\.jit\.si|whereby\.com|webex\.com)\/[^\s<>")\]]+/i
-const howToJoin = /\b(?:pass(?:code|word)|meeting id|pin|kenncode)\s*[:#]|\+\d{6,15},,|^tel:|tel\.meet\//i
 const online = /\b(?:virtual|online|remote|zoom|google meet|microsoft teams|jitsi|discord|webinar)\b/i
 const inPerson = /\b(?:in[ -]person|live meet|on-?site|offline|irl)\b/i
 
@@ -15,44 +14,29 @@ export function modeIn(text: string): EventMode | undefined {
 }
 
 /**
- * Where an event happens. The link and the passcode of a video call move out of the public description, to where only guests see
- * them.
+ * Where an event happens. An address in its location is its call, unless it's known as a public page, such as a map.
  * @param conference - a link to the call that the file has apart from these texts
  */
 export function whereOf(
   title: string,
   location: string,
-  description: string,
+  summary: string,
   conference = '',
 ): Omit<Gathering, 'timeZone'> {
-  const joinUrl = meetingUrl
-    .exec(`${location} ${conference} ${description}`)?.[0]
-    .replaceAll('\\', '')
-    .replace(/[.,;]$/, '')
-  const written = location.replace(/https?:\/\/\S+/g, '').replace(/^[\s,;]+|[\s,;]{1,9}$/g, '')
-  const isCall = written
-    ? online.test(written) && written.length < 30
-    : location.includes('://') && !/maps/.test(location)
-  const place = isCall || !written ? undefined : written
-  const mode = place
-    ? joinUrl || modeIn(title) === 'hybrid'
-      ? 'hybrid'
-      : 'in-person'
-    : joinUrl || isCall
-      ? 'online'
-      : modeIn(title)
-  if (!joinUrl) return { summary: description, mode, place }
-  const { secret = [], open = [] } = Object.groupBy(description.split('\n'), (line) =>
-    meetingUrl.test(line) || howToJoin.test(line) ? 'secret' : 'open',
+  const addresses = findAddresses(location.replace(/[,;](?= )/g, ' ')).filter(
+    ({ typed, url }) => /^http/i.test(typed) || /call|room/.test(kindOfAddress(url)),
   )
-  return {
-    summary: open
-      .join('\n')
-      .replace(/\n{3,}/g, '\n\n')
-      .trim(),
-    mode,
-    place,
+  const calls = addresses.map(({ url }) => url).filter((url) => kindOfAddress(url) !== 'public')
+  const joinUrl = calls[0] ?? (conference || undefined)
+  const written = addresses
+    .reduce((text, { typed }) => text.replace(typed, ''), location)
+    .replace(/\(\s*\)|^[\s,;/-]+|[\s,;:/-]{1,9}$/g, '')
+  const isCall = written ? online.test(written) && written.length < 30 : addresses.length > 0 && !/map/.test(location)
+  const place = isCall || !written ? undefined : written
+  const call = {
     joinUrl,
-    joinDetails: secret.join('\n').replaceAll('\\', ''),
+    joinDetails: [...calls, conference].filter((url) => url && url !== joinUrl).join('\n') || undefined,
   }
+  if (place) return { summary, place, ...call, mode: joinUrl || modeIn(title) === 'hybrid' ? 'hybrid' : 'in-person' }
+  return { summary, ...call, mode: joinUrl || isCall ? 'online' : modeIn(title) }
 }

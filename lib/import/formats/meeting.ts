@@ -14,17 +14,8 @@ import {
 } from '../dates.ts'
 import { coverOf } from '../markdown/cover.ts'
 import { outsideCode } from '../markdown/dialects.ts'
-import {
-  blocksIn,
-  type Document,
-  lineOf,
-  nameOf,
-  nodesIn,
-  type Section,
-  targetOf,
-  textOf,
-} from '../markdown/document.ts'
-import { listOfRest, take, takeDraft } from '../markdown/front-matter.ts'
+import { blocksIn, type Document, lineOf, nameOf, nodesIn, type Section, textOf } from '../markdown/document.ts'
+import { listOfRest, take } from '../markdown/front-matter.ts'
 import { type Line, linesIn, wordsOf } from '../markdown/links.ts'
 import { tidy } from '../markdown/tidy.ts'
 import type { Link, PlannedEvent } from '../model.ts'
@@ -127,7 +118,6 @@ export function readMeeting(document: Document): PlannedEvent | null {
     without: usesFirst && !isHeading ? first.text : '',
   })
   const endTime = end ? findTimes(end.text, date)?.start : undefined
-  const status = takeDraft(data)
   const links = [...data].filter(
     ([, { values }]) => /^https?:\/\/\S+$/.test(values.join(' ')) && !/image|cover/.test(values.join('')),
   )
@@ -139,7 +129,6 @@ export function readMeeting(document: Document): PlannedEvent | null {
   const join = (...parts: (string | undefined)[]) => parts.filter(Boolean).join('\n\n')
   return {
     ...event,
-    status: status ?? event.status,
     endTime: event.endTime ?? (event.startTime && endTime),
     summary: event.notes ? join(lead, event.summary) : join(lead, cover, event.summary, extra),
     notes: event.notes && join(cover, extra, event.notes),
@@ -285,7 +274,7 @@ export function meetingOfSection(
     isAnnouncement: community !== '' && blocks.every(({ type }) => type === 'paragraph'),
   })
   const inHeading = (section.heading ? nodesIn(section.heading) : []).flatMap((node) => {
-    const url = node.type.startsWith('link') && targetOf(node, document)
+    const url = node.type === 'link' && node.url
     return url && /^https?:/.test(url) ? { label: textOf(node) || 'Link', url } : []
   })
   const [top, ...others] = document.root.children

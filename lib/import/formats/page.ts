@@ -3,7 +3,7 @@ import { clipped } from '../../text.ts'
 import { findDate, findDateInPath, findLabeledDate, settleDate } from '../dates.ts'
 import { coverOf } from '../markdown/cover.ts'
 import { type Document, nameOf, textOf } from '../markdown/document.ts'
-import { type FrontMatter, listOfRest, take, takeDraft } from '../markdown/front-matter.ts'
+import { type FrontMatter, listOfRest, take } from '../markdown/front-matter.ts'
 import { hasLink, linesIn, resourceIn, wordsOf } from '../markdown/links.ts'
 import { tidy } from '../markdown/tidy.ts'
 import type { Item, PlannedEntry } from '../model.ts'
@@ -44,7 +44,6 @@ export function readPage(document: Document): Item[] {
     aliases: take(data, 'aliases', 'alias')?.values ?? [],
     tags: [...tagsIn(data, inVault), ...(inVault ? hashtagsIn(blocks) : [])],
     ideas: isNote ? questionsIn(blocks) : [],
-    status: takeDraft(data) ?? (/(?:^|\/)_drafts\//.test(file) ? 'draft' : undefined),
   }
   entry.markdown = [coverOf(document), listOfRest(data), afterLead(text, entry.description)]
     .filter(Boolean)

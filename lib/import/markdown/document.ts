@@ -1,4 +1,5 @@
-import type { Heading, Nodes, RootContent } from 'mdast'
+import type { Heading, RootContent } from 'mdast'
+import { takeDraft } from '../content/drafts.ts'
 import { findDate, findMonth } from '../dates.ts'
 import type { Reading } from '../model.ts'
 import { giveWay } from '../pace.ts'
@@ -60,6 +61,12 @@ export async function parseDocument(
     for (const block of parseMarkdown(isWhole ? piece : linksOf(piece), { urls, warn: reading.warn }))
       blocks.push(block)
   }
+  const top = blocks
+    .slice(0, 2)
+    .filter(({ type }) => type !== 'list')
+    .flatMap((block) => textOf(block).split('\n', 3))
+  const reason = takeDraft(data, [nameOf(reading.file), ...top.filter((line) => line.length <= 100)])
+  if (reason) reading.markPrivate(reason)
   return { data, body, blocks, root: outline(blocks), reading }
 }
 
@@ -185,11 +192,6 @@ export function sectionsIn(section: Section): Section[] {
 /** Everything below a section's heading. */
 export function blocksIn({ blocks, children }: Section): RootContent[] {
   return [...blocks, ...children.flatMap((child) => [...(child.heading ? [child.heading] : []), ...blocksIn(child)])]
-}
-
-/** Where a link or picture leads; undefined for other nodes. */
-export function targetOf(node: Nodes, _document?: Document): string | undefined {
-  return node.type === 'link' || node.type === 'image' ? node.url : undefined
 }
 
 /** A file's name without its folders and its ending. */

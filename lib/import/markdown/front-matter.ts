@@ -68,13 +68,6 @@ export function take(
   return found && { ...found, text: found.values.join(', ') }
 }
 
-/** Whether the file says that it isn't published. */
-export function takeDraft(data: FrontMatter): 'draft' | undefined {
-  const [draft, published] = [take(data, 'draft', 'private'), take(data, 'published', 'publish')]
-  const says = /^(?:true|yes)$/i.test(draft?.text ?? '') || /^(?:false|no)$/i.test(published?.text ?? '')
-  return says || data.get('status')?.values[0] === 'draft' ? 'draft' : undefined
-}
-
 /** Names that only steer a site generator or a notes app. */
 const technical =
   /^(?:layout|template|type|categor(?:y|ies)|permalink|slug|id|weight|order|toc|comments|lang(?:uage)?|cssclass(?:es)?|lastmod|updated|modified|(?:twitter|og|seo|nav|sidebar|redirect)[_:-].*)$/

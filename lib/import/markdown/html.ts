@@ -39,7 +39,7 @@ export function withoutTags(nodes: readonly RootContent[]): RootContent[] {
   const isTag = (node: RootContent) => {
     const name = node.type === 'html' && tagAt(node.value)
     return (
-      name && (/^<(?:\/|(?:br|hr|p|li|wbr)\b|[^>]*=)/i.test(textOf(node)) || tags.toLowerCase().includes(`</${name}`))
+      name && (/^<(?:\/|(?:a|br|hr|p|li|wbr)\b|[^>]*=)/i.test(textOf(node)) || tags.toLowerCase().includes(`</${name}`))
     )
   }
   const asText = (node: RootContent) => (node.type === 'html' ? textNode(node.value) : node)

@@ -3,7 +3,7 @@ import type { ResourceKind } from '../../resources/view.ts'
 import { resourceOf } from '../formats/resource.ts'
 import type { PlannedResource } from '../model.ts'
 import { wholeSentences } from '../sentences.ts'
-import { type Document, lineOf, targetOf, textOf } from './document.ts'
+import { type Document, lineOf, textOf } from './document.ts'
 import { outerUrl } from './tidy.ts'
 
 /** Words, with the URL that they link to. The URL is empty if the link has none, or stays within the files. */
@@ -13,7 +13,7 @@ type Run = { text: string; url?: string; target?: string }
 export type Line = { line: number; runs: Run[]; under: string[]; listed: boolean }
 
 function runsOf(node: Nodes, document: Document): Run[] {
-  const target = node.type.startsWith('link') ? targetOf(node, document) : undefined
+  const target = node.type === 'link' ? node.url : undefined
   if (target !== undefined) {
     const [text, url] = [textOf(node).trim(), outerUrl(target)]
     return text ? [{ text, target, url: url?.startsWith('http') ? url : '' }] : []

@@ -193,6 +193,26 @@ it('saves a picture once, and reports one that is damaged', async () => {
   expect([others, problems]).toMatchObject([[], [{ file: 'bad.png' }]])
 })
 
+it('saves a picture from inside a private file, and publishes nothing of that file', async () => {
+  const cup = await sharp({ create: { width: 400, height: 400, channels: 3, background: 'teal' } })
+    .png()
+    .toBuffer()
+  const text = `My [[thoughts]] on https://example.org/pay.\n\n![][cup]\n\n[cup]: <data:image/png;base64,${cup.toString('base64')}>`
+  await run({ 'note.md': `---\nprivate: true\n---\n${text}` })
+  const { id } = await db().picture.findFirstOrThrow()
+  expect(await db().entry.findMany()).toMatchObject([
+    { status: 'draft', markdown: expect.stringContaining(`![](/pictures/${id})`) },
+  ])
+  expect(await db().resource.count()).toBe(0)
+})
+
+it('keeps the call of a repeating event for the guests of all its dates', async () => {
+  const call = ['LOCATION:https://talk.example.org/tea', 'DESCRIPTION:Bring tea.\\nSalasana: 4711']
+  await run({ 'a.ics': calendarOf(['UID:a', `DTSTART:${stamp(3)}`, 'DURATION:PT1H', 'RRULE:FREQ=WEEKLY', ...call]) })
+  const kept = { summary: 'Bring tea.', joinUrl: 'https://talk.example.org/tea', joinDetails: 'Salasana: 4711' }
+  expect([await db().series.findMany(), await db().event.findMany()]).toMatchObject([[kept], [kept, kept, kept]])
+})
+
 describe('topics', () => {
   it('go on the next board, without an author, with their votes as earlier ones', async () => {
     await anEvent({ startsAt: fromNow(60 * day), endsAt: fromNow(61 * day) })

@@ -102,3 +102,8 @@ it('joins a line that was wrapped within a character', async () => {
     .replace('\xC3', '\xC3\r\n ')
   expect((await readFiles({ 'a.ics': Buffer.from(text, 'latin1') })).all('event')).toMatchObject([{ title: 'Café' }])
 })
+
+it('reads an event whose saved address has iCloud’s bare line breaks', async () => {
+  const saved = 'X-APPLE-STRUCTURED-LOCATION;VALUE=URI;X-TITLE=The Pot\nMain Street 5\nBerlin:geo:52.5,13.4'
+  expect((await read([saved, ...from('20240302')])).all('event')).toMatchObject([{ title: 'Tea' }])
+})

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { decodeText } from '#lib/import/formats/text'
+import { outsideCode } from '#lib/import/markdown/dialects'
 import { parseDocument } from '#lib/import/markdown/document'
 import { tidy } from '#lib/import/markdown/tidy'
 import type { Reading } from '#lib/import/model'
@@ -125,7 +126,7 @@ describe('real texts in SAMPLES_DIR', needs('SAMPLES_DIR, a folder of real files
         const remarks: string[] = []
         const reading: Reading = {
           ...{ file, root: '', inVault: false, now: new Date(0), dayFirst: null, timeZone: 'UTC' },
-          ...{ find: () => null, warn: (_line, message) => void remarks.push(message), ask() {} },
+          ...{ find: () => null, warn: (_line, message) => void remarks.push(message), ask() {}, markPrivate() {} },
         }
         const text = decodeText(readFileSync(join(samplesDir, file))) ?? ''
         const document = await parseDocument(text, reading)
@@ -133,11 +134,13 @@ describe('real texts in SAMPLES_DIR', needs('SAMPLES_DIR, a folder of real files
         if (markdown.length > 40_000) continue
         const { tree } = style === 'text' ? mustRender(markdown) : mustRenderArticle(markdown)
         // The body lacks front matter, comments and definitions. A `[[link]]` shows its words, and `List<String>` has no tag.
-        const shown = [document.body, ...(text.match(/^\[[^\]^]+\]: http.*/gm) ?? [])]
-          .join('\n\n')
-          .replace(/!\[\[.*?\]\]/g, '')
-          .replace(/\[\[(?:[^[\]|\n]*\|)?([^[\]#\n]*)[^[\]\n]*\]\]/g, '$1')
-          .replace(/(?<=List)</g, '&lt;')
+        const whole = [document.body, ...(text.match(/^\[[^\]^]+\]: http.*/gm) ?? [])].join('\n\n')
+        const shown = outsideCode(whole, (part) =>
+          part
+            .replace(/!\[\[.*?\]\]/g, '')
+            .replace(/\[\[(?:[^[\]|\n]*\|)?([^[\]#\n]*)[^[\]\n]*\]\]/g, '$1')
+            .replace(/(?<=List)</g, '&lt;'),
+        )
         const source = file.endsWith('.html') ? seenInHtml(shown) : seenInMarkdown(shown)
         faults.push(...faultsOf(source, seenIn(tree), remarks.join(' ')).map((fault) => `${file}: ${fault}`))
       }

@@ -200,3 +200,24 @@ it('reads the open cards of a Trello board in its order', async () => {
   ])
   expect(said).toEqual([expect.stringContaining('“Old” is archived')])
 })
+
+it('orders a card’s checklist, and says what Trello’s export lacks', async () => {
+  const card = {
+    id: '1',
+    name: 'Cups',
+    badges: { comments: 12 },
+    attachments: [{ url: 'https://example.org/a', isUpload: true }],
+  }
+  const checklists = [
+    {
+      idCard: '1',
+      checkItems: [
+        { name: 'Dry', pos: 2 },
+        { name: 'Wash', pos: 1 },
+      ],
+    },
+  ]
+  const { all, said } = await readFiles({ 'board.json': JSON.stringify({ lists: [], cards: [card], checklists }) })
+  expect(all('topic')[0]?.details).toContain('- [ ] Wash\n- [ ] Dry')
+  expect(said).toEqual([expect.stringContaining('lacks 12 of the comments'), expect.stringContaining('stay at Trello')])
+})

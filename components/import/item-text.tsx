@@ -1,0 +1,24 @@
+import type { ComponentProps, ReactNode } from 'react'
+import { Anchor, Markdown } from '#components/ui/markdown.tsx'
+import type { ReportText } from '#lib/import/view'
+import { renderMarkdown } from '#lib/markdown/render'
+
+/** Links open in a new tab, so that the preview stays open. */
+function OutsideLink(props: ComponentProps<'a'>): ReactNode {
+  return <Anchor {...props} target="_blank" />
+}
+
+/** A text of an item as the site will show it. */
+export default function ItemText({ text: { label, markdown, kind } }: { text: ReportText }): ReactNode {
+  const rendered = renderMarkdown(markdown, kind)
+  return (
+    <div dir="auto" className="grid min-w-0 gap-1">
+      <p className="eyebrow">{label}</p>
+      {rendered.ok ? (
+        <Markdown tree={rendered.value.tree} shift={1} className="min-w-0" components={{ a: OutsideLink }} />
+      ) : (
+        <p className="whitespace-pre-line">{markdown}</p>
+      )}
+    </div>
+  )
+}

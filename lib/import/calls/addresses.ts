@@ -1,0 +1,25 @@
+/** Rooms of the big services, and any address that carries a passcode. */
+const sureCall =
+  /^https?:\/\/(?:[\w-]+\.)*(?:zoom(?:gov)?\.(?:us|com)\/(?:j|my|w|s|u|wc|skype|meetings)|meet\.google\.com|tel\.meet|teams\.(?:microsoft|live)\.com|meet\.jit\.si|8x8\.vc|(?<!(?:www|blog|help)\.)(?:whereby|webex|gotomeeting)\.com|gotomeet\.me|join\.skype\.com|chime\.aws|facetime\.apple\.com)\/[^\s]|[?&#](?:pwd|pass(?:code|word)|pin)=/i
+
+/** How the hosts and rooms of Jitsi, BigBlueButton, Nextcloud Talk and the like are often named. */
+const room =
+  /^https?:\/\/(?:[\w-]+\.)*(?:meet(?:ing)?s?|jitsi|bbb|bigbluebutton|greenlight|visio|vc|call|webconf)\d*(?:-[\w-]+)?\.[\w-]+\.|\/(?:b|rooms)\/\w{3}(?:-\w{3}){2}|\/call\/\w{6,12}$/i
+
+const publicHost =
+  /(?:^|\.)(?:youtube\.com|youtu\.be|vimeo\.com|github\.(?:com|io)|gitlab\.com|wikipedia\.org|arxiv\.org|medium\.com|slideshare\.net|speakerdeck\.com|trello\.com|forms\.gle|meetup\.com|lu\.ma|luma\.com|eventbrite(?:\.\w+){1,2}|facebook\.com|linkedin\.com|twitter\.com|x\.com|openstreetmap\.org|osm\.org)$|^(?:maps|docs|support|help|blog)\./
+const publicPath =
+  /^\/$|\/(?:maps?|events?|blog|posts?|docs|wiki)(?:\/|$)|\.(?:html?|php|aspx|pdf|pptx?|md|png|jpe?g|gif|webp|mp4|zip)$/i
+
+/** What an address alone says: it's a call, it looks like one, it's a page that anyone may see, or none of these. */
+export type AddressKind = 'call' | 'room' | 'public' | 'unknown'
+
+/** Judges a web address by itself. What stands around an unknown one decides about it. */
+export function kindOfAddress(url: string): AddressKind {
+  if (sureCall.test(url)) return 'call'
+  const { hostname, pathname = '/', search, hash } = URL.parse(url) ?? {}
+  if (!hostname || publicHost.test(hostname)) return 'public'
+  if (room.test(url) && pathname !== '/' && !pathname.startsWith('/events')) return 'room'
+  if (publicPath.test(pathname) && (pathname !== '/' || !(search || hash))) return 'public'
+  return 'unknown'
+}

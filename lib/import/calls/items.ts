@@ -1,0 +1,169 @@
+import { dayOf } from '../../dates.ts'
+import type { EventMode } from '../../events/schema.ts'
+import { modeIn } from '../formats/gathering.ts'
+import type { Item, PlannedEvent, PlannedSeries, Problem } from '../model.ts'
+import { giveWay } from '../pace.ts'
+import { limits } from '../view.ts'
+import { kindOfAddress } from './addresses.ts'
+import { type Clues, type Finding, isCall, remember, withoutCall } from './lines.ts'
+
+/** Takes a call out of the fields of one item, and keeps what it took. */
+class Search {
+  readonly findings: Finding[] = []
+  readonly clues: Clues
+
+  constructor(clues: Clues) {
+    this.clues = clues
+  }
+
+  text(markdown: string, more: Partial<Clues> = {}): string {
+    if (!markdown) return markdown
+    // What lies beyond is cut off, or has the whole text refused.
+    const most = 2 * limits.text
+    const { rest, findings } = withoutCall(markdown.slice(0, most), { ...this.clues, ...more })
+    for (const finding of findings) this.findings.push(finding)
+    this.clues.hasCall ||= findings.some(isCall)
+    return rest + markdown.slice(most)
+  }
+
+  /** A title or a place, whose parts count as lines. */
+  line(text: string, more: Partial<Clues> = {}): string {
+    const parts = text.slice(0, 2000).split(/(?<=[,;|] | [-–] )| (?=\(|https?:)/)
+    const before = this.findings.length
+    const rest = parts.length > 1 || /[\d:：/]/.test(text) ? this.text(parts.join('\n'), more) : text
+    return this.findings.length === before ? text : rest.replace(/\s+/g, ' ').replace(/[\s,;|–:-]{1,9}$/, '')
+  }
+
+  links<T extends { label: string; url: string | null }>(links: readonly T[], more: Partial<Clues> = {}): T[] {
+    return links.filter(({ label, url }) => this.text(`[${label.replace(/[[\]\n]/g, '')}](${url ?? ''})`, more))
+  }
+}
+
+/** What the search needs to know of an import. `secrets` are those of the item's file. */
+type Setting = { secrets: Set<string>; now: Date; mode: EventMode | undefined }
+
+/**
+ * Takes the links, numbers and passcodes of calls out of all that visitors would see of these items, and says so in `problems`.
+ * An event keeps them for its guests.
+ */
+export async function takeCalls(
+  items: readonly Item[],
+  site: Omit<Setting, 'secrets'>,
+  problems: Problem[],
+): Promise<void> {
+  for (const [file, own] of Map.groupBy(items, (item) => item.file)) {
+    const setting = { ...site, secrets: new Set<string>() }
+    const said = new Set<string>()
+    for (const item of own) {
+      await giveWay()
+      const remark = takeCall(item, setting)
+      // The dates of a repeating event have one line.
+      if (!remark || said.has(`${item.line} ${remark}`)) continue
+      said.add(`${item.line} ${remark}`)
+      problems.push({ file, line: item.line, message: `“${item.title.slice(0, 60).toWellFormed()}”: ${remark}` })
+    }
+  }
+}
+
+function takeCall(item: Item, setting: Setting): string | null {
+  const search = new Search({ secrets: setting.secrets, hasCall: false })
+  if (item.kind === 'event' || item.kind === 'series') return keepForGuests(item, search, setting)
+  if (
+    item.kind === 'resource' &&
+    item.url &&
+    (setting.secrets.has(item.url) || /call|room/.test(kindOfAddress(item.url)))
+  ) {
+    item.status ??= 'suggested'
+    return 'This may be the link to a call, so it goes to Suggestions.'
+  }
+  const changes = changesOf(item, search)
+  const [first] = search.findings
+  if (!first) return null
+  if (item.kind === 'entry' && !search.findings.some(({ isSure }) => isSure)) {
+    item.status = 'draft'
+    return `It becomes a draft, since this may be the way into a call: ${quoted(search.findings)}`
+  }
+  Object.assign(item, changes)
+  return `We left out what looks like the way into a call: ${quoted(search.findings)}`
+}
+
+function changesOf(item: Exclude<Item, PlannedEvent | PlannedSeries>, search: Search): Partial<Item> {
+  const title = () => search.line(item.title) || 'Call'
+  switch (item.kind) {
+    case 'text':
+      return { text: search.text(item.text) }
+    case 'entry':
+      return {
+        markdown: search.text(item.markdown),
+        description: search.text(item.description, { isInvitation: true }),
+        title: title(),
+        sources: search.links(item.sources),
+        ideas: item.ideas.filter((idea) => search.text(idea) === idea),
+      }
+    case 'resource':
+      return { description: search.text(item.description), title: title() }
+    case 'tag':
+      return { definition: search.text(item.definition) }
+    case 'topic':
+      return { details: search.text(item.details), title: title() }
+  }
+}
+
+function keepForGuests(
+  item: PlannedEvent | PlannedSeries,
+  search: Search,
+  { secrets, now, mode }: Setting,
+): string | null {
+  const { clues, findings } = search
+  const given = item.joinUrl && {
+    text: item.joinUrl,
+    url: item.joinUrl,
+    isSure: kindOfAddress(item.joinUrl) === 'call',
+  }
+  if (given) remember(given, secrets)
+  const isOnline = (item.mode ?? mode ?? 'in-person') !== 'in-person'
+  clues.hasPlace = item.place !== undefined
+  clues.hasCall = Boolean(given) || isOnline
+  const place = item.place && search.line(item.place, { isInvitation: true })
+  const title = search.line(item.title)
+  const notes = item.kind === 'event' && item.notes ? search.text(item.notes) : undefined
+  // The old announcements of a README have links to slides and recordings, and their calls are over.
+  const isInvitation = item.kind === 'series' || item.fromCalendar || item.date >= dayOf(now, item.timeZone)
+  const lacksLink = (text = '') =>
+    Boolean(isOnline && isInvitation && !given) &&
+    !findings.some(({ url }) => url) &&
+    !text.match(/https?:[^\s<>)]+/g)?.some((url) => /call|room/.test(kindOfAddress(url)))
+  const summary = search.text(item.summary, {
+    isInvitation: true,
+    lacksLink: lacksLink(item.summary),
+  })
+  if (item.kind === 'event')
+    Object.assign(item, { links: search.links(item.links, { lacksLink: lacksLink() }), notes: notes || undefined })
+  const all = given ? [given, ...findings] : findings
+  if (all.length === 0) return null
+
+  const urls = [...new Set(all.flatMap(({ url }) => url ?? []))]
+  const joinUrl =
+    item.joinUrl ??
+    urls.find((url) => /call|room/.test(kindOfAddress(url))) ??
+    (urls.length === 1 ? urls[0] : undefined)
+  const where = place && (place === item.place || modeIn(place) !== 'online') ? place : undefined
+  Object.assign(item, { title: title || 'Event without a title', summary, place: where, joinUrl })
+  if (all.some(isCall) || modeIn(place ?? '') === 'online')
+    item.mode = where || item.mode === 'hybrid' ? 'hybrid' : 'online'
+  // Only an event with a call has a text for its guests.
+  else if (!isOnline) return `We left out what looks like a passcode: ${quoted(findings)}`
+  item.joinDetails = [...new Set([item.joinDetails, ...findings.map(({ text }) => text)])]
+    .filter((text) => text && text !== joinUrl)
+    .join('\n')
+  const unsure = all.filter(({ isSure }) => !isSure)
+  return unsure.length > 0
+    ? `This may be the way into a call, so only guests see it: ${quoted(unsure)}`
+    : 'Only guests see the link and the passcode of its call.'
+}
+
+function quoted(findings: readonly Finding[]): string {
+  const texts = [...new Set(findings.map(({ text }) => text))]
+  const shown = texts.slice(0, 3).map((text) => `“${text.slice(0, 200).toWellFormed()}”`)
+  return shown.join(', ') + (texts.length > 3 ? `, and ${texts.length - 3} more.` : '')
+}

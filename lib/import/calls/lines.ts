@@ -1,0 +1,211 @@
+import { findAddresses } from '../../markdown/addresses.ts'
+import { kindOfAddress } from './addresses.ts'
+
+/** A sentence that tells how to get into a call, as plain text. `url` is the link in it. */
+export type Finding = { text: string; url?: string | undefined; isSure: boolean }
+
+/** What is known around a text. */
+export type Clues = {
+  /** The links, hosts and codes of calls that were found in the same file. More are added. */
+  secrets: Set<string>
+  /** Whether the item has a call. */
+  hasCall: boolean
+  /** For an event: whether it has a place. Without one, an invitation to join is about a call. */
+  hasPlace?: boolean
+  /** Whether the text is an invitation, so that a code anywhere in it belongs to its call. */
+  isInvitation?: boolean
+  /** Whether the event is online and lacks a link, so that any link may be it. */
+  lacksLink?: boolean
+}
+
+const edge = String.raw`(?<![\p{sc=Latin}\p{sc=Cyrillic}])`
+const codeWord = `${edge}(?:pass(?:code|word|wort|phrase)|pwd?|pin|access code|(?:meeting|conference|webinar)[ -](?:id|number|code)|kenn(?:code|wort)|zugangscode|code secret|code d['’]accès|mot de passe|id de (?:la )?r[ée]uni\\p{L}+|contraseña|código de acc?ess?o|senha|wachtwoord|hasło|heslo|пароль|код доступа|密[码碼]|パス(?:コード|ワード)|암호|비밀번호)`
+const namedCode = new RegExp(String.raw`${codeWord}\s*[:：=#]\s*(?:\d[\d -]{3,}|\S+\s*$)`, 'iu')
+const mentionedCode = new RegExp(
+  String.raw`${codeWord}(?:\s*[:：=#]|\s+(?:is|ist|est|es|lautet)\s+\S+\s*$|\s+(?:\p{L}{1,6}\s+)?\S*\d)`,
+  'iu',
+)
+const dialIn = /\+\d{6,15},,|\b(?:zoommtg|msteams|sip):\S|\d@zoomcrc\.com/i
+const callWord =
+  /\b(?:zoom|jitsi|(?:ms|microsoft|on|via) teams|webex|bbb|bigbluebutton|google meet|hangout|visio(?:conf\S*)?|video ?(?:call|chat|konferenz|conference|llamada)|(?:meeting|call|video)[ -]?(?:link|url|room)|dial[ -]in|(?:the|our) call)\b|^\W*(?:call|meet|teams)\W*$/i
+const remoteWord = /\b(?:online|remote(?:ly)?|virtu\p{L}+|en ligne|en línea)/iu
+const joinWord = /\b(?:join|where|location|room|teiln|beitr|rejoi|particip|unirse)|^\W*link\W*$/i
+/** Words that say a link is something else, and labels of something other than a code. */
+const otherLink =
+  /\b(?:agenda|slides?|record\w+|watch|rsvp|regist\w+|sign[ -]?up|tickets?|slack|discord|mailing list|newsletter|forum|blog|map|source|for more|learn more)\b/i
+const otherLabel =
+  /\b(?:date|time|when|day|start|end|duration|place|venue|address|floor|topic|title|subject|theme|speakers?|hosts?|moderator|facilitator|organi[sz]ers?|attendees|present|notes?|scribe|language|level|price|cost|fee|seats|contact|agenda)\b/i
+const dateOrAmount =
+  /^(?:\d{1,2}[:.h]\d\d|\d{1,4}[./-]\d{1,2}[./-]\d{1,4}|(?:19|20)\d\d$|\d{1,3}\p{L}{0,3}$|\p{Sc}|.*\p{Sc}$)/u
+
+/** Within so many lines, a code belongs to a call. */
+const reach = 3
+
+type Sentence = { written: string; text: string; urls: string[]; line: Line; finding?: Finding }
+/** `row` counts only lines with text, and jumps at a heading. The top is the first lines before any heading. */
+type Line = { at: number; start: string; sentences: Sentence[]; row: number; isCode: boolean; isTop: boolean }
+
+/** Takes the sentences that tell how to get into a call out of Markdown or plain text. Everything else stays as it is. */
+export function withoutCall(markdown: string, clues: Clues): { rest: string; findings: Finding[] } {
+  const lines = linesOf(markdown)
+  const sentences = lines.flatMap((line) => line.sentences)
+  const known = { ...clues }
+  const [rows, codeRows] = [new Set<number>(), new Set<number>()]
+  const isNear = (near: Set<number>, { row }: Line) =>
+    near.size > 0 && Array.from({ length: 2 * reach + 1 }).some((_, at) => near.has(row + at - reach))
+  const belowLinks = new Set(
+    sentences
+      .filter(({ urls }) => urls.some((url) => kindOfAddress(url) === 'unknown'))
+      .map(({ line }) => line.row + 1),
+  )
+  // What one pass finds makes its neighbors suspect, also those before it.
+  for (const order of [sentences, sentences.toReversed(), sentences]) {
+    for (const sentence of order.filter(({ finding, text }) => !finding && text)) {
+      const { line } = sentence
+      const finding = sentence.urls.length > 0 ? linkIn(sentence, known, isNear(codeRows, line)) : undefined
+      const found = finding ?? codeIn(sentence, known, isNear(rows, line), belowLinks.has(line.row))
+      if (!found) continue
+      sentence.finding = found
+      rows.add(line.row)
+      if (!found.url) codeRows.add(line.row)
+      known.hasCall ||= isCall(found)
+      if (found.url && found.isSure) known.lacksLink = false
+      remember(found, clues.secrets)
+    }
+    if (rows.size === 0) return { rest: markdown, findings: [] }
+  }
+  // A label such as "Join Zoom Meeting" goes with the line below it.
+  const filled = sentences.filter(({ text }) => text)
+  for (const [at, sentence] of filled.entries()) {
+    const { text, urls } = sentence
+    const next = filled[at + 1]
+    const standsAlone = sentence.line.sentences.length === 1 && lines[sentence.line.at - 1]?.sentences[0]?.text === ''
+    const isLabel =
+      urls.length === 0 && text.length <= 60 && (/[:：]$/.test(text) || (standsAlone && !/[.!?:]/.test(text)))
+    const isBelow = next?.finding && next.line.at === sentence.line.at + 1 && /^(?:http|(?:• )?[+\d])/.test(next.text)
+    if (isLabel && next?.finding && isBelow && !sentence.line.start.includes('#'))
+      sentence.finding ??= { text, isSure: next.finding.isSure }
+  }
+  return { rest: restOf(lines), findings: sentences.flatMap(({ finding }) => finding ?? []) }
+}
+
+/** Whether a finding is more than a password, which may be that of the Wi-Fi. */
+export const isCall = ({ url, isSure }: Finding): boolean => isSure || url !== undefined
+
+const withoutAddresses = (text: string) => text.replace(/\S+/g, (word) => (/\/|www\./.test(word) ? '' : word))
+const hostOf = (url: string) => `host:${URL.parse(url)?.hostname}`
+const codesIn = (text: string) => text.replace(/(?<=\d)[ -](?=\d{3})/g, '').match(/\b(?=[a-z]*\d)[a-z\d]{6,}\b/gi) ?? []
+
+/** Notes a call's link and codes, so that they are known wherever else the file has them. */
+export function remember({ text, url, isSure }: Finding, secrets: Set<string>): void {
+  if (url) secrets.add(url)
+  if (url && (isSure || kindOfAddress(url) === 'room')) secrets.add(hostOf(url))
+  const codes = url ? (url.match(/(?<=\/)\d{7,}|(?<=pwd=)\w{6,}/g) ?? []) : codesIn(text).slice(-1)
+  for (const code of codes) secrets.add(code)
+}
+
+function linkIn({ text, urls, line }: Sentence, clues: Clues, isNearCode: boolean): Finding | undefined {
+  const sure = urls.find((url) => kindOfAddress(url) === 'call')
+  if (sure) return { text, url: sure, isSure: true }
+  const words = withoutAddresses(text)
+  const isJoining = remoteWord.test(words) || ((!clues.hasPlace || clues.hasCall) && joinWord.test(words))
+  const isAboutEvent = clues.hasPlace !== undefined && (clues.isInvitation || line.isTop)
+  const isInvited = callWord.test(words) || (isAboutEvent && isJoining && words.length < 80)
+  const isSuspect =
+    !line.isCode && !otherLink.test(words) && (clues.lacksLink || isInvited || (isNearCode && words.length < 60))
+  const url = urls.find((one) => {
+    const kind = kindOfAddress(one)
+    if (clues.secrets.has(one) || kind === 'room') return true
+    return kind === 'unknown' && (isSuspect || mentionedCode.test(words) || clues.secrets.has(hostOf(one)))
+  })
+  return url ? { text, url, isSure: false } : undefined
+}
+
+function codeIn(
+  { text, urls, line }: Sentence,
+  clues: Clues,
+  isNearCall: boolean,
+  isBelowLink: boolean,
+): Finding | undefined {
+  const words = (urls.length > 0 ? withoutAddresses(text) : text).replace(/[.)\s]{1,9}$/, '')
+  const isNear = isNearCall || (clues.hasCall && clues.isInvitation)
+  if (dialIn.test(text) || (clues.secrets.size > 0 && codesIn(words).some((code) => clues.secrets.has(code))))
+    return { text, isSure: true }
+  if (line.isCode && !isNear) return undefined
+  const hasNumber = /(?<![\d:.])\d(?:[ ()-]{0,2}\d){8,}(?![\d:])/.test(words.replace(/\d{4}-\d\d-\d\d/g, ''))
+  if (namedCode.test(words) || (isNear && mentionedCode.test(words)))
+    return { text, isSure: clues.hasCall || hasNumber }
+  if (hasNumber && callWord.test(words)) return { text, isSure: true }
+  if (!(isNear || isBelowLink) || urls.length > 0) return undefined
+  // In any language, a code is a single word after a short label, or a long number.
+  const [, label = '', colon, value = ''] = /^(.{0,40}?)(?:\s*([:：])\s*|\s|^)([^\s:：@/]{4,24})$/u.exec(words) ?? []
+  const looksRandom = /\d{5}|\d\p{L}+\d|^\d{4}$/u.test(value)
+  const isLabeled = colon !== undefined && /\p{L}/u.test(label)
+  const isCode = !dateOrAmount.test(value) && (isNear ? isLabeled || looksRandom : isLabeled && looksRandom)
+  return (isCode && !otherLabel.test(label)) || (isNear && hasNumber && !otherLabel.test(words))
+    ? { text, isSure: false }
+    : undefined
+}
+
+function linesOf(markdown: string): Line[] {
+  let [row, isCode, isTop] = [0, false, true]
+  return markdown.split('\n').map((whole, at) => {
+    const isFence = /^[\s>]*(?:```|~~~)/.test(whole)
+    if (isFence) isCode = !isCode
+    const start = isFence ? whole : (/^(?:[ \t>]|(?:[-*+]|\d+[.)]|#+|\[[ x]\]) )*/.exec(whole)?.[0] ?? '')
+    if (whole.length > start.length) row += start.includes('#') ? reach + 1 : 1
+    isTop &&= row < 15 && !start.includes('#')
+    const line: Line = { at, start, sentences: [], row, isCode, isTop }
+    for (const written of sentencesOf(whole.slice(start.length))) {
+      const text = plain(written)
+      line.sentences.push({ written, text, urls: findAddresses(text).map(({ url }) => url), line })
+    }
+    return line
+  })
+}
+
+/** Splits a line after its sentences, but not within a link, emphasis or a table's row. */
+function sentencesOf(line: string): string[] {
+  const sentences: string[] = []
+  let isOpen = false
+  for (const part of line.startsWith('|') ? [line] : line.split(/(?<=[.!?] |。)(?=\P{Ll})/u)) {
+    const sentence: string = (isOpen ? sentences.pop() : '') + part
+    const count = (marks: RegExp) => sentence.match(marks)?.length ?? 0
+    isOpen = sentence.length < 2000 && [/\*\*/g, /`/g, /[[\]]/g, /[()]/g].some((marks) => count(marks) % 2 === 1)
+    sentences.push(sentence)
+  }
+  return sentences
+}
+
+/** Markdown as guests read it in plain text. A row of a table reads as a label and its value. */
+function plain(markdown: string): string {
+  return markdown
+    .replace(/!?\[([^[\]]{0,500})\]\(<?((?:[^\s()<>]|\([^\s()]*\)){1,2000})>?(?: "[^"]*")?\)/g, '$1 $2 ')
+    .replace(/<((?:https?|tel):[^\s<>]{1,2000})>|(?<=\w)(?=https?:)/g, ' $1 ')
+    .replace(/(?<![\w\\,])\*{1,3}(?=[\p{L}\p{N}[])|(?<=[^\s\\,])\*{1,3}(?!\w)|\\([!-/:-@[-`{-~])|\\$|`/gu, '$1')
+    .replace(/^\| (.*) \|$/, (_, cells: string) => cells.replace(/:? \|/, ':'))
+    .replace(/\s+/g, ' ')
+    .trim()
+}
+
+function restOf(lines: readonly Line[]): string {
+  const kept: string[] = []
+  for (const [at, { start, sentences }] of lines.entries()) {
+    const open = sentences.filter(({ finding }) => !finding)
+    const [whole, rest] = [sentences, open].map((some) => some.map(({ written }) => written).join('')) as [
+      string,
+      string,
+    ]
+    const isHeader = whole.startsWith('|') && /^\|[ :|-]+$/.test(lines[at + 1]?.sentences[0]?.written ?? '')
+    if (open.length === sentences.length) kept.push(start + whole)
+    else if (rest.trim()) kept.push(start + rest.trimEnd().replace(/\\?$/, whole.endsWith('\\') ? '\\' : ''))
+    // A table needs its header.
+    else if (isHeader) kept.push(start + whole.replace(/(?:\\\||[^|])+/g, ' '))
+    // The line before it ends the paragraph now.
+    else if (!whole.endsWith('\\') && kept.at(-1)?.endsWith('\\')) kept.push(kept.pop()?.slice(0, -1) ?? '')
+  }
+  return kept
+    .join('\n')
+    .replace(/\n{3,}/g, '\n\n')
+    .trim()
+}

@@ -1,0 +1,70 @@
+import { dayOf } from '../../dates.ts'
+import type { FrontMatter } from '../markdown/front-matter.ts'
+import type { Item, Problem } from '../model.ts'
+
+const no = /^(?:false|no|off|0)$/i
+const yes = /^(?:true|yes|on|1|public|everyone|all|\d{4}-.*|.*\b\d{4})$/i
+const hides = /^(?:(?:is[_-]?)?(?:draft|private|hidden|unlisted|confidential|secret|internal)|password|entwurf|privat)$/
+const shows = /^(?:(?:is[_-]?|dg-)?(?:publish(?:ed)?|public|shared?|listed|visible)|visibility|access)$/
+const finished =
+  /^(?:publish(?:ed)?|public|live|final|done|complete[d]?|approved|confirmed|scheduled|upcoming|past|cancell?ed)$/i
+const privateFolder = /(?:^|\/)(_?(?:drafts?|private|internal|confidential))\//i
+
+/** A stamp such as "DRAFT", "[Private]" or "Confidential: do not share", in a name, a title, a tag or a first line. */
+const stamp =
+  /^\W{0,9}(?:draft|private|confidential|internal)(?:\W{0,9}$|:| \p{Pd} )|[([](?:draft|private|confidential|internal)[)\]]|\bdo(?: not|n['’]t) (?:share|publish|distribute)\W{0,9}$/iu
+
+/**
+ * Why a file isn't for the public, by its front matter or its first lines; null if it is. A value that we don't know counts as
+ * private. Takes these values out of the front matter.
+ */
+export function takeDraft(data: FrontMatter, firstLines: readonly string[]): string | null {
+  const says = (test: (key: string, value: string) => boolean) =>
+    [...data].find(([key, { values }]) => values.some((value) => test(key, value)))
+  const isPublished = says((key, value) => shows.test(key) && yes.test(value))
+  const [key, reason] =
+    says((key, value) => (hides.test(key) && !no.test(value)) || (shows.test(key) && !yes.test(value))) ??
+    says(
+      (key, value) => key === 'status' && !finished.test(value) && (!isPublished || hides.test(value.toLowerCase())),
+    ) ??
+    []
+  for (const [name, { values }] of data)
+    if (hides.test(name) || shows.test(name) || (name === 'status' && /^publi/i.test(values.join()))) data.delete(name)
+  const stamped = [...(data.get('title')?.values ?? []), ...(data.get('tags')?.values ?? []), ...firstLines].find(
+    (text) => stamp.test(text),
+  )
+  if (!reason) return stamped ? `says “${stamped.slice(0, 60).toWellFormed()}”` : null
+  return key === 'password' ? 'has a password' : `says “${reason.name}: ${reason.values.join(', ').slice(0, 60)}”`
+}
+
+/**
+ * Keeps all that comes from a private file or entry from the public. Events and pages become drafts, and resources become
+ * suggestions. Pictures are only as public as their text. Returns the items that have no such state, and so must be left out.
+ * @param reasons - why files are private, by what they say
+ * @param asDrafts - the organizer wants events and pages as drafts
+ */
+export function holdBack(
+  items: readonly Item[],
+  reasons: ReadonlyMap<string, string>,
+  { asDrafts, now }: { asDrafts: boolean; now: Date },
+  problems: Problem[],
+): Set<Item> {
+  const leftOut = new Set<Item>()
+  // No place on earth is a day ahead of this zone.
+  const today = dayOf(now, 'Pacific/Kiritimati')
+  for (const [file, own] of Map.groupBy(items, (item) => item.file)) {
+    const page = own.find((item) => item.kind === 'entry')
+    const folder = privateFolder.exec(file)?.[1]
+    const reason =
+      reasons.get(file) ??
+      (folder && `is in the folder “${folder}”`) ??
+      ((page?.day ?? '') > today && 'is dated in the future')
+    if (reason) problems.push({ file, line: null, message: `This file ${reason}, so nothing of it becomes public.` })
+    // A page's tag and links have its words.
+    else if (!page || !(asDrafts || page.status)) continue
+    for (const item of own)
+      if (item.kind === 'event' || item.kind === 'entry' || item.kind === 'resource') item.status = 'draft'
+      else leftOut.add(item)
+  }
+  return leftOut
+}

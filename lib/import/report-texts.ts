@@ -1,0 +1,64 @@
+import { unescape as decode } from 'node:querystring'
+import { escapeMarkdown } from '../markdown/escape.ts'
+import { siteTextKind } from '../site/view.ts'
+import { clipped } from '../text.ts'
+import { plannedPicture } from './markdown/tidy.ts'
+import type { Item } from './model.ts'
+import type { ReportText } from './view.ts'
+
+/** Characters of whole texts in one report. After that, each text has only its beginning. */
+const mostCharacters = 2_000_000
+const beginning = 600
+
+/** Makes a function that returns an item's texts for the preview, within the limit of one report. */
+export function textLister(): (item: Item) => ReportText[] {
+  let left = mostCharacters
+  return (item) =>
+    textsOf(item).flatMap(([label, written, kind = 'text']) => {
+      if (!written) return []
+      const markdown = written.replace(
+        plannedPicture,
+        (_, _alt, path: string) => `*Picture: ${escapeMarkdown(decode(path))}*`,
+      )
+      left -= markdown.length
+      return left >= 0 || markdown.length <= beginning
+        ? { label, markdown, kind }
+        : { label: `${label} (the beginning)`, markdown: `${clipped(markdown, beginning)}…`, kind }
+    })
+}
+
+const asLines = (lines: readonly (string | undefined)[]) =>
+  lines.flatMap((line) => (line ? line.split('\n').map(escapeMarkdown) : [])).join('\n')
+const asLinks = (links: readonly { label: string; url: string | null }[]) =>
+  asLines(links.map(({ label, url }) => (url && url !== label ? `${label}: ${url}` : label)))
+
+function textsOf(item: Item): [label: string, markdown: string | undefined, kind?: ReportText['kind']][] {
+  switch (item.kind) {
+    case 'text': {
+      const { field, text } = item
+      const isSetting = field === 'name' || field === 'frequency' || field === 'topics'
+      return [isSetting ? ['Text', asLines([text])] : ['Text', text, siteTextKind(field)]]
+    }
+    case 'event':
+    case 'series':
+      return [
+        ['Description', item.summary],
+        ['Links', item.kind === 'event' ? asLinks(item.links) : ''],
+        ['Notes', item.kind === 'event' ? item.notes : ''],
+        ['Only for guests', asLines([item.joinUrl, item.joinDetails])],
+      ]
+    case 'entry':
+      return [
+        ['Description', asLines([item.description])],
+        ['Text', item.markdown, 'article'],
+        ['Questions', asLines(item.ideas)],
+        ['Sources', asLinks(item.sources)],
+      ]
+    case 'resource':
+      return [['Description', asLines([item.description])]]
+    case 'tag':
+      return [['Definition', asLines([item.definition])]]
+    case 'topic':
+      return [['Details', item.details]]
+  }
+}
