@@ -1,3 +1,4 @@
+import { dayOf } from '../../dates.ts'
 import { findYear } from '../dates.ts'
 import { type Document, nameOf, parseDocument, sectionsIn } from '../markdown/document.ts'
 import type { Item, Reading } from '../model.ts'
@@ -31,7 +32,8 @@ function guessKind(document: Document, { dated }: Meetings): TextKind {
   if (isTopicPage(document)) return 'topic'
   const dates = [dateOfFile(document), ...dated.values()].map((said) => said?.written)
   // Blogs and lists of links go by months too.
-  const goesByMonth = dates.every((date) => !date || date.onlyMonth) && (blogFolder.test(file) || isLinkList(document))
+  const onlyMonths = dates.every((date) => !date || date.onlyMonth)
+  const goesByMonth = onlyMonths && (blogFolder.test(file) || isLinkList(document))
   const hasDate = dates[0] !== undefined && !goesByMonth
   const [top] = root.children
   const titles = `${values('title').join()} ${root.children.length === 1 ? top?.title : ''}`
@@ -46,7 +48,9 @@ function guessKind(document: Document, { dated }: Meetings): TextKind {
   )
   const isHome = /^(?:readme|_?index)(?:\.\w+)?$/i.test(file)
   if (ownParts.length >= (isHome ? 1 : 3) && !/^awesome\b/i.test(top?.title ?? '')) return 'community'
-  const hasMeetings = dated.size >= 2 && !goesByMonth
+  // An essay can have months as headings too.
+  const isEssay = root.children.length === 1 && !isPlainTitle(top?.title ?? '') && !isMeeting && !inMeetingFolder
+  const hasMeetings = dated.size >= 2 && !goesByMonth && !(isEssay && onlyMonths)
   const introduces = top && !dated.has(top) && top.blocks.length > 0 && !isPlainTitle(top.title)
   if (isHome && hasMeetings && introduces) return 'community'
   if (hasDate || hasMeetings) return 'notes'
@@ -61,9 +65,16 @@ async function readNotes(document: Document, meetings: Meetings): Promise<Item[]
   const isInSection = meetings.dated.values().some(hasDay) && dateOfFile(document)?.written.onlyMonth
   if (meetings.dated.size >= 2 || isInSection) return readMeetings(document, meetings)
   const event = readMeeting(document)
+  const { file, now, warn } = document.reading
+  const couldBeNotes = event && !event.notes && /^## /m.test(event.summary) && !/agenda/i.test(`${file} ${event.title}`)
+  if (couldBeNotes && event.date < dayOf(now, event.timeZone))
+    warn(
+      null,
+      'We took this text for the event’s description. If it’s what was said there, add “notes” to the file’s name.',
+    )
   if (event) return [event]
   if (meetings.dated.size === 1) return readMeetings(document, meetings)
-  document.reading.warn(
+  warn(
     null,
     'We found no date for these notes, so they become a page. Begin them with a line such as “Date: 2024-03-02”.',
   )

@@ -100,7 +100,7 @@ export function dateOfFile({ data, blocks, reading }: Document): Dated | null {
     firstDated([facts.date, ...titles], (text) => (year ? findDay(text, year) : null)) ??
     firstDated([facts.created], findDate) ??
     firstDated([...labeled, facts.date], findMonth) ??
-    ofPath(names.map((name) => monthOfName(name)).findLast(Boolean)) ??
+    ofPath(names.map((name) => monthOfName(name, year)).findLast(Boolean)) ??
     firstDated(titles, (text) => (meetingWords.test(text) ? findMonth(text) : null))
   )
 }

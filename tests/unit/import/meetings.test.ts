@@ -69,6 +69,12 @@ describe('one meeting', () => {
     expect((await read({ 'a.md': text })).all('event')).toMatchObject([{ place: 'The Pot', summary: '', notes }])
   })
 
+  it('gets a remark if a text with headings became its description', async () => {
+    const text = `---\ntitle: On water\ndate: 2024-03-14\nlocation: The Pot\ntype: event\n---\n${notes}`
+    expect((await read({ 'a.md': text })).said).toEqual([expect.stringContaining('add “notes” to the file’s name')])
+    expect((await read({ 'a-notes.md': text })).all('event')).toMatchObject([{ notes }])
+  })
+
   const agenda = 'Date & Time: 2024-03-02 16:00 - 18:00\nWhere: The Pot\n\n1. Water'
   it.each([
     [{ 'agendas/2024-03-02.md': `# Tea group\n\n${agenda}`, 'minutes/2024-03-02.md': `# Tea group\n\n${notes}` }],
@@ -111,6 +117,7 @@ describe('a meeting with only a month', () => {
   it.each([
     ['2018-06 - Cups/readme.md', notes.replace('## Water', 'Water.')],
     ['June 2018/notes.md', `# Cups\n\n${notes}`],
+    ['2018/June/cups.md', 'We talked.'],
     ['2018-06-cups.md', 'We talked.'],
     ['a.md', `# Cups\n\nWhen: June 2018\n\n${notes}`],
     ['a.md', '## June 2018: Cups\n\nA\n\n## July 2018\n\nB'],
@@ -122,6 +129,7 @@ describe('a meeting with only a month', () => {
 
   it.each([
     ['Plans for June 2018.md', 'We plan.'],
+    ['a.md', '# A history of tea\n\n## June 2018\n\nA\n\n## July 2018\n\nB'],
     ['blog/2018-06/cups.md', 'On cups.'],
     ['a.md', '## June 2018\n\n- [Cups](https://example.org/1)\n\n## July 2018\n\n- [Pots](https://example.org/2)'],
     ['a.md', '## 1.2.10\n\nFixes.\n\n## 1.2.11\n\nMore.'],
