@@ -9,7 +9,7 @@ import { isSample } from '#lib/site/queries'
 export async function SampleNotice(): Promise<ReactNode> {
   if (!isSample(await currentSite())) return null
   return (
-    <aside aria-label="Sample" className="bg-soft px-3 py-1.5 text-center text-fine">
+    <aside aria-label="Sample" className="bg-surface/60 px-3 py-1.5 text-center text-fine">
       This is a sample<span className="max-sm:hidden"> community, with made-up guests and monthly events</span>.{' '}
       {localOnly().ok ? <TextLink href={paths.welcome()}>Start your own community</TextLink> : null}
     </aside>

@@ -38,7 +38,7 @@ export function SiteFooter({
           )}
         </div>
         <div className="grid content-start justify-items-start gap-6">
-          <ul className="footer-links grid grid-cols-2 gap-x-8 gap-y-2.5 wrap-anywhere md:max-w-96">
+          <ul className="footer-links grid grid-cols-2 gap-x-5 gap-y-2.5 wrap-anywhere md:max-w-96">
             <li>
               <TextLink href={paths.howItGoes()}>How it works</TextLink>
             </li>
@@ -65,7 +65,7 @@ export function SiteFooter({
               </a>
             </li>
             {contactEmail ? (
-              <li className="min-w-0">
+              <li className="col-span-2 text-muted">
                 <MailAddress {...halvesOf(contactEmail)} />
               </li>
             ) : null}

@@ -52,7 +52,7 @@ export function SiteFacts({ site }: { site: SiteView }): ReactNode {
                 as="li"
                 seed={topic}
                 dir="auto"
-                className="font-semibold leading-tight wrap-anywhere"
+                className="p-3 text-fine font-semibold leading-tight wrap-anywhere"
               >
                 {topic}
               </StickyNote>
