@@ -42,7 +42,14 @@ export function EventCover({
     : { src: tableUrl(tableOf(event)), ...tableSize }
   const image = (alt: string, fit: string) => (
     // biome-ignore lint/performance/noImgElement: it is stored in the sizes that pages need
-    <img {...file} alt={alt} loading={lazy ? 'lazy' : 'eager'} decoding="async" className={fit} />
+    <img
+      {...file}
+      alt={alt}
+      loading={lazy ? 'lazy' : 'eager'}
+      fetchPriority={lazy ? undefined : 'high'}
+      decoding="async"
+      className={fit}
+    />
   )
   const alt = upload && !decorative ? upload.alt : ''
   const whole = upload !== null && photo === null

@@ -159,7 +159,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
   const { isNew, title } = rsvpStanding(card)
   // A phone has room for one button. The card with the form then follows what the event is about.
   const shortcut =
-    isNew && !sent
+    isNew && !sent && !kept && !againDraft
       ? { href: '#rsvp', plain: true, children: title }
       : past && event.hasNotes && { href: paths.notes(event.slug), children: 'Read the notes' }
   const facts = [
@@ -226,7 +226,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
           </p>
         ) : null}
         {facts.length > 0 ? <Facts items={facts} /> : null}
-        <div inert={inert} className={cx('grid gap-3', shortcut && 'max-lg:order-1', live && 'second-choice')}>
+        <div inert={inert} className={cx('grid gap-3', shortcut && 'poster-last', live && 'second-choice')}>
           <RsvpCard {...card} />
           {!preview && (event.moderates || isOrganizer(actor)) ? (
             <ButtonLink href={paths.organizeEvent(event.id)} variant="secondary">
