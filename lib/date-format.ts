@@ -69,6 +69,12 @@ export function formatDayAhead(at: Date, timeZone: string, now: Date): string {
   return (isFarAhead(at, now) ? formatDay : formatUpcomingDay)(at, timeZone)
 }
 
+/** "Dec" and "10" in the zone, for a date tile. */
+export function tileOf(at: Date, timeZone: string): { month: string; day: string } {
+  const [month = '', day = ''] = formatter(timeZone, { month: 'short', day: 'numeric' }).format(at).split(' ')
+  return { month, day }
+}
+
 /** "December 10" in the zone. */
 export function formatShortDay(at: Date, timeZone: string): string {
   return formatter(timeZone, { month: 'long', day: 'numeric' }).format(at)

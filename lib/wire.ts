@@ -28,6 +28,7 @@ import { draftFromBoard, redraftFromBoard } from './notes/commands.ts'
 import { thankGuests } from './notes/commands-thanks.ts'
 import { notesMails } from './notes/mail.ts'
 import { thanksMails } from './notes/mail-thanks.ts'
+import { mailTeaser } from './notes/queries-warm-up.ts'
 import { sendRequestedNotes } from './notes/requests/commands.ts'
 import { notesRequestMails } from './notes/requests/mail.ts'
 import { renderStoredTexts } from './notes/stored-texts/commands.ts'
@@ -49,8 +50,8 @@ export const mailTemplates: MailTemplates = {
   ...changeMails,
   ...invitedMails,
   'series-changed': (payload, to) => seriesMail(mailTemplates, payload, to),
-  ...announcementMails,
-  ...reminderMails,
+  ...announcementMails(mailTeaser),
+  ...reminderMails(mailTeaser),
   ...roleHolderMails,
   ...eventRoleMails,
   ...messageMails,

@@ -1,13 +1,15 @@
 import type { ReactNode } from 'react'
-import { Badge } from '#components/ui/badge.tsx'
-import { Card } from '#components/ui/card.tsx'
+import { MailPreview } from '#components/mail/mail-preview.tsx'
 import { Empty } from '#components/ui/empty.tsx'
+import { cx } from '../ui/cx.ts'
 
 export type LocalMailView = {
   id: string
   to: string
   subject: string
   text: string
+  html: string
+  headers: Record<string, string>
   createdAt: Date
   attachments: { filename: string; contentType: string; content: string }[]
 }
@@ -28,39 +30,69 @@ function Linked({ text }: { text: string }): ReactNode {
   )
 }
 
-/** The local mailbox: the newest mail open, the others behind their subject. */
-export function LocalMailbox({ mails }: { mails: readonly LocalMailView[] }): ReactNode {
-  if (mails.length === 0) return <Empty>No emails yet. Save a seat or sign in, and the email shows up here.</Empty>
+const timeOf = ({ createdAt }: LocalMailView) => `${createdAt.toISOString().slice(11, 19)}\u00a0UTC`
+
+/** The local mailbox, like a mail program: the list, and the `chosen` email or else the newest. */
+export function LocalMailbox({
+  mails,
+  chosen,
+  href,
+}: {
+  mails: readonly LocalMailView[]
+  chosen: unknown
+  href: (id: string) => string
+}): ReactNode {
+  const open = mails.find(({ id }) => id === chosen) ?? mails[0]
+  if (!open) return <Empty>No emails yet. Save a seat or sign in, and the email shows up here.</Empty>
   return (
-    <ol className="grid gap-5">
-      {mails.map((mail, at) => (
-        <Card key={mail.id} as="li" size="small">
-          <details open={at === 0} className="fold fold-head">
-            <summary>
-              <span className="wrap-anywhere">
-                <strong>{mail.subject}</strong>
-                <span className="fact block text-muted">
-                  to {mail.to}, {mail.createdAt.toISOString().slice(11, 19)}&nbsp;UTC
-                </span>
+    <div className="grid items-start gap-6 lg:grid-cols-[20rem_minmax(0,1fr)]">
+      <OpenMail mail={open} />
+      <ol aria-label="Emails" className="grid min-w-0 gap-1 lg:-order-1 lg:max-h-[52rem] lg:overflow-y-auto lg:p-1.5">
+        {mails.map((mail) => (
+          <li key={mail.id}>
+            <a
+              href={href(mail.id)}
+              aria-current={mail === open || undefined}
+              className={cx(
+                'block rounded-field px-3 py-2 text-ink no-underline wrap-anywhere hover:bg-soft',
+                mail === open && 'bg-soft',
+              )}
+            >
+              <bdi className="line-clamp-2 font-semibold leading-snug">{mail.subject}</bdi>
+              <span className="fact text-muted">
+                {mail.to} · {timeOf(mail)}
               </span>
-            </summary>
-            <p className="mt-4 whitespace-pre-wrap wrap-anywhere">
-              <Linked text={mail.text} />
-            </p>
-            {mail.attachments.map((attachment) => (
-              <details key={attachment.filename} className="fold fold-head mt-4">
-                <summary>
-                  <span>
-                    <Badge>{attachment.filename}</Badge>{' '}
-                    <span className="fact text-muted">{attachment.contentType}</span>
-                  </span>
-                </summary>
-                <pre className="fact mt-2 overflow-x-auto">{attachment.content}</pre>
-              </details>
-            ))}
-          </details>
-        </Card>
+            </a>
+          </li>
+        ))}
+      </ol>
+    </div>
+  )
+}
+
+function OpenMail({ mail }: { mail: LocalMailView }): ReactNode {
+  return (
+    <section aria-label="Open email" className="grid min-w-0 gap-2">
+      <MailPreview mail={mail} live>
+        <p className="fact text-muted">
+          From {mail.headers.From}
+          <br />
+          To {mail.to} · {timeOf(mail)}
+        </p>
+      </MailPreview>
+      <details className="fold">
+        <summary>Plain text</summary>
+        <p className="whitespace-pre-wrap wrap-anywhere">
+          <Linked text={mail.text} />
+        </p>
+      </details>
+      {mail.attachments.map(({ filename, contentType, content }) => (
+        <details key={filename} className="fold min-w-0">
+          <summary>Attachment: {filename}</summary>
+          <p className="fact text-muted">{contentType}</p>
+          <pre className="mt-2 whitespace-pre-wrap font-mono text-fine wrap-anywhere">{content}</pre>
+        </details>
       ))}
-    </ol>
+    </section>
   )
 }

@@ -1,21 +1,34 @@
 import type { ReactNode } from 'react'
+import { Card } from '#components/ui/card.tsx'
 import type { RenderedMail } from '#lib/mail/kinds'
 
-/** An email as its readers see it, with its subject. */
-export function MailPreview({ mail }: { mail: Pick<RenderedMail, 'subject' | 'html'> }): ReactNode {
+/** An email as a mail program shows it. `children` go below the subject. With `live`, its links can be followed. */
+export function MailPreview({
+  mail,
+  live = false,
+  children,
+}: {
+  mail: Pick<RenderedMail, 'subject' | 'html'>
+  live?: boolean
+  children?: ReactNode
+}): ReactNode {
+  // Our CSP blocks style elements without a nonce. They are only for dark mode.
+  const html = mail.html.replace(/<style>[^<]*<\/style>/g, '')
   return (
-    <>
-      <p className="mb-4 wrap-anywhere">
-        <span className="text-muted">Subject: </span>
-        <bdi className="font-semibold">{mail.subject}</bdi>
-      </p>
+    <Card className="overflow-hidden p-0">
+      <div className="grid gap-2 px-4 py-3 wrap-anywhere">
+        <p>
+          <span className="sr-only">Subject: </span>
+          <bdi className="font-semibold text-lead">{mail.subject}</bdi>
+        </p>
+        {children}
+      </div>
       <iframe
         title="Preview of the email"
-        sandbox=""
-        // Removes its style elements, which our CSP blocks without a nonce. They are only for dark mode.
-        srcDoc={mail.html.replace(/<style>[^<]*<\/style>/g, '')}
-        className="h-[38rem] w-full rounded-lg border border-line"
+        sandbox={live ? 'allow-top-navigation-by-user-activation' : ''}
+        srcDoc={live ? html.replace('<head>', '<head><base target="_top">') : html}
+        className="block h-[46rem] w-full border-line border-t"
       />
-    </>
+    </Card>
   )
 }

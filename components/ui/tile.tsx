@@ -1,12 +1,12 @@
 import type { IconNode } from 'lucide'
 import type { ReactNode } from 'react'
 import { Icon } from '#components/ui/icon.tsx'
-import { formatShortDay } from '#lib/date-format'
+import { tileOf } from '#lib/date-format'
 
 /** Month and day, like a leaf of a calendar. Screen readers skip it, so write the date beside it. */
 export function DateTile({ at, timeZone }: { at: Date; timeZone: string }): ReactNode {
-  const [month = '', day] = formatShortDay(at, timeZone).split(' ')
-  return <span aria-hidden="true" className="tile date-tile" data-month={month.slice(0, 3)} data-day={day} />
+  const { month, day } = tileOf(at, timeZone)
+  return <span aria-hidden="true" className="tile date-tile" data-month={month} data-day={day} />
 }
 
 /** An icon in a box of the same size as a `DateTile`. */

@@ -1,16 +1,17 @@
 import { visitor } from '../auth/actor.ts'
-import { formatEventTime, timeForReader } from '../date-format.ts'
-import { db } from '../db/client.ts'
+import { formatEventTime, tileOf, timeForReader } from '../date-format.ts'
+import { db, type Tx } from '../db/client.ts'
 import { env } from '../env.ts'
 import { takesReplies } from '../mail/inbound/queries.ts'
 import type { RenderedMail } from '../mail/kinds.ts'
-import { isolate, layMail, type MailBlock, type MailLink } from '../mail/layout.ts'
+import { type EventCard, isolate, layMail, type MailBlock, type MailLink } from '../mail/layout.ts'
 import { paths } from '../paths.ts'
 import { becauseImported } from '../people/subscriptions/rules.ts'
 import { getSite, type SiteView } from '../site/queries.ts'
 import { addLinksOf, calendarHost, invitationOf, manageLink, withdrawalOf } from './calendar/queries.ts'
 import { joinUrlOf } from './join/queries-link.ts'
 import { markJoinLink } from './join/store.ts'
+import { mailCover } from './pictures/mail.ts'
 import * as store from './store.ts'
 import { fixUids } from './uids.ts'
 import { arrival } from './venue/mail.ts'
@@ -39,17 +40,17 @@ function whereFacts(event: EventForMail, joinUrl: string | null | false): (strin
 }
 
 /**
- * Title, date and place, which every email about an event has, after its news.
+ * The card that every email about an event has, after its news: cover, title, date and place.
  * @param joinUrl - how this reader joins online: the personal link of a guest with a seat, or the meeting's own address for
  *   a moderator, null if there is none yet; false for everyone else
  * @param readerZone - the guest's time zone, if known; their time is added if it differs
  */
-export function aboutEvent(
+export async function eventCard(
   event: EventForMail,
   site: Pick<SiteView, 'hourCycle'>,
   joinUrl: string | null | false,
   readerZone: string | null = null,
-): MailBlock {
+): Promise<EventCard> {
   const times = { ...event, hasTime: event.startTime !== null }
   const when = formatEventTime(times, site.hourCycle, event.endsAt <= new Date())
   const theirs =
@@ -62,7 +63,19 @@ export function aboutEvent(
           site.hourCycle,
         )
       : null
-  return { title: event.title, facts: [when, ...(theirs ? [theirs] : []), ...whereFacts(event, joinUrl)] }
+  return {
+    title: event.title,
+    facts: [when, ...(theirs ? [theirs] : []), ...whereFacts(event, joinUrl)],
+    tile: tileOf(event.startsAt, event.timeZone),
+    // The cover of a draft is not public, and that of a canceled event would hide the news.
+    cover: event.status === 'published' ? await mailCover(event) : undefined,
+    canceled: event.status === 'cancelled',
+  }
+}
+
+/** The card of an event for a reader without a seat. */
+export async function readEventCard(tx: Tx, id: string, site: Pick<SiteView, 'hourCycle'>): Promise<EventCard> {
+  return eventCard(await tx.event.findUniqueOrThrow({ where: { id } }), site, false)
 }
 
 /** Whether it is too late for an email about coming to an event, as after an outage. */
@@ -97,6 +110,9 @@ export function forSubscriber(token: string): { why: string; block: MailBlock; h
 
 const guests = (count: number) => (count === 1 ? 'one for your guest' : `${count} for your guests`)
 
+/** The topics of an upcoming event, and what the last one left to it. `lib/wire.ts` connects board and notes. */
+export type Teaser = (event: { id: string }) => Promise<MailBlock[]>
+
 /** Questions to add to an email, with a link to answer them. `lib/wire.ts` connects those of the board. */
 export type Ask = (guest: { personId: string; eventId: string }, link: string) => Promise<MailBlock[]>
 
@@ -109,7 +125,7 @@ export async function invite(
   to: string,
   sequence: number,
   subject: string,
-  news: (event: EventForMail, site: SiteView) => string[],
+  news: (event: EventForMail, site: SiteView) => (string | MailBlock)[],
   ask: Ask = async () => [],
 ): Promise<RenderedMail | null> {
   const rsvp = await rsvpForMail(rsvpId, to)
@@ -124,9 +140,9 @@ export async function invite(
     subjectOf(subject, event),
     site,
     [
-      ...news(event, site).map((text) => ({ text })),
+      ...news(event, site).map((text) => (typeof text === 'string' ? { text } : text)),
       ...(plusOnes > 0 ? [{ text: `You have ${1 + plusOnes} seats: yours, and ${guests(plusOnes)}.` }] : []),
-      aboutEvent(event, site, joinUrl, zoneOf(rsvp)),
+      await eventCard(event, site, joinUrl, zoneOf(rsvp)),
       ...(await arrival(rsvp, link)),
       { link: { label: 'See the topics', url: env().siteUrl + paths.event(event.slug) } },
       {

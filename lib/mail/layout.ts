@@ -3,24 +3,34 @@ import { escapeHtml } from '../html.ts'
 import { toMailHtml } from '../markdown/mail-html.ts'
 import { toPlainText } from '../markdown/plain.ts'
 import type { PictureView } from '../site/pictures/view.ts'
-import { accentShades } from '../site/rules-accent.ts'
+import { accentShades, type Shades } from '../site/rules-accent.ts'
 import type { MailPicture, RenderedMail } from './kinds.ts'
 
 /** A link with a label. Bare URLs are not shown in HTML, since long ones make phones scroll sideways. */
 export type MailLink = { label: string; url: string }
 
+/** An event as a card. `facts` are date and place, one per line. The cover has its full URL, and is not in the plain text. */
+export type EventCard = {
+  title: string
+  facts: readonly (string | MailLink)[]
+  tile?: { month: string; day: string }
+  cover?: PictureView | undefined
+  canceled?: boolean
+}
+
 /** A part of an email. `link` is shown as a button, at most one per email. */
 export type MailBlock =
-  /** The subject of the email, such as an event: a title, then date and place, one per line. */
-  | { title: string; facts: readonly (string | MailLink)[] }
+  | EventCard
+  /** What has changed, in bold. It comes first. */
+  | { news: readonly string[] }
+  /** A few topics or takeaways, as sticky notes. */
+  | { heading: string; notes: readonly string[] }
   | { text: string }
   /** What someone wrote in Markdown, as its sanitized syntax tree. `siteUrl` completes links to our own pages. */
   | { markdown: Root; siteUrl: string }
   | { link: MailLink }
   /** A sentence followed by links. */
   | { text: string; links: readonly MailLink[] }
-  /** An event’s cover, with its full URL. Not in the plain text. */
-  | { cover: PictureView }
   | { code: string }
   /** `asksForReply` leaves it out if the community has no contact address. */
   | { small: string; asksForReply?: true }
@@ -53,6 +63,7 @@ const linesOf = (text: string) => escapeHtml(text).replaceAll('\n', '<br>')
 
 const face = "font-family:'Segoe UI',-apple-system,system-ui,Roboto,Helvetica,Arial,sans-serif"
 const mono = "font-family:ui-monospace,Menlo,Consolas,'Courier New',monospace"
+const table = 'role="presentation" cellpadding="0" cellspacing="0" border="0"'
 const wraps = 'word-break:break-word;overflow-wrap:anywhere'
 
 /** A table row. It is spaced by cell padding, since Outlook for Windows ignores most margins. */
@@ -62,31 +73,64 @@ const row = (text: string, style: string, inner: string, tone = 'ink') =>
 const anchor = ({ label, url }: MailLink, color: string) =>
   `<a class="link" href="${escapeHtml(mailedUrl(url))}" style="color:${color};text-decoration:underline">${escapeHtml(label)}</a>`
 
-const button = ({ label, url }: MailLink, color: string) =>
-  `<table role="presentation" cellpadding="0" cellspacing="0" border="0"><tr><td class="button" bgcolor="${color}" style="background:${color};border-radius:24px;mso-padding-alt:12px 24px"><a class="on-button" href="${escapeHtml(mailedUrl(url))}" style="${face};display:inline-block;padding:12px 24px;font-size:16px;line-height:24px;font-weight:600;color:#ffffff;text-decoration:none">${escapeHtml(label)}</a></td></tr></table>`
+const button = ({ label, url }: MailLink, { fill, on }: Shades) =>
+  `<table ${table}><tr><td class="button" bgcolor="${fill}" style="background:${fill};border-radius:24px;mso-padding-alt:12px 24px"><a class="on-button" href="${escapeHtml(mailedUrl(url))}" style="${face};display:inline-block;padding:12px 24px;font-size:16px;line-height:24px;font-weight:600;color:${on};text-decoration:none">${escapeHtml(label)}</a></td></tr></table>`
 
 const body = 'font-size:16px;line-height:24px;color:#151c2c'
 const small = 'font-size:13px;line-height:20px;color:#5a6276'
 
-/** At most as wide as the text, and low enough to leave the button on a phone’s first screen. */
-function coverImage({ url, alt, width, height }: PictureView): string {
-  const shown = Math.ceil(Math.min(512, width, (288 * width) / height))
-  return `<img src="${escapeHtml(url)}" width="${shown}" alt="${escapeHtml(alt)}" style="display:block;max-width:100%;height:auto;border:0;border-radius:8px">`
+/** Rows in a table of their own, as wide as its place. */
+const stack = (rows: string) => `<table ${table} width="100%" style="table-layout:fixed">${rows}</table>`
+
+/** A box of rows, with space below it. */
+const box = (name: string, style: string, rows: string, below = 20) =>
+  `<tr><td style="padding:0 0 ${below}px">${stack(`<tr><td class="${name}" style="${style}">${stack(rows)}</td></tr>`)}</td></tr>`
+
+const cardWidth = 510
+
+/** Whole, and low enough to leave the button on a phone’s first screen. A narrow one stands in the middle of a gray ground. */
+function coverRow({ url, alt, width, height }: PictureView): string {
+  const shown = Math.ceil(Math.min(cardWidth, width, (288 * width) / height))
+  const fills = shown === cardWidth
+  const image = `<img src="${escapeHtml(url)}" width="${shown}" alt="${escapeHtml(alt)}" style="display:block;max-width:100%;height:auto;border:0;border-radius:${fills ? '13px 13px 0 0' : '8px'}">`
+  return `<tr><td class="page muted" align="center" style="${face};${small};background:#f3f6fa;border-radius:13px 13px 0 0;padding:${fills ? 0 : 12}px">${image}</td></tr>`
 }
+
+const dateTile = ({ month, day }: NonNullable<EventCard['tile']>, { fill, on }: Shades) =>
+  `<td width="62" valign="top" aria-hidden="true"><table ${table} width="48" style="${face};font-weight:700"><tr><td align="center" bgcolor="${fill}" style="padding:2px 0;border-radius:10px 10px 0 0;font-size:11px;line-height:16px;color:${on}">${month.toUpperCase()}</td></tr><tr><td class="page ink" align="center" style="border-radius:0 0 10px 10px;background:#eaeef5;font-size:18px;line-height:30px;color:#151c2c">${day}</td></tr></table></td>`
+
+function eventCard({ title, facts, tile, cover, canceled }: EventCard, shades: Shades): string {
+  const heading = `<h1 style="margin:0;font-size:20px;line-height:26px;font-weight:700${canceled ? ';text-decoration:line-through' : ''}">${linesOf(title)}</h1>`
+  const lines = facts.map((fact) => {
+    const [text, inner] = typeof fact === 'string' ? [fact, linesOf(fact)] : [fact.label, anchor(fact, shades.rim)]
+    return row(text, 'font-size:15px;line-height:22px;color:#151c2c;padding:4px 0 0', inner)
+  })
+  const words = stack(row(title, 'color:#151c2c', heading) + lines.join(''))
+  const beside = stack(`<tr>${tile ? dateTile(tile, shades) : ''}<td valign="top">${words}</td></tr>`)
+  const rows = `${cover ? coverRow(cover) : ''}<tr><td style="padding:16px">${beside}</td></tr>`
+  return box('card', 'border:1px solid #d3d9e2;border-radius:14px', rows, 16)
+}
+
+/** The first pale colors of components/ui/tokens.css. They stay in dark mode, as their text does. */
+const papers = ['#fbe38e', '#bfeed3', '#d2dcfe']
 
 const logoImage = (url: string) =>
   `<img src="${escapeHtml(url)}" height="40" alt="" style="display:block;height:40px;border:0;border-radius:4px">`
 
-function asHtml(block: MailBlock, color: string): string {
-  if ('cover' in block) return row('', `${small};padding:0 0 16px`, coverImage(block.cover), 'muted')
-  if ('title' in block) {
-    const facts = block.facts.map((fact, at) => {
-      const last = at === block.facts.length - 1
-      const [text, inner] = typeof fact === 'string' ? [fact, linesOf(fact)] : [fact.label, anchor(fact, color)]
-      return row(text, `${body};padding:0 0 ${last ? 16 : 4}px`, inner)
+function asHtml(block: MailBlock, shades: Shades): string {
+  const color = shades.rim
+  if ('title' in block) return eventCard(block, shades)
+  if ('news' in block) {
+    const lines = block.news.map((text) => row(text, `${body};padding:4px 0`, `<strong>${linesOf(text)}</strong>`))
+    return box('news', 'padding:10px 16px;border-radius:12px;background:#fff2cc', lines.join(''))
+  }
+  if ('notes' in block) {
+    const notes = block.notes.map((text, at) => {
+      const look = `padding:10px 14px;border-radius:3px 3px 14px 3px;background:${papers[at % papers.length]}`
+      const words = row(text, `${body};font-weight:600`, linesOf(text), 'on-paper')
+      return box('note', look, words, at === block.notes.length - 1 ? 20 : 8)
     })
-    const title = `<h1 style="margin:0;font-size:22px;line-height:30px;font-weight:700">${linesOf(block.title)}</h1>`
-    return row(block.title, 'color:#151c2c;padding:0 0 8px', title) + facts.join('')
+    return row(block.heading, `${body};font-weight:700;padding:0 0 8px`, linesOf(block.heading)) + notes.join('')
   }
   if ('markdown' in block)
     return row(
@@ -100,7 +144,7 @@ function asHtml(block: MailBlock, color: string): string {
       `${body};padding:0 0 16px`,
       `<img src="cid:${block.picture.name}" width="180" height="180" alt="" style="display:block;border:0"><br>${anchor(block.link, color)}`,
     )
-  if ('link' in block) return row('', 'padding:8px 0 24px', button(block.link, color))
+  if ('link' in block) return row('', 'padding:8px 0 24px', button(block.link, shades))
   if ('links' in block)
     return row(
       block.text,
@@ -120,7 +164,8 @@ function asHtml(block: MailBlock, color: string): string {
 const linkText = ({ label, url }: MailLink) => `${label}:\n${mailedUrl(url)}`
 
 function asText(block: MailBlock): string {
-  if ('cover' in block) return ''
+  if ('news' in block) return block.news.join('\n\n')
+  if ('notes' in block) return [`${block.heading}:`, ...block.notes.map((note) => `- ${isolate(note)}`)].join('\n')
   if ('title' in block) {
     const lines = block.facts.map((fact) => (typeof fact === 'string' ? isolate(fact) : linkText(fact)))
     return [isolate(block.title), ...lines].join('\n')
@@ -135,6 +180,7 @@ function asText(block: MailBlock): string {
 /** The preview text that mailboxes show next to the subject: the first sentence. */
 function previewOf(blocks: readonly MailBlock[]): string {
   for (const block of blocks) {
+    if ('news' in block) return block.news.join(' ')
     const text =
       'text' in block
         ? block.text
@@ -147,7 +193,7 @@ function previewOf(blocks: readonly MailBlock[]): string {
 }
 
 const darkStyles = (color: string) =>
-  `@media (prefers-color-scheme:dark){.page{background:#0c1428!important}.paper{background:#131e3a!important;border-color:${color}!important}.ink,.ink h1{color:#eef2fa!important}.muted{color:#aab4c8!important}.link{color:${color}!important}.button{background:${color}!important}.on-button{color:#0c1428!important}}`
+  `@media (prefers-color-scheme:dark){.page{background:#0c1428!important}.paper{background:#131e3a!important}.card{border-color:#303d57!important}.news{background:#3d2f10!important}.ink,.ink h1{color:#eef2fa!important}.muted{color:#aab4c8!important}.link{color:${color}!important}}`
 
 const head = (subject: string, darkColor: string) =>
   `<head><meta charset="utf-8"><meta name="viewport" content="width=device-width,initial-scale=1"><meta name="color-scheme" content="light dark"><meta name="supported-color-schemes" content="light dark"><title>${escapeHtml(subject)}</title><style>:root{color-scheme:light dark}${darkStyles(darkColor)}</style><!--[if mso]><style>td,a,h1{font-family:'Segoe UI',Arial,sans-serif!important}</style><![endif]--></head>`
@@ -159,20 +205,18 @@ const head = (subject: string, darkColor: string) =>
 export function layMail(about: string, from: MailSender, all: readonly MailBlock[], why: string): RenderedMail {
   const { name, contactEmail, accent = null, mailLogo } = from
   const shades = accentShades(accent)
-  const color = shades.light.rim
   // Line breaks are not allowed in a header.
   const subject = about.replace(/\s+/g, ' ').trim()
   const blocks = contactEmail ? all : all.filter((block) => !('asksForReply' in block))
   const footer = contactEmail ? `${why} Questions? Reply, or write to ${contactEmail}.` : why
   const text = `${blocks.map(asText).filter(Boolean).join('\n\n')}\n\n-- \n${name}\n${footer}\n`
-  const table = 'role="presentation" cellpadding="0" cellspacing="0" border="0"'
   const rows = [
     mailLogo ? row(name, 'padding:0 0 8px', logoImage(mailLogo)) : '',
     row(name, `${small};font-weight:600;padding:0 0 16px`, escapeHtml(name), 'muted'),
-    ...blocks.map((block) => asHtml(block, color)),
+    ...blocks.map((block) => asHtml(block, shades.light)),
     row(footer, `${small};padding:8px 0 0`, escapeHtml(footer), 'muted'),
   ]
-  const html = `<!doctype html><html lang="en">${head(subject, shades.dark.rim)}<body class="page" style="margin:0;padding:0;background:#f3f6fa"><div style="display:none;max-height:0;overflow:hidden;mso-hide:all">${escapeHtml(previewOf(blocks))}</div><table ${table} width="100%" class="page" bgcolor="#f3f6fa" style="background:#f3f6fa"><tr><td align="center" style="padding:24px 12px"><!--[if mso]><table ${table} width="560"><tr><td><![endif]--><table ${table} width="100%" class="paper" bgcolor="#fdfefe" style="max-width:560px;background:#fdfefe;border-top:6px solid ${color};border-radius:6px 6px 20px 20px"><tr><td align="left" style="padding:24px"><table ${table} width="100%" style="table-layout:fixed">${rows.join('')}</table></td></tr></table><!--[if mso]></td></tr></table><![endif]--></td></tr></table></body></html>`
+  const html = `<!doctype html><html lang="en">${head(subject, shades.dark.rim)}<body class="page" style="margin:0;padding:0;background:#f3f6fa"><div style="display:none;max-height:0;overflow:hidden;mso-hide:all">${escapeHtml(previewOf(blocks))}</div><table ${table} width="100%" class="page" bgcolor="#f3f6fa" style="background:#f3f6fa"><tr><td align="center" style="padding:24px 12px"><!--[if mso]><table ${table} width="560"><tr><td><![endif]--><table ${table} width="100%" class="paper" bgcolor="#fdfefe" style="max-width:560px;background:#fdfefe;border-radius:20px"><tr><td align="left" style="padding:24px">${stack(rows.join(''))}</td></tr></table><!--[if mso]></td></tr></table><![endif]--></td></tr></table></body></html>`
   const pictures = blocks.flatMap((block) => ('picture' in block ? [block.picture] : []))
   return {
     subject,

@@ -8,6 +8,7 @@ import { env } from '../env.ts'
 import { countAttendance } from '../events/check-in/store.ts'
 import { feedbackExpiry, feedbackScope } from '../events/feedback/rules.ts'
 import { findGuest, findNextDate, untakeThanks } from '../events/feedback/store.ts'
+import { readEventCard } from '../events/mail-parts.ts'
 import type { MailTemplates } from '../mail/kinds.ts'
 import { isolate, layMail, type MailBlock } from '../mail/layout.ts'
 import { textOf } from '../markdown/excerpt.ts'
@@ -16,6 +17,7 @@ import { becauseImported } from '../people/subscriptions/rules.ts'
 import { findSubscribedId } from '../people/subscriptions/store.ts'
 import { getSite } from '../site/queries.ts'
 import { readMeeting } from './store.ts'
+import type { NotesExtras } from './view.ts'
 
 /** In characters. Gmail cuts off emails over 102 KB. */
 const longest = 8_000
@@ -31,10 +33,16 @@ function beginningOf(tree: Root): Root {
 }
 
 /** The part of an email with the next date and an event's notes. */
-export async function notesBlocks(event: Event, tree: Root, hourCycle: HourCycle): Promise<MailBlock[]> {
+export async function notesBlocks(
+  event: Event,
+  { tree, extras }: { tree: Root; extras: NotesExtras },
+  hourCycle: HourCycle,
+): Promise<MailBlock[]> {
   const { siteUrl } = env()
   const beginning = beginningOf(tree)
-  const when = formatEventTime({ ...event, hasTime: event.startTime !== null }, hourCycle, true)
+  const card = await readEventCard(db(), event.id, { hourCycle })
+  // The link preview of the notes has their first photo, in a format that all mail programs show.
+  const photo = { url: siteUrl + paths.notesPicture(event.slug), alt: '', width: 1200, height: 630 }
   const next = await findNextDate(db(), event.seriesId, event.id)
   return [
     ...(next
@@ -45,7 +53,7 @@ export async function notesBlocks(event: Event, tree: Root, hourCycle: HourCycle
           },
         ]
       : []),
-    { title: event.title, facts: [when] },
+    extras.photos.length > 0 ? { ...card, cover: photo } : card,
     { markdown: beginning, siteUrl },
     {
       text: beginning === tree ? 'Want to share the notes?' : 'There’s more.',
@@ -89,7 +97,7 @@ export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
             : 'Thank you for coming. The notes are below. Was the hour worth your time?',
         },
         { link: { label: 'Rate the event', url: feedback } },
-        ...(await notesBlocks(event, notes.tree, site.hourCycle)),
+        ...(await notesBlocks(event, notes, site.hourCycle)),
         ...((await findSubscribedId(db(), to))
           ? []
           : [

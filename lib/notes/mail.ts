@@ -1,7 +1,7 @@
 import { visitor } from '../auth/actor.ts'
-import { formatEventTime } from '../date-format.ts'
 import { db } from '../db/client.ts'
 import { env } from '../env.ts'
+import { readEventCard } from '../events/mail-parts.ts'
 import type { MailTemplates } from '../mail/kinds.ts'
 import { becauseOrganizer, isolate, layMail } from '../mail/layout.ts'
 import { paths } from '../paths.ts'
@@ -20,13 +20,6 @@ export const notesMails: Pick<MailTemplates, 'notes-drafted'> = {
     if (!publishes && !moderates && !(await judgeNoteTaker(db(), eventId, person.id)).ok) return null
     const { event } = meeting
     const site = await getSite(visitor)
-    const times = {
-      startsAt: new Date(event.startsAt),
-      endsAt: new Date(event.endsAt),
-      timeZone: event.timeZone,
-      hasTime: event.hasTime,
-    }
-    const when = formatEventTime(times, site.hourCycle, true)
     return layMail(
       `Draft of the notes: ${isolate(event.title)}`,
       site,
@@ -36,7 +29,7 @@ export const notesMails: Pick<MailTemplates, 'notes-drafted'> = {
             ? 'A draft of the notes is ready. Read it over, then publish it.'
             : 'A draft of the notes is ready. Read it over and add what’s missing. An organizer publishes it.',
         },
-        { title: event.title, facts: [when, ...(event.place ? [event.place] : [])] },
+        await readEventCard(db(), eventId, site),
         { link: { label: 'Review the notes', url: env().siteUrl + paths.organizeNotes(event.id) } },
       ],
       publishes

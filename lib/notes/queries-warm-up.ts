@@ -1,5 +1,9 @@
-import type { Actor } from '../auth/actor.ts'
+import { type Actor, visitor } from '../auth/actor.ts'
+import { getTopicsOf } from '../board/queries.ts'
 import { getWaitingTopics } from '../board/queries-carry.ts'
+import { env } from '../env.ts'
+import { isolate, type MailBlock } from '../mail/layout.ts'
+import { paths } from '../paths.ts'
 import { getLastTime, type Highlights } from './queries-highlights.ts'
 
 /** What earlier events leave to an upcoming one, so that it doesn't start cold. All of it is public, and names no author. */
@@ -13,4 +17,18 @@ export type WarmUp = {
 export async function getWarmUp(actor: Actor, eventId: string): Promise<WarmUp> {
   const [waiting, lastTime] = await Promise.all([getWaitingTopics(actor, eventId), getLastTime(actor, eventId)])
   return { waiting, lastTime }
+}
+
+/** For the invitation and the first reminder: three topics and a takeaway of last time, as a visitor sees them. */
+export async function mailTeaser({ id }: { id: string }): Promise<MailBlock[]> {
+  const [board, { waiting, lastTime }] = await Promise.all([getTopicsOf(visitor, id), getWarmUp(visitor, id)])
+  const [heading, topics] = board?.topics.length
+    ? ['On the table so far', board.topics]
+    : ['Topics that we didn’t get to', waiting]
+  const blocks: MailBlock[] =
+    topics.length > 0 ? [{ heading, notes: topics.slice(0, 3).map(({ title }) => title) }] : []
+  if (!lastTime) return blocks
+  const [takeaway] = lastTime.takeaways
+  const links = [{ label: 'Read the notes', url: env().siteUrl + paths.notes(lastTime.slug) }]
+  return [...blocks, { text: takeaway ? `From last time: “${isolate(takeaway)}”` : 'Missed last time?', links }]
 }

@@ -16,16 +16,22 @@ export const metadata: Metadata = { title: 'Mailbox' }
 export default async function LocalMailPage({ searchParams }: PageProps<'/local/mail'>): Promise<ReactNode> {
   if (!localOnly().ok) return notFoundPage()
   markTokenPage()
-  const { mails, page, pages } = await getLocalMailPage(pageNumber.parse((await searchParams).page))
+  const asked = await searchParams
+  const { mails, page, pages } = await getLocalMailPage(pageNumber.parse(asked.page))
+  const pageHref = (to: number) => `${paths.localMail()}?page=${to}`
   return (
-    <Page width="text">
+    <Page>
       <PageHeader
         kicker="Local mode"
         title="Mailbox"
         lead="Nothing leaves this computer. Emails the site would have sent show up here, newest first. Reload to see new ones."
       />
-      <LocalMailbox mails={mails} />
-      <Pager page={page} pages={pages} href={(to) => `${paths.localMail()}?page=${to}`} />
+      <LocalMailbox
+        mails={mails}
+        chosen={asked.mail}
+        href={(id) => `${pageHref(page)}&mail=${encodeURIComponent(id)}`}
+      />
+      <Pager page={page} pages={pages} href={pageHref} />
     </Page>
   )
 }

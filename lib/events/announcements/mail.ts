@@ -8,8 +8,7 @@ import { renderMarkdown } from '../../markdown/render.ts'
 import { paths } from '../../paths.ts'
 import { unsubscribeToken, whySubscribed } from '../../people/subscriptions/queries.ts'
 import { getSite } from '../../site/queries.ts'
-import { aboutEvent, forSubscriber, subjectOf } from '../mail-parts.ts'
-import { coverBlocks } from '../pictures/mail.ts'
+import { eventCard, forSubscriber, subjectOf, type Teaser } from '../mail-parts.ts'
 import * as store from '../store.ts'
 import { invitationToken } from './invitation.ts'
 import { judgeAnnouncement } from './rules.ts'
@@ -32,18 +31,22 @@ function noteBlock(note: string): MailBlock {
 /** The parts of an invitation that differ between readers. */
 type Personal = { subject: string; button: MailBlock; last: MailBlock; why: string }
 
-async function layInvitation(event: Event, { subject, button, last, why }: Personal): Promise<RenderedMail> {
+async function layInvitation(
+  event: Event,
+  teaser: Teaser,
+  { subject, button, last, why }: Personal,
+): Promise<RenderedMail> {
   const site = await getSite(visitor)
   const { siteUrl } = env()
   return layMail(
     subjectOf(subject, event),
     site,
     [
-      ...(await coverBlocks(event)),
       ...(event.inviteNote ? [noteBlock(event.inviteNote)] : []),
-      aboutEvent(event, site, false),
+      await eventCard(event, site, false),
       button,
       ...(event.summary ? [{ markdown: event.summaryTree as unknown as Root, siteUrl }] : []),
+      ...(await teaser(event)),
       {
         text: 'Know someone who’d like it?',
         links: [{ label: 'Share the event’s page', url: siteUrl + paths.event(event.slug) }],
@@ -55,9 +58,9 @@ async function layInvitation(event: Event, { subject, button, last, why }: Perso
 }
 
 /** The email that tells a subscriber about an event; without a reader, its preview. */
-export async function announcementMail(event: Event, reader: Recipient | null): Promise<RenderedMail> {
+export async function announcementMail(event: Event, reader: Recipient | null, teaser: Teaser): Promise<RenderedMail> {
   const { why, block, headers } = forSubscriber(reader ? unsubscribeToken(reader.id) : 'preview')
-  const mail = await layInvitation(event, {
+  const mail = await layInvitation(event, teaser, {
     subject: 'You’re invited',
     button: seatButton(event, reader),
     last: block,
@@ -67,8 +70,8 @@ export async function announcementMail(event: Event, reader: Recipient | null): 
 }
 
 /** The same for the organizer, without personal links. */
-function testMail(event: Event): Promise<RenderedMail> {
-  return layInvitation(event, {
+function testMail(event: Event, teaser: Teaser): Promise<RenderedMail> {
+  return layInvitation(event, teaser, {
     subject: '[Test] You’re invited',
     button: { link: { label: seatLabel(event), url: env().siteUrl + paths.event(event.slug) } },
     last: { small: 'This is a test. Each subscriber gets a personal button, and a link to unsubscribe.' },
@@ -79,12 +82,12 @@ function testMail(event: Event): Promise<RenderedMail> {
 /**
  * The announcement to a subscriber. Not sent if they have unsubscribed or RSVP’d meanwhile, or the event is canceled.
  */
-export const announcementMails: Pick<MailTemplates, 'event-announced'> = {
+export const announcementMails = (teaser: Teaser): Pick<MailTemplates, 'event-announced'> => ({
   'event-announced': async ({ eventId, subscriptionId }, to) => {
     const event = await store.findEvent(eventId)
     if (!event || !judgeAnnouncement(event, new Date()).ok) return null
-    if (!subscriptionId) return testMail(event)
+    if (!subscriptionId) return testMail(event, teaser)
     const reader = { id: subscriptionId, email: to }
-    return (await isRecipient(eventId, reader)) ? announcementMail(event, reader) : null
+    return (await isRecipient(eventId, reader)) ? announcementMail(event, reader, teaser) : null
   },
-}
+})

@@ -4,6 +4,7 @@ import type { Event } from '../../db/generated/client.ts'
 import { isId } from '../../ids.ts'
 import type { RenderedMail } from '../../mail/kinds.ts'
 import { ok, organizersOnly, type Result } from '../../result.ts'
+import type { Teaser } from '../mail-parts.ts'
 import { mayEditEvents } from '../policy.ts'
 import { noSuchEvent } from '../rules.ts'
 import { findEvent } from '../store.ts'
@@ -42,10 +43,11 @@ export async function getAnnouncementState(
 export async function getAnnouncement(
   actor: Actor,
   id: string,
+  teaser: Teaser,
 ): Promise<Result<{ event: Event; standing: AnnouncementState; mail: RenderedMail }>> {
   if (!mayEditEvents(actor)) return organizersOnly('email subscribers')
   const event = isId(id) ? await findEvent(id) : null
   const standing = event && (await getAnnouncementState(actor, event))
   if (!event || !standing) return noSuchEvent()
-  return ok({ event, standing, mail: await announcementMail(event, null) })
+  return ok({ event, standing, mail: await announcementMail(event, null, teaser) })
 }

@@ -5,7 +5,7 @@ import { layMail } from '../../mail/layout.ts'
 import { unsubscribeToken, whySubscribed } from '../../people/subscriptions/queries.ts'
 import { getSite } from '../../site/queries.ts'
 import { seatButton } from '../announcements/mail.ts'
-import { aboutEvent, forSubscriber, isOver, subjectOf, upcomingLink } from '../mail-parts.ts'
+import { eventCard, forSubscriber, isOver, subjectOf, upcomingLink } from '../mail-parts.ts'
 import { findEvent } from '../store.ts'
 import { changeWords } from './rules-notices.ts'
 import { listInvited } from './store-ties.ts'
@@ -33,8 +33,9 @@ export const invitedMails: Pick<MailTemplates, 'invitation-changed'> = {
       subjectOf(subject, event),
       site,
       [
-        ...[first, ...(changes?.details ?? []), event.cancelReason, note].flatMap((text) => (text ? { text } : [])),
-        aboutEvent(event, site, false),
+        { news: [first, ...(changes?.details ?? [])] },
+        ...[event.cancelReason, note].flatMap((text) => (text ? { text } : [])),
+        await eventCard(event, site, false),
         news === 'cancelled' ? upcomingLink() : seatButton(event, reader),
         block,
       ],

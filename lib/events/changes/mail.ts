@@ -9,8 +9,8 @@ import { seatButton } from '../announcements/mail.ts'
 import { eventUrl, manageLink } from '../calendar/queries.ts'
 import { guestState } from '../guests/rules.ts'
 import {
-  aboutEvent,
   becauseOfRsvp,
+  eventCard,
   forSubscriber,
   invite,
   isOver,
@@ -70,7 +70,7 @@ async function inviteAgain(
   return invite(rsvpId, to, sequence, subject, (event, site) => {
     const changes = before && changeWords(before, event, true, site.hourCycle)
     const news = [...(opening ? [opening] : []), ...(changes ? [changes.headline, ...changes.details] : [])]
-    return [...(news.length > 0 ? news : ['This event has changed. Here’s what’s new.']), ...notes]
+    return [{ news: news.length > 0 ? news : ['This event has changed. Here’s what’s new.'] }, ...notes]
   })
 }
 
@@ -101,8 +101,9 @@ export const changeMails: Pick<
       subjectOf('Canceled', event),
       site,
       [
-        ...paragraphs('This event is canceled.', event.cancelReason),
-        aboutEvent(event, site, false, zoneOf(rsvp)),
+        { news: ['This event is canceled.'] },
+        ...paragraphs(event.cancelReason),
+        await eventCard(event, site, false, zoneOf(rsvp)),
         upcomingLink(),
         { small: 'You don’t need to do anything. If it’s back on, we’ll email you.' },
       ],
@@ -114,7 +115,7 @@ export const changeMails: Pick<
     layMail(
       subjectOf('Canceled', { title }),
       await getSite(visitor),
-      [{ text: wontTakePlace(title) }, upcomingLink()],
+      [{ news: [wontTakePlace(title)] }, upcomingLink()],
       becauseOfRole,
     ),
   'role-news': async ({ eventId, news, before, note }, to) => {
@@ -125,7 +126,12 @@ export const changeMails: Pick<
     if (news === 'cancelled') {
       const [subject, text] =
         event.status === 'draft' ? ['On hold', 'This event is on hold.'] : ['Canceled', 'This event is canceled.']
-      const blocks = [...paragraphs(text, event.cancelReason), aboutEvent(event, site, false), upcomingLink()]
+      const blocks = [
+        { news: [text] },
+        ...paragraphs(event.cancelReason),
+        await eventCard(event, site, false),
+        upcomingLink(),
+      ]
       return layMail(
         subjectOf(subject, event),
         site,
@@ -140,14 +146,15 @@ export const changeMails: Pick<
       subjectOf(news === 'changed' ? 'Changed' : 'Back on', event),
       site,
       [
-        ...paragraphs(
-          news === 'restored' ? 'This event is back on.' : null,
-          changes?.headline,
-          ...(changes?.details ?? []),
-          note,
-        ),
+        {
+          news: [
+            ...(news === 'restored' ? ['This event is back on.'] : []),
+            ...(changes ? [changes.headline, ...changes.details] : []),
+          ],
+        },
+        ...paragraphs(note),
         { text: `You’re ${doingWords(roles)} at this event.` },
-        aboutEvent(event, site, moderates && joinLink(event)),
+        await eventCard(event, site, moderates && joinLink(event)),
         ...(moderates ? await wayThere(event) : []),
         { link: { label: 'Event details', url: eventUrl(event) } },
         { small: 'Can’t do it? Reply to this email, so we can ask someone else.', asksForReply: true },
@@ -209,10 +216,10 @@ export async function seriesMail(
     : isNew
       ? ['Published', 'are published now']
       : ['Changed', 'changed']
-  const blocks = entries.flatMap(({ event, zone, standing, hasSeat, part }): MailBlock[] => {
+  const blocks = entries.map(async ({ event, zone, standing, hasSeat, part }): Promise<MailBlock[]> => {
     const [before] = newsIn([part]).edits
     const headline = before && changeWords(before, event, hasSeat, site.hourCycle)?.headline
-    const about = aboutEvent(event, site, false, zone)
+    const about = { ...(await eventCard(event, site, false, zone)), cover: undefined }
     return isCancelled
       ? [about]
       : [about, { ...standing, text: headline ? `${headline} ${standing.text}` : standing.text }]
@@ -224,8 +231,9 @@ export async function seriesMail(
     subjectOf(subject, { title: seriesName(first.event.title) }),
     site,
     [
-      ...paragraphs(`These events ${opening}.`, first.event.cancelReason, ...newsIn(parts).notes),
-      ...blocks,
+      { news: [`These events ${opening}.`] },
+      ...paragraphs(first.event.cancelReason, ...newsIn(parts).notes),
+      ...(await Promise.all(blocks)).flat(),
       ...paragraphs(deleted && wontTakePlace(deleted.title)),
       ...(moreCalendars.length > 0
         ? [{ small: 'If your calendar doesn’t update all of them, open the attached files.' }]

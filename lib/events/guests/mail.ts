@@ -6,7 +6,7 @@ import { becauseImported } from '../../people/subscriptions/rules.ts'
 import { hasUnsubscribed } from '../../people/subscriptions/store.ts'
 import { getSite } from '../../site/queries.ts'
 import { manageLink } from '../calendar/queries.ts'
-import { aboutEvent, isOver, subjectOf } from '../mail-parts.ts'
+import { eventCard, isOver, subjectOf } from '../mail-parts.ts'
 import { findRequestForMail } from '../rsvp/store.ts'
 
 /** Asks someone on an imported list to RSVP, in an organizer's words. */
@@ -21,7 +21,7 @@ export const guestMails: Pick<MailTemplates, 'guest-asked'> = {
       site,
       [
         ...message.split(/\n+/).map((text) => ({ text })),
-        aboutEvent(event, site, false),
+        await eventCard(event, site, false),
         { link: { label: 'Review and confirm', url } },
         { small: 'This link works for 7 days. Not interested? Ignore this email, and nothing happens.' },
       ],

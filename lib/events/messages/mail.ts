@@ -14,7 +14,7 @@ import { seatButton } from '../announcements/mail.ts'
 import { isRecipient, type Recipient } from '../announcements/store.ts'
 import { manageLink } from '../calendar/queries.ts'
 import { joinUrlOf } from '../join/queries-link.ts'
-import { aboutEvent, becauseOfRsvp, forSubscriber, isOver, rsvpForMail, zoneOf } from '../mail-parts.ts'
+import { becauseOfRsvp, eventCard, forSubscriber, isOver, rsvpForMail, zoneOf } from '../mail-parts.ts'
 import { judgeInTime, judgeOpen } from '../rules.ts'
 import { findEvent } from '../store.ts'
 import { findMessage, isStillSubscribed } from './store.ts'
@@ -85,7 +85,7 @@ export async function messageMail(
       { markdown: message.tree as unknown as Root, siteUrl: env().siteUrl },
       ...(event
         ? [
-            aboutEvent(reader.attended ?? event, site, reader.joinUrl ?? false, reader.zone),
+            await eventCard(reader.attended ?? event, site, reader.joinUrl ?? false, reader.zone),
             await buttonFor(event, reader),
           ]
         : []),

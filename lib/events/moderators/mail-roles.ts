@@ -5,7 +5,7 @@ import type { MailTemplates } from '../../mail/kinds.ts'
 import { layMail, type MailBlock } from '../../mail/layout.ts'
 import { paths } from '../../paths.ts'
 import { getSite } from '../../site/queries.ts'
-import { aboutEvent, subjectOf } from '../mail-parts.ts'
+import { eventCard, subjectOf } from '../mail-parts.ts'
 import { joinLink } from '../rules.ts'
 import { findEvent } from '../store.ts'
 import { findModeratedEvent } from './store-roles.ts'
@@ -47,7 +47,7 @@ export const roleMails: Pick<MailTemplates, 'moderator-chosen' | 'moderator-rele
       site,
       [
         { text: published ? 'This event is published now.' : 'An organizer made you a moderator of this event.' },
-        aboutEvent(event, site, joinLink(event)),
+        await eventCard(event, site, joinLink(event)),
         ...whatToDo(event),
         { small: 'Can’t do it? Reply to this email, so we can ask someone else.', asksForReply: true },
       ],
@@ -63,7 +63,7 @@ export const roleMails: Pick<MailTemplates, 'moderator-chosen' | 'moderator-rele
       site,
       [
         { text: 'You’re no longer a moderator of this event. If you have a seat, you keep it.' },
-        aboutEvent(event, site, false),
+        await eventCard(event, site, false),
         { link: { label: 'See upcoming events', url: env().siteUrl + paths.events() } },
       ],
       'You got this email because you were a moderator of this event.',

@@ -4,7 +4,7 @@ import type { MailTemplates } from '../../mail/kinds.ts'
 import { layMail, type MailBlock } from '../../mail/layout.ts'
 import { paths } from '../../paths.ts'
 import { getSite } from '../../site/queries.ts'
-import { aboutEvent, subjectOf } from '../mail-parts.ts'
+import { eventCard, subjectOf } from '../mail-parts.ts'
 import { doingWords } from '../roles/view.ts'
 import { joinLink } from '../rules.ts'
 import { wayThere } from '../venue/mail.ts'
@@ -37,7 +37,7 @@ export const roleHolderMails: Pick<MailTemplates, 'role-reminder'> = {
       site,
       [
         { text: `You’re ${doingWords(roles)} at this event. Thank you!` },
-        aboutEvent(event, site, moderates && joinLink(event)),
+        await eventCard(event, site, moderates && joinLink(event)),
         ...next,
         { small: 'Can’t do it? Reply to this email, so we can ask someone else.', asksForReply: true },
       ],

@@ -6,7 +6,7 @@ import { paths } from '../../paths.ts'
 import { getSite } from '../../site/queries.ts'
 import { manageLink } from '../calendar/queries.ts'
 import { joinUrlOf } from '../join/queries-link.ts'
-import { aboutEvent, becauseOfRsvp, rsvpForMail, subjectOf, zoneOf } from '../mail-parts.ts'
+import { becauseOfRsvp, eventCard, rsvpForMail, subjectOf, type Teaser, zoneOf } from '../mail-parts.ts'
 import { rolesOf } from '../roles/store.ts'
 import { doingWords } from '../roles/view.ts'
 import { arrival } from '../venue/mail.ts'
@@ -14,7 +14,7 @@ import { isReminderDue } from './rules.ts'
 import { untakeReminder } from './store.ts'
 
 /** The reminders of a seat, a week, a day and an hour before the event. Not sent if the event was moved or canceled meanwhile. */
-export const reminderMails: Pick<MailTemplates, 'event-reminder'> = {
+export const reminderMails = (teaser: Teaser): Pick<MailTemplates, 'event-reminder'> => ({
   'event-reminder': async ({ rsvpId, reminder }, to) => {
     const rsvp = await rsvpForMail(rsvpId, to)
     if (rsvp?.status !== 'going' || rsvp.event.status !== 'published') return null
@@ -34,7 +34,7 @@ export const reminderMails: Pick<MailTemplates, 'event-reminder'> = {
         site,
         [
           { text: 'We start within the hour. See you there.' },
-          aboutEvent(event, site, false, zoneOf(rsvp)),
+          await eventCard(event, site, false, zoneOf(rsvp)),
           ...(joinUrl
             ? [{ link: { label: 'Join', url: joinUrl } }, { small: 'You can join 15 minutes before the start.' }]
             : [{ link: { label: 'Show my ticket', url: link } }]),
@@ -45,7 +45,7 @@ export const reminderMails: Pick<MailTemplates, 'event-reminder'> = {
         ],
         becauseOfRsvp(rsvp),
       )
-    const about = aboutEvent(event, site, joinUrl, zoneOf(rsvp))
+    const about = await eventCard(event, site, joinUrl, zoneOf(rsvp))
     if (reminder === 'day')
       return layMail(
         `Still coming? ${isolate(event.title)}`,
@@ -68,10 +68,11 @@ export const reminderMails: Pick<MailTemplates, 'event-reminder'> = {
         ...duty,
         { text: 'Your seat is saved. What should we talk about? Propose a topic, or vote on what’s there.' },
         { link: { label: 'See the topics', url: env().siteUrl + paths.event(event.slug) } },
+        ...(await teaser(event)),
         ...(await arrival(rsvp, link)),
         { text: 'Can’t make it?', links: [{ label: 'Change or cancel your RSVP', url: link }] },
       ],
       becauseOfRsvp(rsvp),
     )
   },
-}
+})

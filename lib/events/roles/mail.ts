@@ -7,7 +7,7 @@ import { readHeldBack } from '../../mail/store-unsent.ts'
 import { paths } from '../../paths.ts'
 import { getSite } from '../../site/queries.ts'
 import { findJoinPath } from '../join/queries.ts'
-import { aboutEvent, subjectOf } from '../mail-parts.ts'
+import { eventCard, subjectOf } from '../mail-parts.ts'
 import { findEvent } from '../store.ts'
 import { eventRoles, openRoles } from './rules.ts'
 import * as store from './store.ts'
@@ -77,7 +77,7 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
                 links: [{ label: 'Open check-in', url: env().siteUrl + paths.organizeDoor(event.id) }],
               }
             : { text: `An organizer asked you to ${roleWords[role].act} at this event.` },
-          aboutEvent(event, site, joinPath !== null && env().siteUrl + joinPath),
+          await eventCard(event, site, joinPath !== null && env().siteUrl + joinPath),
           ...seat,
           { link: { label: hasSeat ? 'Open the event' : 'Save a seat', url: env().siteUrl + paths.event(event.slug) } },
           { small: 'Can’t do it? Give it back on the event’s page, so we can ask someone else.' },
@@ -99,7 +99,7 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
             text: `An organizer made other plans, so you don’t need to ${act} at this event. Thanks for offering to help!`,
           },
           { text: 'If you have a seat, you keep it.' },
-          aboutEvent(event, site, false),
+          await eventCard(event, site, false),
           { link: { label: 'Open the event', url: env().siteUrl + paths.event(event.slug) } },
         ],
         'You got this email because you had a role at this event.',
@@ -133,7 +133,12 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
       return layMail(
         subjectOf(news, event),
         site,
-        [{ text }, aboutEvent(event, site, false), ...(who ? [{ text: who }] : []), { link: { label: button, url } }],
+        [
+          { text },
+          await eventCard(event, site, false),
+          ...(who ? [{ text: who }] : []),
+          { link: { label: button, url } },
+        ],
         becauseOrganizer,
       )
     },

@@ -6,7 +6,7 @@ import { enqueueMail } from '../../mail/outbox.ts'
 import { ok, type Result } from '../../result.ts'
 import { getSite } from '../../site/queries.ts'
 import { manageLink } from '../calendar/queries.ts'
-import { aboutEvent, becauseOfRsvp, rsvpForMail, subjectOf, zoneOf } from '../mail-parts.ts'
+import { becauseOfRsvp, eventCard, rsvpForMail, subjectOf, zoneOf } from '../mail-parts.ts'
 import { judgeOpen, noSuchEvent } from '../rules.ts'
 import { findEventBySlug } from '../store.ts'
 
@@ -35,7 +35,7 @@ export async function mailLink(rsvpId: string, to: string): Promise<RenderedMail
     site,
     [
       { text: 'Here’s the link to your RSVP again.' },
-      aboutEvent(rsvp.event, site, false, zoneOf(rsvp)),
+      await eventCard(rsvp.event, site, false, zoneOf(rsvp)),
       { link: { label: 'See or change your RSVP', url: manageLink(rsvp) } },
       { small: 'Didn’t ask for it? Ignore this email. Your RSVP stays as it is.' },
     ],
@@ -68,7 +68,7 @@ export async function mailDeclined(rsvpId: string, to: string): Promise<Rendered
       {
         text: 'A calendar answered “No” for you, but from another email address. So we haven’t canceled your RSVP yet.',
       },
-      aboutEvent(rsvp.event, site, false, zoneOf(rsvp)),
+      await eventCard(rsvp.event, site, false, zoneOf(rsvp)),
       { link: { label: 'Change or cancel your RSVP', url: manageLink(rsvp) } },
       { small: 'Still going? Ignore this email. Your RSVP stays as it is.' },
     ],

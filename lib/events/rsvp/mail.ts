@@ -8,8 +8,8 @@ import { changeWords } from '../changes/rules-notices.ts'
 import { guestState } from '../guests/rules.ts'
 import {
   type Ask,
-  aboutEvent,
   becauseOfRsvp,
+  eventCard,
   invite,
   isOver,
   rsvpForMail,
@@ -71,7 +71,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, Asking>> = {
         {
           text: 'We deleted your data, as you asked, and canceled your RSVP. This email takes the event out of your calendar.',
         },
-        aboutEvent(event, site, false),
+        await eventCard(event, site, false),
         upcomingLink(),
       ],
       becauseOfRsvp(),
@@ -91,7 +91,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, Asking>> = {
       site,
       [
         { text: 'We got an RSVP for this event with your email address. Confirm it to finish.' },
-        aboutEvent(event, site, false),
+        await eventCard(event, site, false),
         { link: { label: 'Review and confirm', url } },
         { small: 'This link works for 7 days. Not you? Ignore this email, and nothing happens.' },
       ],
@@ -142,12 +142,11 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, Asking>> = {
       site,
       [
         ...(added ? [{ text: 'An organizer added you to this event.' }] : []),
-        { text: news },
+        changed || restored ? { news: [news, ...(changes?.details ?? [])] } : { text: news },
         ...(rsvp.plusOnes > 0 ? [{ text: `You need ${1 + rsvp.plusOnes} seats together.` }] : []),
         ...(regular ? [{ text: regularNews }] : []),
-        ...(changes?.details ?? []).map((text) => ({ text })),
         ...(note ? [{ text: note }] : []),
-        aboutEvent(event, site, false, zoneOf(rsvp)),
+        await eventCard(event, site, false, zoneOf(rsvp)),
         { link: { label: 'View or cancel your RSVP', url: manageLink(rsvp) } },
       ],
       becauseOfRsvp(rsvp),
@@ -171,7 +170,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, Asking>> = {
       site,
       [
         { text: `${seats} opened up for you. Accept by ${deadline}. ${otherwise}` },
-        aboutEvent(event, site, false, zone),
+        await eventCard(event, site, false, zone),
         { link: { label: 'Accept or decline', url: manageLink(rsvp) } },
       ],
       becauseOfRsvp(rsvp),
@@ -186,7 +185,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, Asking>> = {
     // An offer to moderate was no role yet.
     const roles = eventRoles.filter((role) => role !== 'moderator' && rsvp.freedRoles.includes(role))
     const duty = roles.length > 0 ? [{ text: `You’re no longer ${doingWords(roles)} at this event.` }] : []
-    const about = aboutEvent(event, site, false, zoneOf(rsvp))
+    const about = await eventCard(event, site, false, zoneOf(rsvp))
     const waited = rsvp.cancelledFrom === 'waitlisted' && !rsvp.awaitsApproval
     const said = expired
       ? 'You didn’t accept the seat in time, so you’re off the waitlist. Still want to come? You can rejoin it.'

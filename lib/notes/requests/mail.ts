@@ -44,7 +44,7 @@ export const notesRequestMails: Pick<MailTemplates, 'notes-request' | 'notes-sen
     return layMail(
       `Notes: ${isolate(event.title)}`,
       site,
-      [{ text: 'Here are the notes you asked for.' }, ...(await notesBlocks(event, notes.tree, site.hourCycle))],
+      [{ text: 'Here are the notes you asked for.' }, ...(await notesBlocks(event, notes, site.hourCycle))],
       'You got this email because you asked for these notes.',
     )
   },

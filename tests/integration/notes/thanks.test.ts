@@ -46,6 +46,7 @@ it('thanks each guest once when the notes are published', async () => {
   const [mail] = await mailbox('ana@example.org')
   expect(mail?.subject).toBe('Thanks for coming: Clocks')
   expect(mail?.html).toContain('<strong>drift</strong>')
+  expect(mail?.html).toContain(`/covers/${event.id}"`)
   expect(mail?.text).toContain('- They drift.')
 })
 

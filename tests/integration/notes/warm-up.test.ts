@@ -2,18 +2,20 @@ import { expect, it } from 'vitest'
 import { type Actor, visitor } from '#lib/auth/actor'
 import { getGathering } from '#lib/board/queries-gathering'
 import { db } from '#lib/db/client'
+import { announceEvent } from '#lib/events/announcements/commands'
 import { createSeries } from '#lib/events/series/commands'
 import { newId } from '#lib/ids'
 import { publishNotes, saveNotes, startNotes, unpublishNotes } from '#lib/notes/commands'
 import { getHighlights, getTeasers } from '#lib/notes/queries-highlights'
-import { getWarmUp } from '#lib/notes/queries-warm-up'
+import { getWarmUp, mailTeaser } from '#lib/notes/queries-warm-up'
 import { aClosedMeeting } from '#tests/support/closed-meeting'
-import { aMember, anEvent, aPerson, valued } from '#tests/support/factories'
+import { aMember, anEvent, aPerson, day, fromNow, hour, valued } from '#tests/support/factories'
+import { deliver, mailbox } from '#tests/support/mails'
 import { seriesInput } from '#tests/support/series'
 import { statementsOf } from '#tests/support/statements'
 
-const held = (day: string, change: object = {}) =>
-  anEvent({ startsAt: new Date(`${day}T18:00:00Z`), endsAt: new Date(`${day}T19:00:00Z`), ...change })
+const held = (date: string, change: object = {}) =>
+  anEvent({ startsAt: new Date(`${date}T18:00:00Z`), endsAt: new Date(`${date}T19:00:00Z`), ...change })
 
 async function write(organizer: Actor, eventId: string, takeaways: string[]): Promise<void> {
   valued(await startNotes(organizer, eventId))
@@ -80,6 +82,20 @@ it('takes as last time the latest event that was held, and prefers the same seri
   const { id: seriesId } = valued(await createSeries(olga, seriesInput({ from: '2099-06-01' })))
   await db().event.updateMany({ where: { id: { in: [january.id, later.id] } }, data: { seriesId } })
   expect(await lastTime()).toBe(january.slug)
+})
+
+it('puts topics that were left over, and a published takeaway, in the invitation', async () => {
+  const ago = (days: number) => ({ startsAt: fromNow(-days * day), endsAt: fromNow(-days * day + hour) })
+  await db().event.update({ where: { id: (await aClosedMeeting()).eventId }, data: ago(30) })
+  const olive = await aMember('Olive', 'organizer')
+  const [last, next] = [await anEvent(ago(7)), await anEvent()]
+  await write(olive, last.id, ['Add **jitter**.'])
+  expect(await mailTeaser(next)).toEqual([{ heading: 'Topics that we didn’t get to', notes: ['Left over'] }])
+  await publish(olive, last.id)
+  valued(await announceEvent(olive, next.id, { action: 'try' }))
+  await deliver()
+  const [mail] = await mailbox(olive.email)
+  expect(mail?.text).toContain('- Left over\n\nFrom last time: “Add jitter.” Read the notes:')
 })
 
 it('names only guests who agreed, gives topics no author, and shows no faces under the Chatham House Rule', async () => {

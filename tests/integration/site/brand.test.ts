@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { env } from '#lib/env'
-import { coverBlocks } from '#lib/events/pictures/mail'
+import { eventCard } from '#lib/events/mail-parts'
 import { layMail } from '#lib/mail/layout'
 import { saveLogo, saveSiteSettings } from '#lib/site/commands'
 import { preparePicture } from '#lib/site/pictures/queries'
@@ -65,13 +65,17 @@ it('puts logo, color and cover in an email', async () => {
   await brandSite()
   const event = await anEvent({ coverId: await aCover(160, 90), coverAlt: '"><b>' })
   const link = { label: 'Open', url: env().siteUrl }
-  const { html, text } = layMail('Hello', await getSite(visitor), [...(await coverBlocks(event)), { link }], '')
+  const site = await getSite(visitor)
+  const { html, text } = layMail('Hello', site, [await eventCard(event, site, false), { link }], '')
   expect(html).toContain(`src="${env().siteUrl}/logo?v=1&amp;as=banner"`)
   expect(html).toContain(`src="${env().siteUrl}/covers/${event.id}" width="160" alt="&quot;&gt;&lt;b&gt;"`)
   expect(html).toContain('bgcolor="#be123c"')
-  expect(text).toMatch(/^Open:/)
+  expect(text.startsWith(event.title)).toBe(true)
   const plain = await anEvent()
-  expect(await coverBlocks(plain)).toMatchObject([{ cover: { url: `${env().siteUrl}/covers/${plain.id}`, alt: '' } }])
+  const cover = { url: `${env().siteUrl}/covers/${plain.id}`, alt: '' }
+  expect(await eventCard(plain, site, false)).toMatchObject({ cover, canceled: false })
+  expect(await eventCard({ ...plain, status: 'draft' }, site, false)).toMatchObject({ cover: undefined })
+  expect(await eventCard({ ...plain, status: 'cancelled' }, site, false)).toMatchObject({ canceled: true })
 })
 
 it('serves the current cover to sent emails, but not that of a draft', async () => {

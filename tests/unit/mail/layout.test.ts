@@ -25,6 +25,8 @@ it('escapes user text in every part of the HTML', () => {
       { link: { label: evil, url: 'https://example.org/?a=1&b="2"' } },
       { text: evil, links: [{ label: evil, url: 'https://example.org/?a=1&b="2"' }] },
       { code: evil },
+      { news: [evil] },
+      { heading: evil, notes: [evil] },
       { small: evil },
     ],
     evil,
@@ -73,6 +75,18 @@ it('shows a preheader before the title', () => {
   const { html } = lay({ title: 'Tea', facts: [] }, { text: 'Your seat\nis saved.' })
   const body = html.slice(html.indexOf('<body'))
   expect(body.replace(/<[^>]+>/g, '|').replace(/\|+/g, '|')).toMatch(/^\|Your seat is saved\.\|Coffee Chat\|Tea\|/)
+})
+
+it('shows a change in bold above the event, and as the preheader', () => {
+  const { html, text } = lay({ news: ['The place changed.', 'It’s now Room 2.'] }, { title: 'Tea', facts: [] })
+  expect(html).toMatch(/>The place changed\. It’s now Room 2\.<\/div>.*<strong>It’s now Room 2\.<\/strong>.*<h1/)
+  expect(text).toMatch(/^The place changed\.\n\nIt’s now Room 2\.\n\nTea\n/)
+})
+
+it('fills the button with the accent itself, and writes on it in a color that suits it', () => {
+  const link = { label: 'Look', url: 'https://example.org/a' }
+  const { html } = layMail('A subject', { ...from, accent: '#facc15' }, [{ link }], why)
+  expect(html).toMatch(/<td class="button" bgcolor="#facc15"[^>]*><a [^>]*color:#000000/)
 })
 
 it('has no bare URLs in its HTML, and a table cell as a button', () => {
