@@ -28,11 +28,13 @@ export function newEntryValues(today: string): FormValues {
 export function resourceValues(resource: SavedResource): FormValues {
   const { id, title, url, kind, author, year, line, tags } = resource
   const said = { id, revision: String(resource.revision), title, kind, line, tags: tags.join(', ') }
-  return { ...said, url: url ?? '', author: author ?? '', year: year === null ? '' : String(year) }
+  const otherNames = resource.otherNames.join('\n')
+  return { ...said, otherNames, url: url ?? '', author: author ?? '', year: year === null ? '' : String(year) }
 }
 
 const words = {
   title: 'title',
+  otherNames: 'list of other names',
   url: 'web address',
   description: 'description',
   kind: 'type',

@@ -19,14 +19,14 @@ export function ResourceForm({
   action,
   values,
   button,
-  needsUrl = false,
+  isSuggestion = false,
 }: {
   /** The id of the signed-in person, for the draft. */
   who: string
   action: FormAction
   values: FormValues
   button: string
-  needsUrl?: boolean
+  isSuggestion?: boolean
 }): ReactNode {
   const [state, submit] = useActionState(action, untouched)
   const typed = { ...values, ...state.values }
@@ -56,8 +56,8 @@ export function ResourceForm({
         inputMode="url"
         autoCapitalize="none"
         label="Web address"
-        optional={!needsUrl}
-        required={needsUrl}
+        optional={!isSuggestion}
+        required={isSuggestion}
         placeholder="https://"
       />
       <div className="grid items-start gap-x-4 gap-y-6 sm:grid-cols-3">
@@ -74,6 +74,15 @@ export function ResourceForm({
       </div>
       <TextArea {...field('line')} label="Why is it worth it?" optional hint="One sentence." rows={2} />
       <TextInput {...field('tags')} label="Tags" optional hint="Put commas between them." />
+      {isSuggestion ? null : (
+        <TextArea
+          {...field('otherNames')}
+          label="Other names"
+          optional
+          hint="Nicknames and short forms, one per line. Search finds it by these too."
+          rows={2}
+        />
+      )}
       <div>
         <SubmitButton>{button}</SubmitButton>
       </div>

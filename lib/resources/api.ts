@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { operation } from '../http/handler/operation.ts'
 import { id, label, revisionNumber, tagLimits } from '../text.ts'
-import { resourceBody } from './schema.ts'
+import { otherNames, resourceBody } from './schema.ts'
 import { librarySort } from './schema-library.ts'
 
 const count = z.int().min(0)
@@ -15,6 +15,7 @@ const resource = z.strictObject({
   slug: z.string(),
   revision: count,
   title: z.string(),
+  otherNames: z.array(z.string()),
   url: z.string().nullable(),
   kind,
   author: z.string().nullable(),
@@ -30,6 +31,7 @@ const orNull = <T extends z.ZodType>(schema: T) => schema.nullish().transform((v
 
 /** The form's fields as programs read them, so that they can send back what they read. */
 const written = resourceBody.extend({
+  otherNames: otherNames.exactOptional(),
   url: orNull(url),
   author: orNull(author),
   year: orNull(year),
@@ -85,7 +87,7 @@ export const createResource = operation({
   path: '/api/organize/resources',
   tag: 'library',
   summary:
-    'Adds a resource, which is public at once. `line` says in a sentence why it’s worth it. A `url` that is in the library is refused, also with other tracking parameters.',
+    'Adds a resource, which is public at once. `line` says in a sentence why it’s worth it, and search also finds it by its `otherNames`. A `url` that is in the library is refused, also with other tracking parameters.',
   byToken: true,
   body: written,
   examples: [example, { ...example, url: 'https://example.org/retries.pdf' }],
@@ -97,7 +99,8 @@ export const editResource = operation({
   method: 'POST',
   path: '/api/organize/resources/{resourceId}',
   tag: 'library',
-  summary: 'Replaces the fields of a resource. Send the `revision` that you read.',
+  summary:
+    'Replaces the fields of a resource. Send the `revision` that you read. Without `otherNames`, the saved ones stay.',
   byToken: true,
   params: resourceParams,
   body: written.extend({ revision: revisionNumber }),
@@ -111,7 +114,7 @@ export const changeResourceStatus = operation({
   path: '/api/organize/resources/{resourceId}/status',
   tag: 'library',
   summary:
-    'Deletes a resource, or merges it `into` another one. That one keeps its fields, and gets those that it lacks, the tags, the mentions and the old addresses.',
+    'Deletes a resource, or merges it `into` another one. That one keeps its fields, and gets those that it lacks, the tags, the names, the mentions and the old addresses.',
   byToken: true,
   params: resourceParams,
   body: z.discriminatedUnion('action', [

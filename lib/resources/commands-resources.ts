@@ -7,10 +7,10 @@ import { librarySlugOf, numberedSlug } from '../slugs.ts'
 import { notYours } from './commands-entries.ts'
 import { findResourceByUrl, mergeMentions, urlKeys } from './mentions/store.ts'
 import { mayEditLibrary } from './policy.ts'
-import type { ResourceInput } from './schema.ts'
+import { mostOtherNames, type ResourceInput } from './schema.ts'
 import * as store from './store.ts'
 import { deleteSuggestionsAt } from './suggestions/store.ts'
-import type { DeskResource } from './view.ts'
+import type { ResourceFields, SavedResource } from './view.ts'
 
 export const noSuchResource = () => fail('not-found', 'no-such-resource', 'We can’t find that in the library.')
 
@@ -114,17 +114,24 @@ export async function removeResource(actor: Actor, id: string): Promise<Result<n
 
 const mostTags = 10
 
-/** The fields of `into` after a merge: its own, those of `from` where it has none, and the tags of both. */
-function mergedFields(from: DeskResource, into: DeskResource): Omit<DeskResource, 'id' | 'slug'> {
-  const own = new Set(into.tags.map((tag) => tag.toLowerCase()))
-  const more = from.tags.filter((tag) => !own.has(tag.toLowerCase()))
+/** The first list, and then what is new in the second, up to `most` in all. Case doesn't matter. */
+function joined(own: readonly string[], more: readonly string[], most: number): string[] {
+  const known = new Set(own.map((word) => word.toLowerCase()))
+  const added = more.filter((word) => !known.has(word.toLowerCase()) && known.add(word.toLowerCase()))
+  return [...own, ...added.slice(0, Math.max(0, most - own.length))]
+}
+
+/** The fields of `into` after a merge: its own, those of `from` where it has none, and the tags and names of both. */
+function mergedFields(from: SavedResource, into: SavedResource): ResourceFields {
+  const names = joined([into.title, ...into.otherNames], [from.title, ...from.otherNames], 1 + mostOtherNames)
   return {
     title: into.title,
+    otherNames: names.slice(1),
     kind: into.kind,
     url: into.url ?? from.url,
     author: into.author ?? from.author,
     year: into.year ?? from.year,
     line: into.line || from.line,
-    tags: [...into.tags, ...more.slice(0, Math.max(0, mostTags - into.tags.length))],
+    tags: joined(into.tags, from.tags, mostTags),
   }
 }

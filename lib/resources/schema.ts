@@ -58,9 +58,18 @@ export type EntryInput = z.output<typeof entryBody>
 /** The button that submitted the form. */
 export const entryIntent = z.enum(['draft', 'save', 'publish', 'withdraw']).catch('draft')
 
-/** The form of a resource. */
+export const mostOtherNames = 10
+
+/** What else people call a resource. A name can be as long as a title. */
+export const otherNames = z
+  .array(label('A name', 200))
+  .max(mostOtherNames, `You can add up to ${mostOtherNames} other names.`)
+  .transform((names) => [...new Set(names)])
+
+/** The form of a resource. Without `otherNames`, an edit keeps the saved ones. */
 export const resourceBody = z.object({
   title: label('The title', 200),
+  otherNames: prose('The other names', 4000).transform(linesOf).pipe(otherNames).exactOptional(),
   url: optional(z.preprocess(cleaned, webAddress)),
   kind: z.enum(kindOrder as [ResourceKind], 'Choose a type.'),
   author: optional(label('The author', 120)),
@@ -82,5 +91,5 @@ export const addressBody = z.object({
 })
 
 /** The form of a member's suggestion. */
-export const suggestionBody = resourceBody.extend(addressBody.shape)
+export const suggestionBody = resourceBody.omit({ otherNames: true }).extend(addressBody.shape)
 export type SuggestionInput = z.output<typeof suggestionBody>

@@ -52,13 +52,13 @@ export async function listItems(
   const first = Prisma.sql`ORDER BY ${orders[sort]} LIMIT ${offset + limit}`
   const rows = await tx.$queryRaw<Row[]>`
     SELECT "id", "slug", "title", "url", "kind", "author", "year", "line", "tags", "revision", "mentionCount", "meetingCount",
-           "lastMentionDay", "words", "draft"
+           "lastMentionDay", "otherNames", "words", "draft"
     FROM (
-      (SELECT ${common}, "kind", "url", "year", "line", NULL::int AS "words", false AS "draft",
+      (SELECT ${common}, "kind", "url", "year", "line", "otherNames", NULL::int AS "words", false AS "draft",
               coalesce("lastMentionDay", '') AS "latest"
        FROM ${resources(which)} ${kinds ? Prisma.sql`AND "kind" = ANY(${kinds}::text[])` : Prisma.empty} ${first})
       UNION ALL
-      (SELECT ${common}, "kind", NULL, left("day", 4)::int, "description", "words", "status" = 'draft',
+      (SELECT ${common}, "kind", NULL, left("day", 4)::int, "description", '{}', "words", "status" = 'draft',
               greatest("lastMentionDay", "day") AS "latest"
        FROM ${pages(which)} AND ${kinds?.includes('page') ?? true} ${first})
     ) items ORDER BY ${orders[sort]} LIMIT ${limit} OFFSET ${offset}`

@@ -3,7 +3,7 @@ import { Prisma } from '../db/generated/client.ts'
 import { newId } from '../ids.ts'
 import { paths } from '../paths.ts'
 import { isLike, lookUpByIndex, similarityOf } from '../search/store.ts'
-import { type DeskResource, kindOf, type SavedResource } from './view.ts'
+import { type DeskResource, kindOf, type ResourceFields, type SavedResource } from './view.ts'
 
 const columns = { slug: true, title: true, url: true, kind: true, author: true, year: true, line: true } as const
 
@@ -18,7 +18,7 @@ export async function addResources(tx: Tx, resources: readonly Omit<DeskResource
 export async function readResource(tx: Tx, id: string): Promise<SavedResource | null> {
   const row = await tx.resource.findUnique({
     where: { id },
-    select: { id: true, tags: true, revision: true, ...columns },
+    select: { id: true, tags: true, otherNames: true, revision: true, ...columns },
   })
   return row && { ...row, kind: kindOf(row.kind) }
 }
@@ -35,13 +35,10 @@ export async function addResource(tx: Tx, resource: DeskResource): Promise<boole
 }
 
 /** Changes a resource. Returns false if it was deleted, or changed to something else since `revision`. */
-export async function updateResource(
-  tx: Tx,
-  id: string,
-  revision: number,
-  data: Omit<DeskResource, 'id' | 'slug'>,
-): Promise<boolean> {
-  const where = { id, OR: [{ revision }, { ...data, tags: { equals: data.tags } }] }
+export async function updateResource(tx: Tx, id: string, revision: number, data: ResourceFields): Promise<boolean> {
+  const { tags, otherNames, ...plain } = data
+  const isSame = { ...plain, tags: { equals: tags }, ...(otherNames && { otherNames: { equals: otherNames } }) }
+  const where = { id, OR: [{ revision }, isSame] }
   return (await tx.resource.updateMany({ where, data: { ...data, revision: { increment: 1 } } })).count === 1
 }
 

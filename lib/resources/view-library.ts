@@ -32,6 +32,7 @@ export type LibraryItem = {
   id: string
   slug: string
   title: string
+  otherNames: string[]
   url: string | null
   author: string | null
   year: number | null

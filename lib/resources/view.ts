@@ -42,4 +42,7 @@ export type ResourceView = {
 /** A resource in the editor. */
 export type DeskResource = ResourceView & { id: string; tags: string[] }
 
-export type SavedResource = DeskResource & { revision: number }
+export type SavedResource = DeskResource & { otherNames: string[]; revision: number }
+
+/** What an organizer can change. Without `otherNames`, the saved ones stay. */
+export type ResourceFields = Omit<DeskResource, 'id' | 'slug'> & { otherNames?: string[] }

@@ -3,11 +3,11 @@ import { dayOf } from '../dates.ts'
 import { db, transaction } from '../db/client.ts'
 import { ok, type Result } from '../result.ts'
 import type { ItemKind } from './rules-kinds.ts'
-import { type Query, readQuery, withCalendar, withKinds } from './rules-query.ts'
+import { type Query, readQuery, withCalendar, withKinds, withoutLimits } from './rules-query.ts'
 import type { SearchAnswer } from './schema.ts'
 import { findClosest } from './store-closest.ts'
 import * as store from './store-items.ts'
-import { matcher, viewItem } from './view.ts'
+import { matcher, viewItem, withoutRepeats } from './view.ts'
 
 const perPage = 20
 const mostSimilar = 100
@@ -48,15 +48,25 @@ export async function findEverywhere(
   const close =
     page === 1 && needsMore(query, exact.items.length)
       ? await transaction((tx) => findClosest(tx, query, asked, who, perPage))
-      : { items: [], stems: [] }
+      : store.nothingFound
   const others = close.items.filter(({ kind, id }) => !exact.items.some((item) => item.kind === kind && item.id === id))
   const needles = [...query.terms, ...query.phraseTerms].flatMap(({ needle }) => needle ?? [])
-  const matchesIn = matcher([...exact.stems, ...close.stems], needles)
+  const matchesIn = matcher([...exact.stems, ...close.stems], needles, [...exact.initials, ...close.initials])
+  const wantsNotes = query.terms.some(({ hints }) => hints.some(({ marks }) => marks.includes('kind:notes')))
+  const items = withoutRepeats([...exact.items, ...others].slice(0, perPage), wantsNotes)
   return ok({
-    results: [...exact.items, ...others].slice(0, perPage).map((item) => viewItem(item, who.organizer, matchesIn)),
+    results: items.map((item) => viewItem(item, who.organizer, matchesIn)),
     similar: exact.items.length === 0 && others.length > 0,
     more: exact.items.length > perPage,
   })
+}
+
+/** For a search without results: the same without its filters, if that finds something. Otherwise null. */
+export async function findWiderSearch(actor: Actor, text: string): Promise<string | null> {
+  const wider = withoutLimits(text)
+  if (wider === text.trim()) return null
+  const found = await findEverywhere(actor, wider)
+  return found.ok && found.value.results.length > 0 ? wider : null
 }
 
 /** The ids of a list's items that match a search. `problem` says what is wrong with the search. */

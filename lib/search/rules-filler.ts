@@ -24,7 +24,9 @@ const phrases = new RegExp(
     'show me',
     'to talk',
     'a while (?:ago|back)',
-    'go(?= (?:wrong|to|back|down|away|through|about|on|up|over)\\b)',
+    // The verb. Elsewhere it is the language, as in “from go to rust”.
+    'go(?= (?:wrong|back|down|away|through|up)\\b)',
+    '(?<=(?:^| )(?:it|things|should|can|could|will|would|do|does|did|not|let|lets|how to|where to) )go',
   ].join('|')})(?= |$)`,
   'g',
 )

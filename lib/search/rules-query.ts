@@ -5,12 +5,14 @@ import { type Calendar, type Time, takeTimes, timeHints } from './rules-time.ts'
 import {
   emptyTerm,
   fold,
+  initialsOf,
   oneOf,
   readWords,
   runTerm,
   splitUnspaced,
   type Term,
   type Word,
+  withInitials,
   wordsOf,
   wordsOfRun,
   wordTerm,
@@ -85,11 +87,15 @@ function readSentence(text: string, needsWords: boolean): Pick<Query, 'terms' | 
   const { times, rest } = takeTimes(words.map(({ key }) => key).join(' '))
   const all = rest.split(' ').filter(Boolean)
   const telling = withoutFiller(rest)
+  // With a capital, Go is a name wherever it stands.
+  if (!telling.includes('go') && words.some(({ typed }) => /^G[oO]$/.test(typed))) telling.push('go')
   const isSentence = telling.length < all.length || times.some((time) => time.words.includes(' '))
   const kept = new Set(needsWords && telling.length + times.length + runs.length === 0 ? all : telling)
   const termOf = (word: Word): Term => {
     const marks = kindsNamed(word.key).map((kind) => `kind:${kind}`)
-    return { ...wordTerm(word), hints: marks.length > 0 ? [{ marks, worth: worth.kind(isSentence) }] : [] }
+    const term = { ...wordTerm(word), hints: marks.length > 0 ? [{ marks, worth: worth.kind(isSentence) }] : [] }
+    // Capitals, as in DDIA or PoEAA, also find the initials of titles. Other words do only if no text has them.
+    return /[A-Z].*[A-Z]/.test(word.typed) ? withInitials(term, initialsOf(term).slice(0, 1)) : term
   }
   const byKey = new Map(words.map((word) => [word.key, word]))
   const terms = [
@@ -109,6 +115,16 @@ function asLimit(found: string, side: string | undefined, year: string): string 
   return side.toLowerCase() === 'since' ? `after:${Number(year) - 1} ` : `${side}:${year} `
 }
 
+/** A search without its kinds, tags, dates and exclusions. */
+export function withoutLimits(text: string): string {
+  return partsOf(text)
+    .filter(({ groups = {} }) => !groups.not && !groups.field)
+    .map(([whole]) => whole)
+    .join(' ')
+}
+
+const partsOf = (text: string) => [...text.replace(/[“”„]/g, '"').replace(limitInWords, asLimit).matchAll(part)]
+
 /**
  * Parses a typed search: words, "a phrase", -without, kind:paper, tag:raft, before:2024, after:2024-05. A phrase
  * without a closing quote extends to the end.
@@ -120,7 +136,7 @@ export function readQuery(text: string): Result<Query> {
   const days: { before: string | null; after: string | null } = { before: null, after: null }
   const [quotedRuns, phraseTerms]: [Term[], Term[]] = [[], []]
   const excludedRuns: string[] = []
-  for (const { groups = {} } of text.replace(/[“”„]/g, '"').replace(limitInWords, asLimit).matchAll(part)) {
+  for (const { groups = {} } of partsOf(text)) {
     const found = groups.phrase ?? groups.word ?? ''
     const folded = fold(found)
     if (folded === '') continue

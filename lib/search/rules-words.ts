@@ -23,12 +23,14 @@ export type Term = {
   needle: string | null
   /** The word to check for typos. */
   plain: string | null
+  /** The letters, if the word is taken for initials. */
+  initials: string | null
 }
 
 /** A term that matches nothing. */
 export const emptyTerm: Term = {
   ...{ typed: '', whole: '', start: '', pairs: '' },
-  ...{ hints: [], near: null, spelled: [], needle: null, plain: null },
+  ...{ hints: [], near: null, spelled: [], needle: null, plain: null, initials: null },
 }
 
 const letters: Readonly<Record<string, string>> = { ø: 'o', ł: 'l', đ: 'd', ı: 'i', ß: 'ss', æ: 'ae', œ: 'oe' }
@@ -157,6 +159,19 @@ export function wordTerm({ key, typed, isName }: Word): Term {
     needle: isName && /\W/.test(typed) ? typed : null,
     plain: isName ? null : joined,
   }
+}
+
+/** The marks of the index for a term as initials: of a title, then of a phrase in a text. None if it can’t be initials. */
+export function initialsOf({ typed, plain }: Term): string[] {
+  // Without the s of “RPCs”.
+  const letters = /^[A-Z\d]{3,}s$/.test(typed) ? plain?.slice(0, -1) : plain
+  return letters && /^(?!\d+$)[a-z\d]{3,8}$/.test(letters) ? [`initials:${letters}`, `phrase:${letters}`] : []
+}
+
+/** The term, or the initials that these marks stand for. They count less than the word itself in a short text. */
+export function withInitials(term: Term, marks: readonly string[]): Term {
+  const hints = marks.map((mark) => ({ marks: [mark], worth: mark.startsWith('initials:') ? 0.6 : 0.4 }))
+  return { ...term, hints: [...term.hints, ...hints], initials: marks[0]?.split(':')[1] ?? null }
 }
 
 /** A mistyped term as any of these words. */

@@ -1,9 +1,9 @@
-// What comes closest when nothing has every word: typos are corrected, and words may be missing.
+// What comes closest when nothing has every word: typos are corrected, initials are tried, and words may be missing.
 
 import type { Tx } from '../db/client.ts'
 import { Prisma } from '../db/generated/client.ts'
 import type { Query } from './rules-query.ts'
-import { correctedTerm, corrections, type Term } from './rules-words.ts'
+import { correctedTerm, corrections, initialsOf, type Term, withInitials } from './rules-words.ts'
 import { lookUpAsPlanned, lookUpByIndex } from './store.ts'
 import {
   type Asked,
@@ -15,6 +15,7 @@ import {
   countOf,
   type Found,
   findItems,
+  nothingFound,
   queryOf,
   ranked,
   read,
@@ -45,28 +46,38 @@ async function countTerms(tx: Tx, query: Query, who: Seer, terms: readonly Asked
   return terms.map((term, at) => ({ ...term, count: row?.counts[at] ?? 0, isGuess: false }))
 }
 
+/** Those of these words and marks that the index has. */
+async function indexed(tx: Tx, words: readonly string[]): Promise<string[]> {
+  if (words.length === 0) return []
+  const rows = await tx.$queryRaw<{ word: string }[]>`
+    SELECT word FROM unnest(${words}::text[]) word
+    WHERE EXISTS (SELECT FROM "SearchItem" s WHERE s."words" @@ quote_literal(word)::tsquery)`
+  return rows.map((row) => row.word)
+}
+
 /** The indexed words that are one typo away from a word; if there are none, similar words of titles, authors and tags. */
 async function wordsLike(tx: Tx, word: string): Promise<string[]> {
-  const near = await tx.$queryRaw<{ word: string }[]>`
-    SELECT word FROM unnest(${corrections(word)}::text[]) word
-    WHERE EXISTS (SELECT FROM "SearchItem" s WHERE s."words" @@ quote_literal(word)::tsquery)`
-  if (near.length > 0) return near.map((row) => row.word)
+  // Too many words are close to one of three letters.
+  if (word.length < 4) return []
+  const near = await indexed(tx, corrections(word))
+  if (near.length > 0) return near
   const similar = await tx.$queryRaw<{ word: string }[]>`
     SELECT DISTINCT word FROM (SELECT "names" FROM "SearchItem" WHERE "names" %> ${word} LIMIT 50) s, string_to_table("names", ' ') word
     WHERE word_similarity(${word}, word) >= 0.5 AND word ~ '^[[:alnum:]]+$'`
   return similar.map((row) => row.word)
 }
 
-/** Corrects the terms that no text has. */
+/** Takes the terms that no text has for typos or initials. */
 async function correct(tx: Tx, query: Query, terms: readonly Counted[]): Promise<readonly Counted[]> {
-  // Too many words are close to one of three letters.
-  const unknown = terms.filter(({ plain, count }) => count === 0 && (plain?.length ?? 0) > 3).slice(0, mostCorrected)
+  const unknown = terms.filter(({ plain, count }) => count === 0 && (plain?.length ?? 0) > 2).slice(0, mostCorrected)
   if (unknown.length === 0) return terms
   const guesses = new Map<Counted, Term>()
   await lookUpByIndex(tx)
   for (const term of unknown) {
     const words = await wordsLike(tx, term.plain ?? '')
-    if (words.length > 0) guesses.set(term, correctedTerm(term, words))
+    const marks = await indexed(tx, initialsOf(term))
+    if (words.length + marks.length > 0)
+      guesses.set(term, withInitials(words.length > 0 ? correctedTerm(term, words) : term, marks))
   }
   await lookUpAsPlanned(tx)
   if (guesses.size === 0) return terms
@@ -105,7 +116,7 @@ export async function findClosest(tx: Tx, query: Query, exact: Asked, who: Seer,
   const guesses = terms.filter(({ isGuess }) => isGuess)
   const asked = { ...exact, terms, phrases: '', stems: [...exact.stems, ...guesses.flatMap(({ spelled }) => spelled)] }
   const known = terms.filter(({ count, isGuess }) => count > 0 || isGuess)
-  if (known.length === 0) return { items: [], stems: [] }
+  if (known.length === 0) return nothingFound
   if (known.length === terms.length && guesses.length > 0 && !query.isSentence) {
     const found = await findItems(tx, query, asked, who, [0, most])
     if (found.items.length > 0) return found
@@ -119,7 +130,7 @@ export async function findClosest(tx: Tx, query: Query, exact: Asked, who: Seer,
     ),
     optional: terms,
   }
-  const { items, stems } = await read(tx, asked, way, [0, most])
+  const { items, ...marked } = await read(tx, asked, way, [0, most])
   const least = (items[0]?.score ?? 0) * leastShare
-  return { items: items.filter(({ score }) => score >= least), stems }
+  return { items: items.filter(({ score }) => score >= least), ...marked }
 }

@@ -9,8 +9,10 @@ import type { FoundItem } from './view.ts'
 /** What the searcher may see: organizers see drafts, members see people. */
 export type Seer = { organizer: boolean; member: boolean }
 
-/** Matching rows, best match first, and the stems of the searched words in the English dictionary. */
-export type Found = { items: FoundItem[]; stems: string[] }
+/** Matching rows, best match first, with the searched words as the English dictionary stems them, and as initials. */
+export type Found = { items: FoundItem[]; stems: string[]; initials: string[] }
+
+export const nothingFound: Found = { items: [], stems: [], initials: [] }
 
 /** Offset and limit. */
 type Part = [skip: number, limit: number]
@@ -219,7 +221,7 @@ export async function read(tx: Tx, asked: Asked, { matches, score, optional = []
     ) found
     JOIN "SearchItem" s USING ("kind", "ownerId", "id") LEFT JOIN "Event" e ON e."id" = s."ownerId"
     ORDER BY "score" DESC, found."date" DESC NULLS LAST, "kind", "id"`
-  return { items, stems }
+  return { items, stems, initials: terms.flatMap(({ initials }) => initials ?? []) }
 }
 
 /**

@@ -29,6 +29,21 @@ const before = 60
 /** Where the searched words are in a text, in order. */
 export type Matcher = (text: string) => { index: number; length: number }[]
 
+/**
+ * Leaves out notes if one of their topics is in the list, which then takes the better of the two places. For someone who asks
+ * for notes, it is the other way around.
+ */
+export function withoutRepeats(items: readonly FoundItem[], wantsNotes: boolean): FoundItem[] {
+  const [stays, goes] = wantsNotes ? ['notes', 'topic'] : ['topic', 'notes']
+  // A topic without an address is on a board, and says something else than the notes.
+  const isOfNotes = ({ kind, address }: FoundItem) => kind === 'notes' || (kind === 'topic' && address !== null)
+  const standIn = (item: FoundItem) =>
+    item.kind === goes && isOfNotes(item)
+      ? items.find((other) => other.kind === stays && isOfNotes(other) && other.eventSlug === item.eventSlug)
+      : undefined
+  return [...new Set(items.map((item) => standIn(item) ?? item))]
+}
+
 /** A row of the index as pages and the API show it. */
 export function viewItem(item: FoundItem, forOrganizer: boolean, matchesIn: Matcher): SearchResult {
   const { kind, id, title, eventTitle, label, mentioned, missing } = item
@@ -95,13 +110,19 @@ export function markMatches(text: string, matchesIn: Matcher): Excerpt {
  * Finds the words of a search in a text.
  * @param stems - the searched words as the English dictionary stems them: "consist" for "consistency"
  * @param needles - text that matches wherever it occurs, such as F# or words of Japanese
+ * @param initials - lower-case letters and digits, which match words in a row that begin with them
  */
-export function matcher(stems: readonly string[], needles: readonly string[] = []): Matcher {
+export function matcher(
+  stems: readonly string[],
+  needles: readonly string[] = [],
+  initials: readonly string[] = [],
+): Matcher {
   // A stem may end in i where the word has y: "queri".
   const starts = stems.map((stem) => (stem.length > 3 ? stem.replace(/i$/, '') : stem))
   const isMatch = (folded: string) =>
     starts.some((start) => (start.length > 2 ? folded.startsWith(start) : folded === start))
-  const literal = needles.map((needle) => needle.replace(/[.+]/g, '\\$&')).join('|') || '(?!)'
+  const phrases = initials.map((letters) => [...letters].map((letter) => `${letter}\\p{L}*`).join('[ -]'))
+  const literal = [...needles.map((needle) => needle.replace(/[.+]/g, '\\$&')), ...phrases].join('|') || '(?!)'
   // Each character of a script without spaces stands alone, so that a match can begin at any of them.
   const pieces = new RegExp(`(${literal})|${unspacedScripts}|(?:(?!${unspacedScripts})[\\p{L}\\p{M}\\p{N}])+`, 'giu')
   return (text) =>

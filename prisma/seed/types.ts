@@ -50,6 +50,7 @@ export type ResourceKind =
 /** `key` is stable, unique and in kebab case. `line` is one sentence on why the resource is useful. */
 export type SeedResource = {
   key: string
+  otherNames?: string[]
   title: string
   url: string | null
   kind: ResourceKind

@@ -44,6 +44,28 @@ BEGIN
   RETURN setweight(words, weight);
 END $$;
 
+-- Marks for initials. Three to five words in a row count, if no small word or punctuation stands between them: `initials:rpc` in a
+-- title, `phrase:dlq` in the start of another text. So does each part of a title, with and without its small words: `initials:poeaa`.
+CREATE FUNCTION search_initials(given text, is_title boolean) RETURNS tsvector LANGUAGE plpgsql IMMUTABLE PARALLEL SAFE
+SET search_path = pg_catalog, public AS $$
+DECLARE
+  -- One character for each word: a small word's is in upper case, and punctuation is a space.
+  letters text := (
+    SELECT string_agg(CASE WHEN word = 'fullstop' THEN ' ' WHEN word = 's' THEN '' WHEN word = 'two' THEN '2' WHEN word = 'three' THEN '3'
+      WHEN word = ANY ('{a,an,and,are,as,at,be,but,by,can,do,for,from,had,has,have,how,i,if,in,is,it,its,no,not,of,on,or,our,so,than,
+        that,the,their,then,they,this,to,was,we,were,what,when,who,why,with,you,your}') THEN upper(left(word, 1)) ELSE left(word, 1) END, '')
+      FROM string_to_table(search_fold(regexp_replace(left(given, 1000), '[,;:!?()]|\. | [-–—|] ', ' fullstop ', 'g')), ' ') word);
+BEGIN
+  RETURN array_to_tsvector(ARRAY(
+    SELECT CASE WHEN is_title THEN 'initials:' ELSE 'phrase:' END || mark FROM (
+      SELECT substr(run, at, size) FROM regexp_split_to_table(letters COLLATE "C", '[^a-z0-9]+') run,
+        generate_series(3, least(5, length(run))) size, generate_series(1, length(run) - size + 1) at
+      UNION ALL
+      SELECT lower(form) FROM string_to_table(letters, ' ') part,
+        unnest(ARRAY[part, ltrim(part, 'AT'), regexp_replace(part COLLATE "C", '[A-Z]', '', 'g')]) form
+      WHERE is_title AND length(form) BETWEEN 3 AND 8) forms(mark)));
+END $$;
+
 -- The text of a sanitized Markdown tree.
 CREATE FUNCTION search_text(tree jsonb, glue text DEFAULT '') RETURNS text LANGUAGE sql IMMUTABLE PARALLEL SAFE SET search_path = pg_catalog AS $$
   SELECT trim(regexp_replace(coalesce(string_agg(found.value #>> '{}', glue ORDER BY found.nth), ''), '\s+', ' ', 'g'))

@@ -36,7 +36,8 @@ BEGIN
   item."address" := source."slug"; item."title" := source."title"; item."body" := search_text(source."summaryTree");
   item."day" := source."date"; item."public" := source."status" <> 'draft'; item."names" := search_fold(source."title");
   item."words" := search_marks('{event}', '{}') || search_when(source."date") || search_words(source."title", 'A')
-    || search_words(CASE WHEN source."mode" <> 'online' THEN source."place" END, 'B') || search_words(item."body", 'C');
+    || search_words(CASE WHEN source."mode" <> 'online' THEN source."place" END, 'B') || search_words(item."body", 'C')
+    || search_initials(source."title", true);
   RETURN item;
 END $$;
 CREATE TRIGGER search_rows AFTER INSERT OR DELETE ON "Event" FOR EACH ROW EXECUTE FUNCTION search_write();
@@ -54,7 +55,8 @@ BEGIN
     OR EXISTS (SELECT FROM "Notes" WHERE "eventId" = source."boardId" AND "status" = 'published') THEN RETURN item; END IF;
   item."title" := source."title"; item."body" := source."details"; item."public" := true; item."names" := search_fold(source."title");
   item."words" := search_marks('{topic}', '{}') || search_when((SELECT "date" FROM "Event" WHERE "id" = source."boardId"))
-    || search_words(source."title", 'A') || search_words(source."details", 'C');
+    || search_words(source."title", 'A') || search_words(source."details", 'C')
+    || search_initials(source."title", true) || search_initials(source."details", false);
   RETURN item;
 END $$;
 CREATE TRIGGER search_rows AFTER INSERT OR DELETE ON "Topic" FOR EACH ROW EXECUTE FUNCTION search_write();
@@ -77,7 +79,7 @@ BEGIN
   item."address" := source."slug"; item."body" := search_without(regexp_replace(source."text", '\s+', ' ', 'g'), hidden);
   item."public" := true; item."names" := search_fold(item."title");
   item."words" := search_marks('{topic}', '{}') || search_when(source."day") || search_words(item."title", 'A')
-    || search_words(item."body", 'C') || search_words(details, 'C');
+    || search_words(item."body", 'C') || search_words(details, 'C') || search_initials(item."title", true) || search_initials(item."body", false);
   RETURN item;
 END $$;
 CREATE TRIGGER search_rows AFTER INSERT OR UPDATE OR DELETE ON "NotesTopic" FOR EACH ROW EXECUTE FUNCTION search_write();
@@ -113,7 +115,8 @@ BEGIN
   item."day" := source."day"; item."public" := source."status" = 'published';
   item."names" := search_fold(concat_ws(' ', source."title", about));
   item."words" := search_marks(ARRAY['page', nullif(source."kind", 'topic')], source."tags") || search_when(source."day")
-    || search_words(source."title", 'A') || search_words(about, 'B') || search_words(source."description", 'C') || search_words(said, 'D');
+    || search_words(source."title", 'A') || search_words(about, 'B') || search_words(source."description", 'C') || search_words(said, 'D')
+    || search_initials(source."title", true) || search_initials(source."description", false);
   RETURN item;
 END $$;
 CREATE TRIGGER search_rows AFTER INSERT OR DELETE OR UPDATE OF "slug", "kind", "title", "description", "author", "day", "tree", "tags", "status"
@@ -124,6 +127,7 @@ CREATE FUNCTION search_item(source "Resource") RETURNS "SearchItem" LANGUAGE plp
 DECLARE
   item "SearchItem";
   about text := concat_ws(' ', source."author", array_to_string(source."tags", ' '));
+  titles text := array_to_string(source."title" || source."otherNames", '; ');
   context text := (
     SELECT string_agg(search_without(concat_ws(' ', t."title", m."said"), search_hidden(m."eventId")), ' ')
       FROM (SELECT * FROM "Mention" WHERE "resourceId" = source."id" AND "eventId" IS NOT NULL ORDER BY "day" DESC LIMIT 10) m
@@ -131,15 +135,15 @@ DECLARE
 BEGIN
   item."kind" := 'resource'; item."ownerId" := source."id"; item."id" := source."id"; item."label" := source."kind";
   item."address" := source."slug"; item."title" := source."title"; item."body" := source."line"; item."public" := true;
-  item."day" := lpad(source."year"::text, 4, '0') || '-01-01'; item."names" := search_fold(concat_ws(' ', source."title", about));
+  item."day" := lpad(source."year"::text, 4, '0') || '-01-01'; item."names" := search_fold(concat_ws(' ', titles, about));
   item."mentioned" := ARRAY(SELECT DISTINCT "day" FROM "Mention" WHERE "resourceId" = source."id" AND "eventId" IS NOT NULL ORDER BY 1 DESC);
   item."words" := search_marks(ARRAY['resource', source."kind"], source."tags")
-    || search_when(VARIADIC item."mentioned" || left(item."day", 4)) || search_words(source."title", 'A') || search_words(about, 'B')
+    || search_when(VARIADIC item."mentioned" || left(item."day", 4)) || search_words(titles, 'A') || search_words(about, 'B')
     || search_words(concat_ws(' ', source."line", source."kind", substring(source."url" FROM '^https?://([^/?#]+)')), 'C')
-    || search_words(context, 'D');
+    || search_words(context, 'D') || search_initials(titles, true) || search_initials(source."line", false);
   RETURN item;
 END $$;
-CREATE TRIGGER search_rows AFTER INSERT OR DELETE OR UPDATE OF "slug", "title", "url", "kind", "author", "year", "line", "tags"
+CREATE TRIGGER search_rows AFTER INSERT OR DELETE OR UPDATE OF "slug", "title", "otherNames", "url", "kind", "author", "year", "line", "tags"
   ON "Resource" FOR EACH ROW EXECUTE FUNCTION search_write();
 
 -- People: only those who chose to be found.
@@ -162,7 +166,8 @@ BEGIN
   item."kind" := 'about'; item."id" := search_id('tag:' || source."key"); item."ownerId" := item."id"; item."label" := 'tag';
   IF source."definition" = '' THEN RETURN item; END IF;
   item."title" := source."name"; item."body" := source."definition"; item."public" := true; item."names" := search_fold(source."name");
-  item."words" := search_marks('{about,tag}', '{}') || search_words(source."name", 'A') || search_words(source."definition", 'C');
+  item."words" := search_marks('{about,tag}', '{}') || search_words(source."name", 'A') || search_words(source."definition", 'C')
+    || search_initials(source."name", true);
   RETURN item;
 END $$;
 CREATE TRIGGER search_rows AFTER INSERT OR DELETE OR UPDATE OF "name", "definition" ON "Tag" FOR EACH ROW EXECUTE FUNCTION search_write();

@@ -81,6 +81,17 @@ test.describe('without JavaScript', () => {
     await expect(page).toHaveURL('/notes/sample-slow-requests/tail-latency')
   })
 
+  test('a search without results offers a wider one, tags, and the next board', async ({ page }) => {
+    const main = page.getByRole('main')
+    await page.goto('/search?q=ddia+kind:video')
+    await main.getByRole('link', { name: 'ddia', exact: true }).click()
+    await expect(main.getByRole('link', { name: 'Designing Data-Intensive Applications' })).toBeVisible()
+    await page.goto('/search?q=xylophone')
+    await expect(main.getByRole('link', { name: 'consensus' })).toHaveAttribute('href', '/tags/consensus')
+    const propose = main.getByRole('link', { name: 'Propose it as a topic' })
+    await expect(propose).toHaveAttribute('href', /\/board\?idea=xylophone$/)
+  })
+
   test('the library is searched, and a type keeps the search', async ({ page }) => {
     await page.goto('/resources')
     await page.getByRole('searchbox', { name: 'Search the library' }).fill('raft')

@@ -159,6 +159,7 @@ async function aLibrary({ ofDraft }: Pictures): Promise<void> {
     id: newId(),
     slug: 'time',
     title: 'Time and clocks',
+    otherNames: ['Lamport, 1978'],
     kind: 'paper',
     line: 'A classic.',
     tags: ['Clocks'],

@@ -12,6 +12,7 @@ import { limitLookups } from '#lib/http/lookups'
 import { paths } from '#lib/paths'
 import { findEverywhere } from '#lib/search/queries'
 import { searchQuery } from '#lib/search/schema'
+import { NoResults } from './no-results.tsx'
 
 export const metadata: Metadata = { title: 'Search', robots: { index: false } }
 
@@ -33,8 +34,10 @@ export default async function SearchPage({ searchParams }: PageProps<'/search'>)
           ) : null}
           {found.value.results.length > 0 ? (
             <SearchResults results={found.value.results} />
+          ) : page > 1 ? (
+            <Empty>No more results.</Empty>
           ) : (
-            <Empty>{page > 1 ? 'No more results.' : 'Nothing found. Try different words.'}</Empty>
+            <NoResults typed={q} />
           )}
           <div className="mt-6 flex gap-3">
             {page > 1 ? (

@@ -34,7 +34,7 @@ export default async function SuggestPage({ searchParams }: PageProps<'/suggest'
           action={suggest}
           values={{ id: 'new', ...found.value.values }}
           button="Suggest it"
-          needsUrl
+          isSuggestion
         />
       ) : (
         <AddressForm

@@ -272,6 +272,7 @@ export const records = {
     id,
     slug: storedSlug,
     title: words,
+    otherNames: z.array(words).default([]),
     url: url.nullable(),
     kind: z.enum(kindOrder),
     author: words.nullable(),

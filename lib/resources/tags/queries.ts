@@ -22,6 +22,11 @@ export async function getTag(_actor: Actor, name: string): Promise<TagView | nul
   return store.readTag(db(), searchText.parse(name))
 }
 
+/** The most used tags, by name. */
+export async function getCommonTags(_actor: Actor, limit: number): Promise<{ name: string }[]> {
+  return store.listCommonTags(db(), limit)
+}
+
 /** What a tag's page gathers. */
 export async function getTagPage(_actor: Actor, tag: TagView): Promise<TagPage> {
   const shelfOf = async ({ kinds, ...section }: (typeof sections)[number]) => {

@@ -48,6 +48,7 @@ export const failure: SeedResource[] = [
   },
   {
     key: 'jepsen',
+    otherNames: ['Call Me Maybe'],
     title: 'Jepsen',
     url: 'https://jepsen.io/',
     kind: 'site',

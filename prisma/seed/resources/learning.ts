@@ -3,6 +3,7 @@ import type { SeedResource } from '#prisma/seed/types'
 export const learning: SeedResource[] = [
   {
     key: 'designing-data-intensive-applications',
+    otherNames: ['the wild boar book'],
     title: 'Designing Data-Intensive Applications',
     url: null,
     kind: 'book',
@@ -66,6 +67,7 @@ export const learning: SeedResource[] = [
   },
   {
     key: 'mit-6-824',
+    otherNames: ['MIT 6.5840'],
     title: 'MIT 6.824: Distributed Systems',
     url: 'https://pdos.csail.mit.edu/6.824/index.html',
     kind: 'course',

@@ -67,3 +67,19 @@ it('lists resources in pages, as documented, and no pages of ours', async () => 
   expect((await ask(list.GET, {})).total).toBe(4)
   expect(await ask(one.GET, { resourceId: page.id })).toBe('no-such-resource')
 })
+
+it('keeps other names unless an edit sends some, and joins them with the title in a merge', async () => {
+  const body = { title: 'Compilers', kind: 'book' }
+  const { id: resourceId } = await ask(create.POST, { body: { ...body, otherNames: ['Dragon book', 'Dragon book'] } })
+  const namesOf = async () => (await ask(one.GET, { resourceId })).otherNames
+  await ask(edit.POST, { resourceId, body: { ...body, author: 'Aho', revision: 0 } })
+  expect(await namesOf()).toEqual(['Dragon book'])
+  const other = { title: 'Aho, Sethi, Ullman', kind: 'book', otherNames: ['dragon BOOK', 'compilers', 'ASU'] }
+  const { id } = await ask(create.POST, { body: other })
+  await ask(status.POST, { resourceId: id, body: { action: 'merge', into: resourceId } })
+  expect(await namesOf()).toEqual(['Dragon book', 'Aho, Sethi, Ullman', 'ASU'])
+  for (const otherNames of [[' '], ['x'.repeat(201)], [...'abcdefghijk']])
+    expect(await ask(edit.POST, { resourceId, body: { ...body, otherNames, revision: 2 } })).toBe('invalid')
+  await ask(edit.POST, { resourceId, body: { ...body, otherNames: [], revision: 2 } })
+  expect(await namesOf()).toEqual([])
+})

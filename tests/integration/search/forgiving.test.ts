@@ -6,7 +6,7 @@ import { mustRender } from '#lib/markdown/render'
 import { publishNotes, startNotes, unpublishNotes } from '#lib/notes/commands'
 import { describeTags } from '#lib/resources/tags/store'
 import { seedEmpty } from '#lib/sample/seed'
-import { filterList, findEverywhere } from '#lib/search/queries'
+import { filterList, findEverywhere, findWiderSearch } from '#lib/search/queries'
 import { searchAnswer } from '#lib/search/schema'
 import { saveText } from '#lib/site/store'
 import { accepted } from '#tests/support/board'
@@ -102,7 +102,7 @@ it('follows a moved event, withdrawn notes, and a resource that arrives later', 
   const { organizer, eventId } = await aMention('2026-04-09')
   await aPaper()
   const kindsIn = async (month: string) => (await find(`in ${month}`)).results.map(({ kind }) => kind)
-  const all = ['event', 'notes', 'resource', 'topic']
+  const all = ['event', 'topic', 'resource']
   expect(await kindsIn('April')).toEqual(all)
   await db().event.update({ where: { id: eventId }, data: { date: '2026-08-13' } })
   expect([await kindsIn('April'), await kindsIn('August')]).toEqual([[], all])
@@ -135,7 +135,8 @@ it('finds a topic in notes by the current details of the board’s topic with th
 it('finds neither a topic nor a resource by words that a moderator has hidden since', async () => {
   await aPaper()
   await notesOf('2026-04-09', `## Quarrelsome clocks\n\n- See [this](${url})`)
-  expect(await titles('quarrelsome')).toHaveLength(3)
+  expect(await titles('quarrelsome')).toHaveLength(2)
+  expect(await titles('quarrelsome kind:notes')).toHaveLength(1)
   await db().topic.updateMany({ where: { title: '# Clocks' }, data: { title: 'Quarrelsome clocks', hidden: true } })
   expect(await titles('quarrelsome')).toEqual([])
 })
@@ -165,7 +166,72 @@ it('finds the page of a tag by its definition', async () => {
   expect(await titles('peer')).toEqual([])
 })
 
+it('finds a title by its initials', async () => {
+  const meant = {
+    'Designing Data-Intensive Applications': ['DDIA', 'ddia', 'that ddia book'],
+    'Patterns of Enterprise Application Architecture': ['PoEAA', 'peaa'],
+    'The Art of Computer Programming: Volume 1': ['TAOCP', 'aocp'],
+    'Implementing Remote Procedure Calls': ['RPCs', 'rpc'],
+    'Sagas or two-phase commit?': ['2PC'],
+  }
+  for (const title of Object.keys(meant)) await aResource(title)
+  for (const [title, searches] of Object.entries(meant))
+    for (const typed of searches) expect((await titles(typed))[0], typed).toBe(title)
+  expect((await filterList(visitor, 'ddia', ['resource']))?.ids.size).toBe(1)
+  expect(await titles('PCS')).toEqual([])
+})
+
+it('puts a word before initials, and takes it for initials only in capitals', async () => {
+  await aResource('Testing Every Assumption')
+  await aResource('Tea for two')
+  expect(await titles('tea')).toEqual(['Tea for two'])
+  expect(await titles('TEA')).toEqual(['Tea for two', 'Testing Every Assumption'])
+})
+
+it('finds and marks a phrase by its initials, unless a moderator has hidden it', async () => {
+  await notesOf('2026-04-09', '## Queues\n\n- Use a dead-letter queue\n- Drain it nightly. Watch backlogs.')
+  const [found, ...others] = (await find('DLQ')).results
+  expect([found?.title, others]).toEqual(['Queues', []])
+  expect(found?.excerpt).toContainEqual({ text: 'dead-letter queue', match: true })
+  expect(await titles('NWB')).toEqual([])
+  await db().line.updateMany({ data: { text: 'Use a dead-letter queue', hidden: true } })
+  expect(await titles('DLQ')).toEqual([])
+})
+
+it('finds a resource by its other names, also with a typo', async () => {
+  const id = await aResource('Compilers')
+  await db().resource.update({
+    where: { id },
+    data: { otherNames: ['the dragon book', 'Principles Techniques Tools'] },
+  })
+  for (const typed of ['dragon book', 'dargon', 'PTT']) expect(await titles(typed), typed).toEqual(['Compilers'])
+  await db().resource.update({ where: { id }, data: { otherNames: [] } })
+  expect(await titles('dragon')).toEqual([])
+})
+
+it('shows a topic or its notes, but not both', async () => {
+  await notesOf(
+    '2026-04-09',
+    'Biscuits first.\n\n## Hedging\n\nAsk a second replica.\n\n## Quorums\n\nCount each replica.',
+  )
+  const kindsOf = async (typed: string) => (await find(typed)).results.map(({ kind }) => kind)
+  expect(await kindsOf('replica')).toEqual(['topic', 'topic'])
+  expect(await kindsOf('hedging xylophone')).toEqual(['topic'])
+  for (const typed of ['biscuits', 'hedging quorums', 'replica kind:notes', 'the notes about a second replica'])
+    expect(await kindsOf(typed), typed).toEqual(['notes'])
+})
+
+it('offers a search without its filters only if that finds something', async () => {
+  await aResource('Raft')
+  expect(await findWiderSearch(visitor, 'raft kind:paper -tea before 2001')).toBe('raft')
+  for (const typed of ['xylophone kind:paper', 'xylophone', 'kind:paper'])
+    expect(await findWiderSearch(visitor, typed), typed).toBeNull()
+})
+
 it.each([
+  ['Go on Kubernetes', 'Kubernetes operators in Go', 'Kubernetes operators in Java'],
+  ['from go to rust', 'Rust for Go programmers', 'Rust for Java programmers'],
+  ['R on Kubernetes', 'Kubernetes for R', 'Kubernetes for Rust'],
   ['Go generics', 'Generics in Go', 'Generics in Java'],
   ['golang', 'Generics in Go', 'Time to go'],
   ['IT budget', 'The IT budget', 'Is it in the budget?'],

@@ -118,7 +118,7 @@ it('finds published notes, and drafts and withdrawn ones for organizers only', a
   const markdown = '## Clocks\n\nEverything drifts eventually.'
   expect(await foundBy(meeting, 'drift')).toEqual(organizers('notes'))
   accepted(await publishNotes(organizer, eventId, { markdown, revision: 0 }))
-  expect(await foundBy(meeting, 'eventually')).toEqual(everybody('notes topic'))
+  expect(await foundBy(meeting, 'eventually')).toEqual(everybody('topic'))
   accepted(await unpublishNotes(organizer, eventId, null))
   expect(await foundBy(meeting, 'eventually')).toEqual(organizers('notes'))
 })
@@ -131,7 +131,7 @@ it('does not find a topic or a line in notes once a moderator has hidden it on t
   accepted(await publishNotes(organizer, eventId, { markdown, revision: 0 }))
   await db().topic.updateMany({ where: { title: '# Clocks' }, data: { title: 'Quarrelsome clocks' } })
   await db().line.updateMany({ data: { text: 'They rudely drift' } })
-  expect(await foundBy(meeting, 'rudely')).toEqual(everybody('notes topic'))
+  expect(await foundBy(meeting, 'rudely')).toEqual(everybody('topic'))
   await db().line.updateMany({ data: { hidden: true } })
   expect(await foundBy(meeting, 'rudely')).toEqual(nobody)
   await db().topic.updateMany({ where: { title: 'Quarrelsome clocks' }, data: { hidden: true } })

@@ -1,0 +1,17 @@
+import type { ReactNode } from 'react'
+import { ThingsToTry } from '#components/search/things-to-try.tsx'
+import { currentActor } from '#lib/auth/current'
+import { getNextBoard } from '#lib/resources/mentions/queries'
+import { getCommonTags } from '#lib/resources/tags/queries'
+import { findWiderSearch } from '#lib/search/queries'
+
+/** Reads and shows what to try after a search without results. */
+export async function NoResults({ typed }: { typed: string }): Promise<ReactNode> {
+  const actor = await currentActor()
+  const [wider, next, tags] = await Promise.all([
+    findWiderSearch(actor, typed),
+    getNextBoard(actor),
+    getCommonTags(actor, 10),
+  ])
+  return <ThingsToTry typed={typed} wider={wider} board={next?.slug ?? null} tags={tags} />
+}

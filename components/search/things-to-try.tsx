@@ -1,0 +1,60 @@
+import type { ReactNode } from 'react'
+import { ButtonLink } from '#components/ui/button.tsx'
+import { Chip, Chips } from '#components/ui/chip.tsx'
+import { Empty } from '#components/ui/empty.tsx'
+import { TextLink } from '#components/ui/text-link.tsx'
+import { paths } from '#lib/paths'
+import { asTopic } from '#lib/resources/mentions/view'
+import { withoutLimits } from '#lib/search/rules-query'
+
+/** What a search without results offers: a wider search, the words as a topic, and common tags. */
+export function ThingsToTry({
+  typed,
+  wider,
+  board,
+  tags,
+}: {
+  typed: string
+  /** A search without the filters that has results. */
+  wider: string | null
+  /** The slug of the next event that takes topics. */
+  board: string | null
+  tags: readonly { name: string }[]
+}): ReactNode {
+  const topic = withoutLimits(typed).replaceAll('"', '')
+  const canPropose = board !== null && wider === null && topic !== ''
+  const action = canPropose && (
+    <ButtonLink href={paths.proposeIdea(board, asTopic(topic))} variant="secondary">
+      Propose it as a topic
+    </ButtonLink>
+  )
+  return (
+    <>
+      <Empty action={action}>
+        {wider === null ? (
+          `Nothing found. Try different words${canPropose ? ', or bring it to the next event' : ''}.`
+        ) : (
+          <span className="wrap-anywhere">
+            Nothing found with these filters. Try{' '}
+            <TextLink href={paths.search(wider)}>
+              <bdi>{wider}</bdi>
+            </TextLink>{' '}
+            without them.
+          </span>
+        )}
+      </Empty>
+      {tags.length > 0 ? (
+        <section className="text-center">
+          <h2 className="eyebrow mb-3">Or browse by tag</h2>
+          <Chips label="Common tags" className="justify-center">
+            {tags.map(({ name }) => (
+              <Chip key={name} href={paths.tag(name)}>
+                {name}
+              </Chip>
+            ))}
+          </Chips>
+        </section>
+      ) : null}
+    </>
+  )
+}
