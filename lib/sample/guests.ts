@@ -40,26 +40,24 @@ export function seatOf(eventId: string, { id: personId }: Member, at: number, sa
 
 const ratings = [5, 4, 5, null, 4, 5, 3, null, 5, 4, 4]
 
-/** Records who had a seat at the nth past event, who came, and their ratings. `members` always come. */
-export async function loadAttendance(
-  tx: Tx,
-  event: { id: string; startsAt: Date; endsAt: Date; online: boolean },
-  nth: number,
+/** The RSVPs of the nth past event, with who came and their ratings. `members` always come. */
+export function attendanceOf(
+  { nth, ...event }: { id: string; nth: number; startsAt: Date; endsAt: Date; mode: string },
   members: readonly Member[],
-  invited: readonly Member[],
-): Promise<void> {
+  all: readonly Member[],
+) {
+  const invited = guestsOf(all, nth)
   const weekBefore = new Date(event.startsAt.getTime() - 7 * 86_400_000)
-  const data = [...invited, ...members].map((person, at) => {
+  return [...invited, ...members].map((person, at) => {
     const seat = seatOf(event.id, person, at, weekBefore)
     if (at < invited.length && (at + nth) % 5 === 4) return seat
     return {
       ...seat,
       cameAt: event.startsAt,
-      cameOnline: event.online,
+      cameOnline: event.mode === 'online',
       thankedAt: event.endsAt,
       rating: ratings[(at * (1 + (nth % 3)) + nth) % ratings.length] ?? null,
       comment: at === 1 ? (comments[nth % comments.length] ?? null) : null,
     }
   })
-  await tx.rsvp.createMany({ data })
 }

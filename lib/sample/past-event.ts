@@ -1,34 +1,53 @@
 import { flowing } from '#prisma/seed/flowing'
 import type { SeedEvent } from '#prisma/seed/types'
 import { instantOf } from '../dates.ts'
-import { clockTimestamp, type Tx } from '../db/client.ts'
+import type { Tx } from '../db/client.ts'
 import { mergeSettings } from '../events/rules-row.ts'
-import { createEvent, publishEventRow } from '../events/store.ts'
+import { createEvents, type WholeEvent } from '../events/store.ts'
+import { lockSlugs, readTakenSlugs } from '../events/store-slugs.ts'
 import { newId } from '../ids.ts'
 import { mustRender } from '../markdown/render.ts'
-import { putNotes } from '../notes/commands.ts'
+import { putManyNotes } from '../notes/commands.ts'
 
 const dayMs = 86_400_000
 
-type Loaded = { id: string; startsAt: Date; endsAt: Date }
+type Seed = Omit<SeedEvent, 'notes'>
+type Times = { id: string; startsAt: Date; endsAt: Date }
 
-/** Loads a past event; null if it exists. Without a recorded time it takes the whole day. */
-export async function loadEvent(tx: Tx, seed: Omit<SeedEvent, 'notes'>): Promise<Loaded | null> {
-  const startsAt = instant(seed.date, seed.startTime, seed.timeZone)
-  const endsAt = seed.endTime
-    ? instant(seed.date, seed.endTime, seed.timeZone)
-    : new Date(startsAt.getTime() + dayMs - 60_000)
-  const { markdown: summary, tree: summaryTree } = mustRender(flowing(seed.summary))
-  const event = { id: newId(), startsAt, endsAt }
-  const seats = { joinUrl: null, capacity: null, ...mergeSettings({ mode: seed.mode }) }
-  if (!(await createEvent(tx, { ...seed, ...event, ...seats, summary, summaryTree }))) return null
-  await publishEventRow(tx, event.id, await clockTimestamp(tx))
-  return event
+/** Loads the past events that don’t exist yet, and returns them in order. */
+export async function loadEvents<S extends Seed>(tx: Tx, seeds: readonly S[]): Promise<(S & Times)[]> {
+  await lockSlugs(tx)
+  const taken = await readTakenSlugs(tx)
+  const events = seeds.filter(({ slug }) => !taken.has(slug)).map((seed) => ({ ...seed, ...timesOf(seed) }))
+  await createEvents(tx, events.map(rowOf))
+  return events
 }
 
-/** Publishes the notes of an event that was just loaded, as of its end. */
-export async function loadNotes(tx: Tx, { id, endsAt }: Loaded, markdown: string): Promise<void> {
-  await putNotes(tx, id, { text: mustRender(markdown), publishedAt: endsAt })
+/** Without a recorded time, an event takes the whole day. */
+function timesOf({ date, startTime, endTime, timeZone }: Seed): Times {
+  const startsAt = instant(date, startTime, timeZone)
+  const endsAt = endTime ? instant(date, endTime, timeZone) : new Date(startsAt.getTime() + dayMs - 60_000)
+  return { id: newId(), startsAt, endsAt }
+}
+
+function rowOf(event: Seed & Times): WholeEvent {
+  const { id, slug, title, date, startTime, endTime, timeZone, startsAt, endsAt, mode, place, links } = event
+  const { markdown: summary, tree: summaryTree } = mustRender(flowing(event.summary))
+  return {
+    ...{ id, slug, title, summary, summaryTree, mode, links, status: 'published', revision: 1 },
+    ...{ date, startTime, endTime, timeZone, startsAt, endsAt },
+    ...{ place, joinUrl: null, capacity: null, ...mergeSettings({ mode }) },
+  }
+}
+
+/** Publishes the notes of events that were just loaded, as of their end. */
+export async function loadNotes(tx: Tx, events: readonly (Times & { notes: string | null })[]): Promise<void> {
+  await putManyNotes(
+    tx,
+    events.flatMap(({ id, endsAt, notes }) =>
+      notes ? { eventId: id, text: mustRender(notes), publishedAt: endsAt } : [],
+    ),
+  )
 }
 
 function instant(date: string, time: string | null, timeZone: string): Date {

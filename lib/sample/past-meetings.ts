@@ -10,8 +10,8 @@ import type { Tx } from '../db/client.ts'
 import { draftMarkdown } from '../notes/rules.ts'
 import { readClosedBoard } from '../notes/store.ts'
 import { slugFrom } from '../slugs.ts'
-import { ensureGuests, guestsOf, loadAttendance } from './guests.ts'
-import { loadEvent, loadNotes } from './past-event.ts'
+import { attendanceOf, ensureGuests } from './guests.ts'
+import { loadEvents, loadNotes } from './past-event.ts'
 import { type Member, PlayedBoard } from './played-board.ts'
 import * as store from './store.ts'
 
@@ -35,24 +35,26 @@ export async function loadPastMeetings(tx: Tx, now: Date): Promise<void> {
   const dated = meetings
     .map((meeting) => ({ ...meeting, date: lastDate(meeting.month, dayOf(now, timeZone)) }))
     .toSorted((one, other) => one.date.localeCompare(other.date))
+  const members: [Member, ...Member[]] = [moderator, ...others]
+  const events = await loadEvents(
+    tx,
+    dated.map((meeting, nth) => ({ ...eventOf(meeting), meeting, nth })),
+  )
+  await tx.rsvp.createMany({ data: events.flatMap((event) => attendanceOf(event, members, guests)) })
+  const noted = []
   let left: Ref | null = null
-  for (const [at, meeting] of dated.entries()) {
-    const seed = eventOf(meeting)
-    const event = await loadEvent(tx, seed)
-    if (!event) {
-      left = null
-      continue
-    }
-    const online = seed.mode === 'online'
-    await loadAttendance(tx, { ...event, online }, at, [moderator, ...others], guestsOf(guests, at))
+  for (const [at, event] of events.entries()) {
+    const { meeting, nth } = event
+    const carried: Ref | null = events[at - 1]?.nth === nth - 1 ? left : null
     const board = await PlayedBoard.open(tx, event.id, event.startsAt)
-    board.learn(await lockSources(tx, event.id, left ? [left] : []))
-    const notReached = (dated[(at + 1) % dated.length] ?? meeting).topics[2]
-    left = { boardId: event.id, topicId: play(board, [moderator, ...others], meeting, left, notReached) }
+    board.learn(await lockSources(tx, event.id, carried ? [carried] : []))
+    const notReached = (dated[(nth + 1) % dated.length] ?? meeting).topics[2]
+    left = { boardId: event.id, topicId: play(board, members, meeting, carried, notReached) }
     await board.save(tx)
     const draft = draftMarkdown((await readClosedBoard(tx, event.id)) ?? [])
-    await loadNotes(tx, event, reviewed(draft, at < dated.length - withOpenAction))
+    noted.push({ ...event, notes: reviewed(draft, nth < dated.length - withOpenAction) })
   }
+  await loadNotes(tx, noted)
 }
 
 /** The latest second Thursday of this month before today. */

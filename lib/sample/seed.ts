@@ -15,7 +15,7 @@ import { describeTags } from '../resources/tags/store.ts'
 import { stageOrder } from '../resources/tags/view.ts'
 import { createSite, createTexts, readSite } from '../site/store.ts'
 import { createEmptySite, renderTexts } from './empty-site.ts'
-import { loadEvent, loadNotes } from './past-event.ts'
+import { loadEvents, loadNotes } from './past-event.ts'
 import { loadPastMeetings } from './past-meetings.ts'
 import * as store from './store.ts'
 
@@ -54,10 +54,7 @@ async function loadSample(tx: Tx, now: Date): Promise<void> {
     stageOrder.flatMap((stage) => curve[stage].map((name) => ({ name, stage }))),
   )
   await tx.venue.createMany({ data: [cafe], skipDuplicates: true })
-  for (const { notes, ...seed } of events) {
-    const event = await loadEvent(tx, seed)
-    if (event && notes !== null) await loadNotes(tx, event, notes)
-  }
+  await loadNotes(tx, await loadEvents(tx, events))
   await loadPastMeetings(tx, now)
 }
 
