@@ -1,27 +1,51 @@
 import type { ReactNode } from 'react'
+import { ButtonLink } from '#components/ui/button.tsx'
+import { Card } from '#components/ui/card.tsx'
 import { Facts } from '#components/ui/facts.tsx'
 import { HourRing } from '#components/ui/hour-ring.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
+import { DateTile } from '#components/ui/tile.tsx'
 import type { Privacy } from '#lib/board/model/state'
+import { formatUpcomingDay } from '#lib/date-format'
 import { people } from '#lib/events/seats/view'
 import { placeLabel } from '#lib/events/view'
 import type { NotesEvent, NotesExtras } from '#lib/notes/view'
 import { paths } from '#lib/paths'
+import type { NextBoard } from '#lib/resources/mentions/view'
 import { privacyFacts } from '../site/privacy-words.ts'
 
-/** The event next to its notes, with links to it. */
+function NextTime({ next: { slug, startsAt, timeZone } }: { next: NextBoard }): ReactNode {
+  return (
+    <Card as="section" tone="act" aria-labelledby="next-time" className="grid gap-4 print:hidden">
+      <div className="flex items-center gap-3">
+        <DateTile at={startsAt} timeZone={timeZone} />
+        <div>
+          <h2 id="next-time" className="eyebrow">
+            Next time
+          </h2>
+          <p className="font-semibold">{formatUpcomingDay(startsAt, timeZone)}</p>
+        </div>
+      </div>
+      <ButtonLink href={paths.event(slug)}>See the next event</ButtonLink>
+    </Card>
+  )
+}
+
+/** Beside the notes: their event, where its hour went, and the next event. */
 export function NotesAside({
   event,
   extras,
   when,
   hour,
   privacy,
+  next,
 }: {
   event: NotesEvent
   extras: NotesExtras
   when: ReactNode
   hour: readonly { title: string; spentMs: number; continued: number }[] | null
   privacy: Privacy
+  next: NextBoard | null
 }): ReactNode {
   const { recordingUrl, slidesUrl, came } = extras
   const links = [
@@ -36,8 +60,12 @@ export function NotesAside({
     </li>
   ))
   return (
-    <aside aria-label="Event details" className="border-rim border-t-4 pt-5 lg:self-start">
+    <aside
+      aria-label="Event details"
+      className="grid grid-cols-1 items-start gap-5 self-start [grid-area:aside] sm:max-lg:grid-cols-2 print:grid-cols-2"
+    >
       <Facts
+        className="card text-[0.9375rem]"
         items={[
           { label: 'When', value: when },
           { label: 'Where', value: <span dir="auto">{placeLabel(event, true)}</span> },
@@ -45,26 +73,23 @@ export function NotesAside({
           ...privacyFacts(privacy),
           {
             label: 'Event',
-            value: (
-              <TextLink href={paths.event(event.slug)}>
-                <bdi>{event.title}</bdi>
-              </TextLink>
-            ),
+            value: <TextLink href={paths.event(event.slug)}>See its page</TextLink>,
           },
           ...(links.length > 0 ? [{ label: 'Links', value: <ul className="grid gap-1">{links}</ul> }] : []),
         ]}
       />
       {hour ? (
-        <section aria-labelledby="hour" className="mt-8">
-          <h2 id="hour" className="mb-4 text-lead">
+        <Card as="section" aria-labelledby="hour" className="text-[0.9375rem] [&_.hour-ring]:w-40">
+          <h2 id="hour" className="eyebrow mb-3">
             Where the hour went
           </h2>
           <HourRing
             parts={hour.map(({ title, spentMs, continued }) => ({ label: title, ms: spentMs, extensions: continued }))}
             wholeMs={Date.parse(event.endsAt) - Date.parse(event.startsAt)}
           />
-        </section>
+        </Card>
       ) : null}
+      {next ? <NextTime next={next} /> : null}
     </aside>
   )
 }

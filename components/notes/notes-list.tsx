@@ -1,46 +1,53 @@
+import Link from 'next/link'
 import type { ReactNode } from 'react'
-import { TextLink } from '#components/ui/text-link.tsx'
+import { EventCover } from '#components/events/event-cover.tsx'
+import { Card } from '#components/ui/card.tsx'
+import { LinkHint } from '#components/ui/nav-link.tsx'
 import { formatDay } from '#lib/date-format'
 import type { NotesListItem } from '#lib/notes/view'
 import { paths } from '#lib/paths'
 
+const mostTopics = 4
+const onFirstScreen = 3
+
+/** Notes as cards, each with its first photo or its event's cover, and its topics. */
 export function NotesList({ notes }: { notes: readonly NotesListItem[] }): ReactNode {
   return (
-    <ul className="border-line border-t">
-      {notes.map(({ slug, title, startsAt, timeZone, topics, excerpt }) => (
-        <li key={slug} className="grid gap-x-8 gap-y-1 border-line border-b py-6 sm:grid-cols-[14rem_minmax(0,1fr)]">
-          <p className="fact pt-1 text-muted">
-            <time dateTime={startsAt}>{formatDay(new Date(startsAt), timeZone)}</time>
-          </p>
-          <div className="min-w-0">
-            <h2 dir="auto" className="text-lead wrap-anywhere">
-              <TextLink href={paths.notes(slug)}>{title}</TextLink>
+    <ul className="grid grid-cols-1 gap-5 sm:grid-cols-2 lg:grid-cols-3">
+      {notes.map(({ slug, title, startsAt, timeZone, topics, excerpt, covered, photo }, at) => (
+        <Card key={slug} as="li" className="card-linked p-2.5">
+          <EventCover event={covered} photo={photo} shape="card" lazy={at >= onFirstScreen} className="aspect-video" />
+          <div className="p-3 wrap-anywhere">
+            <p className="fact text-muted">
+              <time dateTime={startsAt}>{formatDay(new Date(startsAt), timeZone)}</time>
+            </p>
+            <h2 dir="auto" className="mt-1 text-lead leading-tight">
+              <Link href={paths.notes(slug)} prefetch={false} className="card-link">
+                {title}
+                <LinkHint />
+              </Link>
             </h2>
-            {topics.length > 0 ? <Topics topics={topics} /> : <Excerpt text={excerpt} />}
+            <div className="mt-2.5 text-[0.9375rem] text-muted leading-snug">
+              {topics.length > 0 ? <Topics topics={topics} /> : <p dir="auto">{excerpt}</p>}
+            </div>
           </div>
-        </li>
+        </Card>
       ))}
     </ul>
   )
 }
 
 function Topics({ topics }: { topics: readonly string[] }): ReactNode {
+  const shown = topics.length > mostTopics ? topics.slice(0, mostTopics - 1) : topics
   return (
-    <ul className="mt-2 grid gap-1 text-muted">
-      {topics.map((topic, at) => (
+    <ul className="grid list-disc gap-1 ps-4 marker:text-rim">
+      {shown.map((topic, at) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: topics can have the same title, and their order does not change
-        <li key={at} dir="auto" className="wrap-anywhere">
-          {topic}
+        <li key={at}>
+          <bdi>{topic}</bdi>
         </li>
       ))}
+      {shown.length < topics.length ? <li className="list-none">and {topics.length - shown.length} more</li> : null}
     </ul>
-  )
-}
-
-function Excerpt({ text }: { text: string }): ReactNode {
-  return (
-    <p dir="auto" className="mt-2 max-w-[60ch] font-prose text-muted wrap-anywhere">
-      {text}
-    </p>
   )
 }

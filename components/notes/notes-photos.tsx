@@ -1,35 +1,41 @@
 import type { ReactNode } from 'react'
+import { EventCover } from '#components/events/event-cover.tsx'
+import type { CoveredEvent } from '#lib/events/pictures/view'
 import { type PictureView, sourcesOf } from '#lib/site/pictures/view'
 import { cx } from '../ui/cx.ts'
 
-/** The photos of an event, below its notes. Each links to its full size. */
-export function NotesPhotos({ photos }: { photos: readonly PictureView[] }): ReactNode {
-  if (photos.length === 0) return null
-  const isAlone = photos.length === 1
+/** The photos of an event, the first one large, each a link to its full size. Without photos, its cover. */
+export function NotesPhotos({ photos, event }: { photos: readonly PictureView[]; event: CoveredEvent }): ReactNode {
+  if (photos.length === 0)
+    return (
+      <EventCover event={event} shape="card" className={event.cover ? 'max-h-72' : 'max-h-72 max-lg:aspect-[5/2]'} />
+    )
+  const [first, ...others] = photos.map((photo, at) => (
+    <a key={photo.url} href={photo.url} className="block rounded-field">
+      {/* biome-ignore lint/performance/noImgElement: it is stored in the sizes that pages need */}
+      <img
+        src={photo.url}
+        srcSet={sourcesOf(photo)}
+        sizes={at === 0 ? '(min-width: 64rem) 20rem, 100vw' : '7rem'}
+        alt={photo.alt || `Photo ${at + 1} of the event`}
+        width={photo.width}
+        height={photo.height}
+        loading={at === 0 ? 'eager' : 'lazy'}
+        className={cx(
+          'aspect-4/3 w-full bg-soft object-cover',
+          at === 0 ? 'max-h-96 rounded-[1rem] max-lg:aspect-video' : 'rounded-field',
+        )}
+      />
+    </a>
+  ))
   return (
-    <section aria-labelledby="photos" className="mt-12 max-w-[42rem]">
-      <h2 id="photos" className="mb-4 text-title">
-        Photos
-      </h2>
-      <ul className={cx('grid gap-3', !isAlone && 'grid-cols-2')}>
-        {photos.map((photo, at) => (
-          <li key={photo.url}>
-            <a href={photo.url} className="block rounded-field">
-              {/* biome-ignore lint/performance/noImgElement: it is stored in the sizes that pages need */}
-              <img
-                src={photo.url}
-                srcSet={sourcesOf(photo)}
-                sizes={isAlone ? 'min(100vw, 42rem)' : 'min(50vw, 21rem)'}
-                alt={photo.alt || `Photo ${at + 1} of the event`}
-                width={photo.width}
-                height={photo.height}
-                loading="lazy"
-                className={cx('uploaded-picture', !isAlone && 'aspect-4/3 w-full object-cover')}
-              />
-            </a>
-          </li>
-        ))}
-      </ul>
+    <section aria-label="Photos">
+      {first}
+      {others.length > 0 ? (
+        <div className="-mx-1.5 mt-0.5 -mb-1.5 grid auto-cols-[6rem] grid-flow-col gap-2 overflow-x-auto p-1.5 lg:grid-flow-row lg:grid-cols-3 print:grid-flow-row print:grid-cols-3">
+          {others}
+        </div>
+      ) : null}
     </section>
   )
 }

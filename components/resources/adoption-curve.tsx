@@ -33,7 +33,7 @@ export function AdoptionCurve({ tags }: { tags: readonly TagItem[] }): ReactNode
   const placed = stageOrder.map((stage) => ({ stage, here: tags.filter((tag) => tag.stage === stage) }))
   return (
     <>
-      <ol aria-label="Adoption curve" className="grid md:grid-cols-5 md:grid-rows-[minmax(16rem,auto)_auto]">
+      <ol aria-label="Adoption curve" className="card grid md:grid-cols-5 md:grid-rows-[minmax(16rem,auto)_auto]">
         {placed.map(({ stage, here }, at) => (
           <li
             key={stage}
@@ -46,7 +46,7 @@ export function AdoptionCurve({ tags }: { tags: readonly TagItem[] }): ReactNode
             <div className="flex items-end md:relative md:p-3">
               <Slice at={at} upright className="absolute top-0 left-0 h-full w-20 fill-rim-soft md:hidden" />
               <Slice at={at} className="absolute inset-0 size-full fill-rim-soft max-md:hidden" />
-              <TagLinks tags={here.map(({ name }) => name)} className="relative" />
+              <TagLinks tags={here} className="relative [&_.chip]:border-line [&_.chip]:bg-surface" />
             </div>
           </li>
         ))}

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { Section } from '#components/layout/page.tsx'
+import { EntryRow } from '#components/search/entry-row.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { formatDay } from '#lib/date-format'
 import { type Backlink, type Backlinks, pathOf } from '#lib/resources/mentions/view'
@@ -37,24 +38,22 @@ export function BacklinkSection({
 /** Topics, notes, pages and events, each with its date and what was said there. */
 export function PlaceList({ places }: { places: readonly Backlink[] }): ReactNode {
   return (
-    <ul className="max-w-[40rem] border-line border-t">
+    <ul className="card entry-rows max-w-[43.5rem]">
       {places.map((place) => (
-        <li key={place.kind + place.id} className="grid gap-1 border-line border-b py-4 wrap-anywhere">
-          <p dir="auto" className="font-semibold">
-            <TextLink href={pathOf(place)}>{place.title}</TextLink>
-          </p>
-          <p className="fact text-muted">
-            <bdi>{place.event ?? kindNames[place.kind]}</bdi> ·{' '}
-            <time dateTime={place.day} className="inline-block">
-              {dayInWords(place.day)}
-            </time>
-          </p>
-          {place.said ? (
-            <p dir="auto" className="text-muted">
-              {place.said}
-            </p>
-          ) : null}
-        </li>
+        <EntryRow
+          key={place.kind + place.id}
+          kind={place.kind}
+          title={place.title}
+          href={pathOf(place)}
+          facts={
+            <>
+              <bdi>{place.event ?? kindNames[place.kind]}</bdi> ·{' '}
+              <time dateTime={place.day}>{dayInWords(place.day)}</time>
+            </>
+          }
+        >
+          {place.said}
+        </EntryRow>
       ))}
     </ul>
   )

@@ -13,7 +13,7 @@ export function EntryContents({ contents }: { contents: Contents }): ReactNode {
         </nav>
       </details>
       <nav aria-label="Contents" className="entry-contents">
-        <p className="fact mb-3 text-muted">Contents</p>
+        <p className="eyebrow mb-3">Contents</p>
         <List contents={contents} />
       </nav>
     </>
@@ -25,14 +25,14 @@ function List({ contents }: { contents: Contents }): ReactNode {
     <ol>
       {contents.map(({ id, text, parts }) => (
         <li key={id}>
-          <a dir="auto" href={`#${id}`}>
+          <a dir="auto" className="title-link" href={`#${id}`}>
             {text}
           </a>
           {parts.length > 0 ? (
             <ol>
               {parts.map((part) => (
                 <li key={part.id}>
-                  <a dir="auto" href={`#${part.id}`}>
+                  <a dir="auto" className="title-link" href={`#${part.id}`}>
                     {part.text}
                   </a>
                 </li>

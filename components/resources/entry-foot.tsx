@@ -67,8 +67,10 @@ function Neighbour({ word, entry }: { word: string; entry: { slug: string; title
   return (
     <p>
       <span className="fact block text-muted">{word}</span>
-      <span dir="auto" className="text-lead wrap-anywhere">
-        <TextLink href={paths.entry(entry.slug)}>{entry.title}</TextLink>
+      <span dir="auto" className="heading text-lead wrap-anywhere">
+        <TextLink href={paths.entry(entry.slug)} className="title-link">
+          {entry.title}
+        </TextLink>
       </span>
     </p>
   )

@@ -1,51 +1,55 @@
 import type { ReactNode } from 'react'
-import { TagLinks } from '#components/resources/tag-links.tsx'
+import { EntryRow } from '#components/search/entry-row.tsx'
 import { Badge } from '#components/ui/badge.tsx'
-import { TextLink } from '#components/ui/text-link.tsx'
 import { formatMonth } from '#lib/date-format'
 import { minutesToRead } from '#lib/resources/view-entry'
 import { itemKindName, itemPath, type LibraryItem } from '#lib/resources/view-library'
 
+/** The name of the site that a URL leads to. */
+export const siteOf = (url: string): string | undefined => URL.parse(url)?.hostname.replace(/^www\./, '')
+
 /** Resources and pages. A title leads to the item's page here, and the name of its site leads straight there. */
 export function ItemList({ items }: { items: readonly LibraryItem[] }): ReactNode {
   return (
-    <ul className="grid gap-x-12 border-line border-t md:grid-cols-2">
+    <ul className="card entry-rows">
       {items.map((item) => (
-        <li key={item.id} className="grid min-w-0 content-start gap-1 border-line border-b py-4">
-          <h3 dir="auto" className="text-body leading-snug wrap-anywhere">
-            <TextLink href={itemPath(item)}>{item.title}</TextLink> {item.page?.draft ? <Badge>Draft</Badge> : null}
-          </h3>
-          <p className="fact text-muted wrap-anywhere">
-            {factsOf(item)}
-            {item.url ? (
-              <>
-                {' · '}
-                <a href={item.url} rel="noopener">
-                  {URL.parse(item.url)?.hostname.replace(/^www\./, '')}
-                </a>
-              </>
-            ) : null}
-          </p>
-          {item.line ? (
-            <p dir="auto" className="max-w-[60ch] text-muted wrap-anywhere">
-              {item.line}
-            </p>
-          ) : null}
-          {item.lastMentionDay ? <p className="text-fine">{mentioned(item, item.lastMentionDay)}</p> : null}
-          <TagLinks tags={item.tags} className="mt-1" />
-        </li>
+        <EntryRow
+          key={item.id}
+          as="h3"
+          kind={item.kind}
+          title={item.title}
+          href={itemPath(item)}
+          facts={<ItemFacts item={item} />}
+        >
+          {item.line}
+        </EntryRow>
       ))}
     </ul>
   )
 }
 
-function factsOf(item: LibraryItem): string {
+/** An item's line of facts. `url` replaces its own, for a link to one of its parts. */
+export function ItemFacts({ item, url = item.url }: { item: LibraryItem; url?: string | null }): ReactNode {
   const length = item.page && `${minutesToRead(item.page.words)} min`
-  return [itemKindName(item), item.author, item.year, length].filter(Boolean).join(' · ')
+  // The marks keep a right-to-left name from reordering its neighbors.
+  const author = item.author && `\u2068${item.author}\u2069`
+  return (
+    <>
+      {[itemKindName(item), author, item.year, length, mentioned(item)].filter(Boolean).join(' · ')}
+      {url ? (
+        <>
+          {' · '}
+          <a href={url} rel="noopener" className="text-muted">
+            {siteOf(url)}
+          </a>
+        </>
+      ) : null}{' '}
+      {item.page?.draft ? <Badge>Draft</Badge> : null}
+    </>
+  )
 }
 
-function mentioned({ mentionCount }: LibraryItem, day: string): string {
-  const month = formatMonth(new Date(day), 'UTC')
-  const often = mentionCount === 2 ? 'twice' : `${mentionCount} times`
-  return mentionCount === 1 ? `Mentioned in ${month}` : `Mentioned ${often}, last in ${month}`
+function mentioned({ mentionCount, lastMentionDay }: LibraryItem): string | null {
+  if (mentionCount > 1) return `Mentioned ${mentionCount === 2 ? 'twice' : `${mentionCount} times`}`
+  return lastMentionDay && `Mentioned in ${formatMonth(new Date(lastMentionDay), 'UTC')}`
 }

@@ -1,12 +1,10 @@
 import type { ReactNode } from 'react'
 import { FilterLinks } from '#components/desk/filter-links.tsx'
 import { ListFilter } from '#components/search/list-filter.tsx'
-import { Button } from '#components/ui/button.tsx'
-import { Checkbox, Select } from '#components/ui/field.tsx'
-import { FormFold } from '#components/ui/form-fold.tsx'
-import { TextLink } from '#components/ui/text-link.tsx'
+import { Chip, Chips } from '#components/ui/chip.tsx'
 import { tagSlug } from '#lib/paths'
 import {
+  isFiltered,
   type Library,
   type LibraryChoices,
   type LibrarySort,
@@ -24,7 +22,12 @@ type Props = {
   href: (wish: LibraryWish) => string
 }
 
-/** The search, the types and the folded filters of a library list. Links and plain forms, each of which keeps the others. */
+const discussedLabel = 'Discussed at our events'
+
+/**
+ * The search, the types and the other filters of a library list. Links and a plain form, each of which keeps the others.
+ * Inside of `.library`, the other filters stand beside the list on wide screens; otherwise they are folded.
+ */
 export function LibraryFilter({
   library,
   search,
@@ -34,83 +37,93 @@ export function LibraryFilter({
   const wish = { ...props.wish, page: undefined }
   const all = library.kinds.reduce((sum, { count }) => sum + count, 0)
   const kinds = library.kinds.map(({ kind, count }) => ({ kind, count, label: libraryKinds[kind].many }))
+  const unsearched = href({ ...wish, q: undefined })
   return (
-    // A new address resets the fields, which are uncontrolled.
-    <div key={href(wish)}>
-      <ListFilter
-        label="Search the library"
-        typed={wish.q ?? ''}
-        filter={search}
-        action={href({})}
-        kept={fieldsOf(href({ ...wish, q: undefined }))}
-        all={href({ ...wish, q: undefined })}
-      />
-      {/* One row on phones, so that results are on the first screen. */}
-      <div className="max-sm:-mt-3 max-sm:[&_nav]:mb-2 max-sm:[&_ul]:flex-nowrap max-sm:[&_ul]:overflow-x-auto max-sm:[&_ul]:p-1 max-sm:[&_li]:shrink-0">
-        <FilterLinks
-          label="Types"
-          links={[{ kind: undefined, count: all, label: 'All' }, ...kinds].map(({ kind, ...link }) => ({
-            ...link,
-            href: href({ ...wish, kind }),
-            current: kind === wish.kind,
-          }))}
+    <>
+      {/* A new address resets the field, which is uncontrolled. */}
+      <div key={href(wish)} className="min-w-0">
+        <ListFilter
+          label="Search the library"
+          typed={wish.q ?? ''}
+          filter={search}
+          action={href({})}
+          kept={Object.fromEntries(new URLSearchParams(unsearched.split('?')[1]))}
+          all={unsearched}
         />
+        <div className="chips-row" hidden={all === 0}>
+          <FilterLinks
+            label="Types"
+            links={[{ kind: undefined, count: all, label: 'All' }, ...kinds].map(({ kind, ...link }) => ({
+              ...link,
+              href: href({ ...wish, kind }),
+              current: kind === wish.kind,
+            }))}
+          />
+        </div>
+        <ActiveFilters {...props} wish={wish} />
       </div>
       <MoreFilters {...props} wish={wish} />
-    </div>
+    </>
   )
 }
 
-/** The query of an address, as the hidden fields of a form. */
-const fieldsOf = (address: string) => Object.fromEntries(new URLSearchParams(address.split('?')[1]))
+function ActiveFilters({ wish, choices, href }: Props): ReactNode {
+  if (!isFiltered(wish)) return null
+  const { kind, q, tag, year, discussed } = wish
+  const labels = {
+    kind: kind && libraryKinds[kind].many,
+    q: q && `“${q}”`,
+    tag: tag && (choices.tags.find(({ key }) => key === tagSlug(tag))?.name ?? tag),
+    year,
+    discussed: discussed && discussedLabel,
+  }
+  return (
+    <Chips label="Active filters" className="mb-4">
+      {Object.entries(labels).map(([name, label]) =>
+        label ? (
+          <Chip key={name} href={href({ ...wish, [name]: undefined })} removable>
+            <bdi>{label}</bdi>
+          </Chip>
+        ) : null,
+      )}
+    </Chips>
+  )
+}
 
 function MoreFilters({ wish, usualSort, choices, href }: Props): ReactNode {
-  const { kind, q, year, discussed, sort = usualSort } = wish
+  const { sort = usualSort } = wish
   const tag = wish.tag && tagSlug(wish.tag)
-  // An address may name a tag or year that is not on offer.
-  const tags = new Map([
-    ...(tag ? [[tag, tag] as const] : []),
-    ...choices.tags.map(({ key, name }) => [key, name] as const),
-  ])
-  const years = [...new Set([...(year ? [year] : []), ...choices.years])].toSorted((a, b) => b - a)
-  const active = [tag && tags.get(tag), year, discussed && 'Discussed here'].filter(Boolean)
+  // A tag's count is that of the whole library.
+  const showsCounts = !isFiltered({ ...wish, tag: undefined })
+  /** A chip that sets a filter, or removes it if it is set. */
+  const toggle = (name: keyof LibraryWish, value: unknown, current: boolean, label: string, count?: number) => (
+    <Chip key={String(value)} href={href({ ...wish, [name]: current ? undefined : value })} {...{ current, count }}>
+      <bdi>{label}</bdi>
+    </Chip>
+  )
+  const groups = {
+    'Sort by': Object.entries(librarySorts).map(([each, label]) => toggle('sort', each, each === sort, label)),
+    Show: [toggle('discussed', true, Boolean(wish.discussed), discussedLabel)],
+    Tag: choices.tags.map(({ key, name, uses }) =>
+      toggle('tag', key, key === tag, name, showsCounts ? uses : undefined),
+    ),
+    'Year published': choices.years.map((year) => toggle('year', year, year === wish.year, String(year))),
+  }
   return (
-    <form method="get" action={href({})}>
-      {Object.entries(fieldsOf(href({ kind, q }))).map(([name, value]) => (
-        <input key={name} type="hidden" name={name} value={value} />
-      ))}
-      <FormFold title="Filter and sort" summary={[...active, librarySorts[sort]].join(' · ')}>
-        <div className="grid max-w-[46rem] items-start gap-4 sm:grid-cols-3">
-          <Select scope="filter" name="tag" label="Tag" defaultValue={tag ?? ''}>
-            <option value="">Any tag</option>
-            {[...tags].map(([key, name]) => (
-              <option key={key} value={key}>
-                {name}
-              </option>
-            ))}
-          </Select>
-          <Select scope="filter" name="year" label="Year published" defaultValue={year ?? ''}>
-            <option value="">Any year</option>
-            {years.map((each) => (
-              <option key={each}>{each}</option>
-            ))}
-          </Select>
-          <Select scope="filter" name="sort" label="Sort by" defaultValue={sort}>
-            {Object.entries(librarySorts).map(([value, label]) => (
-              <option key={value} value={value}>
-                {label}
-              </option>
-            ))}
-          </Select>
-        </div>
-        <Checkbox scope="filter" name="discussed" label="Discussed at our events" defaultChecked={discussed} />
-        <div className="flex flex-wrap items-center gap-5">
-          <Button type="submit" variant="secondary">
-            Apply
-          </Button>
-          {active.length > 0 ? <TextLink href={href({ kind, q })}>Clear filters</TextLink> : null}
-        </div>
-      </FormFold>
-    </form>
+    <details className="fold fold-row library-more">
+      <summary>
+        Filter and sort <span>{librarySorts[sort]}</span>
+      </summary>
+      <div className="grid gap-6 pt-1 pb-6">
+        {Object.entries(groups).map(([label, chips]) =>
+          chips.length > 0 ? (
+            <nav key={label} aria-label={label} className="min-w-0">
+              <p className="eyebrow mb-2">{label}</p>
+              <Chips>{chips}</Chips>
+            </nav>
+          ) : null,
+        )}
+      </div>
+    </details>
   )
 }

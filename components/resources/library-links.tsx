@@ -1,28 +1,29 @@
 import type { ReactNode } from 'react'
-import { TextLink } from '#components/ui/text-link.tsx'
+import { EntryRow } from '#components/search/entry-row.tsx'
 import { type LibraryLink, pathOf } from '#lib/resources/mentions/view'
-import { isResourceKind, resourceKinds } from '#lib/resources/view'
+import { kindOf, resourceKinds } from '#lib/resources/view'
 import { entryKinds, isEntryKind } from '#lib/resources/view-entry'
 
 function typeName({ kind, type }: LibraryLink): string | null {
   if (kind === 'page') return isEntryKind(type) ? entryKinds[type] : null
-  return isResourceKind(type) ? resourceKinds[type].one : null
+  return resourceKinds[kindOf(type)].one
 }
 
 /** A short list of resources and pages beside a text. Nothing if it is empty. */
 export function LibraryLinks({ title, links }: { title: string; links: readonly LibraryLink[] }): ReactNode {
   if (links.length === 0) return null
   return (
-    <aside aria-label={title} className="min-w-0 border-rim border-t-4 pt-5 lg:self-start">
-      <h2 className="mb-4 text-lead">{title}</h2>
-      <ul className="grid gap-4 wrap-anywhere">
+    <aside aria-label={title} className="min-w-0">
+      <h2 className="eyebrow">{title}</h2>
+      <ul className="entry-rows">
         {links.map((link) => (
-          <li key={pathOf(link)}>
-            <p dir="auto">
-              <TextLink href={pathOf(link)}>{link.title}</TextLink>
-            </p>
-            <p className="fact text-muted">{[typeName(link), link.author].filter(Boolean).join(' · ')}</p>
-          </li>
+          <EntryRow
+            key={pathOf(link)}
+            kind={link.kind === 'page' ? 'page' : kindOf(link.type)}
+            title={link.title}
+            href={pathOf(link)}
+            facts={[typeName(link), link.author].filter(Boolean).join(' · ')}
+          />
         ))}
       </ul>
     </aside>

@@ -1,7 +1,8 @@
 'use client'
 
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react'
-import { factsOf } from '#components/search/search-results.tsx'
+import { KindIcon } from '#components/search/kind-icon.tsx'
+import { factsOf, shownKindOf } from '#components/search/search-results.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { paths } from '#lib/paths'
 import { longestQuery } from '#lib/search/rules'
@@ -108,13 +109,14 @@ function Option({
       aria-selected={chosen}
       tabIndex={-1}
       href={result.href}
-      className={`block rounded-md px-3 py-2 text-ink no-underline hover:bg-rim-soft ${chosen ? 'bg-rim-soft' : ''}`}
+      className={`flex gap-3.5 rounded-field p-2 text-ink no-underline wrap-anywhere hover:bg-soft ${chosen ? 'bg-rim-soft' : ''}`}
       onClick={onOpen}
     >
-      <span dir="auto" className="block wrap-anywhere">
-        {result.title}
+      <KindIcon kind={shownKindOf(result)} />
+      <span className="min-w-0">
+        <bdi className="entry-title">{result.title}</bdi>
+        <span className="fact block text-muted">{factsOf(result)}</span>
       </span>
-      <span className="fact block text-muted wrap-anywhere">{factsOf(result)}</span>
     </a>
   )
 }

@@ -24,7 +24,7 @@ export function SearchForm({ typed, error }: { typed: string; error: string | nu
     <>
       <search>
         <form method="get" action={paths.search()} className="mb-6 flex items-start gap-3">
-          <div className="min-w-0 max-w-[36rem] flex-1">
+          <div className="min-w-0 flex-1">
             <TextInput
               scope="search"
               name="q"
@@ -41,7 +41,11 @@ export function SearchForm({ typed, error }: { typed: string; error: string | nu
           </Button>
         </form>
       </search>
-      {typed.trim() && error === null ? <FilterLinks label="Show" links={links} /> : null}
+      {typed.trim() && error === null ? (
+        <div className="chips-row">
+          <FilterLinks label="Show" links={links} />
+        </div>
+      ) : null}
     </>
   )
 }

@@ -1,7 +1,9 @@
-import Link from 'next/link'
 import type { ReactNode } from 'react'
+import { EntryRow } from '#components/search/entry-row.tsx'
+import type { ShownKind } from '#components/search/kind-icon.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { formatDay, formatMonth } from '#lib/date-format'
+import { kindOf } from '#lib/resources/view'
 import { kinds } from '#lib/search/rules-kinds'
 import type { Excerpt, SearchResult } from '#lib/search/schema'
 import { withAnd } from '#lib/wording'
@@ -16,36 +18,33 @@ const labels: Readonly<Record<string, string>> = {
 /** The search results: title, facts, and the text around the match. */
 export function SearchResults({ results }: { results: readonly SearchResult[] }): ReactNode {
   return (
-    <ul className="border-line border-t">
+    <ul className="card entry-rows">
       {results.map((result) => (
-        <li key={`${result.kind} ${result.id}`} className="border-line border-b py-4">
-          <h2 dir="auto" className="text-body leading-snug wrap-anywhere">
-            <ResultLink {...result} />
-          </h2>
-          <p className="fact mt-1 text-muted wrap-anywhere">
-            {factsOf(result)} {result.draft ? <Badge>Draft</Badge> : null}
-          </p>
-          {result.excerpt.length > 0 ? (
-            <p dir="auto" className="mt-1 max-w-[70ch] text-muted wrap-anywhere">
-              <Marked parts={result.excerpt} />
-            </p>
-          ) : null}
-          {result.missing.length > 0 ? (
-            <p className="mt-1 text-fine text-muted wrap-anywhere">Doesn’t match: {result.missing.join(', ')}</p>
-          ) : null}
-        </li>
+        <EntryRow
+          key={`${result.kind} ${result.id}`}
+          as="h2"
+          kind={shownKindOf(result)}
+          title={result.title}
+          href={result.href}
+          facts={
+            <>
+              {factsOf(result)}
+              {result.missing.length > 0 ? ` · Doesn’t match: ${result.missing.join(', ')}` : null}{' '}
+              {result.draft ? <Badge>Draft</Badge> : null}
+            </>
+          }
+        >
+          {result.excerpt.length > 0 ? <Marked parts={result.excerpt} /> : null}
+        </EntryRow>
       ))}
     </ul>
   )
 }
 
-function ResultLink({ href, title }: Pick<SearchResult, 'href' | 'title'>): ReactNode {
-  if (href === null) return title
-  return (
-    <Link href={href} prefetch={false}>
-      {title}
-    </Link>
-  )
+/** The kind whose icon a result has. */
+export function shownKindOf({ kind, label }: SearchResult): ShownKind {
+  if (kind === 'resource') return kindOf(label ?? '')
+  return label === 'tag' ? 'tag' : kind
 }
 
 /** The facts of a result: its kind, event and date, and when a resource came up. */
@@ -70,7 +69,7 @@ function Marked({ parts }: { parts: Excerpt }): ReactNode {
     // The parts keep their order, so that their position identifies them.
     const key = `${at} ${text}`
     return match ? (
-      <mark key={key} className="rounded-sm bg-rim-soft text-ink">
+      <mark key={key} className="bg-rim-soft font-semibold text-ink">
         {text}
       </mark>
     ) : (

@@ -4,11 +4,16 @@ import type { ComponentProps, ReactNode } from 'react'
 import { Fragment, jsx, jsxs } from 'react/jsx-runtime'
 import { cx } from './cx.ts'
 
-/** A link in rendered Markdown, including those of footnotes. */
+/** A link in rendered Markdown, including those of footnotes. Print adds its URL, unless it is `bare` and shows it already. */
 export function Anchor({ href = '', children, ...rest }: ComponentProps<'a'>): ReactNode {
   const outside = /^https?:/i.test(href)
   return (
-    <a {...rest} href={href} rel={outside ? 'noopener nofollow ugc' : undefined}>
+    <a
+      {...rest}
+      href={href}
+      rel={outside ? 'noopener nofollow ugc' : undefined}
+      data-bare={children === href || undefined}
+    >
       {children}
     </a>
   )

@@ -4,6 +4,7 @@ import { env } from '../env.ts'
 import { countAttendance } from '../events/check-in/store.ts'
 import { findNextDate } from '../events/feedback/store.ts'
 import { getPicture } from '../events/pictures/queries.ts'
+import { listCovers } from '../events/pictures/store.ts'
 import { isId } from '../ids.ts'
 import { excerptOf } from '../markdown/excerpt.ts'
 import { pictureIdOf } from '../markdown/links.ts'
@@ -16,23 +17,23 @@ import { judgeEditor } from './queries-editors.ts'
 import { judgeStart } from './rules.ts'
 import { recapOf } from './rules-recap.ts'
 import * as store from './store.ts'
-import { type DeskNotes, foundIn, type NotesListItem, type NotesPage, type NotesView, topicsOf } from './view.ts'
+import { type DeskNotes, foundIn, type NotesPage, type NotesView, topicsOf } from './view.ts'
 
 const pageSize = 30
-
-function toItems(rows: Awaited<ReturnType<typeof store.listPublished>>): NotesListItem[] {
-  return rows.map(({ event, tree }) => ({
-    ...event,
-    startsAt: event.startsAt.toISOString(),
-    topics: topicsOf(tree),
-    excerpt: excerptOf(tree),
-  }))
-}
 
 /** A page of published notes, latest event first. */
 export async function getNotesPage(_actor: Actor, page: number): Promise<NotesPage> {
   const rows = await store.listPublished(db(), { skip: (page - 1) * pageSize, take: pageSize + 1 })
-  return { notes: toItems(rows.slice(0, pageSize)), page, hasOlder: rows.length > pageSize }
+  const covers = await listCovers(
+    db(),
+    rows.map(({ eventId }) => eventId),
+  )
+  const notes = rows.slice(0, pageSize).flatMap(({ eventId, event, tree, photos: [photo = null] }) => {
+    const covered = covers.get(eventId)
+    const text = { topics: topicsOf(tree), excerpt: excerptOf(tree) }
+    return covered ? [{ ...event, startsAt: event.startsAt.toISOString(), ...text, photo, covered }] : []
+  })
+  return { notes, page, hasOlder: rows.length > pageSize }
 }
 
 /** The notes of an event; null if there are none that the actor may read. */
@@ -43,8 +44,11 @@ export async function getNotes(actor: Actor, slug: string): Promise<NotesView | 
   const { event, notes } = meeting
   const mayRead = mayReadNotes(actor, { status: notes.status, event: { ...meeting, status: event.status } })
   if (!mayRead && !(await judgeEditor(db(), actor, meeting)).ok) return null
+  const [covered] = (await listCovers(db(), [event.id])).values()
+  if (!covered) return null
   return {
     event,
+    covered,
     extras: { ...notes.extras, came: notes.extras.came ?? (await countAttendance(db(), event.id)) },
     status: notes.status,
     tree: notes.tree,

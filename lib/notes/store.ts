@@ -85,18 +85,26 @@ export async function lockNotes(tx: Tx, eventId: string): Promise<void> {
   await tx.$queryRaw`SELECT 1 FROM "Notes" WHERE "eventId" = ${eventId}::uuid FOR NO KEY UPDATE`
 }
 
+type ListedNotes = Pick<NotesExtras, 'photos'> & {
+  eventId: string
+  tree: Root
+  event: { slug: string; title: string; startsAt: Date; timeZone: string }
+}
+
 /** Published notes, latest event first. Leaves out events that are drafts again. */
-export async function listPublished(
-  tx: Tx,
-  range: { skip: number; take: number },
-): Promise<{ tree: Root; event: { slug: string; title: string; startsAt: Date; timeZone: string } }[]> {
+export async function listPublished(tx: Tx, range: { skip: number; take: number }): Promise<ListedNotes[]> {
   const rows = await tx.notes.findMany({
     where: { status: 'published', event: { status: { not: 'draft' } } },
-    select: { tree: true, event: { select: { slug: true, title: true, startsAt: true, timeZone: true } } },
+    select: {
+      eventId: true,
+      tree: true,
+      photos: true,
+      event: { select: { slug: true, title: true, startsAt: true, timeZone: true } },
+    },
     orderBy: [{ event: { startsAt: 'desc' } }, { eventId: 'asc' }],
     ...range,
   })
-  return rows.map((row) => ({ ...row, tree: row.tree as unknown as Root }))
+  return rows as unknown as ListedNotes[]
 }
 
 const draftColumns = {

@@ -1,4 +1,5 @@
 import type { Root } from 'hast'
+import type { CoveredEvent } from '../events/pictures/view.ts'
 import type { EventView } from '../events/view.ts'
 import { textOf } from '../markdown/excerpt.ts'
 import type { PictureView } from '../site/pictures/view.ts'
@@ -22,6 +23,9 @@ export type NotesListItem = {
   timeZone: string
   topics: string[]
   excerpt: string
+  /** The first photo. Without one, the list shows the event's cover. */
+  photo: PictureView | null
+  covered: CoveredEvent
 }
 
 export type NotesPage = { notes: NotesListItem[]; page: number; hasOlder: boolean }
@@ -37,6 +41,7 @@ export type NotesExtras = {
 
 export type NotesView = {
   event: NotesEvent
+  covered: CoveredEvent
   extras: NotesExtras
   status: NotesStatus
   tree: Root
@@ -82,9 +87,4 @@ export function foundIn(tree: Root, words: readonly string[]): string[] {
 /** The titles of the topics of notes. */
 export function topicsOf(tree: Root): string[] {
   return sectionsOf(tree).map(({ title }) => title)
-}
-
-/** The number of levels by which headings are lowered, so that only the page’s title is an h1. */
-export function headingShift(tree: Root): 0 | 1 {
-  return tree.children.some((node) => node.type === 'element' && node.tagName === 'h1') ? 1 : 0
 }

@@ -20,7 +20,7 @@ import {
 } from './view-library.ts'
 
 const perPage = 24
-const tagsOffered = 60
+const tagsOffered = 24
 const lookalikesShown = 5
 
 /**

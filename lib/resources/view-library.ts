@@ -54,7 +54,7 @@ export type Library = {
 }
 
 /** What the filters offer. */
-export type LibraryChoices = { tags: { key: string; name: string }[]; years: number[] }
+export type LibraryChoices = { tags: { key: string; name: string; uses: number }[]; years: number[] }
 
 /** The public page of an item. */
 export function itemPath({ kind, slug }: LibraryItem): string {

@@ -84,14 +84,15 @@ test('an organizer writes notes with a link, pictures and a photo, and gets a re
   expect((await request.get(source)).status()).toBe(404)
 
   await press(page, 'Save and publish')
-  await expect(page.getByLabel('Text of the post')).toHaveValue(new RegExp(`the 14 people[^]*• Clocks[^]*${address}$`))
+  const post = new RegExp(`the 14 people[^]*• Clocks[^]*${address}\n\nWe meet again on `)
+  await expect(page.getByLabel('Text of the post')).toHaveValue(post)
   const recap = page.getByRole('img', { name: /its first photo/ })
   await recap.scrollIntoViewIfNeeded()
   await expect(recap).toHaveJSProperty('naturalHeight', 627)
   expect((await request.get(source)).status()).toBe(200)
   await page.goto(address)
-  await expect(page.getByRole('article').getByRole('img')).toHaveCount(3)
-  await expect(page.getByRole('img', { name: 'Our table' })).toBeVisible()
+  await expect(page.getByRole('article').getByRole('img')).toHaveCount(2)
+  await expect(page.getByRole('img', { name: 'Our table' })).toBeInViewport()
   await expect(page.getByRole('link', { name: 'Watch the recording' })).toHaveAttribute(
     'href',
     'https://example.org/video',

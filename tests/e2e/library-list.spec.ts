@@ -27,16 +27,22 @@ test.describe('on a phone without JavaScript', () => {
     await expect(page).toHaveURL('/resources?kind=paper')
     await expect(titles.first()).toBeInViewport({ ratio: 1 })
 
-    await page.getByText('Filter and sort').click()
-    await page.getByLabel('Tag', { exact: true }).selectOption('raft')
-    await page.getByLabel('Sort by').selectOption('Title')
-    await page.getByRole('button', { name: 'Apply' }).click()
-    await expect(page).toHaveURL('/resources?kind=paper&tag=raft&year=&sort=title')
+    for (const [group, name] of [
+      ['Tag', 'raft'],
+      ['Sort by', 'Title'],
+    ] as const) {
+      await page.getByText('Filter and sort').click()
+      await page.getByRole('navigation', { name: group, exact: true }).getByRole('link', { name, exact: true }).click()
+    }
+    await expect(page).toHaveURL('/resources?kind=paper&tag=raft&sort=title')
     await expect(titles).toContainText(['In Search of an Understandable Consensus Algorithm'])
     await page.getByRole('searchbox', { name: 'Search the library' }).fill('understandable')
     await page.getByRole('button', { name: 'Find' }).click()
     await expect(page).toHaveURL('/resources?kind=paper&tag=raft&sort=title&q=understandable')
+    await page.getByRole('link', { name: 'Remove filter: raft' }).click()
+    await expect(page).toHaveURL('/resources?kind=paper&sort=title&q=understandable')
 
+    await titles.first().getByRole('link').click()
     await page.getByRole('link', { name: 'consensus', exact: true }).click()
     await expect(page.getByRole('heading', { level: 1 })).toHaveText('consensus')
     await expect(page.getByRole('heading', { name: 'Talks' })).toBeVisible()

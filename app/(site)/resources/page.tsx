@@ -61,27 +61,29 @@ export default async function ResourcesPage({ searchParams }: Props): Promise<Re
       {isEmpty ? (
         <Empty>Nothing here yet. We add what comes up at our table.</Empty>
       ) : (
-        <LibraryFilter {...{ wish, library, choices, search, href }} usualSort="recent" />
-      )}
-      {library.found > 0 ? (
-        <section>
-          <h2 className={wish.kind ? 'mt-1 mb-3 text-lead' : 'sr-only'}>
-            {wish.kind ? libraryKinds[wish.kind].many : 'Everything'}{' '}
-            <span className="fact text-muted">{library.found}</span>
-          </h2>
-          <ItemList items={library.items} />
-          <Pager page={library.page} pages={library.pages} href={(page) => href({ ...wish, page })} />
-        </section>
-      ) : isEmpty ? null : (
-        <Empty
-          action={
-            <ButtonLink href={paths.resources()} variant="secondary">
-              Show everything
-            </ButtonLink>
-          }
-        >
-          Nothing found. Try fewer words or filters.
-        </Empty>
+        <div className="library">
+          <LibraryFilter {...{ wish, library, choices, search, href }} usualSort="recent" />
+          {library.found > 0 ? (
+            <section>
+              <h2 className="sr-only">
+                {wish.kind ? libraryKinds[wish.kind].many : 'Everything'} {library.found}
+              </h2>
+              <ItemList items={library.items} />
+              <Pager page={library.page} pages={library.pages} href={(page) => href({ ...wish, page })} />
+            </section>
+          ) : (
+            <Empty
+              className="self-start"
+              action={
+                <ButtonLink href={paths.resources()} variant="secondary">
+                  Show everything
+                </ButtonLink>
+              }
+            >
+              Nothing found. Try fewer words or filters.
+            </Empty>
+          )}
+        </div>
       )}
     </Page>
   )

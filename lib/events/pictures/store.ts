@@ -40,6 +40,14 @@ export async function changeSeed(tx: Tx, id: string, change: (seed: number) => n
   await tx.event.update({ where: { id }, data, select: { id: true } })
 }
 
+/** The covers of several events, by their ids. */
+export async function listCovers(tx: Tx, ids: readonly string[]): Promise<Map<string, CoveredEvent>> {
+  const rows = await tx.$queryRaw<(CoveredEvent & { id: string })[]>`
+    SELECT e."id", e."title", ${coverJson} AS "cover", ${generatedCoverJson} AS "generatedCover"
+      FROM "Event" e WHERE e."id" = ANY(${ids}::uuid[])`
+  return new Map(rows.map(({ id, ...covered }) => [id, covered]))
+}
+
 /** The cover picture of an event or a series. For a form, its description is as it was typed, and may be blank. */
 export async function readCover({ of, id }: CoverOwner, use: 'page' | 'form' = 'page'): Promise<PictureView | null> {
   const table = of === 'event' ? Prisma.sql`"Event"` : Prisma.sql`"Series"`

@@ -1,6 +1,7 @@
 import type { Root, RootContent } from 'hast'
 import type { Actor } from '../../auth/actor.ts'
 import { db } from '../../db/client.ts'
+import { listCovers } from '../../events/pictures/store.ts'
 import { isId } from '../../ids.ts'
 import { isInnerLink, withHeadingLinks } from '../../markdown/headings.ts'
 import { linksIn } from '../../markdown/wiki.ts'
@@ -23,14 +24,16 @@ export async function getTopic(
   const row = await store.readTopic(db(), 'id' in which ? which : { path: paths.topic(which.eventSlug, which.slug) })
   if (!row) return null
   const { subject: _subject, firstBlock: _first, blocks: _blocks, ...topic } = row
-  const [tree, library, earlier, later, backlinks] = await Promise.all([
+  const [tree, library, earlier, later, backlinks, covers] = await Promise.all([
     resolveLinks(actor, topicText(await blocksOf(row), topic.event.slug), { source: `notes:${topic.event.id}` }),
     getLinkedByTopic(actor, topic.id),
     store.listDiscussions(db(), row, 'earlier', discussionsShown),
     store.listDiscussions(db(), row, 'later', discussionsShown),
     getBacklinks(actor, { kind: 'topic', id: topic.id }, page),
+    listCovers(db(), [topic.event.id]),
   ])
-  return { ...topic, tree, library, earlier, later, backlinks }
+  const covered = covers.get(topic.event.id)
+  return covered ? { ...topic, tree, covered, library, earlier, later, backlinks } : null
 }
 
 /** The blocks of a topic. Its links to headings need the whole notes, which few topics have to load. */

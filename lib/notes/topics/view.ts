@@ -1,11 +1,13 @@
 import GithubSlugger from 'github-slugger'
 import type { Element, Root, RootContent } from 'hast'
+import type { CoveredEvent } from '../../events/pictures/view.ts'
 import { textOf } from '../../markdown/excerpt.ts'
 import { isHeading } from '../../markdown/headings.ts'
 import { linksIn, withLinks } from '../../markdown/wiki.ts'
 import { paths } from '../../paths.ts'
 import type { Backlinks, LibraryLink } from '../../resources/mentions/view.ts'
 import { clipped } from '../../text.ts'
+import { partsOf, takeawaysIn } from './view-parts.ts'
 
 /** A topic of published notes. `day` is the date of its event, `YYYY-MM-DD`. */
 export type TopicItem = {
@@ -19,6 +21,7 @@ export type TopicItem = {
 /** A topic on its own page. `tree` is its part of the notes. Other discussions of its subject come nearest first. */
 export type TopicPage = TopicItem & {
   tree: Root
+  covered: CoveredEvent
   library: LibraryLink[]
   earlier: TopicItem[]
   later: TopicItem[]
@@ -71,12 +74,7 @@ export function topicText([heading, ...blocks]: RootContent[], eventSlug: string
   })
 }
 
-/** The list items under a heading "Takeaways". */
+/** The takeaways of notes or of a topic, as plain text: what stands under "Takeaways", or after "Takeaway:". */
 export function takeawaysOf(tree: Root): string[] {
-  let isUnder = false
-  return tree.children.flatMap((node) => {
-    if (isHeading(node)) isUnder = /^(?:key )?takeaways?:?$/i.test(textOf(node).trim())
-    if (!isUnder || node.type !== 'element' || !/^[ou]l$/.test(node.tagName)) return []
-    return node.children.map((item) => textOf(item).replace(/\s+/g, ' ').trim()).filter(Boolean)
-  })
+  return partsOf(tree.children).flatMap(takeawaysIn)
 }

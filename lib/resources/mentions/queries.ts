@@ -8,6 +8,8 @@ import { getSiteTexts } from '../../site/queries.ts'
 import type { SiteTexts } from '../../site/view.ts'
 import { mayEditLibrary } from '../policy.ts'
 import { readResource } from '../store.ts'
+import { listItems } from '../store-library.ts'
+import type { LibraryItem } from '../view-library.ts'
 import * as store from './store.ts'
 import { type Linked, listBacklinks, listBrokenLinks } from './store-backlinks.ts'
 import { listLinkedBy, listRelated } from './store-related.ts'
@@ -42,6 +44,17 @@ export async function resolveLinks(
   // Notes get their links from boards, where people paste an address without its title.
   const urls = source?.startsWith('notes:') ? linksIn(shown).flatMap((link) => bareUrlOf(link) ?? []) : []
   return urls.length === 0 ? shown : withTitles(shown, await store.findTitles(db(), [...new Set(urls)]))
+}
+
+/** The resources and published pages that a resolved tree links to, by the `href` of each link. */
+export async function getKnownLinks(_actor: Actor, tree: Root): Promise<Map<string, LibraryItem>> {
+  const hrefs = linksIn(tree).map(({ properties }) => String(properties.href))
+  const asked = [...new Set(hrefs.filter((href) => /^(?:https?:|\/resources\/)/.test(href)))]
+  const linked = asked.length > 0 ? await store.findLinked(db(), asked) : []
+  if (linked.length === 0) return new Map()
+  const ids = linked.map(({ id }) => id)
+  const items = Map.groupBy(await listItems(db(), { ids }, 'title', { offset: 0, limit: ids.length }), ({ id }) => id)
+  return new Map(linked.flatMap(({ href, id }) => (items.get(id) ?? []).map((item) => [href, item] as const)))
 }
 
 /** The address that `[[name]]` leads to; null if there is none. */

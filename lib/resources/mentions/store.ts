@@ -76,6 +76,14 @@ export async function findTitles(tx: Tx, urls: readonly string[]): Promise<Map<s
   return new Map(rows.map(({ given, title }) => [given, title]))
 }
 
+/** The id of the resource or published page that each URL or path leads to. Leaves out those that the library lacks. */
+export async function findLinked(tx: Tx, hrefs: readonly string[]): Promise<{ href: string; id: string }[]> {
+  return tx.$queryRaw`
+    SELECT href, coalesce("resourceId", "entryId") AS "id" FROM unnest(${hrefs}::text[]) href,
+           library_target(CASE WHEN href LIKE '/%' THEN name_key(href) ELSE url_key(href) END)
+     WHERE coalesce("resourceId", "entryId") IS NOT NULL`
+}
+
 /** Binds the links of texts as an export has them, by their keys. */
 export async function putBindings(
   tx: Tx,

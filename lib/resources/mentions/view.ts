@@ -1,5 +1,5 @@
 import { paths } from '../../paths.ts'
-import type { DeskResource } from '../view.ts'
+import type { SavedResource } from '../view.ts'
 
 /** What a link within the site can lead to. A topic has the `slug` of its event, and its own as `topic`. */
 export type LinkTarget = {
@@ -64,7 +64,7 @@ export type LibraryLink = {
 }
 
 /** A resource on its own page. */
-export type ResourcePage = DeskResource & { mentions: Backlinks; related: LibraryLink[]; mayEdit: boolean }
+export type ResourcePage = SavedResource & { mentions: Backlinks; related: LibraryLink[]; mayEdit: boolean }
 
 /** A `[[link]]` that leads nowhere, and the text that has it. The `id` of a site text is its key. */
 export type BrokenLink = { name: string; kind: 'notes' | 'page' | 'event' | 'site'; id: string; title: string }

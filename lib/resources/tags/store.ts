@@ -14,9 +14,9 @@ export async function readTag(tx: Tx, name: string): Promise<TagView | null> {
 }
 
 /** The most used tags, by name. */
-export async function listCommonTags(tx: Tx, limit: number): Promise<{ key: string; name: string }[]> {
+export async function listCommonTags(tx: Tx, limit: number): Promise<Omit<TagItem, 'stage'>[]> {
   return tx.$queryRaw`
-    SELECT * FROM (SELECT "key", "name" FROM "Tag" WHERE "uses" > 0 ORDER BY "uses" DESC, "key" LIMIT ${limit}) common
+    SELECT * FROM (SELECT "key", "name", "uses" FROM "Tag" WHERE "uses" > 0 ORDER BY "uses" DESC, "key" LIMIT ${limit}) common
     ORDER BY "key"`
 }
 

@@ -4,9 +4,10 @@ import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { toPlainText } from '#lib/markdown/plain'
 import { linksIn } from '#lib/markdown/wiki'
-import { getNotes } from '#lib/notes/queries'
+import { getNotes, getNotesPage } from '#lib/notes/queries'
 import { getLinkedNotes, getTopic } from '#lib/notes/topics/queries'
 import { getNotesForApi, getTopicForApi, listNotesForApi, listTopicsForApi } from '#lib/notes/topics/queries-api'
+import { getKnownLinks } from '#lib/resources/mentions/queries'
 import { aMember, codeOf, valued } from '#tests/support/factories'
 import { aPage, aPaper, notesOn, rewrite } from '#tests/support/mentions'
 
@@ -103,6 +104,30 @@ describe('the page of a topic', () => {
 })
 
 describe('the page of notes', () => {
+  it('knows the links that lead to the library, in any spelling, but not to a draft', async () => {
+    const [, , draft] = await Promise.all([aPaper('Tail', url), aPage('Clocks'), aPage('Secret')])
+    await db().entry.update({ where: { id: draft.id }, data: { status: 'draft' } })
+    const links = `${url}/#p99, [[Tail]], [[Clocks#Drift]], [a](/resources/secret), https://example.org/other`
+    const { slug } = await notesOn('2026-04-09', links)
+    const { tree } = await getLinkedNotes(visitor, (await getNotes(visitor, slug)) ?? expect.unreachable())
+    const known = await getKnownLinks(await aMember('Olga', 'organizer'), tree)
+    expect(Object.fromEntries([...known].map(([href, { title }]) => [href, title]))).toEqual({
+      [`${url}/#p99`]: 'Tail',
+      '/resources/item/tail': 'Tail',
+      '/resources/clocks#s-drift': 'Clocks',
+    })
+  })
+
+  it('is listed with its first photo and its cover', async () => {
+    const [{ id }] = [await notesOn('2026-04-09', '## Raft'), await notesOn('2026-03-12', '## Paxos')]
+    const photos = ['First', 'Second'].map((alt) => ({ url: `/pictures/${newId()}`, alt, width: 4, height: 3 }))
+    await db().notes.update({ where: { eventId: id }, data: { photos } })
+    expect((await getNotesPage(visitor, 1)).notes).toMatchObject([
+      { photo: photos[0], covered: { title: 'Chat of 2026-04-09' } },
+      { photo: null, covered: { title: 'Chat of 2026-03-12', cover: null } },
+    ])
+  })
+
   async function headings(olga: Actor, slug: string) {
     const notes = await getNotes(olga, slug)
     const { tree } = await getLinkedNotes(olga, notes ?? expect.unreachable())

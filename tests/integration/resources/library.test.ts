@@ -45,8 +45,8 @@ describe('the list', () => {
     expect(await titles({ year: 2026 })).toEqual(['Our page'])
     expect(await getLibraryChoices(visitor)).toEqual({
       tags: [
-        { key: 'peer', name: 'peer' },
-        { key: 'peer-to-peer', name: 'Peer to peer' },
+        { key: 'peer', name: 'peer', uses: 1 },
+        { key: 'peer-to-peer', name: 'Peer to peer', uses: 4 },
       ],
       years: [2026, 2015, 2014],
     })

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { mustRender } from '#lib/markdown/render'
 import { draftMarkdown } from '#lib/notes/rules'
-import { excerptOf, foundIn, headingShift, topicsOf } from '#lib/notes/view'
+import { excerptOf, foundIn, topicsOf } from '#lib/notes/view'
 
 const tree = (markdown: string) => mustRender(markdown).tree
 
@@ -22,11 +22,6 @@ describe('the summary of notes in a list', () => {
     expect(excerptOf(tree('## Left out\n\nWe met, and *talked*.'))).toBe('We met, and talked.')
     expect(excerptOf(tree('one two three four'), 10)).toBe('one two…')
     expect(excerptOf(tree('One, two, three'), 10)).toBe('One, two…')
-  })
-
-  it("lowers headings only if one would equal the page's own", () => {
-    expect(headingShift(tree('# One'))).toBe(1)
-    expect(headingShift(tree('## One'))).toBe(0)
   })
 })
 

@@ -7,18 +7,20 @@ import { pictured, titled } from '#components/layout/head.ts'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { NotesAside } from '#components/notes/notes-aside.tsx'
 import { NotesPhotos } from '#components/notes/notes-photos.tsx'
+import { NotesText } from '#components/notes/notes-text.tsx'
 import { BacklinkSection } from '#components/resources/backlinks.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
-import { Markdown } from '#components/ui/markdown.tsx'
 import { Notice } from '#components/ui/notice.tsx'
+import { WayBack } from '#components/ui/way-back.tsx'
 import { currentActor } from '#lib/auth/current'
 import { getPrivacy } from '#lib/board/privacy'
 import { getHourOf } from '#lib/board/queries'
 import { formatDay } from '#lib/date-format'
 import { getNotes } from '#lib/notes/queries'
 import { getLinkedNotes } from '#lib/notes/topics/queries'
-import { excerptOf, headingShift } from '#lib/notes/view'
+import { excerptOf } from '#lib/notes/view'
 import { paths } from '#lib/paths'
+import { getKnownLinks, getNextBoard } from '#lib/resources/mentions/queries'
 import { currentSite } from '#lib/site/current'
 import { pageNumber } from '#lib/text'
 
@@ -48,42 +50,42 @@ export default async function NotesPage({ params, searchParams }: Props): Promis
   if (!notes) return notFoundPage('We can’t find those notes. They may not be published yet.')
   if (notes.event.slug !== slug) redirect(paths.notes(notes.event.slug))
   const actor = await currentActor()
-  const { event, status, mayEdit } = notes
-  const [{ tree, backlinks }, hour, privacy] = await Promise.all([
+  const { event, extras, status, mayEdit } = notes
+  const [{ tree, backlinks }, hour, privacy, next] = await Promise.all([
     getLinkedNotes(actor, notes, pageNumber.parse((await searchParams).page)),
     getHourOf(actor, event.id),
     getPrivacy(actor, event.id),
+    getNextBoard(actor),
   ])
+  const known = await getKnownLinks(actor, tree)
   return (
     <Page>
-      <PageHeader
-        kicker={`Notes · ${formatDay(new Date(event.startsAt), event.timeZone)}`}
-        title={event.title}
-        actions={
-          mayEdit ? (
-            <ButtonLink href={paths.organizeNotes(event.id)} variant="secondary">
-              Edit notes
-            </ButtonLink>
-          ) : null
-        }
-      />
       {status === 'draft' ? (
         <Notice tone="warning" title="This is a draft." className="mb-8">
           Only organizers and this event’s moderators and note-takers can see it.
         </Notice>
       ) : null}
-      <div className="grid gap-x-16 gap-y-10 lg:grid-cols-[minmax(0,1fr)_20rem]">
-        <article aria-label={`Notes from ${event.title}`} className="min-w-0">
-          <Markdown tree={tree} shift={headingShift(tree)} className="entry" />
-          <NotesPhotos photos={notes.extras.photos} />
-        </article>
-        <NotesAside
-          extras={notes.extras}
-          event={event}
-          when={<When event={event} past />}
-          hour={hour}
-          privacy={privacy}
+      <div className="notes-page">
+        <div className="notes-picture [grid-area:picture]">
+          <NotesPhotos photos={extras.photos} event={notes.covered} />
+        </div>
+        <PageHeader
+          className="mb-0! [grid-area:head]"
+          kicker={<WayBack to={[['Notes', paths.allNotes()]]} />}
+          title={event.title}
+          lead={<span className="-mt-2 block text-body">{formatDay(new Date(event.startsAt), event.timeZone)}</span>}
+          actions={
+            mayEdit ? (
+              <ButtonLink href={paths.organizeNotes(event.id)} variant="secondary" size="small">
+                Edit notes
+              </ButtonLink>
+            ) : null
+          }
         />
+        <article aria-label={`Notes from ${event.title}`} className="notes [grid-area:text]">
+          <NotesText {...{ tree, known }} next={status === 'published' ? next : null} />
+        </article>
+        <NotesAside {...{ event, extras, hour, privacy, next }} when={<When event={event} past />} />
       </div>
       <BacklinkSection backlinks={backlinks} path={paths.notes(event.slug)} />
     </Page>

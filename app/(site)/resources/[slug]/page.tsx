@@ -11,12 +11,14 @@ import { TagLinks } from '#components/resources/tag-links.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { JsonLd } from '#components/ui/json-ld.tsx'
 import { Notice } from '#components/ui/notice.tsx'
+import { WayBack } from '#components/ui/way-back.tsx'
 import { currentActor } from '#lib/auth/current'
 import { env } from '#lib/env'
 import { decodedPart, paths } from '#lib/paths'
 import { getBacklinks, getNextBoard } from '#lib/resources/mentions/queries'
 import { getEntry } from '#lib/resources/queries'
 import { contentsOf, entryKinds, minutesToRead } from '#lib/resources/view-entry'
+import { libraryKinds } from '#lib/resources/view-library'
 import { currentSite } from '#lib/site/current'
 import { pageNumber } from '#lib/text'
 
@@ -45,14 +47,25 @@ export default async function EntryPage({ params, searchParams }: Props): Promis
     ideas.length > 0 ? getNextBoard(actor) : null,
     getBacklinks(actor, { kind: 'page', id: entry.id }, pageNumber.parse((await searchParams).page)),
   ])
-  const facts = [entryKinds[kind], dayInWords(day), author]
+  const facts = [entryKinds[kind], dayInWords(day), author, `${minutesToRead(words)}\u00a0min\u00a0to\u00a0read`]
   return (
     <Page>
       <article aria-labelledby="entry-title">
         <PageHeader
-          kicker={[...facts, `${minutesToRead(words)}\u00a0min\u00a0to\u00a0read`].filter(Boolean).join('\u00a0· ')}
+          kicker={
+            <WayBack
+              to={[
+                ['Library', paths.resources()],
+                [libraryKinds.page.many, paths.resources('page')],
+              ]}
+            />
+          }
           title={<span id="entry-title">{title}</span>}
-          lead={description}
+          lead={
+            <>
+              {description} <span className="fact mt-3 block">{facts.filter(Boolean).join('\u00a0· ')}</span>
+            </>
+          }
           actions={
             entry.mayEdit ? (
               <ButtonLink href={paths.organizeEntry(entry.id)} variant="secondary">

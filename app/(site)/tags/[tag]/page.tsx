@@ -8,7 +8,9 @@ import { CurvePlace } from '#components/resources/adoption-curve.tsx'
 import { ItemList } from '#components/resources/item-list.tsx'
 import { DiscussionList, TagDefinition } from '#components/resources/tag-parts.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
+import { Card } from '#components/ui/card.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
+import { WayBack } from '#components/ui/way-back.tsx'
 import { currentActor } from '#lib/auth/current'
 import { decodedPart, paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/policy'
@@ -39,7 +41,14 @@ export default async function TagPage({ params, searchParams }: Props): Promise<
     <Page>
       {mayEdit ? <DoneNotice done={(await searchParams).done} /> : null}
       <PageHeader
-        kicker={<TextLink href={paths.tags()}>Tags</TextLink>}
+        kicker={
+          <WayBack
+            to={[
+              ['Library', paths.resources()],
+              ['Tags', paths.tags()],
+            ]}
+          />
+        }
         title={tag.name}
         actions={
           mayEdit ? (
@@ -49,30 +58,39 @@ export default async function TagPage({ params, searchParams }: Props): Promise<
           ) : null
         }
       />
-      <div className="grid gap-x-16 gap-y-8 md:grid-cols-[minmax(0,1fr)_18rem]">
+      <div className="grid items-start gap-x-12 gap-y-8 md:grid-cols-[minmax(0,1fr)_18rem] md:grid-rows-[auto_1fr]">
         <TagDefinition tag={tag} />
-        <section>
-          <h2 className="mb-2 text-lead">Place on the adoption curve</h2>
-          <CurvePlace stage={tag.stage} />
-        </section>
-      </div>
-      {discussions.length > 0 ? (
-        <Section title="Latest discussions">
-          <DiscussionList discussions={discussions} />
-        </Section>
-      ) : null}
-      {shelves.map(({ title, kind, items, hasMore }) => (
-        <Section key={title} title={title}>
-          <ItemList items={items} />
-          {hasMore ? (
-            <p className="mt-4">
-              <TextLink href={paths.resources(kind, { tag: tag.key })}>
-                {kind ? `See all ${kind}s` : 'See everything with this tag'}
-              </TextLink>
-            </p>
+        <div className="grid gap-4 md:row-span-2">
+          <Card as="section">
+            <h2 className="eyebrow mb-3">Place on the adoption curve</h2>
+            <CurvePlace stage={tag.stage} />
+          </Card>
+          {tag.uses > 0 ? (
+            <ButtonLink href={paths.resources(undefined, { tag: tag.key })} variant="secondary">
+              See {tag.uses > 1 ? `all ${tag.uses}` : 'it'} in the library
+            </ButtonLink>
           ) : null}
-        </Section>
-      ))}
+        </div>
+        <div className="min-w-0">
+          {discussions.length > 0 ? (
+            <Section title="Latest discussions">
+              <DiscussionList discussions={discussions} />
+            </Section>
+          ) : null}
+          {shelves.map(({ title, kind, items, hasMore }) => (
+            <Section key={title} title={title}>
+              <ItemList items={items} />
+              {hasMore ? (
+                <p className="mt-4">
+                  <TextLink href={paths.resources(kind, { tag: tag.key })}>
+                    {kind ? `See all ${kind}s` : 'See everything with this tag'}
+                  </TextLink>
+                </p>
+              ) : null}
+            </Section>
+          ))}
+        </div>
+      </div>
     </Page>
   )
 }

@@ -2,19 +2,21 @@ import type { Metadata } from 'next'
 import { redirect } from 'next/navigation'
 import { cache, type ReactNode } from 'react'
 import { notFoundPage } from '#app/guard'
+import { EventCover } from '#components/events/event-cover.tsx'
 import { pictured, titled } from '#components/layout/head.ts'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
+import { TopicText } from '#components/notes/notes-text.tsx'
 import { BacklinkSection, dayInWords, PlaceList } from '#components/resources/backlinks.tsx'
-import { LibraryLinks } from '#components/resources/library-links.tsx'
 import { ProposeLink } from '#components/resources/propose-link.tsx'
-import { Markdown, topHeading } from '#components/ui/markdown.tsx'
+import { Card } from '#components/ui/card.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
+import { WayBack } from '#components/ui/way-back.tsx'
 import { currentActor } from '#lib/auth/current'
 import { getTopic } from '#lib/notes/topics/queries'
 import { anchorOf, type TopicItem } from '#lib/notes/topics/view'
 import { excerptOf } from '#lib/notes/view'
 import { paths } from '#lib/paths'
-import { getNamedPath, getNextBoard } from '#lib/resources/mentions/queries'
+import { getKnownLinks, getNamedPath, getNextBoard } from '#lib/resources/mentions/queries'
 import { currentSite } from '#lib/site/current'
 import { pageNumber } from '#lib/text'
 
@@ -59,29 +61,27 @@ export default async function TopicPage(props: Props): Promise<ReactNode> {
   return (
     <Page>
       <PageHeader
-        kicker={`Topic · ${dayInWords(day)}`}
-        title={title}
-        lead={
-          <>
-            From the notes of{' '}
-            <TextLink href={`${paths.notes(event.slug)}#${anchorOf(slug)}`} className="wrap-anywhere">
-              <bdi>{event.title}</bdi>
-            </TextLink>
-          </>
+        kicker={
+          <WayBack
+            to={[
+              ['Notes', paths.allNotes()],
+              [event.title, `${paths.notes(event.slug)}#${anchorOf(slug)}`],
+            ]}
+          />
         }
+        title={title}
       />
-      <div className="grid gap-x-16 gap-y-12 lg:grid-cols-[minmax(0,1fr)_20rem]">
-        <article aria-label="Notes on this topic" className="grid min-w-0 grid-cols-1 content-start gap-8">
-          {tree.children.some(({ type }) => type === 'element') ? (
-            <Markdown tree={tree} shift={2 - topHeading(tree)} />
-          ) : (
-            <p className="text-muted">No one wrote anything down about this topic.</p>
-          )}
+      <div className="grid items-start gap-x-10 gap-y-5 lg:grid-cols-[minmax(0,1fr)_20rem]">
+        <article aria-label="Notes on this topic" className="notes">
+          <TopicText tree={tree} known={await getKnownLinks(actor, tree)} />
+        </article>
+        <Card className="grid grid-cols-1 gap-4">
+          <EventCover event={topic.covered} shape="card" className="aspect-video max-lg:hidden" />
+          <p className="text-muted">We talked about this on {dayInWords(day)}.</p>
           <ProposeLink title={title} next={next}>
             Propose again
           </ProposeLink>
-        </article>
-        <LibraryLinks title="In our library" links={topic.library} />
+        </Card>
       </div>
       <Discussions title="Later discussions" topics={topic.later} />
       <Discussions title="Earlier discussions" topics={topic.earlier} />

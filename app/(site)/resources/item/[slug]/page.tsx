@@ -5,10 +5,14 @@ import { notFoundPage } from '#app/guard'
 import { titled } from '#components/layout/head.ts'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { BacklinkSection } from '#components/resources/backlinks.tsx'
+import { siteOf } from '#components/resources/item-list.tsx'
 import { LibraryLinks } from '#components/resources/library-links.tsx'
 import { ProposeLink } from '#components/resources/propose-link.tsx'
 import { TagLinks } from '#components/resources/tag-links.tsx'
+import { KindIcon } from '#components/search/kind-icon.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
+import { Card } from '#components/ui/card.tsx'
+import { WayBack } from '#components/ui/way-back.tsx'
 import { currentActor } from '#lib/auth/current'
 import { decodedPart, paths } from '#lib/paths'
 import { getNextBoard, getResourcePage } from '#lib/resources/mentions/queries'
@@ -41,9 +45,15 @@ export default async function ResourcePage(props: Props): Promise<ReactNode> {
   return (
     <Page>
       <PageHeader
-        kicker={[resourceKinds[kind].one, author, year].filter(Boolean).join(' · ')}
+        kicker={
+          <WayBack
+            to={[
+              ['Library', paths.resources()],
+              [resourceKinds[kind].many, paths.resources(kind)],
+            ]}
+          />
+        }
         title={title}
-        lead={line}
         actions={
           resource.mayEdit ? (
             <ButtonLink href={paths.organizeResource(id)} variant="secondary">
@@ -52,19 +62,38 @@ export default async function ResourcePage(props: Props): Promise<ReactNode> {
           ) : null
         }
       />
-      <div className="grid gap-x-16 gap-y-12 lg:grid-cols-[minmax(0,1fr)_20rem]">
+      <div className="grid items-start gap-10 lg:grid-cols-[minmax(0,1fr)_20rem]">
         <div className="min-w-0">
-          <div className="flex flex-wrap items-center gap-3">
-            {url ? (
-              <ButtonLink href={url} plain className="wrap-anywhere">
-                Open on {URL.parse(url)?.hostname.replace(/^www\./, '')}
-              </ButtonLink>
+          <Card className="grid grid-cols-1 gap-5">
+            <div className="flex items-center gap-4">
+              <KindIcon kind={kind} large />
+              <div className="min-w-0 wrap-anywhere">
+                <p className="heading text-lead">{resourceKinds[kind].one}</p>
+                <p className="text-muted">{[author, year, url && siteOf(url)].filter(Boolean).join(' · ')}</p>
+              </div>
+            </div>
+            {line ? (
+              <p dir="auto" className="font-prose text-lead wrap-anywhere">
+                {line}
+              </p>
             ) : null}
-            <ProposeLink title={title} next={next} variant={url ? 'secondary' : 'primary'}>
-              Propose as a topic
-            </ProposeLink>
-          </div>
-          <TagLinks tags={tags} className="mt-6" />
+            {resource.otherNames.length > 0 ? (
+              <p className="text-muted wrap-anywhere">
+                Also known as <bdi>{resource.otherNames.join(', ')}</bdi>
+              </p>
+            ) : null}
+            <TagLinks tags={tags} />
+            <div className="flex flex-wrap items-center gap-3 border-line border-t pt-5">
+              {url ? (
+                <ButtonLink href={url} plain className="wrap-anywhere">
+                  Open on {siteOf(url)}
+                </ButtonLink>
+              ) : null}
+              <ProposeLink title={title} next={next} variant={url ? 'secondary' : 'primary'}>
+                Propose as a topic
+              </ProposeLink>
+            </div>
+          </Card>
           <BacklinkSection title="Where it came up" backlinks={mentions} path={paths.resource(slug)} />
           {mentions.items.length === 0 && mentions.page === 1 ? (
             <p className="mt-10 text-muted">This hasn’t come up in our notes yet.</p>

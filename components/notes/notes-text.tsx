@@ -1,0 +1,168 @@
+import type { Element, Root } from 'hast'
+import { Gavel, Lightbulb, ListChecks } from 'lucide'
+import type { ReactNode } from 'react'
+import { ItemFacts } from '#components/resources/item-list.tsx'
+import { EntryRow } from '#components/search/entry-row.tsx'
+import { Card } from '#components/ui/card.tsx'
+import { Icon } from '#components/ui/icon.tsx'
+import { Markdown, topHeading } from '#components/ui/markdown.tsx'
+import { mostDots, Pips } from '#components/ui/pips.tsx'
+import { TextLink } from '#components/ui/text-link.tsx'
+import {
+  type KnownLink,
+  type KnownLinks,
+  type Outline,
+  outlineOf,
+  type ShownPart,
+  type TopicBody,
+  topicBodyOf,
+} from '#lib/notes/topics/view-outline'
+import { paths } from '#lib/paths'
+import { asTopic, type NextBoard } from '#lib/resources/mentions/view'
+import { itemPath } from '#lib/resources/view-library'
+import { cx } from '../ui/cx.ts'
+
+type Text = { tree: Root; known: KnownLinks }
+
+const rootOf = (children: Element[]): Root => ({ type: 'root', children })
+
+/** The shift that makes a text's highest headings h2. */
+const shiftOf = (tree: Root) => 2 - topHeading(tree)
+
+/** The text of notes: takeaways first, then a card for each topic. With `next`, topics from a board can be proposed again. */
+export function NotesText({ tree, known, next }: Text & { next: NextBoard | null }): ReactNode {
+  const { chapters, ...summary } = outlineOf(tree, known)
+  const shift = shiftOf(tree)
+  const hasTopics = chapters.some(({ topic }) => topic)
+  return (
+    <>
+      <Takeaways {...summary} />
+      {chapters.map(({ topic, parts }, at) => {
+        const key = `chapter ${at}`
+        const text = <Parts parts={parts} shift={shift} />
+        if (!topic)
+          return (
+            <div key={key} className={cx('notes-parts', !hasTopics && 'card')}>
+              {text}
+            </div>
+          )
+        return (
+          <Card key={key} as="section" className="notes-parts">
+            <header className="flex flex-wrap items-baseline gap-x-6 gap-y-1">
+              <Markdown tree={rootOf([topic.heading])} shift={shift} className="entry notes-title" />
+              <TopicFacts {...topic} />
+            </header>
+            {text}
+            {next && topic.facts ? (
+              <p className="fact print:hidden">
+                <TextLink href={paths.proposeIdea(next.slug, asTopic(topic.title))} className="touch">
+                  Propose again<span className="sr-only">: {topic.title}</span>
+                </TextLink>
+              </p>
+            ) : null}
+          </Card>
+        )
+      })}
+    </>
+  )
+}
+
+/** The text of one topic, as the same card without its title. */
+export function TopicText({ tree, known }: Text): ReactNode {
+  const { parts, ...facts } = topicBodyOf(tree.children, known)
+  return (
+    <Card className="notes-parts">
+      <TopicFacts {...facts} />
+      <Parts parts={parts} shift={shiftOf(tree)} />
+      {parts.length === 0 ? <p className="text-muted">No one wrote anything down about this topic.</p> : null}
+    </Card>
+  )
+}
+
+function Takeaways({ lead, digest }: Omit<Outline, 'chapters'>): ReactNode {
+  if (lead.length > 0)
+    return (
+      <Card as="section" tone="remember">
+        <Markdown tree={rootOf(lead)} shift={shiftOf(rootOf(lead))} className="entry notes-label" />
+      </Card>
+    )
+  if (digest.length === 0) return null
+  return (
+    <Card as="section" tone="remember" aria-labelledby="takeaways">
+      <div className="prose-quorum notes-label">
+        <h2 id="takeaways">If you read nothing else</h2>
+        <ul>
+          {digest.map(({ text, anchor }, at) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: takeaways can have the same text, and their order does not change
+            <li key={at} dir="auto" className="wrap-anywhere">
+              {anchor ? (
+                <a href={`#${anchor}`} className="title-link">
+                  {text}
+                </a>
+              ) : (
+                text
+              )}
+            </li>
+          ))}
+        </ul>
+      </div>
+    </Card>
+  )
+}
+
+function TopicFacts({ votes, facts }: Omit<TopicBody, 'parts'>): ReactNode {
+  if (!facts) return null
+  return (
+    <p className="fact flex flex-wrap items-center gap-x-2.5 text-muted">
+      {votes && votes <= mostDots ? (
+        <span aria-hidden="true" className="flex">
+          <Pips filled={votes} label={facts} />
+        </span>
+      ) : null}
+      {facts}
+    </p>
+  )
+}
+
+const icons = { takeaways: Lightbulb, decisions: Gavel, actions: ListChecks }
+
+function Parts({ parts, shift }: { parts: readonly ShownPart[]; shift: number }): ReactNode {
+  return parts.map((part, at) => {
+    const key = `part ${at}`
+    if (part.kind === 'entries') return <Entries key={key} entries={part.entries} />
+    const { kind, blocks, isTitled } = part
+    const text = { tree: rootOf(blocks), shift }
+    const look = cx('entry', isTitled && 'notes-label')
+    if (kind === 'text' || kind === 'question' || kind === 'unreached')
+      return <Markdown key={key} {...text} className={cx(look, `notes-${kind}`)} />
+    return (
+      <div key={key} className={`notes-callout notes-${kind}`}>
+        <Icon of={icons[kind]} size={18} />
+        <Markdown {...text} className={look} />
+      </div>
+    )
+  })
+}
+
+function Entries({ entries }: { entries: readonly KnownLink[] }): ReactNode {
+  return (
+    <ul aria-label="In our library" className="notes-entries">
+      {entries.map(({ item, href, said }, at) => {
+        // The link as it was typed may lead to a part of the item. The month of a single mention is that of these notes.
+        const isOurs = href.startsWith('/')
+        return (
+          <EntryRow
+            // biome-ignore lint/suspicious/noArrayIndexKey: a link can be repeated, and the order does not change
+            key={at}
+            kind={item.kind}
+            title={item.title}
+            href={isOurs ? href : itemPath(item)}
+            facts={<ItemFacts item={{ ...item, lastMentionDay: null }} url={isOurs ? item.url : href} />}
+          >
+            {said}
+          </EntryRow>
+        )
+      })}
+    </ul>
+  )
+}

@@ -1,0 +1,43 @@
+import type { ReactNode } from 'react'
+import { KindIcon, type ShownKind } from '#components/search/kind-icon.tsx'
+import { TextLink } from '#components/ui/text-link.tsx'
+
+/** An item of a `ul.entry-rows`: an icon, a title, one line of facts, and at most a short text. */
+export function EntryRow({
+  kind,
+  title,
+  href,
+  as: Title = 'p',
+  facts,
+  children,
+}: {
+  kind: ShownKind
+  title: string
+  href: string | null
+  as?: 'p' | 'h2' | 'h3'
+  facts: ReactNode
+  children?: ReactNode
+}): ReactNode {
+  return (
+    <li className="entry-row">
+      <KindIcon kind={kind} />
+      <div>
+        <Title className="entry-title">
+          {href === null ? (
+            <bdi>{title}</bdi>
+          ) : (
+            <TextLink href={href} className="title-link">
+              <bdi>{title}</bdi>
+            </TextLink>
+          )}
+        </Title>
+        <p className="fact text-muted">{facts}</p>
+        {children ? (
+          <p dir="auto" className="entry-line">
+            {children}
+          </p>
+        ) : null}
+      </div>
+    </li>
+  )
+}

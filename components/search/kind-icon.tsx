@@ -1,0 +1,70 @@
+import {
+  BookOpen,
+  CalendarDays,
+  FileText,
+  Globe,
+  GraduationCap,
+  type IconNode,
+  List,
+  MessagesSquare,
+  Mic,
+  Newspaper,
+  NotebookText,
+  PenLine,
+  Play,
+  Presentation,
+  Puzzle,
+  StickyNote,
+  Tag,
+  User,
+  Wrench,
+} from 'lucide'
+import type { ReactNode } from 'react'
+import { Icon } from '#components/ui/icon.tsx'
+import type { ResourceKind } from '#lib/resources/view'
+import type { ItemKind } from '#lib/search/rules-kinds'
+import { cx } from '../ui/cx.ts'
+
+/** A kind of resource, or anything else that a list or the search can show. */
+export type ShownKind = ResourceKind | Exclude<ItemKind, 'resource'> | 'tag'
+
+/** Kinds that are used in the same way share a color. */
+const [ours, study, read, watch, browse, use] = [
+  'bg-(--pale-0)',
+  'bg-(--pale-1)',
+  'bg-(--pale-2)',
+  'bg-(--pale-3)',
+  'bg-(--pale-4)',
+  'bg-(--pale-5)',
+] as const
+
+const looks: Readonly<Record<ShownKind, readonly [IconNode, string]>> = {
+  book: [BookOpen, study],
+  course: [GraduationCap, study],
+  paper: [FileText, read],
+  article: [Newspaper, read],
+  talk: [Presentation, watch],
+  video: [Play, watch],
+  interview: [Mic, watch],
+  discussion: [MessagesSquare, browse],
+  list: [List, browse],
+  site: [Globe, browse],
+  tool: [Wrench, use],
+  problem: [Puzzle, use],
+  page: [PenLine, ours],
+  event: [CalendarDays, ours],
+  notes: [NotebookText, ours],
+  topic: [StickyNote, ours],
+  tag: [Tag, browse],
+  person: [User, use],
+}
+
+/** The icon of a kind, on its color. Screen readers skip it, so name the kind beside it. */
+export function KindIcon({ kind, large = false }: { kind: ShownKind; large?: boolean }): ReactNode {
+  const [icon, color] = looks[kind]
+  return (
+    <span className={cx('kind-icon', large && 'kind-icon-large', color)}>
+      <Icon of={icon} size={large ? 32 : 20} />
+    </span>
+  )
+}

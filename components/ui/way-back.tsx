@@ -1,0 +1,21 @@
+import { ArrowLeft } from 'lucide'
+import { Fragment, type ReactNode } from 'react'
+import { Icon } from '#components/ui/icon.tsx'
+import { TextLink } from '#components/ui/text-link.tsx'
+
+/** Links to the pages above this one, outermost first. For the `kicker` of a page's header. */
+export function WayBack({ to }: { to: readonly (readonly [label: string, href: string])[] }): ReactNode {
+  return (
+    <span className="way-back">
+      <Icon of={ArrowLeft} />
+      {to.map(([label, href], at) => (
+        <Fragment key={href}>
+          {at > 0 ? <span aria-hidden="true">/</span> : null}
+          <TextLink href={href} className="title-link touch">
+            <bdi>{label}</bdi>
+          </TextLink>
+        </Fragment>
+      ))}
+    </span>
+  )
+}

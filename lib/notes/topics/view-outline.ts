@@ -1,0 +1,172 @@
+import type { Element, ElementContent, Root, RootContent } from 'hast'
+import { textOf } from '../../markdown/excerpt.ts'
+import { linksIn } from '../../markdown/wiki.ts'
+import { bareUrlOf } from '../../resources/mentions/view-links.ts'
+import type { LibraryItem } from '../../resources/view-library.ts'
+import { sectionsOf } from './rules.ts'
+import { isElement, isList, kindNamed, type Part, partsOf, runsOf, takeawaysIn, wordsOf } from './view-parts.ts'
+
+/** What the library has, by the `href` of the links that lead to it. */
+export type KnownLinks = ReadonlyMap<string, LibraryItem>
+
+/** A link to something in the library. `said` is what its line says besides the title. */
+export type KnownLink = { item: LibraryItem; href: string; said: string }
+
+export type ShownPart = Part | { kind: 'entries'; entries: KnownLink[] }
+
+/** The text of a topic. `facts` are its votes and time in words, and may be empty. */
+export type TopicBody = { votes: number | null; facts: string; parts: ShownPart[] }
+
+/** A topic, or the text between topics. */
+export type Chapter = {
+  topic: ({ title: string; heading: Element } & Omit<TopicBody, 'parts'>) | null
+  parts: ShownPart[]
+}
+
+/**
+ * Notes as their page shows them. `lead` has the takeaways that they list for the whole event. Without those, `digest`
+ * repeats the others, each with the id of its topic's heading.
+ */
+export type Outline = { lead: Element[]; digest: { text: string; anchor: string | null }[]; chapters: Chapter[] }
+
+/** Finds the structure of notes in their text. Keeps every word and id, except for "(0 votes)". */
+export function outlineOf(tree: Root, known: KnownLinks): Outline {
+  const lead: Element[] = []
+  const chapters: Chapter[] = []
+  const addLoose = (nodes: RootContent[]) => {
+    const parts = partsOf(nodes)
+    const leads = (part: Part) => part.kind === 'takeaways' && part.isTitled
+    lead.push(...parts.filter(leads).flatMap(({ blocks }) => blocks))
+    const rest = parts.filter((part) => !leads(part))
+    if (rest.length > 0) chapters.push({ topic: null, parts: shown(rest, known) })
+  }
+  let from = 0
+  for (const { title, firstBlock, lastBlock } of sectionsOf(tree)) {
+    // "Key takeaways" has a page like a topic, but belongs on top.
+    if (kindNamed(title)) continue
+    addLoose(tree.children.slice(from, firstBlock))
+    from = lastBlock + 1
+    const { parts, ...facts } = topicBodyOf(tree.children.slice(firstBlock + 1, from), known)
+    chapters.push({ topic: { title, heading: tree.children[firstBlock] as Element, ...facts }, parts })
+  }
+  addLoose(tree.children.slice(from))
+  return { lead, digest: lead.length > 0 ? [] : chapters.flatMap(digestOf), chapters }
+}
+
+function digestOf({ topic, parts }: Chapter): Outline['digest'] {
+  const id = topic?.heading.properties.id
+  const texts = parts.flatMap((part) => (part.kind === 'entries' ? [] : takeawaysIn(part)))
+  return texts.map((text) => ({ text, anchor: id ? String(id) : null }))
+}
+
+const factsLine = /^(?:(\d{1,4}) votes?(?:, | · |$))?(?:less than a minute|\d{1,4} min(?:utes?)?)?$/
+
+/** The blocks below a topic's heading: as in a board's draft, they may start with its votes and time, then its question. */
+export function topicBodyOf(nodes: readonly RootContent[], known: KnownLinks): TopicBody {
+  const blocks = nodes.filter(isElement)
+  const [first] = blocks
+  const line = first?.tagName === 'p' && isPlain(first) ? factsLine.exec(wordsOf(first)) : null
+  const below = line ? blocks.slice(1) : blocks
+  const asks = (block: Element) => block.tagName === 'blockquote' || wordsOf(block).startsWith('Together with: ')
+  const end = below.findIndex((block) => !asks(block))
+  const question = end < 0 ? below : below.slice(0, end)
+  const parts = partsOf(below.slice(question.length))
+  return {
+    votes: line?.[1] ? Number(line[1]) : null,
+    facts: line?.[0].replace(', ', ' · ') ?? '',
+    parts: shown(question.length > 0 ? [{ kind: 'question', blocks: question }, ...parts] : parts, known),
+  }
+}
+
+/** Whether a node loses nothing but emphasis as plain text. */
+const isPlain = (node: ElementContent): boolean =>
+  !isElement(node) || (/^(?:p|em|strong)$/.test(node.tagName) && node.children.every(isPlain))
+
+/** A known link on a line of its own becomes an entry there. Those in sentences stay, and get an entry at the end. */
+function shown(parts: readonly Part[], known: KnownLinks): ShownPart[] {
+  const all: ShownPart[] = []
+  const listed = new Set<string>()
+  const addEntry = (entry: KnownLink) => {
+    const last = all.at(-1)
+    listed.add(entry.item.id)
+    if (last?.kind === 'entries') last.entries.push(entry)
+    else all.push({ kind: 'entries', entries: [entry] })
+  }
+  for (const part of parts) {
+    if (part.kind !== 'text') {
+      all.push({ ...part, blocks: part.blocks.map(part.kind === 'unreached' ? withQuietVotes : withBoxes) })
+      continue
+    }
+    const blocks = part.blocks.map((block, at) => withLeadIn(block, part.blocks[at + 1]))
+    for (const [entry, run] of blocks.flatMap((block) => runsOf(block, (line) => entryOf(line, known)))) {
+      const last = all.at(-1)
+      if (entry) addEntry(entry)
+      else if (last?.kind === 'text') last.blocks.push(run)
+      else all.push({ kind: 'text', blocks: [run] })
+    }
+  }
+  for (const link of parts.flatMap(({ kind, blocks }) => (kind === 'unreached' ? [] : blocks.flatMap(linksIn)))) {
+    const href = String(link.properties.href)
+    const item = known.get(href)
+    if (item && !listed.has(item.id)) addEntry({ item, href, said: '' })
+  }
+  return all
+}
+
+/** Marks a short line above a list. Notes without headings use such lines instead. */
+function withLeadIn(block: Element, next: Element | undefined): Element {
+  const leadsIn = block.tagName === 'p' && isList(next) && /^.{0,59}[^.!]$/.test(wordsOf(block))
+  return leadsIn ? { ...block, properties: { className: ['notes-lead-in'] } } : block
+}
+
+const contentOf = ({ children }: Element) => children.filter((node) => isElement(node) || textOf(node).trim() !== '')
+
+/** The entry for a line that is a known link, with at most a remark after a dash or colon. */
+function entryOf(line: Element, known: KnownLinks): KnownLink | undefined {
+  const [link, ...rest] = contentOf(line)
+  if (!link || !isElement(link)) return undefined
+  if (link.tagName === 'p') return rest.length === 0 ? entryOf(link, known) : undefined
+  const href = String(link.properties.href)
+  const [item, remark] = [known.get(href), rest.map(textOf).join('').trimEnd()]
+  if (!item || ![...link.children, ...rest].every(isPlain) || !/^$|^(?::| [-–—]) /.test(remark)) return undefined
+  const isTitle = bareUrlOf(link) !== null || wordsOf(link).toLowerCase() === item.title.toLowerCase()
+  return { item, href, said: isTitle ? remark.slice(2).trim() : wordsOf(link) + remark }
+}
+
+const text = (value: string): ElementContent => ({ type: 'text', value })
+const span = (className: string, value: string): Element => ({
+  type: 'element',
+  tagName: 'span',
+  properties: { className: [className] },
+  children: [text(value)],
+})
+
+/** A list in which the texts on the first line of each item are replaced. */
+function withItemTexts(list: Element, replace: (value: string) => ElementContent[]): Element {
+  const edit = (parent: Element): Element => {
+    const [first] = contentOf(parent)
+    const children = parent.children.flatMap((node) => {
+      if (node.type === 'text') return replace(node.value)
+      return node === first && isElement(node) && node.tagName === 'p' ? edit(node) : node
+    })
+    return { ...parent, children }
+  }
+  return isList(list) ? { ...list, children: list.children.map((item) => (isElement(item) ? edit(item) : item)) } : list
+}
+
+/** Sets the votes of unreached topics apart, and leaves out "(0 votes)". */
+const withQuietVotes = (block: Element) =>
+  withItemTexts(block, (value) => {
+    const found = / \(((\d+) votes?)\)(?=\n?$)/.exec(value)
+    if (!found) return [text(value)]
+    const votes = found[2] === '0' ? [] : [text(' '), span('notes-votes', found[1] ?? '')]
+    return [text(value.slice(0, found.index)), ...votes, text('\n')]
+  })
+
+/** Marks the characters that stand for an action's box, so that the page can draw it. */
+const withBoxes = (block: Element) =>
+  withItemTexts(block, (value) =>
+    /^[☐☑] /.test(value)
+      ? [span(value.startsWith('☑') ? 'notes-done' : 'notes-open', value.slice(0, 2)), text(value.slice(2))]
+      : [text(value)],
+  )

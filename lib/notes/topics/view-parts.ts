@@ -1,0 +1,115 @@
+import type { Element, ElementContent, RootContent } from 'hast'
+import { textOf } from '../../markdown/excerpt.ts'
+import { isHeading } from '../../markdown/headings.ts'
+import { actionsHeading } from '../actions/rules.ts'
+import { carriedOver } from '../rules.ts'
+
+/** Blocks of notes that are of one kind. With `isTitled`, the first block names that kind. */
+export type Part = {
+  kind: 'text' | 'question' | 'takeaways' | 'decisions' | 'actions' | 'unreached'
+  blocks: Element[]
+  isTitled?: true
+}
+
+const labels = [
+  ['takeaways', /^(?:key |main )?take-?aways?:?$/i],
+  ['decisions', /^decisions?:?$/i],
+  ['actions', actionsHeading],
+] as const
+
+/** The kind that words such as "Key takeaways:" name. */
+export const kindNamed = (words: string): Part['kind'] | undefined => labels.find(([, label]) => label.test(words))?.[0]
+
+export const isElement = (node: RootContent): node is Element => node.type === 'element'
+export const isList = (node: RootContent | undefined): boolean =>
+  node?.type === 'element' && /^[ou]l$/.test(node.tagName)
+
+function textWithoutFootnotes(node: ElementContent): string {
+  if (node.type !== 'element') return textOf(node)
+  return 'dataFootnoteRef' in node.properties ? '' : node.children.map(textWithoutFootnotes).join('')
+}
+
+/** The words of a block, on one line. */
+export function wordsOf(block: Element): string {
+  return textWithoutFootnotes(block).replace(/\s+/g, ' ').trim()
+}
+
+/** Splits blocks at what their writer marked: by a heading or line such as "Decisions", or by "Decision:" before an entry. */
+export function partsOf(nodes: readonly RootContent[]): Part[] {
+  const blocks = nodes.filter(isElement)
+  const parts: Part[] = []
+  let end = 0
+  for (const [at, block] of blocks.entries()) {
+    if (at < end) continue
+    const kind = kindTitledBy(block, blocks[at + 1])
+    if (kind) {
+      end = endOf(blocks, at)
+      parts.push({ kind, blocks: blocks.slice(at, end), isTitled: true })
+    } else
+      for (const [marked, run] of runsOf(block, kindOfLine)) {
+        const [kind, last] = [marked ?? 'text', parts.at(-1)]
+        if (last?.kind === kind && !last.isTitled) last.blocks.push(run)
+        else parts.push({ kind, blocks: [run] })
+      }
+  }
+  return parts
+}
+
+function kindTitledBy(block: Element, next: Element | undefined): Part['kind'] | undefined {
+  if (block.tagName === 'p') return isList(next) ? kindNamed(wordsOf(block)) : undefined
+  if (!isHeading(block)) return undefined
+  return wordsOf(block) === carriedOver ? 'unreached' : kindNamed(wordsOf(block))
+}
+
+/** Where the part under a title ends: after its last list, or else at the next heading of its level. */
+function endOf(blocks: readonly Element[], at: number): number {
+  const { tagName: title = 'p' } = blocks[at] ?? {}
+  if (title === 'p') return at + 2
+  const stops = (block: Element) =>
+    /^(?:hr|section)$/.test(block.tagName) || (isHeading(block) && block.tagName <= title)
+  const next = blocks.findIndex((block, other) => other > at && stops(block))
+  const below = blocks.slice(at + 1, next < 0 ? undefined : next)
+  return at + 1 + (below.findLastIndex(isList) + 1 || below.length)
+}
+
+const label = /^([\w -]{4,20}):\s+/
+
+function kindOfLine(line: Element): Part['kind'] | undefined {
+  const words = wordsOf(line)
+  return /^[☐☑] /.test(words) ? 'actions' : kindNamed(label.exec(words)?.[1] ?? '')
+}
+
+/** The items of a bulleted list, or the lines of a paragraph. Other blocks have none. */
+function linesOf(block: Element): Element[] {
+  if (block.tagName === 'ul') return block.children.filter(isElement)
+  if (block.tagName !== 'p') return []
+  const lines: ElementContent[][] = [[]]
+  for (const node of block.children) {
+    if (isElement(node) && node.tagName === 'br') lines.push([])
+    else lines.at(-1)?.push(node)
+  }
+  return lines.map((children) => ({ ...block, children }))
+}
+
+const newline = { type: 'text', value: '\n' } as const
+const lineBreak: Element = { type: 'element', tagName: 'br', properties: {}, children: [] }
+
+/** Cuts a bulleted list or a paragraph into runs of lines that have the same key. */
+export function runsOf<Key>(block: Element, keyOf: (line: Element) => Key | undefined): [Key | undefined, Element][] {
+  const runs: [Key | undefined, Element][] = []
+  for (const line of linesOf(block)) {
+    const [key, last] = [keyOf(line), runs.at(-1)]
+    const [between, children] = block.tagName === 'p' ? [lineBreak, line.children] : [newline, [line]]
+    if (last && last[0] === key) last[1].children.push(between, ...children)
+    else runs.push([key, { ...block, children: [...children] }])
+  }
+  return runs.length > 0 ? runs : [[undefined, block]]
+}
+
+/** The takeaways of a part as plain text: its list items, or else its paragraphs. */
+export function takeawaysIn({ kind, blocks, isTitled }: Part): string[] {
+  if (kind !== 'takeaways') return []
+  if (!isTitled) return blocks.flatMap(linesOf).map((line) => wordsOf(line).replace(label, ''))
+  const items = blocks.filter(isList).flatMap(({ children }) => children.filter(isElement))
+  return (items.length > 0 ? items : blocks.filter(({ tagName }) => tagName === 'p')).map(wordsOf).filter(Boolean)
+}
