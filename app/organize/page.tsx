@@ -1,115 +1,86 @@
 import type { Metadata } from 'next'
+import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
 import { forbiddenPage, requireMember } from '#app/guard'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
 import { Pager } from '#components/desk/pager.tsx'
-import { EventTable } from '#components/events/overview/event-table.tsx'
-import { UpNext } from '#components/events/overview/up-next.tsx'
-import { SeriesTable } from '#components/events/series/series-table.tsx'
+import { ToDoList } from '#components/events/overview/to-do-list.tsx'
+import { TurnoutTable } from '#components/events/overview/turnout-table.tsx'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
-import { Page, PageHeader, Section } from '#components/layout/page.tsx'
+import { Page, PageHeader } from '#components/layout/page.tsx'
 import { OpenActions } from '#components/notes/open-actions.tsx'
-import { WaitingSuggestions } from '#components/resources/suggestion-lists.tsx'
-import { ListFilter } from '#components/search/list-filter.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
+import { Card } from '#components/ui/card.tsx'
 import { Empty } from '#components/ui/empty.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { mayEditEvents } from '#lib/events/policy'
-import { getEventsPage } from '#lib/events/queries-lists'
-import { getApprovalCounts } from '#lib/events/rsvp/approval'
-import { listSeries } from '#lib/events/series/queries'
-import { getAnnounced, getToDos } from '#lib/events/to-do'
+import { getDeskEvent, getNextEvent } from '#lib/events/queries'
+import { getToDos } from '#lib/events/to-do'
 import { getOpenActions } from '#lib/notes/actions/queries'
+import { getTurnout } from '#lib/notes/turnout'
 import { paths } from '#lib/paths'
 import { countWaitingSuggestions } from '#lib/resources/suggestions/queries'
-import { filterList } from '#lib/search/queries'
-import { searchQuery } from '#lib/search/schema'
 import { pageNumber } from '#lib/text'
-import { counted } from '#lib/wording'
 import { checkOff } from '../actions.ts'
+import { EventLead } from './event-lead.tsx'
 import { GettingStarted } from './getting-started.tsx'
 
-export const metadata: Metadata = { title: 'Organize: events', robots: { index: false } }
+export const metadata: Metadata = { title: 'Organize', robots: { index: false } }
 
 export default async function DeskPage({ searchParams }: PageProps<'/organize'>): Promise<ReactNode> {
   const actor = await requireMember(paths.organize())
   if (!mayEditEvents(actor)) return forbiddenPage('Only organizers can manage events.')
   const wish = await searchParams
-  const [aheadPage, pastPage] = [pageNumber.parse(wish.upcoming), pageNumber.parse(wish.page)]
-  const { q } = searchQuery.parse({ q: [wish.q].flat()[0] })
-  const filter = await filterList(actor, q, ['event'])
-  const [ahead, past, series, toApprove] = await Promise.all([
-    getEventsPage(actor, 'upcoming', aheadPage, filter?.ids),
-    getEventsPage(actor, 'past', pastPage, filter?.ids),
-    listSeries(actor),
-    getApprovalCounts(actor),
+  const wanted = pageNumber.parse(wish.page)
+  // Bookmarks from when the list of events had this address.
+  if (wish.q || wish.upcoming)
+    redirect(
+      paths.organizeEvents({ q: [wish.q].flat()[0] ?? '', upcoming: pageNumber.parse(wish.upcoming), page: wanted }),
+    )
+  const [next, toDos, suggestions, actions, turnout] = await Promise.all([
+    getNextEvent(actor).then((event) => event && getDeskEvent(actor, event.id)),
+    getToDos(actor),
+    countWaitingSuggestions(actor),
+    getOpenActions(actor),
+    getTurnout(actor, wanted),
   ])
-  const now = new Date()
-  const create = <ButtonLink href={paths.organizeNewEvent()}>New event</ButtonLink>
+  const create = (
+    <ButtonLink href={paths.organizeNewEvent()} variant={next ? 'secondary' : 'primary'} size="small">
+      New event
+    </ButtonLink>
+  )
   return (
     <Page>
-      <DeskNav active="events" />
+      <DeskNav active="home" />
       <DoneNotice done={wish.done} />
-      <PageHeader title="Events" actions={ahead.total > 0 || filter ? create : null} />
+      <PageHeader title="Organize" actions={create} />
       <GettingStarted />
-      {filter || aheadPage > 1 || pastPage > 1 ? null : (
+      {turnout.page > 1 ? null : (
         <>
-          <UpNext
-            event={ahead.events.find(({ status }) => status === 'published') ?? null}
-            toDos={await getToDos(actor)}
-          />
-          <OpenActions actions={await getOpenActions(actor)} checkOff={checkOff} className="mb-10" />
-          <WaitingSuggestions count={await countWaitingSuggestions(actor)} />
+          {next?.ok ? (
+            <EventLead event={next.value}>
+              <p className="eyebrow">Next event</p>
+              <h2 className="text-lead leading-tight wrap-anywhere sm:text-title">
+                <TextLink href={paths.organizeEvent(next.value.id)}>
+                  <bdi>{next.value.title}</bdi>
+                </TextLink>
+              </h2>
+            </EventLead>
+          ) : (
+            <Card className="mb-5">
+              <Empty className="py-4">No event is coming up. Once you publish one, its numbers show here.</Empty>
+            </Card>
+          )}
+          <ToDoList toDos={toDos} suggestions={suggestions}>
+            {actions.length > 0 ? (
+              <OpenActions actions={actions} checkOff={checkOff} className="mt-2 [&>ul]:max-w-none" />
+            ) : null}
+          </ToDoList>
         </>
       )}
-      {filter || ahead.total + past.total > 0 ? (
-        <ListFilter label="Search events" typed={q} filter={filter} action={paths.organize()} all={paths.organize()} />
-      ) : null}
-      {filter && ahead.total + past.total === 0 ? (
-        <Empty>Nothing found. Try fewer words, or different ones.</Empty>
-      ) : null}
-      {pastPage > 1 || (filter && ahead.total === 0) ? null : (
-        <Section title="Upcoming" aside={count(ahead.total)}>
-          <EventTable
-            caption="Upcoming events"
-            events={ahead.events}
-            toApprove={toApprove}
-            announced={await getAnnounced(actor, ahead.events)}
-            now={now}
-            empty={
-              <Empty action={create}>
-                No upcoming events. Create the next one. It stays a draft until you publish it.
-              </Empty>
-            }
-          />
-          <Pager page={ahead.page} pages={ahead.pages} href={(page) => paths.organize({ q, upcoming: page })} />
-        </Section>
-      )}
-      {filter || series.length === 0 || aheadPage > 1 || pastPage > 1 ? null : (
-        <Section title="Series" aside={<TextLink href={paths.organizeNewSeries()}>New series</TextLink>}>
-          <SeriesTable series={series} />
-        </Section>
-      )}
-      {aheadPage > 1 || (filter && past.total === 0) ? null : (
-        <Section title="Past" aside={count(past.total)}>
-          <EventTable
-            caption="Past events"
-            events={past.events}
-            now={now}
-            empty={
-              <p className="text-muted">
-                No past events yet. You can add earlier ones, even if you only know the date.
-              </p>
-            }
-          />
-          <Pager page={past.page} pages={past.pages} href={(page) => paths.organize({ q, page })} />
-        </Section>
-      )}
+      <TurnoutTable events={turnout.events}>
+        <Pager page={turnout.page} pages={turnout.pages} href={(page) => paths.organize({ page })} />
+      </TurnoutTable>
     </Page>
   )
-}
-
-function count(events: number): string | null {
-  if (events === 0) return null
-  return counted(events, 'event')
 }

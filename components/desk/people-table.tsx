@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { DeskTime } from '#components/desk/desk-time.tsx'
+import { WithFace } from '#components/desk/with-face.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { Empty } from '#components/ui/empty.tsx'
 import { Table } from '#components/ui/table.tsx'
@@ -24,13 +25,15 @@ export function PeopleTable({
     <Table
       caption={caption}
       showCaption
+      middle
       empty={<Empty>No one with that name, email address or tag.</Empty>}
       columns={[{ label: 'Name' }, { label: 'Email' }, { label: 'Role' }, { label: 'Since' }]}
       rows={people.map((person) => ({
         key: person.id,
         cells: [
-          <span key="name" className="font-semibold wrap-anywhere">
+          <WithFace key="name" name={person.name}>
             <TextLink
+              className="title-link"
               href={
                 person.role === 'subscriber'
                   ? paths.organizeSubscribers({ q: person.email })
@@ -46,7 +49,7 @@ export function PeopleTable({
             {person.tags.length > 0 ? (
               <span className="block font-normal text-fine text-muted">{person.tags.join(', ')}</span>
             ) : null}
-          </span>,
+          </WithFace>,
           <span key="email" className="inline-block wrap-anywhere md:min-w-[12rem]">
             {person.email}
           </span>,

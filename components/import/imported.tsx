@@ -23,7 +23,7 @@ export function Imported({
       (eventId
         ? { label: 'See guests', href: paths.organizeGuests(eventId) }
         : { label: 'See subscribers', href: paths.organizeSubscribers() }),
-    added.event + added.series + boards.length > 0 && { label: 'See events', href: paths.organize() },
+    added.event + added.series + boards.length > 0 && { label: 'See events', href: paths.organizeEvents() },
     added.entry + added.resource > 0 && { label: 'See library', href: paths.organizeLibrary() },
     added.text > 0 && { label: 'See About', href: paths.about() },
   ].filter((link) => link !== false)

@@ -1,68 +1,106 @@
-import type { ReactNode } from 'react'
+import { BookOpen, CalendarDays, House, Settings, Users } from 'lucide'
+import { Fragment, type ReactNode } from 'react'
+import { Icon } from '#components/ui/icon.tsx'
 import { NavLink } from '#components/ui/nav-link.tsx'
 import { paths } from '#lib/paths'
 
-/** The main tabs, each with its pages. The first of them is the tab's own. */
-const tabs = {
-  Events: [{ room: 'events', label: 'Events', href: paths.organize() }],
-  People: [
-    { room: 'people', label: 'All people', href: paths.organizePeople() },
-    { room: 'subscribers', label: 'Mailing list', href: paths.organizeSubscribers() },
-    { room: 'offers', label: 'Offers', href: paths.organizeOffers() },
-    { room: 'reports', label: 'Reports', href: paths.organizeReports() },
-  ],
-  Library: [
-    { room: 'library', label: 'Contents', href: paths.organizeLibrary() },
-    { room: 'suggestions', label: 'Suggestions', href: paths.organizeSuggestions() },
-    { room: 'dead-links', label: 'Dead links', href: paths.organizeDeadLinks() },
-    { room: 'links', label: 'Broken [[links]]', href: paths.organizeBrokenLinks() },
-  ],
-  Settings: [
-    { room: 'settings', label: 'Site', href: paths.organizeSettings() },
-    { room: 'mail', label: 'Email delivery', href: paths.organizeMail() },
-    { room: 'integrations', label: 'Integrations', href: paths.organizeIntegrations() },
-    { room: 'import', label: 'Import', href: paths.organizeImport() },
-    { room: 'audit', label: 'Audit log', href: paths.organizeAudit() },
-  ],
-} as const
+/** The sections, each with its pages. The first of them is the section's own. */
+const sections = [
+  { name: 'Home', icon: House, pages: [{ room: 'home', label: 'Home', href: paths.organize() }] },
+  { name: 'Events', icon: CalendarDays, pages: [{ room: 'events', label: 'Events', href: paths.organizeEvents() }] },
+  {
+    name: 'People',
+    icon: Users,
+    pages: [
+      { room: 'people', label: 'All people', href: paths.organizePeople() },
+      { room: 'subscribers', label: 'Mailing list', href: paths.organizeSubscribers() },
+      { room: 'offers', label: 'Offers', href: paths.organizeOffers() },
+      { room: 'reports', label: 'Reports', href: paths.organizeReports() },
+    ],
+  },
+  {
+    name: 'Library',
+    icon: BookOpen,
+    pages: [
+      { room: 'library', label: 'Contents', href: paths.organizeLibrary() },
+      { room: 'suggestions', label: 'Suggestions', href: paths.organizeSuggestions() },
+      { room: 'dead-links', label: 'Dead links', href: paths.organizeDeadLinks() },
+      { room: 'links', label: 'Broken [[links]]', href: paths.organizeBrokenLinks() },
+    ],
+  },
+  {
+    name: 'Settings',
+    icon: Settings,
+    pages: [
+      { room: 'settings', label: 'Site', href: paths.organizeSettings() },
+      { room: 'mail', label: 'Email delivery', href: paths.organizeMail() },
+      { room: 'integrations', label: 'Integrations', href: paths.organizeIntegrations() },
+      { room: 'import', label: 'Import', href: paths.organizeImport() },
+      { room: 'audit', label: 'Audit log', href: paths.organizeAudit() },
+    ],
+  },
+] as const
 
-export type DeskRoom = (typeof tabs)[keyof typeof tabs][number]['room']
+export type DeskRoom = (typeof sections)[number]['pages'][number]['room']
+export type EventRoom = 'overview' | 'guests' | 'door' | 'moderators' | 'messages' | 'notes' | 'edit'
 
-/** The navigation of the pages for organizers. `active` is also marked on pages below it, such as one event. */
+type DeskPage = { room: string; label: string; href: string }
+
+/** The navigation of Organize. `active` is also marked on pages below it, such as one person's. */
 export function DeskNav({ active }: { active: DeskRoom }): ReactNode {
-  const [name = '', pages = []] =
-    Object.entries(tabs).find(([, rooms]) => rooms.some(({ room }) => room === active)) ?? []
+  const { name, pages } = sections.find((one) => one.pages.some(({ room }) => room === active)) ?? sections[0]
+  return <Nav open={name}>{pages.length > 1 ? <Pages label={name} pages={pages} active={active} /> : null}</Nav>
+}
+
+/** The same on the pages of an event. Moderators get only the event's pages that they may open. */
+export function EventNav({ id, active, edits }: { id: string; active: EventRoom; edits: boolean }): ReactNode {
+  const pages = [
+    { room: 'overview', label: 'Overview', href: paths.organizeEvent(id) },
+    { room: 'guests', label: 'Guests', href: paths.organizeGuests(id) },
+    { room: 'door', label: 'Check-in', href: paths.organizeDoor(id) },
+    { room: 'moderators', label: 'Roles', href: paths.organizeModerators(id) },
+    ...(edits ? [{ room: 'messages', label: 'Emails', href: paths.organizeMessages(id) }] : []),
+    { room: 'notes', label: 'Notes', href: paths.organizeNotes(id) },
+    ...(edits ? [{ room: 'edit', label: 'Edit', href: paths.organizeEdit(id) }] : []),
+  ]
   return (
-    <div className="desk-navs">
+    <Nav open={edits ? 'Events' : null}>
+      <Pages label="This event" pages={pages} active={active} />
+    </Nav>
+  )
+}
+
+/** The sections, with `children` below the open one. If none is open, only `children`. */
+function Nav({ open, children }: { open: string | null; children: ReactNode }): ReactNode {
+  return (
+    <div className="desk-side">
       <nav aria-label="Organize" className="desk-nav">
-        {Object.entries(tabs).map(([label, [{ href }]]) => (
-          <NavLink key={label} href={href} current={label === name}>
-            {label}
-          </NavLink>
-        ))}
+        {open === null
+          ? children
+          : sections.map(({ name, icon, pages: [{ href }] }) => (
+              <Fragment key={name}>
+                <NavLink href={href} current={name === open}>
+                  <Icon of={icon} size={18} />
+                  {name}
+                </NavLink>
+                {name === open ? children : null}
+              </Fragment>
+            ))}
       </nav>
-      {pages.length > 1 ? (
-        <SubNav label={name} links={pages.map((page) => ({ ...page, current: page.room === active }))} />
-      ) : null}
     </div>
   )
 }
 
-/** A smaller row of tabs, for the pages of a main tab or of an event. */
-export function SubNav({
-  label,
-  links,
-}: {
-  label: string
-  links: readonly { label: string; href: string; current: boolean; count?: number | undefined }[]
-}): ReactNode {
+function Pages({ label, pages, active }: { label: string; pages: readonly DeskPage[]; active: string }): ReactNode {
   return (
-    <nav aria-label={label} className="desk-nav desk-nav-small">
-      {links.map(({ label: words, href, current, count }) => (
-        <NavLink key={href} href={href} current={current}>
-          {words} {count ? <span className="fact ms-1 text-muted">{count}</span> : null}
-        </NavLink>
+    <ul aria-label={label}>
+      {pages.map(({ room, label: words, href }) => (
+        <li key={room}>
+          <NavLink href={href} current={room === active}>
+            {words}
+          </NavLink>
+        </li>
       ))}
-    </nav>
+    </ul>
   )
 }

@@ -16,7 +16,10 @@ export function ItemTable({ items }: { items: readonly LibraryItem[] }): ReactNo
         key: item.id,
         cells: [
           <span key="title" dir="auto" className="font-semibold wrap-anywhere">
-            <TextLink href={item.page ? paths.organizeEntry(item.id) : paths.organizeResource(item.id)}>
+            <TextLink
+              className="title-link"
+              href={item.page ? paths.organizeEntry(item.id) : paths.organizeResource(item.id)}
+            >
               {item.title}
             </TextLink>{' '}
             {item.page?.draft ? <Badge>Draft</Badge> : null}
@@ -43,7 +46,9 @@ export function DeadLinkTable({ links }: { links: readonly DeadLink[] }): ReactN
         key: id,
         cells: [
           <span key="title" dir="auto" className="font-semibold wrap-anywhere">
-            <TextLink href={paths.organizeResource(id)}>{title}</TextLink>
+            <TextLink className="title-link" href={paths.organizeResource(id)}>
+              {title}
+            </TextLink>
           </span>,
           <a key="url" href={url} rel="noopener" className="wrap-anywhere">
             {url}

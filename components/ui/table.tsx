@@ -12,19 +12,22 @@ export type Row = { key: string; cells: readonly ReactNode[] }
 export function Table({
   caption,
   showCaption = false,
+  middle = false,
   columns,
   rows,
   empty,
 }: {
   caption: string
   showCaption?: boolean
+  /** Centers cells vertically, for rows that start with a picture. */
+  middle?: boolean
   columns: readonly Column[]
   rows: readonly Row[]
   empty?: ReactNode
 }): ReactNode {
   if (rows.length === 0 && empty) return empty
   return (
-    <table className="table">
+    <table className={cx('table', middle && 'table-middle')}>
       <caption className={showCaption ? 'heading text-lead' : 'sr-only'}>{caption}</caption>
       <thead>
         <tr>

@@ -15,7 +15,7 @@ import { isNamed } from './guests/store-names.ts'
 import { maySeeEvent } from './policy.ts'
 import { asksStillComing } from './reminders/rules.ts'
 import type { EventRole } from './roles/rules.ts'
-import { countHolders, rolesToLose } from './roles/store.ts'
+import { rolesToLose } from './roles/store.ts'
 import { readUndo } from './rsvp/queries-undo.ts'
 import { findRsvpLink, hasRole, type RsvpLink } from './rsvp/store.ts'
 import type { UndoView } from './rsvp/view-undo.ts'
@@ -215,8 +215,6 @@ export type DeskEvent = NonNullable<Awaited<ReturnType<typeof findEvent>>> & {
   /** How many people came; null if it is not over, or no one counted them. */
   came: number | null
   moderators: { id: string; name: string }[]
-  /** How many people have other roles, or wait to be accepted as moderators. */
-  helpers: number
 }
 
 /** An event with the numbers of its guests, for organizers, and for its moderators once it is published. */
@@ -231,12 +229,8 @@ export async function getDoorEvent(actor: Actor, id: string): Promise<Result<Des
   return event.ok ? ok(await withNumbers({ ...event.value, moderators: await rows.listModerators(id) })) : event
 }
 
-async function withNumbers(event: Omit<DeskEvent, 'parties' | 'came' | 'helpers'>): Promise<DeskEvent> {
+async function withNumbers(event: Omit<DeskEvent, 'parties' | 'came'>): Promise<DeskEvent> {
   const { id } = event
-  const [parties, came, helpers] = await Promise.all([
-    rows.countParties(id),
-    countAttendance(db(), id),
-    countHolders(id),
-  ])
-  return { ...event, parties, came, helpers }
+  const [parties, came] = await Promise.all([rows.countParties(id), countAttendance(db(), id)])
+  return { ...event, parties, came }
 }

@@ -56,10 +56,7 @@ export async function getFeedbackLink(actor: Actor, text: string): Promise<Feedb
 
 /** The ratings of an event, from its board and from emails; null if there are none. Too few are only counted. */
 export async function getEventRatings(_actor: Actor, eventId: string): Promise<Ratings | null> {
-  const values = [0, 0, 0, 0, 0]
-  for (const { rating, often } of await readRatings(eventId)) values[rating - 1] = often
-  const ratings = shownRatings(values)
-  return ratings.count === 0 ? null : ratings
+  return (await readRatings([eventId])).get(eventId) ?? null
 }
 
 /** What guests wrote about an event, without their names. Empty for everyone but organizers. */
@@ -82,18 +79,20 @@ export async function actByFeedbackLink(text: string, act: Feedback): Promise<Re
 }
 
 /**
- * How often each rating from 1 to 5 was given, on the board or by the link of the thank-you email. Someone who did both
+ * The ratings of those events that have any, given on the board or by the link of the thank-you email. Someone who did both
  * counts once, with the rating by the link.
  */
-export async function readRatings(eventId: string): Promise<{ rating: number; often: number }[]> {
-  return db().$queryRaw`
-    SELECT given."rating", count(*)::int AS often FROM (
-      SELECT r."rating" FROM "Rsvp" r WHERE r."eventId" = ${eventId}::uuid AND r."rating" IS NOT NULL
+export async function readRatings(eventIds: readonly string[]): Promise<Map<string, Ratings>> {
+  const rows = await db().$queryRaw<{ id: string; given: number[] }[]>`
+    SELECT "id", array_agg("rating") AS given FROM (
+      SELECT r."eventId" AS "id", r."rating" FROM "Rsvp" r WHERE r."eventId" = ANY(${eventIds}::uuid[]) AND r."rating" IS NOT NULL
       UNION ALL
-      SELECT p."rating" FROM "Participant" p WHERE p."boardId" = ${eventId}::uuid AND p."rating" IS NOT NULL
+      SELECT p."boardId", p."rating" FROM "Participant" p WHERE p."boardId" = ANY(${eventIds}::uuid[]) AND p."rating" IS NOT NULL
         AND NOT EXISTS (SELECT 1 FROM "Rsvp" r
               WHERE r."eventId" = p."boardId" AND r."personId" = p."personId" AND r."rating" IS NOT NULL)
-    ) given GROUP BY given."rating"`
+    ) ratings GROUP BY "id"`
+  const tally = (given: number[]) => [1, 2, 3, 4, 5].map((value) => given.filter((one) => one === value).length)
+  return new Map(rows.map(({ id, given }) => [id, shownRatings(tally(given))]))
 }
 
 /** A person’s rating on the board; null if there is none. */

@@ -130,6 +130,7 @@ test('no string of the corpus is more than text in the HTML of any page', async 
     '/tags/raft',
     '/organize/library/suggestions',
     '/organize',
+    '/organize/events',
     `/organize/events/${event.id}`,
     `/organize/events/${event.id}/notes`,
     `/organize/events/${event.id}/guests`,

@@ -10,7 +10,7 @@ for (const scripts of [true, false]) {
 
     test('an organizer makes a series, sees its dates first, and skips one', async ({ page }) => {
       await signInAs(page, 'organizer')
-      await page.goto('/organize')
+      await page.goto('/organize/events')
       await page.getByRole('link', { name: 'New series' }).first().click()
       const title = `Tea ${newId().slice(0, 6)} #1`
       await page.getByLabel('Title').fill(title)
@@ -90,7 +90,7 @@ test('a member is counted in for a series, and has a seat at its other events to
   await expect(page.getByRole('button', { name: `Count me in by default for ${name}` })).toBeVisible()
 
   await signInAs(page, 'organizer')
-  await page.goto('/organize')
+  await page.goto('/organize/events')
   await page.getByRole('link', { name, exact: true }).click()
   await page.getByLabel('Start', { exact: true }).fill('05:00')
   await page.getByRole('button', { name: 'Preview dates' }).click()

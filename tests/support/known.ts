@@ -12,7 +12,7 @@ async function organized(site: string): Promise<{ personId: string; seriesId: st
   const desk = await requests.newContext({ baseURL: site, extraHTTPHeaders: { origin: site } })
   await signInByApi(desk, 'organizer')
   const people = await (await desk.get('/organize/people')).text()
-  const events = await (await desk.get('/organize')).text()
+  const events = await (await desk.get('/organize/events')).text()
   await desk.dispose()
   return {
     personId: /people\/([0-9a-f-]{36})/.exec(people)?.[1] ?? '',

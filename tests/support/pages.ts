@@ -109,6 +109,7 @@ export const sitePages: Readonly<Record<string, Seen>> = {
   'local/mail/page.tsx': { by: ['visitor'], at: () => [paths.localMail()] },
   'local/sign-in/[role]/page.tsx': { by: ['visitor'], at: () => [paths.localSignIn('member')] },
   'organize/page.tsx': { by: ['organizer'], at: () => [paths.organize()] },
+  'organize/events/page.tsx': { by: ['organizer'], at: () => [paths.organizeEvents()] },
   'organize/settings/page.tsx': { by: ['organizer'], at: () => [paths.organizeSettings()] },
   'organize/people/page.tsx': { by: ['organizer'], at: () => [paths.organizePeople()] },
   'organize/import/page.tsx': { by: ['organizer'], at: () => [paths.organizeImport()] },

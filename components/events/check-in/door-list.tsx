@@ -1,6 +1,7 @@
 'use client'
 
 import { type ReactNode, useState } from 'react'
+import { WithFace } from '#components/desk/with-face.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { Empty } from '#components/ui/empty.tsx'
 import { TextInput } from '#components/ui/field.tsx'
@@ -78,10 +79,10 @@ export function DoorList({
       <ul className="grid gap-2">
         {found.slice(0, mostShown).map((guest) => (
           <li key={guest.personId} className="flex items-center justify-between gap-4 border-b border-line pb-2">
-            <span className="min-w-0 wrap-anywhere">
-              <bdi className="font-semibold">{nameOf(guest)}</bdi>
-              <span className="block text-fine text-muted">{doorNote(guest)}</span>
-            </span>
+            <WithFace name={guest.name}>
+              <bdi>{nameOf(guest)}</bdi>
+              <span className="block font-normal text-fine text-muted">{doorNote(guest)}</span>
+            </WithFace>
             <DoorButton
               guest={guest}
               isOrganizer={isOrganizer}
@@ -111,7 +112,7 @@ function DoorButton({
   return (
     <Button
       type="button"
-      variant={guest.came || guest.state !== 'going' ? 'secondary' : 'primary'}
+      variant={guest.came || guest.state !== 'going' ? 'quiet' : 'secondary'}
       aria-label={`${label} ${nameOf(guest)}`}
       onClick={onClick}
     >

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
 import { Section } from '#components/layout/page.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
+import { Face } from '#components/ui/face.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { type DeskGuest, nameOf } from '#lib/events/guests/view'
 import type { DeskEvent } from '#lib/events/queries'
@@ -43,7 +44,8 @@ export function Approvals({
             key={id}
             className="flex flex-wrap items-center justify-between gap-x-4 gap-y-2 border-line border-b py-4"
           >
-            <span className="min-w-0 flex-1 basis-64">
+            <Face name={who.name} />
+            <span className="min-w-0 flex-1 basis-56">
               <span dir="auto" className="block font-semibold wrap-anywhere">
                 {nameOf(who)}
               </span>

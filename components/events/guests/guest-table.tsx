@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
 import { DeskTime } from '#components/desk/desk-time.tsx'
+import { WithFace } from '#components/desk/with-face.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { Empty } from '#components/ui/empty.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
@@ -41,6 +42,7 @@ export function GuestTable({
   return (
     <Table
       caption={caption(found, wish)}
+      middle
       showCaption={found.found > 0}
       empty={<Empty>{q ? 'No guest found. Try a part of the name.' : 'No one here.'}</Empty>}
       columns={[
@@ -55,7 +57,7 @@ export function GuestTable({
       rows={found.guests.map((guest, at) => ({
         key: guest.id,
         cells: [
-          <span key="name" className="font-semibold wrap-anywhere">
+          <WithFace key="name" name={guest.name}>
             {numbered ? <span className="fact mr-3 text-muted">{found.before + at + 1}.</span> : null}
             <bdi>{guest.name || 'No name yet'}</bdi>
             {guest.answers.map(({ question, answer }) => (
@@ -63,7 +65,7 @@ export function GuestTable({
                 {question} {answer}
               </span>
             ))}
-          </span>,
+          </WithFace>,
           ...(addresses
             ? [
                 <span key="email" className="inline-block wrap-anywhere md:min-w-[12rem]">

@@ -47,7 +47,10 @@ export function AnnounceOffer({
       ) : null}
       {standing ? (
         <p className="text-fine text-muted">
-          {said} <TextLink href={paths.organizePost(eventId)}>Post it on LinkedIn</TextLink>
+          {said}{' '}
+          <TextLink href={paths.organizePost(eventId)} className="whitespace-nowrap">
+            Post it on LinkedIn
+          </TextLink>
         </p>
       ) : null}
     </>

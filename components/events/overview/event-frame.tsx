@@ -1,15 +1,11 @@
 import type { ReactNode } from 'react'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
 import { EventGlance } from '#components/events/overview/event-glance.tsx'
-import { DeskNav, SubNav } from '#components/layout/desk-nav.tsx'
+import { EventNav, type EventRoom } from '#components/layout/desk-nav.tsx'
 import { Page } from '#components/layout/page.tsx'
 import type { DeskEvent } from '#lib/events/queries'
-import { paths } from '#lib/paths'
-import { seatedPeople } from '../guests/expected.ts'
 
-export type EventRoom = 'overview' | 'guests' | 'door' | 'moderators' | 'messages' | 'edit'
-
-/** The frame of an event’s pages for organizers: title, status and tabs. */
+/** The frame of an event’s pages for organizers: navigation, title and status. The overview brings its own title. */
 export function EventFrame({
   event,
   room,
@@ -30,43 +26,20 @@ export function EventFrame({
   alone?: boolean
   children: ReactNode
 }): ReactNode {
-  const { id } = event
-  const going = seatedPeople(event.parties)
-  const rooms = [
-    { room: 'overview', label: 'Overview', href: paths.organizeEvent(id) },
-    { room: 'guests', label: 'Guests', href: paths.organizeGuests(id), count: going },
-    { room: 'door', label: 'Check-in', href: paths.organizeDoor(id) },
-    {
-      room: 'moderators',
-      label: 'Roles',
-      href: paths.organizeModerators(id),
-      count: event.moderators.length + event.helpers,
-    },
-    ...(edits
-      ? [
-          { room: 'messages', label: 'Emails', href: paths.organizeMessages(id) },
-          { room: 'edit', label: 'Edit', href: paths.organizeEdit(id) },
-        ]
-      : []),
-  ]
   return (
     <Page className="group/desk">
-      {edits ? <DeskNav active="events" /> : null}
+      {alone ? null : <EventNav id={event.id} active={room} edits={edits} />}
       <DoneNotice done={done} />
-      <header className="mb-4 grid gap-1 sm:gap-2">
-        <h1 dir="auto" className="heading-tight text-title wrap-anywhere">
-          {event.title}
-        </h1>
-        <p className="text-muted">
-          <EventGlance event={event} now={now} />
-        </p>
-        {alone ? null : (
-          <SubNav
-            label="This event"
-            links={rooms.map(({ room: name, ...link }) => ({ ...link, current: name === room }))}
-          />
-        )}
-      </header>
+      {room === 'overview' ? null : (
+        <header className="mb-4 grid gap-1 sm:mb-6 sm:gap-2">
+          <h1 dir="auto" className="heading-tight text-title wrap-anywhere">
+            {event.title}
+          </h1>
+          <p className="text-muted">
+            <EventGlance event={event} now={now} />
+          </p>
+        </header>
+      )}
       <div>{children}</div>
     </Page>
   )

@@ -10,7 +10,8 @@ import { seatsTaken } from '#lib/events/seats/view'
 import { modeNames } from '#lib/events/view'
 import { expectedOf, seatedPeople } from '../guests/expected.ts'
 
-export function EventGlance({ event, now }: { event: DeskEvent; now: Date }): ReactNode {
+/** One line with an event's status, time and, with `seats`, how full it is. */
+export function EventGlance({ event, now, seats = true }: { event: DeskEvent; now: Date; seats?: boolean }): ReactNode {
   const { status, startsAt, endsAt, startTime, timeZone, parties } = event
   const state = { status, startsAt: startsAt.toISOString(), endsAt: endsAt.toISOString(), hasTime: startTime !== null }
   const toApprove = status === 'published' && now < endsAt ? expectedOf(parties).toApprove : 0
@@ -18,11 +19,11 @@ export function EventGlance({ event, now }: { event: DeskEvent; now: Date }): Re
   return (
     <span className="flex flex-wrap items-center gap-x-3 gap-y-1 text-fine sm:gap-x-4 sm:text-body">
       {event.skippedFrom ? <Badge tone="no">Skipped</Badge> : <StatusBadge event={state} now={now} />}
-      <span>
+      <span className="text-balance">
         <TimeText write={(hourCycle) => formatEventTime(times, hourCycle, endsAt <= now)} />
         {startTime ? '' : ', time not recorded'}
       </span>
-      {event.separateSeats ? (
+      {!seats ? null : event.separateSeats ? (
         seatModes.map((mode) => (
           <PoolGlance
             key={mode}

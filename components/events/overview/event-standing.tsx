@@ -34,7 +34,7 @@ export function EventState({
   const linkless = lacksLink(event, past)
   if (event.skippedFrom && event.seriesId)
     return (
-      <Notice tone="info" title="This date is skipped. Only organizers see it." className="mb-12">
+      <Notice tone="info" title="This date is skipped. Only organizers see it." className="mb-5">
         <div className="grid justify-items-start gap-3">
           <p>Restore it on the page of its series. It comes back as it was.</p>
           <ButtonLink href={paths.organizeSeries(event.seriesId)} variant="secondary">
@@ -47,7 +47,7 @@ export function EventState({
     return (
       <>
         {linkless ? <NoLinkYet event={event} /> : null}
-        <Notice tone="info" title="This is a draft. Only organizers see it." className="mb-12">
+        <Notice tone="info" title="This is a draft. Only organizers see it." className="mb-5">
           <ActionForm action={acts.publish} fields={fields} className="grid justify-items-start gap-3">
             <p>Once it’s published, it shows on the site and people can RSVP.</p>
             <div className="flex flex-wrap gap-3">
@@ -63,7 +63,7 @@ export function EventState({
   if (event.status === 'published' && linkless) return <NoLinkYet event={event} />
   if (event.status !== 'cancelled') return null
   return (
-    <Notice tone="warning" title="This event is canceled." className="mb-12">
+    <Notice tone="warning" title="This event is canceled." className="mb-5">
       {event.cancelReason ? (
         <p dir="auto" className="whitespace-pre-line wrap-anywhere">
           {event.cancelReason}
@@ -77,7 +77,7 @@ export function EventState({
 /** Guests of an online event have a personal link, which needs this one. */
 function NoLinkYet({ event }: { event: DeskEvent }): ReactNode {
   return (
-    <Notice tone="warning" title="There’s no link to join yet." className="mb-6">
+    <Notice tone="warning" title="There’s no link to join yet." className="mb-5">
       <div className="grid justify-items-start gap-3">
         <p>Guests get a personal link. It only works once you add the meeting’s own link.</p>
         <ButtonLink href={paths.organizeEdit(event.id)} variant="secondary">
@@ -125,7 +125,7 @@ export function CallOff({
   const who = expectedWords(expectedOf(event.parties))
   if (event.status !== 'published' || (past && !removing.ok)) return null
   return (
-    <details className="fold mt-10">
+    <details className="fold mt-6">
       <summary>Call it off</summary>
       <div className="mt-3 flex flex-wrap items-start gap-x-10 gap-y-6">
         {past ? null : (

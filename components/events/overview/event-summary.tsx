@@ -1,87 +1,112 @@
+import { Copy, Globe, Repeat, StickyNote } from 'lucide'
 import type { ReactNode } from 'react'
-import { ButtonLink } from '#components/ui/button.tsx'
+import { CopyBox } from '#components/desk/copy-box.tsx'
+import { Card } from '#components/ui/card.tsx'
+import { Faces } from '#components/ui/face.tsx'
 import { Facts } from '#components/ui/facts.tsx'
+import { Icon } from '#components/ui/icon.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { DeskEvent } from '#lib/events/queries'
 import { people } from '#lib/events/seats/view'
 import { modeLabel } from '#lib/events/view'
+import { isolate } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
-import { expectedOf, expectedWords, seatedPeople } from '../guests/expected.ts'
+import { expectedOf, seatedPeople } from '../guests/expected.ts'
 
 /** The main facts of an event, with links to its pages. */
 export function EventSummary({
   event,
   past,
   edits,
-  ratings,
+  url,
+  names,
+  unconfirmed,
 }: {
   event: DeskEvent
   past: boolean
   edits: boolean
-  /** How participants rated the event; null if nobody did. */
-  ratings: string | null
+  url: string
+  /** The last few guests who got a seat. */
+  names: readonly string[]
+  unconfirmed: number
 }): ReactNode {
-  const { id, slug, place, joinUrl, joinDetails, moderators, parties, came, seriesId } = event
+  const { id, slug, place, joinUrl, joinDetails, moderators, parties, seriesId } = event
   const mode = event.mode as Parameters<typeof modeLabel>[0]
   const online = mode !== 'in-person' && !past
-  const expected = expectedOf(parties)
-  // The number next to “Guests” counts them too.
-  const along = seatedPeople(parties) - expected.going
+  const { going } = expectedOf(parties)
+  const along = seatedPeople(parties) - going
   const ways = [
-    { label: 'Event page', href: paths.event(slug) },
-    { label: 'Board', href: paths.board(slug) },
-    { label: 'Notes', href: paths.organizeNotes(id) },
-    ...(edits ? [{ label: 'Copy event', href: paths.organizeEventCopy(id) }] : []),
-    ...(edits && !seriesId ? [{ label: 'Repeat event', href: paths.organizeNewSeries(id) }] : []),
+    { label: 'Event page', icon: Globe, href: paths.event(slug) },
+    { label: 'Board', icon: StickyNote, href: paths.board(slug) },
+    ...(edits ? [{ label: 'Copy event', icon: Copy, href: paths.organizeEventCopy(id) }] : []),
+    ...(edits && !seriesId ? [{ label: 'Repeat event', icon: Repeat, href: paths.organizeNewSeries(id) }] : []),
   ]
+  const guests = (
+    <span className="flex flex-wrap items-center gap-x-3 gap-y-1 wrap-anywhere">
+      <Faces names={names} most={8} size="small" />
+      {names.map(isolate).join(', ')}
+      {going > names.length ? `, and ${going - names.length} more` : null}
+    </span>
+  )
   return (
-    <>
-      <Facts
-        items={[
-          { label: 'RSVPs', value: past ? expected.going : (expectedWords(expected) ?? 'No one yet') },
-          ...(along > 0 && !past ? [{ label: 'They bring', value: people(along) }] : []),
-          ...(came === null ? [] : [{ label: 'Came', value: people(came) }]),
-          {
-            label: 'Moderators',
-            value: <span dir="auto">{moderators.map(({ name }) => name).join(', ') || 'No one yet'}</span>,
-          },
-          {
-            label: 'Where',
-            value: (
-              <span dir="auto" className="block first-letter:uppercase">
-                {[place, modeLabel(mode)].filter(Boolean).join(', ')}
-              </span>
-            ),
-          },
-          ...(edits && online
-            ? [{ label: 'Link to join', value: <span className="wrap-anywhere">{joinUrl ?? 'Not set yet'}</span> }]
-            : []),
-          ...(edits && online && joinDetails
-            ? [
-                {
-                  label: 'How to join',
-                  value: <span className="whitespace-pre-line wrap-anywhere">{joinDetails}</span>,
-                },
-              ]
-            : []),
-          ...(edits && seriesId
-            ? [
-                {
-                  label: 'Series',
-                  value: <TextLink href={paths.organizeSeries(seriesId)}>All dates of this series</TextLink>,
-                },
-              ]
-            : []),
-          ...(ratings ? [{ label: 'Worth the hour?', value: ratings }] : []),
-        ]}
-      />
-      <p className="mt-8 flex flex-wrap gap-3">
-        {ways.map(({ label, href }) => (
-          <ButtonLink key={label} href={href} variant="secondary" size="small">
-            {label}
-          </ButtonLink>
-        ))}
-      </p>
-    </>
+    <div className="mb-5 grid gap-5 lg:grid-cols-[minmax(0,1fr)_20rem]">
+      <Card as="section">
+        <h2 className="mb-3 text-lead">Details</h2>
+        <Facts
+          items={[
+            ...(names.length > 0 ? [{ label: 'Guests', value: guests }] : []),
+            ...(along > 0 && !past ? [{ label: 'They bring', value: people(along) }] : []),
+            ...(unconfirmed > 0 && !past ? [{ label: 'Not confirmed yet', value: people(unconfirmed) }] : []),
+            {
+              label: 'Moderators',
+              value: <span dir="auto">{moderators.map(({ name }) => name).join(', ') || 'No one yet'}</span>,
+            },
+            {
+              label: 'Where',
+              value: (
+                <span dir="auto" className="block first-letter:uppercase">
+                  {[place, modeLabel(mode)].filter(Boolean).join(', ')}
+                </span>
+              ),
+            },
+            ...(edits && online
+              ? [{ label: 'Link to join', value: <span className="wrap-anywhere">{joinUrl ?? 'Not set yet'}</span> }]
+              : []),
+            ...(edits && online && joinDetails
+              ? [
+                  {
+                    label: 'How to join',
+                    value: <span className="whitespace-pre-line wrap-anywhere">{joinDetails}</span>,
+                  },
+                ]
+              : []),
+            ...(edits && seriesId
+              ? [
+                  {
+                    label: 'Series',
+                    value: <TextLink href={paths.organizeSeries(seriesId)}>All dates of this series</TextLink>,
+                  },
+                ]
+              : []),
+          ]}
+        />
+      </Card>
+      <Card as="section">
+        <h2 className="text-lead">Links</h2>
+        {event.status === 'published' && !past ? (
+          <CopyBox label="Link to the event" text={url} button="Copy link" short />
+        ) : null}
+        <ul className="mt-2 divide-y divide-line">
+          {ways.map(({ label, icon, href }) => (
+            <li key={label}>
+              <TextLink href={href} className="title-link flex items-center gap-3 py-2.5 font-semibold">
+                <Icon of={icon} size={18} />
+                {label}
+              </TextLink>
+            </li>
+          ))}
+        </ul>
+      </Card>
+    </div>
   )
 }

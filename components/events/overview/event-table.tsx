@@ -1,9 +1,11 @@
 import type { ReactNode } from 'react'
 import { DeskTime } from '#components/desk/desk-time.tsx'
+import { EventCover } from '#components/events/event-cover.tsx'
 import { StatusBadge } from '#components/events/overview/status-badge.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { shortZoneName } from '#lib/date-format'
+import { TimeText } from '#components/ui/time-text.tsx'
+import { formatTime, shortZoneName } from '#lib/date-format'
 import { seats } from '#lib/events/seats/view'
 import { type EventView, modeLabel } from '#lib/events/view'
 import { paths } from '#lib/paths'
@@ -30,9 +32,10 @@ export function EventTable({
     <Table
       caption={caption}
       empty={empty}
+      middle
       columns={[
         { label: 'Event' },
-        { label: 'When', className: 'lg:w-64' },
+        { label: 'When', className: 'lg:w-44' },
         { label: 'Status', className: 'lg:w-36' },
         { label: 'RSVPs', end: true, className: 'lg:w-28' },
         { label: 'Go to', hideLabel: true, className: 'lg:w-24' },
@@ -40,7 +43,14 @@ export function EventTable({
       rows={events.map((event) => ({
         key: event.id,
         cells: [
-          <Name key="name" event={event} />,
+          <EventName key="name" event={event}>
+            {modeLabel(event.mode)}
+            {event.place ? (
+              <>
+                , <bdi>{event.place}</bdi>
+              </>
+            ) : null}
+          </EventName>,
           <When key="when" event={event} />,
           <span key="state">
             <StatusBadge event={event} now={now} />
@@ -56,30 +66,32 @@ export function EventTable({
   )
 }
 
-function Name({ event }: { event: EventView }): ReactNode {
+/** An event in a table: its cover, its title as a link, and `children` as a line below. */
+export function EventName({ event, children }: { event: EventView; children: ReactNode }): ReactNode {
   return (
-    <>
-      <TextLink href={paths.organizeEvent(event.id)} className="font-semibold wrap-anywhere">
-        <bdi>{event.title}</bdi>
-      </TextLink>
-      <span className="block text-fine wrap-anywhere text-muted first-letter:uppercase">
-        {modeLabel(event.mode)}
-        {event.place ? (
-          <>
-            , <bdi>{event.place}</bdi>
-          </>
-        ) : null}
+    <span className="flex items-center gap-3">
+      <EventCover event={event} shape="square" lazy decorative className="w-11 flex-none [--cover-radius:0.5rem]" />
+      <span className="min-w-0 wrap-anywhere">
+        <TextLink href={paths.organizeEvent(event.id)} className="title-link font-semibold">
+          <bdi>{event.title}</bdi>
+        </TextLink>
+        <span className="block text-fine text-muted first-letter:uppercase">{children}</span>
       </span>
-    </>
+    </span>
   )
 }
 
-function When({ event }: { event: EventView }): ReactNode {
+function When({ event: { startsAt, timeZone, hasTime } }: { event: EventView }): ReactNode {
+  const at = new Date(startsAt)
   return (
     <span>
-      <DeskTime at={new Date(event.startsAt)} zone={event.timeZone} hours={event.hasTime} />
+      <DeskTime at={at} zone={timeZone} hours={false} />
       <span className="block text-fine text-muted">
-        {event.hasTime ? shortZoneName(event.timeZone) : 'Time not recorded'}
+        {hasTime ? (
+          <TimeText write={(hourCycle) => `${formatTime(at, timeZone, hourCycle)} ${shortZoneName(timeZone)}`} />
+        ) : (
+          'Time not recorded'
+        )}
       </span>
     </span>
   )

@@ -76,7 +76,7 @@ function Name({ date: { event, skippedEvent, timeZone } }: { date: SeriesDate })
   if (!event) return <span className="text-muted">No event</span>
   return (
     <span>
-      <TextLink href={paths.organizeEvent(event.id)} className="font-semibold wrap-anywhere">
+      <TextLink href={paths.organizeEvent(event.id)} className="title-link font-semibold wrap-anywhere">
         <bdi>{event.title}</bdi>
       </TextLink>
       {event.unannounced ? (

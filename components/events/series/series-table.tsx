@@ -32,7 +32,7 @@ export function SeriesTable({ series }: { series: readonly SeriesView[] }): Reac
 function Name({ series }: { series: SeriesView }): ReactNode {
   return (
     <>
-      <TextLink href={paths.organizeSeries(series.id)} className="font-semibold wrap-anywhere">
+      <TextLink href={paths.organizeSeries(series.id)} className="title-link font-semibold wrap-anywhere">
         <bdi>{seriesName(series.title)}</bdi>
       </TextLink>
       <span className="block text-fine text-muted">{patternWords(series)}</span>

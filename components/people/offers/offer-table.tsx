@@ -35,7 +35,7 @@ export function OfferTable({
         key: offer.id,
         cells: [
           <span key="from">
-            <TextLink href={paths.organizeOffer(offer.id)} className="font-semibold wrap-anywhere">
+            <TextLink href={paths.organizeOffer(offer.id)} className="title-link font-semibold wrap-anywhere">
               <bdi>{offer.name}</bdi>
             </TextLink>
             <span className="block text-fine wrap-anywhere text-muted">{offer.email}</span>

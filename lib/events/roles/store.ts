@@ -45,11 +45,6 @@ export async function readRoles(
   return { holders, taken: countRoles(holders, invited) }
 }
 
-/** How many roles people have at an event, without moderators. */
-export async function countHolders(eventId: string): Promise<number> {
-  return db().eventRole.count({ where: { eventId } })
-}
-
 /** How many people have each role. `moderators` come on top of those in the list. */
 function countRoles(held: readonly { role: string }[], moderators: number): Record<EventRole, number> {
   const count = (role: EventRole) => held.filter((one) => one.role === role).length

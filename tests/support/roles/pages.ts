@@ -60,6 +60,7 @@ export const pageRows: Readonly<Record<string, Row>> = {
   'local/mail/page.tsx': { cells: '200', at: () => '/local/mail' },
   'local/sign-in/[role]/page.tsx': { cells: '200', at: () => '/local/sign-in/member' },
   'organize/page.tsx': desk(organizersOnly, '/organize'),
+  'organize/events/page.tsx': desk(organizersOnly, '/organize/events'),
   'organize/settings/page.tsx': desk(organizersOnly, '/organize/settings'),
   'organize/import/page.tsx': desk(organizersOnly, '/organize/import'),
   'organize/subscribers/page.tsx': desk(organizersOnly, '/organize/subscribers'),

@@ -1,23 +1,18 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
-import { ratingText } from '#components/board/live/rating-words.ts'
-import { AnnounceOffer } from '#components/events/messages/announce-offer.tsx'
 import { EventFrame } from '#components/events/overview/event-frame.tsx'
-import { EventLead, NextStep } from '#components/events/overview/event-lead.tsx'
 import { CallOff, EventState } from '#components/events/overview/event-standing.tsx'
 import { EventSummary } from '#components/events/overview/event-summary.tsx'
 import { PlannedOffers } from '#components/people/offers/planned-offers.tsx'
-import { ButtonLink } from '#components/ui/button.tsx'
-import { getAnnouncementState } from '#lib/events/announcements/queries'
 import { eventUrl } from '#lib/events/calendar/queries'
 import { previewRemoval, previewRequest } from '#lib/events/changes/queries'
 import { getLatestGuests } from '#lib/events/guests/queries'
 import { mayEditEvents } from '#lib/events/policy'
 import { getDeskEvent } from '#lib/events/queries'
-import { getEventRatings } from '#lib/notes/feedback'
 import { paths } from '#lib/paths'
 import { getPlannedOffers } from '#lib/people/offers/queries'
+import { EventLead } from '../../event-lead.tsx'
 import { publish, remove, restore, withdraw } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: event', robots: { index: false } }
@@ -34,10 +29,14 @@ export default async function DeskEventPage({
   const edits = mayEditEvents(actor)
   const now = new Date()
   const past = event.endsAt <= now
-  const ratings = past ? await getEventRatings(actor, id) : null
   const restoring = event.status === 'cancelled' ? await previewRequest(actor, id, { action: 'restore' }) : null
   return (
     <EventFrame event={event} room="overview" edits={edits} now={now} done={(await searchParams).done}>
+      <EventLead event={event}>
+        <h1 className="heading-tight text-lead leading-tight wrap-anywhere sm:text-title">
+          <bdi>{event.title}</bdi>
+        </h1>
+      </EventLead>
       {edits ? (
         <EventState
           event={event}
@@ -46,18 +45,13 @@ export default async function DeskEventPage({
           restoring={restoring?.ok ? restoring.value : null}
         />
       ) : null}
-      {event.status !== 'published' ? null : past ? (
-        <p className="mb-8">
-          <ButtonLink href={paths.organizeNotes(id)}>Edit notes</ButtonLink>
-        </p>
-      ) : (
-        <EventLead event={event} url={eventUrl(event)} {...(await getLatestGuests(actor, id))}>
-          <AnnounceOffer timeZone={event.timeZone} eventId={id} standing={await getAnnouncementState(actor, event)}>
-            <NextStep event={event} edits={edits} now={now} />
-          </AnnounceOffer>
-        </EventLead>
-      )}
-      <EventSummary event={event} past={past} edits={edits} ratings={ratings && ratingText(ratings)} />
+      <EventSummary
+        event={event}
+        past={past}
+        edits={edits}
+        url={eventUrl(event)}
+        {...(await getLatestGuests(actor, id))}
+      />
       <PlannedOffers offers={await getPlannedOffers(actor, id)} />
       {edits ? (
         <CallOff

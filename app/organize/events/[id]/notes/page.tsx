@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
 import { ResetOnSave } from '#components/editor/reset-on-save.tsx'
 import { MessagePost } from '#components/events/messages/message-post.tsx'
-import { DeskNav } from '#components/layout/desk-nav.tsx'
+import { EventNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { NotesDesk } from '#components/notes/notes-desk.tsx'
 import { Badge } from '#components/ui/badge.tsx'
@@ -11,6 +11,8 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SaidOnce } from '#components/ui/said-once.tsx'
 import { formatDay } from '#lib/date-format'
+import { mayEditEvents } from '#lib/events/policy'
+import { getDeskEvent } from '#lib/events/queries'
 import { getThanksDue } from '#lib/events/reminders/queries'
 import { isPast } from '#lib/events/view'
 import { getBoardRecord } from '#lib/notes/board-privacy'
@@ -37,11 +39,13 @@ export default async function NotesDeskPage({
   const desk = await getNotesForDesk(actor, id)
   if (!desk.ok) return refusedPage(desk.failure)
   const { event, notes, mayPublish, hiddenWords, recap } = desk.value
+  // Note-takers see no other page of the event.
+  const hosts = (await getDeskEvent(actor, id)).ok
   const { done, at } = await searchParams
   const said = typeof done === 'string' && Object.hasOwn(words, done) ? words[done] : null
   return (
     <Page>
-      {mayPublish ? <DeskNav active="events" /> : null}
+      {hosts ? <EventNav id={id} active="notes" edits={mayEditEvents(actor)} /> : null}
       {said ? <SaidOnce key={String(at)} title={said} className="mb-8" /> : null}
       <PageHeader
         kicker={`Notes · ${formatDay(new Date(event.startsAt), event.timeZone)}`}

@@ -1,0 +1,57 @@
+import type { ReactNode } from 'react'
+import { EventCover } from '#components/events/event-cover.tsx'
+import { AnnounceOffer } from '#components/events/messages/announce-offer.tsx'
+import { EventGlance } from '#components/events/overview/event-glance.tsx'
+import { EventNumbers } from '#components/events/overview/event-numbers.tsx'
+import { NextStep } from '#components/events/overview/next-step.tsx'
+import { Card } from '#components/ui/card.tsx'
+import { currentActor } from '#lib/auth/current'
+import { getAnnouncementState } from '#lib/events/announcements/queries'
+import { mayEditEvents } from '#lib/events/policy'
+import { type DeskEvent, getEvent } from '#lib/events/queries'
+import { getEventRatings } from '#lib/notes/feedback'
+import { getTopicCount } from '#lib/notes/turnout'
+
+/** The top of Organize's home and of an event's overview: cover, numbers and the next step. `children` is the heading. */
+export async function EventLead({ event, children }: { event: DeskEvent; children: ReactNode }): Promise<ReactNode> {
+  const actor = await currentActor()
+  const now = new Date()
+  const past = event.endsAt <= now
+  const [view, standing, topics, ratings] = await Promise.all([
+    getEvent(actor, event.slug),
+    getAnnouncementState(actor, event),
+    getTopicCount(actor, event.id),
+    past ? getEventRatings(actor, event.id) : null,
+  ])
+  if (!view) return children
+  const invited = standing && (standing.state === 'sent' ? standing.mailed : 0)
+  const next = <NextStep event={event} edits={mayEditEvents(actor)} now={now} />
+  return (
+    <Card
+      as="section"
+      className="mb-5 grid grid-cols-[4.5rem_minmax(0,1fr)] items-center gap-4 sm:grid-cols-[10rem_minmax(0,1fr)] sm:gap-x-6 lg:grid-cols-[10rem_minmax(0,1fr)_auto]"
+    >
+      <EventCover event={view} shape="square" decorative className="self-start sm:row-span-2" />
+      <div className="grid gap-1.5 self-end">
+        {children}
+        <p className="text-muted">
+          <EventGlance event={event} now={now} seats={false} />
+        </p>
+      </div>
+      <div className="self-start max-sm:col-span-full">
+        <EventNumbers event={view} past={past} invited={invited} topics={topics} ratings={ratings} />
+      </div>
+      {event.status === 'published' ? (
+        <div className="col-span-full grid content-center justify-items-start gap-2 self-stretch border-line max-lg:border-t max-lg:pt-4 lg:col-[3] lg:row-[1/3] lg:w-64 lg:border-s lg:ps-6">
+          {past ? (
+            next
+          ) : (
+            <AnnounceOffer timeZone={event.timeZone} eventId={event.id} standing={standing}>
+              {next}
+            </AnnounceOffer>
+          )}
+        </div>
+      ) : null}
+    </Card>
+  )
+}

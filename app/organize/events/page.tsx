@@ -1,0 +1,101 @@
+import type { Metadata } from 'next'
+import type { ReactNode } from 'react'
+import { forbiddenPage, requireMember } from '#app/guard'
+import { Pager } from '#components/desk/pager.tsx'
+import { EventTable } from '#components/events/overview/event-table.tsx'
+import { SeriesTable } from '#components/events/series/series-table.tsx'
+import { DeskNav } from '#components/layout/desk-nav.tsx'
+import { Page, PageHeader, Section } from '#components/layout/page.tsx'
+import { ListFilter } from '#components/search/list-filter.tsx'
+import { ButtonLink } from '#components/ui/button.tsx'
+import { Empty } from '#components/ui/empty.tsx'
+import { TextLink } from '#components/ui/text-link.tsx'
+import { mayEditEvents } from '#lib/events/policy'
+import { getEventsPage } from '#lib/events/queries-lists'
+import { getApprovalCounts } from '#lib/events/rsvp/approval'
+import { listSeries } from '#lib/events/series/queries'
+import { getAnnounced } from '#lib/events/to-do'
+import { paths } from '#lib/paths'
+import { filterList } from '#lib/search/queries'
+import { searchQuery } from '#lib/search/schema'
+import { pageNumber } from '#lib/text'
+import { counted } from '#lib/wording'
+
+export const metadata: Metadata = { title: 'Organize: events', robots: { index: false } }
+
+export default async function DeskEventsPage({ searchParams }: PageProps<'/organize/events'>): Promise<ReactNode> {
+  const actor = await requireMember(paths.organizeEvents())
+  if (!mayEditEvents(actor)) return forbiddenPage('Only organizers can manage events.')
+  const wish = await searchParams
+  const [aheadPage, pastPage] = [pageNumber.parse(wish.upcoming), pageNumber.parse(wish.page)]
+  const { q } = searchQuery.parse({ q: [wish.q].flat()[0] })
+  const filter = await filterList(actor, q, ['event'])
+  const [ahead, past, series, toApprove] = await Promise.all([
+    getEventsPage(actor, 'upcoming', aheadPage, filter?.ids),
+    getEventsPage(actor, 'past', pastPage, filter?.ids),
+    listSeries(actor),
+    getApprovalCounts(actor),
+  ])
+  const now = new Date()
+  const create = <ButtonLink href={paths.organizeNewEvent()}>New event</ButtonLink>
+  return (
+    <Page>
+      <DeskNav active="events" />
+      <PageHeader title="Events" actions={ahead.total > 0 || filter ? create : null} />
+      {filter || ahead.total + past.total > 0 ? (
+        <ListFilter
+          label="Search events"
+          typed={q}
+          filter={filter}
+          action={paths.organizeEvents()}
+          all={paths.organizeEvents()}
+        />
+      ) : null}
+      {filter && ahead.total + past.total === 0 ? (
+        <Empty>Nothing found. Try fewer words, or different ones.</Empty>
+      ) : null}
+      {pastPage > 1 || (filter && ahead.total === 0) ? null : (
+        <Section title="Upcoming" aside={count(ahead.total)}>
+          <EventTable
+            caption="Upcoming events"
+            events={ahead.events}
+            toApprove={toApprove}
+            announced={await getAnnounced(actor, ahead.events)}
+            now={now}
+            empty={
+              <Empty action={create}>
+                No upcoming events. Create the next one. It stays a draft until you publish it.
+              </Empty>
+            }
+          />
+          <Pager page={ahead.page} pages={ahead.pages} href={(page) => paths.organizeEvents({ q, upcoming: page })} />
+        </Section>
+      )}
+      {filter || series.length === 0 || aheadPage > 1 || pastPage > 1 ? null : (
+        <Section title="Series" aside={<TextLink href={paths.organizeNewSeries()}>New series</TextLink>}>
+          <SeriesTable series={series} />
+        </Section>
+      )}
+      {aheadPage > 1 || (filter && past.total === 0) ? null : (
+        <Section title="Past" aside={count(past.total)}>
+          <EventTable
+            caption="Past events"
+            events={past.events}
+            now={now}
+            empty={
+              <p className="text-muted">
+                No past events yet. You can add earlier ones, even if you only know the date.
+              </p>
+            }
+          />
+          <Pager page={past.page} pages={past.pages} href={(page) => paths.organizeEvents({ q, page })} />
+        </Section>
+      )}
+    </Page>
+  )
+}
+
+function count(events: number): string | null {
+  if (events === 0) return null
+  return counted(events, 'event')
+}

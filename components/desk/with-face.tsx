@@ -1,0 +1,12 @@
+import type { ReactNode } from 'react'
+import { Face } from '#components/ui/face.tsx'
+
+/** A person in a list: their face, and beside it `children` with the name. */
+export function WithFace({ name, children }: { name: string; children: ReactNode }): ReactNode {
+  return (
+    <span className="flex min-w-0 items-center gap-3">
+      <Face name={name} />
+      <span className="min-w-0 font-semibold wrap-anywhere">{children}</span>
+    </span>
+  )
+}

@@ -1,0 +1,60 @@
+import type { ReactNode } from 'react'
+import { averageOf, FEWEST_RATINGS, type Ratings } from '#lib/board/view/ratings'
+import { seatModes } from '#lib/events/schema'
+import { type EventView, modeLabel } from '#lib/events/view'
+import { counted } from '#lib/wording'
+
+type Figure = [label: string, value: ReactNode]
+
+const small = (words: string) => <span className="font-normal font-text text-body text-muted">{words}</span>
+
+const taken = ({ going, capacity }: { going: number; capacity: number | null }) => (
+  <>
+    {going}
+    {capacity === null ? null : small(` of ${capacity}`)}
+  </>
+)
+
+/** An event in numbers: invited, going, waitlist and topics. Afterward: who had a seat, who came, and the rating. */
+export function EventNumbers({
+  event,
+  past,
+  invited,
+  topics,
+  ratings,
+}: {
+  event: Pick<EventView, 'going' | 'capacity' | 'waiting' | 'pools' | 'came'>
+  past: boolean
+  /** How many subscribers were emailed; null if the viewer may not know. */
+  invited: number | null
+  topics: number
+  ratings: Ratings | null
+}): ReactNode {
+  const { going, waiting, pools, came } = event
+  const seats: Figure[] = pools
+    ? seatModes.map((mode) => [`going ${modeLabel(mode)}`, taken(pools[mode])])
+    : [['going', taken(event)]]
+  const figures: Figure[] = past
+    ? [['had a seat', going], ['came', came ?? small('not counted')], rated(ratings)]
+    : [...seats, ['waitlist', waiting], [topics === 1 ? 'topic' : 'topics', topics]]
+  if (invited !== null) figures.unshift(['invited', invited])
+  return (
+    <dl className="flex flex-wrap gap-x-5 gap-y-3 max-sm:justify-between sm:gap-x-10">
+      {figures.map(([label, value]) => (
+        <div key={label} className="flex flex-col-reverse">
+          <dt className="fact text-muted">{label}</dt>
+          <dd className="heading h-9 text-title whitespace-nowrap">{value}</dd>
+        </div>
+      ))}
+    </dl>
+  )
+}
+
+function rated(ratings: Ratings | null): Figure {
+  if (!ratings) return ['rating', small('none yet')]
+  const average = averageOf(ratings)
+  const given = counted(ratings.count, 'rating')
+  return average === null
+    ? [`${given} so far`, small(`needs ${FEWEST_RATINGS}`)]
+    : [`from ${given}`, average.toFixed(1)]
+}

@@ -1,0 +1,25 @@
+import type { ReactNode } from 'react'
+import { ButtonLink } from '#components/ui/button.tsx'
+import type { DeskEvent } from '#lib/events/queries'
+import { paths } from '#lib/paths'
+import { expectedOf } from '../guests/expected.ts'
+
+/** What to do once subscribers are invited, and after the event. */
+export function NextStep({ event, edits, now }: { event: DeskEvent; edits: boolean; now: Date }): ReactNode {
+  const { toApprove } = expectedOf(event.parties)
+  const isSoon = +event.startsAt - +now < 2 * 3_600_000
+  const [text, button, href] =
+    event.endsAt <= now
+      ? ['Share what you learned.', 'Edit notes', paths.organizeNotes(event.id)]
+      : edits && toApprove > 0
+        ? ['People are waiting for your approval.', 'Review RSVPs', paths.organizeGuests(event.id)]
+        : isSoon
+          ? ['It’s time to run the event.', 'Open the board', paths.board(event.slug)]
+          : ['See what people want to talk about.', 'See the topics', paths.board(event.slug)]
+  return (
+    <div className="grid justify-items-start gap-3">
+      <p>{text}</p>
+      <ButtonLink href={href}>{button}</ButtonLink>
+    </div>
+  )
+}

@@ -1,0 +1,62 @@
+import { ChevronRight } from 'lucide'
+import type { ReactNode } from 'react'
+import { Card } from '#components/ui/card.tsx'
+import { Icon } from '#components/ui/icon.tsx'
+import { TextLink } from '#components/ui/text-link.tsx'
+import type { ToDo } from '#lib/events/to-do'
+import { paths } from '#lib/paths'
+import { counted } from '#lib/wording'
+
+const links: Record<ToDo['kind'], (count: number, eventId: string) => [words: string, href: string]> = {
+  approve: (count, id) => [`Approve ${counted(count, 'RSVP')}`, paths.organizeGuests(id)],
+  publish: (_, id) => ['Finish the draft', paths.organizeEvent(id)],
+  announce: (_, id) => ['Invite subscribers', paths.organizeAnnounce(id)],
+  notes: (_, id) => ['Publish the notes', paths.organizeNotes(id)],
+  'send-notes': (count, id) => [`Email the notes to ${count} who asked`, paths.organizeNotes(id)],
+  offers: (count) => [`Answer ${counted(count, 'offer')}`, paths.organizeOffers()],
+  reports: (count) => [`Handle ${counted(count, 'report')}`, paths.organizeReports()],
+  'failed-mails': (count) => [`Check ${counted(count, 'failed email')}`, paths.organizeMail()],
+}
+
+/** What waits for an organizer. `children` are the open actions of earlier events. */
+export function ToDoList({
+  toDos,
+  suggestions,
+  children,
+}: {
+  toDos: readonly ToDo[]
+  /** How many links wait for the library. */
+  suggestions: number
+  children: ReactNode
+}): ReactNode {
+  const rows = toDos.map(({ kind, eventId, title, count }) => [...links[kind](count, eventId ?? ''), title] as const)
+  if (suggestions > 0)
+    rows.push([`Review ${counted(suggestions, 'suggestion')} for the library`, paths.organizeSuggestions(), null])
+  return (
+    <Card as="section" className="mb-5">
+      <h2 className="mb-1 text-lead">To do</h2>
+      {rows.length > 0 ? (
+        <ul className="divide-y divide-line">
+          {rows.map(([words, href, title]) => (
+            <li key={href}>
+              <TextLink href={href} className="title-link flex items-center justify-between gap-4 py-2.5">
+                <span className="min-w-0 font-semibold wrap-anywhere">
+                  {words}
+                  {title ? (
+                    <span className="font-normal text-muted">
+                      : <bdi>{title}</bdi>
+                    </span>
+                  ) : null}
+                </span>
+                <Icon of={ChevronRight} size={18} />
+              </TextLink>
+            </li>
+          ))}
+        </ul>
+      ) : children ? null : (
+        <p className="text-muted">You’re all caught up.</p>
+      )}
+      {children}
+    </Card>
+  )
+}

@@ -1,0 +1,102 @@
+import type { ReactNode } from 'react'
+import { Card } from '#components/ui/card.tsx'
+import { Table } from '#components/ui/table.tsx'
+import { FEWEST_RATINGS } from '#lib/board/view/ratings'
+import { formatTimestamp } from '#lib/date-format'
+import type { Turnout } from '#lib/notes/turnout'
+import { EventName } from './event-table.tsx'
+
+const parts = [
+  ['returning', 'returning'],
+  ['first', 'first time'],
+  ['unknown', 'not known'],
+] as const
+
+const none = (
+  <span className="text-muted">
+    <span aria-hidden="true">–</span>
+    <span className="sr-only">not known</span>
+  </span>
+)
+
+/** The numbers of past events. It names no person. `children` is the pager. */
+export function TurnoutTable({ events, children }: { events: readonly Turnout[]; children?: ReactNode }): ReactNode {
+  if (events.length === 0) return null
+  const most = Math.max(1, ...events.map(({ event }) => event.came ?? 0))
+  return (
+    <Card as="section" className="turnout">
+      <div className="mb-4 flex flex-wrap items-baseline justify-between gap-x-6 gap-y-1">
+        <h2 className="text-lead">Who comes, and who comes back</h2>
+        <p aria-hidden="true" className="fact flex gap-4 text-muted">
+          {parts.map(([part, words]) => (
+            <span key={part} className="flex items-center gap-1.5">
+              <span className="turnout-part size-3" data-part={part} />
+              {words}
+            </span>
+          ))}
+        </p>
+      </div>
+      <Table
+        caption="Past events in numbers"
+        middle
+        columns={[
+          { label: 'Event' },
+          { label: 'Returning and new', hideLabel: true, className: 'w-1/4' },
+          ...['Had a seat', 'Came', 'First time', 'Topics', 'Rating'].map((label) => ({ label, end: true })),
+        ]}
+        rows={events.map(({ event, people, topics, rating }) => ({
+          key: event.id,
+          cells: [
+            <EventName key="name" event={event}>
+              {formatTimestamp(new Date(event.startsAt), event.timeZone, null)}
+            </EventName>,
+            event.came ? <Bar key="bar" came={event.came} people={people} most={most} /> : null,
+            event.going || none,
+            event.came ?? (
+              <span key="came" className="fact whitespace-nowrap text-muted">
+                not counted
+              </span>
+            ),
+            people?.first ?? none,
+            topics ?? none,
+            rating?.toFixed(1) ?? none,
+          ],
+        }))}
+      />
+      {children}
+      <details className="fold mt-3">
+        <summary>How we count</summary>
+        <ul className="grid max-w-[46rem] list-disc gap-1 ps-5 text-fine text-muted">
+          <li>“Came” counts check-ins, with walk-ins and plus-ones. A number in the published notes replaces it.</li>
+          <li>“First time” means that this site has no record of an earlier visit.</li>
+          <li>
+            We can’t tell for plus-ones, walk-ins without an email address, or guests who only had a seat at events
+            where no one counted. The first event with check-ins has no such number if others came before it.
+          </li>
+          <li>People who deleted their account are no longer counted.</li>
+          <li>A rating shows once {FEWEST_RATINGS} people have given one.</li>
+        </ul>
+      </details>
+    </Card>
+  )
+}
+
+function Bar({ came, people, most }: { came: number; people: Turnout['people']; most: number }): ReactNode {
+  const { returning = 0, first = 0 } = people ?? {}
+  const counts = { returning, first, unknown: came - returning - first }
+  const shown = parts.filter(([part]) => counts[part] > 0)
+  const label = shown.map(([part, words]) => `${counts[part]} ${words}`).join(', ')
+  return (
+    <span
+      role="img"
+      aria-label={label}
+      title={label}
+      className="turnout-bar"
+      style={{ width: `${(100 * came) / most}%` }}
+    >
+      {shown.map(([part]) => (
+        <span key={part} className="turnout-part" data-part={part} style={{ flex: counts[part] }} />
+      ))}
+    </span>
+  )
+}

@@ -1,0 +1,92 @@
+import { type Actor, isOrganizer } from '../auth/actor.ts'
+import { averageOf } from '../board/view/ratings.ts'
+import { db } from '../db/client.ts'
+import { isCounted } from '../events/check-in/store.ts'
+import { judgeHost } from '../events/guests/queries.ts'
+import { getEventsPage } from '../events/queries-lists.ts'
+import type { EventView } from '../events/view.ts'
+import { readRatings } from './feedback.ts'
+
+/** The numbers of a past event. Who had a seat and who came are `going` and `came` of the event. */
+export type Turnout = {
+  event: EventView
+  /** Of those who came: who is known to have come before, and who is new. Null if the records can't tell. */
+  people: { returning: number; first: number } | null
+  /** Topics discussed on the board, or else those in the notes; null without either. */
+  topics: number | null
+  /** Null if too few people rated it. */
+  rating: number | null
+}
+
+export type TurnoutPage = { events: Turnout[]; page: number; pages: number }
+
+const perPage = 12
+
+/** A page of the events that were held, latest first, with their numbers. Empty for everyone but organizers. */
+export async function getTurnout(actor: Actor, wanted: number): Promise<TurnoutPage> {
+  if (!isOrganizer(actor)) return { events: [], page: 1, pages: 1 }
+  const where = { status: 'published' as const, endsAt: { lte: new Date() } }
+  const pages = Math.max(1, Math.ceil((await db().event.count({ where })) / perPage))
+  const page = Math.min(wanted, pages)
+  const found = await db().event.findMany({
+    where,
+    select: { id: true },
+    orderBy: [{ startsAt: 'desc' }, { id: 'desc' }],
+    skip: (page - 1) * perPage,
+    take: perPage,
+  })
+  const ids = found.map(({ id }) => id)
+  const [past, counts, ratings] = await Promise.all([
+    getEventsPage(actor, 'past', 1, new Set(ids)),
+    readCounts(ids),
+    readRatings(ids),
+  ])
+  const events = past.events.map((event) => {
+    const { returning = 0, first = 0, topics = null, comparable = false } = counts.get(event.id) ?? {}
+    const known = returning + first
+    // A number in the notes replaces the check-ins, and can be lower.
+    const people = comparable && known > 0 && known <= (event.came ?? 0) ? { returning, first } : null
+    const rated = ratings.get(event.id)
+    return { event, people, topics, rating: rated ? averageOf(rated) : null }
+  })
+  return { events, page, pages }
+}
+
+/** How many topics are on an event's board. For organizers and its moderators. */
+export async function getTopicCount(actor: Actor, eventId: string): Promise<number> {
+  if (!(await judgeHost(actor, eventId)).ok) return 0
+  return db().topic.count({ where: { boardId: eventId, hidden: false, status: { notIn: ['merged', 'removed'] } } })
+}
+
+type Counts = { id: string; returning: number; first: number; topics: number | null; comparable: boolean }
+
+/**
+ * A guest returns if they were checked in at an earlier event, or took part on its board. They are new if not, unless they had a
+ * seat at an event where no one counted. An event is `comparable` if it is the very first, or an earlier one has check-ins:
+ * otherwise all regulars would look new.
+ */
+async function readCounts(ids: readonly string[]): Promise<Map<string, Counts>> {
+  const rows = await db().$queryRaw<Counts[]>`
+    WITH held AS MATERIALIZED (
+      SELECT e."id", e."startsAt", ${isCounted} AS "counted" FROM "Event" e
+       WHERE e."status" = 'published' AND e."startsAt" <= now()),
+    guests AS (SELECT "eventId", "personId" FROM "Rsvp" WHERE "eventId" = ANY(${ids}::uuid[]) AND "cameAt" IS NOT NULL),
+    visits AS (
+      SELECT r."personId", r."eventId", r."cameAt" IS NOT NULL AS "sure" FROM "Rsvp" r
+       WHERE r."personId" IN (SELECT "personId" FROM guests) AND (r."cameAt" IS NOT NULL OR r."status" = 'going')
+      UNION ALL SELECT p."personId", p."boardId", true FROM "Participant" p
+       WHERE p."personId" IN (SELECT "personId" FROM guests) AND p."attended"),
+    since AS MATERIALIZED (
+      SELECT v."personId", min(h."startsAt") FILTER (WHERE v."sure") AS "surely",
+             min(h."startsAt") FILTER (WHERE v."sure" OR NOT h."counted") AS "maybe"
+        FROM visits v JOIN held h ON h."id" = v."eventId" GROUP BY v."personId")
+    SELECT e."id", count(*) FILTER (WHERE s."surely" < e."startsAt")::int AS "returning",
+           count(*) FILTER (WHERE s."maybe" = e."startsAt")::int AS "first",
+           e."counted" AND coalesce((SELECT bool_or(h."counted") FROM held h WHERE h."startsAt" < e."startsAt"), true) AS "comparable",
+           coalesce(
+             nullif((SELECT count(*) FROM "Topic" t WHERE t."boardId" = e."id" AND t."status" = 'discussed' AND NOT t."hidden"), 0),
+             nullif((SELECT count(*) FROM "NotesTopic" t WHERE t."eventId" = e."id"), 0))::int AS "topics"
+      FROM held e LEFT JOIN guests g ON g."eventId" = e."id" LEFT JOIN since s ON s."personId" = g."personId"
+     WHERE e."id" = ANY(${ids}::uuid[]) GROUP BY e."id", e."startsAt", e."counted"`
+  return new Map(rows.map((row) => [row.id, row]))
+}

@@ -1,0 +1,42 @@
+import { type ComponentProps, createElement, type ReactElement } from 'react'
+import { renderToStaticMarkup } from 'react-dom/server'
+import { expect, it } from 'vitest'
+import { EventNumbers } from '#components/events/overview/event-numbers.tsx'
+import { EventSummary } from '#components/events/overview/event-summary.tsx'
+import { DeskNav, EventNav } from '#components/layout/desk-nav.tsx'
+import type { DeskEvent } from '#lib/events/queries'
+
+const words = (element: ReactElement) =>
+  renderToStaticMarkup(element)
+    .replace(/(?:<[^>]*>\s*)+/g, ' ')
+    .trim()
+
+it('names the guests and counts whom they bring, without repeating how many are going', () => {
+  const shown = (people: number) => {
+    const parties = [{ state: 'going', rsvps: 3, people }]
+    const event = { id: 'e', slug: 'chat', mode: 'in-person', place: 'Library', moderators: [], parties }
+    const props = { past: false, edits: false, url: '', names: ['Ana'], unconfirmed: 0 }
+    return words(createElement(EventSummary, { ...props, event: event as unknown as DeskEvent }))
+  }
+  expect(shown(5)).toMatch(/Ana.*, and 2 more They bring 2 people/s)
+  expect(shown(3)).not.toMatch(/They bring|going/)
+})
+
+it('shows an event’s numbers before and after it', () => {
+  const event = { going: 12, capacity: 20, waiting: 0, pools: null, came: null }
+  const shown = (change: Partial<ComponentProps<typeof EventNumbers>>) =>
+    words(createElement(EventNumbers, { event, past: true, invited: null, topics: 6, ratings: null, ...change }))
+  expect(shown({ past: false, invited: 300 })).toBe('invited 300 going 12 of 20 waitlist 0 topics 6')
+  expect(shown({})).toBe('had a seat 12 came not counted rating none yet')
+  expect(shown({ ratings: { count: 2, values: null } })).toContain('2 ratings so far needs 3')
+  expect(shown({ ratings: { count: 3, values: [0, 0, 0, 2, 1] } })).toContain('from 3 ratings 4.3')
+})
+
+it('has one navigation, with the pages of the open section, and gives moderators only their pages', () => {
+  expect(words(createElement(DeskNav, { active: 'offers' }))).toBe(
+    'Home Events People All people Mailing list Offers Reports Library Settings',
+  )
+  const ofEvent = (edits: boolean) => words(createElement(EventNav, { id: 'e', active: 'guests', edits }))
+  expect(ofEvent(true)).toBe('Home Events Overview Guests Check-in Roles Emails Notes Edit People Library Settings')
+  expect(ofEvent(false)).toBe('Overview Guests Check-in Roles Notes')
+})
