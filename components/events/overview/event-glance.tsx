@@ -19,7 +19,7 @@ export function EventGlance({ event, now, seats = true }: { event: DeskEvent; no
   return (
     <span className="flex flex-wrap items-center gap-x-3 gap-y-1 text-fine sm:gap-x-4 sm:text-body">
       {event.skippedFrom ? <Badge tone="no">Skipped</Badge> : <StatusBadge event={state} now={now} />}
-      <span className="text-balance">
+      <span className="text-pretty">
         <TimeText write={(hourCycle) => formatEventTime(times, hourCycle, endsAt <= now)} />
         {startTime ? '' : ', time not recorded'}
       </span>
