@@ -33,7 +33,7 @@ export async function readEventForm(
     if (bytes.length === 0) continue
     const stored = await runActionWithFile(async (actor) => {
       const picture = mayEditEvents(actor) ? await preparePicture(bytes) : organizersOnly('manage events')
-      return picture.ok ? ok(await createPicture(db(), picture.value)) : picture
+      return picture.ok ? ok(await createPicture(db(), { ...picture.value, fromEditor: true })) : picture
     })
     if (stored.ok) Object.assign(values, { [`${name}Id`]: stored.value, [`${name}Removed`]: 'no' })
     else refused.push({ ...stored.failure, fields: { [name]: [stored.failure.message] } })

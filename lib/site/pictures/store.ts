@@ -36,7 +36,7 @@ const uses = Prisma.sql`
 /** `isEdited` is true if the reader needs it to edit notes: it is in those of their event, or was just uploaded. */
 type StoredPicture = { bytes: Uint8Array<ArrayBuffer>; isPublic: boolean; isEdited: boolean }
 
-/** A stored file, and who may see it. Null if nothing refers to it, unless it was uploaded in the editor. */
+/** A stored file, and who may see it. Null if nothing refers to it, unless it was uploaded in the editor or an event's form. */
 export async function readPicture(
   tx: Tx,
   id: string,
