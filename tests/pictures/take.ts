@@ -7,7 +7,7 @@ import { chromiumArgs } from '#tests/support/chromium'
 
 const folder = join(root, '.github', 'readme')
 
-/** Takes the two pictures of the README from a running site with the sample community. Returns their files. */
+/** Takes the pictures of the README from a running site with the sample community. Returns their files. */
 export async function takePictures(site: Site, executablePath: string): Promise<string[]> {
   const browser = await chromium.launch({ executablePath, args: chromiumArgs })
   try {
@@ -17,13 +17,16 @@ export async function takePictures(site: Site, executablePath: string): Promise<
     await visitor.goto(address)
     await visitor.getByText(/^Your time: /).waitFor()
     const event = await shoot(visitor, 'event.png')
+    await visitor.goto(`${site.url}/notes`)
+    await visitor.goto(site.url + (await visitor.locator('main a[href^="/notes/2"]').first().getAttribute('href')))
+    const notes = await shoot(visitor, 'notes.png')
     const guests = ['Ada', 'Barbara', 'Leslie', 'Nancy', 'Jim', 'Edsger']
     for (const [at, name] of guests.entries()) await takeSeat(browser, site, meeting.id, `${address}/board`, name, at)
     const moderator = await newPage(browser)
     await beginDiscussion(moderator.request, site, meeting.id)
     await moderator.goto(`${address}/board`)
     await moderator.getByText(`${guests.length + 1} here`).waitFor()
-    return [event, await shoot(moderator, 'board.png')]
+    return [event, notes, await shoot(moderator, 'board.png')]
   } finally {
     await browser.close()
   }

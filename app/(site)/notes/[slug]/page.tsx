@@ -39,7 +39,7 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
       ? { robots: { index: false } }
       : pictured((await currentSite()).name, {
           url: paths.notesPicture(notes.event.slug),
-          alt: `Notes from ${notes.event.title}: the date, and ${notes.extras.photos.length > 0 ? 'a photo' : 'a ring of dots, one for each RSVP'}`,
+          alt: `Notes from ${notes.event.title}: the date, and ${notes.extras.photos.length > 0 ? 'a photo' : 'its cover'}`,
         })),
   }
 }
