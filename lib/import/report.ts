@@ -18,6 +18,8 @@ export type Compared = {
   verdicts?: readonly Verdict<Item | ExportRow>[]
   boards?: Report['boards']
   problems?: Problem[]
+  /** The plan's remarks that don't hold on this site. */
+  withdrawn?: ReadonlySet<Problem>
 }
 
 /** The report on a plan, alone or after the site has seen it. */
@@ -30,7 +32,8 @@ export function reportOf(plan: Plan, compared: Compared = {}): Report {
   const groups = Map.groupBy(verdicts, ({ item, outcome }) => `${item.kind} ${outcome}`)
   const group = (kind: ItemKind, outcome: string) => groups.get(`${kind} ${outcome}`) ?? []
   const file = plan.source.files[0]?.path ?? ''
-  const problems = [...plan.problems, ...(compared.problems ?? plan.exported?.remarks ?? [])]
+  const holding = plan.problems.filter((problem) => !compared.withdrawn?.has(problem))
+  const problems = [...holding, ...(compared.problems ?? plan.exported?.remarks ?? [])]
   const textsOf = textLister()
   const more = problems.length - mostProblems
   return {

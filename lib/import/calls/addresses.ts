@@ -7,9 +7,9 @@ const room =
   /^https?:\/\/(?:[\w-]+\.)*(?:meet(?:ing)?s?|jitsi|bbb|bigbluebutton|greenlight|visio|vc|call|webconf)\d*(?:-[\w-]+)?\.[\w-]+\.|\/(?:b|rooms)\/\w{3}(?:-\w{3}){2}|\/call\/\w{6,12}$/i
 
 const publicHost =
-  /(?:^|\.)(?:youtube\.com|youtu\.be|vimeo\.com|github\.(?:com|io)|gitlab\.com|wikipedia\.org|arxiv\.org|medium\.com|slideshare\.net|speakerdeck\.com|trello\.com|forms\.gle|meetup\.com|lu\.ma|luma\.com|eventbrite(?:\.\w+){1,2}|facebook\.com|linkedin\.com|twitter\.com|x\.com|openstreetmap\.org|osm\.org)$|^(?:maps|docs|support|help|blog)\./
+  /(?:^|\.)(?:youtube\.com|youtu\.be|vimeo\.com|github\.(?:com|io)|gitlab\.com|wikipedia\.org|jitsi\.org|arxiv\.org|medium\.com|slideshare\.net|speakerdeck\.com|trello\.com|forms\.gle|meetup\.com|lu\.ma|luma\.com|eventbrite(?:\.\w+){1,2}|facebook\.com|linkedin\.com|twitter\.com|x\.com|openstreetmap\.org|osm\.org)$|^(?:maps|docs|support|help|blog)\./
 const publicPath =
-  /^\/$|\/(?:maps?|events?|blog|posts?|docs|wiki)(?:\/|$)|\.(?:html?|php|aspx|pdf|pptx?|md|png|jpe?g|gif|webp|mp4|zip)$/i
+  /^\/$|\/(?:maps?|events?|blog|posts?|articles?|guides?|news|downloads?|docs|wiki|20\d\d\/\d\d)(?:\/|$)|\.(?:html?|php|aspx|pdf|pptx?|md|png|jpe?g|gif|webp|mp4|zip)$/i
 
 /** What an address alone says: it's a call, it looks like one, it's a page that anyone may see, or none of these. */
 export type AddressKind = 'call' | 'room' | 'public' | 'unknown'

@@ -162,6 +162,9 @@ function keepForGuests(
     : 'Only guests see the link and the passcode of its call.'
 }
 
+/** Whether a remark says that an event keeps a call for its guests. */
+export const saysGuestsSee = ({ message }: Problem): boolean => /only guests see/i.test(message)
+
 function quoted(findings: readonly Finding[]): string {
   const texts = [...new Set(findings.map(({ text }) => text))]
   const shown = texts.slice(0, 3).map((text) => `“${text.slice(0, 200).toWellFormed()}”`)

@@ -19,10 +19,18 @@ export type Clues = {
 }
 
 const edge = String.raw`(?<![\p{sc=Latin}\p{sc=Cyrillic}])`
-const codeWord = `${edge}(?:pass(?:code|word|wort|phrase)|pwd?|pin|access code|(?:meeting|conference|webinar)[ -](?:id|number|code)|kenn(?:code|wort)|zugangscode|code secret|code d['’]accès|mot de passe|id de (?:la )?r[ée]uni\\p{L}+|contraseña|código de acc?ess?o|senha|wachtwoord|hasło|heslo|пароль|код доступа|密[码碼]|パス(?:コード|ワード)|암호|비밀번호)`
+const codeWord = `${edge}(?:pass(?:code|word|wort|phrase)|pwd?|pin|access code|(?:meeting|conference|webinar)[ -](?:id|number|code)|kenn(?:code|wort)|zugangscode|code secret|code d['’]accès|mot de passe|id de (?:la )?r[ée]uni\\p{L}+|contraseña|código de acc?ess?o|codice d(?:i |['’])accesso|senha|wachtwoord|hasło|kod dostępu|heslo|[şs]ifre(?:si)?|parola|geçiş kodu|lösenord(?:et)?|passord(?:et)?|adgangskoden?|salasana|jelszó|合言葉|пароль|код доступа|密[码碼]|パス(?:コード|ワード)|암호|비밀번호)`
 const namedCode = new RegExp(String.raw`${codeWord}\s*[:：=#]\s*(?:\d[\d -]{3,}|\S+\s*$)`, 'iu')
 const mentionedCode = new RegExp(
-  String.raw`${codeWord}(?:\s*[:：=#]|\s+(?:is|ist|est|es|lautet)\s+\S+\s*$|\s+(?:\p{L}{1,6}\s+)?\S*\d)`,
+  [
+    String.raw`${codeWord}(?:\s*[:：=#は]|\s+(?:\p{L}+\s+){0,2}(?:is|ist|est|es|lautet|to|è|é|är|er)\s+\S+\s*$|\s+(?:\p{L}{1,6}\s+)?\S*\d)`,
+    String.raw`\(${codeWord} \S+\)|\bcode \d{4}`,
+  ].join('|'),
+  'iu',
+)
+/** A line that is only a code with its name. Other lines with these words are prose, unless they are in an invitation. */
+const bareCode = new RegExp(
+  String.raw`^\P{L}*(?:(?:the|y?our|wi-?fi|wlan|door|room|meeting)[ -]){0,2}(?!pin: \D)${codeWord}\s*[:：=#]`,
   'iu',
 )
 const dialIn = /\+\d{6,15},,|\b(?:zoommtg|msteams|sip):\S|\d@zoomcrc\.com/i
@@ -34,7 +42,7 @@ const joinWord = /\b(?:join|where|location|room|teiln|beitr|rejoi|particip|unirs
 const otherLink =
   /\b(?:agenda|slides?|record\w+|watch|rsvp|regist\w+|sign[ -]?up|tickets?|slack|discord|mailing list|newsletter|forum|blog|map|source|for more|learn more)\b/i
 const otherLabel =
-  /\b(?:date|time|when|day|start|end|duration|place|venue|address|floor|topic|title|subject|theme|speakers?|hosts?|moderator|facilitator|organi[sz]ers?|attendees|present|notes?|scribe|language|level|price|cost|fee|seats|contact|agenda)\b/i
+  /\b(?:date|time|when|day|start|end|duration|place|venue|address|floor|topic|title|subject|theme|speakers?|hosts?|moderator|facilitator|organi[sz]ers?|attendees|present|notes?|scribe|language|level|price|cost|fee|seats|contact|agenda|tags|isbn)\b/i
 const dateOrAmount =
   /^(?:\d{1,2}[:.h]\d\d|\d{1,4}[./-]\d{1,2}[./-]\d{1,4}|(?:19|20)\d\d$|\d{1,3}\p{L}{0,3}$|\p{Sc}|.*\p{Sc}$)/u
 
@@ -110,7 +118,8 @@ function linkIn({ text, urls, line }: Sentence, clues: Clues, isNearCode: boolea
   const words = withoutAddresses(text)
   const isJoining = remoteWord.test(words) || ((!clues.hasPlace || clues.hasCall) && joinWord.test(words))
   const isAboutEvent = clues.hasPlace !== undefined && (clues.isInvitation || line.isTop)
-  const isInvited = callWord.test(words) || (isAboutEvent && isJoining && words.length < 80)
+  const isReference = !clues.isInvitation && /.{30}\bsee\W*$/i.test(words.slice(-100))
+  const isInvited = (callWord.test(words) && !isReference) || (isAboutEvent && isJoining && words.length < 80)
   const isSuspect =
     !line.isCode && !otherLink.test(words) && (clues.lacksLink || isInvited || (isNearCode && words.length < 60))
   const url = urls.find((one) => {
@@ -132,8 +141,10 @@ function codeIn(
   if (dialIn.test(text) || (clues.secrets.size > 0 && codesIn(words).some((code) => clues.secrets.has(code))))
     return { text, isSure: true }
   if (line.isCode && !isNear) return undefined
-  const hasNumber = /(?<![\d:.])\d(?:[ ()-]{0,2}\d){8,}(?![\d:])/.test(words.replace(/\d{4}-\d\d-\d\d/g, ''))
-  if (namedCode.test(words) || (isNear && mentionedCode.test(words)))
+  const hasNumber = /(?<![\d:.])\d(?:[ ()-]{0,2}\d){8,}(?![\d:])/.test(words.replace(/\d{4}-\d\d-\d\d| 000 000\b/g, ''))
+  const isMeant =
+    clues.isInvitation || clues.hasCall || isBelowLink || hasNumber || bareCode.test(words) || callWord.test(words)
+  if ((isMeant && namedCode.test(words)) || (isNear && mentionedCode.test(words)))
     return { text, isSure: clues.hasCall || hasNumber }
   if (hasNumber && callWord.test(words)) return { text, isSure: true }
   if (!(isNear || isBelowLink) || urls.length > 0) return undefined
@@ -153,8 +164,10 @@ function linesOf(markdown: string): Line[] {
     const isFence = /^[\s>]*(?:```|~~~)/.test(whole)
     if (isFence) isCode = !isCode
     const start = isFence ? whole : (/^(?:[ \t>]|(?:[-*+]|\d+[.)]|#+|\[[ x]\]) )*/.exec(whole)?.[0] ?? '')
-    if (whole.length > start.length) row += start.includes('#') ? reach + 1 : 1
-    isTop &&= row < 15 && !start.includes('#')
+    // A line above a list becomes a heading, even if it has the call's link.
+    const beginsSection = start.includes('#') && !/https?:/.test(whole)
+    if (whole.length > start.length) row += beginsSection ? reach + 1 : 1
+    isTop &&= row < 15 && !beginsSection
     const line: Line = { at, start, sentences: [], row, isCode, isTop }
     for (const written of sentencesOf(whole.slice(start.length))) {
       const text = plain(written)

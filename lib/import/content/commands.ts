@@ -12,13 +12,14 @@ import { findResources } from '../../resources/store-batch.ts'
 import { describeTags } from '../../resources/tags/store.ts'
 import { fail, ok, type Result } from '../../result.ts'
 import { lockSite } from '../../site/store.ts'
+import { saysGuestsSee } from '../calls/items.ts'
 import type { Item, ItemKind, PlannedEntry, Problem, Verdict } from '../model.ts'
 import { giveWay } from '../pace.ts'
 import type { Plan } from '../plan.ts'
 import type { Compared } from '../report.ts'
 import type { ImportOptions } from '../schema.ts'
 import * as store from '../store.ts'
-import type { Progress } from '../view.ts'
+import { type Progress, placeOf } from '../view.ts'
 import { type Places, placeEvents, writePlaces, writeSeries } from './events.ts'
 import { pictureSaver } from './pictures.ts'
 import { judgeSuggestions, resourceRow, writeResources } from './resources.ts'
@@ -52,16 +53,17 @@ export async function importItems(
   const { dryRun, eventId = null } = options
   // The transaction may be tried again, and needs the plan as it was.
   const verdicts = plan.verdicts.map((verdict) => ({ ...verdict, item: { ...verdict.item } }))
-  const places = await compare(tx, verdicts)
+  const problems: Problem[] = []
+  const places = await compare(tx, verdicts, problems)
+  const withdrawn = remarksOnUnusedCalls(plan, places)
   const boards = fresh(verdicts, 'topic').length > 0 ? await store.listBoards(tx, eventId) : []
   const [board] = boards
   if (fresh(verdicts, 'topic').length > 0 && eventId && board?.id !== eventId) return noSuchEvent()
   if (!board)
     for (const verdict of fresh(verdicts, 'topic')) Object.assign(verdict, { outcome: 'unusable', note: noBoard })
-  const problems: Problem[] = []
   if (dryRun) {
     await compareTexts(tx, fresh(verdicts, 'text'), options.replaceTexts ?? false)
-    return ok({ verdicts, boards })
+    return ok({ verdicts, boards, problems, withdrawn })
   }
   const unplaced = verdicts.find(({ note }) => note === noBoard)
   if (unplaced && !verdicts.some(({ outcome }) => outcome === 'new')) return fail('invalid', 'answer-needed', noBoard)
@@ -126,13 +128,20 @@ export async function importItems(
     if (!added.ok) return added
   }
   if (total > 0) onProgress({ done: total, total })
-  return ok({ verdicts, boards, problems })
+  return ok({ verdicts, boards, problems, withdrawn })
 }
 
 const noBoard = 'Topics need the board of an upcoming event. Create the event first.'
 
+/** The plan's remarks that guests see a call, for events of which only the notes are saved. */
+function remarksOnUnusedCalls({ verdicts, problems }: Plan, places: Places): Set<Problem> {
+  const keys = new Set([...places].flatMap(([{ key }, { isThere }]) => (isThere ? key : [])))
+  const origins = new Set(verdicts.flatMap(({ item }) => (keys.has(item.key) ? placeOf(item) : [])))
+  return new Set(problems.filter((problem) => origins.has(placeOf(problem)) && saysGuestsSee(problem)))
+}
+
 /** Marks what was imported before, and what the site has anyway. */
-async function compare(tx: Tx, verdicts: readonly Verdict[]): Promise<Places> {
+async function compare(tx: Tx, verdicts: readonly Verdict[], problems: Problem[]): Promise<Places> {
   const imported = await store.readImported(
     tx,
     verdicts.map(({ item }) => memoryOf(item)),
@@ -171,7 +180,7 @@ async function compare(tx: Tx, verdicts: readonly Verdict[]): Promise<Places> {
     for (const [index, verdict] of batch.entries()) if (found[index]) verdict.outcome = 'known'
   }
   judgeSuggestions(fresh(verdicts, 'resource'))
-  return placeEvents(tx, fresh(verdicts, 'event'))
+  return placeEvents(tx, fresh(verdicts, 'event'), problems)
 }
 
 async function writeEntry({ tx, now, draft }: Writing, entry: PlannedEntry, siteZone: string): Promise<void> {

@@ -10,20 +10,36 @@ const finished =
   /^(?:publish(?:ed)?|public|live|final|done|complete[d]?|approved|confirmed|scheduled|upcoming|past|cancell?ed)$/i
 const privateFolder = /(?:^|\/)(_?(?:drafts?|private|internal|confidential))\//i
 
+const stampWord = '(?:draft|private?|confiden[tc]i[ae]l|internal|entwurf|vertraulich|brouillon|borrador|bozza)'
+
 /** A stamp such as "DRAFT", "[Private]" or "Confidential: do not share", in a name, a title, a tag or a first line. */
-const stamp =
-  /^\W{0,9}(?:draft|private|confidential|internal)(?:\W{0,9}$|:| \p{Pd} )|[([](?:draft|private|confidential|internal)[)\]]|\bdo(?: not|n['’]t) (?:share|publish|distribute)\W{0,9}$/iu
+const stamp = new RegExp(
+  [
+    String.raw`^\W{0,9}(?:(?:status|visibility|access): )?${stampWord}(?:\W{0,9}$|:| \p{Pd} |(?: use)? only\b)`,
+    String.raw`[([]${stampWord}[)\]]`,
+    String.raw`\b(?:do(?: not|n['’]t) (?:share|publish|distribute)|not for (?:publication|distribution))\W{0,9}$`,
+  ].join('|'),
+  'iu',
+)
+
+/** Whether the name of a folder of bookmarks says that what it holds is private. */
+export const isPrivateName = (name: string): boolean => /^(?:private?|confidential)$/i.test(name)
 
 /**
  * Why a file isn't for the public, by its front matter or its first lines; null if it is. A value that we don't know counts as
  * private. Takes these values out of the front matter.
  */
-export function takeDraft(data: FrontMatter, firstLines: readonly string[]): string | null {
+export function takeDraft(data: FrontMatter, firstLines: readonly string[], now: Date): string | null {
   const says = (test: (key: string, value: string) => boolean) =>
     [...data].find(([key, { values }]) => values.some((value) => test(key, value)))
   const isPublished = says((key, value) => shows.test(key) && yes.test(value))
   const [key, reason] =
     says((key, value) => (hides.test(key) && !no.test(value)) || (shows.test(key) && !yes.test(value))) ??
+    // Hugo's ways to hold a page back.
+    says(
+      (key, value) =>
+        (/^(?:_?build|render)$/.test(key) && value === 'never') || (key === 'publishdate' && new Date(value) > now),
+    ) ??
     says(
       (key, value) => key === 'status' && !finished.test(value) && (!isPublished || hides.test(value.toLowerCase())),
     ) ??

@@ -11,7 +11,8 @@ import { newId } from '../../ids.ts'
 import { renderMarkdown } from '../../markdown/render.ts'
 import { putManyNotes } from '../../notes/commands.ts'
 import type { NewNotes } from '../../notes/store.ts'
-import type { PlannedEvent, PlannedSeries, Verdict } from '../model.ts'
+import { withAnd } from '../../wording.ts'
+import type { PlannedEvent, PlannedSeries, Problem, Verdict } from '../model.ts'
 import { type KnownEvent, listEventsOn } from '../store.ts'
 import { seriesAhead } from '../view.ts'
 import { accepted, inBatches, type Writing } from './writing.ts'
@@ -21,9 +22,13 @@ export type Places = Map<PlannedEvent, { id: string; isThere: boolean }>
 
 /**
  * Recognizes the events that the site has, or that a calendar among the files has. Notes rarely have the calendar's title, so
- * they go to the only event of their day that is not canceled.
+ * they go to the only event of their day that is not canceled. Adds to `problems` what else their files say, since that event stays as it is.
  */
-export async function placeEvents(tx: Tx, verdicts: readonly Verdict<PlannedEvent>[]): Promise<Places> {
+export async function placeEvents(
+  tx: Tx,
+  verdicts: readonly Verdict<PlannedEvent>[],
+  problems: Problem[],
+): Promise<Places> {
   const byDay = Map.groupBy(
     await listEventsOn(
       tx,
@@ -56,13 +61,25 @@ export async function placeEvents(tx: Tx, verdicts: readonly Verdict<PlannedEven
       places.set(item, { id: same.id, isThere: true })
       const asked = waiting.get(same.id)
       const advice = asked ? ` To email them to the ${asked} who asked, save them in Organize.` : ''
-      verdict.note = `Its notes go to “${same.title}”.${advice}`
+      verdict.note = `Its notes go to “${same.title}”${item.status === 'draft' ? ', as a draft' : ''}.${advice}`
+      const rest = takeAllButNotes(item)
+      const message = `“${same.title}” gets only the notes, so we left out ${rest}.`
+      if (rest) problems.push({ file: item.file, line: item.line, message })
     } else Object.assign(verdict, { outcome: 'known', note: `“${same.title}” is on this day.` })
   }
   calendar.forEach(place)
   for (const event of added) byDay.set(event.date, [...(byDay.get(event.date) ?? []), event])
   others.forEach(place)
   return places
+}
+
+/** Takes the description, the links and the call out of an event, and names them. */
+function takeAllButNotes(event: PlannedEvent): string {
+  const { summary, links, joinUrl, joinDetails = '' } = event
+  Object.assign(event, { summary: '', links: [], joinUrl: undefined, joinDetails: undefined })
+  const lines = [...links.map(({ url }) => url), joinUrl, ...joinDetails.split('\n')].filter(Boolean)
+  const names = [...(summary ? ['this description'] : []), ...lines.map((line) => `“${line}”`)]
+  return names.length > 0 ? withAnd(names) : ''
 }
 
 /**

@@ -36,7 +36,11 @@ export async function settle(
   const leftOut = holdBack(wanted, privateFiles, { asDrafts: options.draft ?? false, now }, problems)
   namePages(all.filter((item) => item.kind === 'entry'))
   matchMeetings(all.filter((item) => item.kind === 'event'))
-  await linkPages(all)
+  await linkPages(
+    all,
+    (item) =>
+      isSkipped(item) || (item.kind !== 'text' && (options.draft || ('status' in item && item.status === 'draft'))),
+  )
   const firsts = new Map<string, Item>()
   // A README often describes only its folder, so a text from another file goes first. A resource goes before a suggestion.
   const rank = (item: Item) =>

@@ -27,30 +27,35 @@ export function namePages(pages: readonly PlannedEntry[]): void {
   }
 }
 
-/** Points links between files at the titles that these files got. A link to anything else keeps its words. */
-export async function linkPages(items: readonly Item[]): Promise<void> {
+/**
+ * Points links between files at the titles that these files got. A link to anything else keeps its words.
+ * @param isHidden - whether visitors won't see an item. A public link to it keeps only its words, since the title is private too.
+ */
+export async function linkPages(items: readonly Item[], isHidden: (item: Item) => boolean): Promise<void> {
   const targets = items.filter((item) => item.kind === 'entry' || item.kind === 'event')
   const byTitle = Map.groupBy(targets, ({ title }) => title.toLowerCase())
-  const titles = new Map<string, string>()
+  const byName = new Map<string, Item>()
   for (const [file, [item, ...others]] of Map.groupBy(targets, (one) => one.file)) {
     const isClear = item?.kind === 'entry' || byTitle.get(item?.title.toLowerCase() ?? '')?.length === 1
     if (!item || !isClear || others.length > 0 || /[[\]|]/.test(item.title)) continue
     for (const name of [`/${file}`, ...(item.kind === 'entry' ? item.aliases : [])])
-      titles.set(name.toLowerCase(), item.title)
+      byName.set(name.toLowerCase(), item)
   }
-  const linked = (markdown: string) =>
+  const linked = (markdown: string, from: Item) =>
     !markdown.includes('[[')
       ? markdown
       : outsideCode(markdown, (text) =>
           text.replace(wikiLink, (all, _embeds, name: string, bar = '|', words: string = name) => {
-            const title = titles.get(name.toLowerCase())
-            if (!title) return name.startsWith('/') ? words : all
+            const target = byName.get(name.toLowerCase())
+            const isSecret = target && target.title !== words && isHidden(target) && !isHidden(from)
+            if (!target || isSecret) return name.startsWith('/') ? words : all
+            const { title } = target
             return title === words ? `[[${title}]]` : `[[${title}${bar}${words}]]`
           }),
         )
   for (const item of items) {
     await giveWay()
-    changeTexts(item, linked)
+    changeTexts(item, (markdown) => linked(markdown, item))
   }
 }
 

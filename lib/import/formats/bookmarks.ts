@@ -1,4 +1,5 @@
 import { Parser } from 'htmlparser2'
+import { isPrivateName } from '../content/drafts.ts'
 import type { PlannedResource, Reading } from '../model.ts'
 import { giveWay } from '../pace.ts'
 import { linkOf } from './link-fields.ts'
@@ -52,7 +53,8 @@ export async function readBookmarks(text: string, { file }: Reading): Promise<Pl
   for (const { line, attributes, folders, title, note } of bookmarks) {
     await giveWay()
     const link = linkOf(new Map(Object.entries({ ...attributes, title: title.text.trim(), note: note.text.trim() })))
-    resources.push(resourceOf({ ...link, file, line, tags: [...folders, ...link.tags] }))
+    const status = folders.some(isPrivateName) ? 'draft' : link.status
+    resources.push(resourceOf({ ...link, status, file, line, tags: [...folders, ...link.tags] }))
   }
   return resources
 }

@@ -114,7 +114,7 @@ function hashtagsIn(blocks: readonly RootContent[]): string[] {
     .filter(({ type }) => type !== 'code')
     .map(textOf)
     .join('\n')
-  return [...prose.matchAll(/(?<!\S)#(\p{L}[\p{L}\p{N}_/-]*)/gu)].map(([, tag = '']) => tag)
+  return [...prose.matchAll(/(?<!\S)#([\p{N}_/-]*\p{L}[\p{L}\p{M}\p{N}_/-]*)/gu)].map(([, tag = '']) => tag)
 }
 
 /** The questions below a line or heading that announces questions. */

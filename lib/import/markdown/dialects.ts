@@ -34,6 +34,10 @@ export function withoutDialects(text: string, reading: Reading): string {
       .replace(/(\]\(https?:[^\s()]{1,500})\((?=[^\s()]{0,500}\)(?![^\s(]{0,500}\)))/g, '$1%28')
       .replace(/^[ \t]+(?=\n)|^\*\*$| \^[a-z\d]{6}$/gm, '')
       .replace(/^([ \t]{0,40})[•◦▪‣–][ \t]+/gm, '$1- ')
+      // The boxes of HackMD and Docusaurus.
+      .replace(/^:{3,9}(?: ?[a-z]+(?: ([^\n*]{1,200}))?)?$/gm, (_, title?: string) =>
+        title ? `**${title.trim()}**` : '',
+      )
       // Obsidian's callouts, highlights, footnotes within a line, names of blocks, and links in tables.
       .replace(
         /^((?:> {0,3}){1,9})\[!([\w-]+)(?:\|[^\]\n]{0,100})?\][+-]? *(.*)/gm,
@@ -41,7 +45,7 @@ export function withoutDialects(text: string, reading: Reading): string {
       )
       .replace(/(?<![^\s(])==(?=[^\s=])([^=\n]{0,500}[^\s=])==(?![\w=])/g, '**$1**')
       .replace(/(?<=[\p{L}.,!?]) ?\^\[([^[\]\n]{1,500} [^[\]\n]{1,500})\](?!\()/gu, ' ($1)')
-      .replace(/(?:^| )\^[a-z][\w-]{2,40}$/gim, (name) => (reading.inVault ? '' : name))
+      .replace(/(?:^| )\^(?!\d+$)[a-z\d][\w-]{2,40}$/gim, (name) => (reading.inVault ? '' : name))
       .replace(/^\|.*\[\[.*/gm, (row) => row.replace(/(\[\[[^[\]|\\]{1,300})\|(?=[^[\]|]{0,300}\]\])/g, '$1\\|')),
   )
   return /^#{1,6} /m.test(markdown) ? markdown : withDatedHeadings(markdown)

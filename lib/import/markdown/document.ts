@@ -61,11 +61,16 @@ export async function parseDocument(
     for (const block of parseMarkdown(isWhole ? piece : linksOf(piece), { urls, warn: reading.warn }))
       blocks.push(block)
   }
+  // Notion lists a page's properties below its title.
   const top = blocks
     .slice(0, 2)
     .filter(({ type }) => type !== 'list')
-    .flatMap((block) => textOf(block).split('\n', 3))
-  const reason = takeDraft(data, [nameOf(reading.file), ...top.filter((line) => line.length <= 100)])
+    .flatMap((block) =>
+      textOf(block)
+        .split('\n', 15)
+        .filter((line, at) => at < 3 || /^\w+: /.test(line)),
+    )
+  const reason = takeDraft(data, [nameOf(reading.file), ...top.filter((line) => line.length <= 100)], reading.now)
   if (reason) reading.markPrivate(reason)
   return { data, body, blocks, root: outline(blocks), reading }
 }

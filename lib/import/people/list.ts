@@ -101,18 +101,29 @@ function saidIn(cells: readonly string[], columns: readonly ReadColumn[]): Said 
   }, nothingSaid)
 }
 
+const afterAddress = (line: string) =>
+  line
+    .slice(line.lastIndexOf('>') + 1)
+    .replace(/[()]/g, '')
+    .trim()
+
 /** The people in lines of addresses. */
 export async function listFromText(text: string, options: ListOptions): Promise<Result<PeopleList>> {
   // An address can be its own name, and so appear twice.
   if (text.split('@', 2 * mostRows + 2).length > 2 * mostRows + 1) return tooLong()
   // Such as `ana@example.org (unsubscribed)`.
-  const withStatus = ({ name, address }: Mailbox): Mailbox & Said => {
-    const status = statusIn(name, Boolean(options.eventId))
-    return status ? { name: '', address, status, note: `Marked “${shorten(name)}”` } : { name, address, ...nothingSaid }
+  const statusOf = (words: string) => statusIn(words, Boolean(options.eventId))
+  const withStatus = ({ name, address }: Mailbox, remark: string): Mailbox & Said => {
+    const mark = statusOf(name) ? name : remark
+    const status = statusOf(mark)
+    if (!status) return { name, address, ...nothingSaid }
+    return { name: mark === name ? '' : name, address, status, note: `Marked “${shorten(mark)}”` }
   }
+  const peopleIn = (line: string) =>
+    readAddresses(line).map((one, at, all) => withStatus(one, at === all.length - 1 ? afterAddress(line) : ''))
   const written = text
     .split('\n')
-    .flatMap((line, at) => (line ? readAddresses(line).map((one) => ({ ...withStatus(one), line: at + 1 })) : []))
+    .flatMap((line, at) => (line ? peopleIn(line).map((one) => ({ ...one, line: at + 1 })) : []))
   const entries = await entriesOf(written, options)
   const columns = { email: 0, name: 0, lastName: 0, status: 0 }
   return entries.ok ? ok({ headers: [], columns, statusColumns: [], entries: entries.value }) : entries

@@ -1,4 +1,4 @@
-import { answerIn, type Reading, type Status, statusIn } from './rules-words.ts'
+import { answerIn, doubtIn, type Reading, type Status, statusIn } from './rules-words.ts'
 import { anyDate, anyOther, type Decision, longestValue, type StatusValue } from './view.ts'
 
 /** A column with more unknown values lists them as one. */
@@ -68,7 +68,10 @@ function guess(value: string, reading: Reading, isStatus: boolean, forGuests: bo
     const status = statusIn(part, forGuests)
     if (status && isNo(status)) return [status, part.trim()]
   }
-  if (!isStatus) return null
+  if (!isStatus) {
+    const doubt = reading.asks !== 'if-answers' && isWords(value) && doubtIn(value, forGuests)
+    return doubt ? ['unknown', doubt] : null
+  }
   if (isDate(value)) return [reading.date ?? 'unknown', anyDate]
   // Such as "Yes, see you there" below a question.
   const [start = ''] = reading.empty ? value.split(/[,!]/) : [value]
@@ -97,7 +100,8 @@ export function readStatuses(
     ...{ key, value, count },
     guessed: guess(value, reading, isStatus, forGuests),
   }))
-  if (!isStatus && decisions.length === 0 && !guesses.some(({ guessed }) => isNo(guessed?.[0]))) return null
+  if (!isStatus && decisions.length === 0 && guesses.every(({ guessed }) => !guessed || guessed[0] === 'yes'))
+    return null
   const decided = new Map(decisions.map(({ value, means }) => [value === undefined ? null : keyOf(value), means]))
   const hasMany = guesses.filter(({ guessed }) => guessed?.[1] !== anyDate).length > mostListed
   const listed = new Map<string, StatusValue>()

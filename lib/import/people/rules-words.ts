@@ -133,10 +133,23 @@ function wordsOf(header: string): string[] {
     .filter(Boolean)
 }
 
+const saysLeft = oneOf(
+  'unsub* optout canceled cancelled refunded removed withdrawn bounced abgemeldet storniert desabonn*',
+)
+
+/** The words in a remark or a tag that may say no, as in "asked to be removed". Undefined if it has none. */
+export function doubtIn(cell: string, forGuests: boolean): string | undefined {
+  const all = wordsOf(cell)
+  const isRefused = (word: string) => isMail(word) || (!forGuests && isMarketing(word))
+  const at = all.findIndex((word, at) => isRefused(word) && isNegation(all[at - 1] ?? ''))
+  return all.find(saysLeft) ?? (at < 0 ? undefined : `${all[at - 1]} ${all[at]}`)
+}
+
 /** What a header says about its cells. A yes or no gets a meaning only if we know every word of the header. */
 export function readHeader(header: string, forGuests: boolean): Reading {
   const all = wordsOf(header)
-  if (isCode(all.at(-1) ?? '') || misleading.includes(all.join(''))) return { asks: 'never' }
+  const namesCode = isCode(all.at(-1) ?? '') && all.at(-2) !== 'yes'
+  if (namesCode || misleading.includes(all.join(''))) return { asks: 'never' }
   const core = all.filter((word) => ![isFiller, isMail, isStatus, isNegation].some((test) => test(word)))
   const only = (test: (word: string) => boolean) => core.length > 0 && core.every(test)
   const isFor = (word: string) => isJoining(word) || isMarketing(word)
@@ -157,7 +170,9 @@ export function readHeader(header: string, forGuests: boolean): Reading {
   if (core.some((word) => isFor(word) || isAgainst(word) || isVague(word))) return { asks: 'if-any', inverts }
   if (all.some(isPersonal) || (all.length <= 3 && !negated && (all.some(isDetail) || all.some(isPlace))))
     return { asks: 'never' }
-  return { asks: isOpenQuestion(all[0] ?? '') ? 'if-answers' : 'if-mixed', inverts }
+  if (isOpenQuestion(all[0] ?? '')) return { asks: 'if-answers', inverts }
+  // A short header may be "Unsubscribed" in another language, above a list of only those people.
+  return { asks: all.length <= 2 ? 'if-any' : 'if-mixed', inverts }
 }
 
 /** The same for the column that an organizer chose as the status. */

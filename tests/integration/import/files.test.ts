@@ -126,6 +126,31 @@ it.each(['2024-03-02.md', '2024-03-02 Tea #4.md'])('fills an empty draft of note
   ])
 })
 
+describe.each([
+  ['on the site', false],
+  ['among the files', true],
+])('notes that go to an event %s', (_, together) => {
+  const calendar = { 'a.ics': calendarOf(['UID:a', 'SUMMARY:Tea', 'LOCATION:The Pot', 'DTSTART:20240302T180000Z']) }
+  async function join(text: string) {
+    if (!together) await run(calendar)
+    const report = await run({ ...(together && calendar), '2024-03-02.md': text })
+    return { report, events: await db().event.findMany({ include: { notes: true } }) }
+  }
+
+  it('leave its call as it is, and the report says so', async () => {
+    const { report, events } = await join('Zoom: https://zoom.us/j/5550100\n\nWe talked.')
+    expect(events).toMatchObject([{ mode: 'in-person', joinUrl: null, notes: { markdown: 'We talked.' } }])
+    expect(JSON.stringify(report)).not.toMatch(/only (?:for )?guests/i)
+    expect(report.problems.at(-1)?.message).toMatch(/“Tea” .* left out .*zoom.us\/j\/5550100/)
+  })
+
+  it('stay a draft if their file is one', async () => {
+    const { report, events } = await join('---\ndraft: true\n---\nWe talked.')
+    expect(events).toMatchObject([{ status: 'published', notes: { status: 'draft', publishedAt: null } }])
+    expect(report.items.map(({ note }) => note)).toContain('Its notes go to “Tea”, as a draft.')
+  })
+})
+
 it('does not publish the photos of a draft without text', async () => {
   await run({ 'a.ics': calendarOf(['UID:a', 'SUMMARY:Tea #4', 'DTSTART:20240302T180000Z']) })
   const { id: eventId } = await db().event.findFirstOrThrow()

@@ -29,6 +29,7 @@ describe('Markdown', () => {
 
   it.each([
     ['A ==bright== idea.^[Says who] ^a1b2c3', 'A **bright** idea. (Says who)'],
+    [':::info\n- Soft\n:::\n\n:::spoiler The answer\nHot.\n:::', '- Soft\n\n**The answer**\nHot.'],
     ['> > [!my-note]- Title\n> >\n> > Text', '> > **Title**\n> >\n> > Text'],
     ['https://example.org/a\\_b', 'https://example.org/a_b'],
   ])('of other programs, %j, becomes the site’s', async (text, markdown) => {

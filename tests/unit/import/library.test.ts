@@ -156,6 +156,14 @@ it('keeps the links, tags and pictures of a vault', async () => {
   ])
 })
 
+it('reads a vault’s tags that begin with digits, and its names of blocks', async () => {
+  const { all } = await readFiles({
+    'Vault/.obsidian/app.json': '{}',
+    'Vault/Home.md': '#2025-goals and #3d, but not #12 or #1-3. ^2025-plan\n\nHot. ^my-block',
+  })
+  expect(all('entry')).toMatchObject([{ tags: ['2025-goals', '3d'], markdown: expect.not.stringContaining('^') }])
+})
+
 it('takes the links and questions of study notes', async () => {
   const { all } = await readFiles({
     'Tea.txt':

@@ -42,6 +42,8 @@ describe('a private file', () => {
     ['status: in review', 'draft'],
     ['tags: [tea, private]', 'draft'],
     ['date: 2030-01-01', 'draft'],
+    ['date: 2024-03-02\npublishDate: 2030-01-01', 'draft'],
+    ['build:\n  render: never', 'draft'],
     ['draft: false\nstatus: publish\npublished: 2024-03-02', undefined],
   ])('is known by %j', async (top, status) => {
     const { all } = await readFiles({ 'a.md': `---\ntitle: A\ndescription: B\n${top}\n---\nText.` })
@@ -51,6 +53,10 @@ describe('a private file', () => {
   it.each([
     ['a.md', '# Coffee 2024-03-02 [DRAFT]', 'draft'],
     ['a.md', '# Coffee 2024-03-02\n\n**Confidential: do not share**', 'draft'],
+    ['a.md', '# Coffee\n\nDate: 2024-03-02\nHost: Ana\nType: Meetup\nVisibility: Private', 'draft'],
+    ['a.md', '# Coffee\n\nDate: 2024-03-02\nStatus: Done', undefined],
+    ['a.md', '# Coffee 2024-03-02\n\n> Internal use only. Not for publication.', 'draft'],
+    ['a.md', '# Protokoll 2024-03-02\n\nVERTRAULICH – nicht weitergeben', 'draft'],
     ['2024-03-02 (private).md', '', 'draft'],
     ['a.md', '# Private clouds 2024-03-02', undefined],
   ])('is known by a stamp in %s with %j', async (file, top, status) => {
@@ -61,6 +67,25 @@ describe('a private file', () => {
   it('is known by its folder', async () => {
     const { open } = await read({ 'private/2024-03-02.md': '- Salaries', '2024-04-02.md': '- Tea' })
     expect(open).toMatchObject([{ date: '2024-04-02' }])
+  })
+
+  it.each([
+    ['a draft', 'draft: true', {}],
+    ['skipped', '', { skip: ['b.md'] }],
+  ])('gives its title to no public link when it’s %s', async (_name, top, options) => {
+    const { all, shown } = await read(
+      {
+        'a.md': '# Water\n\n- See [our plans](b.md) and [[later]].',
+        'b.md': `---\ntitle: SECRET\naliases: [later]\n${top}\n---\nText.`,
+        'c.md': '---\ntitle: More\ndraft: true\n---\n- See [our plans](b.md).',
+      },
+      options,
+    )
+    expect(shown).not.toContain('SECRET')
+    expect([all('entry')[0]?.markdown, all('entry').at(-1)?.markdown]).toEqual([
+      '- See our plans and [[later]].',
+      '- See [[SECRET|our plans]].',
+    ])
   })
 
   it('makes a draft of the event that it shares with a public file', async () => {
@@ -74,6 +99,14 @@ describe('a private file', () => {
 
 it('keeps a page’s tag and links back if it’s imported as a draft', async () => {
   expect((await read({ 'a.txt': topicPage }, { draft: true })).open).toEqual([])
+})
+
+it('keeps bookmarks in a private folder from the public', async () => {
+  const link = '<DT><A HREF="https://example.org/a">Lawyers in town</A>'
+  const { open, found } = await read({
+    'a.html': `<!DOCTYPE NETSCAPE-Bookmark-file-1><DL><DT><H3>Private</H3><DL>${link}`,
+  })
+  expect([found.resources, open]).toEqual([1, []])
 })
 
 it('keeps the changed date of a private event private', async () => {
@@ -94,6 +127,12 @@ describe('a call in a calendar', () => {
     ['LOCATION:Teams', 'DESCRIPTION:Bring tea.\\nJoin now<https://teams.microsoft.com/l/meetup-join/SECRET>'],
     ['LOCATION:Online', 'DESCRIPTION:Bring tea. Täällä https://x.example.org/SECRET'],
     ['LOCATION:The Pot', 'DESCRIPTION:Bring tea.\\nhttps://x.example.org/SECRET\\nMot de passe : SECRET'],
+    ['LOCATION:The Pot', 'DESCRIPTION:Bring tea.\\nDa casa: https://x.example.org/SECRET\\nCodice di accesso: SECRET'],
+    ['LOCATION:The Pot', 'DESCRIPTION:Bring tea.\\nWe are in https://x.example.org/SECRET (password SECRET)'],
+    ['LOCATION:https://x.example.org/a', 'DESCRIPTION:Bring tea.\\nHasło do pokoju to SECRET.'],
+    ['LOCATION:https://x.example.org/a', 'DESCRIPTION:Bring tea.\\nLösenordet är SECRET'],
+    ['LOCATION:https://x.example.org/a', 'DESCRIPTION:Bring tea.\\n合言葉は「SECRET」です。'],
+    ['LOCATION:Online', 'DESCRIPTION:Bring tea. To be with us in the video call, see https://x.example.org/SECRET'],
     ['CONFERENCE;VALUE=URI:https://x.example.org/SECRET', 'DESCRIPTION:Bring tea.'],
     [`URL:${zoom}`, 'DESCRIPTION:Bring tea.<br><b>Passcode</b>: SECRET'],
     ['X:y', `DESCRIPTION:Bring tea.\\n${zoom}\\n\\n会议号：555 010 0123\\nPääsykoodi:\\n91SECRET7`],
@@ -148,6 +187,8 @@ describe('a call in another text', () => {
     ],
     ['notes.md', '---\ndate: 2024-03-02\nzoom: https://x.example.org/SECRET\npasscode: SECRET\n---\n- Bring tea.'],
     ['README.md', `# Club\n\n## About\n\nBring tea.\n${call}`],
+    ['README.md', '# Club\n\n## About\n\nBring tea. We are at https://x.example.org/SECRET on Fridays, code 55501.'],
+    ['notes.md', '# Coffee 2024-03-02\n\nOnline: https://x.example.org/SECRET\n\n- Bring tea.'],
     ['page.md', `# Water\n\nBring tea.\n${call}`],
     ['note.txt', `On water\n\n${call}\nBring tea.`],
     ['board.json', JSON.stringify(board)],
@@ -161,6 +202,27 @@ describe('a call in another text', () => {
   it('makes a draft of a page if we are unsure', async () => {
     const { all } = await read({ 'a.md': '# Water\n\nSoft.\n\nVideo call: https://x.example.org/room' })
     expect(all('entry')).toMatchObject([{ status: 'draft', markdown: expect.stringContaining('/room') }])
+  })
+
+  it.each([
+    'The most common password is 123456.\n\nWeak password: hunter2\n\nIn 2020, Zoom had 300 000 000 users.',
+    'Zoom has [rooms](https://example.org/guides/rooms). Zoom tires, says [a study](https://example.org/2021/02/tired).',
+    'We tried [Jitsi](https://jitsi.org/jitsi-meet/). You can [download Zoom](https://zoom.us/download).',
+    '- LED pin: 13\n- Ground pin: GND\n\n| Pin | Use |\n| - | - |\n| 13 | LED |',
+    'From https://example.org/kettles\nISBN: 9780132350884',
+    'We discussed the call with the vendor, see https://example.org/vendor',
+  ])('is not found in an article with %j', async (text) => {
+    const { all, said } = await read({ 'a.md': `---\ntitle: A\ndescription: B\n---\n${text}` })
+    expect([all('entry')[0]?.markdown, all('entry')[0]?.status, said]).toEqual([text, undefined, []])
+  })
+
+  it.each([
+    'Passcode: 4711',
+    'Wi-Fi password: beans',
+    'Zoom password: beans',
+    'https://x.example.org/a\nGuest password: beans',
+  ])('may be %j alone', async (line) => {
+    expect((await read({ 'a.md': `# Water\n\nSoft.\n\n${line}` })).open).toEqual([])
   })
 
   it('is not found in notes about passwords and Zoom', async () => {

@@ -50,10 +50,14 @@ describe.each([
     ['Will you attend?', 'Yes, see you|No, sorry|Who knows', 'in out ?'],
     ['Notes', 'Met at the fair|unsubscribed|', 'in out in'],
     ['Tags', 'vip|vip, do not contact', 'in out'],
+    ['Notes', 'Met at the fair|asked to be removed|please do not email her|unsubscribed 2024-03-02', 'in ? ? ?'],
+    ['Ticket type', 'General|General (refunded)', 'in ?'],
+    ['Subscribed yes/no', 'yes|no', '? ?'],
     // Neither the header nor the values are known.
     ['Tila', 'Vahvistettu|Peruttu', '? ?'],
     ['Peruutettu', '|3.2.2024|', 'in ? in'],
     ['配信停止日', '|2024年2月3日', 'in ?'],
+    ['Wypisany', 'tak|tak', '? ?'],
     ['Poistettu', '|x', 'in ?'],
     ['DNC status', 'true|false', '? ?'],
     ['Can we put your name on our list?', 'Yes|No', '? ?'],
@@ -81,6 +85,9 @@ describe.each([
     ['Mitä odotat?', 'Kahvia|Ideoita|Ystäviä|Vastauksia'],
     ['Confirmation No.', '1001|1002'],
     ['Attending', '|'],
+    ['Do you have any medical needs?', 'No|No'],
+    ['What do you want to discuss?', 'Canceled projects|No email Fridays'],
+    ['Notes', 'Likes clean code|Works on spam filters'],
   ])('asks nothing about %s', async (header, values) => {
     const { statusColumns, undecided } = await readFiles({ 'list.csv': listOf(header, values.split('|')) }, options)
     expect([statusColumns, undecided]).toEqual([[], 0])
@@ -100,9 +107,14 @@ describe.each([
 it.each([
   ['Status', 'pending|pending_approval', 'out in', 'in in'],
   ['Newsletter', 'yes|no', 'in out', 'in in'],
+  ['Tags', 'speaker|no-newsletter', 'in ?', 'in in'],
 ])('reads %s: %s by the kind of list', async (header, values, asSubscribers, asGuests) => {
   const list = listOf(header, values.split('|'))
   expect([await fates(list), await fates(list, guests)]).toEqual([asSubscribers, asGuests])
+})
+
+it('reads a no after a pasted name and address', async () => {
+  expect(await fates('Ana <a@example.org>\nBo <b@example.org> (unsubscribed)\nCy <c@example.org>')).toBe('in out in')
 })
 
 it('reports each value with its count and meaning, and counts who waits for a decision', async () => {
