@@ -1,10 +1,11 @@
 import { dayOf } from '../../dates.ts'
 import type { FrontMatter } from '../markdown/front-matter.ts'
-import type { Item, Problem } from '../model.ts'
+import type { Item, PlannedEvent, Problem } from '../model.ts'
 
 const no = /^(?:false|no|off|0)$/i
 const yes = /^(?:true|yes|on|1|public|everyone|all|\d{4}-.*|.*\b\d{4})$/i
-const hides = /^(?:(?:is[_-]?)?(?:draft|private|hidden|unlisted|confidential|secret|internal)|password|entwurf|privat)$/
+const hides =
+  /^(?:(?:is[_-]?)?(?:draft|private|hidden|unlisted|confidential|secret|internal)|password|entwurf|privat|bozza|borrador|brouillon|rascunho|szkic)$/
 const shows = /^(?:(?:is[_-]?|dg-)?(?:publish(?:ed)?|public|shared?|listed|visible)|visibility|access)$/
 const finished =
   /^(?:publish(?:ed)?|public|live|final|done|complete[d]?|approved|confirmed|scheduled|upcoming|past|cancell?ed)$/i
@@ -82,5 +83,17 @@ export function holdBack(
       if (item.kind === 'event' || item.kind === 'entry' || item.kind === 'resource') item.status = 'draft'
       else leftOut.add(item)
   }
+  for (const item of items) if (item.kind === 'event') holdAddresses(item, problems)
   return leftOut
+}
+
+/** Minutes often link each attendee's name to their email address. A single one is more likely a contact. */
+function holdAddresses(event: PlannedEvent, problems: Problem[]): void {
+  if (event.status || !event.notes?.includes('@')) return
+  const words = event.notes.toLowerCase().split(/mailto:|[\s,;<>()[\]]/)
+  const { size } = new Set(words.flatMap((word) => /^[\w.+-]{1,64}@[\w-]{1,63}(?=\.[a-z]{2})/.exec(word) ?? []))
+  if (size < 2) return
+  event.status = 'draft'
+  const message = `These notes have ${size} email addresses, so their event becomes a draft. Take them out, then publish it.`
+  problems.push({ file: event.file, line: event.line, message })
 }

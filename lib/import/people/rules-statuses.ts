@@ -57,7 +57,9 @@ function couldBeStatus({ asks, inverts }: Reading, values: Map<string, Tally>, f
   // In a short list, nothing has had the chance to repeat.
   const isShort = filled.length <= 3 && filled.some(({ value }) => value.length <= 25)
   const repeats = isFew && filled.length <= rows * 0.7
-  return (isMixed || inverts === true) && (isShort || repeats) && mostly(isWords)
+  // Databases often store a status as one digit.
+  const isCoded = repeats && filled.every(({ value }) => /^-?\d$/.test(value))
+  return (isMixed || inverts === true) && (((isShort || repeats) && mostly(isWords)) || isCoded)
 }
 
 /** What a value means without a decision, and the part of it that says so. Null if we don't know it. */

@@ -44,6 +44,7 @@ describe('a private file', () => {
     ['date: 2030-01-01', 'draft'],
     ['date: 2024-03-02\npublishDate: 2030-01-01', 'draft'],
     ['build:\n  render: never', 'draft'],
+    ['bozza: true', 'draft'],
     ['draft: false\nstatus: publish\npublished: 2024-03-02', undefined],
   ])('is known by %j', async (top, status) => {
     const { all } = await readFiles({ 'a.md': `---\ntitle: A\ndescription: B\n${top}\n---\nText.` })
@@ -99,6 +100,16 @@ describe('a private file', () => {
 
 it('keeps a page’s tag and links back if it’s imported as a draft', async () => {
   expect((await read({ 'a.txt': topicPage }, { draft: true })).open).toEqual([])
+})
+
+it.each([
+  ['[Ana](mailto:ana@example.org) [Bo](mailto:bo@example.org)', 'draft'],
+  ['ana@example.org, bo@example.org', 'draft'],
+  ['Write to [hello@example.org](mailto:hello@example.org).', undefined],
+])('holds back notes with the email addresses of several people: %s', async (line, status) => {
+  const { all, said } = await read({ 'notes.md': `# Coffee 2024-03-02\n\n## Tea\n\n- Who: ${line}` })
+  expect(all('event')[0]?.status).toBe(status)
+  expect(said.join().includes('2 email addresses')).toBe(status === 'draft')
 })
 
 it('keeps bookmarks in a private folder from the public', async () => {

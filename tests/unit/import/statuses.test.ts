@@ -32,6 +32,7 @@ describe.each([
     ['Status', 'subscribed|opted out|cancelled|complained|unconfirmed|limbo', 'in out out out out ?'],
     ['status', 'enabled|blocklisted', 'in out'],
     ['Status', 'limbo|limbo', '? ?'],
+    ['Tila', '2|3|2|2|7', '? ? ? ? ?'],
     ['Registration state', 'Completed|Withdrawn', 'in out'],
     ['Ticket state', 'valid|void', '? ?'],
     ['State', 'active|limbo', 'in ?'],
