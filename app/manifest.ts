@@ -2,14 +2,16 @@ import type { MetadataRoute } from 'next'
 import { connection } from 'next/server'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/current'
+import { outsideName } from '#lib/site/queries'
 
 /** The web app manifest, which lets phones add the site to the home screen with the community's name. */
 export default async function manifest(): Promise<MetadataRoute.Manifest> {
   await connection()
-  const { name, tagline, logoVersion } = await currentSite()
+  const site = await currentSite()
+  const { name, tagline, logoVersion } = site
   return {
     id: '/',
-    name,
+    name: outsideName(site),
     short_name: shortened(name),
     ...(tagline && { description: tagline }),
     start_url: '/',

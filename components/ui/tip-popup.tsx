@@ -15,7 +15,8 @@ export default function TipPopup({ anchor, onClose }: { anchor: HTMLElement | nu
   }, [anchor, onClose])
   return (
     <Tooltip.Root open={anchor !== null}>
-      <Tooltip.Portal>
+      {/* Within the anchor's landmark, where screen readers find it. */}
+      <Tooltip.Portal container={anchor?.closest<HTMLElement>('header, main, footer') ?? undefined}>
         <Tooltip.Positioner anchor={anchor} sideOffset={8} className="popup-place">
           <Tooltip.Popup className="tip">{anchor?.dataset.tip}</Tooltip.Popup>
         </Tooltip.Positioner>

@@ -61,6 +61,7 @@ export const wordColumns: Readonly<Record<string, 'whole' | 'rows'>> = {
   'Resource.author': 'rows',
   'Resource.line': 'rows',
   'Resource.tags': 'whole',
+  'Resource.otherNames': 'whole',
   'Tag.name': 'whole',
   'Tag.definition': 'whole',
   'Suggestion.title': 'whole',
@@ -91,7 +92,7 @@ export const wordColumns: Readonly<Record<string, 'whole' | 'rows'>> = {
  * sees.
  */
 export const otherColumns =
-  /^(?:(?:SiteText|Notes|Entry)[.](?:markdown|tree)|TextVersion[.]markdown|Notes[.](?:recordingUrl|slidesUrl)|Event[.]summary(?:Tree)?|SiteText[.]key|GuestMessage[.](?:markdown|tree|audience|reached)|RsvpRequest[.](?:name|topic|email|mode|answers)|Rsvp[.](?:mode|wantedMode|timeZone|freedRoles|assignedRoles|seatedFrom)|Report[.]contact|Offer[.](?:kind|email)|OfferMessage[.]kind|Entry[.](?:kind|day|slug)|Resource[.](?:url|kind|slug)|DeclinedAddress[.]url|.*[.]tagKeys|Tag[.](?:key|source|stage)|Suggestion[.](?:url|kind)|LinkCheck[.].*|ImportedItem[.]key|Installation[.]instance|NotesRequest[.]email|Venue[.]place|SuppressedAddress[.]email|AccessToken[.]hash|Webhook[.](?:url|kinds)|WebhookDelivery[.](?:body|kind|messageId)|FormerSlug[.]slug|(?:SearchItem|Mention|LibraryKey|LinkBinding)[.].*|NotesTopic[.](?:slug|formerSlugs|text|subject|day)|Resource[.]urlKey|.*[.]lastMentionDay|ModeratorInvitation[.]email|EventRole[.]role|Subscription(?:Request)?[.](?:email|source|confirmedFrom)|Series[.](?:summary|mode|rule|firstDate|fromDate|startTime|endTime|timeZone|joinUrl|skipped)|Event[.](?:uid|slug|questionList|monthKey|cancelledAs|seriesDate|ownFields|mutedReminders|mode|date|startTime|endTime|timeZone|joinUrl)|Person[.](?:email|timeZone)|Site[.](?:mutedReminders|timeZone|contactEmail|accent|logoType)|FormDraft[.].*|RateLimit[.].*|AuditEntry[.].*|BoardCommand[.].*|BoardAct[.].*|Board[.]joinCode|LocalMail[.].*|OutgoingMail[.](?:kind|limit|recipient|payload|response)|SignInRequest[.].*|AddressChange[.].*|.*[.](?:browser))$/
+  /^(?:(?:SiteText|Notes|Entry)[.](?:markdown|tree)|Entry[.]placeholderDay|TextVersion[.]markdown|Notes[.](?:recordingUrl|slidesUrl)|Event[.]summary(?:Tree)?|SiteText[.]key|GuestMessage[.](?:markdown|tree|audience|reached)|RsvpRequest[.](?:name|topic|email|mode|answers)|Rsvp[.](?:mode|wantedMode|timeZone|freedRoles|assignedRoles|seatedFrom)|Report[.]contact|Offer[.](?:kind|email)|OfferMessage[.]kind|Entry[.](?:kind|day|slug)|Resource[.](?:url|kind|slug)|DeclinedAddress[.]url|.*[.]tagKeys|Tag[.](?:key|source|stage)|Suggestion[.](?:url|kind)|LinkCheck[.].*|ImportedItem[.]key|Installation[.]instance|NotesRequest[.]email|Venue[.]place|SuppressedAddress[.]email|AccessToken[.]hash|Webhook[.](?:url|kinds)|WebhookDelivery[.](?:body|kind|messageId)|FormerSlug[.]slug|(?:SearchItem|Mention|LibraryKey|LinkBinding)[.].*|NotesTopic[.](?:slug|formerSlugs|text|subject|day)|Resource[.]urlKey|.*[.]lastMentionDay|ModeratorInvitation[.]email|EventRole[.]role|Subscription(?:Request)?[.](?:email|source|confirmedFrom)|Series[.](?:summary|mode|rule|firstDate|fromDate|startTime|endTime|timeZone|joinUrl|skipped)|Event[.](?:uid|slug|questionList|monthKey|cancelledAs|seriesDate|ownFields|mutedReminders|mode|date|startTime|endTime|timeZone|joinUrl)|Person[.](?:email|timeZone)|Site[.](?:mutedReminders|timeZone|contactEmail|accent|logoType)|FormDraft[.].*|RateLimit[.].*|AuditEntry[.].*|BoardCommand[.].*|BoardAct[.].*|Board[.]joinCode|LocalMail[.].*|OutgoingMail[.](?:kind|limit|recipient|payload|response)|SignInRequest[.].*|AddressChange[.].*|.*[.](?:browser))$/
 
 /** All columns with text or JSON, as "Table.column". */
 export async function textColumns(client: Pool): Promise<string[]> {
@@ -143,7 +144,7 @@ export async function inject(site: Site, world: World): Promise<void> {
   for (const name of ['title', 'description', 'author'])
     await set('Entry', name, allAtOnce, 'id = $1', [world.entry.id])
   for (const name of ['formerTitles', 'tags']) await set('Entry', name, each, 'id = $1', [world.entry.id])
-  await set('Resource', 'tags', each, 'id = $1', [world.resource])
+  for (const name of ['tags', 'otherNames']) await set('Resource', name, each, 'id = $1', [world.resource])
   for (const name of ['name', 'definition']) await set('Tag', name, allAtOnce, `"key" = 'raft'`)
   const suggested = { url: 'https://example.org/suggested', kind: 'site', title: allAtOnce, author: allAtOnce }
   const by = { id: world.fresh(), personId: world.personIds.member }
