@@ -1,5 +1,6 @@
 import { expect, type Page } from '@playwright/test'
 import { test } from '#tests/support/browser'
+import { aMeeting } from '#tests/support/dump'
 import { unreadable } from '#tests/support/looks'
 import { monthlyMeeting } from '#tests/support/site'
 
@@ -54,7 +55,9 @@ test('forced colors still show filled marks, the current page, and readable text
     expect(plated).toBe(0)
   }
   await page.goto(`/events/${slug}`)
-  expect(await ground('.pips i.on')).not.toBe(await ground('.pips i:not(.on)'))
+  const filled = await ground('.pips i.on')
+  await page.goto(`/events/${(await aMeeting('Empty seats', { capacity: 5 })).slug}`)
+  expect(await ground('.pips i:not(.on)')).not.toBe(filled)
 })
 
 test.describe('with reduced motion on a phone', () => {

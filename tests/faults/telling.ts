@@ -36,6 +36,8 @@ export async function tell(
   story: (chance: Chance, ids: Ids) => Act[],
 ): Promise<Told> {
   const boardId = await aBoard(now)
+  // The cover follows from the event's id, which differs between the variants.
+  await db().event.update({ where: { id: boardId }, data: { coverSeed: 9 } })
   const chance = new Chance(seed)
   const agent = agentOf()
   const ports = site.processes.map(({ port }) => port) as [number, number]
