@@ -228,11 +228,6 @@ export async function putManyNotes(tx: Tx, all: readonly store.NewNotes[]): Prom
   }
 }
 
-/** As `putManyNotes`, for one event. */
-export function putNotes(tx: Tx, eventId: string, notes: Omit<store.NewNotes, 'eventId'>): Promise<void> {
-  return putManyNotes(tx, [{ eventId, ...notes }])
-}
-
 /** The extras that were sent, with the sizes of the photos. */
 async function extrasOf(tx: Tx, input: NotesInput): Promise<Result<Partial<NotesExtras>>> {
   const { recordingUrl, slidesUrl, came } = input
