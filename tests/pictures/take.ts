@@ -18,7 +18,7 @@ export async function takePictures(site: Site, executablePath: string): Promise<
     await visitor.getByText(/^Your time: /).waitFor()
     const event = await shoot(visitor, 'event.png')
     await visitor.goto(`${site.url}/notes`)
-    await visitor.goto(site.url + (await visitor.locator('main a[href^="/notes/2"]').first().getAttribute('href')))
+    await visitor.goto(site.url + (await visitor.locator('main a[href^="/notes/"]').first().getAttribute('href')))
     const notes = await shoot(visitor, 'notes.png')
     const guests = ['Ada', 'Barbara', 'Leslie', 'Nancy', 'Jim', 'Edsger']
     for (const [at, name] of guests.entries()) await takeSeat(browser, site, meeting.id, `${address}/board`, name, at)

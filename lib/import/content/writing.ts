@@ -13,7 +13,7 @@ export function accepted<T>({ file, title }: Item, result: Result<T>): T {
 }
 
 /** A batch is serialized without a pause, so it must be small enough for a live board not to notice. */
-const batchLimits = { items: 50, characters: 50_000 }
+const batchLimits = { items: 10, characters: 50_000 }
 
 /** Prepares items and writes them in batches, in order. The next batch is prepared while the database writes the last. */
 export async function inBatches<From, To>(

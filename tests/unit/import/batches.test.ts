@@ -5,11 +5,11 @@ import { inBatches } from '#lib/import/content/writing'
 const lengthOf = (length: number) => length
 const prepare = async (length: number) => length
 
-it('writes all items in order, in batches of at most 50, and fewer if they are long', async () => {
-  const lengths = [30_000, 30_001, ...Array.from({ length: 60 }, (_, at) => at)]
+it('writes all items in order, in batches of at most 10, and fewer if they are long', async () => {
+  const lengths = [30_000, 30_001, ...Array.from({ length: 13 }, (_, at) => at)]
   const batches: number[][] = []
   await inBatches(lengths, { lengthOf, prepare, write: async (batch) => void batches.push(batch) })
-  expect([batches.map(({ length }) => length), batches.flat()]).toEqual([[2, 50, 10], lengths])
+  expect([batches.map(({ length }) => length), batches.flat()]).toEqual([[2, 10, 3], lengths])
 })
 
 it('prepares the next batch during a write, and lets the write end before it fails', async () => {
