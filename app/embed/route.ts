@@ -3,16 +3,17 @@ import { env } from '#lib/env'
 import { getUpcomingEvents } from '#lib/events/queries-lists'
 import { embeddedEvents, embedPage } from '#lib/events/view-embed'
 import { answerWithFeed } from '#lib/http/feed'
-import { getSite } from '#lib/site/queries'
+import { getSite, outsideName } from '#lib/site/queries'
 
 /** The next events for a frame on another site. Not a page of Next, so that it has no scripts. */
 export function GET(request: Request): Promise<Response> {
   return answerWithFeed(request, async () => {
     const [site, events] = await Promise.all([getSite(visitor), getUpcomingEvents(visitor, embeddedEvents)])
+    const named = { ...site, name: outsideName(site) }
     const theme = new URL(request.url).searchParams.get('theme')
     return {
       type: 'text/html; charset=utf-8',
-      text: embedPage(site, events, { siteUrl: env().siteUrl, theme, now: new Date() }),
+      text: embedPage(named, events, { siteUrl: env().siteUrl, theme, now: new Date() }),
     }
   })
 }

@@ -29,7 +29,7 @@ export function SubscribeForm({ source, draft = null }: { source: FormSource; dr
             errors={draft?.failure.fields?.email}
           />
         </div>
-        <SubmitButton variant="secondary">Invite me</SubmitButton>
+        <SubmitButton variant={source === 'page' ? 'primary' : 'secondary'}>Invite me</SubmitButton>
       </div>
       <p className="text-fine text-muted">
         One email per new event. Unsubscribe anytime. <TextLink href={paths.privacy()}>Privacy</TextLink>

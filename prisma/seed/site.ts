@@ -6,13 +6,6 @@ these has kept you up at night, there’s a chair for you.
 
 We usually meet on a video call, and sometimes in a coffee shop. You don’t have to be an expert, and you don’t have to
 speak.
-
-## Books
-
-Two books come up again and again:
-
-- *Designing Data-Intensive Applications*, Martin Kleppmann
-- [*Building Microservices*](https://samnewman.io/books/building_microservices_2nd_edition/), Sam Newman
 `
 
 const format = `We use the [Lean Coffee](https://leancoffee.org/) format. No one prepares an agenda. The room makes one.

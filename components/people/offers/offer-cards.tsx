@@ -14,7 +14,9 @@ export function OfferCards(): ReactNode {
           <Card as="li" key={kind} className="flex flex-col items-start gap-4">
             <h2 className="text-title">{title}</h2>
             <p className="grow text-muted">{lead}</p>
-            <ButtonLink href={paths.getInvolvedAs(kind)}>{button}</ButtonLink>
+            <ButtonLink href={paths.getInvolvedAs(kind)} variant="secondary">
+              {button}
+            </ButtonLink>
           </Card>
         )
       })}
