@@ -28,6 +28,7 @@ const ROUNDS_BEFORE = 5
 /** How much the median round may slow down for other readers while data waits for stalled ones. */
 const SLOWER = 4
 const PATIENCE_MS = 60_000
+const LONGEST_FLOOD_MS = 600_000
 
 /**
  * Some readers stop reading while commands flood the board. The others must get each change as fast as before. Stalled
@@ -56,7 +57,9 @@ export async function stalledReaders(site: Site): Promise<string[]> {
     const before: number[] = []
     for (let number = 0; number < ROUNDS_BEFORE; number++) before.push((await round()).ms)
     const most = (await kernelHolds()) + BEYOND
-    follower.deafen(PATIENCE_MS)
+    // Counted before the flood: if that takes long, the browser notices the silence and reconnects during it.
+    const opened = follower.connections
+    follower.deafen(LONGEST_FLOOD_MS)
     for (let number = 0; number < STALLED; number++) stalled.push(openStalled(port, boardId))
     const meanwhile: number[] = []
     for (let flowed = 0; flowed < most; ) {
@@ -67,7 +70,7 @@ export async function stalledReaders(site: Site): Promise<string[]> {
     const slower = median(meanwhile) / median(before)
     const breaches =
       slower > SLOWER ? [`beside readers that do not read, a round took ${slower.toFixed(1)} times as long`] : []
-    return [...breaches, ...(await notCut(stalled)), ...(await notBack(boardId, follower))]
+    return [...breaches, ...(await notCut(stalled)), ...(await notBack(boardId, follower, opened))]
   } finally {
     follower.stop()
     reader.close()
@@ -120,8 +123,7 @@ async function notCut(stalled: readonly Socket[]): Promise<string[]> {
 }
 
 /** A browser that resumes must find its connection closed, reconnect, and then show the state in the database. */
-async function notBack(boardId: Id, follower: Follower): Promise<string[]> {
-  const opened = follower.connections
+async function notBack(boardId: Id, follower: Follower, opened: number): Promise<string[]> {
   follower.deafen(0)
   const board = await boardNow(boardId)
   await settles(() => follower.connections > opened && follower.store.server().view.version === board.version)
