@@ -104,6 +104,7 @@ export async function listPublished(tx: Tx, range: { skip: number; take: number 
     orderBy: [{ event: { startsAt: 'desc' } }, { eventId: 'asc' }],
     ...range,
   })
+  // Prisma types `tree` and `photos` only as JSON.
   return rows as unknown as ListedNotes[]
 }
 

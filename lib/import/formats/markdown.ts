@@ -70,7 +70,7 @@ async function readNotes(document: Document, meetings: Meetings): Promise<Item[]
   if (couldBeNotes && event.date < dayOf(now, event.timeZone))
     warn(
       null,
-      'We took this text for the event’s description. If it’s what was said there, add “notes” to the file’s name.',
+      'We read this text as the event’s description. If it’s the meeting’s notes, add “notes” to the file’s name.',
     )
   if (event) return [event]
   if (meetings.dated.size === 1) return readMeetings(document, meetings)

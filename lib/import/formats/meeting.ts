@@ -41,7 +41,7 @@ const saysAgenda = /(?<![a-z])(?:agendas?|tagesordnung)(?![a-z])/i
 /** Whether a title is one that any meeting could have, such as "Meeting notes". */
 export const isPlainTitle = (title: string): boolean => saysNothing.test(title)
 
-/** Whether a file says that it announces an event. Otherwise its text is what was said there. */
+/** Whether a file says that it announces an event. Otherwise it holds the meeting’s notes. */
 function announces({ data, reading, root }: Document, hasPlace: boolean): boolean {
   const [top] = root.children
   // Notes often begin with the section "Agenda".
@@ -166,7 +166,7 @@ type Draft = {
   onlyMonth?: true | undefined
   facts: Facts
   blocks: readonly RootContent[]
-  /** Whether the text describes the event, rather than what was said there. */
+  /** Whether the text is the event’s description, and not its notes. */
   isAnnouncement: boolean
   /** A line that became the title. */
   without?: string
