@@ -9,7 +9,7 @@ import { type Prisma, PrismaClient } from './generated/client.ts'
 import { OneByOne } from './one-by-one.ts'
 import { noteOutage } from './outage.ts'
 import { PatientPool } from './patient-pool.ts'
-import { PreparingPool } from './prepared.ts'
+import { mayBeOutdated, PreparingClient, PreparingPool } from './prepared.ts'
 
 /** The client of a transaction, which every store function takes. */
 export type Tx = Prisma.TransactionClient
@@ -28,10 +28,10 @@ export function openPools(): Map<string, pg.Pool> {
 
 function connect(max: number, name: string): PrismaClient {
   // A new connection has to load its caches and plans again, so idle ones outlast the pauses of a rush.
-  const settings = { max, connectionTimeoutMillis: 5_000, idleTimeoutMillis: 60_000, Client: OneByOne }
+  const settings = { max, connectionTimeoutMillis: 5_000, idleTimeoutMillis: 60_000 }
   const { databaseUrl, directUrl } = env()
-  const Pool = databaseUrl === directUrl ? PreparingPool : PatientPool
-  const pool = new Pool({ ...connectionTo(databaseUrl, name), ...settings })
+  const [Pool, Client] = databaseUrl === directUrl ? [PreparingPool, PreparingClient] : [PatientPool, OneByOne]
+  const pool = new Pool({ ...connectionTo(databaseUrl, name), ...settings, Client })
   openPools().set(name, pool)
   // Any query of a page can be the first to notice an outage, so all of them report it.
   return new PrismaClient({
@@ -74,11 +74,14 @@ const tries = 4
 // A failed foreign key (23503, P2003) means that the row was just deleted; a retry no longer finds it.
 const passing = ['40P01', '40001', '23503', 'P2034', 'P2003']
 const mayRetry = (error: unknown) =>
-  passing.includes(sqlState(error) ?? '') || passing.includes((error as { code?: string }).code ?? '')
+  mayBeOutdated(sqlState(error)) ||
+  passing.includes(sqlState(error) ?? '') ||
+  passing.includes((error as { code?: string }).code ?? '')
 
 /**
- * Runs the work in a READ COMMITTED transaction. Retries it after a deadlock, or if a referenced row was just deleted,
- * so the work must have no effect outside the transaction. Lock order: person, event, board, everything else (rule 1).
+ * Runs the work in a READ COMMITTED transaction. Retries it after a deadlock, an outdated statement, or if a referenced
+ * row was just deleted, so the work must have no effect outside the transaction.
+ * Lock order: person, event, board, everything else (rule 1).
  */
 export async function transaction<T>(
   work: (tx: Tx) => Promise<T>,

@@ -1,30 +1,52 @@
 import { hash } from 'node:crypto'
 import pg from 'pg'
 import { Prisma } from './generated/client.ts'
+import { OneByOne } from './one-by-one.ts'
 import { PatientPool } from './patient-pool.ts'
+
+// A named statement needs a session, so none of this is used behind a pooler (rule 13).
 
 const mark = '/* prepared */'
 
 /**
- * Put this in front of a SELECT of a busy page that takes longer to plan than to run. Each connection then keeps its plan.
- * Only for lookups by key: the best plan of a search or a list depends on its parameters.
+ * Put this in front of a frequent statement that takes longer to plan than to run. Each connection then keeps its plan.
+ * Only for rows found by key: the best plan of a search or a list depends on its parameters.
  */
 export const prepared = Prisma.raw(mark)
 
-/** The SQLSTATE classes with which a kept statement fails after a migration has changed its types, or if it is gone. */
-const outdated = /^(?:0A|26|42)/
+/** Whether a kept statement fails with this SQLSTATE after a migration has changed its types, or if it is gone. */
+export function mayBeOutdated(sqlState: string | null | undefined): boolean {
+  return /^(?:0A|26|42)/.test(sqlState ?? '')
+}
 
-/**
- * A pool that names the marked statements, so that PostgreSQL keeps them. That needs a session, so not behind a pooler
- * (rule 13). Statements in a transaction are not prepared, because a failed one cannot be retried there.
- */
+const isMarked = (args: unknown[]): args is [pg.QueryConfig] =>
+  args.length === 1 && (args[0] as pg.QueryConfig).text?.includes(mark)
+
+/** Part of every name. After one outdated statement, all connections prepare theirs again. */
+let generation = 0
+
+async function runNamed<T>(query: pg.QueryConfig, run: (named: pg.QueryConfig) => Promise<T>): Promise<T> {
+  try {
+    return await run({ ...query, name: `${generation}:${hash('sha1', query.text)}` })
+  } catch (error) {
+    if (error instanceof pg.DatabaseError && mayBeOutdated(error.code)) generation += 1
+    throw error
+  }
+}
+
+/** Names the marked statements of a transaction. If one is outdated, `transaction` starts over. */
+export class PreparingClient extends OneByOne {
+  override query(...args: unknown[]): never {
+    return (isMarked(args) ? runNamed(args[0], (named) => super.query(named)) : super.query(...args)) as never
+  }
+}
+
+/** Names the marked statements outside of transactions, and repeats one that is outdated. */
 export class PreparingPool extends PatientPool {
   override query(...args: unknown[]): never {
-    const [query] = args as [pg.QueryConfig]
-    if (args.length !== 1 || !query.text?.includes(mark)) return super.query(...(args as [pg.QueryConfig])) as never
-    return super.query({ ...query, name: hash('sha1', query.text) }).catch((error: unknown) => {
-      // The pool closes a connection after an error, and with it the outdated statement.
-      if (error instanceof pg.DatabaseError && outdated.test(error.code ?? '')) return super.query(query)
+    if (!isMarked(args)) return super.query(...(args as [pg.QueryConfig])) as never
+    return runNamed(args[0], (named) => super.query(named)).catch((error: unknown) => {
+      if (error instanceof pg.DatabaseError && mayBeOutdated(error.code)) return super.query(args[0])
       throw error
     }) as never
   }

@@ -72,17 +72,18 @@ export async function findByJoinCode(tx: Tx, joinCode: string): Promise<{ slug: 
 type Versioned = Pick<Found, 'status' | 'now' | 'started' | 'over'> & { version: number; repeats: boolean }
 
 /**
- * Reads only the version, the event's state, the database's time, and whether any of these commands was accepted before.
- * Null if there is no such board.
+ * Locks a board unless that would mean waiting, and reads its version, the event's state, the database's time, and whether
+ * any of these commands was accepted before. Null if the board is locked or missing. Only the version is sure to include
+ * a commit that came during this statement.
  */
-export async function readVersion(tx: Tx, boardId: Id, commandIds: readonly Id[]): Promise<Versioned | null> {
+export async function lockIfFree(tx: Tx, boardId: Id, commandIds: readonly Id[]): Promise<Versioned | null> {
   const rows = await tx.$queryRaw<Versioned[]>`
-    SELECT b."version", e."status"::text AS "status", e."startsAt" <= clock_timestamp() AS "started",
+    ${prepared} SELECT b."version", e."status"::text AS "status", e."startsAt" <= clock_timestamp() AS "started",
       e."endsAt" <= clock_timestamp() OR ${hasNotes} AS "over",
       (extract(epoch FROM clock_timestamp()) * 1000)::float8 AS "now",
       EXISTS (SELECT 1 FROM "BoardCommand"
         WHERE "boardId" = ${boardId}::uuid AND "commandId" = ANY(${commandIds}::uuid[])) AS "repeats"
-    FROM "Board" b JOIN "Event" e ON e."id" = b."id" WHERE b."id" = ${boardId}::uuid`
+    FROM "Board" b JOIN "Event" e ON e."id" = b."id" WHERE b."id" = ${boardId}::uuid FOR UPDATE OF b SKIP LOCKED`
   const row = rows[0]
   return row ? { ...row, now: Math.floor(row.now) } : null
 }
@@ -148,7 +149,7 @@ export async function readIdentities(
 ): Promise<ReadonlyMap<Id, Identity>> {
   if (sessionIds.length === 0) return new Map()
   const rows = await tx.$queryRaw<(Identity & { sessionId: Id })[]>`
-    SELECT s."id" AS "sessionId", p."id" AS "personId", p."name", p."role" = 'organizer' AS "organizer",
+    ${prepared} SELECT s."id" AS "sessionId", p."id" AS "personId", p."name", p."role" = 'organizer' AS "organizer",
       p."role" = 'organizer' OR m."personId" IS NOT NULL AS "moderator",
       r."status" IS NOT DISTINCT FROM 'going' AS "going", r."awaitsApproval" IS TRUE AS "unapproved",
       r."cameAt" IS NOT NULL AND e."checkInsRead" AS "checkedIn", p."nameHidden"

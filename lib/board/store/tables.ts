@@ -1,5 +1,6 @@
 import type { Tx } from '../../db/client.ts'
 import { Prisma } from '../../db/generated/client.ts'
+import { prepared } from '../../db/prepared.ts'
 import type {
   Act,
   Board,
@@ -258,14 +259,18 @@ export async function putRows<V extends object>(
   boardId: Id,
   put: readonly [Id, V][],
 ): Promise<void> {
-  if (put.length === 0) return
+  if (put.length > 0) await tx.$executeRaw(upsert(table, boardId, put))
+}
+
+/** The SQL of `putRows`. */
+export function upsert<V extends object>(table: Table<V>, boardId: Id, put: readonly [Id, V][]): Prisma.Sql {
   const turnOf = (value: V) => table.turn?.(value) ?? 0
   const sorted = put.toSorted(([a, one], [b, other]) => turnOf(one) - turnOf(other) || (a < b ? -1 : 1))
   const rows = sorted.map(([, value]) => jsonRow(table.columns, table.row?.(value) ?? value))
   const names = Object.keys(table.columns)
   const updates = names.filter((name) => !table.key.includes(name)).map((name) => `"${name}" = excluded."${name}"`)
-  await tx.$executeRaw`
-    INSERT INTO ${Prisma.raw(`"${table.name}" ("boardId", ${names.map(quoted).join(', ')})`)}
+  return Prisma.sql`
+    ${prepared} INSERT INTO ${Prisma.raw(`"${table.name}" ("boardId", ${names.map(quoted).join(', ')})`)}
     SELECT ${boardId}::uuid, r.*
     FROM jsonb_to_recordset(${JSON.stringify(rows)}::jsonb) AS r(${recordOf(table.columns)})
     ON CONFLICT (${Prisma.raw(table.key.map(quoted).join(', '))})

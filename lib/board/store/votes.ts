@@ -2,7 +2,7 @@ import type { Tx } from '../../db/client.ts'
 import { Prisma } from '../../db/generated/client.ts'
 import { changed } from '../model/entries.ts'
 import type { Board, Id } from '../model/state.ts'
-import { mergedTable, putRows, voteTable } from './tables.ts'
+import { mergedTable, putRows, upsert, voteTable } from './tables.ts'
 
 type Nested<V> = ReadonlyMap<Id, ReadonlyMap<Id, V>>
 
@@ -19,13 +19,16 @@ function changedCells<V>(before: Nested<V>, after: Nested<V>): { put: [Id, Id, V
   return { put, gone }
 }
 
-/** Writes the votes that differ between two states of a board. */
-export async function saveVotes(tx: Tx, boardId: Id, before: Board, after: Board): Promise<void> {
+/**
+ * Deletes the votes that were taken back between two states of a board. Returns the SQL that writes the other changed
+ * ones, for the caller's last statement: most batches write nothing else.
+ */
+export async function saveVotes(tx: Tx, boardId: Id, before: Board, after: Board): Promise<Prisma.Sql | null> {
   const { put, gone } = changedCells(before.ballots, after.ballots)
   const taken = gone.map(([participantId, topicId]) => ({ participantId, topicId }))
   await dropCells(tx, 'Vote', boardId, taken)
   const given = put.map(([participantId, topicId, votes]) => ({ participantId, topicId, votes }))
-  await putRows(tx, voteTable, boardId, keyed(given))
+  return given.length > 0 ? upsert(voteTable, boardId, keyed(given)) : null
 }
 
 /** Writes what differs in `merged` between two states of a board. */

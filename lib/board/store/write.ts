@@ -1,4 +1,6 @@
 import type { Tx } from '../../db/client.ts'
+import { Prisma } from '../../db/generated/client.ts'
+import { prepared } from '../../db/prepared.ts'
 import { newShortCode } from '../../ids.ts'
 import { notification } from '../../realtime/port.ts'
 import { defaultBoard as unset } from '../../site/view.ts'
@@ -79,7 +81,7 @@ export async function saveBoard(
   await saveTopics(tx, boardId, before, after)
   const rounds = changed(before.rounds, after.rounds)
   await putRows(tx, roundTable, boardId, rounds.put)
-  await saveVotes(tx, boardId, before, after)
+  const votes = await saveVotes(tx, boardId, before, after)
   await saveMerged(tx, boardId, before, after)
   await saveThumbs(tx, boardId, before, rounds.put)
   const lines = changed(before.lines, after.lines)
@@ -89,7 +91,7 @@ export async function saveBoard(
   await dropRows(tx, 'BoardAct', boardId, acts.gone)
   await putRows(tx, actTable, boardId, acts.put)
   await savePrivacy(tx, boardId, before.settings, after.settings)
-  await saveRow(tx, boardId, after, entries)
+  await saveRow(tx, boardId, after, entries, votes)
 }
 
 async function saveTopics(tx: Tx, boardId: Id, before: Board, after: Board): Promise<void> {
@@ -128,10 +130,16 @@ async function saveThumbs(tx: Tx, boardId: Id, before: Board, rounds: readonly [
 }
 
 /** One statement, because every batch ends with it under the board's lock. */
-async function saveRow(tx: Tx, boardId: Id, board: Board, entries: readonly Entry[]): Promise<void> {
+async function saveRow(
+  tx: Tx,
+  boardId: Id,
+  board: Board,
+  entries: readonly Entry[],
+  votes: Prisma.Sql | null,
+): Promise<void> {
   const log = JSON.stringify(entries.map((entry) => ({ ...entry, at: time(entry.at) })))
   await tx.$executeRaw`
-    WITH logged AS (
+    ${prepared} WITH ${votes ? Prisma.sql`voted AS (${votes}),` : Prisma.empty} logged AS (
       INSERT INTO "BoardCommand" ("boardId", "version", "commandId", "participantId", "type", "bodyHash", "answer",
         "events", "at")
       SELECT ${boardId}::uuid, r."version", r."commandId", r."participantId", r."type", r."bodyHash", r."answer",

@@ -8,6 +8,7 @@ import {
   type Answer,
   lockBoard,
   lockEvent,
+  lockIfFree,
   type Remembered,
   readAway,
   readBoard,
@@ -15,7 +16,6 @@ import {
   readIdentities,
   readOffice,
   readRoom,
-  readVersion,
 } from '../store/read.ts'
 import { ensureBoard, saveBoard } from '../store/write.ts'
 import { noSuchBoard } from './entrance.ts'
@@ -90,15 +90,17 @@ async function lockAndRead(
   ids: readonly Id[],
   organizerAsks: () => Promise<boolean>,
 ): Promise<(Locked & { known: ReadonlyMap<Id, Remembered> }) | null> {
-  if (!(await lockBoard(tx, boardId))) {
+  const free = cached && (await lockIfFree(tx, boardId, ids))
+  if (free && free.version === cached.version)
+    return { ...free, board: cached, known: await readCommands(tx, boardId, free.repeats ? ids : []) }
+  if (!free && !(await lockBoard(tx, boardId))) {
     await ensureBoard(tx, boardId, await organizerAsks())
     if (!(await lockBoard(tx, boardId))) return null
   }
   // A separate statement, because only one that begins after the lock sees what the last holder committed, and its
   // time.
-  const row = cached && (await readVersion(tx, boardId, ids))
-  const found = row && row.version === cached.version ? { ...row, board: cached } : await readBoard(tx, boardId)
-  return found && { ...found, known: await readCommands(tx, boardId, row && !row.repeats ? [] : ids) }
+  const found = await readBoard(tx, boardId)
+  return found && { ...found, known: await readCommands(tx, boardId, ids) }
 }
 
 async function saveLedger(tx: Tx, boardId: Id, { before, board, entries, care }: Ledger): Promise<void> {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { runBoardCommand } from '#lib/board/commands'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Board } from '#lib/board/model/state'
-import { type Found, readBoard } from '#lib/board/store/read'
+import { type Found, lockBoard, readBoard } from '#lib/board/store/read'
 import { settleBatch } from '#lib/board/write/batch'
 import type { Intake } from '#lib/board/write/intake'
 import { BoardQueues, boardQueues } from '#lib/board/write/queue'
@@ -191,6 +191,20 @@ it('checks session, role and event under the lock', async () => {
   await db().event.update({ where: { id: boardId }, data: { status: 'published' } })
   await db().person.update({ where: { id: personId }, data: { removedAt: new Date() } })
   expect(await phase()).toMatchObject({ failure: { kind: 'unauthenticated', code: 'signed-out' } })
+})
+
+it('sees what changed while a command waited for the lock, even if the board did not', async () => {
+  const { boardId, guest, topics } = await aVote()
+  const waiting = () =>
+    db().$queryRaw`SELECT 1 FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'`
+  const { vote } = await transaction(async (tx) => {
+    await tx.event.update({ where: { id: boardId }, data: { status: 'cancelled' } })
+    await lockBoard(tx, boardId)
+    const vote = run(guest, boardId, { type: 'vote', topicId: topics[0] ?? '' })
+    await expect.poll(waiting).toHaveLength(1)
+    return { vote }
+  })
+  expect(codeOf(await vote)).toBe('event-cancelled')
 })
 
 it('hides the board of a draft from everyone but organizers', async () => {
