@@ -91,6 +91,8 @@ export async function visits(bench: Bench, { ours: site }: Sites): Promise<Findi
 export async function members(bench: Bench, { ours, old }: Sites): Promise<Findings> {
   bench.say('crowd: members')
   const { connections: clients, rounds, seconds, warmUpSeconds } = bench.size
+  // With a limit of the operator's, the site leaves garbage collection as Node has it.
+  const roomy = await openSite(bench, undefined, { settings: { NODE_OPTIONS: '--max-old-space-size=4096' } })
   const warmedUp = async (site: Site) => {
     const { id, slug } = await nextMeeting(site)
     const [cookie = ''] = await addMembers(site, id, 1)
@@ -98,11 +100,14 @@ export async function members(bench: Bench, { ours, old }: Sites): Promise<Findi
     await runLoad({ kind: 'pages', ...page, clients, seconds: 4 * warmUpSeconds })
     return () => runLoad({ kind: 'pages', ...page, clients, seconds: 2 * seconds })
   }
-  const sides = { ours: await warmedUp(ours), old: old ? await warmedUp(old) : none }
+  const sides = { ours: await warmedUp(ours), roomy: await warmedUp(roomy), old: old ? await warmedUp(old) : none }
   const found = await inTurn(rounds, sides)
   const beside = (side: keyof typeof sides) => pairOf('perSecond', found.ours, found[side])
   return {
-    rows: [besideRelease('event page of a member, gzip, requests/s', beside('old'), '', atLeast(1.5))],
+    rows: [
+      besideRelease('event page of a member, gzip, requests/s', beside('old'), '', atLeast(1.5)),
+      row('the same; with Node’s own heap of up to 4 GB', beside('roomy'), '', atLeast(0.9)),
+    ],
     notes: [`Members: ${clients} connections of one member who has no RSVP; every response must have their name.`],
   }
 }

@@ -30,11 +30,12 @@ export type Site = {
  * Starts a site as `npm start` does. Its data is on the same disk as that of a real site, and is deleted at the end.
  * @param via - returns a different database URL for the site, such as that of a proxy
  * @param clone - runs `npm start` in this folder, which installs and builds it, instead of our build
+ * @param settings - more environment variables
  */
 export async function openSite(
   bench: Bench,
   via?: (databaseUrl: string) => Promise<string>,
-  { clone }: { clone?: string } = {},
+  { clone, settings }: { clone?: string; settings?: Record<string, string> } = {},
 ): Promise<Site> {
   const { stops } = bench
   const folder = await stops.open(() => makeSiteFolder('bench-'), removeSiteFolder, 5_000)
@@ -51,6 +52,7 @@ export async function openSite(
     ...(clone ? shellEnv() : process.env),
     ...outside,
     ...key,
+    ...settings,
     QUORUM_DATA: folder,
     PORT: String(port),
     LOG_LEVEL: 'warn',

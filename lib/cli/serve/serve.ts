@@ -13,6 +13,7 @@ import type { Stops } from '../stops.ts'
 import { actionKey } from './action-keys.ts'
 import { forgetBuilds, markServed } from './builds.ts'
 import { closingBlock, containerBlock } from './closing.ts'
+import { keepHeapSmall } from './heap.ts'
 import { noteRunning, type RunningSite } from './running.ts'
 import { takeOver } from './upgrade.ts'
 
@@ -63,7 +64,8 @@ export async function serve(stops: Stops, env: Env, serving: Serving): Promise<n
     ({ server, worker, forget }) => Promise.all([server.close(), worker?.stop()]).finally(forget),
     CLOSE_MS,
   )
-  // Not earlier, because changing a flag of V8 invalidates Node's own compiled code.
+  // Not earlier, because changing a flag of V8 invalidates Node's cache of compiled code.
+  if (!dev) keepHeapSmall()
   step(dev ? 'the development server is running' : 'the site is running')
   console.log(inContainer ? containerBlock(env) : closingBlock(env))
   return stops.untilStopped()

@@ -1,0 +1,28 @@
+import { setFlagsFromString } from 'node:v8'
+import { openStreams } from '#lib/realtime/streams'
+
+/** How much the heap may grow between two full garbage collections, in percent. */
+const growth = 40
+/** From this many readers of boards, delays matter more than memory: one full collection triples the p99 of 500 voters. */
+const crowd = 50
+
+/** Whether the operator has given Node a limit for its heap. */
+function hasHeapLimit(): boolean {
+  const options = [process.env.NODE_OPTIONS ?? '', ...process.execArgv]
+  return options.some((option) => /--max[-_](?:old[-_]space|heap)[-_]size/.test(option))
+}
+
+/**
+ * Collects garbage sooner, except during a large meeting. On a machine with much memory, V8 lets the heap grow to four times
+ * the live data. This sets no limit, so large imports and exports still get the memory that they need.
+ */
+export function keepHeapSmall(): void {
+  if (hasHeapLimit()) return
+  let percent = 0
+  setInterval(() => {
+    // With 0, V8 decides.
+    const wanted = openStreams() < crowd ? growth : 0
+    if (wanted !== percent) setFlagsFromString(`--heap-growing-percent=${wanted}`)
+    percent = wanted
+  }, 250).unref()
+}
