@@ -36,7 +36,7 @@ export function sinkOf(
       controller.enqueue(bytes)
       setImmediate(look)
     },
-    backlog: () => held() + (connection?.backlog() ?? 0),
+    backlog: () => (direct ? 0 : held()) + (connection?.backlog() ?? 0),
     end: finish,
     // Discards the stream's buffer. A client that does not read would not notice the end, so the socket is closed, too.
     drop: () => {

@@ -2,11 +2,12 @@ type Id = string
 
 /** Compares two maps by reference: the entries to write, and the keys to delete. */
 export function changed<V>(before: ReadonlyMap<Id, V>, after: ReadonlyMap<Id, V>): { put: [Id, V][]; gone: Id[] } {
-  if (before === after) return { put: [], gone: [] }
-  return {
-    put: [...after].filter(([id, value]) => before.get(id) !== value),
-    gone: [...before.keys()].filter((id) => !after.has(id)),
-  }
+  const [put, gone]: [[Id, V][], Id[]] = [[], []]
+  if (before === after) return { put, gone }
+  // Without copies, since each vote compares the ballots of the whole room.
+  for (const id of after.keys()) if (before.get(id) !== after.get(id)) put.push([id, after.get(id) as V])
+  for (const id of before.keys()) if (!after.has(id)) gone.push(id)
+  return { put, gone }
 }
 
 /** Adds an entry, or replaces it in its place. */

@@ -57,10 +57,9 @@ export function clientAddress(socketAddress: string, headers: IncomingHttpHeader
   let address = plain(socketAddress)
   const given = headers['x-forwarded-for']
   const hops = (Array.isArray(given) ? given.join(',') : (given ?? '')).split(',').map((text) => plain(text.trim()))
-  while (isTrusted(trusted, address)) {
-    const next = hops.pop()
-    if (!next || !isIP(next)) break
-    address = next
+  for (const hop of hops.toReversed()) {
+    if (!isIP(hop) || !isTrusted(trusted, address)) break
+    address = hop
   }
   return address
 }
