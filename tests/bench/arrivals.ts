@@ -18,19 +18,20 @@ const zipped = { 'accept-encoding': 'gzip' }
 const atLeast = (ratio: number): Asked => ({ figure: 'ratio', atLeast: ratio })
 const none = async () => ({})
 
-/** Measures these ways to arrive on one site, and then the memory that it needed for them. */
+/** Measures these ways to arrive on one site, and after each the memory that it has needed. */
 export function arrivals(...ways: Arrival[]): Part {
   return async (bench) => {
     const old = await openRelease(bench)
     const ours = await openSite(bench)
     const found: Findings[] = []
-    for (const measure of ways) found.push(await measure(bench, { ours, old }))
-    const memory = { ours: await ours.peakMb(), yardstick: (await old?.peakMb()) ?? Number.NaN }
+    for (const measure of ways) {
+      found.push(await measure(bench, { ours, old }))
+      const memory = { ours: await ours.peakMb(), yardstick: (await old?.peakMb()) ?? Number.NaN }
+      const what = `memory of the server after ${measure.name}, peak so far; ${release.name}`
+      found.push({ rows: [row(what, memory, 'MB', { figure: 'ours', atMost: 500 })], notes: [] })
+    }
     return {
-      rows: [
-        ...found.flatMap(({ rows }) => rows),
-        row(`memory of the server after that, peak; ${release.name}`, memory, 'MB', { figure: 'ours', atMost: 500 }),
-      ],
+      rows: found.flatMap(({ rows }) => rows),
       notes: [
         ...found.flatMap(({ notes }) => notes),
         `Memory: VmHWM of the server's process with its worker, without a limit. ${releaseNote(old)} It gets no visitors.`,

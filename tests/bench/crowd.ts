@@ -32,6 +32,7 @@ export const measureCrowd = inShort(
 
 /** Its pieces, to run alone. */
 export const crowdPieces: Readonly<Record<string, Part>> = {
+  'crowd:arrivals': inShort(arrivals(members, visits, invited)),
   'crowd:members': inShort(arrivals(members)),
   'crowd:visits': inShort(arrivals(visits)),
   'crowd:invited': inShort(arrivals(invited)),

@@ -2,7 +2,7 @@ import { setFlagsFromString } from 'node:v8'
 import { openStreams } from '#lib/realtime/streams'
 
 /** How much the heap may grow between two full garbage collections, in percent. */
-const growth = 40
+const growth = 30
 /** From this many readers of boards, delays matter more than memory: one full collection triples the p99 of 500 voters. */
 const crowd = 50
 

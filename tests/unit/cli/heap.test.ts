@@ -21,7 +21,7 @@ function flagsAfterASecond() {
 
 it('collects garbage early, except while a large room reads a board', () => {
   vi.stubEnv('NODE_OPTIONS', '')
-  const [early, late] = ['--heap-growing-percent=40', '--heap-growing-percent=0']
+  const [early, late] = ['--heap-growing-percent=30', '--heap-growing-percent=0']
   keepHeapSmall()
   const ends = Array.from({ length: 49 }, () => trackStream(() => undefined))
   expect(flagsAfterASecond()).toEqual([early])
