@@ -8,6 +8,7 @@ import { paths } from '../paths.ts'
 import { organizerAddresses } from '../people/reports/store.ts'
 import { getSite } from '../site/queries.ts'
 import { ampleTime, readHealth } from './queries.ts'
+import { stopsEmail } from './rules.ts'
 import { markTold, saveProblems } from './store.ts'
 
 const minute = 60_000
@@ -21,7 +22,7 @@ export async function alertOrganizers(now: Date): Promise<void> {
   const { problems, database, worker } = await readHealth(ampleTime, now)
   if (database !== 'up') return
   const before = (ms: number) => new Date(now.getTime() - ms)
-  const emailWorks = worker === 'up' && !problems.some(({ check }) => check === 'mail')
+  const emailWorks = worker === 'up' && !problems.some(stopsEmail)
   await transaction(async (tx) => {
     await saveProblems(tx, problems, now, before(recoveryMs))
     for (const { check } of emailWorks ? problems : []) {

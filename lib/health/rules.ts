@@ -103,13 +103,24 @@ function checkJobs({ jobs }: Facts): Finding {
 
 function checkMail({ refusals, now }: Facts): Finding {
   const longAgo = (at: Date | null) => at === null || now.getTime() - at.getTime() >= tooLong
-  const lasting = refusals.find(
-    ({ reason, since, recipients, lastSentAt }) =>
-      longAgo(since) && longAgo(lastSentAt) && (recipients >= manyRecipients || concernsAll(reason)),
+  const serious = refusals.filter(
+    ({ reason, since, recipients }) => longAgo(since) && (recipients >= manyRecipients || concernsAll(reason)),
   )
+  // An accepted email says nothing about the server for subscribers: it may have taken the other one.
+  const lasting =
+    serious.find(({ reason, lastSentAt }) => !isOfBroadcast(reason) && longAgo(lastSentAt)) ??
+    serious.find(({ reason }) => isOfBroadcast(reason))
   if (!lasting) return null
   const waiting = refusals.reduce((sum, { count }) => sum + count, 0)
-  return { title: `Email isn’t going out (${counted(waiting, 'email')} waiting)`, advice: lasting.reason }
+  const what = isOfBroadcast(lasting.reason) ? 'Email to subscribers' : 'Email'
+  return { title: `${what} isn’t going out (${counted(waiting, 'email')} waiting)`, advice: lasting.reason }
+}
+
+const isOfBroadcast = (reason: string) => reason.includes('MAIL_BROADCAST_URL')
+
+/** Whether this problem keeps an email from reaching the organizers. */
+export function stopsEmail({ check, advice }: Problem): boolean {
+  return check === 'mail' && !isOfBroadcast(advice)
 }
 
 /** Whether a stored reason is about our account or the server. “Try later” to a recipient or a message may concern just that one. */

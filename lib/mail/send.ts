@@ -74,7 +74,8 @@ function reasonOf(error: unknown, setting: string): string {
   if (!code && !responseCode) return error instanceof Error ? cleanResponse(error.message) : 'Unknown.'
   const advice = adviceFor[causeOf(error as DeliveryError)]?.replaceAll('MAIL_URL', setting)
   if (!responseCode) return `${advice} (${originalCode ?? code})`
-  const refused = `The mail server refused it with ${responseCode}${command ? ` at ${command}` : ''}.`
+  const server = setting === 'MAIL_URL' ? 'The mail server' : `The mail server in ${setting}`
+  const refused = `${server} refused it with ${responseCode}${command ? ` at ${command}` : ''}.`
   const said = response ? ` It said: ${cleanResponse(response)}` : ''
   return `${advice ? `${advice} ` : ''}${refused}${said}`
 }

@@ -13,6 +13,7 @@ import { saveDailyBackup } from '#lib/db/backup/file'
 import { restoreBackup } from '#lib/db/backup/restore'
 import { db, transaction } from '#lib/db/client'
 import { type Env, env, setEnv } from '#lib/env'
+import { forSubscriber } from '#lib/events/mail-parts'
 import { alertOrganizers } from '#lib/health/alerts'
 import { backUpIfDue } from '#lib/health/daily-backup'
 import { getBackupStatus, getProblems, readHealth } from '#lib/health/queries'
@@ -20,8 +21,9 @@ import { scrape } from '#lib/health/scrape'
 import { startWatch } from '#lib/health/watch'
 import { livenessSpace } from '#lib/jobs/liveness'
 import { enqueueMail } from '#lib/mail/outbox'
+import { sendQueuedMail } from '#lib/mail/send'
 import { closeTransport } from '#lib/mail/transport'
-import { workers } from '#lib/wire'
+import { mailTemplates, workers } from '#lib/wire'
 import { databaseUrl } from '#tests/support/database'
 import { aMember } from '#tests/support/factories'
 import { deliver, mailbox, queued } from '#tests/support/mails'
@@ -275,6 +277,28 @@ describe('the email to organizers', () => {
       await alert(minutes)
     }
     expect(await alerts()).toHaveLength(1)
+  })
+
+  it.each([
+    ['a wrong password', { login: '535 wrong password' }],
+    ['a used-up quota', { recipient: '550 5.4.5 Daily sending quota exceeded' }],
+  ])('tells of %s at the server for subscribers, through the other server', async (_name, replies) => {
+    const olga = await aMember('Olga', 'organizer')
+    const broadcast = await startSmtp()
+    onTestFinished(broadcast.close)
+    Object.assign(broadcast.replies, replies)
+    await useSmtp({})
+    use({ backups: 'off', mailBroadcastUrl: broadcast.url })
+    const mail = { kind: 'test', to: 'subscriber@example.org', payload: { personId: '' } } as const
+    const { id } = await transaction((tx) => enqueueMail(tx, mail))
+    const test = async () => ({ subject: 'Hi', text: 'Hi', html: 'Hi', headers: forSubscriber('token').headers })
+    await expect(sendQueuedMail({ ...mailTemplates, test }, id, { attempt: 1, last: false })).rejects.toThrow()
+    await email('ana')
+    await db().$executeRaw`UPDATE "OutgoingMail" SET "sentAt" = "sentAt" + interval '5 minutes'`
+    expect(await problemsAfter(6)).toMatchObject([{ title: 'Email to subscribers isn’t going out (1 email waiting)' }])
+    await alert(6)
+    await alert(12)
+    expect(await alerts()).toEqual([`site-problem ${olga.email}`])
   })
 
   it('waits until email works', async () => {

@@ -44,10 +44,15 @@ it.each<[Partial<Facts>, RegExp]>([
   expect(said(change)).toEqual([expect.stringMatching(words)])
 })
 
-it('reports a wrong password of the server for subscribers', () => {
-  const reason = String(adviceFor.password).replace('MAIL_URL', 'MAIL_BROADCAST_URL')
-  const refusal = { reason, count: 2, since: hoursAgo(1), recipients: 0, lastSentAt: hoursAgo(0.5) }
-  expect(said({ refusals: [refusal] })).toEqual([`mail: Email isn’t going out (2 emails waiting). ${reason}`])
+it('reports the server for subscribers while other email goes out, and the main server first', () => {
+  const main = { reason: String(adviceFor.password), count: 2, since: hoursAgo(1), recipients: 0, lastSentAt: now }
+  const broadcast = { ...main, reason: main.reason.replace('MAIL_URL', 'MAIL_BROADCAST_URL') }
+  expect(said({ refusals: [main] })).toEqual([])
+  expect(said({ refusals: [broadcast] })).toEqual([
+    `mail: Email to subscribers isn’t going out (2 emails waiting). ${broadcast.reason}`,
+  ])
+  const both = [broadcast, main].map((refusal) => ({ ...refusal, lastSentAt: hoursAgo(2) }))
+  expect(said({ refusals: both })).toEqual([`mail: Email isn’t going out (4 emails waiting). ${main.reason}`])
 })
 
 it.each<[string, Partial<BackupFacts>, boolean]>([
