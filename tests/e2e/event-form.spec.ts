@@ -34,6 +34,15 @@ test('a new event repeats and asks questions, from one screen', async ({ page })
   expect(await series.json()).toMatchObject({ questions: 'T-shirt size :: S | M [required]', inviteDays: 14 })
 })
 
+test('the time zone can be read at every width', async ({ page }) => {
+  const zone = page.getByLabel('Time zone')
+  await zone.fill('America/Los_Angeles')
+  for (const width of [320, 390, 640, 768, 1024, 1200, 1280, 1440]) {
+    await page.setViewportSize({ width, height: 900 })
+    expect(await zone.evaluate((field) => field.scrollWidth - field.clientWidth), `${width} px`).toBe(0)
+  }
+})
+
 test('a past event needs only a title and a date', async ({ page }) => {
   await page.getByLabel('Date').fill('2019-05-09')
   await page.getByRole('button', { name: 'Save draft' }).click()

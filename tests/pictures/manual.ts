@@ -29,7 +29,7 @@ export async function takeManualPictures(browser: Browser, site: Site): Promise<
   const taken: string[] = []
 
   await visit(page, paths.organizeEventCopy(next.id))
-  taken.push(await shoot(page, 'event-form', 680))
+  taken.push(await shoot(page, 'event-form', 780))
 
   await visit(page, paths.organizeGuests(next.id))
   taken.push(await shoot(page, 'guests', 700))

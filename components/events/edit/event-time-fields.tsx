@@ -40,34 +40,36 @@ export function EventTimeFields({
   }
   const isOvernight = typed.endTime !== '' && typed.endTime < typed.startTime
   return (
-    <div className="grid grid-cols-2 items-start gap-4 sm:grid-cols-[10.5rem_8.75rem_8.75rem_minmax(0,1fr)]">
-      <div className="col-span-2 sm:col-span-1">
+    <div className="@container">
+      <div className="grid grid-cols-2 items-start gap-4 @lg:grid-cols-[10.25rem_8.75rem_8.75rem_minmax(0,1fr)]">
+        <div className="col-span-2 @lg:col-span-1">
+          <TextInput
+            {...date}
+            onChange={changeDate}
+            type="date"
+            label={ofSeries ? 'From' : 'Date'}
+            min="1900-01-01"
+            max="2999-12-31"
+            required
+          />
+        </div>
         <TextInput
-          {...date}
-          onChange={changeDate}
-          type="date"
-          label={ofSeries ? 'From' : 'Date'}
-          min="1900-01-01"
-          max="2999-12-31"
-          required
+          {...startTime}
+          {...watch('startTime')}
+          {...hours}
+          hint={!typed.startTime && !ofSeries && 'A past event needs none.'}
+          label="Start"
         />
-      </div>
-      <TextInput
-        {...startTime}
-        {...watch('startTime')}
-        {...hours}
-        hint={!typed.startTime && !ofSeries && 'A past event needs none.'}
-        label="Start"
-      />
-      <TextInput
-        {...endTime}
-        {...watch('endTime')}
-        {...hours}
-        hint={isOvernight && (ofSeries ? 'On the next day.' : endHint(typed))}
-        label="End"
-      />
-      <div className="col-span-2 sm:col-span-1">
-        <SuggestInput {...field('timeZone')} label="Time zone" hint="Type a city." options={zones} required />
+        <TextInput
+          {...endTime}
+          {...watch('endTime')}
+          {...hours}
+          hint={isOvernight && (ofSeries ? 'On the next day.' : endHint(typed))}
+          label="End"
+        />
+        <div className="col-span-2 @min-[42.5rem]:col-span-1">
+          <SuggestInput {...field('timeZone')} label="Time zone" hint="Type a city." options={zones} required />
+        </div>
       </div>
     </div>
   )
