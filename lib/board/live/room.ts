@@ -237,7 +237,8 @@ export class Room {
       },
       (error: unknown) => {
         log().warn({ err: error, boardId: this.live.boardId }, 'could not read a board, trying again')
-        this.#after('read', retryMs, () => this.#catchUp())
+        // The next reader reads the board anyway, and the room may be closed by now.
+        if (this.readers.size > 0) this.#after('read', retryMs, () => this.#catchUp())
       },
     )
   }
