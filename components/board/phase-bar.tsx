@@ -125,12 +125,15 @@ function stillRunning({ view, index }: BoardState): string {
 function useCloseBoard(): () => void {
   const from = useBoard(phaseMeant)
   const running = useBoard(stillRunning)
+  const startsAt = useBoard(({ meeting }) => meeting?.startsAt ?? '')
+  const early = () =>
+    Date.parse(startsAt) > Date.now() ? 'This event hasn’t started yet, but will count as past. ' : ''
   const openDialog = useDialog()
   return () =>
     openDialog({
       kind: 'confirm',
       title: 'Close this board?',
-      text: `${running}This ends the discussion and starts the closing round: everyone can add one takeaway. We’ll draft the notes. To reopen the board, use Undo in the moderator log.`,
+      text: `${early()}${running}This ends the discussion and starts the closing round: everyone can add one takeaway. We’ll draft the notes. To reopen the board, use Undo in the moderator log.`,
       choices: [{ yes: 'Close board', order: { type: 'set-phase', phase: 'closed', from } }],
       place: 'phase',
     })

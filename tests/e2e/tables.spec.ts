@@ -102,6 +102,10 @@ test('24 people split into three tables, and each runs its own', async ({
   for (const name of ['Pause', 'Next topic', 'Next speaker'])
     await expect(button(page, name)).toBeInViewport({ ratio: 1 })
   await expect(button(gus, 'Park this topic. You can bring it back later.')).toHaveCount(0)
+  await gus.keyboard.press('?')
+  await expect(gus.getByRole('dialog')).toContainText('Start, pause, or resume')
+  await expect(gus.getByRole('dialog')).not.toContainText('Park the topic')
+  await gus.keyboard.press('Escape')
 
   // A phone that was discarded wakes at its own table, and still runs it.
   await open(gus, url)
@@ -115,6 +119,10 @@ test('24 people split into three tables, and each runs its own', async ({
   await expect(button(gus, 'Thumb down: move on')).toHaveCount(0)
   await expect(table(page, 3)).toContainText('Needs a decision')
   expect(await axeFindings(page)).toEqual([])
+  await page.setViewportSize(phone.viewport)
+  await expect(page.getByText(/needs a decision/i).first()).toBeVisible()
+  expect(await sidewaysFindings(page)).toEqual([])
+  await page.setViewportSize({ width: 1440, height: 900 })
   await table(page, 3).click()
   await button(page, 'Add 3 minutes').click()
   await expect(ivy.getByText('3-minute extension')).toBeVisible()
@@ -136,6 +144,7 @@ test('24 people split into three tables, and each runs its own', async ({
   }
   await button(page, 'Close…').click()
   await expect(page.getByRole('dialog')).toContainText(/Table 2 is still discussing “.Retry storms.”\./)
+  await expect(page.getByRole('dialog')).toContainText('This event hasn’t started yet, but will count as past.')
   await button(page, 'Close board').click()
   await expect(gus.getByText('Table 2 would start small.').first()).toBeVisible()
   await expect(gus.locator('.table-bar')).toHaveCount(0)

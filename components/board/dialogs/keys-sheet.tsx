@@ -3,13 +3,15 @@
 import { type ReactNode, useState } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { Checkbox } from '#components/ui/field.tsx'
+import { runsStage } from '../live/runs.ts'
 import { boardKeys, keyCaps, keyGroups, keysAreOn, turnKeys } from './keys.ts'
 
 /** All keyboard shortcuts, and the switch that turns them off. */
 export function KeysSheet(): ReactNode {
   const moderator = useBoard(({ me }) => me?.moderator === true)
+  const runs = useBoard(runsStage)
   const [on, turn] = useState(keysAreOn)
-  const shown = boardKeys.filter(({ forModerators }) => moderator || !forModerators)
+  const shown = boardKeys.filter(({ only }) => !only || (only === 'run' ? runs : moderator))
   return (
     <>
       <div className="keys-groups">

@@ -14,7 +14,8 @@ export type BoardKey = {
   inCard?: true
   /** Its description in the shortcuts dialog. */
   words: string
-  forModerators?: true
+  /** Only for moderators, or also for whoever runs a table. */
+  only?: 'moderate' | 'run'
 }
 
 /** All shortcuts. Those that change the phase need Shift, to avoid accidents. */
@@ -30,33 +31,33 @@ export const boardKeys: readonly BoardKey[] = [
   { group: 'Discussion', key: '1', act: 'thumb-up', words: 'Thumb up: more time' },
   { group: 'Discussion', key: '2', act: 'thumb-sideways', words: 'Thumb sideways: either is fine' },
   { group: 'Discussion', key: '3', act: 'thumb-down', words: 'Thumb down: move on' },
-  { group: 'Timer', key: 'g', act: 'go', words: 'Start, pause, or resume', forModerators: true },
-  { group: 'Timer', key: '+', act: 'minute-more', words: 'Add a minute', forModerators: true },
-  { group: 'Timer', key: '-', act: 'minute-less', words: 'Take off a minute', forModerators: true },
-  { group: 'Timer', key: 'e', act: 'end', words: 'Start the thumb vote now', forModerators: true },
-  { group: 'Timer', key: 'c', act: 'continue', words: 'Give the topic more time', forModerators: true },
-  { group: 'Timer', key: 'x', act: 'hold', words: 'Stop the countdown', forModerators: true },
-  { group: 'Timer', key: 'n', act: 'next', words: 'Go on to the next topic', forModerators: true },
-  { group: 'Timer', key: 'a', act: 'park', words: 'Park the topic', forModerators: true },
-  { group: 'Moderating', key: 'f', act: 'floor', words: 'Call on the next speaker', forModerators: true },
-  { group: 'Moderating', key: 'z', act: 'undo', words: 'Undo the last action', forModerators: true },
+  { group: 'Timer', key: 'g', act: 'go', words: 'Start, pause, or resume', only: 'run' },
+  { group: 'Timer', key: '+', act: 'minute-more', words: 'Add a minute', only: 'run' },
+  { group: 'Timer', key: '-', act: 'minute-less', words: 'Take off a minute', only: 'run' },
+  { group: 'Timer', key: 'e', act: 'end', words: 'Start the thumb vote now', only: 'run' },
+  { group: 'Timer', key: 'c', act: 'continue', words: 'Give the topic more time', only: 'run' },
+  { group: 'Timer', key: 'x', act: 'hold', words: 'Stop the countdown', only: 'run' },
+  { group: 'Timer', key: 'n', act: 'next', words: 'Go on to the next topic', only: 'run' },
+  { group: 'Timer', key: 'a', act: 'park', words: 'Park the topic', only: 'moderate' },
+  { group: 'Moderating', key: 'f', act: 'floor', words: 'Call on the next speaker', only: 'run' },
+  { group: 'Moderating', key: 'z', act: 'undo', words: 'Undo the last action', only: 'run' },
   {
     group: 'Moderating',
     key: 'm',
     act: 'move',
     inCard: true,
     words: 'Grab the selected topic',
-    forModerators: true,
+    only: 'moderate',
   },
-  { group: 'Moderating', key: '↑ ↓', words: 'Move the topic you grabbed', forModerators: true },
-  { group: 'Moderating', key: 'Home', words: 'Move it to the top', forModerators: true },
+  { group: 'Moderating', key: '↑ ↓', words: 'Move the topic you grabbed', only: 'moderate' },
+  { group: 'Moderating', key: 'Home', words: 'Move it to the top', only: 'moderate' },
   {
     group: 'Moderating',
     key: 'c',
     shift: true,
     act: 'phase-collecting',
     words: 'Switch to collecting',
-    forModerators: true,
+    only: 'moderate',
   },
   {
     group: 'Moderating',
@@ -64,7 +65,7 @@ export const boardKeys: readonly BoardKey[] = [
     shift: true,
     act: 'phase-voting',
     words: 'Switch to voting',
-    forModerators: true,
+    only: 'moderate',
   },
   {
     group: 'Moderating',
@@ -72,7 +73,7 @@ export const boardKeys: readonly BoardKey[] = [
     shift: true,
     act: 'phase-discussing',
     words: 'Switch to discussing',
-    forModerators: true,
+    only: 'moderate',
   },
   {
     group: 'Moderating',
@@ -80,9 +81,9 @@ export const boardKeys: readonly BoardKey[] = [
     shift: true,
     act: 'close',
     words: 'Close the board (asks first)',
-    forModerators: true,
+    only: 'moderate',
   },
-  { group: 'Moderating', key: 's', act: 'settings', words: 'Board settings', forModerators: true },
+  { group: 'Moderating', key: 's', act: 'settings', words: 'Board settings', only: 'moderate' },
   { group: 'Everywhere', key: 'w', act: 'people', words: 'See who’s here' },
   { group: 'Everywhere', key: 'i', act: 'invite', words: 'Invite people' },
   { group: 'Everywhere', key: 'o', act: 'acts', words: 'Moderator log' },

@@ -1,14 +1,27 @@
-import { expect, it } from 'vitest'
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { zipSync } from 'fflate'
+import { expect, inject, it, onTestFinished } from 'vitest'
 import type { Claim } from '#lib/board/identity'
 import type { Board } from '#lib/board/model/state'
 import { getBoard } from '#lib/board/queries'
 import { readBoard } from '#lib/board/store/read'
 import { BoardQueues } from '#lib/board/write/queue'
 import { armDue } from '#lib/board/write/timers'
+import { saveBackup } from '#lib/db/backup/file'
+import { restoreBackup } from '#lib/db/backup/restore'
 import { db } from '#lib/db/client'
+import { env } from '#lib/env'
+import { importFile } from '#lib/import/commands'
 import { draftMarkdown } from '#lib/notes/rules'
 import { readClosedBoard } from '#lib/notes/store'
+import { seedEmpty } from '#lib/sample/seed'
 import { aBoard, aCommand, accepted, aGuest, aMember, aTopic, codeOf, run, stranger, watch } from '#tests/support/board'
+import { exported } from '#tests/support/community'
+import { resetDatabase } from '#tests/support/database'
+import { valued } from '#tests/support/factories'
+import { emptyDatabase, switchDatabase } from '#tests/support/other-database'
 
 /** Two tables in the discussion: Ana is at the first, with Mo who has chosen none. Bo, Cy and Di are at the second. */
 async function aSplitRoom(seconds = 300) {
@@ -106,4 +119,45 @@ it('tells the notes the table of each topic, and no reader of the closed board w
   expect(draftMarkdown((await readClosedBoard(db(), boardId)) ?? [])).toContain(
     '*0 votes, less than a minute, table 2*',
   )
+})
+
+it('goes on at both tables after a backup is restored, and keeps the closing round', async () => {
+  const { boardId, tea, naps, ana, bo } = await aSplitRoom()
+  accepted(await run(ana, boardId, { type: 'start-topic', topicId: tea }))
+  accepted(await run(bo, boardId, { type: 'start-topic', topicId: naps, table: 2 }))
+  const folder = await mkdtemp(join(tmpdir(), 'quorum-backups-'))
+  onTestFinished(() => rm(folder, { recursive: true }))
+  const restored = async () => {
+    const before = (await readBoard(db(), boardId))?.board
+    const { file } = await saveBackup(folder, env().databaseUrl)
+    const target = await emptyDatabase(inject('database').template)
+    await restoreBackup(target, file)
+    await switchDatabase(target)
+    expect((await readBoard(db(), boardId))?.board).toEqual(before)
+  }
+  await restored()
+  const timeboxId = (await shown(boardId)).tables?.[1]?.current?.timebox.id ?? ''
+  accepted(await run(bo, boardId, { type: 'finish-topic', timeboxId }))
+  expect((await shown(boardId)).tables?.map(({ current }) => current?.topicId)).toEqual([tea, undefined])
+  const { claim: max } = await aMember('Max', 'organizer')
+  accepted(await run(max, boardId, { type: 'set-phase', phase: 'closed' }))
+  accepted(await run(bo, boardId, { type: 'set-takeaway', text: 'Node.js vs. Deno…' }))
+  await restored()
+  expect((await shown(boardId, bo)).closing).toMatchObject([{ text: 'Node.js vs. Deno…' }])
+})
+
+it('exports the table of each topic, and no seat', async () => {
+  const { boardId, mo, naps, bo } = await aSplitRoom()
+  accepted(await run(bo, boardId, { type: 'start-topic', topicId: naps, table: 2 }))
+  accepted(await run(mo, boardId, { type: 'set-phase', phase: 'closed' }))
+  await seedEmpty('Coffee Club')
+  const files = await exported()
+  await resetDatabase()
+  await seedEmpty('A new site')
+  const bytes = Buffer.from(zipSync(Object.fromEntries(files)))
+  valued(await importFile(null, { name: 'export.zip', bytes }, {}))
+  expect(await db().topic.findFirst({ where: { id: naps } })).toMatchObject({ title: 'Naps', table: 2 })
+  // One nameless participant stands for all.
+  expect(await db().participant.findMany()).toMatchObject([{ name: '', table: null }])
+  expect((await shown(boardId)).stage).toBe('closed')
 })
