@@ -8,7 +8,7 @@ import { vocabulary } from '#tests/bench/prose'
 import { signInAsModerator } from '#tests/bench/room'
 import type { SearchAsk, SearchReply } from '#tests/bench/search-child'
 import { searches } from '#tests/bench/searches'
-import { openSite, type Site } from '#tests/bench/site'
+import { openSite, type Site, uncached } from '#tests/bench/site'
 import { type Row, row } from '#tests/bench/table'
 import { addTexts } from '#tests/bench/texts'
 
@@ -52,7 +52,7 @@ export async function measureLibrary(bench: Bench): Promise<Findings> {
     rows: [...rows, ...(await searchBoth(bench, both))],
     notes: [
       `Library: ${count(events)} events with notes and a page each, ${count(50 * events)} topics and ${count(20 * events)} ` +
-        `resources, beside a tenth of each. One visitor goes back and forth between the two sites; medians of ${visits} visits, ` +
+        `resources, beside a tenth of each. One visitor goes back and forth between the two sites, past the page cache; medians of ${visits} visits, ` +
         'and sizes without compression. The tag is the most used one, and the resource and the topic come up in all notes. ' +
         'Searches are those of the part `search`.',
     ],
@@ -71,7 +71,7 @@ async function openCommunity(bench: Bench, events: number): Promise<Community> {
 
 async function visit({ url, cookie }: Community, path: string): Promise<Figures> {
   const began = performance.now()
-  const answer = await fetch(url + path, { headers: path.startsWith('/organize') ? { cookie } : {} })
+  const answer = await fetch(url + uncached(path), { headers: path.startsWith('/organize') ? { cookie } : {} })
   const { byteLength } = await answer.arrayBuffer()
   if (answer.status !== 200) throw new Error(`${path} answered ${answer.status}.`)
   return { ms: performance.now() - began, kB: byteLength / 1000 }

@@ -5,7 +5,7 @@ import { addPastMeetings, furnishMeetings, withDatabase } from '#tests/bench/com
 import { type CountingProxy, openCountedSite } from '#tests/bench/counting-proxy'
 import { type Figures, median } from '#tests/bench/numbers'
 import { signInAsModerator } from '#tests/bench/room'
-import { nextMeeting, type Site } from '#tests/bench/site'
+import { nextMeeting, type Site, uncached } from '#tests/bench/site'
 import { row } from '#tests/bench/table'
 
 /** With this many events, every list is as long as a page of it gets. More events only add what is not shown. */
@@ -62,10 +62,9 @@ export async function measureLists(bench: Bench): Promise<Findings> {
 /** Where each list is. */
 function listsOf(eventId: string, slug: string): Record<string, string> {
   return {
-    // A query string bypasses the page cache.
-    home: `${paths.home()}?fresh`,
-    events: paths.events(),
-    'an event': `${paths.event(slug)}?fresh`,
+    home: uncached(paths.home()),
+    events: uncached(paths.events()),
+    'an event': uncached(paths.event(slug)),
     'events to organize': paths.organizeEvents(),
     'home of Organize': paths.organize(),
     'guest list': paths.organizeGuests(eventId),

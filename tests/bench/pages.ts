@@ -2,7 +2,7 @@ import { paths } from '#lib/paths'
 import type { Bench, Findings } from '#tests/bench/bench'
 import { runLoad } from '#tests/bench/load'
 import { inTurn, type Pair, pairOf } from '#tests/bench/numbers'
-import { nextMeeting, openSite, type Site } from '#tests/bench/site'
+import { nextMeeting, openSite, type Site, uncached } from '#tests/bench/site'
 import { row } from '#tests/bench/table'
 
 /** An empty page, as the yardstick. */
@@ -29,7 +29,7 @@ async function comparePages(bench: Bench, site: Site, headers: Record<string, st
   const { port } = site
   const load = (path: string, contains: string, length: number) =>
     runLoad({ kind: 'pages', port, path, contains, headers, clients, seconds: length })
-  const ours = (length = seconds) => load(`${paths.event(event.slug)}?fresh`, event.title, length)
+  const ours = (length = seconds) => load(uncached(paths.event(event.slug)), event.title, length)
   const empty = (length = seconds) => load(emptyPage, 'Empty.', length)
   await ours(warmUpSeconds)
   await empty(warmUpSeconds)

@@ -79,6 +79,11 @@ export async function openSite(
   }
 }
 
+/** The same page with a parameter that bypasses the page cache. */
+export function uncached(path: string): string {
+  return `${path}${path.includes('?') ? '&' : '?'}fresh`
+}
+
 /** An event as returned by `GET /api/events`. */
 export type ListedEvent = {
   id: string

@@ -4,7 +4,7 @@ import type { Bench, Findings } from '#tests/bench/bench'
 import { addMeetingsAhead, addPastMeetings, furnishMeetings, withDatabase } from '#tests/bench/community'
 import { type CountingProxy, openCountedSite } from '#tests/bench/counting-proxy'
 import { median } from '#tests/bench/numbers'
-import { listEvents, nextMeeting, type Site } from '#tests/bench/site'
+import { listEvents, nextMeeting, type Site, uncached } from '#tests/bench/site'
 import { row } from '#tests/bench/table'
 
 const TRIES = 3
@@ -69,8 +69,7 @@ async function countPages(site: Site, proxy: CountingProxy): Promise<Map<string,
 }
 
 async function visit(site: Site, path: string): Promise<void> {
-  // A query string bypasses the page cache.
-  const answer = await fetch(`${site.url}${path}?fresh`)
+  const answer = await fetch(site.url + uncached(path))
   await answer.text()
   if (answer.status !== 200) throw new Error(`${path} answered ${answer.status}.`)
 }
