@@ -79,9 +79,9 @@ const mayRetry = (error: unknown) =>
   passing.includes((error as { code?: string }).code ?? '')
 
 /**
- * Runs the work in a READ COMMITTED transaction. Retries it after a deadlock, an outdated statement, or if a referenced
- * row was just deleted, so the work must have no effect outside the transaction.
- * Lock order: person, event, board, everything else (rule 1).
+ * Runs the work in a READ COMMITTED transaction. The work must have no effect outside it, because it runs again after a
+ * deadlock, an outdated prepared statement, or a reference to a row that was just deleted. Rule 1 in docs/architecture.md
+ * says in which order to lock rows.
  */
 export async function transaction<T>(
   work: (tx: Tx) => Promise<T>,

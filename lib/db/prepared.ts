@@ -4,7 +4,8 @@ import { Prisma } from './generated/client.ts'
 import { OneByOne } from './one-by-one.ts'
 import { PatientPool } from './patient-pool.ts'
 
-// A named statement needs a session, so none of this is used behind a pooler (rule 13).
+// PostgreSQL keeps a prepared statement on one connection. A pooler such as PgBouncer may switch connections between
+// transactions, so client.ts uses these classes only without a pooler.
 
 const mark = '/* prepared */'
 
@@ -14,7 +15,7 @@ const mark = '/* prepared */'
  */
 export const prepared = Prisma.raw(mark)
 
-/** Whether a kept statement fails with this SQLSTATE after a migration has changed its types, or if it is gone. */
+/** Whether this error code can mean that a prepared statement is gone, or that a migration has changed its types. */
 export function mayBeOutdated(sqlState: string | null | undefined): boolean {
   return /^(?:0A|26|42)/.test(sqlState ?? '')
 }

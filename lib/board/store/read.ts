@@ -73,8 +73,8 @@ type Versioned = Pick<Found, 'status' | 'now' | 'started' | 'over'> & { version:
 
 /**
  * Locks a board unless that would mean waiting, and reads its version, the event's state, the database's time, and whether
- * any of these commands was accepted before. Null if the board is locked or missing. Only the version is sure to include
- * a commit that came during this statement.
+ * any of these commands was accepted before. Null if the board is locked or missing. Trust the other fields only if
+ * the version is the expected one: they may miss a commit that came during this statement.
  */
 export async function lockIfFree(tx: Tx, boardId: Id, commandIds: readonly Id[]): Promise<Versioned | null> {
   const rows = await tx.$queryRaw<Versioned[]>`
