@@ -203,6 +203,7 @@ export const paths = {
     boardExport: (id: string, format: 'md' | 'csv' | 'json') => `/api/boards/${part(id)}/export?format=${format}`,
     boardEarlier: (id: string) => `/api/boards/${part(id)}/earlier`,
     boardParticipants: (id: string) => `/api/boards/${part(id)}/participants`,
+    boardLeave: (id: string) => `/api/boards/${part(id)}/leave`,
     search: (typed: string) => `/api/search${query({ q: typed })}`,
     time: () => '/api/time',
     theme: () => '/api/theme',

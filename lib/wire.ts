@@ -26,7 +26,7 @@ import type { MailTemplates } from './mail/kinds.ts'
 import { mailMails } from './mail/mail.ts'
 import { sendQueuedMail } from './mail/send.ts'
 import { draftFromBoard, redraftFromBoard } from './notes/commands.ts'
-import { thankGuests } from './notes/commands-thanks.ts'
+import { thankGuests, thankSooner } from './notes/commands-thanks.ts'
 import { notesMails } from './notes/mail.ts'
 import { thanksMails } from './notes/mail-thanks.ts'
 import { mailTeaser } from './notes/queries-warm-up.ts'
@@ -67,7 +67,7 @@ export const mailTemplates: MailTemplates = {
 /** The worker's function for each task. This is the only place where the kernel gets code of the domains. */
 export const workers: Workers = {
   'send-mail': ({ mailId }, attempt) => sendQueuedMail(mailTemplates, mailId, attempt),
-  'board-closed': ({ boardId }) => draftFromBoard(boardId),
+  'board-closed': ({ boardId }) => draftFromBoard(boardId).then(() => thankSooner(boardId)),
   'redraft-notes': ({ boardId }) => redraftFromBoard(boardId),
   'announce-event': ({ eventId }) => writeAnnouncement(eventId),
   'send-message': ({ messageId }) => sendMessages(messageId),

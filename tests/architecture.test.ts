@@ -54,6 +54,8 @@ describe('the file tree', () => {
   it('imports by name in app/, not by climbing out', () => expect(all(check.climbingImports)).toEqual([]))
   it('has tests that wait for hydration and explain their skips', () =>
     expect(all(check.testsWithoutHelpers)).toEqual([]))
+  it('decides by `overAt` whether an event is over', () => expect(all(check.comparedEnds)).toEqual([]))
+  it('gets the names of guests from `joinPerson`', () => expect(all(check.guestNames)).toEqual([]))
   it('has no barrel files', () => expect(all(check.barrels)).toEqual([]))
 })
 
@@ -179,6 +181,10 @@ describe('the checks', () => {
     [check.climbingImports, 'app/a/b/page.tsx', "import { a } from '../../../components/a.ts'"],
     [check.testsWithoutHelpers, 'tests/e2e/a.spec.ts', "import { expect, test } from '@playwright/test'"],
     [check.testsWithoutHelpers, 'tests/unit/a.test.ts', "it.skipIf(!nginx)('proxies', () => {})"],
+    [check.comparedEnds, 'lib/events/rules.ts', 'if (now >= event.endsAt) return'],
+    [check.comparedEnds, 'lib/events/store.ts', 'WHERE e."endsAt" > clock_timestamp()'],
+    [check.comparedEnds, 'lib/events/store.ts', 'const where = { endsAt: { gt: now } }'],
+    [check.guestNames, 'lib/events/store.ts', 'SELECT p."name" FROM "Rsvp" r JOIN "Person" p ON p."id" = r."personId"'],
     [check.barrels, 'lib/events/rules.ts', "export * from './a.ts'"],
   ])('report a violation: %o %s', (judge, path, text) => expect(judge(source(path, text)).length).toBeGreaterThan(0))
 

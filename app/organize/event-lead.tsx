@@ -16,7 +16,7 @@ import { getTopicCount } from '#lib/notes/turnout'
 export async function EventLead({ event, children }: { event: DeskEvent; children: ReactNode }): Promise<ReactNode> {
   const actor = await currentActor()
   const now = new Date()
-  const past = event.closed || event.endsAt <= now
+  const past = event.overAt <= now
   const [view, standing, topics, ratings] = await Promise.all([
     getEvent(actor, event.slug),
     getAnnouncementState(actor, event),

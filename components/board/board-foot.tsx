@@ -32,3 +32,21 @@ export function SignalsButton(): ReactNode {
     </p>
   )
 }
+
+/** Lets a guest correct their name, or hand this browser to someone else. */
+export function GuestNameButton({ named = false }: { named?: boolean }): ReactNode {
+  const name = useBoard(({ me }) => (me?.guest && !me.removed ? me.name : null))
+  const openDialog = useDialog()
+  if (name === null) return null
+  return (
+    <Button size="small" variant="quiet" className="needs-script" onClick={() => openDialog({ kind: 'name' })}>
+      {named ? (
+        <span className="wrap-anywhere">
+          Not <bdi>{name}</bdi>? Change name
+        </span>
+      ) : (
+        'Change name'
+      )}
+    </Button>
+  )
+}

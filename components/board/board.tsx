@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useEffect, useRef } from 'react'
-import { ActLogButton, SignalsButton } from '#components/board/board-foot.tsx'
+import { ActLogButton, GuestNameButton, SignalsButton } from '#components/board/board-foot.tsx'
 import { type BoardEvent, BoardHeader } from '#components/board/board-header.tsx'
 import { ExportLinks } from '#components/board/closing/export-links.tsx'
 import { BoardKeys } from '#components/board/dialogs/shortcuts.tsx'
@@ -162,6 +162,7 @@ function BoardShell({
         )}
         <BallotReceipt />
         <div className="board-feet">
+          <GuestNameButton named />
           <SignalsButton />
           <BoardKeys />
           <ActLogButton timeZone={event.timeZone} />

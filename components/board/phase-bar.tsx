@@ -127,13 +127,15 @@ function useCloseBoard(): () => void {
   const running = useBoard(stillRunning)
   const startsAt = useBoard(({ meeting }) => meeting?.startsAt ?? '')
   const early = () =>
-    Date.parse(startsAt) > Date.now() ? 'This event hasn’t started yet, but will count as past. ' : ''
+    Date.parse(startsAt) > Date.now()
+      ? 'This event hasn’t started yet. It stays upcoming, but no one can add topics. '
+      : ''
   const openDialog = useDialog()
   return () =>
     openDialog({
       kind: 'confirm',
       title: 'Close this board?',
-      text: `${early()}${running}This ends the discussion and starts the closing round: everyone can add one takeaway. We’ll draft the notes. To reopen the board, use Undo in the moderator log.`,
+      text: `${early()}${running}This ends the discussion and starts the closing round: everyone can add one takeaway. We’ll draft the notes. A moderator can reopen the board later.`,
       choices: [{ yes: 'Close board', order: { type: 'set-phase', phase: 'closed', from } }],
       place: 'phase',
     })

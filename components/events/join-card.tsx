@@ -24,7 +24,7 @@ export function JoinCard({
   now: Date
   failure: Failure | undefined
 }): ReactNode {
-  const { barrier, name, details, endsAt } = link
+  const { barrier, name, details, overAt } = link
   // Some meetings have only a number to dial; others get their link late.
   if (barrier === 'no-address' && details)
     return (
@@ -51,7 +51,7 @@ export function JoinCard({
             You’re joining as <strong dir="auto">{name}</strong>.{' '}
           </>
         ) : null}
-        {now < new Date(endsAt)
+        {now < new Date(overAt)
           ? 'The organizers see that you’re here.'
           : 'This event was planned to end by now. If it’s still going, you can join.'}
       </p>

@@ -7,3 +7,9 @@ export function privacyFacts({ chathamHouse, notesHidden }: Privacy): { label: s
     ...(notesHidden ? [{ label: 'Board', value: 'Only people who take part can read the board’s notes.' }] : []),
   ]
 }
+
+/** What the form of a copy says about the privacy that it keeps. Null if nothing is private. */
+export function keptPrivacy({ chathamHouse, notesHidden }: Privacy): string | null {
+  const kept = [chathamHouse && 'the Chatham House Rule', notesHidden && 'private notes on the board'].filter(Boolean)
+  return kept.length > 0 ? `The copy keeps ${kept.join(' and ')}. You can change that in its board’s settings.` : null
+}

@@ -31,6 +31,7 @@ export const readBoard = operation({
       here: z.array(z.uuid()),
       now: z.number(),
       going: z.boolean(),
+      checkedIn: z.boolean(),
       joinCode: z.string().nullable(),
     }),
   },
@@ -111,6 +112,17 @@ export const joinBoard = operation({
     429: ['too-many', 'too-fast'],
     503: ['board-overloaded'],
   },
+})
+
+export const leaveBoard = operation({
+  method: 'POST',
+  path: '/api/boards/{boardId}/leave',
+  tag: 'boards',
+  summary:
+    'Makes this browser forget its guest and its remembered seat, so that someone else can join. The guest’s topics, notes and votes stay.',
+  params: boardParams,
+  identify: false,
+  answers: { 200: z.strictObject({ done: z.literal(true) }) },
 })
 
 const topicId = '9a3f6d0e-7c55-4f0c-8f0e-1f6f5f1f9b77'

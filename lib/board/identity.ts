@@ -22,7 +22,7 @@ export function guestCookie(boardId: Id, participantId: Id): string {
   return setCookie(cookieOf(boardId), value, guestSeconds)
 }
 
-/** The Set-Cookie header that removes a guest's cookie, because the guest has signed in. */
+/** The Set-Cookie header that removes a guest's cookie, because the guest has signed in or left. */
 export function endGuestCookie(boardId: Id): string {
   return setCookie(cookieOf(boardId), '', 0)
 }
@@ -32,7 +32,8 @@ export async function claimOf(header: string | null, boardId: Id): Promise<Claim
   return { sessionId: await claimedSession(header), guest: claimedGuest(header, boardId) }
 }
 
-function claimedGuest(header: string | null, boardId: Id): Id | null {
+/** The guest that a Cookie header names for this board, if its signature is right. */
+export function claimedGuest(header: string | null, boardId: Id): Id | null {
   const [participantId, mac, more] = (readCookie(header, cookieOf(boardId)) ?? '').split('.')
   if (!participantId || !mac || more !== undefined || !isId(participantId)) return null
   return sameBytes(macOf(boardId, participantId), Buffer.from(mac, 'base64url')) ? participantId : null

@@ -19,8 +19,8 @@ import { noSuchBoard } from './write/entrance.ts'
 export async function getEarlier(claim: Claim, boardId: string): Promise<Result<Earlier>> {
   const [found, who] = await Promise.all([readBoard(db(), boardId), identify(boardId, claim.sessionId)])
   if (!found || (found.status === 'draft' && !who?.organizer)) return noSuchBoard()
-  const { board, status } = found
-  const { kind } = accessOf(board, { sessionId: claim.sessionId, who, guest: claim.guest })
+  const { board, status, over } = found
+  const { kind } = accessOf(board, { sessionId: claim.sessionId, who, guest: claim.guest }, over)
   const seen = view(board, kind, status === 'cancelled')
   return ok(await getEarlierOf(claim, boardId, { ...seen, kind: apiKind(kind) }))
 }
@@ -39,7 +39,7 @@ export async function getEarlierOf(
     identify(boardId, claim.sessionId),
   ])
   const here = topics.flatMap(({ carried, hidden }) => (carried ? { ...carried, hidden } : []))
-  const steps = Map.groupBy(await readSteps(db(), [...waiting, ...here]), stepKey)
+  const steps = Map.groupBy(await readSteps(db(), [...waiting, ...here], who), stepKey)
   const origin = (ref: { boardId: string; topicId: string }): Origin | null =>
     originOf(
       steps.get(sourceKey(ref)) ?? [],

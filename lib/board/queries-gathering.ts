@@ -9,7 +9,7 @@ export type Gathering = {
   /** Null until someone has opened the board. */
   board: OpenTopics | null
   privacy: Privacy
-  /** The guests who chose to be named. None once the event is over, or its board is closed. */
+  /** The guests who chose to be named. None once the event is over. */
   names: string[]
   /** Whether names come with faces. Under the Chatham House Rule, they don't. */
   faces: boolean
@@ -22,5 +22,5 @@ export async function getGathering(actor: Actor, eventId: string): Promise<Gathe
     getPrivacy(actor, eventId),
     getGuestNames(actor, eventId),
   ])
-  return { board, privacy, names: board?.stage === 'closed' ? [] : names, faces: !privacy.chathamHouse }
+  return { board, privacy, names, faces: !privacy.chathamHouse }
 }

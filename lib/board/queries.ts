@@ -29,6 +29,8 @@ export type BoardPage = BoardView & {
   now: Instant
   /** Whether this viewer has a confirmed RSVP. */
   going: boolean
+  /** Whether this viewer was checked in, which lets them join the closed board. */
+  checkedIn: boolean
   joinCode: string | null
 }
 
@@ -48,8 +50,12 @@ export async function getBoard(claim: Claim, boardId: Id): Promise<Result<BoardP
   const claimed = await claimIfGuest(claim, who, boardId, first.board)
   const settled =
     (await settleTimeOf(boardId, first.board, first.now)) || (await settleStartOf(boardId, first.board, first.meeting))
-  const { board, status, joinCode } = claimed || settled ? ((await readBoard(db(), boardId)) ?? first) : first
-  const { kind, moderator, participant } = accessOf(board, { sessionId: claim.sessionId, who, guest: claim.guest })
+  const { board, status, joinCode, over } = claimed || settled ? ((await readBoard(db(), boardId)) ?? first) : first
+  const { kind, moderator, participant } = accessOf(
+    board,
+    { sessionId: claim.sessionId, who, guest: claim.guest },
+    over,
+  )
   const me = participant ? ownPart(boardId, board, participant.id, moderator) : null
   return ok({
     ...view(board, kind, status === 'cancelled'),
@@ -59,6 +65,7 @@ export async function getBoard(claim: Claim, boardId: Id): Promise<Result<BoardP
     here: kind === 'public' ? [] : here,
     now: serverNow(),
     going: who?.going === true,
+    checkedIn: who?.checkedIn === true,
     joinCode,
   })
 }

@@ -47,7 +47,7 @@ export const createEvent = operation({
   path: '/api/organize/events',
   tag: 'organizing',
   summary:
-    'Creates an event as a draft. Start and end are local times in `timeZone`, the site’s unless set. A past event needs only `title` and `date`. `questions` has one per line, such as `Lunch? Yes | No` or `Size :: S | M [required]`. `links` has one link per line. In a copy, `copyOf` is the id of the event whose cover picture it gets.',
+    'Creates an event as a draft. Start and end are local times in `timeZone`, the site’s unless set. A past event needs only `title` and `date`. `questions` has one per line, such as `Lunch? Yes | No` or `Size :: S | M [required]`. `links` has one link per line. In a copy, `copyOf` is the id of the event whose cover picture and privacy it gets.',
   byToken: true,
   body: newEventBody,
   examples: [example],

@@ -29,6 +29,8 @@ const event = z.strictObject({
   mode: z.enum(eventModes),
   startsAt: z.iso.datetime(),
   endsAt: z.iso.datetime(),
+  /** When it is over: at `endsAt`, or when its board was closed, if that was between start and end. */
+  overAt: z.iso.datetime(),
   timeZone: z.string(),
   hasTime: z.boolean(),
   place: z.string().nullable(),
@@ -282,7 +284,7 @@ export const createSeries = operation({
   tag: 'series',
   byToken: true,
   summary:
-    'Creates a series with its first events. Start and end are local times in `timeZone`, all year. A number in the title counts up. With `inviteDays`, subscribers are invited that many days before each event. `copyOf` is the id of an event whose cover picture they get. For organizers.',
+    'Creates a series with its first events. Start and end are local times in `timeZone`, all year. A number in the title counts up. With `inviteDays`, subscribers are invited that many days before each event. `copyOf` is the id of an event whose cover picture and privacy they get. For organizers.',
   body: newSeriesBody,
   examples: [exampleSeries],
   answers: { 200: z.strictObject({ id: z.uuid() }) },

@@ -24,7 +24,7 @@ import { fixUids } from './uids.ts'
 
 /**
  * Creates a draft. Its slug is made from the date and the title.
- * @param copyOf - the id of an event whose cover picture it gets
+ * @param copyOf - the id of an event whose cover picture and privacy it gets
  */
 export async function createEvent(
   actor: Actor,
@@ -41,7 +41,8 @@ export async function createEvent(
     const id = newId()
     const slug = await freeSlug(tx, id, input)
     const cover = copyOf ? await findCover(tx, { of: 'event', id: copyOf }) : {}
-    if (!(await store.createEvent(tx, { ...row.value, ...cover, id, slug })))
+    const privacy = copyOf ? await store.sharedPrivacy(tx, { id: copyOf }) : {}
+    if (!(await store.createEvent(tx, { ...row.value, ...cover, ...privacy, id, slug })))
       throw new Error('A free address was taken.')
     await fixUids(tx, calendarHost(), id)
     await recordAct(tx, actor, { act: 'event-created', subject: 'event', subjectId: id })

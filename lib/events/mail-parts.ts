@@ -52,7 +52,7 @@ export async function eventCard(
   readerZone: string | null = null,
 ): Promise<EventCard> {
   const times = { ...event, hasTime: event.startTime !== null }
-  const when = formatEventTime(times, site.hourCycle, event.endsAt <= new Date())
+  const when = formatEventTime(times, site.hourCycle, isOver(event))
   const theirs =
     readerZone && event.startTime
       ? timeForReader(
@@ -79,7 +79,7 @@ export async function readEventCard(tx: Tx, id: string, site: Pick<SiteView, 'ho
 }
 
 /** Whether it is too late for an email about coming to an event, as after an outage. */
-export const isOver = (event: { endsAt: Date }): boolean => event.endsAt <= new Date()
+export const isOver = (event: { overAt: Date }): boolean => event.overAt <= new Date()
 
 /** The subject line: the news, then the event's title. */
 export function subjectOf(news: string, event: { title: string }): string {

@@ -16,7 +16,7 @@ export async function getWrittenEvent(actor: Actor, id: string): Promise<Result<
 
 type ListedGuest = Omit<
   DeskGuest,
-  'id' | 'askedAt' | 'cameAt' | 'cameOnline' | 'stillComing' | 'heldTopics' | 'offeredUntil'
+  'id' | 'askedAt' | 'came' | 'cameAt' | 'cameOnline' | 'stillComing' | 'heldTopics' | 'offeredUntil'
 > & {
   awaitsApproval: boolean
   personId: string
@@ -32,7 +32,8 @@ export async function getGuestList(actor: Actor, id: string): Promise<Result<{ g
       ({
         id: personId,
         askedAt: _asked,
-        cameAt: _came,
+        came: _came,
+        cameAt: _cameAt,
         cameOnline: _online,
         stillComing: _stillComing,
         heldTopics: _topics,

@@ -8,7 +8,7 @@ import { fail, ok, type Result } from '../result.ts'
 import { getSite } from '../site/queries.ts'
 import { type AddLinks, addLinksOf, invitationOf, publicationOf, rsvpToken } from './calendar/queries.ts'
 import { judgeDoorHost } from './check-in/queries.ts'
-import { countAttendance } from './check-in/store.ts'
+import { countAttendance } from './check-in/store-came.ts'
 import { judgeHost } from './guests/queries.ts'
 import { type GuestState, guestState, isExpected } from './guests/rules.ts'
 import { isNamed } from './guests/store-names.ts'
@@ -214,8 +214,7 @@ export type DeskEvent = NonNullable<Awaited<ReturnType<typeof findEvent>>> & {
   parties: rows.PartyCount[]
   /** How many people came; null if it is not over, or no one counted them. */
   came: number | null
-  /** Its board is closed, which ends it early. */
-  closed: boolean
+  boardIsClosed: boolean
   moderators: { id: string; name: string }[]
 }
 
@@ -231,12 +230,12 @@ export async function getDoorEvent(actor: Actor, id: string): Promise<Result<Des
   return event.ok ? ok(await withNumbers({ ...event.value, moderators: await rows.listModerators(id) })) : event
 }
 
-async function withNumbers(event: Omit<DeskEvent, 'parties' | 'came' | 'closed'>): Promise<DeskEvent> {
+async function withNumbers(event: Omit<DeskEvent, 'parties' | 'came' | 'boardIsClosed'>): Promise<DeskEvent> {
   const { id } = event
-  const [parties, came, closed] = await Promise.all([
+  const [parties, came, boardIsClosed] = await Promise.all([
     rows.countParties(id),
     countAttendance(db(), id),
-    rows.findClosed([id]),
+    rows.isBoardClosed(id),
   ])
-  return { ...event, parties, came, closed: closed.has(id) }
+  return { ...event, parties, came, boardIsClosed }
 }

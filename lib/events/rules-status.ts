@@ -1,10 +1,11 @@
 import { fail, ok, type Result } from '../result.ts'
 
-type Standing = { status: 'draft' | 'published' | 'cancelled'; endsAt: Date }
+type Standing = { status: 'draft' | 'published' | 'cancelled'; endsAt: Date; overAt: Date }
 
 /**
  * Whether an event can move to another time. If people have RSVP’d or were invited, an upcoming event cannot move into the past, nor a
- * past one into the future: they would hear of it too late, or be invited again.
+ * past one into the future: they would hear of it too late, or be invited again. The planned end counts here, so that an event
+ * that was given up early can still be put off.
  */
 export function judgeMove(before: Standing, after: { endsAt: Date }, isExpected: boolean, now: Date): Result<null> {
   if (before.status !== 'published' || !isExpected) return ok(null)
@@ -23,6 +24,6 @@ const wrongDay = (message: string) => fail('invalid', 'invalid', message, { fiel
 /** Whether an event can be canceled or restored. */
 export function judgeOnOff(event: Standing, now: Date): Result<null> {
   if (event.status === 'draft') return fail('conflict', 'event-draft', 'This is a draft, so no one has RSVP’d.')
-  if (now >= event.endsAt) return fail('conflict', 'event-over', 'This event is over.')
+  if (now >= event.overAt) return fail('conflict', 'event-over', 'This event is over.')
   return ok(null)
 }

@@ -17,13 +17,13 @@ export function noSuchSeries(): ReturnType<typeof fail> {
   return fail('not-found', 'no-such-series', 'We can’t find that series.')
 }
 
-type Standing = { status: 'draft' | 'published' | 'cancelled'; endsAt: Date }
+type Standing = { status: 'draft' | 'published' | 'cancelled'; overAt: Date }
 
 /** Whether the event takes RSVPs. */
 export function judgeOpen(event: Standing, now: Date): Result<null> {
   if (event.status === 'draft') return noSuchEvent()
   if (event.status === 'cancelled') return fail('conflict', 'event-cancelled', 'This event was canceled.')
-  if (now >= event.endsAt) return fail('conflict', 'event-over', 'This event is over.')
+  if (now >= event.overAt) return fail('conflict', 'event-over', 'This event is over.')
   return ok(null)
 }
 

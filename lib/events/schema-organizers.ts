@@ -6,7 +6,7 @@ import { anyEventFields, cancelBody, hasBothTimes, seatWish, timeMissing, withou
 
 export const eventParams = z.object({ eventId: id })
 
-/** A new event by a program. It gets the cover picture of the event `copyOf`. */
+/** A new event by a program. It gets the cover picture and privacy of the event `copyOf`. */
 export const newEventBody = z.preprocess(
   withoutUnusedFields,
   z

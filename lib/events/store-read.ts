@@ -2,7 +2,7 @@ import type { Root } from 'hast'
 import { db, type Tx } from '../db/client.ts'
 import { type Event, Prisma } from '../db/generated/client.ts'
 import { prepared } from '../db/prepared.ts'
-import { peopleWhoCame } from './check-in/store.ts'
+import { peopleWhoCame } from './check-in/store-came.ts'
 import { walkIns } from './check-in/store-walk-ins.ts'
 import type { RsvpState } from './guests/rules.ts'
 import { onWaitlist, stateOf } from './guests/store-state.ts'
@@ -14,9 +14,10 @@ import { pick, publicSettings } from './schema-settings.ts'
 import { isAhead, isOffered, people, peopleWhere, poolsJson, totalSeats } from './seats/store-pools.ts'
 import { type EventCursor, type EventPageView, type EventView, writeCursor } from './view.ts'
 
-type ViewRow = Omit<EventView, 'startsAt' | 'endsAt' | 'hasTime' | 'rsvpsUntil'> & {
+type ViewRow = Omit<EventView, 'startsAt' | 'endsAt' | 'overAt' | 'hasTime' | 'rsvpsUntil'> & {
   startsAt: Date
   endsAt: Date
+  overAt: Date
   startTime: string | null
   rsvpsUntil: Date | null
 }
@@ -48,8 +49,8 @@ const settingsJson = Prisma.raw(publicSettings.map((name) => `'${name}', e."${na
 
 // Subqueries use indexes, so a page of events needs only one query.
 const columns = Prisma.sql`
-  e."id", e."slug", e."title", e."status"::text AS "status", e."mode", e."startsAt", e."endsAt", e."timeZone", e."startTime",
-  e."place", ${totalSeats} AS "capacity", ${poolsJson} AS "pools", ${peopleWhoCame} AS "came", e."sequence", e."links",
+  e."id", e."slug", e."title", e."status"::text AS "status", e."mode", e."startsAt", e."endsAt", e."overAt", e."timeZone",
+  e."startTime", e."place", ${totalSeats} AS "capacity", ${poolsJson} AS "pools", ${peopleWhoCame} AS "came", e."sequence", e."links",
   ${coverJson} AS "cover", ${generatedCoverJson} AS "generatedCover",
   ${settingColumns}, ${rsvpsUntil} AS "rsvpsUntil",
   (SELECT ${people} FROM "Rsvp" q WHERE q."eventId" = e."id" AND q."status" = 'going') + ${walkIns} AS "going",
@@ -83,6 +84,7 @@ function toView(row: ViewRow): EventView {
     mode,
     startsAt: startsAt.toISOString(),
     endsAt: endsAt.toISOString(),
+    overAt: row.overAt.toISOString(),
     timeZone,
     hasTime: startTime !== null,
     place: mode === 'online' ? null : place,
@@ -141,14 +143,12 @@ export async function readCall(id: string, personId: string | null): Promise<Pic
   })
 }
 
-/** In SQL: the event `e` is upcoming or running. Closing its board ends it early. */
-export const isUpcoming: Prisma.Sql = Prisma.sql`(e."endsAt" > clock_timestamp()
-  AND NOT EXISTS (SELECT FROM "Board" closed WHERE closed."id" = e."id" AND closed."stage" = 'closed'))`
+/** In SQL: the event `e` is upcoming or running. */
+export const isUpcoming: Prisma.Sql = Prisma.sql`(e."overAt" > clock_timestamp())`
 
-/** The ids of those events whose board is closed. */
-export async function findClosed(ids: readonly string[]): Promise<Set<string>> {
-  const found = await db().board.findMany({ where: { id: { in: [...ids] }, stage: 'closed' }, select: { id: true } })
-  return new Set(found.map(({ id }) => id))
+/** Whether an event's board is closed. That of an upcoming event may be, too. */
+export async function isBoardClosed(id: string): Promise<boolean> {
+  return (await db().board.count({ where: { id, stage: 'closed' } })) > 0
 }
 
 type Which = { ahead: boolean | null; drafts: boolean; among?: ReadonlySet<string> | undefined }
@@ -207,7 +207,8 @@ export async function readEventsJson(which: {
   const found = await db().$queryRaw<{ id: string; startsAt: Date; json: string }[]>`
     SELECT e."id", e."startsAt", json_build_object(
       'id', e."id", 'slug', e."slug", 'title', e."title", 'status', e."status", 'mode', e."mode",
-      'startsAt', ${iso(Prisma.sql`e."startsAt"`)}, 'endsAt', ${iso(Prisma.sql`e."endsAt"`)}, 'timeZone', e."timeZone",
+      'startsAt', ${iso(Prisma.sql`e."startsAt"`)}, 'endsAt', ${iso(Prisma.sql`e."endsAt"`)},
+      'overAt', ${iso(Prisma.sql`e."overAt"`)}, 'timeZone', e."timeZone",
       'hasTime', e."startTime" IS NOT NULL, 'place', CASE WHEN e."mode" <> 'online' THEN e."place" END,
       'capacity', ${totalSeats}, 'going', coalesce(r."going", 0) + ${walkIns}, 'waiting', coalesce(r."waiting", 0),
       'offered', coalesce(r."offered", 0), 'pools', ${poolsJson}, 'came', ${peopleWhoCame}, ${settingsJson},
@@ -267,7 +268,7 @@ export async function listMyRsvps(personId: string): Promise<MyRsvp[]> {
     SELECT e."slug", e."title", e."startsAt", e."timeZone", ${stateOf('r')} AS "state",
       e."status" = 'cancelled' AS "off"
       FROM "Rsvp" r JOIN "Event" e ON e."id" = r."eventId"
-     WHERE r."personId" = ${personId}::uuid AND e."endsAt" > clock_timestamp() AND e."status" <> 'draft'
+     WHERE r."personId" = ${personId}::uuid AND ${isUpcoming} AND e."status" <> 'draft'
      ORDER BY e."startsAt", e."id" LIMIT 100`
 }
 

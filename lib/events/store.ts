@@ -56,7 +56,7 @@ async function withSeats(tx: Tx, event: Event): Promise<Seats> {
 }
 
 function planOf(event: Event, { going, waiting, walkIns }: SeatRows): SeatPlan {
-  const { status, startsAt, endsAt, capacity, onlineSeats, separateSeats } = event
+  const { status, startsAt, overAt, capacity, onlineSeats, separateSeats } = event
   const approved = waiting.filter(({ awaitsApproval, status: held }) => held === 'going' || !awaitsApproval)
   const queue = approved.map(({ id, status: held, mode, wantedMode, plusOnes, offeredUntil }) => ({
     id,
@@ -80,7 +80,7 @@ function planOf(event: Event, { going, waiting, walkIns }: SeatRows): SeatPlan {
         online: { capacity: onlineSeats, taken: taken('online') },
       }
     : { all: { capacity, taken: taken('all') } }
-  return { status, startsAt, endsAt, pools, queue, unapproved: waiting.length - approved.length }
+  return { status, startsAt, overAt, pools, queue, unapproved: waiting.length - approved.length }
 }
 
 /** A person’s RSVP to an event; null if there is none. */
@@ -208,4 +208,14 @@ export async function findRsvpForMail(id: string, to: string) {
 /** A person’s RSVP to an event, with the person; null if there is none. */
 export async function findRsvpWithPerson(eventId: string, personId: string) {
   return db().rsvp.findUnique({ where: { eventId_personId: { eventId, personId } }, include: { person: true } })
+}
+
+/** The privacy that all these events have, for a new event like them. None if there are no such events. */
+export async function sharedPrivacy(
+  tx: Tx,
+  where: { id: string } | { seriesId: string },
+): Promise<Pick<Event, 'chathamHouse' | 'notesHidden'>> {
+  const events = await tx.event.findMany({ where, select: { chathamHouse: true, notesHidden: true } })
+  const all = (setting: 'chathamHouse' | 'notesHidden') => events.length > 0 && events.every((event) => event[setting])
+  return { chathamHouse: all('chathamHouse'), notesHidden: all('notesHidden') }
 }

@@ -26,11 +26,11 @@ export async function getToDos(actor: Actor): Promise<ToDo[]> {
       SELECT 1 AS rank, 'reports' AS kind, NULL::uuid AS id, NULL::text AS title, NULL::timestamptz AS at, count(*)
         FROM "Report" WHERE "closedAt" IS NULL
       UNION ALL SELECT 2, 'approve', e."id", e."title", e."startsAt", count(*) FROM "Event" e JOIN "Rsvp" r ON r."eventId" = e."id"
-       WHERE ${toApprove('r')} AND e."status" = 'published' AND e."endsAt" > now() GROUP BY e."id"
+       WHERE ${toApprove('r')} AND e."status" = 'published' AND e."overAt" > now() GROUP BY e."id"
       UNION ALL SELECT 3, 'failed-mails', NULL, NULL, NULL, count(*) FROM "OutgoingMail" WHERE "failedAt" > now() - interval '7 days'
       UNION ALL SELECT 4, 'offers', NULL, NULL, NULL, count(*) FROM "Offer" WHERE "state" = 'new' AND "confirmedAt" IS NOT NULL
       UNION ALL SELECT 5, 'notes', e."id", e."title", e."startsAt", 1 FROM "Event" e
-       WHERE e."status" = 'published' AND e."endsAt" BETWEEN now() - interval '30 days' AND now()
+       WHERE e."status" = 'published' AND e."overAt" BETWEEN now() - interval '30 days' AND now()
          AND NOT EXISTS (SELECT 1 FROM "Notes" n WHERE n."eventId" = e."id" AND n."status" = 'published')
       UNION ALL SELECT 5, 'send-notes', e."id", e."title", e."startsAt", ${waitingForNotes}
         FROM "Event" e JOIN "Notes" n ON n."eventId" = e."id"

@@ -22,7 +22,10 @@ export type EventView = PublicSettings & {
   status: 'draft' | 'published' | 'cancelled'
   mode: EventMode
   startsAt: string
+  /** The planned end. */
   endsAt: string
+  /** When it is over: at its end, or when its board was closed, if that was between start and end. */
+  overAt: string
   timeZone: string
   /** False for a past event whose time is unknown. */
   hasTime: boolean
@@ -91,13 +94,13 @@ export type EventPageView = EventView & {
 }
 
 /** Whether the event is over. */
-export function isPast(event: { endsAt: string }, now: Date): boolean {
-  return new Date(event.endsAt) <= now
+export function isPast(event: { overAt: string }, now: Date): boolean {
+  return new Date(event.overAt) <= now
 }
 
 /** What the page of a past event says if it has no notes. After a month, it no longer promises any. */
-export function missingNotes(event: { endsAt: string }, now: Date): string {
-  const days = (now.getTime() - Date.parse(event.endsAt)) / 86_400_000
+export function missingNotes(event: { overAt: string }, now: Date): string {
+  const days = (now.getTime() - Date.parse(event.overAt)) / 86_400_000
   return days > 30 ? 'There are no notes from this event.' : 'Notes aren’t up yet.'
 }
 

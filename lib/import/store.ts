@@ -47,7 +47,7 @@ export function listBoards(tx: Tx, eventId: string | null): Promise<{ id: string
   return tx.$queryRaw`
     SELECT e."id", e."title", e."date" FROM "Event" e LEFT JOIN "Board" b ON b."id" = e."id"
      WHERE e."status" <> 'cancelled' AND e."skippedFrom" IS NULL
-       AND (e."id" = ${eventId}::uuid OR (e."endsAt" > clock_timestamp() AND b."stage" IS DISTINCT FROM 'closed'))
+       AND (e."id" = ${eventId}::uuid OR (e."overAt" > clock_timestamp() AND b."stage" IS DISTINCT FROM 'closed'))
      ORDER BY (e."id" = ${eventId}::uuid) DESC, e."startsAt", e."id" LIMIT 50`
 }
 

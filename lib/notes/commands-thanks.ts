@@ -1,5 +1,6 @@
-import { transaction } from '../db/client.ts'
-import { takeThanks } from '../events/feedback/store.ts'
+import { clockTimestamp, db, type Tx, transaction } from '../db/client.ts'
+import { notesAreQueued, takeThanks } from '../events/feedback/store.ts'
+import { enqueueJob } from '../jobs/queue.ts'
 import { enqueueMails, mailBatch } from '../mail/outbox.ts'
 import { sendRequestedNotes } from './requests/commands.ts'
 
@@ -8,8 +9,24 @@ import { sendRequestedNotes } from './requests/commands.ts'
  * Idempotent, also with two workers.
  */
 export async function thankGuests(eventId: string): Promise<void> {
+  const event = await db().event.findUnique({ where: { id: eventId }, select: { overAt: true } })
+  // The board may have been reopened since this job was scheduled.
+  if (event && event.overAt > (await clockTimestamp(db()))) await thankAt(db(), eventId, event.overAt)
   while ((await thankSome(eventId)) === mailBatch);
   await sendRequestedNotes(eventId)
+}
+
+/** Schedules the job `thank-guests`, or moves it. */
+export function thankAt(tx: Tx, eventId: string, runAt: Date): Promise<void> {
+  return enqueueJob(tx, 'thank-guests', { eventId }, { key: `thanks:${eventId}`, runAt })
+}
+
+/** After a board is closed: notes that were published during the event need not wait for its planned end. */
+export async function thankSooner(eventId: string): Promise<void> {
+  const queued = await db().$queryRaw<
+    unknown[]
+  >`SELECT 1 FROM "Event" e WHERE e."id" = ${eventId}::uuid AND ${notesAreQueued}`
+  if (queued.length > 0) await thankAt(db(), eventId, new Date())
 }
 
 function thankSome(eventId: string): Promise<number> {

@@ -252,8 +252,8 @@ async function extrasOf(tx: Tx, input: NotesInput): Promise<Result<Partial<Notes
 }
 
 /** Emails the notes to guests and requesters who haven't got them, as after an import. Waits for the event's end. */
-function thankLater(tx: Tx, { id, endsAt }: store.Meeting['event']): Promise<void> {
-  return enqueueJob(tx, 'thank-guests', { eventId: id }, { key: `thanks:${id}`, runAt: new Date(endsAt) })
+function thankLater(tx: Tx, { id, overAt }: store.Meeting['event']): Promise<void> {
+  return enqueueJob(tx, 'thank-guests', { eventId: id }, { key: `thanks:${id}`, runAt: new Date(overAt) })
 }
 
 function mayWrite(actor: Actor, before: NotesStatus, after: NotesStatus | null): Result<null> {

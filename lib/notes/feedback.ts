@@ -1,8 +1,10 @@
 import { type Actor, isOrganizer } from '../auth/actor.ts'
 import { checkToken, readToken } from '../auth/token.ts'
+import { claimedGuest } from '../board/identity.ts'
 import { type Ratings, shownRatings } from '../board/view/ratings.ts'
 import { formatEventTime } from '../date-format.ts'
 import { clockTimestamp, db, type Tx, transaction } from '../db/client.ts'
+import { linkParticipant } from '../events/check-in/store-came.ts'
 import { feedbackScope } from '../events/feedback/rules.ts'
 import type { Feedback } from '../events/feedback/schema.ts'
 import { findGuest, findNextDate, listComments, saveComment, saveRating } from '../events/feedback/store.ts'
@@ -64,13 +66,22 @@ export async function getComments(actor: Actor, eventId: string): Promise<string
   return isOrganizer(actor) ? listComments(db(), eventId) : []
 }
 
-/** Rates an event, comments on it, or subscribes to future ones, by the link of a thank-you email. Idempotent. */
-export async function actByFeedbackLink(text: string, act: Feedback): Promise<Result<null>> {
+/**
+ * Rates an event, comments on it, or subscribes to future ones, by the link of a thank-you email. Idempotent.
+ * @param cookies - the Cookie header, which says whether this browser was a guest on the event's board
+ */
+export async function actByFeedbackLink(
+  text: string,
+  act: Feedback,
+  cookies: string | null = null,
+): Promise<Result<null>> {
   return transaction(async (tx) => {
     const now = await clockTimestamp(tx)
     const rsvp = await openFeedbackLink(tx, text, now)
     if (!rsvp) return fail('not-found', 'bad-link', 'This link no longer works, or part of it is missing.')
     if ((await lockPerson(tx, rsvp.personId))?.removedAt !== null) return removedPerson()
+    const guestId = claimedGuest(cookies, rsvp.eventId)
+    if (guestId) await linkParticipant(tx, rsvp.id, guestId)
     if (act.action === 'rate') await saveRating(tx, rsvp.id, act.value)
     else if (act.action === 'comment') await saveComment(tx, rsvp.id, act.comment)
     else await subscribeConfirmed(tx, { email: rsvp.person.email, source: 'rsvp', askedAt: now })
@@ -89,7 +100,8 @@ export async function readRatings(eventIds: readonly string[]): Promise<Map<stri
       UNION ALL
       SELECT p."boardId", p."rating" FROM "Participant" p WHERE p."boardId" = ANY(${eventIds}::uuid[]) AND p."rating" IS NOT NULL
         AND NOT EXISTS (SELECT 1 FROM "Rsvp" r
-              WHERE r."eventId" = p."boardId" AND r."personId" = p."personId" AND r."rating" IS NOT NULL)
+              WHERE r."eventId" = p."boardId" AND r."rating" IS NOT NULL
+                AND (r."personId" = p."personId" OR r."participantId" = p."id" AND p."personId" IS NULL))
     ) ratings GROUP BY "id"`
   const tally = (given: number[]) => [1, 2, 3, 4, 5].map((value) => given.filter((one) => one === value).length)
   return new Map(rows.map(({ id, given }) => [id, shownRatings(tally(given))]))

@@ -5,7 +5,7 @@ import { formatEventTime, type HourCycle } from '../date-format.ts'
 import { db } from '../db/client.ts'
 import type { Event } from '../db/generated/client.ts'
 import { env } from '../env.ts'
-import { countAttendance } from '../events/check-in/store.ts'
+import { countAttendance, hasCome } from '../events/check-in/store-came.ts'
 import { feedbackExpiry, feedbackScope } from '../events/feedback/rules.ts'
 import { findGuest, findNextDate, untakeThanks } from '../events/feedback/store.ts'
 import { readEventCard } from '../events/mail-parts.ts'
@@ -16,6 +16,7 @@ import { paths } from '../paths.ts'
 import { becauseImported } from '../people/subscriptions/rules.ts'
 import { findSubscribedId } from '../people/subscriptions/store.ts'
 import { getSite } from '../site/queries.ts'
+import { wasSentBefore } from './requests/store.ts'
 import { readMeeting } from './store.ts'
 import type { NotesExtras } from './view.ts'
 
@@ -72,10 +73,11 @@ export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
   'event-thanks': async ({ rsvpId }, to) => {
     const rsvp = await findGuest(db(), rsvpId)
     if (!rsvp || rsvp.person.email !== to) return null
-    const { event, cameAt } = rsvp
+    const { event, thankedAt } = rsvp
+    const came = await hasCome(db(), rsvpId)
     const seated = rsvp.status === 'going'
     // Some come without a seat, such as from the waitlist.
-    if (!seated && cameAt === null) return null
+    if (!seated && !came) return null
     const notes = (await readMeeting(db(), { id: event.id }))?.notes
     if (notes?.status !== 'published' || event.status !== 'published') {
       await untakeThanks(db(), rsvpId)
@@ -86,18 +88,20 @@ export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
     const scope = feedbackScope({ eventId: event.id, email: to })
     const feedback = siteUrl + paths.feedback(makeToken(rsvpId, feedbackExpiry(event.endsAt), scope))
     // Someone may have come without being counted, so this claims nothing.
-    const uncounted = cameAt === null && (await countAttendance(db(), event.id)) !== null
+    const uncounted = !came && (await countAttendance(db(), event.id)) !== null
+    const hasNotes = thankedAt !== null && (await wasSentBefore(db(), { eventId: event.id, email: to }, thankedAt))
+    const where = hasNotes ? 'We’ve already sent you the notes.' : 'The notes are below.'
     return layMail(
       `${uncounted ? 'Notes' : 'Thanks for coming'}: ${isolate(event.title)}`,
       site,
       [
         {
           text: uncounted
-            ? 'The notes are below. Were you there? Then tell us whether the hour was worth your time.'
-            : 'Thank you for coming. The notes are below. Was the hour worth your time?',
+            ? `${where} Were you there? Then tell us whether the hour was worth your time.`
+            : `Thank you for coming. ${where} Was the hour worth your time?`,
         },
         { link: { label: 'Rate the event', url: feedback } },
-        ...(await notesBlocks(event, notes, site.hourCycle)),
+        ...(hasNotes ? [] : await notesBlocks(event, notes, site.hourCycle)),
         ...((await findSubscribedId(db(), to))
           ? []
           : [

@@ -43,7 +43,7 @@ export async function getHighlights(_actor: Actor, eventId: string): Promise<Hig
 export async function getLastTime(_actor: Actor, eventId: string): Promise<Highlights | null> {
   const last = (among: Prisma.Sql) => Prisma.sql`(
     SELECT l."id" FROM "Event" l WHERE ${among} AND l."status" = 'published' AND l."startsAt" < here."startsAt"
-       AND (l."endsAt" <= clock_timestamp() OR EXISTS (SELECT FROM "Board" b WHERE b."id" = l."id" AND b."stage" = 'closed'))
+       AND l."overAt" <= clock_timestamp()
      ORDER BY l."startsAt" DESC, l."id" LIMIT 1)`
   return readHighlights(Prisma.sql`(
     SELECT coalesce(${last(Prisma.sql`l."seriesId" = here."seriesId"`)}, ${last(Prisma.sql`true`)})

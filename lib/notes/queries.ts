@@ -1,7 +1,7 @@
 import type { Actor } from '../auth/actor.ts'
 import { db } from '../db/client.ts'
 import { env } from '../env.ts'
-import { countAttendance, isCounted } from '../events/check-in/store.ts'
+import { countAttendance, isCounted } from '../events/check-in/store-came.ts'
 import { findNextDate } from '../events/feedback/store.ts'
 import { getPicture } from '../events/pictures/queries.ts'
 import { listCovers } from '../events/pictures/store.ts'

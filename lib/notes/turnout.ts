@@ -1,7 +1,7 @@
 import { type Actor, isOrganizer } from '../auth/actor.ts'
 import { averageOf } from '../board/view/ratings.ts'
 import { db } from '../db/client.ts'
-import { isCounted } from '../events/check-in/store.ts'
+import { hasCheckIns, isCounted, knownVisits } from '../events/check-in/store-came.ts'
 import { judgeHost } from '../events/guests/queries.ts'
 import { getEventsPage } from '../events/queries-lists.ts'
 import type { EventView } from '../events/view.ts'
@@ -25,10 +25,7 @@ const perPage = 12
 /** A page of the events that were held, latest first, with their numbers. Empty for everyone but organizers. */
 export async function getTurnout(actor: Actor, wanted: number): Promise<TurnoutPage> {
   if (!isOrganizer(actor)) return { events: [], page: 1, pages: 1 }
-  const where = {
-    status: 'published' as const,
-    OR: [{ endsAt: { lte: new Date() } }, { board: { stage: 'closed' as const } }],
-  }
+  const where = { status: 'published' as const, overAt: { lte: new Date() } }
   const pages = Math.max(1, Math.ceil((await db().event.count({ where })) / perPage))
   const page = Math.min(wanted, pages)
   const found = await db().event.findMany({
@@ -47,7 +44,7 @@ export async function getTurnout(actor: Actor, wanted: number): Promise<TurnoutP
   const events = past.events.map((event) => {
     const { returning = 0, first = 0, topics = null, comparable = false } = counts.get(event.id) ?? {}
     const known = returning + first
-    // A number in the notes replaces the check-ins, and can be lower.
+    // A number in the notes replaces the records, and can be lower.
     const people = comparable && known > 0 && known <= (event.came ?? 0) ? { returning, first } : null
     const rated = ratings.get(event.id)
     return { event, people, topics, rating: rated ? averageOf(rated) : null }
@@ -64,24 +61,23 @@ export async function getTopicCount(actor: Actor, eventId: string): Promise<numb
 type Counts = { id: string; returning: number; first: number; topics: number | null; comparable: boolean }
 
 /**
- * A guest returns if they were checked in at an earlier event, or took part on its board. They are new if not, unless they had a
- * seat at an event where no one counted. An event is `comparable` if it is the very first, or an earlier one has check-ins:
- * otherwise all regulars would look new.
+ * A guest returns if they are known to have come to an earlier event. They are new if not, unless they had a seat at an event
+ * without check-ins. An event is `comparable` if it is the very first, or an earlier one was counted: otherwise all regulars
+ * would look new.
  */
 async function readCounts(ids: readonly string[]): Promise<Map<string, Counts>> {
   const rows = await db().$queryRaw<Counts[]>`
     WITH held AS MATERIALIZED (
-      SELECT e."id", e."startsAt", ${isCounted} AS "counted" FROM "Event" e
+      SELECT e."id", e."startsAt", ${isCounted} AS "counted", ${hasCheckIns} AS "checkedIn" FROM "Event" e
        WHERE e."status" = 'published' AND e."startsAt" <= now()),
-    guests AS (SELECT "eventId", "personId" FROM "Rsvp" WHERE "eventId" = ANY(${ids}::uuid[]) AND "cameAt" IS NOT NULL),
+    guests AS (SELECT DISTINCT v."eventId", v."personId" FROM ${knownVisits} v WHERE v."eventId" = ANY(${ids}::uuid[])),
     visits AS (
-      SELECT r."personId", r."eventId", r."cameAt" IS NOT NULL AS "sure" FROM "Rsvp" r
-       WHERE r."personId" IN (SELECT "personId" FROM guests) AND (r."cameAt" IS NOT NULL OR r."status" = 'going')
-      UNION ALL SELECT p."personId", p."boardId", true FROM "Participant" p
-       WHERE p."personId" IN (SELECT "personId" FROM guests) AND p."attended"),
+      SELECT v."personId", v."eventId", true AS "sure" FROM ${knownVisits} v WHERE v."personId" IN (SELECT "personId" FROM guests)
+      UNION ALL SELECT r."personId", r."eventId", false FROM "Rsvp" r
+       WHERE r."personId" IN (SELECT "personId" FROM guests) AND r."status" = 'going'),
     since AS MATERIALIZED (
       SELECT v."personId", min(h."startsAt") FILTER (WHERE v."sure") AS "surely",
-             min(h."startsAt") FILTER (WHERE v."sure" OR NOT h."counted") AS "maybe"
+             min(h."startsAt") FILTER (WHERE v."sure" OR NOT h."checkedIn") AS "maybe"
         FROM visits v JOIN held h ON h."id" = v."eventId" GROUP BY v."personId")
     SELECT e."id", count(*) FILTER (WHERE s."surely" < e."startsAt")::int AS "returning",
            count(*) FILTER (WHERE s."maybe" = e."startsAt")::int AS "first",

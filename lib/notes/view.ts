@@ -12,7 +12,18 @@ export type NotesStatus = 'draft' | 'published'
 /** An event on the page of its notes. Times are ISO strings in UTC. */
 export type NotesEvent = Pick<
   EventView,
-  'id' | 'slug' | 'title' | 'status' | 'mode' | 'startsAt' | 'endsAt' | 'timeZone' | 'hasTime' | 'place' | 'links'
+  | 'id'
+  | 'slug'
+  | 'title'
+  | 'status'
+  | 'mode'
+  | 'startsAt'
+  | 'endsAt'
+  | 'overAt'
+  | 'timeZone'
+  | 'hasTime'
+  | 'place'
+  | 'links'
 >
 
 /** An entry in the list of notes, with its topics, or an excerpt if it has none. */

@@ -25,7 +25,7 @@ export const lasting: readonly Lasting[] = [
   },
   { what: 'The tags that organizers gave you, such as “speaker”.', columns: ['Person.tags'] },
   {
-    what: 'Your RSVPs: for which events, when you made them, how you join, how many people you bring, your answers to questions, topics that wait for your RSVP’s approval, whether the event’s page names you, your place on a waitlist, when you canceled, which reminders we sent, when you said you’re still coming, when you were checked in and under which name, your rating of the event and your comment, when you answered in your calendar, and your browser’s time zone.',
+    what: 'Your RSVPs: for which events, when you made them, how you join, how many people you bring, your answers to questions, topics that wait for your RSVP’s approval, whether the event’s page names you, your place on a waitlist, when you canceled, which reminders we sent, when you said you’re still coming, when you were checked in and under which name, which guest on the board used the same browser, your rating of the event and your comment, when you answered in your calendar, and your browser’s time zone.',
     columns: ['Rsvp.*'],
   },
   {
@@ -47,9 +47,9 @@ export const lasting: readonly Lasting[] = [
     columns: ['EventModerator.*', 'EventRole.*'],
   },
   {
-    what: 'For each board: the name you joined with, when you joined, when you were last there, whether you took part or moderated, and whether and when you were removed.',
+    what: 'For each board: the name you joined with, when you joined, when you were last there, whether you opened it, took part or moderated, and whether and when you were removed.',
     columns: [
-      ...['name', 'joinedAt', 'seenAt', 'attended', 'moderates', 'removedAt', 'hidden'].map(
+      ...['name', 'joinedAt', 'seenAt', 'listed', 'attended', 'moderates', 'removedAt', 'hidden'].map(
         (column) => `Participant.${column}`,
       ),
     ],
@@ -76,7 +76,7 @@ export const lasting: readonly Lasting[] = [
 /** What stays after a person is deleted. `tables` are those that still hold their id or a hash of their address. */
 export const afterDeletion: readonly { what: string; tables?: readonly string[] }[] = [
   {
-    what: 'On boards: your topics, notes, and votes, without your name. You can choose to delete the text of your topics and notes, too. Anonymous topics stay as they are, without an author.',
+    what: 'On boards: your topics, notes, and votes, and that someone took part, without your name. You can choose to delete the text of your topics and notes, too. Anonymous topics stay as they are, without an author.',
   },
   {
     what: 'Published notes, and drafts of notes that someone has edited, as they were written. If they mention you, ask the organizers to change them.',

@@ -124,6 +124,7 @@ export async function readBoards(tx: Tx, personId: string) {
       joinedAt: true,
       removedAt: true,
       seenAt: true,
+      listed: true,
       attended: true,
       moderates: true,
       done: true,

@@ -19,7 +19,7 @@ export async function sessionBegan(tx: Tx, sessionId: string): Promise<Date | nu
 /** The future events to which a person has an RSVP, in id order, which is the lock order. */
 export async function eventsAhead(tx: Tx, personId: string, now: Date): Promise<string[]> {
   const rows = await tx.rsvp.findMany({
-    where: { personId, status: { not: 'cancelled' }, event: { endsAt: { gt: now } } },
+    where: { personId, status: { not: 'cancelled' }, event: { overAt: { gt: now } } },
     select: { eventId: true },
     orderBy: { eventId: 'asc' },
   })

@@ -9,7 +9,7 @@ export type FirstSteps = { event: boolean; people: boolean; email: boolean }
 export async function getFirstSteps(actor: Actor): Promise<FirstSteps | null> {
   if (!isOrganizer(actor)) return null
   const [steps = null] = await db().$queryRaw<FirstSteps[]>`
-    SELECT EXISTS (SELECT 1 FROM "Event" WHERE "endsAt" > "createdAt") AS "event",
+    SELECT EXISTS (SELECT 1 FROM "Event" WHERE "overAt" > "createdAt") AS "event",
            EXISTS (SELECT 1 FROM "Subscription") OR EXISTS (SELECT 1 FROM "SubscriptionRequest") AS "people",
            EXISTS (SELECT 1 FROM "OutgoingMail" WHERE "kind" = 'test' AND "sentAt" IS NOT NULL) AS "email"
       FROM "Site" WHERE "stage" = 'starting'`

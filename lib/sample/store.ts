@@ -23,7 +23,7 @@ export async function lockSite(tx: Tx): Promise<void> {
 
 /** Whether a published event is upcoming or in progress. */
 export async function isMeetingAhead(tx: Tx, now: Date): Promise<boolean> {
-  return (await tx.event.count({ where: { status: 'published', endsAt: { gt: now } } })) > 0
+  return (await tx.event.count({ where: { status: 'published', overAt: { gt: now } } })) > 0
 }
 
 /** The number of past and future events whose title begins like this, without drafts. */

@@ -14,15 +14,16 @@ END $$;
 CREATE TRIGGER event_privacy BEFORE INSERT OR UPDATE OF "endsAt" ON "Event"
   FOR EACH ROW EXECUTE FUNCTION event_privacy();
 
--- Only upcoming drafts also follow a looser default: a published event has made a promise.
+-- Only upcoming drafts follow a default that becomes looser: a published event has made a promise. A default that stays off takes
+-- nothing from the copy of a private event.
 CREATE FUNCTION site_privacy() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   WITH wanted AS (
     SELECT e."id", w.* FROM "Event" e,
-      LATERAL (SELECT e."endsAt" > clock_timestamp() AS upcoming) t,
+      LATERAL (SELECT e."overAt" > clock_timestamp() AS upcoming) t,
       LATERAL (SELECT e."status" <> 'draft' OR NOT t.upcoming AS promised) p,
-      LATERAL (SELECT NEW."notesHidden" OR p.promised AND e."notesHidden" AS hidden,
-        NEW."chathamHouse" AND t.upcoming OR p.promised AND e."chathamHouse" AS ruled) w
+      LATERAL (SELECT NEW."notesHidden" OR e."notesHidden" AND (p.promised OR OLD."notesHidden" IS NOT TRUE) AS hidden,
+        NEW."chathamHouse" AND t.upcoming OR e."chathamHouse" AND (p.promised OR OLD."chathamHouse" IS NOT TRUE) AS ruled) w
     WHERE (e."notesHidden", e."chathamHouse") <> (w.hidden, w.ruled)
       AND NOT EXISTS (SELECT FROM "Board" b WHERE b."id" = e."id")
     ORDER BY e."id" FOR NO KEY UPDATE OF e

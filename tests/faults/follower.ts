@@ -25,7 +25,7 @@ export class Follower {
    * @param cookie - read at each connection
    */
   constructor(boardId: Id, { me, present, ...page }: BoardPage, ports: readonly number[], cookie: () => string) {
-    const { kind, here: _here, now: _now, going: _going, joinCode: _code, ...view } = page
+    const { kind, here: _here, now: _now, going: _going, checkedIn: _checkedIn, joinCode: _code, ...view } = page
     this.store = createBoardStore({ view, me, present }, viewer, Date.now)
     this.arrivals.push({ kind: 'snapshot', version: view.version })
     this.#connection = createConnection({

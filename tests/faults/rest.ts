@@ -64,7 +64,11 @@ async function holdingsOf(boardId: Id, clients: readonly Client[]): Promise<Hold
   const people = await readIdentities(db(), boardId, sessions)
   return clients.map(({ name, sessionId, person, follower }) => {
     const who = people.get(sessionId ?? '') ?? null
-    const { kind, moderator, participant } = accessOf(found.board, { sessionId, who, guest: person.guestId })
+    const { kind, moderator, participant } = accessOf(
+      found.board,
+      { sessionId, who, guest: person.guestId },
+      found.over,
+    )
     const me = participant ? ownPart(boardId, found.board, participant.id, moderator) : null
     const held = follower.store.server()
     const stage = `the ${found.board.stage === 'closed' ? 'closed' : 'open'} board`

@@ -94,7 +94,21 @@ export const kernelLike = /^lib\/(?:mail\/(?:outbox|kinds|layout)|search\/store)
 export const notForApp = /^lib\/(?:db|jobs|realtime|cli)\//
 
 /** Files exempt from the checks for raw HTML (escaped JSON-LD) and for local paths. */
-export const mayName = { dangerousHtml: ['components/ui/json-ld.tsx'] }
+export const mayName = {
+  dangerousHtml: ['components/ui/json-ld.tsx'],
+  /** These check or move the planned times. */
+  plannedEnd: ['lib/events/rules-row.ts', 'lib/events/rules-status.ts', 'lib/import/content/fit.ts'],
+  guestNames: [
+    // `joinPerson` itself, and the guests who chose to be named.
+    'lib/events/guests/store-names.ts',
+    // For organizers.
+    'lib/export/community/store-private.ts',
+    'lib/events/changes/store-ties.ts',
+    // People with a role, and the viewer's own name.
+    'lib/events/roles/store.ts',
+    'lib/board/store/read.ts',
+  ],
+}
 
 /** Packages that do not work in a browser, or that read the request. */
 export const serverPackages =

@@ -66,3 +66,21 @@ export function testsWithoutHelpers({ path, text }: Source): string[] {
     return [`${path}: import test from #tests/support/browser`]
   return /\.(?:skipIf|runIf|skip)\(/.test(text) ? [`${path}: skip with needs()`] : []
 }
+
+/** Only `overAt` says whether an event is over. On a board, `endsAt` is mostly that of a timer. */
+export function comparedEnds({ path, text }: Source): string[] {
+  if (!/^(?:app|components|lib)\/(?!board\/)/.test(path) || mayName.plannedEnd.includes(path)) return []
+  const found = bare(text).match(
+    /\bendsAt"?\)? (?:[<>]=?|BETWEEN) | [<>]=? (?:new Date\(|Date\.parse\()?[\w.]*"?\bendsAt|\bendsAt: \{ [gl]te?:/g,
+  )
+  return (found ?? []).map((what) => `${path}: ${what.trim()}`)
+}
+
+/** The names of an event's guests come from `joinPerson`, which knows what the viewer may see. */
+export function guestNames({ path, text }: Source): string[] {
+  if (!path.startsWith('lib/') || mayName.guestNames.includes(path)) return []
+  const joins = bare(text)
+    .split(/\n(?=\S)/)
+    .filter((part) => /"Rsvp"/.test(part) && /JOIN "Person"/.test(part) && /"name"/.test(part))
+  return joins.map((part) => `${path}: ${part.split('\n')[0]}`)
+}

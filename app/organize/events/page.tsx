@@ -81,7 +81,6 @@ export default async function DeskEventsPage({ searchParams }: PageProps<'/organ
           <EventTable
             caption="Past events"
             events={past.events}
-            past
             now={now}
             empty={
               <p className="text-muted">

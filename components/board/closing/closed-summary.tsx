@@ -5,6 +5,7 @@ import type { BoardEvent } from '#components/board/board-header.tsx'
 import { ClosingRound, useHasSay } from '#components/board/closing/closing-round.tsx'
 import { Outcomes } from '#components/board/closing/outcomes.tsx'
 import { RateHour } from '#components/board/closing/rate-hour.tsx'
+import { ClosedEarly, Reopen } from '#components/board/closing/reopen.tsx'
 import { WhatStayed } from '#components/board/closing/what-stayed.tsx'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { DiscussedRing } from '#components/board/stage/discussed-ring.tsx'
@@ -25,9 +26,12 @@ export function ClosedSummary({ event, children }: { event: BoardEvent; children
   const open = useBoard((state) => state.view.topics.some(({ status }) => status === 'open'))
   const parked = useBoard((state) => state.view.topics.some(({ status }) => status === 'parked'))
   const { next } = event
+  const { pageTime, practice } = useBoardLive()
+  const isEarly = !practice && pageTime < Date.parse(event.startsAt)
   const minutes = hourMinutes(discussed.map(({ spentMs: ms }) => ({ ms }))).reduce((sum, each) => sum + each, 0)
   return (
     <div className="board-body board-closed">
+      {isEarly ? <ClosedEarly /> : null}
       <ClosingRound />
       <Outcomes />
       <RateHour />
@@ -39,13 +43,14 @@ export function ClosedSummary({ event, children }: { event: BoardEvent; children
             items={[
               { label: 'Discussed', value: counted(discussed.length, 'topic') },
               { label: 'Time spent', value: counted(minutes, 'minute') },
-              { label: 'People', value: people },
+              { label: 'On the board', value: people },
               ...(next
                 ? [{ label: 'Next event', value: <TextLink href={paths.event(next.slug)}>{next.when}</TextLink> }]
                 : []),
             ]}
           />
           <WayToNotes event={event} />
+          {isEarly ? null : <Reopen className="mt-4" />}
           {children ? <div className="mt-4 max-lg:mb-8">{children}</div> : null}
         </div>
         <DiscussedRing event={event} />

@@ -20,8 +20,11 @@ import { counted } from '#lib/wording'
 export function useHasSay(): boolean {
   const { pageTime } = useBoardLive()
   return useBoard(
-    ({ view, me, joined }) =>
-      joined && me?.removed === false && !view.notesWithheld && closingRoundOpen(view, pageTime),
+    ({ view, me, joined, viewer }) =>
+      (joined || viewer.checkedIn === true) &&
+      me?.removed === false &&
+      !view.notesWithheld &&
+      closingRoundOpen(view, pageTime),
   )
 }
 

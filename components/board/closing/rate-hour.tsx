@@ -14,8 +14,11 @@ const ends: Readonly<Record<number, string>> = { 1: 'Not really', 5: 'Definitely
 export function RateHour(): ReactNode {
   const { pageTime } = useBoardLive()
   const asked = useBoard(
-    ({ view, me, joined }) =>
-      joined && me?.removed === false && view.closedAt !== null && pageTime - view.closedAt <= RATING_MS,
+    ({ view, me, joined, viewer }) =>
+      (joined || viewer.checkedIn === true) &&
+      me?.removed === false &&
+      view.closedAt !== null &&
+      pageTime - view.closedAt <= RATING_MS,
   )
   const cancelled = useBoard((state) => state.view.cancelled)
   const ratings = useBoard((state) => state.view.ratings)

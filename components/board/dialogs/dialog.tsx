@@ -5,6 +5,7 @@ import { ActLog } from '#components/board/dialogs/act-log.tsx'
 import { Invite } from '#components/board/dialogs/invite.tsx'
 import { Joining } from '#components/board/dialogs/joining.tsx'
 import { KeysSheet } from '#components/board/dialogs/keys-sheet.tsx'
+import { NameForm } from '#components/board/dialogs/name-form.tsx'
 import { PeopleList } from '#components/board/dialogs/people-list.tsx'
 import { SettingsForm } from '#components/board/dialogs/settings-form.tsx'
 import { SignalsForm } from '#components/board/dialogs/signals-form.tsx'
@@ -23,6 +24,7 @@ const titles = {
   propose: 'Propose a topic',
   edit: 'Edit your topic',
   people: 'People on this board',
+  name: 'Change your name',
   acts: 'Moderator log',
   invite: 'Invite people',
   tables: 'Tables',
@@ -119,6 +121,8 @@ function Content({ dialog, close }: { dialog: DialogKind; close: () => void }): 
           <PeopleList />
         </PeopleHere>
       )
+    case 'name':
+      return <NameForm close={close} />
     case 'signals':
       return <SignalsForm />
     case 'invite':

@@ -1,6 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
+import { GuestNameButton } from '#components/board/board-foot.tsx'
 import { useBoard } from '#components/board/live/context.tsx'
 import { ActButton } from '#components/board/parts/act-button.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
@@ -45,6 +46,7 @@ function Person({ person }: { person: PersonView }): ReactNode {
         </span>
       ) : null}
       <HideButton what="person" targetId={id} hidden={hidden === true} name={`name: ${name}`} place="people" />
+      {mine ? <GuestNameButton /> : null}
       <PersonActs person={person} mine={mine} />
     </li>
   )
@@ -59,19 +61,22 @@ function PersonActs({
   mine: boolean
 }): ReactNode {
   const may = useBoard(({ me, view }) => me?.moderator === true && view.stage !== 'closed')
+  const keepsWords = useBoard(({ view }) => view.settings.chathamHouse)
   const openDialog = useDialog()
   if (!may) return null
+  const order = { type: 'remove-participant', participantId: id } as const
   const remove = () =>
     openDialog({
       kind: 'confirm',
       title: `Remove ${apart(name)}?`,
-      text: 'They lose their votes but can still follow along. Their topics and notes stay unless you remove those too. Anonymous topics always stay. You can let them back in.',
+      text: `They lose their votes but can still follow along. ${
+        keepsWords
+          ? 'Under the Chatham House Rule, their topics and notes stay.'
+          : 'Their topics and notes stay unless you remove those too. Anonymous topics always stay.'
+      } You can let them back in.`,
       choices: [
-        { yes: 'Remove', order: { type: 'remove-participant', participantId: id } },
-        {
-          yes: 'Remove with topics and notes',
-          order: { type: 'remove-participant', participantId: id, words: true },
-        },
+        { yes: 'Remove', order },
+        ...(keepsWords ? [] : [{ yes: 'Remove with topics and notes', order: { ...order, words: true as const } }]),
       ],
       place: 'board',
     })

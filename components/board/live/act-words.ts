@@ -9,6 +9,7 @@ const done = {
   'phase-voting': 'started voting',
   'phase-discussing': 'started the discussion',
   'phase-closed': 'closed the board',
+  reopen: 'reopened the board',
   'start-clock': 'set a timer',
   'stop-clock': 'stopped the timer',
   'change-settings': 'changed the settings',

@@ -25,12 +25,21 @@ export async function sendCommand(boardId: Id, command: BoardCommand): Promise<A
 }
 
 /** Joins as a guest. The id becomes the participant's, so a retry sends the same one. */
-export async function joinBoard(
+export function joinBoard(
   boardId: Id,
   guest: { id: Id; name: string; member?: true; watching?: true },
 ): Promise<Outcome> {
+  return outcomeOf(post(paths.api.boardParticipants(boardId), guest))
+}
+
+/** Makes this browser forget its guest. */
+export function leaveBoard(boardId: Id): Promise<Outcome> {
+  return outcomeOf(post(paths.api.boardLeave(boardId), {}))
+}
+
+async function outcomeOf(request: Promise<Response>): Promise<Outcome> {
   try {
-    const response = await post(paths.api.boardParticipants(boardId), guest)
+    const response = await request
     return response.ok ? { ok: true } : { ok: false, refusal: await refusalOf(response) }
   } catch {
     const message = 'We couldn’t reach the board. Check your connection and try again.'

@@ -118,6 +118,7 @@ export function createBoardLive(
     here,
     now: _now,
     going: _going,
+    checkedIn: _checkedIn,
     joinCode: _code,
     ...view
   }: BoardPage): void {

@@ -18,9 +18,12 @@ const signedOut = { code: 'signed-out', message: 'You’re signed out. Sign in a
 /** People arrive some minutes early. */
 const earlyMs = 15 * 60_000
 
-function isOn(meeting: Meeting | null, now: number): boolean {
+/** Keeps a request from reaching the server before its clock says that the event is on. */
+const clockSlackMs = 2_000
+
+function isOn(meeting: Meeting | null, now: number, beforeMs = earlyMs): boolean {
   if (!meeting?.hasTime) return false
-  return now >= Date.parse(meeting.startsAt) - earlyMs && now < Date.parse(meeting.endsAt)
+  return now >= Date.parse(meeting.startsAt) - beforeMs && now < Date.parse(meeting.endsAt)
 }
 
 /** Joins a signed-in member automatically, and notices when they are signed out. */
@@ -32,12 +35,24 @@ export function createMembership(
 ) {
   let joinsLeft = 3
   let joining = false
+  let askedForList = false
 
   const isOver = ({ code }: Refusal): boolean => store.get().viewer.member !== null && strangers.has(code)
 
   function end(): void {
     store.signOut()
     comeBack()
+  }
+
+  /** Under the Chatham House Rule, the list of people lacks a member who has only proposed a topic. It shows them once the event is on. */
+  async function showOnList(): Promise<void> {
+    const { view, me, meeting } = store.get()
+    const hasStarted = view.stage === 'running' || (view.stage === 'before' && isOn(meeting, now() - clockSlackMs, 0))
+    if (askedForList || !view.settings.chathamHouse || !hasStarted || !me || me.removed) return
+    if (view.people.some(({ id }) => id === me.id)) return
+    askedForList = true
+    const outcome = await server.join({ id: newId(), name: me.name, member: true, watching: true })
+    if (!outcome.ok && outcome.refusal.code === 'unreachable') askedForList = false
   }
 
   /**
@@ -49,7 +64,9 @@ export function createMembership(
     const { view, viewer, joined, me, meeting } = store.get()
     const name = viewer.member?.name
     // `me` is null if the board does not admit this member.
-    if (!name || joined || joining || joinsLeft === 0 || !me) return
+    if (!name || joinsLeft === 0 || !me) return
+    if (joined) return showOnList()
+    if (joining) return
     const waits = view.stage === 'before' && !viewer.moderator && !isOn(meeting, now())
     if (!writing && (view.stage === 'closed' || waits)) return
     joining = true

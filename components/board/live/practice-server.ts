@@ -106,6 +106,7 @@ export function practiceServer(first: Board): BoardServer {
       present: present(),
       here: [...board.participants.keys()],
       now: Date.now(),
+      checkedIn: false,
       going: true,
       joinCode: null,
     }),

@@ -24,6 +24,7 @@ export type Viewer = {
   invitedName?: string | undefined
   moderator: boolean
   going: boolean
+  checkedIn?: boolean
   organizer?: boolean
   /** False for someone who is a moderator on this board only. */
   writesNotes?: boolean
@@ -286,8 +287,9 @@ export function createBoardStore(first: Snapshot, opened: Viewer, now: () => num
 }
 
 /** The own part that joining would give a member, shown until their first act joins them. */
-function standIn(view: BoardView, { member, moderator, going }: Viewer): Me | null {
-  if (!member || toNewcomer(view, false, { moderator, going }) !== null) return null
+function standIn(view: BoardView, viewer: Viewer): Me | null {
+  const { member, moderator } = viewer
+  if (!member || toNewcomer(view, false, viewer) !== null) return null
   const votesLeft = view.settings.votesEach
   const { topics: topicsLeft, lines: linesLeft } = mostOf({ moderator, guest: false })
   return {

@@ -8,6 +8,7 @@ export type DialogKind =
   | { kind: 'join'; slug: string; idea: string; voting: boolean }
   | { kind: 'edit'; topicId: Id }
   | { kind: 'people' }
+  | { kind: 'name' }
   | { kind: 'acts'; timeZone: string }
   | { kind: 'invite'; address: string; slug: string }
   | { kind: 'tables'; address: string | null; slug: string }

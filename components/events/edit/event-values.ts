@@ -44,7 +44,7 @@ export function eventValues(event: DeskEvent): FormValues {
 }
 
 /**
- * The form’s values for a copy of an event, without its date and links. `copyOf` also brings its cover picture. A past event
+ * The form’s values for a copy of an event, without its date and links. `copyOf` also brings its cover picture and privacy. A past event
  * may have no time.
  */
 export function copyValues(event: DeskEvent): FormValues {

@@ -116,16 +116,16 @@ export function GuestTable({
 }
 
 function Status({
-  guest: { state, cameAt, cameOnline, stillComing },
+  guest: { state, came, cameOnline, stillComing },
   past,
   counted,
 }: {
   guest: DeskGuest
   past: boolean
-  /** Whether it is known who did not come: see `isCounted`. */
+  /** Whether it is known who did not come: see `hasCheckIns`. */
   counted: boolean
 }): ReactNode {
-  if (cameAt && !isTurnedAway(state))
+  if (came && !isTurnedAway(state))
     return (
       <Badge tone="yes">
         {past ? 'Came' : 'Here'}

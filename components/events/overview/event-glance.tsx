@@ -12,19 +12,16 @@ import { expectedOf, seatedPeople } from '../guests/expected.ts'
 
 /** One line with an event's status, time and, with `seats`, how full it is. */
 export function EventGlance({ event, now, seats = true }: { event: DeskEvent; now: Date; seats?: boolean }): ReactNode {
-  const { status, startsAt, endsAt, startTime, timeZone, parties } = event
-  const state = { status, startsAt: startsAt.toISOString(), endsAt: endsAt.toISOString(), hasTime: startTime !== null }
-  const toApprove = status === 'published' && now < endsAt ? expectedOf(parties).toApprove : 0
+  const { status, startsAt, endsAt, overAt, startTime, timeZone, parties } = event
+  const state = { status, startsAt: startsAt.toISOString(), overAt: overAt.toISOString(), hasTime: startTime !== null }
+  const past = overAt <= now
+  const toApprove = status === 'published' && !past ? expectedOf(parties).toApprove : 0
   const times = { startsAt, endsAt, timeZone, hasTime: startTime !== null }
   return (
     <span className="flex flex-wrap items-center gap-x-3 gap-y-1 text-fine sm:gap-x-4 sm:text-body">
-      {event.skippedFrom ? (
-        <Badge tone="no">Skipped</Badge>
-      ) : (
-        <StatusBadge event={state} now={now} over={event.closed} />
-      )}
+      {event.skippedFrom ? <Badge tone="no">Skipped</Badge> : <StatusBadge event={state} now={now} />}
       <span className="text-pretty">
-        <TimeText write={(hourCycle) => formatEventTime(times, hourCycle, endsAt <= now)} />
+        <TimeText write={(hourCycle) => formatEventTime(times, hourCycle, past)} />
         {startTime ? '' : ', time not recorded'}
       </span>
       {!seats ? null : event.separateSeats ? (
@@ -34,11 +31,11 @@ export function EventGlance({ event, now, seats = true }: { event: DeskEvent; no
             name={`${modeNames[mode]}: `}
             capacity={mode === 'online' ? event.onlineSeats : event.capacity}
             going={seatedPeople(parties.filter((party) => party.mode === mode))}
-            past={endsAt <= now}
+            past={past}
           />
         ))
       ) : (
-        <PoolGlance capacity={event.capacity} going={seatedPeople(parties)} past={endsAt <= now} />
+        <PoolGlance capacity={event.capacity} going={seatedPeople(parties)} past={past} />
       )}
       {toApprove > 0 ? <Badge tone="now">{toApprove} to approve</Badge> : null}
     </span>

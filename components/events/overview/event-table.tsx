@@ -17,7 +17,6 @@ export function EventTable({
   toApprove,
   announced,
   now,
-  past = false,
   empty,
 }: {
   caption: string
@@ -27,8 +26,6 @@ export function EventTable({
   /** The events that subscribers were invited to. */
   announced?: ReadonlySet<string>
   now: Date
-  /** The events are over, some perhaps before their end time. */
-  past?: boolean
   empty: ReactNode
 }): ReactNode {
   return (
@@ -56,7 +53,7 @@ export function EventTable({
           </EventName>,
           <When key="when" event={event} />,
           <span key="state">
-            <StatusBadge event={event} now={now} over={past} />
+            <StatusBadge event={event} now={now} />
             {event.status === 'published' && announced?.has(event.id) === false ? (
               <span className="block text-fine text-muted">Not announced</span>
             ) : null}
@@ -122,12 +119,12 @@ function Coming({
 
 /** The page that organizers most likely need now. The title links to the others. */
 function WayOn({ event, now }: { event: EventView; now: Date }): ReactNode {
-  const { id, slug, status, endsAt, title } = event
+  const { id, slug, status, overAt, title } = event
   if (status === 'cancelled') return null
   const [label, href] =
     status === 'draft'
       ? ['Edit', paths.organizeEdit(id)]
-      : new Date(endsAt) <= now
+      : new Date(overAt) <= now
         ? ['Notes', paths.organizeNotes(id)]
         : ['Board', paths.board(slug)]
   return (

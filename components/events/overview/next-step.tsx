@@ -9,13 +9,15 @@ export function NextStep({ event, edits, now }: { event: DeskEvent; edits: boole
   const { toApprove } = expectedOf(event.parties)
   const isSoon = +event.startsAt - +now < 2 * 3_600_000
   const [text, button, href] =
-    event.closed || event.endsAt <= now
+    event.overAt <= now
       ? ['Share what you learned.', 'Edit notes', paths.organizeNotes(event.id)]
-      : edits && toApprove > 0
-        ? ['People are waiting for your approval.', 'Review RSVPs', paths.organizeGuests(event.id)]
-        : isSoon
-          ? ['It’s time to run the event.', 'Open the board', paths.board(event.slug)]
-          : ['See what people want to talk about.', 'See the topics', paths.board(event.slug)]
+      : event.boardIsClosed
+        ? ['The board is closed, so no one can add topics.', 'Reopen the board…', paths.board(event.slug)]
+        : edits && toApprove > 0
+          ? ['People are waiting for your approval.', 'Review RSVPs', paths.organizeGuests(event.id)]
+          : isSoon
+            ? ['It’s time to run the event.', 'Open the board', paths.board(event.slug)]
+            : ['See what people want to talk about.', 'See the topics', paths.board(event.slug)]
   return (
     <div className="grid justify-items-start gap-3">
       <p>{text}</p>

@@ -67,13 +67,16 @@ export function TurnoutTable({ events, children }: { events: readonly Turnout[];
       <details className="fold mt-3">
         <summary>How we count</summary>
         <ul className="grid max-w-[46rem] list-disc gap-1 ps-5 text-fine text-muted">
-          <li>“Came” counts check-ins, with walk-ins and plus-ones. A number in the published notes replaces it.</li>
+          <li>
+            “Came” counts people who were checked in, used their link to the call, or took part on the board. It can be
+            too low. A number in the published notes replaces it.
+          </li>
           <li>“First time” means that this site has no record of an earlier visit.</li>
           <li>
-            We can’t tell for plus-ones, walk-ins without an email address, or guests who only had a seat at events
-            where no one counted. The first event with check-ins has no such number if others came before it.
+            We can’t tell for plus-ones, people who only gave a name, or guests who only had a seat at events without
+            check-ins. The first event with a count has no such number if others came before it.
           </li>
-          <li>People who deleted their account are no longer counted.</li>
+          <li>People who deleted their account still count only if they took part on the board.</li>
           <li>A rating shows once {FEWEST_RATINGS} people have given one.</li>
         </ul>
       </details>

@@ -31,8 +31,6 @@ export type MemberActs = Readonly<Record<'rsvp' | 'cancel' | 'undo', (form: Form
 export type RsvpCardProps = {
   event: EventPageView
   past: boolean
-  /** Whether the board is closed. The event is over then, even if its end time has not passed. */
-  closed: boolean
   /** Null for visitors, who get the form. */
   member: {
     name: string
@@ -59,14 +57,14 @@ export type RsvpCardProps = {
 }
 
 /** What the card offers this viewer now, and its heading. `isNew` is true if that is a new RSVP. */
-export function rsvpStanding({ event, past, closed, member, remembered }: RsvpCardProps) {
+export function rsvpStanding({ event, past, member, remembered }: RsvpCardProps) {
   // An organizer decides before the waitlist matters.
   const full = isFull(event) && !event.approves
   const state = event.mine?.state ?? remembered?.state
   const answered = isExpected(state)
   // Moderators need no seat, so they are not offered the waitlist.
   const undo = event.moderates && !member?.undo?.seat ? null : (member?.undo ?? null)
-  const upcoming = event.status === 'published' && !past && !closed
+  const upcoming = event.status === 'published' && !past
   const open = upcoming && (answered || undo !== null || !event.rsvpsClosed)
   const title = (): string => {
     if (event.status !== 'published') return event.status === 'draft' ? 'Draft' : 'Canceled'
@@ -86,7 +84,7 @@ export function rsvpStanding({ event, past, closed, member, remembered }: RsvpCa
 
 /** The card of an event’s page: its seats, and a way to RSVP or the viewer’s RSVP. */
 export function RsvpCard(props: RsvpCardProps): ReactNode {
-  const { event, past, closed } = props
+  const { event, past } = props
   const { full, undo, upcoming, open, title } = rsvpStanding(props)
   // Guests without an account may need their link after the deadline, too.
   const asks = props.member === null && upcoming
@@ -106,7 +104,7 @@ export function RsvpCard(props: RsvpCardProps): ReactNode {
       ) : open ? (
         <Answer {...props} full={full} undo={undo} />
       ) : (
-        <Closed event={event} over={past || closed} />
+        <Closed event={event} over={past} />
       )}
       {asks && props.sent === null ? (
         <LinkAgain slug={event.slug} draft={props.againDraft} known={props.remembered !== null} />

@@ -48,7 +48,7 @@ export function SeriesDates({
               event={{
                 ...date.event,
                 startsAt: date.startsAt.toISOString(),
-                endsAt: date.event.endsAt.toISOString(),
+                overAt: date.event.endsAt.toISOString(),
                 hasTime: true,
               }}
               now={now}

@@ -16,7 +16,7 @@ import {
 } from '../model/state.ts'
 import { onTable, runningOf, seatOf } from '../model/tables.ts'
 import { type Sources, toCarryIn, toReturn } from '../rules/carry.ts'
-import { isDeputy } from '../rules/policy.ts'
+import { isDeputy, isLooser } from '../rules/policy.ts'
 import { isLogged, refusal } from '../rules/rules.ts'
 import { toHiddenVotes } from '../rules/votes.ts'
 import { acted, moderatorBack, toLastState, undoing } from './acts.ts'
@@ -29,6 +29,7 @@ import {
   attend,
   claimGuest,
   join,
+  list,
   rename,
   type StandIn,
   SYSTEM_COMMANDS,
@@ -43,10 +44,18 @@ import { waitingAgain } from './votes.ts'
 /**
  * The sender of a command: a participant, with their role as read under the lock, or the site itself. The optional
  * fields are read from the database only if the command needs them. `office`: the participants who are organizers or
- * moderate the event.
+ * moderate the event. `appointed`: the sender is one of them. `started`: the event's start has passed.
  */
 export type BoardActor = Acting | { system: true }
-type Acting = { id: Id; moderator: boolean; standIn?: StandIn; sources?: Sources; office?: ReadonlySet<Id> }
+type Acting = {
+  id: Id
+  moderator: boolean
+  appointed?: boolean
+  started?: boolean
+  standIn?: StandIn
+  sources?: Sources
+  office?: ReadonlySet<Id>
+}
 
 /**
  * Turns a command into events, or refuses it. `board` is read under the lock (rule 1); `now` is the database's time
@@ -66,6 +75,9 @@ export function decide(
   const hidden = toHiddenVotes(board, command) ?? toLastState(board, command) ?? toStored(board, command, by, at)
   if (hidden) return refuse(hidden)
   const events = eventsOf(board, command, by, at)
+  // The result is compared, so that undo is no way around this.
+  if (isDeputy(board, by.id) && !by.appointed && isLooser(board.settings, events.reduce(evolve, board).settings))
+    return refuse('stays-private')
   if (isLogged(command)) return ok(acted(board, command, by.id, events, at))
   // Authors may remove their own lines. If a moderator removes someone else's, that is logged.
   const removesOthers = command.type === 'remove-line' && events.some(({ type }) => type === 'line-taken')
@@ -113,6 +125,8 @@ function ofTheSite(board: Board, command: SystemCommand, at: Instant): Result<Bo
       return join(board, command, at)
     case 'attend':
       return ok(attend(board, command.participantId, at))
+    case 'list':
+      return ok(list(board, command.participantId, at))
     case 'moderator-back':
       return moderatorBack(board, command, at)
     case 'meeting-started':
@@ -183,6 +197,8 @@ function eventsOf(board: Board, command: BoardCommand, by: Acting, at: Instant):
       return setTakeaway(board, command, participantId, at)
     case 'remove-takeaway':
       return removeTakeaway(board, participantId, at)
+    case 'change-name':
+      return [{ type: 'guest-renamed', participantId, name: command.name, at }]
 
     case 'vote':
       return [{ type: 'voted', topicId: command.topicId, participantId, at }]
@@ -199,6 +215,8 @@ function eventsOf(board: Board, command: BoardCommand, by: Acting, at: Instant):
 
     case 'set-phase':
       return setPhase(board, command.phase, at)
+    case 'reopen':
+      return [reopened(board, by.started === true, at)]
     case 'start-clock': {
       const lengthMs = command.seconds * 1000
       return [{ type: 'clock-started', clock: { id: command.id, lengthMs, endsAt: at + lengthMs }, at }]
@@ -262,6 +280,13 @@ function eventsOf(board: Board, command: BoardCommand, by: Acting, at: Instant):
     default:
       return command satisfies never
   }
+}
+
+/** Goes back to the discussion if there was one. The board of an event that is still to come collects topics again. */
+function reopened(board: Board, started: boolean, at: Instant): BoardEvent {
+  const goesOn = started && [...board.topics.values()].some(({ discussedOrder }) => discussedOrder !== null)
+  const phase = goesOn ? 'discussing' : 'collecting'
+  return { type: 'phase-set', phase, ...switchesOf(phase, 'before', board.settings), at }
 }
 
 /** Reduces an instant to the column's range. Any number works, as long as no one can choose it. */

@@ -50,11 +50,11 @@ export function removeTopic(
 
 /**
  * Removes a participant and their votes; with `words`, also their lines and topics, except those under discussion. Anonymous
- * topics stay, since removing them would reveal the author.
+ * topics stay, and all texts under the Chatham House Rule, since removing them would reveal the author.
  */
 export function remove(board: Board, participantId: Id, words: boolean, at: Instant): BoardEvent[] {
   const removed: BoardEvent = { type: 'participant-removed', participantId, at }
-  if (!words) return [removed]
+  if (!words || board.settings.chathamHouse) return [removed]
   const gone = new Set<Id>()
   for (const { id, authorId, anonymous, status } of board.topics.values())
     if (authorId === participantId && !anonymous && topicIn(board, id) && status !== 'discussing') gone.add(id)

@@ -23,7 +23,7 @@ export type SystemCommand =
   | { type: 'meeting-started'; id: Id }
   | Joining
   | { type: 'claim-guest'; id: Id; guestId: Id; personId: Id; name: string; hidden?: boolean }
-  | { type: 'attend'; id: Id; participantId: Id }
+  | { type: 'attend' | 'list'; id: Id; participantId: Id }
   | { type: 'hide-name' | 'restore-name'; id: Id; participantId: Id }
   | { type: 'rename'; id: Id; participantId: Id; name: string }
   | { type: 'forget'; id: Id; participantIds: readonly Id[]; words: boolean; copies?: readonly Id[] }
@@ -34,7 +34,15 @@ export type SystemCommand =
 /** The types of the site's commands, to tell them from those of participants. */
 export const SYSTEM_COMMANDS = {
   ...{ 'time-up': true, 'round-up': true, 'outcome-due': true, 'moderator-back': true, 'meeting-started': true },
-  ...{ join: true, attend: true, 'claim-guest': true, 'hide-name': true, 'restore-name': true, rename: true },
+  ...{
+    join: true,
+    attend: true,
+    list: true,
+    'claim-guest': true,
+    'hide-name': true,
+    'restore-name': true,
+    rename: true,
+  },
   ...{ forget: true, 'let-go': true, 'import-topic': true, 'set-privacy': true },
 } as const satisfies Record<SystemCommand['type'], true>
 
@@ -46,9 +54,11 @@ type Joining = {
   personId: Id | null
   name: string
   hidden?: boolean
+  /** They haven't opened the board, as far as others may know. */
+  unlisted?: boolean
   welcome?: Welcome
 }
-export type Welcome = { moderator?: boolean; going?: boolean; code?: 'right' | 'wrong' }
+export type Welcome = { moderator?: boolean; going?: boolean; checkedIn?: boolean; code?: 'right' | 'wrong' }
 
 /**
  * Adds a participant. A member who has joined before stays the same participant. A guest's id works only once: everyone
@@ -64,11 +74,17 @@ export function join(
   const here = personId === null ? sameId : (participantOf(board, personId) ?? sameId)
   if (here && here.removedAt !== null) return refuse('removed-from-board')
   if (here) return personId !== null && here.personId === personId ? ok([]) : refuse('id-taken')
-  if (board.stage === 'closed') return refuse('board-closed')
   const refused = toNewcomer(board, personId === null, command.welcome ?? {})
   if (refused) return refuse(refused)
   if (personId === null && !takesGuests(board)) return refuse('too-many-guests')
-  const joined: BoardEvent = { type: 'joined', participantId, personId, name, at }
+  const joined: BoardEvent = {
+    type: 'joined',
+    participantId,
+    personId,
+    name,
+    ...(command.unlisted && { unlisted: true }),
+    at,
+  }
   return ok(command.hidden ? [joined, { type: 'hidden', what: 'person', targetId: participantId, at }] : [joined])
 }
 
@@ -79,13 +95,19 @@ export function attend(board: Board, participantId: Id, at: Instant): BoardEvent
   return isNew ? [{ type: 'attended', participantId, at }] : []
 }
 
-/** Why a new participant may not join, or null. Moderators always may. */
+/** Records that a participant has opened the board. Idempotent. */
+export function list(board: Board, participantId: Id, at: Instant): BoardEvent[] {
+  return board.participants.get(participantId)?.listed === false ? [{ type: 'listed', participantId, at }] : []
+}
+
+/** Why a new participant may not join, or null. Moderators always may, and people who were checked in may for the closing round. */
 export function toNewcomer(
-  board: { locked: boolean; settings: Pick<Settings, 'admission'> },
+  board: Pick<Board, 'stage' | 'locked'> & { settings: Pick<Settings, 'admission'> },
   guest: boolean,
-  { moderator, going, code }: Welcome,
+  { moderator, going, checkedIn, code }: Welcome,
 ): RefusalCode | null {
   if (moderator) return null
+  if (board.stage === 'closed') return checkedIn ? null : 'board-closed'
   if (board.locked) return 'board-locked'
   switch (board.settings.admission) {
     case 'guests':
@@ -106,7 +128,7 @@ export function toNewcomer(
  */
 export function claimable(board: Board, guestId: Id | null, personId: Id): Participant | undefined {
   const guest = guestId === null ? undefined : board.participants.get(guestId)
-  if (!guest || guest.personId !== null || board.stage === 'closed') return undefined
+  if (!guest || guest.personId !== null) return undefined
   const goesOn = guest.removedAt === null || (isRemoved(guest) && !participantOf(board, personId))
   return goesOn ? guest : undefined
 }

@@ -43,7 +43,7 @@ export function evolve(board: Board, event: BoardEvent): Board {
     case 'phase-set': {
       const { phase, stage, proposing, voting, at } = event
       const lot = event.lot ?? board.lot
-      const closedAt = stage === 'closed' ? at : board.closedAt
+      const closedAt = stage === 'closed' ? at : null
       const topics = event.byVotes ? withoutRanks(board.topics) : board.topics
       return withVotingAnew(
         { ...board, phase, stage, proposing, voting, lot, closedAt, clock: null, topics },
@@ -144,11 +144,15 @@ export function evolve(board: Board, event: BoardEvent): Board {
 
     case 'joined': {
       const { participantId: id, personId, name, at } = event
-      const participant: Participant = { ...NEW_HERE, id, personId, name, joinedAt: at }
+      const participant: Participant = { ...NEW_HERE, id, personId, name, joinedAt: at, listed: !event.unlisted }
       return { ...board, participants: withEntry(board.participants, id, participant) }
     }
     case 'attended':
       return withParticipant(board, event.participantId, { attended: true })
+    case 'listed':
+      return withParticipant(board, event.participantId, { listed: true })
+    case 'guest-renamed':
+      return withParticipant(board, event.participantId, { name: event.name })
     case 'guest-claimed':
       return withParticipant(board, event.participantId, { personId: event.personId, name: event.name })
     case 'guest-merged':
@@ -232,6 +236,7 @@ const NEW_HERE = {
   hidden: false,
   moderates: false,
   attended: false,
+  listed: false,
   done: false,
   handAt: null,
   spoke: 0,
@@ -263,14 +268,17 @@ function withHidden(board: Board, what: Hideable, id: Id, hidden: boolean): Boar
 /**
  * Moves the guest's topics, lines and actions to the member, and removes the guest. One ballot per person: the member
  * gets the guest's only if they have joined and have none. The same holds for the rating. They stay at the guest's table.
+ * On a closed board all votes stay where they are, since its result is final.
  */
 function mergeGuest(board: Board, guestId: Id, memberId: Id, at: number): Board {
   const memberIsHere = board.participants.get(memberId)?.removedAt === null
-  const takes = memberIsHere && !board.ballots.has(memberId)
-  const gone = withParticipant(board, guestId, { ...GONE, name: '', rating: null, removedAt: at })
+  const isFinal = board.stage === 'closed'
+  const takes = !isFinal && memberIsHere && !board.ballots.has(memberId)
+  const gone = withParticipant(board, guestId, { ...GONE, name: '', rating: null, attended: false, removedAt: at })
   const rating = board.participants.get(memberId)?.rating ?? board.participants.get(guestId)?.rating ?? null
-  const attended = [memberId, guestId].some((id) => board.participants.get(id)?.attended)
-  const joined = withoutSay(withParticipant(gone, memberId, { rating, attended }), guestId)
+  const either = (field: 'attended' | 'listed') => [memberId, guestId].some((id) => board.participants.get(id)?.[field])
+  const both = withParticipant(gone, memberId, { rating, attended: either('attended'), listed: either('listed') })
+  const joined = isFinal ? withoutPart(both, guestId) : withoutSay(both, guestId)
   const table = board.participants.get(guestId)?.table
   const left = table && memberIsHere ? sit(joined, memberId, table) : joined
   const voting: Ballots = takes ? handedOver(left, board, guestId, memberId) : left
@@ -281,7 +289,7 @@ function mergeGuest(board: Board, guestId: Id, memberId: Id, at: number): Board 
     lines: renamed(left.lines, ['authorId', 'ownerId'], guestId, memberId),
     acts: keptOfGuest(keptOfDeparted(left.acts, guestId), guestId, takes ? memberId : null),
   }
-  return { ...one, ballots: withoutOwn(one, memberId) }
+  return isFinal ? one : { ...one, ballots: withoutOwn(one, memberId) }
 }
 
 /** Replaces a participant in these fields of all rows. */

@@ -33,12 +33,12 @@ export function handedOver(now: Ballots, before: Ballots, guestId: Id, memberId:
 
 /**
  * Removes a participant's votes for their own topics, if the board forbids those: a guest and a member who turn out to
- * be one person may have voted for each other. Votes for anonymous topics stay, since the count would reveal the
- * author.
+ * be one person may have voted for each other. Votes for anonymous topics stay, and all votes under the Chatham
+ * House Rule, since the count would reveal the author.
  */
 export function withoutOwn(board: Board, participantId: Id): Board['ballots'] {
   const ballot = board.ballots.get(participantId)
-  if (!ballot || board.settings.selfVotes) return board.ballots
+  if (!ballot || board.settings.selfVotes || board.settings.chathamHouse) return board.ballots
   const own = [...ballot.keys()].filter((id) => {
     const topic = board.topics.get(id)
     return topic?.authorId === participantId && !topic.anonymous

@@ -115,7 +115,10 @@ export class Hub {
   }
 
   #pulse(): void {
-    for (const room of this.#rooms.values()) room.pulse()
+    for (const room of this.#rooms.values()) {
+      room.noticeEnd()
+      room.pulse()
+    }
   }
 
   #sweep(boardId: Id, room: Room): void {

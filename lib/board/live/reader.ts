@@ -21,14 +21,21 @@ export type ViewerAccess = { kind: ViewKind; moderator: boolean; participant: Pa
 /** How many bytes a reader may fall behind before it is disconnected. The client reconnects and resumes. */
 const mostBacklog = 64 * 1024
 
-/** Finds a viewer's access. A guest's cookie counts until the guest has signed in; then the session does. */
-export function accessOf(board: Board, viewer: Viewer): ViewerAccess {
+/**
+ * Finds a viewer's access. A guest's cookie counts until the guest has signed in; then the session does.
+ * @param over - as in `isOver`
+ */
+export function accessOf(board: Board, viewer: Viewer, over: boolean): ViewerAccess {
   const { who, guest } = viewer
   const id = who ? memberIdsOf(board).get(who.personId) : guest
   const found = id ? board.participants.get(id) : undefined
   const participant = who || found?.personId === null ? found : undefined
   const moderator = moderates(board, viewer, participant)
-  const kind = viewKind(board, { moderator, participant: participant ?? null, checkedIn: who?.checkedIn === true })
+  const kind = viewKind(
+    board,
+    { moderator, participant: participant ?? null, checkedIn: who?.checkedIn === true },
+    over,
+  )
   return { participant, moderator, kind }
 }
 

@@ -2,7 +2,7 @@ import { log } from '../../log.ts'
 import { openStreams } from '../../realtime/streams.ts'
 import { AWAY_MS, LONG_AWAY_MS } from '../decide/people.ts'
 import { changed } from '../model/entries.ts'
-import type { Board, EventStatus, Id } from '../model/state.ts'
+import { type Board, type EventStatus, type Id, isOver } from '../model/state.ts'
 import type { ViewKind } from '../rules/policy.ts'
 import { serverNow } from '../server-time.ts'
 import type { Place } from '../view/place.ts'
@@ -32,6 +32,7 @@ export class Room {
   #nextFlushAt = 0
   #flushedVersion = 0
   #pulsing = false
+  #wasOver = false
   /** The state of the last flush. Null if a reader's access or own part may be from another one. */
   #told: Board | null = null
   #disarm: () => void = () => undefined
@@ -56,7 +57,7 @@ export class Room {
   enter(viewer: Viewer, sink: Sink, place: Place | null): Reader {
     const { board } = this.live
     if (!board) throw new Error('The board must be read before a reader can enter.')
-    const reader = new Reader(viewer, accessOf(board, viewer), sink)
+    const reader = new Reader(viewer, accessOf(board, viewer, this.#isOver()), sink)
     const told = this.#channels.get(reader.access.kind)?.version ?? board.version
     // A client must not get an older state than it saw at another process, so collected changes are sent now.
     if (place && place.version > told && this.#timers.has('flush')) this.#flush()
@@ -161,12 +162,24 @@ export class Room {
     if (meets || this.#pulsing) this.broadcast(this.#pulseFrame(meets))
   }
 
+  /** Updates the readers' access if the meeting has ended since the last call, or is on again. */
+  noticeEnd(): void {
+    const over = this.#isOver()
+    if (over !== this.#wasOver) this.refreshAccess()
+    this.#wasOver = over
+  }
+
   /** Stops all timers. There must be no readers left. */
   close(): void {
     this.#disarm()
     for (const timer of this.#timers.values()) clearTimeout(timer)
     this.#timers.clear()
     this.#presence.forget(this.live.boardId)
+  }
+
+  /** Until the event is known, the stricter answer holds. */
+  #isOver(): boolean {
+    return this.live.meeting === null || isOver(this.live.meeting, serverNow())
   }
 
   /** Whether the board is open, and either discusses or is within its event's hours. */
@@ -276,7 +289,7 @@ export class Room {
 
   #tell(reader: Reader, board: Board, patches: ReadonlyMap<ViewKind, Uint8Array | null>): void {
     const before = reader.access
-    reader.access = accessOf(board, reader.viewer)
+    reader.access = accessOf(board, reader.viewer, this.#isOver())
     const { kind, participant } = reader.access
     if (before.participant) {
       // A guest who has signed in elsewhere reconnects with the new cookies.

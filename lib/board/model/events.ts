@@ -15,10 +15,11 @@ import type {
 } from './state.ts'
 
 type Happening =
-  | { type: 'joined'; participantId: Id; personId: Id | null; name: string }
+  | { type: 'joined'; participantId: Id; personId: Id | null; name: string; unlisted?: true }
   | { type: 'guest-claimed'; participantId: Id; personId: Id; name: string }
   | { type: 'guest-merged'; guestId: Id; participantId: Id }
-  | { type: 'attended'; participantId: Id }
+  | { type: 'guest-renamed'; participantId: Id; name: string }
+  | { type: 'attended' | 'listed'; participantId: Id }
   | { type: 'participant-removed'; participantId: Id }
   | { type: 'participant-forgotten'; participantId: Id }
   | { type: 'participant-readmitted'; participantId: Id }

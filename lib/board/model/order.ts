@@ -13,7 +13,7 @@ export function countVotes(board: Pick<Board, 'ballots' | 'participants' | 'topi
   for (const { id, paperVotes } of board.topics.values())
     if (paperVotes > 0) counts.set(id, { all: paperVotes, guests: 0, voters: [] })
   for (const { id: voter, personId, removedAt } of board.participants.values()) {
-    // Forgotten members have no person either, but are removed. Removed guests have no ballot.
+    // Forgotten members have no person either, but are removed. So are guests who signed in after the close.
     const isGuest = personId === null && removedAt === null
     for (const [topicId, votes] of board.ballots.get(voter) ?? []) {
       const count = counts.get(topicId) ?? { all: 0, guests: 0, voters: [] }

@@ -95,6 +95,7 @@ export const boardCommand = z.discriminatedUnion(
     z.strictObject({ id, type: z.literal('rate'), value: z.int('Choose one of the five.').min(1).max(5) }),
     z.strictObject({ id, type: z.literal('set-takeaway'), text: oneLine('The takeaway') }),
     bare('remove-takeaway'),
+    z.strictObject({ id, type: z.literal('change-name'), name: participantName }),
 
     aTopic('vote'),
     aTopic('unvote'),
@@ -110,6 +111,7 @@ export const boardCommand = z.discriminatedUnion(
       /** The current phase, as the sender saw it. Refused if the board is in another phase by now. */
       from: phase.exactOptional(),
     }),
+    bare('reopen'),
     z.strictObject({ id, type: z.literal('start-clock'), seconds: boardSeconds('The time', 10) }),
     z.strictObject({ id, type: z.literal('stop-clock'), clockId: meant }),
     z.strictObject({ id, type: z.literal('change-settings'), settings: boardRuleChanges }),

@@ -131,6 +131,8 @@ export type Participant = {
   moderates: boolean
   /** Joined or acted during the meeting. See `tookPart`. */
   attended: boolean
+  /** Has opened the board. Under the Chatham House Rule only these are shown, since others came by proposing a topic. */
+  listed: boolean
   /** Has said that they are done voting. */
   done: boolean
   /** When they raised their hand; null if it is down. */
@@ -163,6 +165,11 @@ export type Meeting = {
   timeZone: string
   /** Its notes are published. */
   hasNotes?: boolean
+}
+
+/** Whether the meeting of a board that is still open has ended: by the clock, or because its notes are published. */
+export function isOver({ endsAt, hasNotes }: Pick<Meeting, 'endsAt' | 'hasNotes'>, now: Instant): boolean {
+  return Date.parse(endsAt) <= now || hasNotes === true
 }
 
 /** What a moderator can hide: a topic's title and details, a line's text, a participant's name. */

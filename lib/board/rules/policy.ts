@@ -1,4 +1,4 @@
-import type { Privacy, Stage } from '../model/state.ts'
+import type { Privacy, Settings, Stage } from '../model/state.ts'
 
 /** The views of a board. An onlooker has joined but has not taken part, and gets the participants' view without notes. */
 export type ViewKind = 'public' | 'onlooker' | 'participant' | 'moderator'
@@ -16,16 +16,29 @@ export function isPrivate({ notesHidden, chathamHouse }: Privacy): boolean {
   return notesHidden || chathamHouse
 }
 
-/** The view that this viewer gets. Removed participants see the public view; moderators need not have joined. */
+/** Whether new settings let more people read what a private meeting keeps to itself. */
+export function isLooser(before: Settings, after: Settings): boolean {
+  if ((before.chathamHouse && !after.chathamHouse) || (before.notesHidden && !after.notesHidden)) return true
+  // Only these changes of admission let no one new in.
+  const admitsNoMore =
+    before.admission === after.admission || before.admission === 'guests' || after.admission === 'rsvps'
+  return isPrivate(before) && !admitsNoMore
+}
+
+/**
+ * The view that this viewer gets. Removed participants see the public view; moderators need not have joined.
+ * @param over - the event is over, even if no one closed its board
+ */
 export function viewKind(
   { stage, settings }: { stage: Stage; settings: Privacy },
   viewer: Attendee & { moderator: boolean },
+  over = false,
 ): ViewKind {
   const { participant } = viewer
   if (viewer.moderator) return 'moderator'
   if (participant && participant.removedAt !== null) return 'public'
   if (tookPart(viewer)) return participant || settings.notesHidden ? 'participant' : 'public'
-  if (!participant || (stage === 'closed' && isPrivate(settings))) return 'public'
+  if (!participant || ((over || stage === 'closed') && isPrivate(settings))) return 'public'
   return settings.notesHidden ? 'onlooker' : 'participant'
 }
 

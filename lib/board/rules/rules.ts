@@ -47,6 +47,7 @@ const ACCESS = {
   rate: { by: 'participants', closed: true },
   'set-takeaway': { by: 'participants', closed: true },
   'remove-takeaway': { by: 'participants', closed: true },
+  'change-name': { by: 'participants', closed: true },
 
   vote: { by: 'participants' },
   unvote: { by: 'participants' },
@@ -56,6 +57,7 @@ const ACCESS = {
   'set-paper-votes': { by: 'moderators', logged: true },
 
   'set-phase': { by: 'moderators', logged: true },
+  reopen: { by: 'moderators', logged: true, closed: true, care: true },
   'start-clock': { by: 'moderators', logged: true },
   'stop-clock': { by: 'moderators', logged: true },
   'change-settings': { by: 'moderators', logged: true },
@@ -166,6 +168,8 @@ function toCommand(situation: Situation, command: BoardCommand, now: Instant): R
       return toSetTakeaway(situation, now)
     case 'remove-takeaway':
       return toOwnTakeaway(situation)
+    case 'change-name':
+      return situation.me?.guest ? null : 'guests-only'
 
     case 'vote':
       return toVote(situation, command.topicId)
@@ -179,6 +183,9 @@ function toCommand(situation: Situation, command: BoardCommand, now: Instant): R
 
     case 'set-phase':
       return toSetPhase(situation, command)
+    case 'reopen':
+      if (situation.me?.deputy) return 'not-for-deputies'
+      return situation.stage === 'closed' ? null : 'not-closed'
     case 'start-clock':
       return situation.phase === 'collecting' || situation.phase === 'voting' ? null : 'not-choosing'
     case 'stop-clock':

@@ -4,6 +4,8 @@ import { prepared } from '../../db/prepared.ts'
 import type { Id } from '../model/state.ts'
 import { EARLIER, type Sources, sourceKey } from '../rules/carry.ts'
 import type { Step } from '../view/carry.ts'
+import type { Identity } from './read.ts'
+import { ms } from './tables.ts'
 
 /** A topic of an earlier board. */
 export type Ref = { boardId: Id; topicId: Id }
@@ -114,8 +116,13 @@ const votesAreHidden = Prisma.sql`(b."votesHidden" AND (b."stage" = 'running' AN
  * The history of these topics, meeting by meeting, oldest first. Leaves out drafts, and what a board does not show:
  * hidden or removed titles, and hidden votes.
  */
-export async function readSteps(tx: Tx, refs: readonly Ref[]): Promise<StepRow[]> {
+export async function readSteps(
+  tx: Tx,
+  refs: readonly Ref[],
+  viewer: Pick<Identity, 'personId' | 'organizer'> | null,
+): Promise<StepRow[]> {
   if (refs.length === 0) return []
+  const viewerId = Prisma.sql`${viewer?.personId ?? null}::uuid`
   return tx.$queryRaw<StepRow[]>`
     WITH RECURSIVE chain AS (
       SELECT r.board AS "fromBoardId", r.topic AS "fromTopicId", 0 AS "step", r.board AS "boardId", r.topic AS "topicId"
@@ -131,7 +138,15 @@ export async function readSteps(tx: Tx, refs: readonly Ref[]): Promise<StepRow[]
       p."personId" IS NULL AS "guest", p."removedAt" IS NOT NULL AS "gone", e."title" AS "event", e."slug", e."date",
       CASE WHEN ${votesAreHidden} THEN 0
         ELSE ${votes} END AS "votes",
-      EXISTS (SELECT 1 FROM "Notes" n WHERE n."eventId" = e."id" AND n."status" = 'published') AS "notes"
+      EXISTS (SELECT 1 FROM "Notes" n WHERE n."eventId" = e."id" AND n."status" = 'published') AS "notes",
+      json_build_object('notesHidden', e."notesHidden", 'chathamHouse', e."chathamHouse") AS "settings",
+      json_build_object(
+        'moderator', ${viewer?.organizer === true}::boolean
+          OR EXISTS (SELECT FROM "EventModerator" m WHERE m."eventId" = e."id" AND m."personId" = ${viewerId}),
+        'checkedIn', e."checkInsRead"
+          AND EXISTS (SELECT FROM "Rsvp" r WHERE r."eventId" = e."id" AND r."personId" = ${viewerId} AND r."cameAt" IS NOT NULL),
+        'participant', (SELECT json_build_object('attended', v."attended", 'removedAt', ${Prisma.raw(ms('v."removedAt"'))})
+          FROM "Participant" v WHERE v."boardId" = e."id" AND v."personId" = ${viewerId})) AS "viewer"
     FROM chain c JOIN "Topic" t ON t."boardId" = c."boardId" AND t."id" = c."topicId"
       JOIN "Participant" p ON p."boardId" = t."boardId" AND p."id" = t."authorId"
       JOIN "Board" b ON b."id" = t."boardId" JOIN "Event" e ON e."id" = b."id" AND e."status" <> 'draft'

@@ -1,7 +1,7 @@
 import type { Tx } from '../../db/client.ts'
 import { Prisma } from '../../db/generated/client.ts'
 import { prepared } from '../../db/prepared.ts'
-import type { Board, EventStatus, Id, Instant, Meeting } from '../model/state.ts'
+import { type Board, type EventStatus, type Id, type Instant, isOver, type Meeting } from '../model/state.ts'
 import { boardFrom, type FoundRow } from './shape.ts'
 import { actTable, boardColumns, jsonOf, lineTable, ms, participants, roundTable, topicColumns } from './tables.ts'
 
@@ -12,7 +12,7 @@ export type Found = {
   now: Instant
   /** The event's start has passed. */
   started: boolean
-  /** The event's end has passed, or its notes are published. */
+  /** As in `isOver`. */
   over: boolean
   joinCode: string | null
   meeting: Meeting
@@ -49,7 +49,7 @@ export async function lockBoard(tx: Tx, boardId: Id): Promise<boolean> {
   return rows.length === 1
 }
 
-/** Locks a board's event, which comes before the board (rule 1). For commands that may change its privacy. */
+/** Locks a board's event, which comes before the board (rule 1). For commands that may change its privacy or its end. */
 export async function lockEvent(tx: Tx, boardId: Id): Promise<void> {
   await tx.$queryRaw`SELECT 1 FROM "Event" WHERE "id" = ${boardId}::uuid FOR NO KEY UPDATE`
 }
@@ -137,8 +137,7 @@ export async function readBoard(tx: Tx, boardId: Id): Promise<Found | null> {
   if (!found) return null
   const { status, now, joinCode, meeting, revision } = found
   const started = Date.parse(meeting.startsAt) <= now
-  const over = Date.parse(meeting.endsAt) <= now || meeting.hasNotes === true
-  return { board: boardFrom(found), status, now, started, over, joinCode, meeting, revision }
+  return { board: boardFrom(found), status, now, started, over: isOver(meeting, now), joinCode, meeting, revision }
 }
 
 /** The people behind these sessions, with their roles for this board. Leaves out expired sessions. */

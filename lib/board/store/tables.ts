@@ -50,6 +50,7 @@ export const participants: Table<Participant> = {
     hidden: 'boolean',
     moderates: 'boolean',
     attended: 'boolean',
+    listed: 'boolean',
     done: 'boolean',
     handAt: 'timestamptz',
     spoke: 'int',

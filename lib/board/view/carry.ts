@@ -1,5 +1,5 @@
-import type { Id } from '../model/state.ts'
-import type { ViewKind } from '../rules/policy.ts'
+import type { Id, Privacy } from '../model/state.ts'
+import { type Attendee, seesNames, type ViewKind, viewKind } from '../rules/policy.ts'
 import { HIDDEN_NAME } from './hidden.ts'
 
 /**
@@ -36,11 +36,14 @@ export type Step = {
   slug: string
   date: string
   notes: boolean
+  settings: Privacy
+  /** What the viewer was at that meeting. */
+  viewer: Attendee & { moderator: boolean }
 }
 
 /**
- * A topic's origin, for one kind of viewer. Names follow the rules of the board where it was proposed: none for the
- * public view, for anonymous topics, or for people who left. What is hidden there stays hidden here, since moderators
+ * A topic's origin, for one kind of viewer of this board. It names the author only to viewers who see names both here and on
+ * the board where it was proposed, and never for anonymous topics or people who left. What is hidden there stays hidden here, since moderators
  * of this board may not moderate that one.
  */
 export function originOf(steps: readonly Step[], kind: ViewKind): Origin | null {
@@ -50,7 +53,8 @@ export function originOf(steps: readonly Step[], kind: ViewKind): Origin | null 
   const meetings = steps.map(({ event, slug, date, votes, notes }) => ({ title: event, slug, date, votes, notes }))
   const origin: Origin = { ...(title !== null && { title }), meetings }
   if (anonymous) return { ...origin, anonymous }
-  if (kind === 'public' || gone || !name) return origin
+  const kindThere = viewKind({ stage: 'closed', settings: first.settings }, first.viewer)
+  if (kind === 'public' || !seesNames(first, kindThere) || gone || !name) return origin
   return {
     ...origin,
     by: nameHidden ? HIDDEN_NAME : name,

@@ -189,7 +189,7 @@ function shownWith(seen: Seen, command: BoardCommand): Seen {
 }
 
 /** The results of these show when the server answers. Those of participants show at once, also offline. */
-type Awaited = LoggedCommand['type'] | 'carry-in' | 'undo' | 'call-on'
+type Awaited = LoggedCommand['type'] | 'carry-in' | 'undo' | 'call-on' | 'change-name'
 const unchanged = (seen: Seen, _command: { type: Awaited }): Seen => seen
 
 /** Changes the participant's takeaway in its place, or adds it last. */

@@ -24,20 +24,30 @@ type People = {
 }
 
 // Cached per state, since most commands change no participant. Patches skip a list that is the same as before.
-const known = new WeakMap<Board['participants'], Partial<Record<`${ViewKind} ${boolean}`, People>>>()
+const known = new WeakMap<Board['participants'], Partial<Record<`${ViewKind} ${boolean} ${boolean}`, People>>>()
 
 /** The participants as one kind of viewer sees them. `seated`: with their tables. */
-export function viewPeople(participants: Board['participants'], kind: ViewKind, seated: boolean): People {
+export function viewPeople({ participants, settings }: Board, kind: ViewKind, seated: boolean): People {
   const views = known.get(participants) ?? {}
   known.set(participants, views)
-  const key = `${kind} ${seated}` as const
-  views[key] ??= peopleOf(participants, kind, seated)
+  const key = `${kind} ${seated} ${settings.chathamHouse}` as const
+  views[key] ??= (settings.chathamHouse ? peopleUnderRule : peopleOf)([...participants.values()], kind, seated)
   return views[key]
 }
 
-function peopleOf(participants: Board['participants'], kind: ViewKind, seated: boolean): People {
-  const people = [...participants.values()].filter((participant) => participant.removedAt === null)
-  const removed = [...participants.values()].filter(isRemoved)
+/** Leaves out people who never opened the board, and the order of joining: both would tell who proposed which topic. */
+function peopleUnderRule(participants: readonly Participant[], kind: ViewKind, seated: boolean): People {
+  const shown = participants.filter(({ listed, moderates, handAt, spoke }) => listed || moderates || handAt || spoke)
+  const { people, removed, ...counts } = peopleOf(shown, kind, seated)
+  return { ...counts, people: people.toSorted(byName), removed: removed.toSorted(byName) }
+}
+
+const alphabet = new Intl.Collator('en')
+const byName = (a: PersonView, b: PersonView) => alphabet.compare(a.name, b.name)
+
+function peopleOf(participants: readonly Participant[], kind: ViewKind, seated: boolean): People {
+  const people = participants.filter((participant) => participant.removedAt === null)
+  const removed = participants.filter(isRemoved)
   const hands = handsOf(people)
   const names = kind === 'public' ? null : namesApart(participants)
   const shown = ({ id, name, personId, hidden, moderates, table }: Participant): PersonView => {
@@ -65,10 +75,10 @@ function peopleOf(participants: Board['participants'], kind: ViewKind, seated: b
  * Numbers participants with the same name: the second Ana is "Ana (2)", and stays so if the first is removed. Guests
  * and members are numbered separately.
  */
-function namesApart(participants: Board['participants']): ReadonlyMap<Id, string> {
+function namesApart(participants: readonly Participant[]): ReadonlyMap<Id, string> {
   const names = new Map<Id, string>()
   const counts = new Map<string, number>()
-  for (const { id, name, personId, hidden } of participants.values()) {
+  for (const { id, name, personId, hidden } of participants) {
     // A number would reveal a hidden name.
     if (hidden || !name) continue
     const alike = `${personId === null} ${name.toLocaleLowerCase('en')}`

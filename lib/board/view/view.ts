@@ -121,7 +121,7 @@ export type Me = {
 export function view(board: Board, kind: ViewKind, cancelled = false): BoardView {
   const over = cancelled || board.stage === 'closed'
   const split = board.tableCount > 1 && !over
-  const { people, removed, counts, done } = viewPeople(board.participants, kind, split)
+  const { people, removed, counts, done } = viewPeople(board, kind, split)
   const topics = viewTopics(board, kind, cancelled)
   const closing = viewClosing(board, kind)
   return {

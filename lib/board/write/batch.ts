@@ -19,7 +19,7 @@ import {
 } from '../store/read.ts'
 import { ensureBoard, saveBoard } from '../store/write.ts'
 import { noSuchBoard } from './entrance.ts'
-import { type Intake, idOf, sourcesOf } from './intake.ts'
+import { type Intake, idOf, mayChangeEvent, sourcesOf } from './intake.ts'
 import { Ledger, type Locked } from './ledger.ts'
 import { localPeople } from './presence.ts'
 
@@ -40,7 +40,7 @@ export async function settleBatch(
   const sessions = intakes.flatMap((intake) => (intake.type === 'due' ? [] : (intake.claim.sessionId ?? [])))
   const ids = [...new Set(intakes.flatMap((intake) => idOf(intake) ?? []))]
   const asks = (type: string) => intakes.some((intake) => intake.type === 'command' && intake.command.type === type)
-  if (asks('change-settings') || asks('undo')) await lockEvent(tx, boardId)
+  if (intakes.some(mayChangeEvent)) await lockEvent(tx, boardId)
   // Senders are read under the lock, but a board must exist before it can be locked.
   const organizerAsks = async () =>
     [...(await readIdentities(tx, boardId, [...new Set(sessions)])).values()].some(({ organizer }) => organizer)

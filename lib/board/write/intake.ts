@@ -60,13 +60,33 @@ export function joinOf(
   boardId: Id,
   { codeNumber }: Pick<Board, 'codeNumber'>,
   who: Identity | null,
-  { id, participantId, name, code: typed }: { id: Id; participantId: Id; name: string; code?: string | undefined },
+  {
+    id,
+    participantId,
+    name,
+    code: typed,
+    listed,
+  }: { id: Id; participantId: Id; name: string; code?: string | undefined; listed: boolean },
 ): SystemCommand {
   const isRight = typed !== undefined && isAdmissionCode(boardId, codeNumber, typed)
   const code = typed === undefined ? {} : { code: isRight ? ('right' as const) : ('wrong' as const) }
-  const welcome = { moderator: who?.moderator === true, going: who?.going === true, ...code }
+  const welcome = {
+    moderator: who?.moderator === true,
+    going: who?.going === true,
+    checkedIn: who?.checkedIn === true,
+    ...code,
+  }
   const personId = who?.personId ?? null
-  return { type: 'join', id, participantId, personId, name: who?.name ?? name, welcome, ...hiddenName(who) }
+  return {
+    type: 'join',
+    id,
+    participantId,
+    personId,
+    name: who?.name ?? name,
+    unlisted: !listed,
+    welcome,
+    ...hiddenName(who),
+  }
 }
 
 /** Whether a command adds an anonymous topic. Joining in the same change would reveal its author. */
@@ -112,4 +132,13 @@ export function sourcesOf(
   const live = new Set(coming)
   for (const { carried } of topics.values()) if (carried) live.add(carried)
   return [...live]
+}
+
+/** Whether an intake may change the event's own row: its privacy, or when it is over. */
+export function mayChangeEvent(intake: Intake): boolean {
+  if (intake.type !== 'command') return false
+  const { command } = intake
+  return command.type === 'set-phase'
+    ? command.phase === 'closed'
+    : ['change-settings', 'undo', 'reopen'].includes(command.type)
 }

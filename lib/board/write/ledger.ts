@@ -117,15 +117,16 @@ export class Ledger {
     const moderator = who?.moderator === true || moderatesHere(this.#board, me)
     const addsTopic = command.type === 'propose' || command.type === 'carry-in'
     if (addsTopic && who?.unapproved && !moderator) return refuse('not-approved')
-    // A deputy would read the notes of a board that no one closed, and could lift its rule.
-    if (command.type === 'take-over' && this.#over && isPrivate(before.settings) && !moderator)
-      if (!tookPart({ checkedIn: who?.checkedIn === true, participant: me ?? null })) return refuse('did-not-take-part')
+    const attendee = { checkedIn: who?.checkedIn === true, participant: me ?? null }
+    if (!moderator && this.#needsTakingPart(command) && !tookPart(attendee)) return refuse('did-not-take-part')
     const standIn = { going: who?.going === true, awayMs: this.#asked.awayMs ?? null }
-    const mayDo = { moderator, standIn, sources: this.#sources, office: this.#asked.office ?? new Set() }
+    const roles = { moderator, appointed: who?.moderator === true, office: this.#asked.office ?? new Set<Id>() }
+    const mayDo = { ...roles, standIn, started: this.#started, sources: this.#sources }
     // Moderators can hide and remove texts without joining the board.
     const unsigned = isUnsigned(command, who, this.#sources)
     // An early voter's page says that they are done by itself, and opening a page is not taking part.
-    const isOwnAct = command.type !== 'set-done'
+    // Nor is a topic that comes with an RSVP, which has neither session nor cookie.
+    const isOwnAct = command.type !== 'set-done' && (claim.sessionId ?? claim.guest) !== null
     const by = (id: Id | null) =>
       unsigned && !this.before.participants.has(id ?? '')
         ? refuse('join-first')
@@ -134,6 +135,13 @@ export class Ledger {
     const noted = done.ok && who && moderator ? careIn(command, before, me?.id ?? null) : null
     if (noted && who) this.care.push({ personId: who.personId, ...noted })
     return done
+  }
+
+  /** Whether a command is only for people who took part. A deputy would read the private notes of a board that no one closed. */
+  #needsTakingPart({ type }: BoardCommand): boolean {
+    const { stage, settings } = this.#board
+    if (type === 'take-over') return this.#over && isPrivate(settings)
+    return type === 'set-takeaway' && stage === 'closed' && settings.notesHidden
   }
 
   /** Decides a command of the site itself. */
@@ -158,18 +166,24 @@ export class Ledger {
     if (who) this.#claimGuest(who, claim)
     const here = who ? this.#participant(who) : this.#guest(claim.guest)
     const { name, code, watching = false } = intake
-    if (here) return this.#joinAgain(here, watching)
-    const command = joinOf(this.#boardId, this.#board, who, { id, participantId: id, name, code })
+    // Before the meeting, a member's page joins only because they start to write a topic.
+    const listed = !watching || this.#isOn() || who?.moderator === true
+    if (here) return this.#joinAgain(here, { listed, attends: !watching && this.#isOn() })
+    const command = joinOf(this.#boardId, this.#board, who, { id, participantId: id, name, code, listed })
     const joined = this.#decide(command, { system: true }, hash, id, !watching)
     return joined.ok ? ok({ ...joined.value, joined: true }) : joined
   }
 
   /** Someone who joined before the meeting, or only watched, takes part by joining during it. */
-  #joinAgain({ id: participantId, removedAt, attended }: Participant, watching: boolean): Result<Answer> {
-    if (removedAt !== null) return refuse('removed-from-board')
-    if (attended || watching || !this.#isOn()) return ok(this.#answer(participantId))
-    const command: SystemCommand = { type: 'attend', id: newId(), participantId }
-    return this.system(command, hashOf(command), participantId)
+  #joinAgain(here: Participant, { listed, attends }: { listed: boolean; attends: boolean }): Result<Answer> {
+    if (here.removedAt !== null) return refuse('removed-from-board')
+    const mark = (type: 'list' | 'attend') => {
+      const command: SystemCommand = { type, id: newId(), participantId: here.id }
+      this.system(command, hashOf(command), here.id)
+    }
+    if (listed && !here.listed) mark('list')
+    if (attends && !here.attended) mark('attend')
+    return ok(this.#answer(here.id))
   }
 
   /** Whether the meeting is on. A moderator may start it early. */
@@ -191,7 +205,12 @@ export class Ledger {
     const board = this.#board
     const length = this.entries.length
     const participantId = newId()
-    const command = joinOf(this.#boardId, board, who, { id: newId(), participantId, name: who.name })
+    const command = joinOf(this.#boardId, board, who, {
+      id: newId(),
+      participantId,
+      name: who.name,
+      listed: who.moderator,
+    })
     const joined = this.system(command, hashOf({ type: 'join', participantId }), participantId)
     const done = joined.ok ? work(participantId) : joined
     if (done.ok) return done

@@ -6,6 +6,7 @@ import { newId } from '../../ids.ts'
 import { removedPerson } from '../../people/rules.ts'
 import { findPersonByEmail, lockPeopleByEmail, savePerson } from '../../people/store.ts'
 import { ok, type Result } from '../../result.ts'
+import { linkParticipant } from '../check-in/store-came.ts'
 import { guestState, isOnWaitlist, type RsvpState } from '../guests/rules.ts'
 import { admitGuests, type Guest } from '../rsvp/commands-admit.ts'
 import { batchByEvent } from '../rsvp/commands-batch.ts'
@@ -47,7 +48,7 @@ export async function getInvitation(_actor: Actor, text: string): Promise<Result
   if (!invited) return badLink()
   const [event, { name, state }] = await Promise.all([readEventById(invited.eventId), readGuest(invited)])
   if (!event || event.status === 'draft') return noSuchEvent()
-  const open = judgeOpen({ status: event.status, endsAt: new Date(event.endsAt) }, new Date())
+  const open = judgeOpen({ status: event.status, overAt: new Date(event.overAt) }, new Date())
   const possible = open.ok && !state && event.rsvpsClosed ? rsvpsClosed() : open
   return ok({
     event,
@@ -82,6 +83,19 @@ export async function getRememberedSeat(
   if (!invited || invited.eventId !== eventId) return null
   const { name, state } = await readGuest(invited)
   return state && state !== 'ended' ? { name, state } : null
+}
+
+/** Records that the RSVP which a Cookie header remembers belongs to this guest of the event's board, so that they count once. */
+export async function linkRememberedSeat(
+  cookies: string | null,
+  eventId: string,
+  participantId: string,
+): Promise<void> {
+  const text = readSeatCookie(cookies, eventId)
+  const invited = text && (await openInvitation(text))
+  const person = invited && invited.eventId === eventId && (await findPersonByEmail(db(), invited.email))
+  const rsvp = person && (await findRsvp(db(), eventId, person.id))
+  if (rsvp) await linkParticipant(db(), rsvp.id, participantId)
 }
 
 /** The Set-Cookie line for “Not you?”. The RSVP stays. */

@@ -24,7 +24,7 @@ export type AnnouncementState =
 /** The state of an event's announcement. Null for everyone but organizers. */
 export async function getAnnouncementState(
   actor: Actor,
-  event: Pick<Event, 'id' | 'status' | 'endsAt'>,
+  event: Pick<Event, 'id' | 'status' | 'overAt'>,
 ): Promise<AnnouncementState | null> {
   if (!mayEditEvents(actor)) return null
   const sent = await findAnnouncement(event.id)

@@ -47,7 +47,7 @@ export async function listUnannounced(
 ): Promise<{ id: string; sendsAt: Date | null; due: boolean | null }[]> {
   return tx.$queryRaw`
     SELECT e."id", ${sendsAt} AS "sendsAt", ${sendsAt} <= clock_timestamp() AS "due" FROM "Event" e
-     WHERE e."status" = 'published' AND e."endsAt" > clock_timestamp()
+     WHERE e."status" = 'published' AND e."overAt" > clock_timestamp()
        AND NOT EXISTS (SELECT 1 FROM "Announcement" a WHERE a."eventId" = e."id")
        ${seriesId ? Prisma.sql`AND e."seriesId" = ${seriesId}::uuid` : Prisma.empty}
        ${eventId ? Prisma.sql`AND e."id" = ${eventId}::uuid` : Prisma.empty}

@@ -83,7 +83,7 @@ export async function getEventNews(actor: Actor, limit: number): Promise<EventNe
 }
 
 function newsOf(event: store.PublicEvent, hourCycle: HourCycle, now: Date): EventNews {
-  const past = event.endsAt <= now
+  const past = event.overAt <= now
   const when = formatEventTime({ ...event, hasTime: event.startTime !== null }, hourCycle, past)
   const where = placeLabel({ ...event, mode: event.mode as EventMode }, past)
   return {

@@ -17,6 +17,7 @@ const publicColumns = {
   place: true,
   startsAt: true,
   endsAt: true,
+  overAt: true,
   startTime: true,
   timeZone: true,
   sequence: true,
@@ -34,7 +35,7 @@ const within = ({ endedAfter, cancelledAfter, most }: FeedSpan) =>
   ({
     where: {
       OR: [
-        { status: 'published', endsAt: { gt: endedAfter } },
+        { status: 'published', overAt: { gt: endedAfter } },
         { status: 'cancelled', updatedAt: { gt: cancelledAfter } },
       ],
     },

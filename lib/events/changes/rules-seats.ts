@@ -30,7 +30,7 @@ const sizeOf = ({ plusOnes }: Guest) => 1 + plusOnes
 
 /** Who loses, keeps and gets a seat or an offer. */
 export function seatChangesOf(before: Version, after: Version, { now, walkIns, ...situation }: Situation): SeatChanges {
-  const guests = (now < after.endsAt ? situation.guests : []).map((guest) => ({
+  const guests = (now < after.overAt ? situation.guests : []).map((guest) => ({
     ...guest,
     mode: modeAfter(before, after, guest.mode),
     ...(guest.wantedMode && !after.separateSeats && { wantedMode: null, offeredUntil: null }),

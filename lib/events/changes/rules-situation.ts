@@ -22,6 +22,8 @@ export type Tie = 'invitations' | 'writing' | 'people'
 /** Everything besides the event that its consequences depend on. */
 export type Situation = {
   now: Date
+  /** When its board was closed, if that ends the event early at its times after the change. */
+  closedAt: Date | null
   /** In the order of the waitlist. */
   guests: readonly Guest[]
   walkIns: number

@@ -57,10 +57,10 @@ export type Consequences = {
 }
 
 /** The event after a change. */
-function versionAfter({ event, row, cancelReason, removal, ...change }: Change): Version {
+function versionAfter({ event, row, cancelReason, removal, ...change }: Change, { closedAt }: Situation): Version {
   const status = removal === 'skip' || removal === 'unpublish' ? 'draft' : (change.status ?? event.status)
   const skippedFrom = removal === 'skip' ? event.status : change.status ? null : event.skippedFrom
-  const after = { ...event, ...row, status, skippedFrom }
+  const after = { ...event, ...row, status, skippedFrom, overAt: closedAt ?? (row ?? event).endsAt }
   const isCancelled = (skippedFrom ?? status) === 'cancelled'
   const isFirst = event.status === 'draft' && status === 'published'
   const isNews =
@@ -88,7 +88,7 @@ type Headline = 'published' | 'changed' | 'cancelled' | 'restored'
 
 function headlineOf(before: Version, after: Version, now: Date): Headline | null {
   if (before.status === 'draft') return after.status === 'published' ? 'published' : null
-  if (now >= after.endsAt) return null
+  if (now >= after.overAt) return null
   if (before.status === 'cancelled') return after.status === 'published' ? 'restored' : null
   return after.status === 'published' ? 'changed' : 'cancelled'
 }
@@ -96,13 +96,13 @@ function headlineOf(before: Version, after: Version, now: Date): Headline | null
 /** Every consequence of a change to an event, whether it comes from a form, the API or a series. */
 export function consequencesOf(change: Change, found: Situation, choices: Choices = {}): Consequences {
   const { event: before, removal } = change
-  const after = versionAfter(change)
+  const after = versionAfter(change, found)
   const situation = removal === 'skip' ? { ...found, guests: [] } : found
   const { now, guests, messages, knownPlaces } = situation
   const headline = headlineOf(before, after, now)
   const changes = changesOf(asKnown(before), after)
   const seats = seatChangesOf(before, after, situation)
-  const isOn = after.status === 'published' && now < after.endsAt
+  const isOn = after.status === 'published' && now < after.overAt
   const opens = isOn && before.status !== 'published'
   const closes = before.status === 'published' && after.status !== 'published'
   const isMoved = +before.startsAt !== +after.startsAt
@@ -132,7 +132,7 @@ export function consequencesOf(change: Change, found: Situation, choices: Choice
     opens,
     reminders: isOn && isMoved ? reminders.filter((one) => isRepeated(one) && !after.mutedReminders.includes(one)) : [],
     stoppedMessages: messages.filter(({ sendAt }) => closes || (isMoved && sendAt !== null && sendAt > now)),
-    thanksAt: situation.hasNotes && isOn && (opens || +before.endsAt !== +after.endsAt) ? after.endsAt : null,
+    thanksAt: situation.hasNotes && isOn && (opens || +before.overAt !== +after.overAt) ? after.overAt : null,
     place:
       from && to && knownPlaces.includes(from) && !knownPlaces.includes(to)
         ? { from, to, isSame: choices.samePlace ?? false }
@@ -143,8 +143,8 @@ export function consequencesOf(change: Change, found: Situation, choices: Choice
 
 type Telling = Choices & { headline: Headline; before: Version; after: Version; seats: SeatChanges }
 
-function deletionNotices({ title, endsAt }: Version, { now, helpers }: Situation, { emailGuests }: Choices): Notice[] {
-  const readers = new Set(now < endsAt && emailGuests !== false ? helpers.map(({ email }) => email) : [])
+function deletionNotices({ title, overAt }: Version, { now, helpers }: Situation, { emailGuests }: Choices): Notice[] {
+  const readers = new Set(now < overAt && emailGuests !== false ? helpers.map(({ email }) => email) : [])
   return [...readers].map((to) => ({ group: 'role', mail: { kind: 'event-deleted', to, payload: { title } } }))
 }
 

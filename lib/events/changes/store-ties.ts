@@ -10,7 +10,7 @@ const messagesToSubscribers = (eventId: Prisma.Sql) =>
 export async function readTies(tx: Tx, eventIds: readonly string[]): Promise<ReadonlyMap<string, Tie[]>> {
   const rows = await tx.$queryRaw<{ id: string; ties: Tie[] }[]>`
     SELECT e."id", array_remove(ARRAY[
-      CASE WHEN e."endsAt" > clock_timestamp() AND (
+      CASE WHEN e."overAt" > clock_timestamp() AND (
            EXISTS (SELECT 1 FROM "Announcement" a WHERE a."eventId" = e."id" AND (a."mailed" > 0 OR a."finishedAt" IS NULL))
         OR EXISTS (SELECT 1 FROM ${messagesToSubscribers(Prisma.sql`e."id"`)})) THEN 'invitations' END,
       CASE WHEN EXISTS (SELECT 1 FROM "Topic" t WHERE t."boardId" = e."id")

@@ -19,8 +19,11 @@ async function listHelpers(tx: Tx, eventId: string): Promise<RoleHolder[]> {
 /** Reads what the consequences of a change depend on. */
 export async function readSituation(tx: Tx, { event, row, removal }: Change, now: Date): Promise<Situation> {
   const eventId = event.id
-  const [facts] = await tx.$queryRaw<[Pick<Situation, 'walkIns' | 'hasNotes' | 'knownPlaces' | 'webhookKinds'>]>`
-    SELECT (SELECT count(*)::int FROM "WalkIn" WHERE "eventId" = ${eventId}::uuid) AS "walkIns",
+  const { startsAt, endsAt } = row ?? event
+  type Facts = Pick<Situation, 'closedAt' | 'walkIns' | 'hasNotes' | 'knownPlaces' | 'webhookKinds'>
+  const [facts] = await tx.$queryRaw<[Facts]>`
+    SELECT closed_between(${eventId}::uuid, ${startsAt}::timestamptz, ${endsAt}::timestamptz) AS "closedAt",
+      (SELECT count(*)::int FROM "WalkIn" WHERE "eventId" = ${eventId}::uuid) AS "walkIns",
       EXISTS (SELECT 1 FROM "Notes" WHERE "eventId" = ${eventId}::uuid AND "status" = 'published') AS "hasNotes",
       ARRAY(SELECT "place" FROM "Venue" WHERE "place" IN (${event.place}, ${row?.place ?? null})
                AND ("directions" <> '' OR "doorCode" IS NOT NULL OR "photoId" IS NOT NULL)) AS "knownPlaces",

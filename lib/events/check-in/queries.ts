@@ -2,7 +2,7 @@ import type { Actor } from '../../auth/actor.ts'
 import type { Event } from '../../db/generated/client.ts'
 import { fail, ok, type Result } from '../../result.ts'
 import { judgeHost } from '../guests/queries.ts'
-import { maySeeAddresses, maySeeEvent } from '../policy.ts'
+import { maySeeEvent } from '../policy.ts'
 import { isAcceptedHost } from '../roles/store.ts'
 import { findEvent } from '../store.ts'
 import { listDoorGuests } from './store.ts'
@@ -28,7 +28,7 @@ export async function judgeDoorHost(actor: Actor, eventId: string): Promise<Resu
 /** The guests of an event with who is here, for everyone who may check them in. Only organizers see email addresses. */
 export async function getDoor(actor: Actor, eventId: string): Promise<Result<{ guests: DoorGuest[] }>> {
   const event = await judgeDoorHost(actor, eventId)
-  return event.ok ? ok({ guests: await listDoorGuests(eventId, maySeeAddresses(actor)) }) : event
+  return event.ok ? ok({ guests: await listDoorGuests(eventId, actor) }) : event
 }
 
 /** The people who came without an RSVP or email address; none for people who may not see the guests. */

@@ -1,5 +1,6 @@
 import { db, type Tx } from '../../db/client.ts'
 import { type Event, Prisma } from '../../db/generated/client.ts'
+import { guestCame } from '../check-in/store-came.ts'
 import { type ThanksDue, thanksFor } from './rules.ts'
 
 const old = Prisma.sql`make_interval(secs => ${thanksFor / 1000})`
@@ -7,9 +8,9 @@ const old = Prisma.sql`make_interval(secs => ${thanksFor / 1000})`
 // Guests of an event who had a seat, or came without one.
 const unthanked = (eventId: string) => Prisma.sql`
   "Rsvp" r JOIN "Event" e ON e."id" = r."eventId" JOIN "Person" p ON p."id" = r."personId"
-   WHERE r."eventId" = ${eventId}::uuid AND (r."status" = 'going' OR r."cameAt" IS NOT NULL)
+   WHERE r."eventId" = ${eventId}::uuid AND (r."status" = 'going' OR ${guestCame})
      AND r."thankedAt" IS NULL AND p."removedAt" IS NULL
-     AND e."status" = 'published' AND e."endsAt" > clock_timestamp() - ${old}
+     AND e."status" = 'published' AND e."overAt" > clock_timestamp() - ${old}
      AND NOT 'thanks' = ANY(e."mutedReminders") AND NOT EXISTS (SELECT 1 FROM "Site" s WHERE 'thanks' = ANY(s."mutedReminders"))`
 
 /**
@@ -19,7 +20,7 @@ const unthanked = (eventId: string) => Prisma.sql`
 export async function takeThanks(tx: Tx, eventId: string, limit: number): Promise<{ rsvpId: string; email: string }[]> {
   return tx.$queryRaw`
     WITH due AS (
-      SELECT r."id", p."email" FROM ${unthanked(eventId)} AND e."endsAt" <= clock_timestamp()
+      SELECT r."id", p."email" FROM ${unthanked(eventId)} AND e."overAt" <= clock_timestamp()
          AND EXISTS (SELECT 1 FROM "Notes" n WHERE n."eventId" = e."id" AND n."status" = 'published')
        ORDER BY r."id" LIMIT ${limit} FOR NO KEY UPDATE OF r)
     UPDATE "Rsvp" r SET "thankedAt" = clock_timestamp() FROM due WHERE r."id" = due."id"
@@ -84,8 +85,7 @@ export async function listComments(tx: Tx, eventId: string): Promise<string[]> {
 /** The next published event of this series, or else of the site. Never the event `afterId`, which may have been held early. */
 export async function findNextDate(tx: Tx, seriesId: string | null, afterId?: string): Promise<Event | null> {
   const among = { ...(seriesId && { seriesId }), ...(afterId && { id: { not: afterId } }) }
-  const notHeld = { startsAt: { gt: new Date() }, NOT: { board: { stage: 'closed' as const } } }
-  const where = { status: 'published' as const, ...notHeld, ...among }
+  const where = { status: 'published' as const, startsAt: { gt: new Date() }, ...among }
   const next = await tx.event.findFirst({ where, orderBy: { startsAt: 'asc' } })
   return next ?? (seriesId ? findNextDate(tx, null, afterId) : null)
 }

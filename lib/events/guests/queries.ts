@@ -2,7 +2,7 @@ import type { Actor } from '../../auth/actor.ts'
 import type { Event } from '../../db/generated/client.ts'
 import { isId } from '../../ids.ts'
 import { fail, ok, type Result, signInFirst } from '../../result.ts'
-import { mayEditEvents, maySeeAddresses, maySeeGuests } from '../policy.ts'
+import { mayEditEvents, maySeeGuests } from '../policy.ts'
 import { noSuchEvent } from '../rules.ts'
 import { type Question, questionsOf } from '../rules-questions.ts'
 import { findEvent } from '../store.ts'
@@ -17,7 +17,7 @@ type ListedModerator = Awaited<ReturnType<typeof listModerators>>[number]
 /** A page of an event's guests, for organizers, and for its moderators once it is published: without email addresses. */
 export async function getGuests(actor: Actor, eventId: string, wish: GuestsWish): Promise<Result<GuestsPage>> {
   const event = await judgeHost(actor, eventId)
-  return event.ok ? ok(await store.listGuestsPage(eventId, wish, maySeeAddresses(actor))) : event
+  return event.ok ? ok(await store.listGuestsPage(eventId, wish, actor)) : event
 }
 
 /** All guests of an event, with its slug and questions. For moderators without email addresses. */
@@ -30,19 +30,19 @@ export async function getAllGuests(
   return ok({
     slug: event.value.slug,
     questions: questionsOf(event.value),
-    guests: await store.listAllGuests(eventId, maySeeAddresses(actor)),
+    guests: await store.listAllGuests(eventId, actor),
   })
 }
 
 /** The guests whom an organizer still has to approve; none for people who may not see them. */
 export async function getToApprove(actor: Actor, eventId: string): Promise<DeskGuest[]> {
-  return (await judgeHost(actor, eventId)).ok ? store.listToApprove(eventId, maySeeAddresses(actor)) : []
+  return (await judgeHost(actor, eventId)).ok ? store.listToApprove(eventId, actor) : []
 }
 
 /** The guest whom an organizer is about to remove or decline; null if there is none. */
 export async function getRemovable(actor: Actor, eventId: string, personId: unknown): Promise<DeskGuest | null> {
   if (!mayEditEvents(actor) || typeof personId !== 'string' || !isId(personId)) return null
-  const guest = await store.readGuest(eventId, personId)
+  const guest = await store.readGuest(eventId, personId, actor)
   return isExpected(guest?.state) ? guest : null
 }
 
@@ -71,5 +71,5 @@ export async function getLatestGuests(
   eventId: string,
 ): Promise<{ names: string[]; unconfirmed: number }> {
   if (!(await judgeHost(actor, eventId)).ok) return { names: [], unconfirmed: 0 }
-  return { names: await listLatestNames(eventId), unconfirmed: await store.countUnconfirmed(eventId) }
+  return { names: await listLatestNames(actor, eventId), unconfirmed: await store.countUnconfirmed(eventId) }
 }

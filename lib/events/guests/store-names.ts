@@ -1,5 +1,7 @@
+import type { Actor } from '../../auth/actor.ts'
 import { db, type Tx } from '../../db/client.ts'
 import { Prisma } from '../../db/generated/client.ts'
+import { maySeeAddresses } from '../policy.ts'
 
 /**
  * The people who chose to be named on an event's page. It is one choice, kept with their RSVP and with each of their roles, since
@@ -18,7 +20,7 @@ export async function listNames(eventId: string, limit: number): Promise<string[
   const found = await db().$queryRaw<{ name: string }[]>`
     SELECT p."name" FROM ${agreedToBeNamed(eventId)} n
       JOIN "Rsvp" r ON r."personId" = n."personId" AND r."eventId" = ${eventId}::uuid AND r."status" = 'going'
-      JOIN "Event" e ON e."id" = r."eventId" AND e."status" = 'published' AND e."endsAt" > clock_timestamp()
+      JOIN "Event" e ON e."id" = r."eventId" AND e."status" = 'published' AND e."overAt" > clock_timestamp()
       JOIN "Person" p ON p."id" = r."personId"
      WHERE ${isPresentable} ORDER BY r."queuedAt", r."id" LIMIT ${limit}`
   return found.map(({ name }) => name)
@@ -40,19 +42,28 @@ export async function setNamed(tx: Tx, where: { eventId: string; personId: strin
 
 /**
  * In SQL: joins the person `p` of the RSVP `r`. Viewers who may not see email addresses get none, and no search finds a person by
- * one. Nor do they learn whose address was typed at the door.
+ * one. Nor do they learn whose address was typed at the door. So every list of guests gets its names here.
  */
-export function joinPerson(addresses: boolean): Prisma.Sql {
-  const people = addresses
+export function joinPerson(viewer: Actor): Prisma.Sql {
+  const people = maySeeAddresses(viewer)
     ? Prisma.sql`"Person"`
-    : Prisma.sql`LATERAL (SELECT "id", coalesce(r."doorName", "name") AS "name", NULL::text AS "email" FROM "Person")`
+    : Prisma.sql`LATERAL (SELECT "id", coalesce(r."doorName", "name") AS "name", NULL::text AS "email", "nameHidden", "removedAt"
+        FROM "Person")`
   return Prisma.sql`JOIN ${people} p ON p."id" = r."personId"`
 }
 
 /** The names of the last eight guests with a seat, whether or not they chose to be named. */
-export async function listLatestNames(eventId: string): Promise<string[]> {
+export async function listLatestNames(viewer: Actor, eventId: string): Promise<string[]> {
   const found = await db().$queryRaw<{ name: string }[]>`
-    SELECT p."name" FROM "Rsvp" r JOIN "Person" p ON p."id" = r."personId"
+    SELECT p."name" FROM "Rsvp" r ${joinPerson(viewer)}
      WHERE r."eventId" = ${eventId}::uuid AND r."status" = 'going' AND ${isPresentable} ORDER BY r."queuedAt" DESC, r."id" LIMIT 8`
+  return found.map(({ name }) => name)
+}
+
+/** The names of guests who have a seat or were checked in: those of their accounts, and those that were typed at the door. */
+export async function listSeatedNames(tx: Tx, viewer: Actor, eventId: string): Promise<string[]> {
+  const found = await tx.$queryRaw<{ name: string }[]>`
+    SELECT n."name" FROM "Rsvp" r ${joinPerson(viewer)}, unnest(ARRAY[p."name", r."doorName"]) n("name")
+     WHERE r."eventId" = ${eventId}::uuid AND (r."status" = 'going' OR r."cameAt" IS NOT NULL) AND n."name" <> ''`
   return found.map(({ name }) => name)
 }

@@ -1,7 +1,8 @@
+import type { Actor } from '../../auth/actor.ts'
 import { db } from '../../db/client.ts'
 import { Prisma } from '../../db/generated/client.ts'
 import { isPersonLike, isPersonNamed } from '../../search/store.ts'
-import { isCounted } from '../check-in/store.ts'
+import { guestCame, hasCheckIns } from '../check-in/store-came.ts'
 import { isStillComing } from '../reminders/store.ts'
 import { joinPerson } from './store-names.ts'
 import { onWaitlist, stateOf, toApprove } from './store-state.ts'
@@ -18,7 +19,7 @@ import {
 const pageSize = 50
 
 const columns = Prisma.sql`p."id", p."name", p."email", r."status"::text AS "status", r."createdAt" AS "askedAt", r."cameAt", r."cameOnline",
-  r."wantedMode" AS "wanted", r."plusOnes", r."answers", r."offeredUntil", ${stateOf('r')} AS "state",
+  ${guestCame} AS "came", r."wantedMode" AS "wanted", r."plusOnes", r."answers", r."offeredUntil", ${stateOf('r')} AS "state",
   CASE WHEN e."chathamHouse" THEN '{}' ELSE r."heldTopics" END AS "heldTopics",
   ${isStillComing} AS "stillComing",
   CASE WHEN e."separateSeats" THEN coalesce(r."mode", 'in-person') END AS "mode"`
@@ -31,10 +32,10 @@ const orders: Record<GuestSort, Prisma.Sql> = {
 
 function isShown(eventId: string, show: GuestsShown): Prisma.Sql {
   if (show === 'all') return Prisma.sql`true`
-  if (show === 'came') return Prisma.sql`r."cameAt" IS NOT NULL`
+  if (show === 'came') return guestCame
   if (show === 'absent')
-    return Prisma.sql`r."status" = 'going' AND r."cameAt" IS NULL
-      AND (SELECT ${isCounted} FROM "Event" e WHERE e."id" = ${eventId}::uuid)`
+    return Prisma.sql`r."status" = 'going' AND NOT ${guestCame}
+      AND (SELECT ${hasCheckIns} FROM "Event" e WHERE e."id" = ${eventId}::uuid)`
   return show === 'waitlisted' ? onWaitlist('r') : Prisma.sql`${stateOf('r')} = ${show}`
 }
 
@@ -42,9 +43,9 @@ function isShown(eventId: string, show: GuestsShown): Prisma.Sql {
 export async function listGuestsPage(
   eventId: string,
   { search, show, sort, page }: GuestsWish,
-  addresses: boolean,
+  viewer: Actor,
 ): Promise<GuestsPage> {
-  const person = joinPerson(addresses)
+  const person = joinPerson(viewer)
   const counts = await countGuests(eventId)
   const named = isPersonNamed(Prisma.sql`p`, search)
   const exact = search ? await countWhere(eventId, show, person, named) : counts[show]
@@ -93,37 +94,37 @@ export async function countUnconfirmed(eventId: string): Promise<number> {
 }
 
 /** All guests of an event, in the order of the list. */
-export async function listAllGuests(eventId: string, addresses: boolean): Promise<DeskGuest[]> {
+export async function listAllGuests(eventId: string, viewer: Actor): Promise<DeskGuest[]> {
   return db().$queryRaw<DeskGuest[]>`
-    SELECT ${columns} FROM "Rsvp" r ${joinPerson(addresses)}
+    SELECT ${columns} FROM "Rsvp" r ${joinPerson(viewer)}
       JOIN "Event" e ON e."id" = r."eventId"
      WHERE r."eventId" = ${eventId}::uuid ORDER BY ${orders.order}`
 }
 
 /** The RSVPs that wait for approval, oldest first. */
-export async function listToApprove(eventId: string, addresses: boolean): Promise<DeskGuest[]> {
+export async function listToApprove(eventId: string, viewer: Actor): Promise<DeskGuest[]> {
   return db().$queryRaw<DeskGuest[]>`
-    SELECT ${columns} FROM "Rsvp" r ${joinPerson(addresses)}
+    SELECT ${columns} FROM "Rsvp" r ${joinPerson(viewer)}
       JOIN "Event" e ON e."id" = r."eventId"
      WHERE r."eventId" = ${eventId}::uuid AND ${toApprove('r')}
      ORDER BY r."queuedAt", r."id" LIMIT ${mostToApprove}`
 }
 
 /** One guest of an event, for organizers; null if that person has no RSVP. */
-export async function readGuest(eventId: string, personId: string): Promise<DeskGuest | null> {
+export async function readGuest(eventId: string, personId: string, viewer: Actor): Promise<DeskGuest | null> {
   const [guest = null] = await db().$queryRaw<DeskGuest[]>`
-    SELECT ${columns} FROM "Rsvp" r JOIN "Person" p ON p."id" = r."personId" JOIN "Event" e ON e."id" = r."eventId"
+    SELECT ${columns} FROM "Rsvp" r ${joinPerson(viewer)} JOIN "Event" e ON e."id" = r."eventId"
      WHERE r."eventId" = ${eventId}::uuid AND r."personId" = ${personId}::uuid`
   return guest
 }
 
-/** A past event at which someone had a seat. `came` if they were checked in, or joined by their link. */
+/** A past event at which someone had a seat. `came` if they are known to have come. */
 export type PastSeat = { id: string; title: string; startsAt: Date; timeZone: string; came: boolean }
 
 /** The last 20 such events of a person, the latest first. */
 export async function listPastSeats(personId: string): Promise<PastSeat[]> {
   return db().$queryRaw<PastSeat[]>`
-    SELECT e."id", e."title", e."startsAt", e."timeZone", r."cameAt" IS NOT NULL AS "came" FROM "Rsvp" r JOIN "Event" e ON e."id" = r."eventId"
-     WHERE r."personId" = ${personId}::uuid AND r."status" = 'going' AND e."status" = 'published' AND e."endsAt" <= now()
+    SELECT e."id", e."title", e."startsAt", e."timeZone", ${guestCame} AS "came" FROM "Rsvp" r JOIN "Event" e ON e."id" = r."eventId"
+     WHERE r."personId" = ${personId}::uuid AND r."status" = 'going' AND e."status" = 'published' AND e."overAt" <= now()
      ORDER BY e."startsAt" DESC LIMIT 20`
 }

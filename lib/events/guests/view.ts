@@ -26,7 +26,7 @@ export const guestsShown = [
   'came',
   'absent',
 ] as const
-/** `came`: checked in at the event. `absent`: had a seat, and was not. */
+/** `came`: known to have come. `absent`: had a seat and is not, although others were checked in. */
 export type GuestsShown = (typeof guestsShown)[number]
 
 /** `order`: guests with a seat, the waitlist in order, cancellations. `latest`: the last RSVP first. */
@@ -46,6 +46,8 @@ export type DeskGuest = {
   state: RsvpState
   status: RsvpStatus
   askedAt: Date
+  /** Whether they were checked in, joined online, or took part on the board. */
+  came: boolean
   /** When they were checked in, or joined online. */
   cameAt: Date | null
   /** Whether they joined online, by their personal link. */

@@ -17,8 +17,8 @@ const codes: Readonly<Record<JoinBarrier, string>> = {
 }
 
 /**
- * Marks the guest of a personal link as here, and returns the address of the meeting. Idempotent: the first time counts. After
- * the planned end it marks no one, since the meeting may be empty by then.
+ * Marks the guest of a personal link as here, and returns the address of the meeting. Idempotent: the first time counts. Once
+ * the event is over it marks no one, since the meeting may be empty by then.
  */
 export async function joinByLink(text: string): Promise<Result<{ to: string }>> {
   return transaction(async (tx) => {
@@ -27,7 +27,7 @@ export async function joinByLink(text: string): Promise<Result<{ to: string }>> 
     const now = await clockTimestamp(tx)
     const judged = judgeJoin(rsvp, rsvp.event, now)
     if ('barrier' in judged) return fail('conflict', codes[judged.barrier], cannotJoinWords[judged.barrier])
-    if (now < rsvp.event.endsAt) await setCame(tx, rsvp.eventId, rsvp.personId, now, true)
+    if (now < rsvp.event.overAt) await setCame(tx, rsvp.eventId, rsvp.personId, now, true)
     return ok(judged)
   })
 }

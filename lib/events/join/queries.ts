@@ -31,6 +31,7 @@ export type JoinView = {
   opensAt: string
   startsAt: string
   endsAt: string
+  overAt: string
   timeZone: string
   /** The guest's time zone, if known. */
   readerZone: string | null
@@ -55,6 +56,7 @@ export async function getJoinLink(_actor: Actor, text: string): Promise<JoinView
     opensAt: opensAt(event).toISOString(),
     startsAt: event.startsAt.toISOString(),
     endsAt: event.endsAt.toISOString(),
+    overAt: event.overAt.toISOString(),
     timeZone: event.timeZone,
     readerZone: person.timeZone ?? rsvp.timeZone,
     hasAddress: event.joinUrl !== null,

@@ -10,7 +10,7 @@ export function opensAt({ startsAt }: { startsAt: Date }): Date {
   return new Date(startsAt.getTime() - early)
 }
 
-/** In ms: how long the meeting stays open after the planned end, for guests who reconnect while it runs over. */
+/** In ms: how long the meeting stays open after the event is over, for guests who reconnect while it runs over. */
 export const late = 60 * 60_000
 
 /** What the token of a personal link is signed for. Its id is that of the RSVP, so it survives a new email address. */
@@ -37,14 +37,14 @@ type Meeting = {
   joinUrl: string | null
   separateSeats: boolean
   startsAt: Date
-  endsAt: Date
+  overAt: Date
 }
 
 /** Where a guest can join the meeting now, or why they cannot. */
 export function judgeJoin(rsvp: Seat, whole: Meeting, now: Date): { to: string } | { barrier: JoinBarrier } {
   const event = attended(whole, rsvp.mode)
   if (event.status === 'cancelled') return { barrier: 'event-canceled' }
-  if (event.endsAt.getTime() + late <= now.getTime()) return { barrier: 'over' }
+  if (event.overAt.getTime() + late <= now.getTime()) return { barrier: 'over' }
   const state = guestState(rsvp, rsvp.person)
   if (!isExpected(state)) return { barrier: 'canceled' }
   if (state !== 'going') return { barrier: state === 'to-approve' ? 'unapproved' : 'waitlisted' }

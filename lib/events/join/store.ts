@@ -8,7 +8,7 @@ export async function findJoining(tx: Tx, id: string) {
 
 /** A person's seat at a published event that is not over; null if they have none. */
 export async function findSeatOf(eventId: string, personId: string) {
-  const event = { status: 'published' as const, endsAt: { gt: new Date() } }
+  const event = { status: 'published' as const, overAt: { gt: new Date() } }
   return db().rsvp.findFirst({ where: { eventId, personId, status: 'going', event }, include: { event: true } })
 }
 

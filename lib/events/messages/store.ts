@@ -2,7 +2,7 @@ import type { Root } from 'hast'
 import { db, type Tx } from '../../db/client.ts'
 import { type EventStatus, type GuestMessage, Prisma } from '../../db/generated/client.ts'
 import { json } from '../../db/json.ts'
-import { isCounted } from '../check-in/store.ts'
+import { hasCheckIns, knownVisits } from '../check-in/store-came.ts'
 import { onWaitlist } from '../guests/store-state.ts'
 import { chosenIn } from './rules.ts'
 
@@ -15,8 +15,8 @@ const isOpenToEmails = Prisma.sql`NOT has_unsubscribed(p."email")`
 // Of the same series if there is one, and otherwise of the site.
 const lastEvent = (eventId: string | null) => Prisma.sql`
   (SELECT l."id" FROM "Event" l, "Event" e WHERE e."id" = ${eventId}::uuid AND l."id" <> e."id"
-      AND l."status" = 'published' AND l."endsAt" < least(e."startsAt", clock_timestamp())
-    ORDER BY (l."seriesId" = e."seriesId") DESC NULLS LAST, l."endsAt" DESC LIMIT 1)`
+      AND l."status" = 'published' AND l."overAt" < least(e."startsAt", clock_timestamp())
+    ORDER BY (l."seriesId" = e."seriesId") DESC NULLS LAST, l."overAt" DESC LIMIT 1)`
 
 // Guests who share all seats can come either way, so they are in both pools.
 const isInPool = (pool: string | null) =>
@@ -25,8 +25,13 @@ const isInPool = (pool: string | null) =>
     : Prisma.sql`(SELECT CASE WHEN e."separateSeats" THEN coalesce(r."mode", 'in-person') ELSE e."mode" END
         FROM "Event" e WHERE e."id" = r."eventId") IN (${pool}, 'hybrid')`
 
-// If no one counted who came to the last event, everyone with a seat. Those who have unsubscribed from emails about new events
-// are left out.
+// Without check-ins, everyone with a seat may have come.
+const cameLastTime = (eventId: string | null) => Prisma.sql`(
+  SELECT v."personId" FROM ${knownVisits} v WHERE v."eventId" = ${lastEvent(eventId)}
+  UNION SELECT r."personId" FROM "Rsvp" r JOIN "Event" e ON e."id" = r."eventId"
+   WHERE e."id" = ${lastEvent(eventId)} AND r."status" = 'going' AND NOT ${hasCheckIns})`
+
+// Those who have unsubscribed from emails about new events are left out.
 const addresseesOf = (eventId: string | null, audience: readonly string[]) => Prisma.sql`
   (SELECT p."email", r."id" AS "rsvpId", NULL::uuid AS "subscriptionId", false AS "tagged"
      FROM "Rsvp" r JOIN "Person" p ON p."id" = r."personId"
@@ -34,11 +39,8 @@ const addresseesOf = (eventId: string | null, audience: readonly string[]) => Pr
       AND (r."status" = 'going' AND 'going' = ANY(${audience}) OR ${onWaitlist('r')} AND 'waitlist' = ANY(${audience}))
       AND ${isInPool(chosenIn(audience, 'pool'))}
    UNION ALL
-   SELECT p."email", NULL, NULL, false FROM "Rsvp" r JOIN "Person" p ON p."id" = r."personId"
-    WHERE 'last' = ANY(${audience}) AND r."eventId" = ${lastEvent(eventId)} AND p."removedAt" IS NULL
-      AND CASE WHEN (SELECT ${isCounted} FROM "Event" e WHERE e."id" = ${lastEvent(eventId)})
-            THEN r."cameAt" IS NOT NULL ELSE r."status" = 'going' END
-      AND ${isOpenToEmails}
+   SELECT p."email", NULL, NULL, false FROM ${cameLastTime(eventId)} c JOIN "Person" p ON p."id" = c."personId"
+    WHERE 'last' = ANY(${audience}) AND p."removedAt" IS NULL AND ${isOpenToEmails}
    UNION ALL
    SELECT p."email", NULL, NULL, true FROM "Person" p
     WHERE ${chosenIn(audience, 'tag')}::text = ANY(p."tags") AND p."removedAt" IS NULL AND ${isOpenToEmails}

@@ -89,7 +89,7 @@ export async function releaseModerator(actor: Actor, eventId: string, personId: 
     const seats = await lockSeats(tx, eventId)
     if (!seats) return noSuchEvent()
     if (!(await removeModerator(tx, eventId, personId))) return ok(null)
-    if (person && !isSelf(actor, person.email) && seats.now < seats.event.endsAt)
+    if (person && !isSelf(actor, person.email) && seats.now < seats.event.overAt)
       await enqueueMail(tx, { kind: 'moderator-released', to: person.email, payload: { eventId } })
     await notify(tx, 'quorum_person', personId)
     const detail = { personId }

@@ -16,7 +16,7 @@ const becauseModerator = 'You got this email because an organizer asked you to m
 function whatToDo(event: Event & { invited: boolean }): MailBlock[] {
   const url = env().siteUrl
   if (event.status === 'draft') return [{ text: 'It isn’t published yet. We’ll email you once it is.' }]
-  if (event.endsAt <= new Date())
+  if (event.overAt <= new Date())
     return [
       { text: 'This event is over. You can still edit its notes, and an organizer publishes them.' },
       { link: { label: 'Edit notes', url: url + paths.organizeNotes(event.id) } },

@@ -28,7 +28,7 @@ export type ModeratedEvent = { id: string; slug: string; title: string; startsAt
 /** The published events that a person moderates and that are not over, soonest first. */
 export async function listModerated(personId: string): Promise<ModeratedEvent[]> {
   return db().event.findMany({
-    where: { moderators: { some: { personId } }, status: 'published', endsAt: { gt: new Date() } },
+    where: { moderators: { some: { personId } }, status: 'published', overAt: { gt: new Date() } },
     select: { id: true, slug: true, title: true, startsAt: true, timeZone: true },
     orderBy: [{ startsAt: 'asc' }, { id: 'asc' }],
     take: 100,

@@ -18,7 +18,7 @@ import * as store from './store.ts'
 /** `claimed` if the organizer answers a member's claim. That is refused if it has had the other answer since. */
 type Wish = { role: EventRole; claimed?: boolean | undefined }
 
-const isAhead = ({ event, now }: LockedSeats) => event.status === 'published' && now < event.endsAt
+const isAhead = ({ event, now }: LockedSeats) => event.status === 'published' && now < event.overAt
 
 /**
  * Gives someone a role by email address, also beyond the number that the event needs. Accepts a member who claimed to

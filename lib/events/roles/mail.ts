@@ -18,7 +18,7 @@ type Change = MailPayloads['event-roles-changed']
 /** What an event's roles look like now. Null once it is over or canceled. */
 async function readNews(eventId: string) {
   const event = await findEvent(eventId)
-  if (event?.status !== 'published' || event.endsAt <= new Date()) return null
+  if (event?.status !== 'published' || event.overAt <= new Date()) return null
   const { holders, taken } = await store.readRoles(db(), eventId)
   const needed = neededWords(openRoles(event, taken, new Date()))
   const lines = eventRoles.flatMap((role) => {
@@ -60,7 +60,7 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
   {
     'event-role-assigned': async ({ eventId, role }, to) => {
       const found = await store.findHolding(eventId, role, to)
-      if (found?.event.status !== 'published' || found.event.endsAt <= new Date()) return null
+      if (found?.event.status !== 'published' || found.event.overAt <= new Date()) return null
       const { event, personId, hasSeat } = found
       const joinPath = await findJoinPath(event.id, personId)
       const site = await getSite(visitor)
@@ -87,7 +87,7 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
     },
     'event-role-removed': async ({ eventId, role }, to) => {
       const event = await findEvent(eventId)
-      if (event?.status !== 'published' || event.endsAt <= new Date()) return null
+      if (event?.status !== 'published' || event.overAt <= new Date()) return null
       if (await store.findHolding(eventId, role, to)) return null
       const site = await getSite(visitor)
       const { act } = roleWords[role]

@@ -15,7 +15,7 @@ export const wantedFields = {
 /** How many people an event or series needs for each role. */
 export type WantedRoles = Record<(typeof wantedFields)[EventRole], number>
 
-type Standing = { status: string; endsAt: Date }
+type Standing = { status: string; overAt: Date }
 
 /** How many more people an event needs for each role; none once it is over or canceled. */
 export function openRoles(
@@ -23,7 +23,7 @@ export function openRoles(
   taken: Readonly<Record<EventRole, number>>,
   now: Date,
 ): Record<EventRole, number> {
-  const isOpen = event.status === 'published' && event.endsAt > now
+  const isOpen = event.status === 'published' && event.overAt > now
   const open = (role: EventRole) => (isOpen ? Math.max(0, event[wantedFields[role]] - taken[role]) : 0)
   return {
     moderator: open('moderator'),

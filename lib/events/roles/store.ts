@@ -37,9 +37,9 @@ async function listHolders(tx: Tx, eventId: string): Promise<Holder[]> {
 }
 
 /** What decides which roles of an event are open; null if there is no such event. */
-export async function readWanted(id: string): Promise<(WantedRoles & Pick<Event, 'status' | 'endsAt'>) | null> {
+export async function readWanted(id: string): Promise<(WantedRoles & Pick<Event, 'status' | 'overAt'>) | null> {
   const wanted = { wantedModerators: true, wantedNoteTakers: true, wantedHosts: true, wantedSpeakers: true } as const
-  return db().event.findUnique({ where: { id }, select: { status: true, endsAt: true, ...wanted } })
+  return db().event.findUnique({ where: { id }, select: { status: true, overAt: true, ...wanted } })
 }
 
 /** Everyone with a role at an event, and how many people it has for each. Invited moderators count too. */
@@ -104,7 +104,7 @@ export async function removeHoldings(
   personId: string,
   eventId: string | { notOverAt: Date },
 ): Promise<Holding[]> {
-  const at = typeof eventId === 'string' ? { eventId } : { event: { endsAt: { gt: eventId.notOverAt } } }
+  const at = typeof eventId === 'string' ? { eventId } : { event: { overAt: { gt: eventId.notOverAt } } }
   const rows = await tx.eventRole.findMany({
     where: { personId, ...at },
     select: { eventId: true, role: true, accepted: true },
@@ -188,7 +188,7 @@ export type WantingEvent = WantedRoles & {
   title: string
   status: string
   startsAt: Date
-  endsAt: Date
+  overAt: Date
   timeZone: string
   taken: Record<EventRole, number>
 }
@@ -199,11 +199,11 @@ export async function listWanting(limit: number): Promise<WantingEvent[]> {
   const rows = await db().event.findMany({
     where: {
       status: 'published',
-      endsAt: { gt: new Date() },
+      overAt: { gt: new Date() },
       OR: [{ wantedModerators: any }, { wantedNoteTakers: any }, { wantedHosts: any }, { wantedSpeakers: any }],
     },
     select: {
-      ...{ id: true, slug: true, title: true, status: true, startsAt: true, endsAt: true, timeZone: true },
+      ...{ id: true, slug: true, title: true, status: true, startsAt: true, overAt: true, timeZone: true },
       ...{ wantedModerators: true, wantedNoteTakers: true, wantedHosts: true, wantedSpeakers: true },
       roles: { select: { role: true } },
       _count: { select: { moderators: true, invited: true } },

@@ -74,7 +74,7 @@ export type Waiting = { id: string; title: string; count: number }
 export async function listWaiting(): Promise<Waiting[]> {
   return db().$queryRaw<Waiting[]>`
     SELECT e."id", e."title", count(*)::int AS "count" FROM "Rsvp" r JOIN "Event" e ON e."id" = r."eventId"
-     WHERE ${toApprove('r')} AND e."status" = 'published' AND e."endsAt" > clock_timestamp()
+     WHERE ${toApprove('r')} AND e."status" = 'published' AND e."overAt" > clock_timestamp()
      GROUP BY e."id" ORDER BY e."startsAt", e."id"`
 }
 

@@ -72,9 +72,9 @@ async function act({ answer }: CalendarReply, status: string, link: string): Pro
 }
 
 /** Only the invited address can answer, but some calendars send from another account. Then the guest gets their link. */
-async function askToCancel(event: { id: string; endsAt: Date }, to: string): Promise<void> {
+async function askToCancel(event: { id: string; overAt: Date }, to: string): Promise<void> {
   await transaction(async (tx) => {
-    if ((await clockTimestamp(tx)) >= event.endsAt) return
+    if ((await clockTimestamp(tx)) >= event.overAt) return
     await enqueueMail(tx, { kind: 'rsvp-link', to, payload: { eventId: event.id, declined: true }, limit: 'request' })
   })
 }

@@ -117,7 +117,7 @@ export async function cancelLocked(
   why: { byDesk?: true; reason?: string } = {},
 ): Promise<Result<null>> {
   if (rsvp.status === 'cancelled') return ok(null)
-  if (seats.now >= seats.plan.endsAt) return fail('conflict', 'event-over', 'This event is over.')
+  if (seats.now >= seats.plan.overAt) return fail('conflict', 'event-over', 'This event is over.')
   const invited = rsvp.sequence >= 0
   const sequence = invited ? nextSequence(rsvp.sequence, seats.event.sequence) : rsvp.sequence
   const freedRoles = await freeRoles(tx, { id: rsvp.personId, email }, seats.event.id)

@@ -24,7 +24,7 @@ export type Waiting = {
 export type SeatPlan = {
   status: 'draft' | 'published' | 'cancelled'
   startsAt: Date
-  endsAt: Date
+  overAt: Date
   /**
    * Each pool's seats, and how many of them are taken or offered to someone. The capacity is null if seats are unlimited.
    */

@@ -24,7 +24,7 @@ export async function readExpected(tx: Tx, ids: readonly string[]): Promise<Expe
 export async function listExpectedAt(tx: Tx, personId: string): Promise<string[]> {
   const rows = await tx.$queryRaw<{ id: string }[]>`
     SELECT e."id" FROM "Rsvp" r JOIN "Event" e ON e."id" = r."eventId"
-     WHERE r."personId" = ${personId}::uuid AND r."status" <> 'cancelled' AND e."endsAt" > clock_timestamp()
+     WHERE r."personId" = ${personId}::uuid AND r."status" <> 'cancelled' AND e."overAt" > clock_timestamp()
      ORDER BY e."id"`
   return rows.map(({ id }) => id)
 }

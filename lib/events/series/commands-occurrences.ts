@@ -9,7 +9,7 @@ import { freeSlug } from '../commands-slugs.ts'
 import { numberIn } from '../rules-copy.ts'
 import { rowOf, toRow } from '../rules-row.ts'
 import type { EventMode } from '../schema.ts'
-import { createEvent, publishEventRow } from '../store.ts'
+import { createEvent, publishEventRow, sharedPrivacy } from '../store.ts'
 import { listTitles } from '../store-read.ts'
 import { fixUids } from '../uids.ts'
 import { seatLater } from './commands-regulars.ts'
@@ -95,14 +95,18 @@ export async function renumber(
   return { changes: [...byEvent.values()], added }
 }
 
-/** Creates the missing events for the next days of a series. It and its events must be locked. Idempotent. Returns their ids. */
-export async function fillSeries(tx: Tx, series: Series, now: Date): Promise<string[]> {
+/**
+ * Creates the missing events for the next days of a series. It and its events must be locked. Idempotent. Returns their ids.
+ * @param copyOf - the event whose privacy they get; by default they get what all events of the series have
+ */
+export async function fillSeries(tx: Tx, series: Series, now: Date, copyOf?: string): Promise<string[]> {
   const days = missingDays(series, await store.listOccurrences(tx, series.id), now)
   if (days.length === 0) return []
   const { changes, added } = await renumber(tx, series, now, { days })
   await applyChanges(tx, null, changes)
   const made: string[] = []
-  for (const day of added) made.push(await createOccurrence(tx, series, day, now))
+  const privacy = await sharedPrivacy(tx, copyOf ? { id: copyOf } : { seriesId: series.id })
+  for (const day of added) made.push(await createOccurrence(tx, series, { ...day, ...privacy }, now))
   return made
 }
 
@@ -110,7 +114,7 @@ export async function fillSeries(tx: Tx, series: Series, now: Date): Promise<str
 async function createOccurrence(
   tx: Tx,
   series: Series,
-  { date, title }: { date: string; title: string },
+  { date, title, ...privacy }: { date: string; title: string; chathamHouse: boolean; notesHidden: boolean },
   now: Date,
 ): Promise<string> {
   const row = toRow({ ...series, mode: series.mode as EventMode, title, date, links: [] })
@@ -118,7 +122,7 @@ async function createOccurrence(
   const id = newId()
   const slug = await freeSlug(tx, id, row.value)
   const { id: seriesId, coverId, coverAlt } = series
-  if (!(await createEvent(tx, { ...row.value, id, slug, seriesId, seriesDate: date, coverId, coverAlt })))
+  if (!(await createEvent(tx, { ...row.value, ...privacy, id, slug, seriesId, seriesDate: date, coverId, coverAlt })))
     throw new Error('A free address was taken.')
   await fixUids(tx, calendarHost(), id)
   if (series.publishes) {

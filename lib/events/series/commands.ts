@@ -21,7 +21,7 @@ import * as store from './store.ts'
 
 /**
  * Creates a series with its first events.
- * @param copyOf - the id of an event whose cover picture they get
+ * @param copyOf - the id of an event whose cover picture and privacy they get
  */
 export async function createSeries(
   actor: Actor,
@@ -35,7 +35,7 @@ export async function createSeries(
   return allOrNothing(async (tx) => {
     const cover = copyOf ? await findCover(tx, { of: 'event', id: copyOf }) : {}
     const series = await store.createSeries(tx, { ...row.value, ...cover, id: newId() })
-    const made = await fillSeries(tx, series, await clockTimestamp(tx))
+    const made = await fillSeries(tx, series, await clockTimestamp(tx), copyOf)
     if (made.length === 0) return allPast()
     await announceDue(tx, { seriesId: series.id })
     await recordAct(tx, actor, { act: 'series-created', subject: 'series', subjectId: series.id })
@@ -129,7 +129,7 @@ export async function publishDrafts(actor: Actor, id: string): Promise<Result<nu
     const locked = await store.lockWhole(tx, id)
     if (!locked) return noSuchSeries()
     const drafts = (await store.listOccurrences(tx, id)).filter(
-      ({ status, skippedFrom, endsAt }) => status === 'draft' && !skippedFrom && endsAt > locked.now,
+      ({ status, skippedFrom, overAt }) => status === 'draft' && !skippedFrom && overAt > locked.now,
     )
     await applyChanges(
       tx,

@@ -12,7 +12,6 @@ import { readTies } from '../changes/store-ties.ts'
 import type { Confirmation } from '../changes/view.ts'
 import { mayEditEvents } from '../policy.ts'
 import { noSuchSeries } from '../rules.ts'
-import { findClosed } from '../store-read.ts'
 import { readEnd } from './commands-end.ts'
 import { upcomingDays } from './commands-occurrences.ts'
 import { allPast, noChanges, readChanges, readSeries } from './commands-plan.ts'
@@ -49,9 +48,7 @@ export async function getDeskSeries(actor: Actor, id: string): Promise<Result<De
   const series = isId(id) ? await store.findSeries(id) : null
   if (!series) return noSuchSeries()
   const now = new Date()
-  const notOver = (await store.listOccurrences(db(), id)).filter(({ endsAt }) => endsAt > now)
-  const closed = await findClosed(notOver.map((event) => event.id))
-  const events = notOver.filter((event) => !closed.has(event.id))
+  const events = (await store.listOccurrences(db(), id)).filter(({ overAt }) => overAt > now)
   const ids = events.map((event) => event.id)
   const [ties, going] = await Promise.all([readTies(db(), ids), store.countGoing(ids)])
   const unannounced = new Map((await listUnannounced(db(), { seriesId: id })).map((each) => [each.id, each.sendsAt]))

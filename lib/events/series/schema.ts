@@ -40,7 +40,7 @@ export const regularSwitch = z.object({ seriesId: id, to: z.enum(['on', 'off']) 
 /** A date of a series, to skip or restore. */
 export const seriesDateBody = z.object({ id, date: day })
 
-/** A new series in the API. Its events get the cover picture of the event `copyOf`. */
+/** A new series in the API. Its events get the cover picture and privacy of the event `copyOf`. */
 export const newSeriesBody = withChecks(seriesFields.extend({ copyOf: id.optional() }))
 
 /** An edit of a series in the API, with the revision that it is based on. */

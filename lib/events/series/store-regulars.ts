@@ -62,7 +62,7 @@ export async function listFor(personId: string): Promise<Listed[]> {
       FROM "Series" s LEFT JOIN "SeriesRegular" g ON g."seriesId" = s."id" AND g."personId" = ${personId}::uuid
      WHERE g."personId" IS NOT NULL OR EXISTS (
        SELECT 1 FROM "Event" e
-        WHERE e."seriesId" = s."id" AND e."status" = 'published' AND e."endsAt" > clock_timestamp())
+        WHERE e."seriesId" = s."id" AND e."status" = 'published' AND e."overAt" > clock_timestamp())
      ORDER BY s."title", s."id" LIMIT 100`
 }
 
@@ -70,7 +70,7 @@ export async function listFor(personId: string): Promise<Listed[]> {
 export async function listInvitationsDue(within: number): Promise<string[]> {
   const rows = await db().$queryRaw<{ id: string }[]>`
     SELECT e."id" FROM "Event" e
-     WHERE e."status" = 'published' AND e."endsAt" > clock_timestamp() AND e."startsAt" <= clock_timestamp() + ${ms(within)}
+     WHERE e."status" = 'published' AND e."overAt" > clock_timestamp() AND e."startsAt" <= clock_timestamp() + ${ms(within)}
        AND EXISTS (SELECT 1 FROM "Rsvp" r WHERE r."eventId" = e."id" AND r."invitationDue" AND r."status" <> 'cancelled')`
   return rows.map(({ id }) => id)
 }

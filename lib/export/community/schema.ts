@@ -236,6 +236,8 @@ export const records = {
     proposing: flag,
     voting: flag,
     closedAt: instant.nullable(),
+    /** How many people came, if the board helped to count them. Its participants are not exported. */
+    came: count.max(100_000).nullable().default(null),
     ...boardRules.shape,
   }),
   topics: z.object({

@@ -72,13 +72,19 @@ const sources: Record<ListName, Source> = {
   roles: ofPerson('"eventId", t."role"'),
   boards: {
     order: '"id"',
-    fields: { eventId: '"id"', chathamHouse: ofEvent('chathamHouse', 'id'), notesHidden: ofEvent('notesHidden', 'id') },
+    fields: {
+      eventId: '"id"',
+      chathamHouse: ofEvent('chathamHouse', 'id'),
+      notesHidden: ofEvent('notesHidden', 'id'),
+    },
   },
   topics: {
     order: 't."boardId", t."position"',
     rest: `JOIN "Board" b ON b."id" = t."boardId" WHERE ${isShown('t')}`,
     fields: {
       eventId: 't."boardId"',
+      // Next to the time of an RSVP, it would name the author.
+      proposedAt: `CASE WHEN ${ofEvent('chathamHouse', 'boardId')} THEN ${ofEvent('createdAt', 'boardId')} ELSE t."proposedAt" END`,
       status: `CASE t."status" WHEN 'discussing' THEN 'discussed' ELSE t."status" END`,
       // Without their voters, early votes could be cast a second time. So they count as interest.
       votes: `CASE b."stage" WHEN 'before' THEN 0 ELSE ${votes} END`,
@@ -108,9 +114,20 @@ const sources: Record<ListName, Source> = {
 /** A record. If its Markdown may have a hidden comment, `shown` names that field and has its tree. */
 export type Found<Name extends ListName> = RecordOf<Name> & { shown?: { field: string; tree: Root } | null }
 
-/** The records of a list, always in the same order. */
-export function listRecords<Name extends ListName>(tx: Tx, name: Name): AsyncGenerator<Found<Name>[]> {
-  const { order, rest = '', fields = {}, tree } = sources[name]
+/**
+ * The records of a list, always in the same order.
+ * @param came - for boards: the SQL for how many people came to the event `e`
+ */
+export function listRecords<Name extends ListName>(
+  tx: Tx,
+  name: Name,
+  came = Prisma.sql`NULL`,
+): AsyncGenerator<Found<Name>[]> {
+  const { order, rest = '', tree } = sources[name]
+  const fields: Source['fields'] = {
+    ...sources[name].fields,
+    ...(name === 'boards' && { came: `(SELECT ${came.sql} FROM "Event" e WHERE e."id" = t."id")` }),
+  }
   const columns = Object.keys(records[name].shape).map((field) => `${fields[field] ?? `t."${field}"`} AS "${field}"`)
   if (tree)
     columns.push(

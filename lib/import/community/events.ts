@@ -108,7 +108,7 @@ async function markAnnounced(tx: Tx, { events, subscribers }: Lists, now: Date):
   )
 }
 
-/** An export names no one on a board. So its words and votes belong to one participant, like those of someone who was deleted. */
+/** An export names no one on a board. So its words and votes belong to one participant, like those of someone who was deleted. Further ones keep the count of who came. */
 async function writeBoards(tx: Tx, { boards, topics, 'board-notes': lines }: Lists, now: Date): Promise<void> {
   const authorId = newId()
   const onBoard = <Row extends { eventId: string }>({ eventId, ...row }: Row) => ({
@@ -127,17 +127,19 @@ async function writeBoards(tx: Tx, { boards, topics, 'board-notes': lines }: Lis
   await insertRows(
     tx,
     'Board',
-    boards.map(({ eventId, chathamHouse: _rule, notesHidden: _readers, ...board }) => ({
+    boards.map(({ eventId, chathamHouse: _rule, notesHidden: _readers, came: _came, ...board }) => ({
       id: eventId,
       joinCode: freeCode(),
       ...board,
     })),
   )
-  await insertRows(
-    tx,
-    'Participant',
-    used.map((boardId) => ({ boardId, id: authorId, name: '', joinedAt: now, removedAt: now })),
-  )
+  const nameless = { name: '', joinedAt: now, removedAt: now }
+  await insertRows(tx, 'Participant', [
+    ...used.map((boardId) => ({ ...nameless, boardId, id: authorId, attended: false })),
+    ...boards.flatMap(({ eventId: boardId, came }) =>
+      Array.from({ length: came ?? 0 }, () => ({ ...nameless, boardId, id: newId(), attended: true })),
+    ),
+  ])
   await insertRows(
     tx,
     'Topic',

@@ -10,7 +10,7 @@ import { getSite } from '../../site/queries.ts'
 import { notesBlocks } from '../mail-thanks.ts'
 import { readMeeting } from '../store.ts'
 import { notesRequestScope } from './rules.ts'
-import { findRequest, untakeRequest } from './store.ts'
+import { findRequest, untakeRequests } from './store.ts'
 
 /** The emails to someone who asks for an event's notes: the link to confirm, then the notes. */
 export const notesRequestMails: Pick<MailTemplates, 'notes-request' | 'notes-sent'> = {
@@ -33,11 +33,12 @@ export const notesRequestMails: Pick<MailTemplates, 'notes-request' | 'notes-sen
     )
   },
   'notes-sent': async ({ requestId }) => {
-    const event = (await findRequest(db(), requestId))?.event
-    if (!event) return null
+    const request = await findRequest(db(), requestId)
+    if (!request) return null
+    const { event } = request
     const notes = (await readMeeting(db(), { id: event.id }))?.notes
     if (notes?.status !== 'published' || event.status !== 'published') {
-      await untakeRequest(db(), requestId)
+      await untakeRequests(db(), request)
       return null
     }
     const site = await getSite(visitor)

@@ -27,8 +27,8 @@ export async function confirmRequest(tx: Tx, id: string, now: Date): Promise<boo
 }
 
 /**
- * Marks the confirmed requests for published notes as sent, and returns one for each address that needs an email. Guests
- * who were thanked since they asked have the notes already.
+ * Marks the confirmed requests for published notes as sent, and returns one for each address that needs an email. An address
+ * gets the notes once, so that leaves out guests who were thanked, and people who asked before.
  */
 export async function takeRequests(tx: Tx, eventId: string): Promise<{ requestId: string; email: string }[]> {
   return tx.$queryRaw`
@@ -37,17 +37,27 @@ export async function takeRequests(tx: Tx, eventId: string): Promise<{ requestId
         FROM "Event" e JOIN "Notes" n ON n."eventId" = e."id"
        WHERE q."eventId" = ${eventId}::uuid AND e."id" = q."eventId" AND e."status" = 'published'
          AND n."status" = 'published' AND q."confirmedAt" IS NOT NULL AND q."sentAt" IS NULL
-      RETURNING q."id", q."email", q."confirmedAt")
+      RETURNING q."id", q."email")
     SELECT DISTINCT ON (due."email") due."id" AS "requestId", due."email"
       FROM due LEFT JOIN "Person" p ON p."email" = due."email"
       LEFT JOIN "Rsvp" r ON r."personId" = p."id" AND r."eventId" = ${eventId}::uuid
-     WHERE p."removedAt" IS NULL AND (r."thankedAt" IS NULL OR r."thankedAt" < due."confirmedAt")
+     WHERE p."removedAt" IS NULL AND r."thankedAt" IS NULL
+       AND NOT EXISTS (SELECT FROM "NotesRequest" sent
+         WHERE sent."eventId" = ${eventId}::uuid AND sent."email" = due."email" AND sent."sentAt" IS NOT NULL)
      ORDER BY due."email"`
 }
 
+/** Whether an address had asked for an event's notes, and was sent them before this time. */
+export async function wasSentBefore(tx: Tx, to: Pick<NotesRequest, 'eventId' | 'email'>, time: Date): Promise<boolean> {
+  return (await tx.notesRequest.count({ where: { ...to, sentAt: { lt: time } } })) > 0
+}
+
 /** Forgets an email that was not sent because the notes were unpublished. It is sent with the next publication. */
-export async function untakeRequest(tx: Tx, id: string): Promise<void> {
-  await tx.notesRequest.updateMany({ where: { id }, data: { sentAt: null } })
+export async function untakeRequests(
+  tx: Tx,
+  { eventId, email }: Pick<NotesRequest, 'eventId' | 'email'>,
+): Promise<void> {
+  await tx.notesRequest.updateMany({ where: { eventId, email }, data: { sentAt: null } })
 }
 
 /** The id of an event's series; null if it has none. */

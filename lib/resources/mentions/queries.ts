@@ -118,7 +118,7 @@ export async function getNextBoard(_actor: Actor): Promise<NextBoard | null> {
 async function readNextBoard(tx: Tx): Promise<NextBoard | null> {
   const [next] = await tx.$queryRaw<NextBoard[]>`
     SELECT e."slug", e."startsAt", e."timeZone" FROM "Event" e LEFT JOIN "Board" b ON b."id" = e."id"
-     WHERE e."status" = 'published' AND e."endsAt" > clock_timestamp()
+     WHERE e."status" = 'published' AND e."overAt" > clock_timestamp()
        AND (b."id" IS NULL OR (b."proposing" AND b."phase" IN ('collecting', 'voting')))
      ORDER BY e."startsAt", e."id" LIMIT 1`
   return next ?? null

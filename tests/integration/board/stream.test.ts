@@ -53,6 +53,7 @@ async function viewIn(boardId: string): Promise<BoardView> {
     here: _here,
     now: _now,
     going: _going,
+    checkedIn: _checkedIn,
     joinCode: _code,
     ...view
   } = accepted(await getBoard(stranger, boardId))

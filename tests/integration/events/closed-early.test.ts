@@ -1,23 +1,30 @@
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
+import { getBoard } from '#lib/board/queries'
 import { db } from '#lib/db/client'
+import { getAnnouncementState } from '#lib/events/announcements/queries'
+import { cancelEvent, editEvent } from '#lib/events/commands'
 import { findNextDate } from '#lib/events/feedback/store'
-import { getDeskEvent, getNextEvent } from '#lib/events/queries'
+import { getEvent, getMyRsvps, getNextEvent } from '#lib/events/queries'
 import { getEventsPage, getUpcomingEvents } from '#lib/events/queries-lists'
+import { requestRsvp, rsvpAsMember } from '#lib/events/rsvp/commands'
+import { eventBody } from '#lib/events/schema'
 import { createSeries } from '#lib/events/series/commands'
 import { getDeskSeries } from '#lib/events/series/queries'
 import { listSeries } from '#lib/events/series/store'
-import { draftFromBoard, saveDraft } from '#lib/notes/commands'
-import { getNotesForDesk } from '#lib/notes/queries'
+import { publishNotes, startNotes } from '#lib/notes/commands'
 import { getTurnout } from '#lib/notes/turnout'
-import { accepted, aGuest, aMember, run } from '#tests/support/board'
+import { accepted, aGuest, aMember, aTopic, codeOf, run } from '#tests/support/board'
 import { actorOf } from '#tests/support/closed-meeting'
-import { anEvent, day, fromNow, hour } from '#tests/support/factories'
+import { runDueJobs } from '#tests/support/due-jobs'
+import { anEvent, aMember as aSignedIn, day, fromNow, hour } from '#tests/support/factories'
 import { seriesInput } from '#tests/support/series'
+
+const thisHour = () => ({ startsAt: fromNow(-hour / 2), endsAt: fromNow(hour / 2) })
 
 /** An event that is running, one tomorrow, and an organizer. */
 async function twoEvents() {
-  const running = await anEvent({ startsAt: fromNow(-hour / 2), endsAt: fromNow(hour / 2) })
+  const running = await anEvent(thisHour())
   const later = await anEvent({ startsAt: fromNow(day), endsAt: fromNow(day + hour) })
   const olga = await aMember('Olga', 'organizer')
   const close = async (id = running.id) => accepted(await run(olga.claim, id, { type: 'set-phase', phase: 'closed' }))
@@ -25,47 +32,123 @@ async function twoEvents() {
 }
 
 const idsOf = (events: readonly { id: string }[]) => events.map(({ id }) => id)
+const rowOf = (id: string) => db().event.findUniqueOrThrow({ where: { id } })
+const mailKinds = async () => (await db().outgoingMail.findMany()).map(({ kind }) => kind)
+const wish = { name: 'Cy', email: 'cy@example.org' }
 
-it('counts an event as past from when its board closes, until that is undone', async () => {
-  const { running, later, olga, organizer, close } = await twoEvents()
-  await close()
-  expect((await getNextEvent(visitor))?.id).toBe(later.id)
-  expect(idsOf(await getUpcomingEvents(visitor, 5))).toEqual([later.id])
-  expect(idsOf((await getEventsPage(visitor, 'upcoming', 1)).events)).toEqual([later.id])
-  expect(idsOf((await getEventsPage(visitor, 'past', 1)).events)).toEqual([running.id])
-  expect((await getTurnout(organizer, 1)).events).toMatchObject([{ event: { id: running.id } }])
-  expect(accepted(await getDeskEvent(organizer, running.id)).closed).toBe(true)
-  accepted(await run(olga.claim, running.id, { type: 'undo', actId: (await db().boardAct.findFirstOrThrow()).id }))
-  expect((await getNextEvent(visitor))?.id).toBe(running.id)
+describe('closing the board during the event', () => {
+  it('makes the event past, until that is undone', async () => {
+    const { running, later, olga, organizer, close } = await twoEvents()
+    await close()
+    expect((await getNextEvent(visitor))?.id).toBe(later.id)
+    expect(idsOf(await getUpcomingEvents(visitor, 5))).toEqual([later.id])
+    expect(idsOf((await getEventsPage(visitor, 'upcoming', 1)).events)).toEqual([later.id])
+    expect(idsOf((await getEventsPage(visitor, 'past', 1)).events)).toEqual([running.id])
+    expect((await getTurnout(organizer, 1)).events).toMatchObject([{ event: { id: running.id } }])
+    const { closedAt } = await db().board.findFirstOrThrow()
+    expect(await getEvent(visitor, running.slug)).toMatchObject({ overAt: closedAt?.toISOString() })
+    accepted(await run(olga.claim, running.id, { type: 'undo', actId: (await db().boardAct.findFirstOrThrow()).id }))
+    expect((await getNextEvent(visitor))?.id).toBe(running.id)
+  })
+
+  it('ends RSVPs, invitations and canceling', async () => {
+    const { running, organizer, close } = await twoEvents()
+    const ana = await aSignedIn('Ana')
+    accepted(await rsvpAsMember(ana, running.id))
+    await close()
+    expect(codeOf(await requestRsvp(running.slug, wish))).toBe('event-over')
+    expect(codeOf(await cancelEvent(organizer, running.id, 'Rain'))).toBe('event-over')
+    expect(await getAnnouncementState(organizer, await rowOf(running.id))).toMatchObject({ state: 'closed' })
+    expect(await getMyRsvps(ana)).toEqual([])
+  })
+
+  it('leaves it out of the upcoming dates of its series', async () => {
+    const { organizer, close } = await twoEvents()
+    const { id } = accepted(await createSeries(organizer, seriesInput()))
+    const [first, ...rest] = await db().event.findMany({ where: { seriesId: id }, orderBy: { startsAt: 'asc' } })
+    await db().event.updateMany({ where: { seriesId: id }, data: { status: 'published' } })
+    await db().event.update({ where: { id: first?.id ?? '' }, data: thisHour() })
+    await close(first?.id ?? '')
+    expect(await listSeries()).toMatchObject([{ next: rest[0]?.startsAt, upcoming: 2 }])
+    expect(accepted(await getDeskSeries(organizer, id)).dates.map(({ event }) => event?.id)).toEqual(idsOf(rest))
+  })
+
+  it('sends notes that were published meanwhile, and waits again if the board is reopened first', async () => {
+    const { running, olga, organizer, close } = await twoEvents()
+    accepted(await rsvpAsMember(await aSignedIn('Ana'), running.id))
+    accepted(await startNotes(organizer, running.id))
+    await close()
+    accepted(await publishNotes(organizer, running.id, { markdown: '## Tea', revision: 0 }))
+    accepted(await run(olga.claim, running.id, { type: 'reopen' }))
+    await runDueJobs()
+    expect(await mailKinds()).not.toContain('event-thanks')
+    await close()
+    await runDueJobs()
+    expect(await mailKinds()).toContain('event-thanks')
+  })
+
+  it('no longer ends an event that is then moved to a later day', async () => {
+    const { running, organizer, close } = await twoEvents()
+    accepted(await rsvpAsMember(await aSignedIn('Ana'), running.id))
+    await close()
+    const date = fromNow(7 * day)
+      .toISOString()
+      .slice(0, 10)
+    const times = { date, startTime: '18:00', endTime: '19:00', timeZone: 'UTC' }
+    const input = eventBody.parse({ title: running.title, mode: 'in-person', place: 'Room 1', ...times })
+    accepted(await editEvent(organizer, running.id, running.revision, input))
+    expect((await rowOf(running.id)).overAt).toEqual(new Date(`${date}T19:00Z`))
+    expect(await mailKinds()).toContain('event-changed')
+  })
 })
 
-it('names no event as the next date that was held early', async () => {
+it('ends nothing by closing a board before the start, or after the end', async () => {
   const { later, close } = await twoEvents()
+  const past = await anEvent({ startsAt: fromNow(-day), endsAt: fromNow(hour - day) })
+  for (const { id, endsAt } of [later, past]) {
+    await close(id)
+    expect((await rowOf(id)).overAt).toEqual(endsAt)
+  }
   expect((await findNextDate(db(), null))?.id).toBe(later.id)
-  await close(later.id)
-  expect(await findNextDate(db(), null)).toBeNull()
+  expect(codeOf(await requestRsvp(later.slug, wish))).toBe('accepted')
 })
 
-it('leaves it out of the upcoming dates of its series', async () => {
-  const { organizer, close } = await twoEvents()
-  const { id } = accepted(await createSeries(organizer, seriesInput()))
-  const [first, ...rest] = await db().event.findMany({ where: { seriesId: id }, orderBy: { startsAt: 'asc' } })
-  await db().event.updateMany({ where: { seriesId: id }, data: { status: 'published' } })
-  await close(first?.id ?? '')
-  expect(await listSeries()).toMatchObject([{ next: rest[0]?.startsAt, upcoming: 2 }])
-  expect(accepted(await getDeskSeries(organizer, id)).dates.map(({ event }) => event?.id)).toEqual(idsOf(rest))
-})
+describe('reopening a board', () => {
+  it('works for an organizer who never joined, and leaves hidden what was hidden since', async () => {
+    const { running, olga, close } = await twoEvents()
+    const topicId = await aTopic(await aGuest(running.id), running.id)
+    accepted(await run(olga.claim, running.id, { type: 'set-phase', phase: 'discussing' }))
+    accepted(await run(olga.claim, running.id, { type: 'start-topic', topicId }))
+    await close()
+    accepted(await run(olga.claim, running.id, { type: 'hide', what: 'topic', targetId: topicId }))
+    const { claim } = await aMember('Otto', 'organizer')
+    accepted(await run(claim, running.id, { type: 'reopen' }))
+    const board = accepted(await getBoard(claim, running.id))
+    expect(board).toMatchObject({ phase: 'discussing', closedAt: null, me: null, topics: [{ hidden: true }] })
+    expect((await rowOf(running.id)).overAt).toEqual(running.endsAt)
+    expect(codeOf(await run(claim, running.id, { type: 'reopen' }))).toBe('not-closed')
+  })
 
-it('suggests how many came from the board, unless there are check-ins or the notes were saved', async () => {
-  const { running, organizer, close } = await twoEvents()
-  for (const name of ['Ana', 'Bo']) await aGuest(running.id, name)
-  await close()
-  await draftFromBoard(running.id)
-  const suggested = async () => accepted(await getNotesForDesk(organizer, running.id)).notes?.cameOnBoard
-  expect(await suggested()).toBe(2)
-  await db().walkIn.create({ data: { id: running.id, eventId: running.id, name: 'Cy', cameAt: new Date() } })
-  expect(await suggested()).toBeUndefined()
-  await db().walkIn.deleteMany()
-  accepted(await saveDraft(organizer, running.id, { markdown: 'Mine', revision: 0, came: null }))
-  expect(await suggested()).toBeUndefined()
+  it('collects topics again if the event is still to come', async () => {
+    const { later, olga, close } = await twoEvents()
+    await close(later.id)
+    accepted(await run(olga.claim, later.id, { type: 'reopen' }))
+    expect(accepted(await getBoard(olga.claim, later.id))).toMatchObject({ stage: 'before', proposing: true })
+  })
+
+  it('also works by undo, which joins the organizer', async () => {
+    const { later, close } = await twoEvents()
+    await close(later.id)
+    const actId = (await db().boardAct.findFirstOrThrow()).id
+    accepted(await run((await aMember('Otto', 'organizer')).claim, later.id, { type: 'undo', actId }))
+    expect(await db().board.findFirstOrThrow()).toMatchObject({ stage: 'before' })
+  })
+
+  it('is not for an acting moderator', async () => {
+    const { running, close } = await twoEvents()
+    const guest = await aGuest(running.id)
+    await close()
+    await db().board.updateMany({ data: { deputyId: guest.guest, deputyAt: new Date(), version: { increment: 1 } } })
+    expect(codeOf(await run(guest, running.id, { type: 'reopen' }))).toBe('not-for-deputies')
+  })
 })

@@ -68,10 +68,10 @@ it('copies all that an organizer set up for an event, but none of its people and
 
   const made = await copy(olga, id)
   const [before, after] = [await read(id), await read(made.id)]
-  const { id: newOne, slug, uid, startsAt, endsAt, createdAt, updatedAt, coverSeed } = after
+  const { id: newOne, slug, uid, startsAt, endsAt, overAt, createdAt, updatedAt, coverSeed } = after
   expect(after).toEqual({
     ...before,
-    ...{ id: newOne, slug, uid, startsAt, endsAt, createdAt, updatedAt, coverSeed, revision: 0, sequence: 0 },
+    ...{ id: newOne, slug, uid, startsAt, endsAt, overAt, createdAt, updatedAt, coverSeed, revision: 0, sequence: 0 },
     ...{ title: 'Coffee Chat #08', date: '2099-08-13', status: 'draft', links: [] },
   })
   expect([slug, startsAt.toISOString()]).toEqual(['2099-08-13-coffee-chat-08', '2099-08-13T16:30:00.000Z'])

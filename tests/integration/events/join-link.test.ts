@@ -190,5 +190,6 @@ it('tells who came last time, or who had a seat if no one counted', async () => 
   expect(await numbers()).toEqual([4, 4, 4, 2])
   await change(past, { mode: 'online' })
   await db().rsvp.updateMany({ where: { personId: bo.id }, data: { cameAt: null } })
-  expect(await numbers()).toEqual([3, 3, 3, 1])
+  // Without check-ins, the others may have got the call's link elsewhere.
+  expect(await numbers()).toEqual([3, 3, 3, 3])
 })

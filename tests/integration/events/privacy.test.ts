@@ -85,7 +85,7 @@ it.each([true, false])('lists a held topic beside its guest only without the rul
   }
   await db().rsvp.create({ data: { id: newId(), eventId, personId: (await aPerson('Zora')).id, ...waiting } })
   const lists = [
-    await listToApprove(eventId, false),
+    await listToApprove(eventId, await aMember('Moderator')),
     valued(await getAllGuests(await aMember('Olga', 'organizer'), eventId)),
     asText(await exported()),
   ].map((list) => JSON.stringify(list))

@@ -197,10 +197,10 @@ it('asks “Still coming?” with times in both zones, and takes the answer from
   expect(await page()).toMatchObject({ state: 'going', asksStillComing: true })
   expect(await page()).toMatchObject({ asksStillComing: true })
   const keep = () => actByRsvpLink(visitor, token, { action: 'keep' }, 'a test')
-  expect(await listAllGuests(event.id, true)).toMatchObject([{ stillComing: false }])
+  expect(await listAllGuests(event.id, visitor)).toMatchObject([{ stillComing: false }])
   valued(await keep())
   valued(await keep())
-  expect(await listAllGuests(event.id, true)).toMatchObject([{ stillComing: true }])
+  expect(await listAllGuests(event.id, visitor)).toMatchObject([{ stillComing: true }])
   expect(await page()).toMatchObject({ state: 'going', asksStillComing: false })
   expect(await getReminders(await aMember('Olga', 'organizer'), event)).toMatchObject({
     kept: 1,

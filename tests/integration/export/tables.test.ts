@@ -25,9 +25,9 @@ const otherColumns: Record<string, string> = {
   Person: 'id calendarGeneration',
   Picture: 'large small createdAt fromEditor',
   Venue: 'updatedAt',
-  Event: 'monthKey summaryTree',
+  Event: 'monthKey summaryTree overAt',
   Rsvp: `freedRoles assignedRoles hasJoinLink weekReminder dayReminder hourReminder keptAt repliedAt repliedTo repliedLeft
-    rating comment`,
+    rating comment participantId`,
   Board: `id version sealed locked clockId clockLengthMs clockEndsAt joinCode
     codeNumber lot paperVoters speakerId deputyId deputyAt lastAt currentTopicId timeboxId timeboxNumber timeboxLengthMs
     timeboxEndsAt timeboxLeftMs clockStartedAt roundId tableCount otherTables`,

@@ -107,12 +107,28 @@ describe('an author', () => {
 describe('the origin of a topic', () => {
   const step = (change: object = {}) => ({
     ...{ title: 'Tea', anonymous: false, votes: 3, name: 'Ana', guest: false, nameHidden: false, gone: false },
+    settings: { notesHidden: false, chathamHouse: false },
+    viewer: { moderator: false, checkedIn: false, participant: { attended: true, removedAt: null } },
     ...{ event: 'May', slug: 'may', date: '2026-05-21', notes: true, ...change },
   })
 
   it('lists its meetings, and who first proposed it', () => {
     const origin = originOf([step({ event: 'April', slug: 'april', guest: true }), step({ name: 'Bo' })], 'participant')
     expect(origin).toMatchObject({ by: 'Ana', guest: true, meetings: [{ title: 'April', votes: 3 }, { title: 'May' }] })
+  })
+
+  it('names its author only to people who saw names on that board', () => {
+    const nameFor = (participant: object | null, notesHidden = false, moderator = false) => {
+      const viewer = { moderator, checkedIn: false, participant }
+      return originOf([step({ viewer, settings: { notesHidden, chathamHouse: false } })], 'moderator')?.by
+    }
+    const onlooker = { attended: false, removedAt: null }
+    expect([nameFor(null), nameFor(onlooker, true), nameFor({ attended: true, removedAt: 1 })]).toEqual([
+      undefined,
+      undefined,
+      undefined,
+    ])
+    expect([nameFor(onlooker), nameFor(null, true, true)]).toEqual(['Ana', 'Ana'])
   })
 
   it('shows names by the rules of the board where it was proposed', () => {

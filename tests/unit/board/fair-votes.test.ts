@@ -58,11 +58,12 @@ describe('in any history', () => {
     }, paper)
   })
 
-  it('a guest who has signed in has no second ballot', () => {
+  it('a guest who has signed in before the close has no second ballot', () => {
     always((steps) => {
       const guests = new Set<string>()
       for (const { after, events } of steps) {
-        for (const event of events ?? []) if (event.type === 'guest-merged') guests.add(event.guestId)
+        for (const event of events ?? [])
+          if (event.type === 'guest-merged' && after.stage !== 'closed') guests.add(event.guestId)
         for (const id of guests) expect(after.ballots.has(id)).toBe(false)
       }
     })

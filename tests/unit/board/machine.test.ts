@@ -99,9 +99,11 @@ describe('a guest who signs in', () => {
     const removed = act(voted, mo, { type: 'remove-participant', participantId: 'bo' })
     expect(act(removed, site, claim('person-bo')).ballots.size).toBe(0)
   })
-  it('is recognized by their id, but not on a closed board', () => {
+  it('is recognized by their id, also on a closed board', () => {
     expect(answer(aBoard(), site, { ...claim('p'), guestId: 'nobody' })).toBe('no-such-participant')
-    expect(answer(act(aBoard(), mo, { type: 'set-phase', phase: 'closed' }), site, claim('p'))).toEqual([])
+    expect(answer(act(aBoard(), mo, { type: 'set-phase', phase: 'closed' }), site, claim('p'))).toMatchObject([
+      { type: 'guest-claimed' },
+    ])
   })
 })
 

@@ -47,7 +47,7 @@ describe('random histories', () => {
       for (const { command, events } of play(history).steps) (events ? accepted : refused).add(command.type)
     }
     expect([...accepted].sort()).toEqual([...new Set(TYPES)].sort())
-    const never = ['hide-name', 'restore-name', 'rename', 'forget', 'meeting-started', 'set-privacy', 'attend']
+    const never = ['hide-name', 'restore-name', 'rename', 'forget', 'meeting-started', 'set-privacy', 'attend', 'list']
     expect([...refused].sort()).toEqual([...new Set(TYPES)].filter((type) => !never.includes(type)).sort())
   })
 })
@@ -178,7 +178,7 @@ describe('after any history', () => {
     })
   })
 
-  it('a closed board changes only in ratings, takeaways, privacy, names, hidden words, topics to carry over, its deputy, and by undo', () => {
+  it('a closed board changes only in ratings, takeaways, privacy, names, hidden words, topics to carry over, its deputy, who joins, and by undo or reopening', () => {
     const bare = (board: Board) => ({
       ...board,
       ...{ version: 0, lastAt: 0, acts: 0, deputy: null },
@@ -187,8 +187,10 @@ describe('after any history', () => {
       lines: shown(new Map([...board.lines].filter(([, { topicId }]) => topicId !== null))),
     })
     always(({ before, after, command }) => {
-      const mayChange = ['forget', 'rename', 'undo'].includes(command.type)
-      if (before.stage === 'closed' && !mayChange) expect(bare(after)).toEqual(bare(before))
+      if (before.stage !== 'closed' || ['forget', 'undo', 'reopen'].includes(command.type)) return
+      const aboutPeople = ['rename', 'change-name', 'join', 'list', 'claim-guest'].includes(command.type)
+      if (!aboutPeople) expect(bare(after)).toEqual(bare(before))
+      expect([after.ballots, after.merged]).toEqual([before.ballots, before.merged])
     })
   })
 

@@ -185,7 +185,10 @@ function chosenFor(
       return { type, id, guestId: person(who), personId: `person-${pick % 5}`, name: word, hidden: pick > 50 }
     case 'meeting-started':
       return { type, id }
+    case 'change-name':
+      return { type, id, name: word }
     case 'attend':
+    case 'list':
     case 'hide-name':
     case 'restore-name':
       return { type, id, participantId }

@@ -18,7 +18,13 @@ const anEvent = (change: Partial<EventView> = {}) =>
   ({
     ...{ id: 'e', slug: 'chat', title: 'Chat', status: 'published', mode: 'online', place: null, timeZone: 'UTC' },
     ...{ startsAt: '2024-03-14T18:00:00Z', endsAt: '2024-03-14T19:00:00Z', hasTime: true, capacity: null, going: 0 },
-    ...{ came: null, cover: null, generatedCover: { accent: null, seed: 1 }, ...change },
+    ...{
+      overAt: '2024-03-14T19:00:00Z',
+      came: null,
+      cover: null,
+      generatedCover: { accent: null, seed: 1 },
+      ...change,
+    },
   }) as EventView
 
 const html = (element: ReactElement) => renderToStaticMarkup(element)

@@ -28,8 +28,7 @@ it('offers visitors the link of their RSVP again, also after the deadline', () =
   const late = { ...event, rsvpsClosed: true } as unknown as RsvpCardProps['event']
   expect(shown({ member: null })).toMatch(again)
   expect(shown({ member: null, event: late })).toMatch(/The deadline has passed.*Already have an RSVP\?/s)
-  for (const change of [{}, { member: null, past: true }, { member: null, closed: true }])
-    expect(shown(change)).not.toContain('Already have an RSVP?')
+  for (const change of [{}, { member: null, past: true }]) expect(shown(change)).not.toContain('Already have an RSVP?')
   const sent = shown({ member: null, event: late, sent: 'link' })
   expect(sent).toMatch(/Check your email\..*If you have an RSVP with this address/s)
   expect(sent).not.toContain('The deadline has passed')

@@ -6,10 +6,10 @@ const hour = 3_600_000
 const later = new Date(now.getTime() + hour)
 
 it.each([
-  [{ status: 'published', endsAt: later }, 'ok'],
-  [{ status: 'draft', endsAt: later }, 'no-such-event'],
-  [{ status: 'cancelled', endsAt: later }, 'event-cancelled'],
-  [{ status: 'published', endsAt: now }, 'event-over'],
+  [{ status: 'published', overAt: later }, 'ok'],
+  [{ status: 'draft', overAt: later }, 'no-such-event'],
+  [{ status: 'cancelled', overAt: later }, 'event-cancelled'],
+  [{ status: 'published', overAt: now }, 'event-over'],
 ] as const)('is open for RSVPs: %j %s', (event, code) => {
   const judged = judgeOpen(event, now)
   expect(judged.ok ? 'ok' : judged.failure.code).toBe(code)

@@ -43,12 +43,12 @@ const waitingIn = (...pools: Pool[]) =>
 const standing = {
   startsAt: fc.constant(soon),
   status: fc.constantFrom('draft' as const, 'published' as const, 'cancelled' as const),
-  endsAt: fc.constantFrom(later, new Date(now.getTime() - hour)),
+  overAt: fc.constantFrom(later, new Date(now.getTime() - hour)),
 }
 
 const unapproved = fc.integer({ min: 0, max: 2 })
 
-const open = { status: 'published' as const, unapproved: 0, startsAt: soon, endsAt: later }
+const open = { status: 'published' as const, unapproved: 0, startsAt: soon, overAt: later }
 
 /** Plans with one pool, and with seats in person and online. Those who switch have seats to give up. */
 const plans: fc.Arbitrary<SeatPlan> = fc.oneof(
@@ -196,7 +196,7 @@ describe('on the last day', () => {
     ...{ id, pool: 'all', size, from: null, offeredUntil },
   })
   const planAt = (hours: number, taken: number, queue: readonly Waiting[]): SeatPlan => ({
-    ...{ status: 'published', unapproved: 0, startsAt: inHours(hours), endsAt: inHours(hours + 1) },
+    ...{ status: 'published', unapproved: 0, startsAt: inHours(hours), overAt: inHours(hours + 1) },
     ...{ pools: { all: { capacity: 4, taken } }, queue },
   })
   const movesAt = (...plan: Parameters<typeof planAt>) => {

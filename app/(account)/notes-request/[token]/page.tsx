@@ -34,7 +34,7 @@ export default async function NotesRequestPage({
   const promise = (
     <>
       We’ll email the notes to <strong className="wrap-anywhere">{link.email}</strong>
-      {published ? '.' : ' once they’re published.'}
+      {published ? ', unless we already have.' : ' once they’re published.'}
       {subscribe ? ' We’ll also invite you to future events, until you unsubscribe.' : null}
     </>
   )

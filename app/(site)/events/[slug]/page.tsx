@@ -136,7 +136,6 @@ export default async function EventPage({ params, searchParams }: Props): Promis
   const card: RsvpCardProps = {
     event,
     past,
-    closed: board?.stage === 'closed',
     member:
       actor.kind === 'member' && !preview
         ? {

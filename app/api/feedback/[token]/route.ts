@@ -8,8 +8,8 @@ import { ok } from '#lib/result'
 export const POST = handleForm(
   giveFeedback,
   { name: 'feedback-link', back: ({ token }) => paths.feedback(token), long: ['comment'] },
-  async ({ params, body }) => {
-    const done = await actByFeedbackLink(params.token, body)
+  async ({ request, params, body }) => {
+    const done = await actByFeedbackLink(params.token, body, request.headers.get('cookie'))
     return done.ok ? ok({ to: paths.feedback(params.token), json: { done: body.action } }) : done
   },
 )

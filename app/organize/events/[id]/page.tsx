@@ -28,7 +28,7 @@ export default async function DeskEventPage({
   const event = found.value
   const edits = mayEditEvents(actor)
   const now = new Date()
-  const past = event.endsAt <= now
+  const past = event.overAt <= now
   const restoring = event.status === 'cancelled' ? await previewRequest(actor, id, { action: 'restore' }) : null
   return (
     <EventFrame event={event} room="overview" edits={edits} now={now} done={(await searchParams).done}>

@@ -6,6 +6,7 @@ import { EventForm } from '#components/events/edit/event-form.tsx'
 import { copyValues, newValues } from '#components/events/edit/event-values.ts'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
+import { keptPrivacy } from '#components/site/privacy-words.ts'
 import { zoneOptions } from '#lib/dates'
 import { getExtras } from '#lib/events/form/queries'
 import { mayEditEvents } from '#lib/events/policy'
@@ -30,7 +31,11 @@ export default async function NewEventPage({ searchParams }: PageProps<'/organiz
   return (
     <Page>
       <DeskNav active="events" />
-      <PageHeader kicker={copied?.ok ? `Copy of ${copied.value.title}` : null} title="New event" />
+      <PageHeader
+        kicker={copied?.ok ? `Copy of ${copied.value.title}` : null}
+        title="New event"
+        lead={copied?.ok ? keptPrivacy(copied.value) : null}
+      />
       <EventForm
         who={actor.id}
         action={saveNewEvent}

@@ -55,6 +55,7 @@ describe('a practice board', () => {
       here: _h,
       now: _now,
       going: _g,
+      checkedIn: _checkedIn,
       joinCode: _c,
       ...whole
     } = await server.read()

@@ -50,13 +50,21 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
         {notFoundPage('We can’t find that board. Its event may have moved.')}
       </SiteShell>
     )
-  const { me, kind, present, here: _here, now, going, joinCode, ...view } = board.value
+  const { me, kind, present, here: _here, now, going, checkedIn, joinCode, ...view } = board.value
   const member = actor.kind === 'member' ? { id: actor.id, name: actor.name } : null
   const organizer = isOrganizer(actor)
   const moderates = organizer || event.moderates
   const writesNotes = moderates || (await takesNotes(actor, event.id))
-  const invitedName = (await getRememberedSeat(actor, await currentCookies(), event.id))?.name
-  const viewer = { member, invitedName, moderator: kind === 'moderator', going, organizer, writesNotes }
+  const seat = await getRememberedSeat(actor, await currentCookies(), event.id)
+  const viewer = {
+    member,
+    invitedName: seat?.name,
+    moderator: kind === 'moderator',
+    going,
+    checkedIn,
+    organizer,
+    writesNotes,
+  }
   const { idea, all, said, draft } = await searchParams
   const [earlier, frequent, { logoVersion }, callUrl, joinPath, next, kept, actions] = await Promise.all([
     getEarlierOf(claim, event.id, { ...view, kind }),
@@ -89,7 +97,7 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
       }}
       afterward={
         // Guests with a seat get the notes with the thank-you email.
-        going || moderates || view.cancelled ? null : (
+        going || seat?.state === 'going' || moderates || view.cancelled ? null : (
           <NotesRequestForm
             slug={slug}
             email={actor.kind === 'member' ? actor.email : undefined}

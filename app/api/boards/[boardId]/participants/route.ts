@@ -2,6 +2,7 @@ import { actorOf } from '#lib/auth/session'
 import * as api from '#lib/board/api'
 import { joinBoard } from '#lib/board/commands'
 import { claimOf, guestCookie } from '#lib/board/identity'
+import { linkRememberedSeat } from '#lib/events/announcements/invitation'
 import { knownBrowser } from '#lib/http/browser'
 import { handle } from '#lib/http/handler/handle'
 import { countWrongCode, limitCodes, limitGuests, limitJoin } from '#lib/http/limits'
@@ -29,7 +30,10 @@ export const POST = handle(api.joinBoard, async ({ request, params: { boardId },
     const { guest, joined: isNew, ...answer } = joined.value
     came = isNew === true
     const headers = new Headers({ 'cache-control': 'no-store' })
-    if (guest && answer.participantId) headers.append('set-cookie', guestCookie(boardId, answer.participantId))
+    if (guest && answer.participantId) {
+      headers.append('set-cookie', guestCookie(boardId, answer.participantId))
+      await linkRememberedSeat(cookies, boardId, answer.participantId)
+    }
     return Response.json(answer, { headers })
   } finally {
     if (!came) await guests?.value()

@@ -35,7 +35,7 @@ export default async function EditEventPage({
         seriesId={event.seriesId}
         zones={zoneOptions()}
         button="Save"
-        hint={savingWords(event, event.endsAt <= now)}
+        hint={savingWords(event, event.overAt <= now)}
       />
     </EventFrame>
   )

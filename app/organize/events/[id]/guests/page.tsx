@@ -42,7 +42,7 @@ export default async function GuestsPage({
   const guests = list.value
   const leaving = await getRemovable(actor, id, asked.remove)
   const now = new Date()
-  const past = event.endsAt <= now
+  const past = event.overAt <= now
   const edits = mayEditEvents(actor)
   const changes = edits && !past && event.status === 'published'
   const addresses = maySeeAddresses(actor)

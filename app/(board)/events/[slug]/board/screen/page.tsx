@@ -33,7 +33,17 @@ export default async function WallScreenPage({ params, searchParams }: Props): P
         {notFoundPage('We can’t find that board. Its event may have moved.')}
       </SiteShell>
     )
-  const { me: _me, kind: _kind, going: _going, here: _here, present, now, joinCode, ...view } = board.value
+  const {
+    me: _me,
+    kind: _kind,
+    going: _going,
+    checkedIn: _checkedIn,
+    here: _here,
+    present,
+    now,
+    joinCode,
+    ...view
+  } = board.value
   const viewer = { member: null, moderator: false, going: false }
   const address = sharedUrl(env()) + (joinCode ? paths.joinBoard(joinCode) : paths.board(event.slug))
   const { slug, title, startsAt, endsAt, hasTime, timeZone } = event

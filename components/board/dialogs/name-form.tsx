@@ -1,0 +1,68 @@
+'use client'
+
+import { type FormEvent, type ReactNode, useState } from 'react'
+import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { Button } from '#components/ui/button.tsx'
+import { TextInput } from '#components/ui/field.tsx'
+import { leaveBoard } from '../live/api.ts'
+
+/** A guest corrects their name, or says that someone else has this browser now. */
+export function NameForm({ close }: { close: () => void }): ReactNode {
+  const { run, boardId } = useBoardLive()
+  const name = useBoard(({ me }) => me?.name ?? '')
+  const [errors, setErrors] = useState<{ name?: string[]; leave?: string }>({})
+
+  async function save(event: FormEvent<HTMLFormElement>): Promise<void> {
+    event.preventDefault()
+    const typed = String(new FormData(event.currentTarget).get('name')).trim()
+    if (!typed) return setErrors({ name: ['Enter your name.'] })
+    const outcome = await run({ type: 'change-name', name: typed }, 'name')
+    if (outcome.ok) close()
+    else setErrors({ name: [outcome.refusal.message] })
+  }
+
+  async function leave(): Promise<void> {
+    const outcome = await leaveBoard(boardId)
+    // Nothing of the earlier guest may stay on the page.
+    if (outcome.ok) location.reload()
+    else setErrors({ leave: outcome.refusal.message })
+  }
+
+  return (
+    <>
+      <form className="grid gap-4" noValidate onSubmit={(event) => void save(event)}>
+        <TextInput
+          scope="guest"
+          name="name"
+          label="Your name"
+          autoComplete="name"
+          maxLength={60}
+          defaultValue={name}
+          errors={errors.name}
+        />
+        <div className="flex flex-wrap gap-3">
+          <Button type="submit">Save name</Button>
+          <Button variant="secondary" onClick={close}>
+            Cancel
+          </Button>
+        </div>
+      </form>
+      <section aria-labelledby="not-you" className="grid justify-items-start gap-2 border-line border-t pt-4">
+        <h3 id="not-you" className="text-lead">
+          Not you?
+        </h3>
+        <p className="text-muted">
+          Topics and votes from this browser stay on the board, but no one can change them from here anymore.
+        </p>
+        <Button size="small" variant="secondary" onClick={() => void leave()}>
+          Join as someone else
+        </Button>
+        {errors.leave ? (
+          <p role="alert" className="said">
+            {errors.leave}
+          </p>
+        ) : null}
+      </section>
+    </>
+  )
+}

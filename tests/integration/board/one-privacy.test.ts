@@ -1,0 +1,165 @@
+import { describe, expect, it } from 'vitest'
+import { joinBoard, proposeForMember } from '#lib/board/commands'
+import type { Claim } from '#lib/board/identity'
+import { getBoard } from '#lib/board/queries'
+import { db, transaction } from '#lib/db/client'
+import type { Prisma } from '#lib/db/generated/client'
+import { addWalkIn } from '#lib/events/check-in/commands'
+import { createEvent } from '#lib/events/commands'
+import { getLatestGuests } from '#lib/events/guests/queries'
+import { eventBody } from '#lib/events/schema'
+import { createSeries } from '#lib/events/series/commands'
+import { extendAllSeries } from '#lib/events/series/commands-occurrences'
+import { newId } from '#lib/ids'
+import { getBoardRecord } from '#lib/notes/board-privacy'
+import { notify } from '#lib/realtime/port'
+import { seedEmpty } from '#lib/sample/seed'
+import { accepted, aGuest, aMember, aTopic, codeOf, run, stranger, watch } from '#tests/support/board'
+import { actorOf } from '#tests/support/closed-meeting'
+import { anEvent, day, fromNow, hour } from '#tests/support/factories'
+import { seriesInput } from '#tests/support/series'
+
+const running = (change: Partial<Prisma.EventUncheckedCreateInput>) =>
+  anEvent({ startsAt: fromNow(-hour / 2), endsAt: fromNow(hour / 2), ...change })
+const namesFor = async (claim: Claim, boardId: string) =>
+  accepted(await getBoard(claim, boardId)).people.map(({ name }) => name)
+const privately = { chathamHouse: true, notesHidden: true }
+
+describe('an acting moderator', () => {
+  async function takenOver(change: Partial<Prisma.EventUncheckedCreateInput>) {
+    const { id } = await running(change)
+    const deputy = await aGuest(id, 'Xavier')
+    accepted(await run(deputy, id, { type: 'take-over' }))
+    const set = async (settings: object, by = deputy) =>
+      codeOf(await run(by, id, { type: 'change-settings', settings }))
+    return { id, deputy, set, olga: (await aMember('Olga', 'organizer')).claim }
+  }
+
+  it('cannot lift the rule, publish the notes or admit more people, but can resend what is set', async () => {
+    const { set, olga } = await takenOver(privately)
+    expect(await set({ admission: 'members' })).toBe('accepted')
+    for (const looser of [
+      { chathamHouse: false },
+      { notesHidden: false },
+      { admission: 'guests' },
+      { admission: 'code' },
+    ])
+      expect(await set(looser)).toBe('stays-private')
+    expect(await set({ ...privately, admission: 'members', votesEach: 4 })).toBe('accepted')
+    expect(await set({ chathamHouse: false }, olga)).toBe('accepted')
+  })
+
+  it('cannot undo the rule', async () => {
+    const { id, deputy, set, olga } = await takenOver({})
+    await set({ chathamHouse: true }, olga)
+    const actId = accepted(await getBoard(deputy, id)).undoable ?? ''
+    expect(codeOf(await run(deputy, id, { type: 'undo', actId }))).toBe('stays-private')
+  })
+})
+
+describe('under the Chatham House Rule', () => {
+  it('proposing puts no one on the list of people, which is sorted by name', async () => {
+    const { id } = await running({ chathamHouse: true })
+    const [zora, max] = [await aMember('Zora'), await aMember('Max')]
+    const author = { boardId: id, personId: zora.personId, name: 'Zora', nameHidden: false, going: true }
+    accepted(await transaction((tx) => proposeForMember(tx, { ...author, title: 'My burnout', commandId: newId() })))
+    await aTopic(max.claim, id)
+    const [yan] = [await aGuest(id, 'Yan'), await aGuest(id, 'Abe')]
+    expect(accepted(await getBoard(yan, id)).counts.people).toBe(2)
+    expect(await namesFor((await aMember('Olga', 'organizer')).claim, id)).toEqual(['Abe', 'Yan'])
+    expect(await db().participant.findFirst({ where: { name: 'Zora' } })).toMatchObject({ attended: false })
+    accepted(await joinBoard(max.claim, id, { id: newId(), name: 'Max', watching: true }, null))
+    expect(await namesFor(yan, id)).toEqual(['Abe', 'Max', 'Yan'])
+  })
+
+  it('nor does starting to write a topic before the event', async () => {
+    const { id } = await anEvent({ chathamHouse: true })
+    accepted(await joinBoard((await aMember('Zora')).claim, id, { id: newId(), name: 'Zora', watching: true }, null))
+    expect(await namesFor(await aGuest(id, 'Yan'), id)).toEqual(['Yan'])
+  })
+
+  it('removing someone leaves their topics, or the moderator would learn which are theirs', async () => {
+    const { id } = await running({ chathamHouse: true })
+    const zora = await aGuest(id, 'Zora')
+    await aTopic(zora, id, 'My burnout')
+    const { claim } = await aMember('Olga', 'organizer')
+    accepted(await run(claim, id, { type: 'remove-participant', participantId: zora.guest ?? '', words: true }))
+    expect(accepted(await getBoard(claim, id)).topics).toMatchObject([{ title: 'My burnout' }])
+  })
+})
+
+describe('a private board that no one closed', () => {
+  it('shows who was there only to people who took part, once the event is over', async () => {
+    const { id } = await running({ chathamHouse: true })
+    const zora = await aGuest(id, 'Zora')
+    await db().event.update({ where: { id }, data: { startsAt: fromNow(-day), endsAt: fromNow(hour - day) } })
+    const late = await aGuest(id, 'Late')
+    expect([await namesFor(late, id), await namesFor(zora, id)]).toEqual([[], ['Late', 'Zora']])
+  })
+
+  it('takes the names from an open stream when the event ends', async () => {
+    const { id } = await running({ chathamHouse: true })
+    const { claim } = await aMember('Wes')
+    accepted(await joinBoard(claim, id, { id: newId(), name: 'Wes', watching: true }, null))
+    const stream = await watch(claim, id)
+    expect((await stream.until(({ event }) => event === 'snapshot')).data.kind).toBe('participant')
+    await db().event.update({ where: { id }, data: { endsAt: fromNow(-60_000) } })
+    await transaction((tx) => notify(tx, 'quorum_board', id))
+    const { data } = await stream.until(({ event, data }) => event === 'snapshot' && data.kind === 'public')
+    expect(data.view).toMatchObject({ people: [] })
+    stream.close()
+  })
+})
+
+it('shows a moderator only the name that they typed beside a member’s address', async () => {
+  const { id } = await running({})
+  const [mo, zora] = [await aMember('Mo'), await aMember('Zora')]
+  await db().eventModerator.create({ data: { eventId: id, personId: mo.personId } })
+  const moderator = actorOf(mo, 'member')
+  accepted(await addWalkIn(moderator, id, { id: newId(), name: 'Typed', email: `${zora.personId}@example.org` }))
+  expect((await getLatestGuests(moderator, id)).names).toEqual(['Typed'])
+  expect((await getBoardRecord(moderator, id))?.names).toEqual(['Mo', 'Typed'])
+  const organizer = actorOf(await aMember('Olga', 'organizer'), 'organizer')
+  expect((await getBoardRecord(organizer, id))?.names).toEqual(['Mo', 'Typed', 'Zora'])
+})
+
+describe('a copy', () => {
+  const organizer = async () => actorOf(await aMember('Olga', 'organizer'), 'organizer')
+
+  it('keeps the privacy, also when the site’s defaults are saved again', async () => {
+    await seedEmpty('Tea')
+    await db().site.updateMany({ data: { chathamHouse: false, notesHidden: false } })
+    const original = await anEvent(privately)
+    const times = { date: '2099-01-05', startTime: '18:00', endTime: '19:00', timeZone: 'UTC' }
+    const input = eventBody.parse({ title: 'Copy', mode: 'in-person', place: 'Room 1', ...times })
+    const { id } = accepted(await createEvent(await organizer(), input, original.id))
+    await db().site.updateMany({ data: { chathamHouse: false, notesHidden: false } })
+    expect(await db().event.findUnique({ where: { id } })).toMatchObject(privately)
+  })
+
+  it('keeps it in a series, until one of its events is less private', async () => {
+    const { id } = accepted(await createSeries(await organizer(), seriesInput(), (await anEvent(privately)).id))
+    const next = async () => {
+      await db().series.update({ where: { id }, data: { ahead: { increment: 1 } } })
+      await extendAllSeries()
+      return db().event.findFirstOrThrow({ where: { seriesId: id }, orderBy: { startsAt: 'desc' } })
+    }
+    const fourth = await next()
+    expect(fourth).toMatchObject(privately)
+    await db().event.update({ where: { id: fourth.id }, data: { notesHidden: false } })
+    expect(await next()).toMatchObject({ chathamHouse: true, notesHidden: false })
+  })
+})
+
+it('lets a guest correct their name, also on the closed board, and a hidden name stays hidden', async () => {
+  const { id } = await running({})
+  const [john, bo] = [await aGuest(id, 'Jhon'), await aGuest(id, 'Bo')]
+  const { claim } = await aMember('Olga', 'organizer')
+  accepted(await run(claim, id, { type: 'set-phase', phase: 'closed' }))
+  accepted(await run(john, id, { type: 'change-name', name: 'John' }))
+  expect(await namesFor(bo, id)).toEqual(['John', 'Bo', 'Olga'])
+  accepted(await run(claim, id, { type: 'hide', what: 'person', targetId: john.guest ?? '' }))
+  accepted(await run(john, id, { type: 'change-name', name: 'Rude' }))
+  expect(await namesFor(bo, id)).toEqual(['Someone', 'Bo', 'Olga'])
+  expect(codeOf(await run(stranger, id, { type: 'change-name', name: 'Eve' }))).toBe('not-joined')
+})

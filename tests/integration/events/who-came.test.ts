@@ -1,0 +1,162 @@
+import { describe, expect, it } from 'vitest'
+import { visitor } from '#lib/auth/actor'
+import { makeToken } from '#lib/auth/token'
+import { joinBoard } from '#lib/board/commands'
+import { guestCookie } from '#lib/board/identity'
+import { getBoard } from '#lib/board/queries'
+import { db } from '#lib/db/client'
+import type { Prisma } from '#lib/db/generated/client'
+import { invitationToken, linkRememberedSeat } from '#lib/events/announcements/invitation'
+import { feedbackExpiry, feedbackScope } from '#lib/events/feedback/rules'
+import { getGuests } from '#lib/events/guests/queries'
+import { countAddressees } from '#lib/events/messages/store'
+import { getEvent } from '#lib/events/queries'
+import { seatCookie } from '#lib/http/seat-cookie'
+import { newId } from '#lib/ids'
+import { actByFeedbackLink, getEventRatings } from '#lib/notes/feedback'
+import { accepted, aGuest, aMember, aTopic, codeOf, joins, run } from '#tests/support/board'
+import { actorOf } from '#tests/support/closed-meeting'
+import { anEvent, fromNow, hour } from '#tests/support/factories'
+
+/** An event that is running, online unless changed. Its organizer joins by closing the board. */
+async function aRunningEvent(change: Partial<Prisma.EventUncheckedCreateInput> = {}) {
+  const event = await anEvent({ startsAt: fromNow(-hour / 2), endsAt: fromNow(hour / 2), mode: 'online', ...change })
+  const olga = await aMember('Olga', 'organizer')
+  return {
+    event,
+    olga,
+    close: async () => accepted(await run(olga.claim, event.id, { type: 'set-phase', phase: 'closed' })),
+    came: async () => (await getEvent(visitor, event.slug))?.came,
+    /** A member with a seat. */
+    async seated(name: string, more: Partial<Prisma.RsvpUncheckedCreateInput> = {}) {
+      const { personId, claim } = await aMember(name)
+      const data = { id: newId(), eventId: event.id, personId, status: 'going' as const, queuedAt: new Date(), ...more }
+      return { personId, claim, rsvp: await db().rsvp.create({ data }), email: `${personId}@example.org` }
+    },
+  }
+}
+
+const byLink = { cameAt: new Date(), cameOnline: true }
+const header = (setCookie: string) => setCookie.split(';')[0] ?? ''
+
+describe('the count', () => {
+  it('has members and guests on the board, and people who only used their link, each once', async () => {
+    const { event, seated, close, came } = await aRunningEvent()
+    await joins(await seated('Ada', byLink), event.id)
+    await joins(await seated('Ben'), event.id)
+    await seated('Cleo', byLink)
+    await seated('Dev')
+    expect(await came()).toBeNull()
+    await joins(await aMember('Eli'), event.id)
+    await aGuest(event.id)
+    await close()
+    expect(await came()).toBe(4)
+  })
+
+  it('is that of the door if more were checked in', async () => {
+    const { event, seated, close, came } = await aRunningEvent({ mode: 'in-person' })
+    await seated('Ada', { cameAt: new Date(), plusOnes: 2 })
+    await db().walkIn.create({ data: { id: newId(), eventId: event.id, name: 'Ben', cameAt: new Date() } })
+    await aGuest(event.id, 'Ada')
+    await close()
+    expect(await came()).toBe(4)
+  })
+
+  it('is unknown if only the moderator used the board', async () => {
+    const { event, olga, seated, close, came } = await aRunningEvent({ mode: 'in-person' })
+    await seated('Ada')
+    await aTopic(olga.claim, event.id)
+    await close()
+    expect(await came()).toBeNull()
+  })
+
+  it('leaves out someone whom a moderator removed', async () => {
+    const { event, olga, close, came } = await aRunningEvent()
+    const [spam] = [await aGuest(event.id, 'Spam'), await aGuest(event.id, 'Ada')]
+    accepted(await run(olga.claim, event.id, { type: 'remove-participant', participantId: spam.guest ?? '' }))
+    await close()
+    expect(await came()).toBe(2)
+  })
+
+  it('adds a guest with a remembered seat to those who used their link, without showing that they came', async () => {
+    const { event, olga, seated, close, came } = await aRunningEvent()
+    for (const name of ['Ada', 'Ben']) await seated(name, byLink)
+    const { email } = await seated('Sam')
+    const subscriber = { id: newId(), email, source: 'footer', askedAt: new Date(), confirmedAt: new Date() }
+    await db().subscription.create({ data: subscriber })
+    const cookies = header(seatCookie(event, invitationToken(event, subscriber)))
+    await linkRememberedSeat(cookies, event.id, (await aGuest(event.id, 'Sam')).guest ?? '')
+    await close()
+    expect(await came()).toBe(3)
+    const wish = { search: 'Sam', show: 'all', sort: 'name', page: 1 } as const
+    expect(accepted(await getGuests(actorOf(olga, 'organizer'), event.id, wish)).guests).toMatchObject([
+      { came: false },
+    ])
+  })
+})
+
+describe('people who came last time', () => {
+  const reached = async () => countAddressees(db(), (await anEvent()).id, ['last'])
+
+  it('are everyone with a seat and the members on the board, unless there were check-ins', async () => {
+    const { event, olga, seated, close } = await aRunningEvent()
+    await seated('Ada', byLink)
+    const ben = await seated('Ben')
+    await seated('Cleo')
+    await joins(await aMember('Eli'), event.id)
+    await close()
+    expect(await reached()).toBe(4)
+    const wish = { search: '', show: 'all', sort: 'name', page: 1 } as const
+    const absent = async () => accepted(await getGuests(actorOf(olga, 'organizer'), event.id, wish)).counts.absent
+    expect(await absent()).toBe(0)
+    await db().rsvp.update({ where: { id: ben.rsvp.id }, data: { cameAt: new Date() } })
+    expect([await reached(), await absent()]).toEqual([3, 1])
+  })
+})
+
+describe('after the board is closed', () => {
+  it('a guest who signs in keeps their notes and takeaway, and all votes stay', async () => {
+    const { event, olga, close, came } = await aRunningEvent({ notesHidden: true })
+    const gia = await aMember('Gia')
+    const topicId = await aTopic(gia.claim, event.id)
+    const guest = await aGuest(event.id, 'Gia')
+    accepted(await run(olga.claim, event.id, { type: 'set-phase', phase: 'voting' }))
+    for (const claim of [gia.claim, guest]) accepted(await run(claim, event.id, { type: 'vote', topicId }))
+    await close()
+    accepted(await run(guest, event.id, { type: 'set-takeaway', text: 'Ask early' }))
+    const both = { ...gia.claim, guest: guest.guest }
+    expect(accepted(await getBoard(both, event.id))).toMatchObject({
+      me: { guest: false, takeaway: { text: 'Ask early' } },
+      topics: [{ votes: 2 }],
+    })
+    accepted(await run(gia.claim, event.id, { type: 'remove-takeaway' }))
+    expect(await came()).toBe(2)
+  })
+
+  it('only someone who was checked in can still join', async () => {
+    const { event, seated, close } = await aRunningEvent({ notesHidden: true })
+    const [ida, absent] = [await seated('Ida', { cameAt: new Date() }), await seated('Abe')]
+    await close()
+    accepted(await run(ida.claim, event.id, { type: 'set-takeaway', text: 'Ask early' }))
+    expect(codeOf(await joinBoard(absent.claim, event.id, { id: newId(), name: 'Abe' }, null))).toBe('board-closed')
+  })
+
+  it('someone who only watched adds no takeaway to private notes', async () => {
+    const { event, close } = await aRunningEvent({ notesHidden: true })
+    const { claim } = await aMember('Wes')
+    accepted(await joinBoard(claim, event.id, { id: newId(), name: 'Wes', watching: true }, null))
+    await close()
+    expect(codeOf(await run(claim, event.id, { type: 'set-takeaway', text: 'Hello' }))).toBe('did-not-take-part')
+  })
+
+  it('a guest who rates there and from the thank-you, in one browser, rates once', async () => {
+    const { event, seated, close } = await aRunningEvent()
+    const [{ rsvp, email }, guest] = [await seated('Sam'), await aGuest(event.id, 'Sam')]
+    await close()
+    accepted(await run(guest, event.id, { type: 'rate', value: 1 }))
+    const token = makeToken(rsvp.id, feedbackExpiry(event.endsAt), feedbackScope({ eventId: event.id, email }))
+    const cookies = header(guestCookie(event.id, guest.guest ?? ''))
+    accepted(await actByFeedbackLink(token, { action: 'rate', value: 2 }, cookies))
+    expect(await getEventRatings(visitor, event.id)).toMatchObject({ count: 1 })
+  })
+})
