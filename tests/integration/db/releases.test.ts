@@ -10,6 +10,7 @@ import { db } from '#lib/db/client'
 import { countRecipients } from '#lib/events/announcements/store'
 import { previewRequest } from '#lib/events/changes/queries'
 import { getAllGuests } from '#lib/events/guests/queries'
+import { getEvent } from '#lib/events/queries'
 import { editSeries, restoreSeriesDate } from '#lib/events/series/commands'
 import { getWrittenSeries } from '#lib/events/series/queries'
 import { seriesBody } from '#lib/events/series/schema'
@@ -21,7 +22,7 @@ import { getBrokenLinks, getNamedPath, getResourcePage } from '#lib/resources/me
 import { seedEmpty } from '#lib/sample/seed'
 import { findEverywhere } from '#lib/search/queries'
 import { workers } from '#lib/wire'
-import { stranger } from '#tests/support/board'
+import { run, stranger } from '#tests/support/board'
 import { exported } from '#tests/support/community'
 import { runDueJobs } from '#tests/support/due-jobs'
 import { tablesThatHold } from '#tests/support/dump'
@@ -57,7 +58,7 @@ function rowCounts(release: string): [table: string, rows: number][] {
   })
 }
 
-it.each(['0.1.0', '0.2.0', '0.3.0'])('opens a backup of %s with all rows', async (release) => {
+it.each(['0.1.0', '0.2.0', '0.3.0', '0.4.0'])('opens a backup of %s with all rows', async (release) => {
   const { url } = await open(release)
   const tables = rowCounts(release).filter(([table, rows]) => rows > 0 && table !== 'public."Session"')
   expect(tables.length).toBeGreaterThan(15)
@@ -150,31 +151,40 @@ it('ends open links in a restore, and still deletes a former address with its pe
   expect(await tablesThatHold(url, 'sam@example.org')).toEqual({})
 })
 
-const exportFile = 'tests/fixtures/releases/0.3.0.export.zip'
+const exportOf = (release: string) => readFileSync(`tests/fixtures/releases/${release}.export.zip`)
 
-async function importExport() {
+async function importExport(release: string) {
   await seedEmpty('A new site')
-  valued(await importFile(null, { name: 'export.zip', bytes: readFileSync(exportFile) }, {}))
+  valued(await importFile(null, { name: 'export.zip', bytes: exportOf(release) }, {}))
   return { organizer: await aMember('Otto', 'organizer') }
+}
+
+/** Today's export has each record of a release's export, with each of its fields. It only withholds more under the rule. */
+async function expectRecordsOf(release: string, count: number, organizer: { email: string }) {
+  const today = await exported()
+  const lists = Object.entries(unzipSync(exportOf(release))).filter(([path]) =>
+    /^private\/(?!quorum).*\.json$/.test(path),
+  )
+  expect(lists).toHaveLength(count)
+  const ruled = await db().event.findMany({ where: { chathamHouse: true } })
+  const withoutTime = (topic: { eventId: string }) => {
+    const event = ruled.find(({ id }) => id === topic.eventId)
+    return event ? { ...topic, proposedAt: event.createdAt.toISOString() } : topic
+  }
+  for (const [path, bytes] of lists) {
+    const [now, then] = [today.get(path), Buffer.from(bytes)].map((file) => JSON.parse(String(file)))
+    const withoutOtto = Array.isArray(now) ? now.filter(({ email }) => email !== organizer.email) : now
+    expect(withoutOtto, path).toMatchObject(path === 'private/topics.json' ? then.map(withoutTime) : then)
+  }
 }
 
 it.each([
   ['backup', () => open('0.3.0')],
-  ['export', importExport],
+  ['export', () => importExport('0.3.0')],
 ])('keeps the records, links, privacy, series and invitation in the %s of 0.3.0', async (_, load) => {
   const { organizer } = await load()
 
-  // Today's export has each record of that release's export, with each of its fields.
-  const today = await exported()
-  const lists = Object.entries(unzipSync(readFileSync(exportFile))).filter(([path]) =>
-    /^private\/(?!quorum).*\.json$/.test(path),
-  )
-  expect(lists).toHaveLength(23)
-  for (const [path, bytes] of lists) {
-    const [now, then] = [today.get(path), Buffer.from(bytes)].map((file) => JSON.parse(String(file)))
-    const withoutOtto = Array.isArray(now) ? now.filter(({ email }) => email !== organizer.email) : now
-    expect(withoutOtto, path).toMatchObject(then)
-  }
+  await expectRecordsOf('0.3.0', 23, organizer)
 
   const slug = '2026-12-26-node.js-vs.-deno-2.0...'
   expect(await getNotes(visitor, slug)).toMatchObject({ event: { title: 'Node.js vs. Deno 2.0…' } })
@@ -226,7 +236,7 @@ it.each([
 
 it.each([
   ['backup', () => open('0.3.0')],
-  ['export', importExport],
+  ['export', () => importExport('0.3.0')],
 ])('opens the notes of a board in the %s of 0.3.0 to no one who was only checked in', async (_, load) => {
   await load()
   const [{ id: eventId }, cam] = [await eventCalled('Salary night'), await aMember('Cam')]
@@ -257,4 +267,42 @@ it('keeps the participants and the open invitation to moderate of 0.3.0', async 
   expect(await db().moderatorInvitation.findMany()).toMatchObject([
     { email: 'newcomer@example.org', eventId: (await eventCalled('Summer picnic')).id },
   ])
+})
+
+it.each([
+  ['backup', () => open('0.4.0')],
+  ['export', () => importExport('0.4.0')],
+])('keeps the split, the private and the early closed board in the %s of 0.4.0', async (_, load) => {
+  const { organizer } = await load()
+  await expectRecordsOf('0.4.0', 24, organizer)
+
+  const split = await eventCalled('Two tables')
+  const board = valued(await getBoard(stranger, split.id))
+  expect(board).toMatchObject({ lines: [{ text: 'Bound the drift' }], closing: [{ text: 'Read the paper twice' }] })
+  expect(board.topics.map(({ title, table }) => [title, table])).toEqual([
+    ['Raft or Paxos?', 1],
+    ['Hybrid clocks', 2],
+    ['Backpressure', undefined],
+  ])
+  expect(+split.overAt).toBe(board.closedAt)
+
+  const { id: privateId } = await eventCalled('Burnout evening')
+  expect(valued(await getBoard(stranger, privateId))).toMatchObject({ lines: [], people: [] })
+  const moderated = valued(await getBoard(claimOf(organizer), privateId))
+  expect(moderated).toMatchObject({ topics: [{ title: 'Saying no' }], lines: [{ text: 'Ask for a week off' }] })
+  expect(JSON.stringify(moderated)).not.toMatch(/Zora|authorId/)
+
+  const early = await eventCalled('Closed too soon')
+  expect(early.overAt).toEqual(early.endsAt)
+  valued(await run(claimOf(organizer), early.id, { type: 'reopen' }))
+  expect(valued(await getBoard(stranger, early.id))).toMatchObject({ proposing: true, topics: [{ title: 'Leases' }] })
+})
+
+it('counts and lists the people who took part on the boards of 0.4.0', async () => {
+  await open('0.4.0')
+  expect((await getEvent(visitor, (await eventCalled('Two tables')).slug))?.came).toBe(4)
+  const yan = await db().participant.findFirstOrThrow({ where: { name: 'Yan' } })
+  const { people, lines } = valued(await getBoard({ sessionId: null, guest: yan.id }, yan.boardId))
+  expect(people.map(({ name }) => name)).toEqual([expect.stringMatching(/^Ines/), 'Max', 'Yan'])
+  expect(lines).toHaveLength(1)
 })
