@@ -124,6 +124,7 @@ export const paths = {
   join: (token: string) => `/j/${part(token)}`,
   eventAnswered: (slug: string, said: 'yes' | 'no' | 'later') => `/events/${part(slug)}?said=${said}`,
   rsvpSent: (slug: string) => `/events/${part(slug)}?sent=1`,
+  rsvpSentToOther: (slug: string) => `/events/${part(slug)}?sent=other`,
   linkSent: (slug: string) => `/events/${part(slug)}?sent=link`,
   organize: (wish: { page?: number } = {}) => `/organize${query(wish)}`,
   organizeEvents: (wish: { q?: string; upcoming?: number; page?: number } = {}) => `/organize/events${query(wish)}`,

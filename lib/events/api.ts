@@ -123,7 +123,7 @@ export const actByLink = operation({
   path: '/api/rsvps/{token}',
   tag: 'events',
   summary:
-    'Confirms, changes, keeps, cancels or restores an RSVP, accepts an offered seat, or changes how many people come along, their answers, or whether they join in person or online, with the token from an email’s link. Also carries over (`bring`) or drops (`let-go`) the person’s topics from earlier events. `answer1` answers the question whose text is in `question1`, or else the event’s first question.',
+    'Confirms, changes, keeps, cancels or restores an RSVP, accepts an offered seat, or changes how many people come along, their answers, or whether they join in person or online, with the token from an email’s link. Also carries over (`bring`) or drops (`let-go`) the person’s topics from earlier events. `confirm` renames no one: `change` does. If the address already has an RSVP, `confirm` adds no seat, except with `asPlusOne`. `answer1` answers the question whose text is in `question1`, or else the event’s first question.',
   form: true,
   params: z.object({ token: linkToken }),
   body: rsvpActionBody,

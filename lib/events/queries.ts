@@ -1,7 +1,7 @@
 import { type Actor, isOrganizer } from '../auth/actor.ts'
 import { checkToken, readToken } from '../auth/token.ts'
 import { db } from '../db/client.ts'
-import type { Person } from '../db/generated/client.ts'
+import type { Person, Rsvp } from '../db/generated/client.ts'
 import { paths } from '../paths.ts'
 import { findPersonByEmail } from '../people/store.ts'
 import { fail, ok, type Result } from '../result.ts'
@@ -19,7 +19,7 @@ import { rolesToLose } from './roles/store.ts'
 import { readUndo } from './rsvp/queries-undo.ts'
 import { findRsvpLink, hasRole, type RsvpLink } from './rsvp/store.ts'
 import type { UndoView } from './rsvp/view-undo.ts'
-import { attended, joinLink, linkCounts, noSuchEvent, rsvpScope, signsIn, speaksFor } from './rules.ts'
+import { attended, isOtherName, joinLink, linkCounts, noSuchEvent, rsvpScope, signsIn, speaksFor } from './rules.ts'
 import type { Answer } from './rules-questions.ts'
 import type { SeatMode } from './schema.ts'
 import { patternOf, patternWords } from './series/rules.ts'
@@ -128,6 +128,13 @@ export type RsvpLinkView = {
   personId: string | null
   email: string
   name: string
+  /** Before Confirm, if the address already has a name. Confirm keeps that. */
+  known: {
+    /** The name in the RSVP form, if it is another. */
+    otherName: string | null
+    /** The RSVP that the address already has for this event. Confirm adds no second one. */
+    rsvp: { state: GuestState; plusOnes: number } | null
+  } | null
   topic: string
   /** What the unconfirmed request chose; null if nothing. */
   mode: SeatMode | null
@@ -161,7 +168,8 @@ export async function getRsvpLink(actor: Actor, text: string): Promise<Result<Rs
   const event = row && (await rows.readEvent(row.slug, link.rsvp?.personId ?? null))
   if (!event || !maySeeEvent(actor, event)) return noSuchEvent()
   const person = link.rsvp ? link.person : await findPersonByEmail(db(), link.email)
-  const { first, speaks } = await judgeHolder(actor, link, person)
+  const rsvp = link.rsvp ?? (person && (await findRsvp(db(), link.eventId, person.id)))
+  const { first, speaks } = await judgeHolder(actor, link, person, rsvp)
   const isConfirmed = link.request?.confirmedAt !== null
   return ok({
     state: link.rsvp && person && isConfirmed ? guestState(link.rsvp, person) : 'unconfirmed',
@@ -171,7 +179,8 @@ export async function getRsvpLink(actor: Actor, text: string): Promise<Result<Rs
     event,
     personId: link.rsvp?.personId ?? null,
     email: link.email,
-    name: (speaks ? link.person : person)?.name || link.request?.name || '',
+    name: person?.name || link.request?.name || '',
+    known: person?.name && link.request && !isConfirmed ? knownOf(person, rsvp, link.request.name) : null,
     topic: link.request?.confirmedAt ? '' : (link.request?.topic ?? ''),
     mode: (link.request?.mode ?? null) as SeatMode | null,
     plusOnes: link.request?.plusOnes ?? 0,
@@ -186,13 +195,18 @@ export async function getRsvpLink(actor: Actor, text: string): Promise<Result<Rs
   })
 }
 
+function knownOf(person: Person, rsvp: Rsvp | null, typed: string): RsvpLinkView['known'] {
+  const earlier = rsvp && { state: guestState(rsvp, person), plusOnes: rsvp.plusOnes }
+  return { otherName: isOtherName(person, typed) ? typed : null, rsvp: isExpected(earlier?.state) ? earlier : null }
+}
+
 /** Whether this visitor would be signed in by Confirm, and may change the name and propose topics. */
 async function judgeHolder(
   actor: Actor,
-  { request, rsvp, eventId }: RsvpLink,
+  { request, rsvp }: RsvpLink,
   person: Person | null,
+  known: Rsvp | null,
 ): Promise<{ first: boolean; speaks: boolean }> {
-  const known = person && (await findRsvp(db(), eventId, person.id))
   const role = person !== null && (await hasRole(db(), person))
   const first =
     request !== null &&

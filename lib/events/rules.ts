@@ -1,5 +1,6 @@
 import type { TokenScope } from '../auth/token.ts'
 import { fail, ok, type Result } from '../result.ts'
+import { fold } from '../search/rules-words.ts'
 import { counted } from '../wording.ts'
 
 /** The refusal for an event that does not exist or that the actor may not see. */
@@ -143,6 +144,11 @@ export function speaksFor(given: {
   signsIn: boolean
 }): boolean {
   return given.isTheirs || given.signsIn || !(given.hasRole || given.hasSignedIn)
+}
+
+/** Whether a name that was typed with an email address differs from that of its person, so it may be someone else's. */
+export function isOtherName(person: { name: string }, typed: string): boolean {
+  return person.name !== '' && typed !== '' && fold(person.name) !== fold(typed)
 }
 
 /** What the token of an RSVP link is signed for: one person’s RSVP to one event, until it is revoked. */

@@ -65,8 +65,10 @@ export const linkAgainBody = z.object({ email: emailAddress })
 export const rsvpActionBody = z.discriminatedUnion('action', [
   z.object({
     action: z.literal('confirm'),
-    /** Without it, the name stays the same. */
+    /** Only counts if the address has no name yet. */
     name: label('Your name', 60).optional(),
+    /** If the address already has an RSVP, adds one person to it. */
+    asPlusOne: choice,
     topic: optional(label('The topic', 140)),
     /** Without it, the choice from the RSVP form counts, as for `subscribe`. */
     mode: optional(seatMode),

@@ -64,6 +64,41 @@ for (const scripts of [true, false]) {
       await expect(page.getByText('You have your seat back.')).toBeVisible()
     })
 
+    test('a second person with the same address comes as a guest, or gets their own link', async ({
+      page,
+      request,
+    }) => {
+      const [email, own] = [freshAddress('ana'), freshAddress('cy')]
+      const event = await aMeeting('One address', { plusOnes: 1 })
+      const opened: string[] = []
+      const openLink = async (name: string) => {
+        await request.post(`/api/events/${event.slug}/rsvps`, { data: { name, email } })
+        const newest = async () => linkTo(await awaitMail(request, email, /Confirm your RSVP/), '/rsvp/')
+        await expect.poll(async () => opened.includes(await newest())).toBe(false)
+        opened.push(await newest())
+        await page.goto(await newest())
+      }
+      await openLink('Ana')
+      await page.getByRole('button', { name: 'Confirm' }).click()
+      await expect(page.getByText('Your seat is saved.')).toBeVisible()
+
+      await openLink('Bruno')
+      await expect(page.getByText('This address already has a seat.')).toBeVisible()
+      await page.getByRole('button', { name: 'Bring them as my guest' }).click()
+      await expect(page.getByLabel('Who’s coming?')).toHaveValue('1')
+      await expect(page.getByText('Ana', { exact: true }).last()).toBeVisible()
+
+      await openLink('Cy')
+      await expect(page.getByRole('button', { name: 'Bring them as my guest' })).toBeHidden()
+      await page.getByLabel('Their email address').fill(own)
+      await page.getByRole('button', { name: 'Email them a link' }).click()
+      await expect(page.getByText('We’ve emailed them a link.')).toBeVisible()
+      await page.goto(linkTo(await awaitMail(request, own, /Confirm your RSVP/), '/rsvp/'))
+      await page.getByRole('button', { name: 'Confirm' }).click()
+      await expect(page.getByText('Your seat is saved.')).toBeVisible()
+      expect((await readEvent(request, event.slug)).going).toBe(3)
+    })
+
     test('a refused form returns with its values and the reason', async ({ page }) => {
       const event = await aMeeting('A refused form')
       await page.goto(`/events/${event.slug}`)

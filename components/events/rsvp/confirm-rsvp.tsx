@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import type { BoardState } from '#components/events/board-link.tsx'
+import { KnownAddress, OtherAddress } from '#components/events/rsvp/known-address.tsx'
 import { Action, NameAndTopic, SignInToEdit } from '#components/events/rsvp/link-fields.tsx'
 import { ModeChoice } from '#components/events/rsvp/mode-choice.tsx'
 import { NameBox } from '#components/events/rsvp/name-box.tsx'
@@ -58,32 +59,64 @@ function isComplete({ event, name, mode, plusOnes, answers }: RsvpLinkView): boo
   return answers ? judgeAnswers(questions, answerFields(questions, answers)).ok : questions.length === 0
 }
 
+/** Whether the address has an RSVP to which the event allows one more person. */
+function canBringMore({ known, event }: RsvpLinkView): boolean {
+  return !event.rsvpsClosed && (known?.rsvp?.plusOnes ?? Number.POSITIVE_INFINITY) < event.plusOnes
+}
+
+type Props = { token: string; link: RsvpLinkView; draft: Draft | null; board: BoardState; signedInAs: string | null }
+
+/** The page of an RSVP that is not confirmed yet. */
+export function ConfirmRsvp(props: Props): ReactNode {
+  const { token, link } = props
+  const { known } = link
+  if (!known?.rsvp && !known?.otherName) return <ConfirmForm {...props} />
+  return (
+    <>
+      <KnownAddress name={link.name} {...known} />
+      {known.rsvp && known.otherName ? (
+        <>
+          {canBringMore(link) ? (
+            <Action token={token} action="confirm">
+              <input type="hidden" name="asPlusOne" value="on" />
+              <SubmitButton wide>Bring them as my guest</SubmitButton>
+            </Action>
+          ) : null}
+          <OtherAddress link={link} open />
+          <Action token={token} action="confirm">
+            <SubmitButton variant="quiet" wide>
+              Open my RSVP
+            </SubmitButton>
+          </Action>
+        </>
+      ) : (
+        <>
+          <ConfirmForm {...props} />
+          <OtherAddress link={link} open={false} />
+        </>
+      )}
+    </>
+  )
+}
+
 /** A summary of the RSVP form, and Confirm. Its fields are folded unless one needs attention. */
-export function ConfirmRsvp({
-  token,
-  link,
-  draft,
-  board,
-  signedInAs,
-}: {
-  token: string
-  link: RsvpLinkView
-  draft: Draft | null
-  board: BoardState
-  signedInAs: string | null
-}): ReactNode {
-  const full = isFull(link.event)
+function ConfirmForm({ token, link, draft, board, signedInAs }: Props): ReactNode {
+  // Confirm leaves the seats of an existing RSVP as they are.
+  const isNew = !link.known?.rsvp
+  const full = isNew && isFull(link.event)
   return (
     <Action token={token} action="confirm">
       <ZoneField />
       <p>
-        {confirmWords(link.event, draft?.values.mode ?? link.mode, Number(draft?.values.plusOnes ?? link.plusOnes))}
+        {isNew
+          ? confirmWords(link.event, draft?.values.mode ?? link.mode, Number(draft?.values.plusOnes ?? link.plusOnes))
+          : 'Confirm to add these details to it.'}
         {link.first && !signedInAs ? ' This also signs you in, so you can vote.' : null}
       </p>
       {link.speaks ? null : <SignInToEdit link={link} />}
       <div className="group/details grid gap-2">
         <ul className="font-semibold wrap-anywhere group-has-open/details:hidden">
-          {summaryOf(link).map(([first, second]) => (
+          {summaryOf(isNew ? link : { ...link, mode: null, plusOnes: 0 }).map(([first, second]) => (
             <li key={`${first} ${second}`}>
               <bdi>{first}</bdi> {second ? <bdi>{second}</bdi> : null}
             </li>
@@ -92,7 +125,7 @@ export function ConfirmRsvp({
         <details className="fold not-has-[input,select]:hidden" open={draft !== null || !isComplete(link)}>
           <summary>Change details</summary>
           <div className="mt-3 grid gap-5">
-            {link.event.pools ? (
+            {isNew && link.event.pools ? (
               <ModeChoice
                 pools={link.event.pools}
                 scope="field"
@@ -101,7 +134,7 @@ export function ConfirmRsvp({
               />
             ) : null}
             <PartyField
-              most={link.event.plusOnes}
+              most={isNew ? link.event.plusOnes : 0}
               seats={link.event}
               chosen={draft?.values.plusOnes ?? link.plusOnes}
               errors={draft?.failure.fields?.plusOnes}
@@ -126,6 +159,13 @@ export function ConfirmRsvp({
           </div>
         </details>
       </div>
+      {canBringMore(link) ? (
+        <Checkbox
+          name="asPlusOne"
+          label="Add a guest to my RSVP"
+          defaultChecked={link.plusOnes > (link.known?.rsvp?.plusOnes ?? 0)}
+        />
+      ) : null}
       <SubmitButton wide>{full && !link.event.approves ? 'Join the waitlist' : 'Confirm'}</SubmitButton>
     </Action>
   )

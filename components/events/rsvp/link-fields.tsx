@@ -34,15 +34,17 @@ export function NameAndTopic({
   if (!link.speaks) return <SignInToEdit link={link} />
   return (
     <>
-      <TextInput
-        name="name"
-        label="Your name"
-        autoComplete="name"
-        maxLength={60}
-        required
-        defaultValue={draft?.values.name ?? link.name}
-        errors={fields?.name}
-      />
+      {link.known ? null : (
+        <TextInput
+          name="name"
+          label="Your name"
+          autoComplete="name"
+          maxLength={60}
+          required
+          defaultValue={draft?.values.name ?? link.name}
+          errors={fields?.name}
+        />
+      )}
       {board?.stage !== 'closed' ? (
         <TextInput
           name="topic"

@@ -48,8 +48,8 @@ export type RsvpCardProps = {
   draft: Draft | null
   /** The draft of the form that emails the link again. */
   againDraft: Draft | null
-  /** The email that was just sent: to confirm, or with the link of an RSVP. */
-  sent: 'request' | 'link' | null
+  /** The email that was just sent: to confirm, with the link of an RSVP, or to someone for whom a member asked. */
+  sent: 'request' | 'link' | 'other' | null
   /** Whether the member reached the hourly limit. */
   later: boolean
   /** The URL of the local mailbox; null in production. */
@@ -143,9 +143,13 @@ function Answer({
         <InvitedSeat state={remembered.state} />
       </div>
     )
-  if (!member) return <RsvpForm event={event} draft={draft} />
+  // A member's draft has an email address only if they asked for someone else.
+  if (!member || draft?.values.email) return <RsvpForm event={event} draft={draft} />
   return (
     <div className="grid gap-4">
+      {sent === 'other' ? (
+        <Notice title="We’ve emailed them a link.">Their RSVP isn’t final until they confirm it.</Notice>
+      ) : null}
       {later ? (
         <Notice tone="warning" title="Nothing changed.">
           You’ve changed your RSVP too many times this hour. Try again later.

@@ -100,7 +100,7 @@ function Manage(props: RsvpLinkCardProps): ReactNode {
   // The email about an offer asks to accept or decline. Someone who only wants to switch can stay where they are instead.
   const declines = link.state === 'offered'
   const pool = link.event.pools?.[link.event.mine?.mode ?? 'in-person'] ?? link.event
-  const isSaved = done !== null && ['save', 'change', 'party', 'answer'].includes(done)
+  const isSaved = done !== null && ['save', 'change', 'party', 'answer', 'plus-one'].includes(done)
   return (
     <>
       {link.event.mine?.offeredUntil ? <Offer token={token} event={link.event} readerZone={props.readerZone} /> : null}
@@ -111,6 +111,7 @@ function Manage(props: RsvpLinkCardProps): ReactNode {
         <Notice tone="success" title={done === 'undo' ? 'You have your seat back.' : 'Your seat is saved.'}>
           {done === 'confirm' || done === 'accept' ? 'We’re emailing you a calendar invite.' : null}
           {done === 'undo' && link.roles.length > 0 ? `You’re ${doingWords(link.roles)} again. Thank you!` : null}
+          {done === 'unchanged' ? 'This address already had it, so we didn’t add another.' : null}
           {done === 'keep' ? 'Thanks for telling us. See you there.' : null}
           {done === 'switch' ? 'We’re emailing you the details.' : null}
           {isSaved ? 'Your change is saved.' : null}
@@ -146,7 +147,10 @@ function Manage(props: RsvpLinkCardProps): ReactNode {
         />
       )}
       {ticket ? <DoorCode address={ticket} /> : null}
-      <details className="fold" open={props.draft !== null || done === 'save' || done === 'switch'}>
+      <details
+        className="fold"
+        open={props.draft !== null || done === 'save' || done === 'switch' || done === 'plus-one'}
+      >
         <summary>Change my RSVP</summary>
         <div className="mt-3 grid gap-5">
           <SeatSwitch token={token} event={link.event} />

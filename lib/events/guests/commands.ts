@@ -3,13 +3,15 @@ import { recordAct } from '../../auth/audit.ts'
 import { allOrNothing, type Tx, transaction } from '../../db/client.ts'
 import type { Person, Rsvp } from '../../db/generated/client.ts'
 import { newId } from '../../ids.ts'
+import { isolate } from '../../mail/layout.ts'
 import { removedPerson } from '../../people/rules.ts'
 import { lockPerson, lockPersonByEmail } from '../../people/store.ts'
 import { editedMeanwhile, fail, ok, organizersOnly, type Result } from '../../result.ts'
 import { mayEditEvents } from '../policy.ts'
 import { cancelLocked } from '../rsvp/commands.ts'
 import { admitGuest, type SeatWish } from '../rsvp/commands-admit.ts'
-import { judgeOpen, noSuchEvent } from '../rules.ts'
+import { isOtherName, judgeOpen, noSuchEvent } from '../rules.ts'
+import { wrongField } from '../rules-row.ts'
 import { approveAll, type LockedSeats, reconcileSeats } from '../seats/commands.ts'
 import * as store from '../store.ts'
 import { guestState, isExpected, isOnWaitlist, type RsvpState, type RsvpStatus } from './rules.ts'
@@ -48,11 +50,13 @@ async function withGuest(
 /**
  * Adds a guest by hand, which also approves them. They get a seat, or a place on the waitlist if the event is full, and an email
  * with a link to cancel. Idempotent. A known person keeps their name.
+ * @param checksName - refuses if the address has an RSVP under another name, since this guest would get no seat of their own
  */
 export async function addGuest(
   actor: Actor,
   eventId: string,
   guest: { name: string; email: string } & SeatWish,
+  { checksName = false } = {},
 ): Promise<Result<ChangedGuest>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   // A refusal must not leave a new person behind.
@@ -62,6 +66,8 @@ export async function addGuest(
     const seats = await store.lockSeats(tx, eventId)
     if (!seats) return noSuchEvent()
     const before = await readChanged(tx, eventId, person)
+    if (checksName && before.status !== 'cancelled' && isOtherName(person, guest.name))
+      return wrongField('email', `This address already has an RSVP, for ${isolate(person.name)}. Enter another one.`)
     const { mode, plusOnes } = guest
     // Organizers can add guests after the deadline for RSVPs.
     const who = { personId: person.id, email: person.email, askedAt: new Date(0), approved: true as const }

@@ -7,23 +7,25 @@ import { removedPerson } from '../../people/rules.ts'
 import { createSessions, lockPeopleByEmail, type NewSession } from '../../people/store.ts'
 import { subscribeConfirmed } from '../../people/subscriptions/commands.ts'
 import { fail, ok, type Result } from '../../result.ts'
-import { badLink, noSuchEvent, signsIn } from '../rules.ts'
+import { badLink, isOtherName, noSuchEvent, signsIn } from '../rules.ts'
 import { type Answer, answerFields, questionsOf, wasAsked } from '../rules-questions.ts'
 import type { SeatMode } from '../schema.ts'
 import type { LockedSeats } from '../seats/commands.ts'
-import { lockSeats } from '../store.ts'
+import { findRsvps, lockSeats } from '../store.ts'
 import { openRsvpLink } from './commands.ts'
 import { admitGuests, type Guest, type OwnWish } from './commands-admit.ts'
 import { batchByEvent } from './commands-batch.ts'
+import { changeParty } from './commands-choices.ts'
 import { type Answers, noSession, type RsvpDone, speakFor, type Visit } from './commands-link-holder.ts'
 import { confirmRequests, findRequests, hasRole } from './store.ts'
 
-type Confirmed = Answers & OwnWish & { subscribe?: boolean | undefined }
+type Confirmed = Answers & OwnWish & { subscribe?: boolean | undefined; asPlusOne?: boolean | undefined }
 
 /** One press of Confirm. `address` is its IP address, since a batch has no request of its own. */
 type Press = Visit & {
   actor: Actor
   answers: Confirmed
+  token: string
   requestId: string
   email: string
   name: string
@@ -34,7 +36,8 @@ const confirmInTurn = batchByEvent(confirmAll)
 
 /**
  * Turns a request into an RSVP: gives a seat or a place on the waitlist, sends the invitation, proposes the topic, and
- * may sign the person in. A second request for the same event leads to the same RSVP. Idempotent.
+ * may sign the person in. A second request for the same event leads to the same RSVP. Anyone can type any name
+ * with an address, so a person who has a name keeps it. Idempotent.
  */
 export async function confirmRsvp(
   actor: Actor,
@@ -47,7 +50,7 @@ export async function confirmRsvp(
   const { request, email, eventId } = link.value
   if (!request) return fail('conflict', 'already-confirmed', 'You’ve already confirmed this.')
   const [name, address] = [answers.name ?? request.name, currentContext()?.address ?? null]
-  return confirmInTurn(eventId, { ...visit, actor, answers, requestId: request.id, email, name, address })
+  return confirmInTurn(eventId, { ...visit, actor, answers, token, requestId: request.id, email, name, address })
 }
 
 /** Confirms the requests of different people in this order, or returns the first refusal. */
@@ -60,13 +63,20 @@ async function confirmAll(tx: Tx, eventId: string, presses: readonly Press[]): P
     tx,
     presses.map(({ requestId }) => requestId),
   )
+  const knownIds = people.flatMap(({ person, isNew }) => (isNew ? [] : person.id))
+  const rsvps = knownIds.length > 0 ? await findRsvps(tx, eventId, knownIds) : []
   const guests = []
   for (const press of people) {
     const request = requests.find(({ id }) => id === press.requestId)
     // The person was deleted in the meantime, so no data about them may be created.
     if (!request) return badLink()
-    if (!request.confirmedAt)
-      guests.push({ ...guestOf(seats, request, press.person.id, press.answers), press, request })
+    if (request.confirmedAt) continue
+    const { person, answers } = press
+    const earlier = rsvps.find(({ personId, status }) => personId === person.id && status !== 'cancelled')
+    // What was typed for someone else must not replace the choices of the guest who has the seat.
+    const typed =
+      earlier && isOtherName(person, request.name) ? { ...request, answers: null, subscribe: false } : request
+    guests.push({ ...guestOf(seats, typed, person.id, answers), press, request: typed, earlier })
   }
   const admitted = await admitGuests(tx, seats, guests)
   if (!admitted.ok) return admitted
@@ -77,8 +87,15 @@ async function confirmAll(tx: Tx, eventId: string, presses: readonly Press[]): P
     now,
   )
   const sessions: NewSession[] = []
-  for (const { press, request, isNew: first } of admitted.value) {
-    const { actor, person, answers, email, topics, userAgent, address } = press
+  const done = new Map<string, RsvpDone>()
+  for (const { press, request, earlier, isNew: first } of admitted.value) {
+    const { actor, person, email, topics, userAgent, address } = press
+    const answers = { ...press.answers, name: person.name || press.answers.name }
+    if (earlier) {
+      const added = answers.asPlusOne ? await changeParty(tx, press.token, earlier.plusOnes + 1) : ok(null)
+      if (!added.ok) return added
+      done.set(email, { ...noSession, outcome: answers.asPlusOne ? 'plus-one' : 'unchanged' })
+    }
     const role = !press.isNew && (await hasRole(tx, person))
     const hasSession = actor.kind === 'member'
     const may = signsIn({ first, requestedAt: request.createdAt, now, hasRole: role, hasSession })
@@ -92,15 +109,13 @@ async function confirmAll(tx: Tx, eventId: string, presses: readonly Press[]): P
     if (!said.ok) return said
     if (answers.subscribe ?? request.subscribe)
       await subscribeConfirmed(tx, { email, source: 'rsvp', askedAt: request.createdAt }, address)
-    if (may) sessions.push({ id: newId(), personId: person.id, userAgent })
+    if (!may) continue
+    const id = newId()
+    sessions.push({ id, personId: person.id, userAgent })
+    done.set(email, { session: { id, email } })
   }
   await createSessions(tx, sessions, now)
-  return ok(
-    people.map(({ person }) => {
-      const session = sessions.find(({ personId }) => personId === person.id)
-      return session ? { session: { id: session.id, email: person.email } } : noSession
-    }),
-  )
+  return ok(people.map(({ email }) => done.get(email) ?? noSession))
 }
 
 /** What someone chose on the page of their link, or else in the RSVP form. */

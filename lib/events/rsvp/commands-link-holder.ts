@@ -10,8 +10,11 @@ import { type GuestTopics, holdTopic } from './held-topics.ts'
 
 // What Confirm and later actions on an RSVP link share: a visitor with the link speaks for its person.
 
-/** What an action did. Confirm can create a session, which signs the visitor in. */
-export type RsvpDone = { session: { id: string; email: string } | null }
+/**
+ * What an action did. Confirm can create a session, which signs the visitor in. It has an `outcome` if the address already had
+ * an RSVP.
+ */
+export type RsvpDone = { session: { id: string; email: string } | null; outcome?: 'plus-one' | 'unchanged' }
 
 /** The browser that opened a link, and the board's part. */
 export type Visit = { userAgent: string; topics: GuestTopics }

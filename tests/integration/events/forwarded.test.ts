@@ -71,28 +71,28 @@ it('lets organizers confirm a seat by link, but only under their own name', asyn
   const event = await anEvent()
   const { link } = await aRequest(event, email, { name: 'Somebody Else', topic: 'Tea' })
   expect(valued(await getRsvpLink(visitor, link))).toMatchObject({ speaks: false, name: 'Ana', topic: 'Tea' })
-  expect(codeOf(await act(link, 'confirm', { name: 'Somebody Else' }))).toBe('sign-in-for-that')
   expect(codeOf(await act(link, 'confirm', { name: 'Ana', topic: 'Tea' }))).toBe('sign-in-for-that')
   expect(await rsvpsOf(event)).toEqual([])
-  valued(await act(link, 'confirm'))
+  valued(await act(link, 'confirm', { name: 'Somebody Else' }))
   expect(await rsvpsOf(event)).toMatchObject([{ status: 'going', person: { name: 'Ana' } }])
   expect(await db().topic.count()).toBe(0)
 })
 
-it('accepts name and topic only while Confirm signs the member in', async () => {
+it('accepts a topic only while Confirm signs the member in', async () => {
   await aPerson('Ana', { hasSignedIn: true })
   const [event, other] = [await anEvent(), await anEvent()]
   const { link } = await aRequest(event, email)
   expect(valued(await getRsvpLink(visitor, link))).toMatchObject({ speaks: true, first: true })
   expect(valued(await act(link, 'confirm', { name: 'Ana B.', topic: 'Tea' })).session).not.toBeNull()
-  expect(await rsvpsOf(event)).toMatchObject([{ person: { name: 'Ana B.' } }])
+  expect(await rsvpsOf(event)).toMatchObject([{ person: { name: 'Ana' } }])
+  expect(await db().topic.count()).toBe(1)
   expect(valued(await getRsvpLink(visitor, link)).speaks).toBe(false)
   expect(codeOf(await act(link, 'change', { name: 'Eve' }))).toBe('sign-in-for-that')
 
   const { link: late, request } = await aRequest(other, email)
   await db().rsvpRequest.update({ where: { id: request.id }, data: { createdAt: fromNow(-2 * day) } })
   expect(valued(await getRsvpLink(visitor, late))).toMatchObject({ speaks: false, first: false })
-  expect(codeOf(await act(late, 'confirm', { name: 'Eve' }))).toBe('sign-in-for-that')
+  expect(codeOf(await act(late, 'confirm', { topic: 'Milk' }))).toBe('sign-in-for-that')
   valued(await act(late, 'confirm'))
 })
 

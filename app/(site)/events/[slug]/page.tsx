@@ -151,7 +151,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
     remembered,
     draft: kept,
     againDraft,
-    sent: sent === undefined ? null : sent === 'link' ? 'link' : 'request',
+    sent: sent === undefined ? null : sent === 'link' || sent === 'other' ? sent : 'request',
     later: said === 'later',
     mailbox: env().mode === 'local' ? paths.localMail() : null,
   }

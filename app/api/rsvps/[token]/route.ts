@@ -16,8 +16,8 @@ export const POST = handleForm(
     const userAgent = request.headers.get('user-agent') ?? ''
     const done = await actByRsvpLink(actor, params.token, body, { userAgent, topics: guestTopics })
     if (!done.ok) return done
-    const { session } = done.value
+    const { session, outcome = body.action } = done.value
     const cookies = session ? [await sessionCookie(session.id), knownCookie(session.email)] : []
-    return ok({ to: `${paths.rsvp(params.token)}?done=${body.action}`, json: { done: body.action }, cookies })
+    return ok({ to: `${paths.rsvp(params.token)}?done=${outcome}`, json: { done: body.action }, cookies })
   },
 )

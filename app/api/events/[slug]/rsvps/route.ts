@@ -12,10 +12,12 @@ import { ok } from '#lib/result'
 export const POST = handleForm(
   askForSeat,
   { name: 'rsvp', back: ({ slug }) => paths.event(slug), long: ['topic', ...Object.keys(answers)] },
-  async ({ params, body, address }) => {
+  async ({ actor, params, body, address }) => {
     const limited = await limitMail(address)
     if (!limited.ok) return limited
     const done = await requestRsvp(params.slug, body)
-    return done.ok ? ok({ to: `${paths.rsvpSent(params.slug)}#rsvp`, status: 202, json: {} }) : done
+    // Members need no form for themselves.
+    const sent = actor.kind === 'member' ? paths.rsvpSentToOther : paths.rsvpSent
+    return done.ok ? ok({ to: `${sent(params.slug)}#rsvp`, status: 202, json: {} }) : done
   },
 )

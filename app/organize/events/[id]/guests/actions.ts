@@ -11,7 +11,7 @@ import { paths } from '#lib/paths'
 /** Adds a guest by hand. */
 export async function add(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, guestAddition, {
-    command: (actor, guest) => addGuest(actor, guest.id, guest),
+    command: (actor, guest) => addGuest(actor, guest.id, guest, { checksName: true }),
     done: ({ id }, { status }) =>
       showDone(paths.organizeGuests(id), status === 'going' ? 'guest-seated' : 'guest-queued'),
   })

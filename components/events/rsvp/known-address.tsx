@@ -1,0 +1,61 @@
+import type { ReactNode } from 'react'
+import { TextInput } from '#components/ui/field.tsx'
+import { Notice } from '#components/ui/notice.tsx'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
+import type { RsvpLinkView } from '#lib/events/queries'
+import { paths } from '#lib/paths'
+
+// For someone who filled in the RSVP form with an address that already has a seat, or another name.
+
+/** Says whose email address it is, before Confirm. */
+export function KnownAddress({
+  name,
+  otherName,
+  rsvp,
+}: { name: string } & NonNullable<RsvpLinkView['known']>): ReactNode {
+  if (!rsvp)
+    return (
+      <Notice title="This address already has a name.">
+        <span className="wrap-anywhere">
+          This RSVP will be for <bdi>{name}</bdi>, not <bdi>{otherName}</bdi>. A second person needs their own address.
+        </span>
+      </Notice>
+    )
+  return (
+    <Notice title={`This address already has ${rsvp.state === 'going' ? 'a seat' : 'an RSVP'}.`}>
+      <span className="wrap-anywhere">
+        It’s for <bdi>{name}</bdi>.{' '}
+        {otherName ? (
+          <>
+            <bdi>{otherName}</bdi> isn’t on the list yet.
+          </>
+        ) : null}
+      </span>
+    </Notice>
+  )
+}
+
+/** The RSVP form for a second person. The event's page has none for a browser that is signed in. */
+export function OtherAddress({
+  link: { known, event, topic },
+  open,
+}: {
+  link: RsvpLinkView
+  open: boolean
+}): ReactNode {
+  if (event.rsvpsClosed) return null
+  const field = { scope: 'other', autoComplete: 'off', required: true }
+  return (
+    <details className="fold" open={open}>
+      <summary>Use another email address</summary>
+      <form method="post" action={paths.api.rsvps(event.slug)} className="mt-3 grid gap-4">
+        <input type="hidden" name="topic" value={known?.otherName ? topic : ''} />
+        <TextInput {...field} name="name" label="Their name" maxLength={60} defaultValue={known?.otherName ?? ''} />
+        <TextInput {...field} name="email" type="email" label="Their email address" />
+        <SubmitButton variant="secondary" wide>
+          Email them a link
+        </SubmitButton>
+      </form>
+    </details>
+  )
+}

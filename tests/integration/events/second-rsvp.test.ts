@@ -1,0 +1,86 @@
+import { expect, it } from 'vitest'
+import { visitor } from '#lib/auth/actor'
+import { db } from '#lib/db/client'
+import { addGuest } from '#lib/events/guests/commands'
+import { getRsvpLink } from '#lib/events/queries'
+import { cancelByLink } from '#lib/events/rsvp/commands'
+import { aMember, anEvent, aRequest, codeOf, rsvpsOf, valued } from '#tests/support/factories'
+import { actByRsvpLink } from '#tests/support/rsvp-link'
+
+// Ana has a seat. Then the form is filled in for Bruno, with her email address.
+
+const email = 'ana@example.org'
+const confirm = (link: string, said: object = {}) =>
+  actByRsvpLink(visitor, link, { action: 'confirm', ...said }, 'a test')
+
+async function twoRequests(settings: Parameters<typeof anEvent>[0] = {}, said: object = {}) {
+  const event = await anEvent(settings)
+  const first = await aRequest(event, email, { name: 'Ana Lima' })
+  valued(await confirm(first.link, said))
+  return { event, first: first.link, ...(await aRequest(event, email, { name: 'Bruno Lima' })) }
+}
+
+it('says whose seat the address has, and renames no one', async () => {
+  const { event, link } = await twoRequests()
+  expect(valued(await getRsvpLink(visitor, link))).toMatchObject({
+    state: 'unconfirmed',
+    name: 'Ana Lima',
+    known: { otherName: 'Bruno Lima', rsvp: { state: 'going', plusOnes: 0 } },
+  })
+  expect(valued(await confirm(link, { name: 'Bruno Lima' })).outcome).toBe('unchanged')
+  expect(await rsvpsOf(event)).toMatchObject([{ plusOnes: 0, person: { name: 'Ana Lima' } }])
+})
+
+it('renames no one from another event, after a cancellation, or in their own browser', async () => {
+  const { first, link } = await twoRequests()
+  valued(await cancelByLink(first))
+  const other = await aRequest(await anEvent(), email, { name: 'Bruno Lima' })
+  for (const one of [link, other.link]) {
+    expect(valued(await getRsvpLink(visitor, one)).known).toEqual({ otherName: 'Bruno Lima', rsvp: null })
+    valued(await confirm(one, { name: 'Bruno Lima' }))
+  }
+  const cy = await aMember('Cy')
+  const own = await aRequest(await anEvent(), cy.email, { name: 'Bruno Lima' })
+  valued(await actByRsvpLink(cy, own.link, { action: 'confirm', name: 'Bruno Lima' }, 'a test'))
+  expect(await db().person.findMany({ orderBy: { name: 'asc' } })).toMatchObject([{ name: 'Ana Lima' }, { name: 'Cy' }])
+})
+
+it('takes a name in other letter case for the same person', async () => {
+  const { event } = await twoRequests()
+  const { link } = await aRequest(event, email, { name: 'ana lima' })
+  expect(valued(await getRsvpLink(visitor, link)).known?.otherName).toBeNull()
+})
+
+it('keeps the answers of the first guest', async () => {
+  const { event, link, request } = await twoRequests({ questions: 'Allergies?' }, { answer1: 'Peanuts' })
+  const answers = [{ question: 'Allergies?', answer: 'None' }]
+  await db().rsvpRequest.update({ where: { id: request.id }, data: { answers } })
+  valued(await confirm(link))
+  expect(await rsvpsOf(event)).toMatchObject([{ answers: [{ answer: 'Peanuts' }] }])
+})
+
+it('adds the second person as a plus-one, once', async () => {
+  const { event, link } = await twoRequests({ plusOnes: 2 })
+  const presses = await Promise.all([1, 2].map(() => confirm(link, { asPlusOne: true })))
+  expect(presses.map(codeOf)).toEqual(['ok', 'ok'])
+  expect(await rsvpsOf(event)).toMatchObject([{ plusOnes: 1, person: { name: 'Ana Lima' } }])
+})
+
+it.each([
+  [{ plusOnes: 0 }, 'invalid'],
+  [{ plusOnes: 1, capacity: 1 }, 'seats-taken'],
+])('refuses a plus-one at an event with %o, and keeps the request open', async (settings, code) => {
+  const { link } = await twoRequests(settings)
+  expect(codeOf(await confirm(link, { asPlusOne: true }))).toBe(code)
+  expect(valued(await getRsvpLink(visitor, link)).state).toBe('unconfirmed')
+})
+
+it('tells an organizer who adds the second person in the form', async () => {
+  const [{ event }, olga] = [await twoRequests(), await aMember('Olga', 'organizer')]
+  expect(await addGuest(olga, event.id, { name: 'Bruno Lima', email }, { checksName: true })).toMatchObject({
+    failure: { fields: { email: [expect.stringContaining('Ana Lima')] } },
+  })
+  valued(await addGuest(olga, event.id, { name: 'Ana Lima', email }, { checksName: true }))
+  valued(await addGuest(olga, event.id, { name: 'Bruno Lima', email }))
+  expect(await rsvpsOf(event)).toMatchObject([{ person: { name: 'Ana Lima' } }])
+})
