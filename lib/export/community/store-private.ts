@@ -35,6 +35,9 @@ const notesTopics = `(SELECT coalesce(json_agg(json_build_object('id', "id", 'ti
 const keysOfRank = (rank: number) =>
   `ARRAY(SELECT k."key" FROM "LibraryKey" k WHERE k."resourceId" = t."id" AND k."rank" = ${rank} ORDER BY k."key" COLLATE "C")`
 
+// As on the mailing list.
+const subscriberName = `coalesce((SELECT nullif(p."name", '') FROM "Person" p WHERE p."email" = t."email"), t."name")`
+
 const sources: Record<ListName, Source> = {
   texts: {
     order: '"key"',
@@ -43,7 +46,7 @@ const sources: Record<ListName, Source> = {
     tree: ['markdown', 'tree'],
   },
   people: { order: byEmail },
-  subscribers: { order: byEmail },
+  subscribers: { order: byEmail, fields: { name: subscriberName } },
   'opt-outs': { order: 't."emailHash"', fields: { emailHash: `encode("emailHash", 'hex')` } },
   'retired-emails': { order: 't."hash"', fields: { hash: `encode("hash", 'hex')` } },
   bounces: { order: byEmail },

@@ -1,5 +1,5 @@
 import { clockTimestamp, db, type Tx } from '../../db/client.ts'
-import type { OptOut, Prisma, Subscription, SubscriptionRequest } from '../../db/generated/client.ts'
+import { type OptOut, Prisma, type Subscription, type SubscriptionRequest } from '../../db/generated/client.ts'
 import { newId } from '../../ids.ts'
 import type {
   Asked,
@@ -43,9 +43,10 @@ export async function keepSubscription(tx: Tx, agreement: Agreement): Promise<vo
   const formerIds = (await takeOptOuts(tx, [agreement.email])).flatMap((optOut) => optOut.formerIds)
   if (formerIds.length > 0)
     await tx.subscription.update({ where: { email: agreement.email }, data: { formerIds: { push: formerIds } } })
+  const { name, ...proof } = agreement
   await tx.subscription.updateMany({
     where: { email: agreement.email, OR: [{ endedAt: { not: null } }, { source: 'import' }] },
-    data: { importedFrom: null, ...agreement, endedAt: null, undeliverable: false },
+    data: { importedFrom: null, ...proof, ...(name && { name }), endedAt: null, undeliverable: false },
   })
 }
 
@@ -146,35 +147,40 @@ export async function moveSubscription(tx: Tx, change: { oldEmail: string; newEm
 
 const pageSize = 50
 
-const among: Record<SubscribersShown, Prisma.SubscriptionWhereInput> = {
-  subscribed: { endedAt: null },
-  ended: { endedAt: { not: null } },
+/** All subscriptions. The name from an imported list counts only until their person has one. */
+const subscribers = Prisma.sql`(
+  SELECT s."id", s."email", s."source", s."importedFrom", coalesce(nullif(p."name", ''), s."name") AS "name", s."askedAt",
+         s."confirmedAt", s."confirmedFrom", s."endedAt", s."undeliverable"
+    FROM "Subscription" s LEFT JOIN "Person" p ON p."email" = s."email") s`
+
+const among: Record<SubscribersShown, Prisma.Sql> = {
+  subscribed: Prisma.sql`"endedAt" IS NULL`,
+  ended: Prisma.sql`"endedAt" IS NOT NULL`,
 }
 
-const asSubscriber = ({ formerIds: _formerIds, invitedTo: _invitedTo, ...row }: Subscription): Subscriber => ({
-  ...row,
-  source: row.source as SubscriptionSource,
-})
+async function count(where: Prisma.Sql): Promise<number> {
+  const [row] = await db().$queryRaw<
+    { count: number }[]
+  >`SELECT count(*)::int AS count FROM ${subscribers} WHERE ${where}`
+  return row?.count ?? 0
+}
 
-/** A page of subscribers whose email address contains the text, newest first. Past the end: the last page. */
+/** A page of subscribers whose email address or name contains the text, newest first. Past the end: the last page. */
 export async function searchSubscribers({ search, show, page: wanted }: SubscribersWish): Promise<SubscribersPage> {
-  const holds = { contains: search.replace(/[\\%_]/g, '\\$&'), mode: 'insensitive' } as const
-  const where = search ? { ...among[show], OR: [{ email: holds }, { name: holds }] } : among[show]
+  const like = `%${search.replace(/[\\%_]/g, '\\$&')}%`
+  const where = search ? Prisma.sql`${among[show]} AND ("email" ILIKE ${like} OR "name" ILIKE ${like})` : among[show]
   const [found, subscribed, ended, unconfirmed] = await Promise.all([
-    db().subscription.count({ where }),
-    db().subscription.count({ where: among.subscribed }),
-    db().subscription.count({ where: among.ended }),
+    count(where),
+    count(among.subscribed),
+    count(among.ended),
     countUnconfirmed(),
   ])
   const pages = Math.max(1, Math.ceil(found / pageSize))
   const page = Math.min(wanted, pages)
-  const rows = await db().subscription.findMany({
-    where,
-    orderBy: [show === 'ended' ? { endedAt: 'desc' } : { confirmedAt: 'desc' }, { email: 'asc' }],
-    take: pageSize,
-    skip: (page - 1) * pageSize,
-  })
-  return { subscribers: rows.map(asSubscriber), page, pages, found, counts: { subscribed, ended }, unconfirmed }
+  const rows = await db().$queryRaw<Subscriber[]>`
+    SELECT * FROM ${subscribers} WHERE ${where}
+     ORDER BY coalesce("endedAt", "confirmedAt") DESC, "email" LIMIT ${pageSize} OFFSET ${(page - 1) * pageSize}`
+  return { subscribers: rows, page, pages, found, counts: { subscribed, ended }, unconfirmed }
 }
 
 /** The number of email addresses that were entered and never confirmed. */
@@ -188,8 +194,7 @@ async function countUnconfirmed(): Promise<number> {
 
 /** Every subscription, newest first. */
 export async function listSubscribers(): Promise<Subscriber[]> {
-  const rows = await db().subscription.findMany({ orderBy: [{ confirmedAt: 'desc' }, { id: 'asc' }] })
-  return rows.map(asSubscriber)
+  return db().$queryRaw`SELECT * FROM ${subscribers} ORDER BY "confirmedAt" DESC, "id"`
 }
 
 /** Imported people who were asked and have not confirmed: how many contain the text, and the first 500. */

@@ -14,8 +14,9 @@ export type Subscriber = {
   id: string
   email: string
   source: SubscriptionSource
-  /** Where an imported list is from, and their name in it. */
+  /** Where an imported list is from. */
   importedFrom: string | null
+  /** That of their account, or else the one in that list. */
   name: string | null
   askedAt: Date
   confirmedAt: Date

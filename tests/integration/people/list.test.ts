@@ -35,7 +35,7 @@ it('lists members and subscribers once each, and finds both by name', async () =
   expect((await list({ show: 'subscribers' })).people.map(({ name }) => name)).toEqual(['Bo', '', 'josé Łukasz'])
   expect(await list({ q: 'lukasz jose' })).toMatchObject({ similar: false, people: [{ email: 'jl@example.org' }] })
   expect(await list({ q: 'lukazs' })).toMatchObject({ similar: true, people: [{ email: 'jl@example.org' }] })
-  expect(valued(await getSubscribers(olga, { search: 'rober', show: 'subscribed', page: 1 })).found).toBe(1)
+  expect(valued(await getSubscribers(olga, { search: 'łukas', show: 'subscribed', page: 1 })).found).toBe(1)
 })
 
 it('makes a member, a subscriber or someone new an organizer, and emails each once', async () => {
