@@ -18,7 +18,7 @@ import { paths } from '#lib/paths'
 /** Whose invitation this is, and its button. Plain forms, which work without JavaScript. */
 export function InvitationCard({
   token,
-  invitation: { event, name, email, state, closed },
+  invitation: { event, forwarded, name, email, state, closed },
   board,
   draft,
 }: {
@@ -37,12 +37,12 @@ export function InvitationCard({
   return (
     <Card as="section" tone="act" className="grid gap-4">
       <div className="wrap-anywhere">
-        This invitation is for{' '}
+        {forwarded ? 'This invitation went to another address. You’re signed in as' : 'This invitation is for'}{' '}
         <strong>
           <bdi>{name || email}</bdi>
         </strong>
         {name ? ` (${email})` : null}.{' '}
-        {state ? (
+        {forwarded ? null : state ? (
           <NotYou slug={event.slug} />
         ) : (
           <TextLink href={`${paths.event(event.slug)}#rsvp`} className="whitespace-nowrap">
@@ -65,7 +65,7 @@ export function InvitationCard({
         <form method="post" action={paths.api.invitation(token)} className="grid gap-4">
           <FormErrors failure={draft?.failure} scope="rsvp" />
           <ZoneField />
-          {name ? null : (
+          {name || forwarded ? null : (
             <TextInput
               scope="rsvp"
               name="name"

@@ -60,7 +60,7 @@ export const answerInvitation = operation({
   path: '/api/invitations/{token}',
   tag: 'events',
   summary:
-    'RSVPs for a subscriber, with the token from their invitation’s link. Needs a `name` if none is known. An existing RSVP stays as it is, and `created` is false. A cookie remembers the RSVP for the event’s page, and signs no one in.',
+    'RSVPs for a subscriber, with the token from their invitation’s link. Needs a `name` if none is known. A member who is signed in with another address gets their own seat instead. An existing RSVP stays as it is, and `created` is false. A cookie remembers the RSVP for the event’s page, and signs no one in.',
   form: true,
   params: z.object({ token: linkToken }),
   body: invitationBody,

@@ -1,4 +1,4 @@
-import type { Actor } from '../../auth/actor.ts'
+import { type Actor, isSelf, type Member } from '../../auth/actor.ts'
 import { checkToken, makeToken, readToken, type TokenScope } from '../../auth/token.ts'
 import { db, type Tx } from '../../db/client.ts'
 import { endSeatCookie, readSeatCookie, seatCookie } from '../../http/seat-cookie.ts'
@@ -8,6 +8,7 @@ import { findPersonByEmail, lockPeopleByEmail, savePerson } from '../../people/s
 import { ok, type Result } from '../../result.ts'
 import { linkParticipant } from '../check-in/store-came.ts'
 import { guestState, isOnWaitlist, type RsvpState } from '../guests/rules.ts'
+import { rsvpAsMember } from '../rsvp/commands.ts'
 import { admitGuests, type Guest } from '../rsvp/commands-admit.ts'
 import { batchByEvent } from '../rsvp/commands-batch.ts'
 import { badLink, judgeOpen, linkExpiry, noSuchEvent, rsvpsClosed } from '../rules.ts'
@@ -42,24 +43,37 @@ async function openInvitation(text: string): Promise<Invited | null> {
   return { eventId, subscriptionId: subscriber.id, email: subscriber.email, name: subscriber.name ?? '' }
 }
 
+/** The member who opened someone else's invitation. It then leads to their own seat. */
+const otherMember = (actor: Actor, { email }: Invited): Member | null =>
+  actor.kind === 'member' && !isSelf(actor, email) ? actor : null
+
 /** The page of an invitation. Changes nothing. */
-export async function getInvitation(_actor: Actor, text: string): Promise<Result<InvitationView>> {
+export async function getInvitation(actor: Actor, text: string): Promise<Result<InvitationView>> {
   const invited = await openInvitation(text)
   if (!invited) return badLink()
-  const [event, { name, state }] = await Promise.all([readEventById(invited.eventId), readGuest(invited)])
+  const member = otherMember(actor, invited)
+  const guest = member ?? invited
+  const [event, { name, state }] = await Promise.all([
+    readEventById(invited.eventId),
+    readGuest(invited.eventId, guest),
+  ])
   if (!event || event.status === 'draft') return noSuchEvent()
   const open = judgeOpen({ status: event.status, overAt: new Date(event.overAt) }, new Date())
   const possible = open.ok && !state && event.rsvpsClosed ? rsvpsClosed() : open
   return ok({
     event,
-    email: invited.email,
+    forwarded: member !== null,
+    email: guest.email,
     name,
     state,
     closed: possible.ok ? null : possible.failure.message,
   })
 }
 
-async function readGuest({ eventId, email, name }: Invited): Promise<Pick<InvitationView, 'name' | 'state'>> {
+async function readGuest(
+  eventId: string,
+  { email, name }: Pick<Invited, 'email' | 'name'>,
+): Promise<Pick<InvitationView, 'name' | 'state'>> {
   const person = await findPersonByEmail(db(), email)
   const rsvp = person && (await findRsvp(db(), eventId, person.id))
   return { name: person?.name || name, state: rsvp && shownState(guestState(rsvp, person)) }
@@ -81,7 +95,7 @@ export async function getRememberedSeat(
   const text = actor.kind === 'visitor' && readSeatCookie(cookies, eventId)
   const invited = text && (await openInvitation(text))
   if (!invited || invited.eventId !== eventId) return null
-  const { name, state } = await readGuest(invited)
+  const { name, state } = await readGuest(eventId, invited)
   return state && state !== 'ended' ? { name, state } : null
 }
 
@@ -113,6 +127,20 @@ function shownState(state: RsvpState): InvitationView['state'] {
 type Press = Invited & { input: InvitationInput }
 
 const acceptInTurn = batchByEvent(acceptAll)
+
+/** The button on the page of an invitation. RSVPs for the subscriber, unless someone else is signed in. */
+export async function rsvpByInvitation(
+  actor: Actor,
+  text: string,
+  input: InvitationInput,
+): Promise<Result<{ created: boolean }>> {
+  const invited = actor.kind === 'member' && (await openInvitation(text))
+  const member = invited && otherMember(actor, invited)
+  if (!member) return acceptInvitation(text, input)
+  if (await findRsvp(db(), invited.eventId, member.id)) return ok({ created: false })
+  const done = await rsvpAsMember(member, invited.eventId, input)
+  return done.ok ? ok({ created: true }) : done
+}
 
 /** RSVPs for the invited subscriber, whose address the link proves. An existing RSVP stays as it is, also a canceled one. */
 export async function acceptInvitation(text: string, input: InvitationInput): Promise<Result<{ created: boolean }>> {

@@ -3,6 +3,8 @@ import type { EventPageView } from '../view.ts'
 /** The page of an invitation. Anyone may get to see it, so it has the event as visitors do. */
 export type InvitationView = {
   event: EventPageView
+  /** Whether a member opened someone else's invitation. The other fields are then about that member. */
+  forwarded: boolean
   email: string
   /** Empty if we don't know it. */
   name: string

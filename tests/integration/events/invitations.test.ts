@@ -2,7 +2,12 @@ import { describe, expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { announceEvent } from '#lib/events/announcements/commands'
-import { acceptInvitation, getInvitation, invitationToken } from '#lib/events/announcements/invitation'
+import {
+  acceptInvitation,
+  getInvitation,
+  invitationToken,
+  rsvpByInvitation,
+} from '#lib/events/announcements/invitation'
 import { getAnnouncementState } from '#lib/events/announcements/queries'
 import { getRsvpLink } from '#lib/events/queries'
 import { remindGuests } from '#lib/events/reminders/commands'
@@ -45,6 +50,20 @@ describe('the link of an invitation', () => {
     const next = invitationToken(await anEvent(), ana)
     expect(valued(await getInvitation(visitor, next))).toMatchObject({ name: 'Ana', state: null })
     expect(valued(await acceptInvitation(next, {}))).toEqual({ created: true })
+  })
+
+  it('gives a member who opens someone else’s their own seat', async () => {
+    const [ana, fred, event] = [await aSubscriber('ana'), await aMember('Fred'), await anEvent()]
+    const token = invitationToken(event, ana)
+    const page = async () => valued(await getInvitation(fred, token))
+    expect(await page()).toMatchObject({ forwarded: true, name: 'Fred', email: fred.email, state: null })
+    expect(valued(await rsvpByInvitation(fred, token, { name: 'Fred' }))).toEqual({ created: true })
+    expect(await rsvpsOf(event)).toMatchObject([{ personId: fred.id, status: 'going' }])
+    expect(await db().person.count({ where: { email: ana.email } })).toBe(0)
+    valued(await cancelAsMember(fred, event.id))
+    expect(valued(await rsvpByInvitation(fred, token, {}))).toEqual({ created: false })
+    expect((await page()).state).toBe('ended')
+    expect(valued(await getInvitation(await aMember('Ana'), token))).toMatchObject({ forwarded: false, state: null })
   })
 
   it('changes neither a name nor an existing RSVP, and shows no secret', async () => {

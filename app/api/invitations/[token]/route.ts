@@ -1,5 +1,5 @@
 import { answerInvitation } from '#lib/events/announcements/api'
-import { acceptInvitation, rememberSeat } from '#lib/events/announcements/invitation'
+import { rememberSeat, rsvpByInvitation } from '#lib/events/announcements/invitation'
 import { answers } from '#lib/events/schema'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { serveDirectly } from '#lib/http/server/direct-routes'
@@ -11,7 +11,7 @@ export const POST = handleForm(
   answerInvitation,
   { name: 'invitation', back: ({ token }) => paths.invitation(token), long: Object.keys(answers) },
   async ({ actor, params, body }) => {
-    const done = await acceptInvitation(params.token, body)
+    const done = await rsvpByInvitation(actor, params.token, body)
     if (!done.ok) return done
     return ok({
       to: paths.invitation(params.token),
