@@ -110,8 +110,8 @@ export function forSubscriber(token: string): { why: string; block: MailBlock; h
 
 const guests = (count: number) => (count === 1 ? 'one for your guest' : `${count} for your guests`)
 
-/** The topics of an upcoming event, and what the last one left to it. `lib/wire.ts` connects board and notes. */
-export type Teaser = (event: { id: string }) => Promise<MailBlock[]>
+/** Those topics of an upcoming event that may be shown, and what the last one left to it. `lib/wire.ts` connects board and notes. */
+export type Teaser = (event: { id: string }, mayShow: (title: string) => boolean) => Promise<MailBlock[]>
 
 /** Questions to add to an email, with a link to answer them. `lib/wire.ts` connects those of the board. */
 export type Ask = (guest: { personId: string; eventId: string }, link: string) => Promise<MailBlock[]>

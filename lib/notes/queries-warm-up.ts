@@ -20,13 +20,17 @@ export async function getWarmUp(actor: Actor, eventId: string): Promise<WarmUp> 
 }
 
 /** For the invitation and the first reminder: three topics and a takeaway of last time, as a visitor sees them. */
-export async function mailTeaser({ id }: { id: string }): Promise<MailBlock[]> {
+export async function mailTeaser({ id }: { id: string }, mayShow: (title: string) => boolean): Promise<MailBlock[]> {
   const [board, { waiting, lastTime }] = await Promise.all([getTopicsOf(visitor, id), getWarmUp(visitor, id)])
-  const [heading, topics] = board?.topics.length
-    ? ['On the table so far', board.topics]
-    : ['Topics that we didn’t get to', waiting]
-  const blocks: MailBlock[] =
-    topics.length > 0 ? [{ heading, notes: topics.slice(0, 3).map(({ title }) => title) }] : []
+  const shown = (topics: { title: string }[] = []) =>
+    topics
+      .map(({ title }) => title)
+      .filter(mayShow)
+      .slice(0, 3)
+  const proposed = shown(board?.topics)
+  const [heading, notes] =
+    proposed.length > 0 ? ['On the table so far', proposed] : ['Topics that we didn’t get to', shown(waiting)]
+  const blocks: MailBlock[] = notes.length > 0 ? [{ heading, notes }] : []
   if (!lastTime) return blocks
   const [takeaway] = lastTime.takeaways
   const links = [{ label: 'Read the notes', url: env().siteUrl + paths.notes(lastTime.slug) }]

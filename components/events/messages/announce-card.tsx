@@ -34,6 +34,7 @@ export function AnnounceCard({
       <UnsavedDraft who={who} name={`invitation ${values.id}`} answer={state} />
       <ErrorSummary failure={state.failure} scope={scope} />
       <input type="hidden" name="id" value={values.id} />
+      <input type="hidden" name="topics" value={values.topics} />
       <TextArea
         {...field('note')}
         label="Personal note"
@@ -56,7 +57,10 @@ export function AnnounceCard({
           </SubmitButton>
         ) : null}
       </div>
-      <p className="text-fine text-muted">No one gets it twice. People who already RSVP’d aren’t included.</p>
+      <p className="text-fine text-muted">
+        No one gets it twice. People who already RSVP’d aren’t included. The email has only the topics that you see
+        above when you save or send it.
+      </p>
       {late ? null : (
         <details className="fold" open={Boolean(typed.inviteDays)}>
           <summary>Send it later</summary>

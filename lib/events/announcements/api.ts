@@ -7,19 +7,19 @@ import { eventParams } from '../schema-organizers.ts'
 import { announcementBody, invitationBody } from './schema.ts'
 
 const count = z.int().min(0)
-const email = mailPreview
+const preview = { email: mailPreview, topics: z.string() }
 
 export const readAnnouncement = operation({
   method: 'GET',
   path: '/api/organize/events/{eventId}/announcement',
   tag: 'organizing',
   summary:
-    'Returns the email that announces an event to subscribers, and whether it was sent. `recipients` is how many people it would go to, `sendsAt` when it goes out by itself, and `late` how many have subscribed since it was sent.',
+    'Returns the email that announces an event to subscribers, and whether it was sent. `recipients` is how many people it would go to, `sendsAt` when it goes out by itself, and `late` how many have subscribed since it was sent. `topics` stands for the topics in the email: send it back to include them.',
   byToken: true,
   params: eventParams,
   answers: {
     200: z.discriminatedUnion('state', [
-      z.strictObject({ state: z.literal('open'), recipients: count, sendsAt: z.iso.datetime().optional(), email }),
+      z.strictObject({ state: z.literal('open'), recipients: count, sendsAt: z.iso.datetime().optional(), ...preview }),
       /** `mailed` grows until `finished`. */
       z.strictObject({
         state: z.literal('sent'),
@@ -27,10 +27,10 @@ export const readAnnouncement = operation({
         mailed: count,
         finished: z.boolean(),
         late: count,
-        email,
+        ...preview,
       }),
       /** It can't be sent, because the event is a draft, canceled or over. */
-      z.strictObject({ state: z.literal('closed'), reason: z.string(), email }),
+      z.strictObject({ state: z.literal('closed'), reason: z.string(), ...preview }),
     ]),
   },
   refusals: { 403: ['organizers-only'], 404: ['no-such-event'] },
@@ -41,7 +41,7 @@ export const sendAnnouncement = operation({
   path: '/api/organize/events/{eventId}/announcement',
   tag: 'organizing',
   summary:
-    'Announces a published event to subscribers by email, except those who have an RSVP. Sending it again changes nothing; `send-late` invites those who have subscribed since. `note`, in Markdown, opens the email. `save` only keeps `note` and `inviteDays`, which sends it that many days before the start. `try` saves too, and sends it to you alone.',
+    'Announces a published event to subscribers by email, except those who have an RSVP. Sending it again changes nothing; `send-late` invites those who have subscribed since. `note`, in Markdown, opens the email. It shows only the topics of the preview whose `topics` was last sent back. `save` only keeps `note`, `topics` and `inviteDays`, which sends it that many days before the start. `try` saves too, and sends it to you alone.',
   byToken: true,
   params: eventParams,
   body: announcementBody,

@@ -26,6 +26,7 @@ export async function announceEvent(
     if (!seats) return noSuchEvent()
     const { event, now } = seats
     const { action, note: inviteNote = event.inviteNote, inviteDays = event.inviteDays } = wish
+    const words = { inviteNote, inviteTopics: wish.topics ?? event.inviteTopics }
     const sent = await store.lockAnnouncement(tx, id)
     if (sent && action === 'send') return ok(null)
     const possible = judgeAnnouncement(event, now)
@@ -33,7 +34,7 @@ export async function announceEvent(
     if (action === 'save' || action === 'try') {
       const timed = inviteDays && inviteDays !== event.inviteDays ? judgeInviteDays(event, inviteDays, now) : ok(null)
       if (!timed.ok) return timed
-      await store.saveInvitation(tx, id, { inviteNote, inviteDays })
+      await store.saveInvitation(tx, id, { ...words, inviteDays })
       if (action === 'try')
         await enqueueMail(tx, { kind: 'event-announced', to: actor.email, payload: { eventId: id } })
       await recordAct(tx, actor, { act: 'invitation-saved', subject: 'event', subjectId: id })
@@ -43,7 +44,7 @@ export async function announceEvent(
       return sent
         ? ok(null)
         : fail('conflict', 'no-recipients', 'There’s no one to email yet. You can come back later.')
-    await store.saveInvitation(tx, id, { inviteNote })
+    await store.saveInvitation(tx, id, words)
     await recordAct(tx, actor, { act: 'event-announced', subject: 'event', subjectId: id })
     return ok(null)
   })

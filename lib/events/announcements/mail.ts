@@ -12,6 +12,7 @@ import { eventCard, forSubscriber, subjectOf, type Teaser } from '../mail-parts.
 import * as store from '../store.ts'
 import { invitationToken } from './invitation.ts'
 import { judgeAnnouncement } from './rules.ts'
+import { seenTeaser } from './seen-topics.ts'
 import { isRecipient, type Recipient } from './store.ts'
 
 const seatLabel = (event: Event) => (event.approves ? 'Ask for a seat' : 'Save my seat')
@@ -33,7 +34,7 @@ type Personal = { subject: string; button: MailBlock; last: MailBlock; why: stri
 
 async function layInvitation(
   event: Event,
-  teaser: Teaser,
+  teaser: MailBlock[],
   { subject, button, last, why }: Personal,
 ): Promise<RenderedMail> {
   const site = await getSite(visitor)
@@ -46,7 +47,7 @@ async function layInvitation(
       await eventCard(event, site, false),
       button,
       ...(event.summary ? [{ markdown: event.summaryTree as unknown as Root, siteUrl }] : []),
-      ...(await teaser(event)),
+      ...teaser,
       {
         text: 'Know someone who’d like it?',
         links: [{ label: 'Share the event’s page', url: siteUrl + paths.event(event.slug) }],
@@ -58,7 +59,11 @@ async function layInvitation(
 }
 
 /** The email that tells a subscriber about an event; without a reader, its preview. */
-export async function announcementMail(event: Event, reader: Recipient | null, teaser: Teaser): Promise<RenderedMail> {
+export async function announcementMail(
+  event: Event,
+  reader: Recipient | null,
+  teaser: MailBlock[],
+): Promise<RenderedMail> {
   const { why, block, headers } = forSubscriber(reader ? unsubscribeToken(reader.id) : 'preview')
   const mail = await layInvitation(event, teaser, {
     subject: 'You’re invited',
@@ -70,7 +75,7 @@ export async function announcementMail(event: Event, reader: Recipient | null, t
 }
 
 /** The same for the organizer, without personal links. */
-function testMail(event: Event, teaser: Teaser): Promise<RenderedMail> {
+function testMail(event: Event, teaser: MailBlock[]): Promise<RenderedMail> {
   return layInvitation(event, teaser, {
     subject: '[Test] You’re invited',
     button: { link: { label: seatLabel(event), url: env().siteUrl + paths.event(event.slug) } },
@@ -86,8 +91,10 @@ export const announcementMails = (teaser: Teaser): Pick<MailTemplates, 'event-an
   'event-announced': async ({ eventId, subscriptionId }, to) => {
     const event = await store.findEvent(eventId)
     if (!event || !judgeAnnouncement(event, new Date()).ok) return null
-    if (!subscriptionId) return testMail(event, teaser)
+    if (!subscriptionId) return testMail(event, await seenTeaser(event, teaser))
     const reader = { id: subscriptionId, email: to }
-    return (await isRecipient(eventId, reader)) ? announcementMail(event, reader, teaser) : null
+    return (await isRecipient(eventId, reader))
+      ? announcementMail(event, reader, await seenTeaser(event, teaser))
+      : null
   },
 })

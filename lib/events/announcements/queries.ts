@@ -10,6 +10,7 @@ import { noSuchEvent } from '../rules.ts'
 import { findEvent } from '../store.ts'
 import { announcementMail } from './mail.ts'
 import { judgeAnnouncement } from './rules.ts'
+import { previewTeaser, seenTeaser } from './seen-topics.ts'
 import { countRecipients, findAnnouncement, listUnannounced } from './store.ts'
 
 /** Whether an event was announced to subscribers, or can be. */
@@ -39,15 +40,19 @@ export async function getAnnouncementState(
   return { state: 'open', recipients, sendsAt: waiting?.sendsAt ?? undefined }
 }
 
-/** A preview of the announcement, and the number of its recipients. For organizers. */
+/** A preview of the announcement, and the number of its recipients. For organizers. `topics` stands for the topics in it. */
 export async function getAnnouncement(
   actor: Actor,
   id: string,
   teaser: Teaser,
-): Promise<Result<{ event: Event; standing: AnnouncementState; mail: RenderedMail }>> {
+): Promise<Result<{ event: Event; standing: AnnouncementState; mail: RenderedMail; topics: string }>> {
   if (!mayEditEvents(actor)) return organizersOnly('email subscribers')
   const event = isId(id) ? await findEvent(id) : null
   const standing = event && (await getAnnouncementState(actor, event))
   if (!event || !standing) return noSuchEvent()
-  return ok({ event, standing, mail: await announcementMail(event, null, teaser) })
+  const isDone = standing.state === 'sent' && standing.late === 0
+  const { blocks, topics } = isDone
+    ? { blocks: await seenTeaser(event, teaser), topics: event.inviteTopics }
+    : await previewTeaser(event, teaser)
+  return ok({ event, standing, mail: await announcementMail(event, null, blocks), topics })
 }

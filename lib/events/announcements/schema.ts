@@ -16,6 +16,11 @@ export const announcementBody = z.object({
   action: z.enum(['send', 'send-late', 'save', 'try']),
   note: prose('The note', 1000).optional(),
   inviteDays,
+  /** From the preview. Left out, the saved value stays. */
+  topics: z
+    .string()
+    .regex(/^[\da-f.]{0,200}$/, 'Reload the preview, and try again.')
+    .optional(),
 })
 export type AnnouncementAction = z.output<typeof announcementBody>
 

@@ -54,11 +54,11 @@ export async function listUnannounced(
      ORDER BY e."startsAt"`
 }
 
-/** Saves the note and the time of an event's invitation. */
+/** Saves the note, the topics and the time of an event's invitation. */
 export async function saveInvitation(
   tx: Tx,
   id: string,
-  data: { inviteNote: string; inviteDays?: number | null },
+  data: { inviteNote: string; inviteTopics: string; inviteDays?: number | null },
 ): Promise<void> {
   await tx.event.update({ where: { id }, data })
 }

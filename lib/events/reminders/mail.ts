@@ -4,6 +4,7 @@ import type { MailTemplates } from '../../mail/kinds.ts'
 import { isolate, layMail } from '../../mail/layout.ts'
 import { paths } from '../../paths.ts'
 import { getSite } from '../../site/queries.ts'
+import { seenTeaser } from '../announcements/seen-topics.ts'
 import { manageLink } from '../calendar/queries.ts'
 import { joinUrlOf } from '../join/queries-link.ts'
 import { becauseOfRsvp, eventCard, rsvpForMail, subjectOf, type Teaser, zoneOf } from '../mail-parts.ts'
@@ -68,7 +69,7 @@ export const reminderMails = (teaser: Teaser): Pick<MailTemplates, 'event-remind
         ...duty,
         { text: 'Your seat is saved. What should we talk about? Propose a topic, or vote on what’s there.' },
         { link: { label: 'See the topics', url: env().siteUrl + paths.event(event.slug) } },
-        ...(await teaser(event)),
+        ...(await seenTeaser(event, teaser)),
         ...(await arrival(rsvp, link)),
         { text: 'Can’t make it?', links: [{ label: 'Change or cancel your RSVP', url: link }] },
       ],

@@ -62,7 +62,12 @@ it('announces an event to subscribers, once', async () => {
   await db().subscription.create({ data: { id: newId(), email: 'sue@example.org', ...at } })
   const [event, draft] = [await anEvent({ title: 'Tea' }), await anEvent({ status: 'draft' })]
   const email = { subject: expect.stringContaining('Tea'), text: expect.any(String), html: expect.any(String) }
-  expect(await ask(announcement.GET, { eventId: event.id })).toEqual({ state: 'open', recipients: 1, email })
+  expect(await ask(announcement.GET, { eventId: event.id })).toEqual({
+    state: 'open',
+    recipients: 1,
+    email,
+    topics: '',
+  })
   for (const _twice of [1, 2])
     expect(await ask(announcement.POST, { eventId: event.id }, { action: 'send' })).toBeNull()
   expect((await jobs()).filter((task) => task === 'announce-event')).toHaveLength(1)

@@ -25,7 +25,7 @@ const otherColumns: Record<string, string> = {
   Person: 'id calendarGeneration',
   Picture: 'large small createdAt fromEditor',
   Venue: 'updatedAt',
-  Event: 'monthKey summaryTree overAt',
+  Event: 'monthKey summaryTree overAt inviteTopics',
   Rsvp: `freedRoles assignedRoles hasJoinLink weekReminder dayReminder hourReminder keptAt repliedAt repliedTo repliedLeft
     rating comment participantId`,
   Board: `id version sealed locked clockId clockLengthMs clockEndsAt joinCode

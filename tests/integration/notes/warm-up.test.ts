@@ -3,6 +3,7 @@ import { type Actor, visitor } from '#lib/auth/actor'
 import { getGathering } from '#lib/board/queries-gathering'
 import { db } from '#lib/db/client'
 import { announceEvent } from '#lib/events/announcements/commands'
+import { getAnnouncement } from '#lib/events/announcements/queries'
 import { createSeries } from '#lib/events/series/commands'
 import { newId } from '#lib/ids'
 import { publishNotes, saveNotes, startNotes, unpublishNotes } from '#lib/notes/commands'
@@ -90,9 +91,12 @@ it('puts topics that were left over, and a published takeaway, in the invitation
   const olive = await aMember('Olive', 'organizer')
   const [last, next] = [await anEvent(ago(7)), await anEvent()]
   await write(olive, last.id, ['Add **jitter**.'])
-  expect(await mailTeaser(next)).toEqual([{ heading: 'Topics that we didn’t get to', notes: ['Left over'] }])
+  expect(await mailTeaser(next, () => true)).toEqual([
+    { heading: 'Topics that we didn’t get to', notes: ['Left over'] },
+  ])
   await publish(olive, last.id)
-  valued(await announceEvent(olive, next.id, { action: 'try' }))
+  const { topics } = valued(await getAnnouncement(olive, next.id, mailTeaser))
+  valued(await announceEvent(olive, next.id, { action: 'try', topics }))
   await deliver()
   const [mail] = await mailbox(olive.email)
   expect(mail?.text).toContain('- Left over\n\nFrom last time: “Add jitter.” Read the notes:')

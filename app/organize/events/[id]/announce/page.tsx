@@ -23,7 +23,7 @@ export default async function AnnouncePage({
   const actor = await requireMember(paths.organizeAnnounce(id))
   const found = await getAnnouncement(actor, id, mailTeaser)
   if (!found.ok) return refusedPage(found.failure)
-  const { event, standing, mail } = found.value
+  const { event, standing, mail, topics } = found.value
   const recipients = standing.state === 'open' ? standing.recipients : standing.state === 'sent' ? standing.late : 0
   return (
     <Page width="desk" className="group/desk">
@@ -47,7 +47,7 @@ export default async function AnnouncePage({
       {standing.state === 'open' || recipients > 0 ? (
         <AnnounceCard
           who={actor.id}
-          values={{ id, note: event.inviteNote, inviteDays: String(event.inviteDays ?? '') }}
+          values={{ id, topics, note: event.inviteNote, inviteDays: String(event.inviteDays ?? '') }}
           recipients={recipients}
           late={standing.state === 'sent'}
           action={announce}

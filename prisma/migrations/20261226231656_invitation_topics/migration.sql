@@ -1,0 +1,2 @@
+-- AlterTable
+ALTER TABLE "Event" ADD COLUMN     "inviteTopics" TEXT NOT NULL DEFAULT '';

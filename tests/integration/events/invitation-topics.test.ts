@@ -1,0 +1,83 @@
+import { expect, it } from 'vitest'
+import { db } from '#lib/db/client'
+import { announceAllDue, announceEvent } from '#lib/events/announcements/commands'
+import { getAnnouncement } from '#lib/events/announcements/queries'
+import { remindGuests } from '#lib/events/reminders/commands'
+import { rsvpAsMember } from '#lib/events/rsvp/commands'
+import { mailTeaser } from '#lib/notes/queries-warm-up'
+import { accepted, aGuest, aTopic, run } from '#tests/support/board'
+import { aClosedMeeting } from '#tests/support/closed-meeting'
+import { runDueJobs } from '#tests/support/due-jobs'
+import { aMember, anEvent, day, fromNow, hour, valued } from '#tests/support/factories'
+import { mailbox } from '#tests/support/mails'
+import { aSubscriber } from '#tests/support/three-events'
+
+// Anyone can propose a topic, so an email has only those that an organizer saw in the preview.
+
+const unseen = 'Seats now cost 10 euros'
+
+async function scene() {
+  const event = await anEvent({ startsAt: fromNow(6.9 * day), endsAt: fromNow(6.9 * day + hour) })
+  const [olive, sue, guest] = [await aMember('Olive', 'organizer'), await aSubscriber('sue'), await aGuest(event.id)]
+  const preview = async () => valued(await getAnnouncement(olive, event.id, mailTeaser))
+  const received = async (email = sue.email) => {
+    await runDueJobs()
+    return (await mailbox(email))[0]?.text
+  }
+  return { event, olive, guest, preview, received, propose: (title: string) => aTopic(guest, event.id, title) }
+}
+
+it('sends the topics of the preview, but none that were proposed or reworded since', async () => {
+  const { event, olive, guest, preview, received, propose } = await scene()
+  await propose('Clock skew')
+  const topicId = await propose('Harmless')
+  const { mail, topics } = await preview()
+  expect(mail.text).toContain('- Clock skew\n- Harmless')
+  await propose(`${unseen}, before Send`)
+  valued(await announceEvent(olive, event.id, { action: 'send', topics }))
+  await propose(`${unseen}, after Send`)
+  accepted(await run(guest, event.id, { type: 'edit-topic', topicId, title: unseen, details: '' }))
+  const text = await received()
+  expect(text).toContain('- Clock skew\n\n')
+  expect(text).not.toContain(unseen)
+  expect((await preview()).mail.text).not.toContain(unseen)
+})
+
+it('keeps the topics of a scheduled invitation, also left-over ones after the board got its first', async () => {
+  const past = { startsAt: fromNow(-30 * day), endsAt: fromNow(-30 * day + hour) }
+  await db().event.update({ where: { id: (await aClosedMeeting()).eventId }, data: past })
+  const { event, olive, preview, received, propose } = await scene()
+  valued(await announceEvent(olive, event.id, { action: 'save', topics: (await preview()).topics }))
+  await propose(unseen)
+  await db().event.update({ where: { id: event.id }, data: { inviteDays: 14 } })
+  await announceAllDue()
+  const text = await received()
+  expect(text).toContain('- Left over')
+  expect(text).not.toContain(unseen)
+})
+
+it.each(['by itself', 'by a program'])('has no topics if it is sent %s without a preview', async (how) => {
+  const { event, olive, received, propose } = await scene()
+  await propose(unseen)
+  await db().event.update({ where: { id: event.id }, data: { inviteDays: 14 } })
+  if (how === 'by itself') await announceAllDue()
+  else valued(await announceEvent(olive, event.id))
+  const text = await received()
+  expect(text).toContain('Save my seat')
+  expect(text).not.toContain(unseen)
+})
+
+it('gives the first reminder the same topics', async () => {
+  const { event, olive, preview, received, propose } = await scene()
+  await propose('Clock skew')
+  valued(await announceEvent(olive, event.id, { action: 'save', topics: (await preview()).topics }))
+  await propose(unseen)
+  const bo = await aMember('Bo')
+  valued(await rsvpAsMember(bo, event.id))
+  await runDueJobs()
+  await db().outgoingMail.updateMany({ data: { createdAt: fromNow(-9 * day) } })
+  await remindGuests()
+  const text = await received(bo.email)
+  expect(text).toContain('- Clock skew')
+  expect(text).not.toContain(unseen)
+})
