@@ -67,8 +67,8 @@ export type MailPayloads = {
   'event-deleted': { title: string }
   /** To people with a role but no seat. */
   'role-news': { eventId: string; news: 'changed' | 'cancelled' | 'restored' } & Changed
-  /** To subscribers who were invited and have not answered. */
-  'invitation-changed': MailPayloads['role-news'] & { subscriptionId: string }
+  /** To people who were invited and have not answered. */
+  'invitation-changed': MailPayloads['role-news']
   /** The emails to one person about one change to several events. */
   'series-changed': { parts: MailPart[] }
   'event-reminder': { rsvpId: string; reminder: 'week' | 'day' | 'hour' }

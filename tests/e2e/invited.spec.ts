@@ -23,7 +23,7 @@ test('an organizer moves an event, and tells someone who was invited', async ({ 
   expect((await awaitMail(request, email, /^Changed/)).text).toContain('10:07')
 
   await page.getByText('Call it off').click()
-  await expect(page.getByText('You can’t unpublish it. Subscribers were invited')).toBeVisible()
+  await expect(page.getByText('You can’t unpublish it. People were invited')).toBeVisible()
   await page.getByRole('link', { name: 'Cancel this event' }).click()
   await page.getByLabel('Reason').fill('The room is flooded.')
   await page.getByRole('button', { name: 'Cancel event' }).click()

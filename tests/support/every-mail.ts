@@ -144,10 +144,10 @@ export const everyMail: { readonly [K in MailKind]: (scene: Scene) => Promise<Du
   ],
   'invitation-changed': async (scene) => {
     const { event, cancelled } = scene.world
-    const { to, subscriptionId } = await subscription(scene, { invitedTo: [event.id, cancelled.id] })
+    const { to } = await subscription(scene, { invitedTo: [event.id, cancelled.id] })
     return [
-      { to, payload: { eventId: event.id, subscriptionId, news: 'restored' } },
-      { to, payload: { eventId: cancelled.id, subscriptionId, news: 'cancelled' } },
+      { to, payload: { eventId: event.id, news: 'restored' } },
+      { to, payload: { eventId: cancelled.id, news: 'cancelled' } },
     ]
   },
   'series-changed': (scene) =>

@@ -1,10 +1,13 @@
 import { visitor } from '../../auth/actor.ts'
 import { db } from '../../db/client.ts'
+import type { Event } from '../../db/generated/client.ts'
 import type { MailTemplates } from '../../mail/kinds.ts'
-import { layMail } from '../../mail/layout.ts'
+import { layMail, type MailBlock, type MailLink } from '../../mail/layout.ts'
 import { unsubscribeToken, whySubscribed } from '../../people/subscriptions/queries.ts'
+import { becauseImported } from '../../people/subscriptions/rules.ts'
 import { getSite } from '../../site/queries.ts'
 import { seatButton } from '../announcements/mail.ts'
+import { askedButton } from '../guests/mail.ts'
 import { eventCard, forSubscriber, isOver, subjectOf, upcomingLink } from '../mail-parts.ts'
 import { findEvent } from '../store.ts'
 import { changeWords } from './rules-notices.ts'
@@ -16,19 +19,31 @@ const openings = {
   restored: ['Back on', 'The event that we invited you to is back on.'],
 } as const
 
+/** The parts of an email that depend on how its reader was invited. `last` has a subscriber's link to unsubscribe. */
+type Invited = { button: { link: MailLink }; last: MailBlock[]; why: string; headers?: Record<string, string> }
+
+/** Null unless this address was invited to the event, and has not answered. */
+export async function readInvited(event: Event, to: string): Promise<Invited | null> {
+  const [reader] = await listInvited(db(), event.id, to)
+  if (!reader) return null
+  if (reader.askedFrom !== null)
+    return { button: askedButton(event, reader), last: [], why: becauseImported(reader.askedFrom) }
+  const { block, headers } = forSubscriber(unsubscribeToken(reader.id))
+  return { button: seatButton(event, reader), last: [block], why: await whySubscribed(reader.id), headers }
+}
+
 /** The news for someone who was invited. Not sent if they have answered or unsubscribed meanwhile, or it is no longer true. */
 export const invitedMails: Pick<MailTemplates, 'invitation-changed'> = {
-  'invitation-changed': async ({ eventId, subscriptionId, news, before, note }, to) => {
+  'invitation-changed': async ({ eventId, news, before, note }, to) => {
     const event = await findEvent(eventId)
     if (event?.status !== (news === 'cancelled' ? 'cancelled' : 'published') || isOver(event)) return null
-    const [reader] = await listInvited(db(), eventId, subscriptionId)
-    if (reader?.email !== to) return null
+    const reader = await readInvited(event, to)
+    if (!reader) return null
     const site = await getSite(visitor)
     const changes = before && changeWords(before, event, false, site.hourCycle)
     if (news === 'changed' && !changes) return null
     const [subject, opening] = openings[news]
     const first = changes ? `${opening} ${changes.headline}` : opening
-    const { block, headers } = forSubscriber(unsubscribeToken(reader.id))
     const mail = layMail(
       subjectOf(subject, event),
       site,
@@ -36,11 +51,11 @@ export const invitedMails: Pick<MailTemplates, 'invitation-changed'> = {
         { news: [first, ...(changes?.details ?? [])] },
         ...[event.cancelReason, note].flatMap((text) => (text ? { text } : [])),
         await eventCard(event, site, false),
-        news === 'cancelled' ? upcomingLink() : seatButton(event, reader),
-        block,
+        news === 'cancelled' ? upcomingLink() : reader.button,
+        ...reader.last,
       ],
-      await whySubscribed(reader.id),
+      reader.why,
     )
-    return { ...mail, headers }
+    return { ...mail, ...(reader.headers && { headers: reader.headers }) }
   },
 }

@@ -3,15 +3,12 @@ import { db } from '../../db/client.ts'
 import type { EventBefore, MailPart, MailPayloads, MailTemplates, RenderedMail } from '../../mail/kinds.ts'
 import { isolate, layMail, type MailBlock } from '../../mail/layout.ts'
 import { readUnheard } from '../../mail/store-unsent.ts'
-import { unsubscribeToken, whySubscribed } from '../../people/subscriptions/queries.ts'
 import { getSite } from '../../site/queries.ts'
-import { seatButton } from '../announcements/mail.ts'
 import { eventUrl, manageLink } from '../calendar/queries.ts'
 import { guestState } from '../guests/rules.ts'
 import {
   becauseOfRsvp,
   eventCard,
-  forSubscriber,
   invite,
   isOver,
   type RsvpForMail,
@@ -27,6 +24,7 @@ import { joinLink } from '../rules.ts'
 import { seriesName } from '../series/rules-titles.ts'
 import { findEvent } from '../store.ts'
 import { wayThere } from '../venue/mail.ts'
+import { readInvited } from './mail-invited.ts'
 import { changeWords } from './rules-notices.ts'
 
 const becauseOfRole = 'You got this email because of your role at this event.'
@@ -176,14 +174,14 @@ async function entryOf({ kind, payload }: MailPart, to: string) {
   const rsvp = 'rsvpId' in payload && payload.rsvpId ? await rsvpForMail(payload.rsvpId, to) : null
   const event = rsvp?.event ?? ('eventId' in payload ? await findEvent(payload.eventId) : null)
   if (!event) return null
-  const reader = kind === 'invitation-changed' ? { id: payload.subscriptionId, email: to } : null
+  const reader = kind === 'invitation-changed' ? await readInvited(event, to) : null
   const standing = rsvp
     ? {
         text: standings[guestState(rsvp, rsvp.person)] ?? 'Your RSVP has ended.',
         links: [{ label: 'See or change your RSVP', url: manageLink(rsvp) }],
       }
     : reader
-      ? { text: 'You’re invited.', links: [seatButton(event, reader).link] }
+      ? { text: 'You’re invited.', links: [reader.button.link] }
       : { text: 'You have a role.', links: [{ label: 'Event details', url: eventUrl(event) }] }
   return { event, reader, zone: rsvp && zoneOf(rsvp), standing, hasSeat: rsvp?.status === 'going' }
 }
@@ -225,8 +223,8 @@ export async function seriesMail(
       : [about, { ...standing, text: headline ? `${headline} ${standing.text}` : standing.text }]
   })
   const [calendar, ...moreCalendars] = current.flatMap(({ mail }) => mail.calendar ?? [])
-  const reader = current.find((entry) => entry.reader)?.reader
-  const subscribed = reader && forSubscriber(unsubscribeToken(reader.id))
+  const readers = current.flatMap((entry) => entry.reader ?? [])
+  const reader = readers.find(({ headers }) => headers) ?? readers[0]
   const mail = layMail(
     subjectOf(subject, { title: seriesName(first.event.title) }),
     site,
@@ -238,11 +236,11 @@ export async function seriesMail(
       ...(moreCalendars.length > 0
         ? [{ small: 'If your calendar doesn’t update all of them, open the attached files.' }]
         : []),
-      ...(subscribed ? [subscribed.block] : []),
+      ...(reader?.last ?? []),
     ],
     reader && current.every((entry) => entry.reader)
-      ? await whySubscribed(reader.id)
+      ? reader.why
       : 'You got this email because of your RSVPs or roles at these events.',
   )
-  return { ...mail, ...(calendar && { calendar, moreCalendars }), ...(subscribed && { headers: subscribed.headers }) }
+  return { ...mail, ...(calendar && { calendar, moreCalendars }), ...(reader?.headers && { headers: reader.headers }) }
 }

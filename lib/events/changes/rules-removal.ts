@@ -23,8 +23,8 @@ const cancelInstead = 'Cancel the event instead, so they hear about it.'
 const reasons: Record<Stake, { published: string; draft?: string }> = {
   guests: { published: 'People have already RSVP’d. Cancel the event instead, so they get an email.' },
   invitations: {
-    published: `Subscribers were invited, and their button needs this event. ${cancelInstead}`,
-    draft: 'Subscribers were invited, and their button needs this event. Publish it again, and cancel it if it’s off.',
+    published: `People were invited, and their button needs this event. ${cancelInstead}`,
+    draft: 'People were invited, and their button needs this event. Publish it again, and cancel it if it’s off.',
   },
   writing: {
     published: `People have already added topics or notes. ${cancelInstead}`,

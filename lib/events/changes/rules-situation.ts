@@ -10,8 +10,11 @@ export type Guest = Rsvp & { person: { email: string } }
 /** One role of a person at the event. */
 export type RoleHolder = { email: string; role: EventRole }
 
-/** A subscriber who was invited to the event and has not answered. `id` is that of their subscription. */
-export type Invitee = { id: string; email: string; name: string | null }
+/**
+ * Someone who was invited to the event and has not answered. `id` is that of their subscription. For an imported guest who was
+ * asked first, it is that of their request, and `askedFrom` says where the list is from.
+ */
+export type Invitee = { id: string; email: string; name: string | null; askedFrom: string | null }
 
 /**
  * What other records hold of an event: invitations that are out, topics or notes, and any other part that people have in it,

@@ -159,9 +159,9 @@ function toldOf(telling: Telling, situation: Situation): Pick<Consequences, 'not
   const invited = situation.invited.filter(({ email }) => !covered.has(email))
   const payload = { eventId: after.id, news, ...said(beforeEdit(known, after), telling) }
   const toInvited = (telling.emailInvited ? invited : []).map(
-    ({ id: subscriptionId, email: to }): Notice => ({
+    ({ email: to }): Notice => ({
       group: 'invited',
-      mail: { kind: 'invitation-changed', to, payload: { ...payload, subscriptionId } },
+      mail: { kind: 'invitation-changed', to, payload },
     }),
   )
   return { notices: [...notices, ...toInvited], invited }

@@ -6,12 +6,19 @@ import type { Invitee, Tie } from './rules-situation.ts'
 const messagesToSubscribers = (eventId: Prisma.Sql) =>
   Prisma.sql`"GuestMessage" g WHERE g."eventId" = ${eventId} AND 'subscribers' = ANY(g."audience") AND g."mailed" > 0`
 
+/** The open requests of imported guests who were asked first. Their email `m` says “You’re invited”, too. */
+const askedGuests = (eventId: Prisma.Sql) => Prisma.sql`
+  "RsvpRequest" q JOIN "OutgoingMail" m ON m."recipient" = q."email" AND m."kind" = 'guest-asked'
+     AND m."payload"->>'requestId' = q."id"::text AND m."droppedAt" IS NULL
+   WHERE q."eventId" = ${eventId} AND q."confirmedAt" IS NULL`
+
 /** The ties of each of these events. The seat of a regular who has not heard of it yet is none. */
 export async function readTies(tx: Tx, eventIds: readonly string[]): Promise<ReadonlyMap<string, Tie[]>> {
   const rows = await tx.$queryRaw<{ id: string; ties: Tie[] }[]>`
     SELECT e."id", array_remove(ARRAY[
       CASE WHEN e."overAt" > clock_timestamp() AND (
            EXISTS (SELECT 1 FROM "Announcement" a WHERE a."eventId" = e."id" AND (a."mailed" > 0 OR a."finishedAt" IS NULL))
+        OR EXISTS (SELECT 1 FROM ${askedGuests(Prisma.sql`e."id"`)})
         OR EXISTS (SELECT 1 FROM ${messagesToSubscribers(Prisma.sql`e."id"`)})) THEN 'invitations' END,
       CASE WHEN EXISTS (SELECT 1 FROM "Topic" t WHERE t."boardId" = e."id")
         OR EXISTS (SELECT 1 FROM "Notes" n WHERE n."eventId" = e."id") THEN 'writing' END,
@@ -30,17 +37,23 @@ export async function readTies(tx: Tx, eventIds: readonly string[]): Promise<Rea
 }
 
 /**
- * The subscribers who were invited to an event and have not answered. Leaves out those who have unsubscribed or are blocked.
- * @param only - the id of one subscription
+ * The people who were invited to an event and have not answered. Leaves out those who have unsubscribed or are blocked. Someone
+ * who was invited in both ways is listed as a subscriber.
+ * @param only - one email address
  */
 export async function listInvited(tx: Tx, eventId: string, only?: string): Promise<Invitee[]> {
   const event = Prisma.sql`${eventId}::uuid`
   return tx.$queryRaw`
-    SELECT s."id", s."email", coalesce(nullif(p."name", ''), nullif(s."name", '')) AS "name"
-      FROM "Subscription" s LEFT JOIN "Person" p ON p."email" = s."email"
-     WHERE s."endedAt" IS NULL AND p."removedAt" IS NULL ${only ? Prisma.sql`AND s."id" = ${only}::uuid` : Prisma.empty}
-       AND (${event} = ANY(s."invitedTo") OR s."confirmedAt" <= (
-         SELECT max(coalesce(g."finishedAt", 'infinity')) FROM ${messagesToSubscribers(event)}))
-       AND NOT EXISTS (SELECT 1 FROM "Rsvp" r WHERE r."eventId" = ${event} AND r."personId" = p."id")
-     ORDER BY "name", s."email"`
+    SELECT i."id", i."email", coalesce(nullif(p."name", ''), nullif(i."name", '')) AS "name", i."askedFrom"
+      FROM (
+        SELECT DISTINCT ON ("email") * FROM (
+          SELECT s."id", s."email", s."name", NULL AS "askedFrom" FROM "Subscription" s
+           WHERE s."endedAt" IS NULL AND (${event} = ANY(s."invitedTo") OR s."confirmedAt" <= (
+             SELECT max(coalesce(g."finishedAt", 'infinity')) FROM ${messagesToSubscribers(event)}))
+          UNION ALL
+          SELECT q."id", q."email", q."name", m."payload"->>'source' FROM ${askedGuests(event)} AND NOT has_unsubscribed(q."email")
+        ) invitation ${only ? Prisma.sql`WHERE "email" = ${only}` : Prisma.empty} ORDER BY "email", "askedFrom" NULLS FIRST
+      ) i LEFT JOIN "Person" p ON p."email" = i."email"
+     WHERE p."removedAt" IS NULL AND NOT EXISTS (SELECT 1 FROM "Rsvp" r WHERE r."eventId" = ${event} AND r."personId" = p."id")
+     ORDER BY "name", i."email"`
 }

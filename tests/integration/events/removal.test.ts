@@ -170,7 +170,7 @@ describe('invitations that are out', () => {
   it('keep their event on the site', async () => {
     const { olga, id, second, editAll, token } = await announced()
     expect(await previewRemoval(olga, await read(second))).toMatchObject({
-      failure: { message: expect.stringContaining('Subscribers were invited') },
+      failure: { message: expect.stringContaining('People were invited') },
     })
     expect(codeOf(await withdrawEvent(olga, second))).toBe('people-come')
     expect(codeOf(await skipSeriesDate(olga, id, february))).toBe('people-come')
