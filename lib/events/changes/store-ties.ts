@@ -12,7 +12,7 @@ const askedGuests = (eventId: Prisma.Sql) => Prisma.sql`
      AND m."payload"->>'requestId' = q."id"::text AND m."droppedAt" IS NULL
    WHERE q."eventId" = ${eventId} AND q."confirmedAt" IS NULL`
 
-/** The ties of each of these events. The seat of a regular who has not heard of it yet is none. */
+/** The ties of each of these events. The seat of a regular who has not heard of it yet is none, nor is joining the board. */
 export async function readTies(tx: Tx, eventIds: readonly string[]): Promise<ReadonlyMap<string, Tie[]>> {
   const rows = await tx.$queryRaw<{ id: string; ties: Tie[] }[]>`
     SELECT e."id", array_remove(ARRAY[
@@ -28,7 +28,7 @@ export async function readTies(tx: Tx, eventIds: readonly string[]): Promise<Rea
         OR EXISTS (SELECT 1 FROM "GuestMessage" g WHERE g."eventId" = e."id")
         OR EXISTS (SELECT 1 FROM "Offer" f WHERE f."eventId" = e."id")
         OR EXISTS (SELECT 1 FROM "RsvpRequest" r WHERE r."eventId" = e."id")
-        OR EXISTS (SELECT 1 FROM "Participant" p WHERE p."boardId" = e."id")
+        OR EXISTS (SELECT 1 FROM "Line" l WHERE l."boardId" = e."id")
         OR EXISTS (SELECT 1 FROM "EventModerator" m WHERE m."eventId" = e."id")
         OR EXISTS (SELECT 1 FROM "EventRole" o WHERE o."eventId" = e."id")
         OR EXISTS (SELECT 1 FROM "ModeratorInvitation" i WHERE i."eventId" = e."id") THEN 'people' END], NULL) AS "ties"

@@ -16,6 +16,7 @@ import { getDeskSeries, planSeries, previewEnd } from '#lib/events/series/querie
 import { getToDos } from '#lib/events/to-do'
 import { importFile } from '#lib/import/commands'
 import { seedEmpty } from '#lib/sample/seed'
+import { aGuest, aTopic } from '#tests/support/board'
 import { exported } from '#tests/support/community'
 import { resetDatabase } from '#tests/support/database'
 import { runDueJobs } from '#tests/support/due-jobs'
@@ -194,4 +195,19 @@ describe('invitations that are out', () => {
     valued(await withdrawEvent(olga, second))
     valued(await deleteDraft(olga, second))
   })
+})
+
+it('is not stopped by people who only joined the board, but by their topics', async () => {
+  const { olga, id, first, second } = await threeEvents()
+  await aGuest(second)
+  valued(await skipSeriesDate(olga, id, february))
+  valued(await restoreSeriesDate(olga, id, february))
+  valued(await withdrawEvent(olga, second))
+  valued(await deleteDraft(olga, second))
+  const guest = await aGuest(first)
+  await aTopic(guest, first, 'Tea')
+  expect(codeOf(await skipSeriesDate(olga, id, '2099-01-08'))).toBe('people-come')
+  await db().topic.deleteMany()
+  valued(await deleteSeries(olga, id))
+  expect(await db().event.count()).toBe(0)
 })
