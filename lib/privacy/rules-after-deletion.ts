@@ -95,7 +95,7 @@ export const afterDeletion: readonly { what: string; tables?: readonly string[] 
     tables: ['WebhookDelivery'],
   },
   {
-    what: 'A code made from your email address, for as long as listed above. We use it only to keep you out of imports.',
+    what: 'A code made from your email address, for as long as listed above. We use it only to keep you out of imports. If you join again, organizers can add you from their lists.',
   },
   {
     what: 'If you unsubscribed: when, and a code made from your email address. We use it only to keep you unsubscribed, and delete it if you sign up again.',

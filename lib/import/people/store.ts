@@ -7,6 +7,13 @@ export async function lockPeople(tx: Tx, emails: string[]): Promise<void> {
   await tx.$executeRaw`SELECT 1 FROM "Person" WHERE "email" IN (SELECT unnest(${emails}::text[])) ORDER BY "id" FOR NO KEY UPDATE`
 }
 
+/** Those of these addresses that have no account. */
+export async function withoutAccount(tx: Tx, emails: string[]): Promise<string[]> {
+  const rows = await tx.$queryRaw<{ email: string }[]>`
+    SELECT unnest(${emails}::text[]) AS "email" EXCEPT SELECT "email" FROM "Person"`
+  return rows.map(({ email }) => email)
+}
+
 /** The hashes that these addresses left when their person was deleted or changed them. `hash` is in hex. */
 export function findRetired(tx: Tx, emails: string[]): Promise<{ email: string; hash: string; retiredAt: Date }[]> {
   // There is one key, and one more for each site whose export was imported.

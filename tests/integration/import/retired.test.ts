@@ -46,11 +46,18 @@ it('leaves deleted people and former addresses out of a list', async () => {
     expect((await importList(names, options)).counts).toMatchObject({ new: 0, excluded: 4 })
 })
 
+it('imports someone who has an account again, unless they unsubscribed', async () => {
+  const bo = await aMember('Bo')
+  valued(await switchSubscription(bo, 'off'))
+  for (const member of [await aMember('Ana'), bo]) await leave(member)
+  for (const name of ['Ana', 'Bo']) await aMember(name)
+  for (const options of [{}, { eventId: (await anEvent()).id }])
+    expect((await importList(['ana', 'bo'], options)).counts).toMatchObject({ new: 1, excluded: 1 })
+})
+
 it('lets them subscribe by themselves', async () => {
   await leave(await aMember('Ana'))
-  const again = await aMember('Ana')
-  expect((await importList(['ana'])).counts.excluded).toBe(1)
-  valued(await switchSubscription(again, 'on'))
+  valued(await switchSubscription(await aMember('Ana'), 'on'))
   expect((await importList(['ana'])).rows).toMatchObject([{ outcome: 'known', note: 'Already subscribed' }])
 })
 
