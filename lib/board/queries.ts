@@ -87,8 +87,8 @@ export type OpenTopics = {
 }
 
 /**
- * The topics of an event's board in the public view, without hidden ones; most votes first, if votes may be seen. Null
- * if there is no board yet.
+ * The topics of an event's board in the public view, without those that are hidden or were taken back; most votes first, if
+ * votes may be seen. Null if there is no board yet.
  */
 export async function getTopicsOf(actor: Actor, eventId: Id): Promise<OpenTopics | null> {
   const found = await readBoard(db(), eventId)
@@ -103,7 +103,7 @@ export async function getTopicsOf(actor: Actor, eventId: Id): Promise<OpenTopics
     voting,
     secret: topics.filter((topic) => topic.secret).length,
     topics: topics
-      .filter((topic) => !topic.hidden && !topic.secret)
+      .filter((topic) => !topic.hidden && !topic.secret && !board.topics.get(topic.id)?.takenBack)
       .toSorted((a, b) => (b.votes ?? 0) - (a.votes ?? 0))
       .map(({ id, title, votes }) => ({
         id,

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { forgetOnBoard } from '#lib/board/commands-forget'
 import { takenBackTitle as title } from '#lib/board/decide/forget'
+import { getTopicsOf } from '#lib/board/queries'
 import { getEarlier } from '#lib/board/queries-carry'
 import { readBoard } from '#lib/board/store/read'
 import { db, transaction } from '#lib/db/client'
@@ -29,6 +30,14 @@ it('finds and carries over a topic with the placeholder as its title, until it i
   expect([await found(), await waiting()]).toEqual([[topicId], [topicId]])
   await takeBack(old, ana.personId)
   expect([await found(), await waiting()]).toEqual([[], []])
+})
+
+it('leaves a topic that was taken back out of the list for pages and emails', async () => {
+  const [boardId, ana, bo] = [await aBoard(), await aMember('Ana'), await aMember('Bo')]
+  await aTopic(ana.claim, boardId, 'Tea')
+  const id = await aTopic(bo.claim, boardId, title)
+  await takeBack(boardId, ana.personId)
+  expect((await getTopicsOf(visitor, boardId))?.topics).toMatchObject([{ id }])
 })
 
 it('links notes with the placeholder as a heading, unless it stands for a topic that was taken back', async () => {
