@@ -105,9 +105,12 @@ export async function getOwnData(actor: Actor): Promise<Result<OwnData>> {
 }
 
 /** Whether the actor may delete their account now, and if not, why. The command checks again. */
-export async function getForgetting(actor: Actor): Promise<{ recent: boolean; lastOrganizer: boolean }> {
-  if (actor.kind !== 'member') return { recent: false, lastOrganizer: false }
+export async function getForgetting(
+  actor: Actor,
+): Promise<{ recent: boolean; lastOrganizer: boolean; isContact: boolean }> {
+  if (actor.kind !== 'member') return { recent: false, lastOrganizer: false, isContact: false }
   const began = await sessionBegan(db(), actor.sessionId)
   const last = actor.role === 'organizer' && (await countOrganizers(db())) === 1
-  return { recent: began !== null && isRecent(began, new Date()), lastOrganizer: last }
+  const isContact = (await getSite(actor)).contactEmail === actor.email
+  return { recent: began !== null && isRecent(began, new Date()), lastOrganizer: last, isContact }
 }

@@ -53,6 +53,10 @@ export async function deleteEverywhere(tx: Tx, { id, email }: Person): Promise<v
   await tx.suppressedAddress.deleteMany({ where: { email: { in: addresses } } })
   await tx.offer.updateMany({ where: { answeredById: id }, data: { answeredById: null } })
   await tx.report.updateMany({ where: { contact: { in: addresses } }, data: { contact: null } })
+  await tx.site.updateMany({
+    where: { contactEmail: { in: addresses } },
+    data: { contactEmail: null, revision: { increment: 1 } },
+  })
   await tx.textVersion.deleteMany({ where: { authorId: id, formId: { not: null } } })
   await tx.auditEntry.updateMany({ where: { actorId: id }, data: { actorId: null } })
   // Last, because transactions that write a mail about them hold locks on the rows above.

@@ -12,6 +12,8 @@ import { saveProfile, setRole } from '#lib/people/commands'
 import { lockOffer, saveFirstEmail } from '#lib/people/offers/store'
 import { cleanUp } from '#lib/privacy/clean-up'
 import { forgetMe, forgetPerson } from '#lib/privacy/commands'
+import { getForgetting } from '#lib/privacy/queries'
+import { createSite } from '#lib/site/store'
 import { run, watch } from '#tests/support/board'
 import { databaseUrl } from '#tests/support/database'
 import { tablesThatHold } from '#tests/support/dump'
@@ -257,4 +259,15 @@ it("leaves no ids or hashes that could link a person's actions", async () => {
   expect(await db().auditEntry.findMany({ where: { act: 'person-forgotten' } })).toMatchObject([
     { actorId: null, subjectId: ana.id },
   ])
+})
+
+it('removes the site’s contact address with the account that it belongs to', async () => {
+  const [ana, bo] = [await aMember('Ana'), await aMember('Bo')]
+  await createSite(db(), { name: 'Tea Club', stage: 'ready', contactEmail: ana.email })
+  valued(await leave(bo))
+  expect(await db().site.findMany()).toMatchObject([{ contactEmail: ana.email, revision: 0 }])
+  expect((await getForgetting(ana)).isContact).toBe(true)
+  valued(await leave(ana))
+  // A settings form that is still open can't bring the address back unnoticed.
+  expect(await db().site.findMany()).toMatchObject([{ contactEmail: null, revision: 1 }])
 })

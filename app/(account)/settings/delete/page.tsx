@@ -18,7 +18,7 @@ export const metadata: Metadata = { title: 'Delete my account', robots: { index:
 export default async function DeletePage({ searchParams }: PageProps<'/settings/delete'>): Promise<ReactNode> {
   if ((await currentActor()).kind === 'visitor' && (await searchParams).done) return <Deleted />
   const actor = await requireMember(paths.forgetMe())
-  const { recent, lastOrganizer } = await getForgetting(actor)
+  const { recent, lastOrganizer, isContact } = await getForgetting(actor)
   return (
     <Page width="text">
       <PageHeader title="Delete my account" kicker={<span className="wrap-anywhere">{actor.email}</span>} />
@@ -29,6 +29,11 @@ export default async function DeletePage({ searchParams }: PageProps<'/settings/
             We delete your name, email address, and settings, along with our records of every email to you. You’re
             signed out everywhere.
           </li>
+          {isContact ? (
+            <li>
+              Your email address is this site’s contact address. We remove it, so an organizer has to enter a new one.
+            </li>
+          ) : null}
           <li>We cancel your RSVPs for upcoming events and take them off your calendar.</li>
           <li>
             Your topics, notes, and votes stay on their boards, but without your name. No one can tell they were yours.
