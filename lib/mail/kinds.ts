@@ -68,7 +68,7 @@ export type MailPayloads = {
   /** To people with a role but no seat. */
   'role-news': { eventId: string; news: 'changed' | 'cancelled' | 'restored' } & Changed
   /** To people who were invited and have not answered. */
-  'invitation-changed': MailPayloads['role-news']
+  'invitation-changed': Omit<MailPayloads['role-news'], 'note'>
   /** The emails to one person about one change to several events. */
   'series-changed': { parts: MailPart[] }
   'event-reminder': { rsvpId: string; reminder: 'week' | 'day' | 'hour' }

@@ -76,11 +76,12 @@ export function ConfirmChange({
       ) : null}
       {!readers && !invited ? (
         <p className="text-muted">No one needs an email about the change.</p>
-      ) : hasReason ? null : (
+      ) : hasReason || !readers ? null : (
         <TextArea
           scope={scope}
           name="note"
           label="Note in the email"
+          hint={invited ? 'People who were only invited don’t get it.' : undefined}
           optional
           rows={2}
           maxLength={1000}

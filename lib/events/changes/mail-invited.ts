@@ -34,7 +34,7 @@ export async function readInvited(event: Event, to: string): Promise<Invited | n
 
 /** The news for someone who was invited. Not sent if they have answered or unsubscribed meanwhile, or it is no longer true. */
 export const invitedMails: Pick<MailTemplates, 'invitation-changed'> = {
-  'invitation-changed': async ({ eventId, news, before, note }, to) => {
+  'invitation-changed': async ({ eventId, news, before }, to) => {
     const event = await findEvent(eventId)
     if (event?.status !== (news === 'cancelled' ? 'cancelled' : 'published') || isOver(event)) return null
     const reader = await readInvited(event, to)
@@ -49,7 +49,7 @@ export const invitedMails: Pick<MailTemplates, 'invitation-changed'> = {
       site,
       [
         { news: [first, ...(changes?.details ?? [])] },
-        ...[event.cancelReason, note].flatMap((text) => (text ? { text } : [])),
+        ...(event.cancelReason ? [{ text: event.cancelReason }] : []),
         await eventCard(event, site, false),
         news === 'cancelled' ? upcomingLink() : reader.button,
         ...reader.last,

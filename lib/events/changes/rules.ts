@@ -157,7 +157,8 @@ function toldOf(telling: Telling, situation: Situation): Pick<Consequences, 'not
   if (news === 'published' || (news === 'changed' && !isMoved)) return { notices, invited: [] }
   const covered = new Set(notices.map(({ mail }) => mail.to))
   const invited = situation.invited.filter(({ email }) => !covered.has(email))
-  const payload = { eventId: after.id, news, ...said(beforeEdit(known, after), telling) }
+  // Without the note: it is written for guests, and may hold a door code.
+  const payload = { eventId: after.id, news, before: beforeEdit(known, after) }
   const toInvited = (telling.emailInvited ? invited : []).map(
     ({ email: to }): Notice => ({
       group: 'invited',

@@ -12,7 +12,7 @@ export const emailChoices = {
 /** What an organizer decides when they confirm a change. */
 export const choiceFields = {
   ...emailChoices,
-  /** Goes into the emails. */
+  /** Goes into the emails, except those to people who were only invited. */
   note: optional(prose('The note', 1000)),
   /** Whether a new `place` only renames the old one, so that it keeps directions, door code and photo. False unless set. */
   samePlace: choice,

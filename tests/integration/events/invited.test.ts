@@ -60,9 +60,9 @@ it('lists invited people for a new time, place or format, and for nothing else',
 it('tells them of a new date, and both buttons save a seat', async () => {
   const { first, editOne, sue } = await announced()
   const { mail: invitation } = await lastTo(sue)
-  await editOne(first, earlier, { ...tell, note: 'The room was taken.' })
+  await editOne(first, earlier, tell)
   const { mail, words } = await lastTo(sue)
-  expect(words).toMatch(/^Changed.*New time: Friday, January 2.*It was: Thursday, January 8.*room was taken.*Unsub/s)
+  expect(words).toMatch(/^Changed.*New time: Friday, January 2.*It was: Thursday, January 8.*Unsub/s)
   expect(valued(await acceptInvitation(tokenIn(invitation, 'invitation'), { name: 'Sue' }))).toEqual({ created: true })
   expect(valued(await acceptInvitation(tokenIn(mail, 'invitation'), {}))).toEqual({ created: false })
 })
@@ -77,6 +77,23 @@ it('tells them of a cancellation and of its end, without the way to join', async
   expect(words).toMatch(/^Back on.*online only.*\/invitation\//s)
   expect(words).not.toContain('hidden')
   expect(await told()).toHaveLength(2)
+})
+
+it('keeps the note on a change from them, since it may hold a door code', async () => {
+  const { olga, first, second, editOne, editAll, sue, members } = await announced('Ana')
+  const [ana = olga] = members
+  valued(await rsvpAsMember(ana, first))
+  valued(await announceEvent(olga, second))
+  await runDueJobs()
+  const choices = { ...tell, note: 'The door code is 4711.' }
+  for (const edit of [
+    () => editOne(first, { place: 'Cafe' }, choices),
+    () => editAll({ startTime: '17:00' }, choices),
+  ]) {
+    await edit()
+    expect((await lastTo(ana)).words).toContain(choices.note)
+    expect((await lastTo(sue)).words).toMatch(/^Changed(?!.*door code)/s)
+  }
 })
 
 it('tells no one unless asked to', async () => {
