@@ -88,14 +88,14 @@ export async function markSignedIn(tx: Tx, personId: string): Promise<void> {
   await tx.person.update({ where: { id: personId }, data: { hasSignedIn: true } })
 }
 
-/** Creates a session and returns its id, for the cookie. */
+/** Creates the session of someone who has signed in, and returns its id, for the cookie. */
 export async function createSession(tx: Tx, personId: string, userAgent: string, now: Date): Promise<string> {
   const id = newId()
-  await createSessions(tx, [{ id, personId, userAgent }], now)
+  await createSessions(tx, [{ id, personId, userAgent, bySignIn: true }], now)
   return id
 }
 
-export type NewSession = { id: string; personId: string; userAgent: string }
+export type NewSession = { id: string; personId: string; userAgent: string; bySignIn: boolean }
 
 /** Creates several sessions in one statement. */
 export async function createSessions(tx: Tx, sessions: readonly NewSession[], now: Date): Promise<void> {
@@ -198,6 +198,12 @@ export async function lockFirstOrganizer(tx: Tx): Promise<void> {
 /** Sets a role. */
 export async function setPersonRole(tx: Tx, personId: string, role: 'member' | 'organizer'): Promise<void> {
   await tx.person.update({ where: { id: personId }, data: { role } })
+  if (role === 'organizer') await deleteLinkSessions(tx, personId)
+}
+
+/** The link of an RSVP may have been forwarded, so a session that it began must not become an organizer's. */
+async function deleteLinkSessions(tx: Tx, personId: string): Promise<void> {
+  await tx.session.deleteMany({ where: { personId, bySignIn: false } })
 }
 
 /** Hides a name, or shows it again. */
@@ -208,6 +214,7 @@ export async function setNameHidden(tx: Tx, personId: string, nameHidden: boolea
 /** Makes a person an organizer, even if they were removed. */
 export async function reinstateOrganizer(tx: Tx, personId: string): Promise<void> {
   await tx.person.update({ where: { id: personId }, data: { role: 'organizer', removedAt: null } })
+  await deleteLinkSessions(tx, personId)
 }
 
 /** The first person with this role, for the sign-in links of local mode. */

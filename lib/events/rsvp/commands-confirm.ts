@@ -111,7 +111,7 @@ async function confirmAll(tx: Tx, eventId: string, presses: readonly Press[]): P
       await subscribeConfirmed(tx, { email, source: 'rsvp', askedAt: request.createdAt }, address)
     if (!may) continue
     const id = newId()
-    sessions.push({ id, personId: person.id, userAgent })
+    sessions.push({ id, personId: person.id, userAgent, bySignIn: false })
     done.set(email, { session: { id, email } })
   }
   await createSessions(tx, sessions, now)

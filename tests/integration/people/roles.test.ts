@@ -2,8 +2,11 @@ import { expect, it } from 'vitest'
 import { type Member, visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
-import { setRole } from '#lib/people/commands'
+import { addOrganizer, setRole, signInByProvider } from '#lib/people/commands'
+import { makeOrganizer } from '#lib/people/commands-make-organizer'
 import { getPeople } from '#lib/people/queries'
+import { anEvent, aRequest, valued } from '#tests/support/factories'
+import { actByRsvpLink } from '#tests/support/rsvp-link'
 
 async function aMember(name: string, role: 'member' | 'organizer'): Promise<Member> {
   const person = { id: newId(), name, email: `${name.toLowerCase()}@example.org`, role, timeZone: null }
@@ -65,4 +68,18 @@ it('keeps one organizer if two step down at once', async () => {
     expect(done.filter((one) => one.ok)).toHaveLength(1)
     expect(await organizers()).toBe(1)
   }
+})
+
+it.each<[string, (olga: Member, mia: Member) => Promise<unknown>]>([
+  ['their page', (olga, { id }) => setRole(olga, { personId: id, role: 'organizer' })],
+  ['their address', (olga, { email }) => addOrganizer(olga, { email })],
+  ['the command line', (_olga, { email }) => makeOrganizer(email)],
+])('ends the sessions that RSVP links began when someone becomes an organizer by %s', async (_how, promote) => {
+  const [olga, mia] = [await aMember('Olga', 'organizer'), await aMember('Mia', 'member')]
+  const { link } = await aRequest(await anEvent(), mia.email)
+  valued(await actByRsvpLink(visitor, link, { action: 'confirm' }, 'a forwarded link'))
+  valued(await signInByProvider({ email: mia.email }, 'a browser', 'her laptop'))
+  expect(await db().session.count()).toBe(2)
+  await promote(olga, mia)
+  expect(await db().session.findMany()).toMatchObject([{ userAgent: 'her laptop' }])
 })

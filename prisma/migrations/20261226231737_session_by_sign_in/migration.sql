@@ -1,0 +1,2 @@
+-- AlterTable
+ALTER TABLE "Session" ADD COLUMN     "bySignIn" BOOLEAN NOT NULL DEFAULT false;
