@@ -10,44 +10,36 @@ import { getEvent } from '#lib/events/queries'
 import { questionsOf } from '#lib/events/rules-questions'
 import { getAccess } from '#lib/events/venue/queries'
 import { guestRows } from '#lib/export/rules-guests'
-import { calendarOf, collectMail, invitationTokens, type Mail } from '#tests/season/inbox'
+import { Breach } from '#tests/season/breach'
+import { calendarOf, invitationTokens, type Mail } from '#tests/season/inbox'
 import {
   attends,
   isOver,
   labelOf,
-  noteChoices,
   type Person,
   periodOf,
   places,
-  readEvents,
   rsvpOf,
   type StoredEvent,
   type World,
 } from '#tests/season/world'
 import { day, valued } from '#tests/support/factories'
 
-/** A broken invariant. Its `name` is the invariant. */
-export class Breach extends Error {
-  constructor(invariant: string, detail: string) {
-    super(detail)
-    this.name = invariant
-  }
-}
-
 /**
- * Reads what the last step changed and sent, and checks it.
+ * Checks seats, emails, calendars and the series after a step.
+ * @param earlier - the events before the step
  * @throws Breach
  */
-export async function checkInvariants(world: World): Promise<void> {
-  const earlier = world.events
-  world.events = await readEvents()
-  noteChoices(world, earlier)
-  const delivered = await collectMail(world)
+export async function checkInvariants(
+  world: World,
+  earlier: StoredEvent[],
+  delivered: [Person, Mail][],
+): Promise<void> {
   for (const [person, mail] of delivered) checkMail(world, person, mail)
   if (world.choices) checkOneMailEach(delivered)
   for (const event of world.events) {
     const before = earlier.find(({ id }) => id === event.id)
-    if (event.status === 'draft' || isDeepStrictEqual(before, event)) continue
+    if (event.status === 'draft' || isDeepStrictEqual(before && withoutMeeting(before), withoutMeeting(event))) continue
     checkSeats(event, before)
     if (event.rsvps.length + event.helpers.length > 0)
       await Promise.all([checkCounts(world, event), checkPages(world, event)])
@@ -70,6 +62,9 @@ export async function checkInvariants(world: World): Promise<void> {
   for (const person of world.people) checkCalendar(world, person)
 }
 
+const withoutMeeting = (event: StoredEvent) => ({ ...event, board: null, notes: null })
+/** At the door, people get a seat whatever the capacity, and no email. */
+const isSeatedAtDoor = (rsvp: Rsvp | undefined) => Boolean(rsvp?.seatedFrom)
 const isGoing = (rsvp: { status: string } | undefined) => rsvp?.status === 'going'
 const isWaiting = (rsvp: Rsvp) => rsvp.status === 'waitlisted' && !rsvp.awaitsApproval
 const peopleIn = (parties: { plusOnes: number }[]) => parties.reduce((sum, { plusOnes }) => sum + 1 + plusOnes, 0)
@@ -83,13 +78,15 @@ function poolsHeld(event: StoredEvent, rsvp: Rsvp): string[] {
 
 function freeSeats(event: StoredEvent, pool: string): number {
   const seats = (pool === 'online' ? event.onlineSeats : event.capacity) ?? Number.POSITIVE_INFINITY
-  return seats - peopleIn(event.rsvps.filter((rsvp) => poolsHeld(event, rsvp).includes(pool)))
+  const walkIns = pool === 'online' ? 0 : event.walkIns
+  return seats - walkIns - peopleIn(event.rsvps.filter((rsvp) => poolsHeld(event, rsvp).includes(pool)))
 }
 
 /** A lower limit costs no one their seat, so a pool can be too full. But then no one may have entered it. */
 function checkSeats(event: StoredEvent, before: StoredEvent | undefined): void {
   for (const rsvp of event.rsvps) {
     if (isGoing(rsvp) && rsvp.awaitsApproval) throw new Breach('No seat without approval', labelOf(event))
+    if (isSeatedAtDoor(rsvp)) continue
     const old = rsvpOf(before, { id: rsvp.personId })
     const held = before && old && old.plusOnes >= rsvp.plusOnes ? poolsHeld(before, old) : []
     for (const pool of poolsHeld(event, rsvp)) {
@@ -130,9 +127,9 @@ async function checkCounts({ organizer }: World, event: StoredEvent): Promise<vo
   const exported = guestRows({ questions: questionsOf(event), guests: list.guests, walkIns: [] })
   const counts = {
     'people going (stored, page, list, door)': [
-      peopleIn(going),
+      peopleIn(going) + event.walkIns,
       page?.going,
-      peopleIn(list.guests.filter(isGoing)),
+      peopleIn(list.guests.filter(isGoing)) + event.walkIns,
       peopleIn(door.guests.filter(isGoing)),
     ],
     'RSVPs going (stored, filter, export)': [
@@ -196,6 +193,8 @@ function checkSecrets(world: World, person: Person, events: StoredEvent[], text:
   }
 }
 
+const aboutNotes = ['notes-drafted', 'event-thanks']
+
 function checkMail(world: World, person: Person, mail: Mail): void {
   const events = world.events.filter(({ id }) => mail.eventIds.includes(id))
   const detail = `“${mail.subject}” to ${mail.to}`
@@ -205,7 +204,7 @@ function checkMail(world: World, person: Person, mail: Mail): void {
   if (
     events.length > 0 &&
     events.every(isOver) &&
-    !['event-thanks', 'rsvp-cancelled', 'moderator-chosen', 'moderator-released'].includes(mail.kind)
+    ![...aboutNotes, 'rsvp-cancelled', 'moderator-chosen', 'moderator-released'].includes(mail.kind)
   )
     throw new Breach('No email invites to an event that is over', detail)
 }
@@ -232,9 +231,10 @@ function missedQuietChange(world: World, event: StoredEvent, last: { receivedAt:
 function checkLastMail(world: World, person: Person, event: StoredEvent): void {
   const own = rsvpOf(event, person)
   const rsvp = own?.status === 'cancelled' ? undefined : own
-  if (event.status === 'draft' || (!rsvp && !event.helpers.includes(person.id))) return
+  if (event.status === 'draft' || isSeatedAtDoor(rsvp) || (!rsvp && !event.helpers.includes(person.id))) return
   const mails = person.inbox.filter(
-    ({ eventIds, invitedTo, isBulk }) => !isBulk && eventIds.includes(event.id) && !invitedTo.includes(event.id),
+    ({ kind, eventIds, invitedTo, isBulk }) =>
+      !isBulk && !aboutNotes.includes(kind) && eventIds.includes(event.id) && !invitedTo.includes(event.id),
   )
   const last = mails.at(-1)
   const breach = (what: string) =>
@@ -301,7 +301,7 @@ function checkCalendar(world: World, person: Person): void {
     const entry = calendar.get(event.id)
     if (isOver(event) || missedQuietChange(world, event, entry)) continue
     const rsvp = rsvpOf(event, person)
-    if (!entry && isInvitedLater(world, event, rsvp)) continue
+    if (isSeatedAtDoor(rsvp) || (!entry && isInvitedLater(world, event, rsvp))) continue
     const comes = isGoing(rsvp) && event.status === 'published'
     if (comes !== (entry?.isOn ?? false)) throw breach(`${comes ? 'lacks' : 'still has'} ${labelOf(event)}`)
     if (!entry?.isOn) continue

@@ -1,6 +1,11 @@
 import fc from 'fast-check'
-import { type Step, weighted } from '#tests/season/step'
+import { atLatest, atUpcoming, type Step, weighted } from '#tests/season/step'
+import * as accounts from '#tests/season/steps-accounts'
+import * as board from '#tests/season/steps-board'
+import * as door from '#tests/season/steps-door'
 import * as guests from '#tests/season/steps-guests'
+import * as meetings from '#tests/season/steps-meetings'
+import * as notes from '#tests/season/steps-notes'
 import * as organizer from '#tests/season/steps-organizer'
 import * as time from '#tests/season/steps-time'
 import { typedText } from '#tests/support/typed-text'
@@ -30,18 +35,96 @@ const episode = fc.oneof(
   { weight: 1, arbitrary: inOrder(guests.leaveList, maybe(organizer.tidySubscribers), anything, organizer.message) },
 )
 
+const mostly = (steps: Steps) => fc.oneof({ weight: 3, arbitrary: steps }, { weight: 1, arbitrary: inOrder() })
+const rarely = (steps: Steps) => fc.oneof({ weight: 1, arbitrary: steps }, { weight: 3, arbitrary: inOrder() })
+
+const beforeMeeting = inOrder(
+  mostly(meetings.appointModerator),
+  mostly(meetings.appointNoteTaker),
+  mostly(board.tighten),
+  board.proposeByRsvp,
+  board.anyOpenStep,
+  fc.oneof(board.strangerJoins, board.lookAtBoard),
+  maybe(accounts.useForwarded),
+)
+
+/** Topics arrive between the organizer's look at an invitation and its sending. */
+const slowInvitation = inOrder(time.stopWorker, organizer.announce, board.propose, time.startWorker)
+const earlyClose = inOrder(board.close, fc.oneof(organizer.announce, guests.saveSeat, anything), mostly(board.undo))
+
+const meeting = inOrder(
+  rarely(notes.save),
+  board.joinBoard,
+  door.checkGuestIn,
+  maybe(door.addByName),
+  maybe(door.addByAddress),
+  board.propose,
+  board.propose,
+  board.vote,
+  maybe(inOrder(board.takeOver, board.actingSetsPrivacy, maybe(board.undo))),
+  rarely(board.loosen),
+  maybe(board.split),
+  mostly(board.discuss),
+  board.note,
+  board.note,
+  board.anyOpenStep,
+  fc.oneof(board.anyOpenStep, accounts.guestSignsIn),
+)
+
+/** What a site that is wrong about the end would still accept. */
+const tooLate = fc.oneof(guests.rsvp, guests.saveSeat, guests.giveUpSeat, organizer.announce, organizer.move)
+
+const closedMeeting = inOrder(
+  board.close,
+  board.takeaway,
+  board.rate,
+  maybe(accounts.guestSignsIn),
+  maybe(board.hide),
+  maybe(board.drop),
+  board.anyClosedStep,
+  maybe(board.takeBack),
+  maybe(board.takeaway),
+  maybe(tooLate),
+  maybe(notes.save),
+  maybe(notes.askForNotes),
+  fc.oneof(inOrder(notes.publish, time.meetingEnds), inOrder(time.meetingEnds, mostly(notes.publish))),
+  notes.rateByLink,
+)
+
+const unclosedMeeting = inOrder(
+  time.meetingEnds,
+  board.strangerJoins,
+  board.anyOpenStep,
+  maybe(inOrder(board.takeOver, board.actingSetsPrivacy)),
+  notes.importNotes,
+  maybe(tooLate),
+)
+
+const movedMeeting = inOrder(board.close, meetings.moveAfterClose, atUpcoming(anything), maybe(atUpcoming(board.undo)))
+
+const ending = fc.oneof(
+  { weight: 5, arbitrary: closedMeeting },
+  { weight: 3, arbitrary: unclosedMeeting },
+  { weight: 2, arbitrary: movedMeeting },
+)
+
 const oneEvent = inOrder(
-  maybe(inOrder(organizer.announce, anything)),
+  fc.oneof(
+    { weight: 2, arbitrary: maybe(inOrder(organizer.announce, anything)) },
+    { weight: 1, arbitrary: slowInvitation },
+  ),
   guests.rush,
   maybe(guests.setRegular),
   maybe(organizer.giveRole),
+  beforeMeeting,
   organizer.approve,
   episode,
-  episode,
+  fc.oneof({ weight: 4, arbitrary: episode }, { weight: 1, arbitrary: earlyClose }),
   time.lastDay,
   guests.giveUpSeat,
   episode,
-  time.eventEnds,
+  time.meetingStarts,
+  atLatest(inOrder(meeting, ending, maybe(meetings.copy))),
 )
 
 /** How the series begins, and what happens then. */
@@ -55,9 +138,18 @@ export const plans: fc.Arbitrary<Plan> = fc.record({
       repeat: fc.constantFrom('weekly', 'second'),
       capacity: fc.integer({ min: 1, max: 3 }),
       approves: fc.constantFrom(false, false, false, true),
+      inviteDays: fc.constantFrom(null, null, 2),
     })
     .map(({ format, ...others }) => ({ ...format, ...others })),
-  steps: inOrder(organizer.setDoorCode, oneEvent, organizer.publish, oneEvent),
+  steps: inOrder(
+    organizer.setDoorCode,
+    maybe(meetings.lookAndSkip),
+    oneEvent,
+    maybe(accounts.deleteAccount),
+    organizer.publish,
+    oneEvent,
+    maybe(accounts.deleteAccount),
+  ),
   // The invariants tell the events in an email apart by their titles, so those of a series end in a number.
   titles: fc.record({ series: typedText(110).map((title) => `${title} #1`), single: typedText(120) }),
 })

@@ -1,54 +1,100 @@
 import fc from 'fast-check'
 import type { Result } from '#lib/result'
+import { check } from '#tests/season/check'
 import { setClock } from '#tests/season/clock'
-import { checkInvariants } from '#tests/season/invariants'
-import { isOver, labelOf, type Name, names, type Person, type StoredEvent, type World } from '#tests/season/world'
+import { hasStarted } from '#tests/season/meetings'
+import { findUser, type User, type Who } from '#tests/season/users'
+import { isOver, labelOf, names, type Person, type StoredEvent, type World } from '#tests/season/world'
 import { runDueJobs } from '#tests/support/due-jobs'
 
-/** One thing that happens in a season. The site may refuse it; the invariants hold either way. */
-export type Step = fc.AsyncCommand<World, null>
+/** Which event a step is about: one that is not over, or the one that started last. */
+type When = 'upcoming' | 'latest'
 
-/** Every step draws a person and an event that is not over. */
+/** One thing that happens in a season. The site may refuse it; the invariants hold either way. */
+export type Step = (world: World, when?: When) => Promise<void>
+
+/** Every step draws someone, and an event. */
 export type Scene = { world: World; person: Person; event: StoredEvent }
+export type UserScene = { world: World; user: User; event: StoredEvent }
 
 /** Null if there was nothing to do. */
-type Act<Choices> = (scene: Scene, choices: Choices) => Promise<Result<unknown> | null>
+type Act<In, Choices> = (scene: In, choices: Choices) => Promise<Result<unknown> | null>
+type Drawn<Choices> = { [Key in keyof Choices]: fc.Arbitrary<Choices[Key]> }
 
 /** Mostly the next event, so that features meet. */
 const eventNumber = fc.constantFrom(0, 0, 0, 0, 0, 0, 0, 0, 1, 2)
 
+/** The words of all kinds of steps that were made with `userStep`. Each must succeed in the seasons of `npm test`. */
+export const userStepKinds = new Set<string>()
+
 /**
- * Defines a kind of step.
+ * Defines a kind of step for one of the five members.
  * @param words - for the history; PERSON and EVENT stand for those of the scene
  */
 export function step<Choices extends object>(
   words: string,
-  choices: { [Key in keyof Choices]: fc.Arbitrary<Choices[Key]> },
-  act: Act<Choices>,
+  choices: Drawn<Choices>,
+  act: Act<Scene, Choices>,
 ): fc.Arbitrary<Step> {
-  return fc.tuple(fc.constantFrom(...names), eventNumber, fc.record(choices)).map(([name, number, chosen]) => ({
-    check: () => true,
-    toString: () => words,
-    run: async (world) => {
+  // A step that names no one still happens after its member has deleted their account.
+  const who = words.includes('PERSON') ? names : (['organizer'] as const)
+  return stepsOf(words, who, choices, async ({ world, user, event }, chosen) => {
+    const person = world.people.find(({ name }) => name === user.name) ?? world.people[0]
+    return person ? act({ world, person, event }, chosen) : null
+  })
+}
+
+/** The same for any user, who is drawn from `who`. */
+export function userStep<Choices extends object>(
+  words: string,
+  who: readonly Who[],
+  choices: Drawn<Choices>,
+  act: Act<UserScene, Choices>,
+): fc.Arbitrary<Step> {
+  userStepKinds.add(words)
+  return stepsOf(words, who, choices, act)
+}
+
+function stepsOf<Choices extends object>(
+  words: string,
+  among: readonly Who[],
+  choices: Drawn<Choices>,
+  act: Act<UserScene, Choices>,
+): fc.Arbitrary<Step> {
+  return fc
+    .tuple(fc.constantFrom(...among), eventNumber, fc.record(choices))
+    .map(([who, number, chosen]) => async (world, when = 'upcoming') => {
       await advance(world)
-      const scene = sceneOf(world, name, number)
+      const scene = sceneOf(world, who, when, number)
       if (!scene) return
-      const told = words.replace('PERSON', name).replace('EVENT', labelOf(scene.event))
+      const told = words.replace('PERSON', scene.user.name).replace('EVENT', () => labelOf(scene.event))
       const details = Object.keys(chosen).length > 0 ? ` ${JSON.stringify(chosen)}` : ''
       world.history.push(`${new Date(world.time).toISOString().slice(0, 16)}Z ${told}${details}`)
       const result = await act(scene, chosen as Choices)
       if (!result) return void world.history.pop()
-      if (!result.ok) world.history.push(`    refused: ${result.failure.message}`)
-      await settle(world)
-    },
-  }))
+      if (result.ok) world.succeeded.add(words)
+      else world.history.push(`    refused: ${result.failure.message}`)
+      world.twin.accepted.set(world.time, result.ok)
+      await settle(world, scene.user)
+    })
 }
 
-function sceneOf(world: World, name: Name, number: number): Scene | null {
+function sceneOf(world: World, who: Who, when: When, number: number): UserScene | null {
   const upcoming = world.events.filter((event) => !isOver(event))
-  const event = upcoming[number % upcoming.length]
-  const person = world.people.find((one) => one.name === name)
-  return event && person ? { world, person, event } : null
+  const latest = world.events.findLast((event) => event.status === 'published' && hasStarted(event))
+  const event = (when === 'latest' && latest) || upcoming[number % upcoming.length]
+  const user = event && findUser(world, event, who)
+  return event && user ? { world, user, event } : null
+}
+
+/** The same steps, about the event that started last: it is running, or over. */
+export function atLatest(steps: fc.Arbitrary<Step[]>): fc.Arbitrary<Step[]> {
+  return steps.map((all) => all.map((one) => (world, when) => one(world, when ?? 'latest')))
+}
+
+/** The same step about an upcoming event, also among steps about the latest one. */
+export function atUpcoming(kind: fc.Arbitrary<Step>): fc.Arbitrary<Step> {
+  return kind.map((one) => (world) => one(world, 'upcoming'))
 }
 
 /** Draws from kinds of steps, each as often as its weight says. */
@@ -63,11 +109,15 @@ const stepMs = 61_000
 export async function advance(world: World, to = 0): Promise<void> {
   world.time = Math.max(to, world.time + stepMs)
   world.choices = null
+  world.mayLoosen = null
   await setClock(world.time)
 }
 
-/** Lets the worker catch up, if it runs, and checks the result. */
-export async function settle(world: World): Promise<void> {
+/**
+ * Lets the worker catch up, if it runs, and checks the result.
+ * @param actor - who has just acted
+ */
+export async function settle(world: World, actor?: User): Promise<void> {
   if (world.workerRuns) await runDueJobs()
-  await checkInvariants(world)
+  await check(world, actor)
 }

@@ -18,7 +18,7 @@ const mode = fc.constantFrom('in-person', 'online')
 const plusOnes = fc.constantFrom(0, 0, 0, 1)
 
 /** The token in the latest of these emails that links to this part of the site. */
-function lastToken(mails: Mail[], part: string): string | undefined {
+export function lastToken(mails: Mail[], part: string): string | undefined {
   const tokens = mails.flatMap(({ text }) => new RegExp(`/${part}/([\\w.%-]+)`).exec(text)?.[1] ?? [])
   return tokens.map(decodeURIComponent).at(-1)
 }
@@ -36,7 +36,7 @@ const actByToken = (token: string, action: object) =>
   actByRsvpLink(visitor, token, rsvpActionBody.parse(action), { userAgent: 'a test', topics: guestTopics })
 
 /** Answers each question with its last word. A stale form is the one that the event's first guest got. */
-function fillInForm({ world, event }: Scene, isStale = false): Record<string, string> {
+export function fillInForm({ world, event }: Pick<Scene, 'world' | 'event'>, isStale = false): Record<string, string> {
   const first = world.firstQuestions.get(event.id) ?? event.questions
   world.firstQuestions.set(event.id, first)
   const questions = (isStale ? first : event.questions).split('\n').filter(Boolean)
@@ -62,13 +62,13 @@ function sendRsvp(
   })
 }
 
-const rsvp = step('PERSON RSVPs to EVENT', wish, sendRsvp)
+export const rsvp = step('PERSON RSVPs to EVENT', wish, sendRsvp)
 
 /** Four different people RSVP. */
 export const rush = fc.tuple(
-  ...names.slice(0, 4).map((name, at) =>
+  ...names.slice(0, 4).map((name) =>
     step(`${name} RSVPs to EVENT`, wish, async (scene, chosen) => {
-      const person = scene.world.people[at]
+      const person = scene.world.people.find((one) => one.name === name)
       return person ? sendRsvp({ ...scene, person }, chosen) : null
     }),
   ),
@@ -91,10 +91,14 @@ const rsvpByEmail = step(
   },
 )
 
-const saveSeat = step('PERSON presses the button in their invitation to EVENT', { mode }, async (scene, { mode }) => {
-  const [token] = invitationTokens(scene.person, scene.event)
-  return token ? acceptInvitation(token, { mode, ...fillInForm(scene) }) : null
-})
+export const saveSeat = step(
+  'PERSON presses the button in their invitation to EVENT',
+  { mode },
+  async (scene, { mode }) => {
+    const [token] = invitationTokens(scene.person, scene.event)
+    return token ? acceptInvitation(token, { mode, ...fillInForm(scene) }) : null
+  },
+)
 
 const acceptOffer = step('The first guest with an offer for EVENT accepts it', {}, async (scene) => {
   const person = scene.world.people.find((one) => rsvpOf(scene.event, one)?.offeredUntil)

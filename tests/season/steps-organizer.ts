@@ -19,7 +19,10 @@ import { parse } from '#lib/http/handler/parse'
 import { newId } from '#lib/ids'
 import { removeSubscriber } from '#lib/people/subscriptions/commands'
 import { ok } from '#lib/result'
+import { meetingOf } from '#tests/season/meetings'
 import { type Scene, step, weighted } from '#tests/season/step'
+import { signIn } from '#tests/season/users'
+import { showTopicsToOrganizer } from '#tests/season/words'
 import { addDays, isOver, periodOf, places, rsvpOf } from '#tests/season/world'
 import { valued } from '#tests/support/factories'
 
@@ -64,7 +67,7 @@ const setting = fc.oneof<fc.Arbitrary<object>[]>(
 )
 
 /** A form as it was opened, with a change. */
-function filledIn(saved: object, change: object): object {
+export function filledIn(saved: object, change: object): object {
   return {
     ...whereabouts,
     ...Object.fromEntries(Object.entries(saved).filter(([, value]) => value !== undefined)),
@@ -82,11 +85,13 @@ const choices = fc.constantFrom<Choices[]>(
   { emailGuests: false },
 )
 
-async function edit({ world, event }: Scene, change: object, choices: Choices) {
+export async function edit({ world, event }: Pick<Scene, 'world' | 'event'>, change: object, choices: Choices) {
   world.choices = choices
   const input = eventBody.parse(filledIn(writtenEvent(event), change))
   const done = await editEvent(world.organizer, event.id, event.revision, input, choices)
   if (done.ok) world.editedByHand.set(event.id, [...(world.editedByHand.get(event.id) ?? []), ...Object.keys(change)])
+  // Whether those who came at the former time still count is left to the site.
+  if (done.ok) meetingOf(world, event).joined.clear()
   return done
 }
 
@@ -94,7 +99,7 @@ const changeEvent = step('EVENT changes', { change: setting, choices }, (scene, 
   edit(scene, change, choices),
 )
 
-const move = step('EVENT moves', { days: fc.constantFrom(-2, -1, 1, 10), choices }, (scene, { days, choices }) =>
+export const move = step('EVENT moves', { days: fc.constantFrom(-2, -1, 1, 10), choices }, (scene, { days, choices }) =>
   edit(scene, { date: addDays(scene.event.date, days) }, choices),
 )
 
@@ -197,6 +202,7 @@ export const approve = step(
 const block = step('PERSON is blocked or unblocked', {}, async ({ world, person }) => {
   const done = await (person.blocked ? reinstatePerson : blockPerson)(world.organizer, person.id)
   if (done.ok) person.blocked = !person.blocked
+  if (done.ok && !person.blocked) await signIn(person)
   return done
 })
 
@@ -245,7 +251,11 @@ const remove = step('PERSON is removed from EVENT', {}, ({ world, person, event 
   removeGuest(world.organizer, event.id, person.id),
 )
 
-export const announce = step('EVENT is announced', {}, ({ world, event }) => announceEvent(world.organizer, event.id))
+export const announce = step('EVENT is announced', {}, ({ world, event }) => {
+  // The page with the button shows the email.
+  showTopicsToOrganizer(world)
+  return announceEvent(world.organizer, event.id)
+})
 
 export const anyPeopleStep = weighted(
   [6, approve],

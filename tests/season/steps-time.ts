@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import { db } from '#lib/db/client'
 import { ok } from '#lib/result'
 import { workers } from '#lib/wire'
+import { hasStarted } from '#tests/season/meetings'
 import { advance, settle, step } from '#tests/season/step'
 import { isOver, type World } from '#tests/season/world'
 import { hour } from '#tests/support/factories'
@@ -38,7 +39,21 @@ const approach = (words: string, ...hours: number[]) =>
   })
 
 export const lastDay = approach('The next event comes near', 22.5, 22.5, 5.5, 1.5)
-export const eventEnds = approach('The next event ends', -4)
+
+/** Late enough for anyone to take over as moderator. */
+export const meetingStarts = step('The next published event has started', {}, async ({ world }) => {
+  const event = world.events.find((one) => one.status === 'published' && !isOver(one))
+  return event && !hasStarted(event) ? ok(await waitUntil(world, event.startsAt.getTime() + 4 * 60_000)) : null
+})
+
+export const meetingEnds = step(
+  'The planned end of EVENT passes',
+  { hours: fc.constantFrom(1, 3, 30) },
+  async ({ world, event }, { hours }) => {
+    const end = event.endsAt.getTime() + hours * hour
+    return hasStarted(event) && end > world.time ? ok(await waitUntil(world, end)) : null
+  },
+)
 
 export const wait = step('Time passes', { hours: fc.constantFrom(1, 5, 50) }, async ({ world }, { hours }) =>
   ok(await waitUntil(world, world.time + hours * hour)),

@@ -3,9 +3,17 @@ import { db } from '#lib/db/client'
 import type { Event, Rsvp } from '#lib/db/generated/client'
 import type { Choices } from '#lib/events/changes/schema'
 import type { Mail } from '#tests/season/inbox'
+import type { Meeting } from '#tests/season/meetings'
+import type { Twin } from '#tests/season/oracles/twins'
+import type { User } from '#tests/season/users'
+import type { Word } from '#tests/season/words'
 
-export const names = ['Ana', 'Ben', 'Cleo', 'Dev', 'Eli'] as const
+/** The members. Names are planted words. */
+export const names = ['Anaquill', 'Benquill', 'Cleoquill', 'Devquill', 'Eliquill'] as const
 export type Name = (typeof names)[number]
+
+/** They come with just a name. */
+export const guestNames = ['Fayquill', 'Gusquill', 'Hedyquill'] as const
 
 /** Two of them differ only in the house number. */
 export const places = [
@@ -18,7 +26,25 @@ export const places = [
 export type Person = Member & { blocked: boolean; unsubscribed: boolean; leftList?: true; inbox: Mail[] }
 
 /** An event as it is stored. `helpers` have a role, and include the `moderators`. Both are ids of people. */
-export type StoredEvent = Event & { rsvps: Rsvp[]; helpers: string[]; moderators: string[] }
+export type StoredEvent = Event & {
+  rsvps: Rsvp[]
+  helpers: string[]
+  moderators: string[]
+  roles: { personId: string; role: string }[]
+  walkIns: number
+  board: StoredBoard | null
+  notes: { status: string; revision: number } | null
+}
+
+/** `texts` are its topics, notes and takeaways. */
+type StoredBoard = {
+  version: number
+  stage: string
+  closedAt: Date | null
+  deputyId: string | null
+  participants: { id: string; personId: string | null; hidden: boolean }[]
+  texts: { text: string; hidden: boolean }[]
+}
 
 /** What the people of a season did and know. The invariants compare the site with it. */
 export type World = {
@@ -29,8 +55,22 @@ export type World = {
   remindedAt: number
   /** What the organizer chose, if the current step changes events. */
   choices: Choices | null
+  /** The event whose privacy the current step may loosen. */
+  mayLoosen: string | null
   organizer: Member
   people: Person[]
+  /** Everyone: the organizer, the members, guests and others. */
+  users: User[]
+  /** Who typed what. */
+  words: Word[]
+  wordsMade: number
+  /** The texts of the topics that the organizer can have seen. */
+  seenByOrganizer: Set<string>
+  /** By event. */
+  meetings: Map<string, Meeting>
+  twin: Twin
+  /** The closings, ends, publications and deletions at the last check. */
+  milestones: string[]
   seriesId: string
   weekly: boolean
   events: StoredEvent[]
@@ -48,6 +88,8 @@ export type World = {
   calledOff: Set<string>
   /** What happened so far, in words. */
   history: string[]
+  /** The kinds of steps that the site has accepted. */
+  succeeded: Set<string>
 }
 
 /** Reads all events in order of date, without the site's own queries. */
@@ -55,7 +97,19 @@ export async function readEvents(): Promise<StoredEvent[]> {
   const [row] = await db().$queryRaw<{ events: string | null }[]>`
     SELECT json_agg(e ORDER BY "startsAt", "createdAt")::text AS events FROM (
       SELECT e.*, ARRAY(SELECT r FROM "Rsvp" r WHERE r."eventId" = e."id" ORDER BY r."id") AS rsvps, m.ids AS moderators,
-             m.ids || ARRAY(SELECT "personId" FROM "EventRole" WHERE "eventId" = e."id" AND "role" <> 'moderator') AS helpers
+             m.ids || ARRAY(SELECT "personId" FROM "EventRole" WHERE "eventId" = e."id" AND "role" <> 'moderator') AS helpers,
+             ARRAY(SELECT json_build_object('personId', "personId", 'role', "role") FROM "EventRole"
+               WHERE "eventId" = e."id" ORDER BY "personId", "role") AS roles,
+             (SELECT count(*) FROM "WalkIn" WHERE "eventId" = e."id") AS "walkIns",
+             (SELECT to_json(n) FROM (SELECT "status", "revision" FROM "Notes" WHERE "eventId" = e."id") n) AS notes,
+             (SELECT to_json(b) FROM (
+               SELECT "version", "stage", "closedAt", "deputyId",
+                      ARRAY(SELECT to_json(p) FROM (
+                        SELECT "id", "personId", "hidden" FROM "Participant" WHERE "boardId" = e."id" ORDER BY "id") p) AS participants,
+                      ARRAY(SELECT to_json(t) FROM (
+                        SELECT "title" AS text, "hidden" FROM "Topic" WHERE "boardId" = e."id"
+                        UNION SELECT "text", "hidden" FROM "Line" WHERE "boardId" = e."id" ORDER BY 1) t) AS texts
+                 FROM "Board" WHERE "id" = e."id") b) AS board
         FROM "Event" e, LATERAL (SELECT ARRAY(SELECT "personId" FROM "EventModerator" WHERE "eventId" = e."id") AS ids) m) e`
   return JSON.parse(row?.events ?? '[]', (key, value) => (value && /(?:At|Until)$/.test(key) ? new Date(value) : value))
 }
@@ -75,7 +129,11 @@ export function noteChoices(world: World, earlier: StoredEvent[]): void {
   }
 }
 
-export const isOver = (event: Event): boolean => event.endsAt.getTime() <= Date.now()
+/** An event is over at its end, or if its board was closed between its start and its end, and is still closed. */
+export function isOver({ startsAt, endsAt, board }: StoredEvent): boolean {
+  const closedAt = board?.stage === 'closed' ? board.closedAt : null
+  return endsAt.getTime() <= Date.now() || (closedAt !== null && closedAt >= startsAt && closedAt < endsAt)
+}
 
 export const labelOf = (event: Event): string => `“${event.title}” (${event.date} ${event.startTime})`
 

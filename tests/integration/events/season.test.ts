@@ -1,23 +1,28 @@
-import fc from 'fast-check'
 import { expect, inject, it, onTestFinished } from 'vitest'
 import { installClock } from '#tests/season/clock'
-import { playSeason } from '#tests/season/season'
+import { playSeason, type Report } from '#tests/season/season'
+import { userStepKinds } from '#tests/season/step'
 import { emptyDatabase, switchDatabase } from '#tests/support/other-database'
 
 // A few seasons. `npm run faults -- --only season --seeds 200` plays more.
 
-it('keeps seats, emails, calendars, secrets and counts right through random seasons', async () => {
+/** Together they have every kind of step, and the last has a twin. A change to the plan draws other seasons, and may need other seeds. */
+const seeds = [1, 2, 3, 4]
+
+it('keeps seats, emails, calendars, boards, notes, secrets and counts right through random seasons', async () => {
   const url = await emptyDatabase(inject('database').template)
   onTestFinished(await installClock(url))
   await switchDatabase(url)
-  const { seed: first = 1 } = fc.readConfigureGlobal()
-  const played: string[] = []
-  for (let seed = first; seed < first + 8; seed++) {
-    const { history, breach } = await playSeason(seed)
-    expect(breach, `Season ${seed}:\n${history.join('\n')}\n`).toBeNull()
-    played.push(...history)
+  const reports: Report[] = []
+  for (const seed of seeds) {
+    const report = await playSeason(seed)
+    expect(report.breach, `Season ${seed}:\n${report.history.join('\n')}\n`).toBeNull()
+    reports.push(report)
   }
   // The invariants would also hold if nothing happened.
+  expect([...userStepKinds].filter((kind) => !reports.some(({ succeeded }) => succeeded.has(kind)))).toEqual([])
+  expect(reports.some(({ compared }) => compared > 0)).toBe(true)
+  const played = reports.flatMap(({ history }) => history)
   const changes = ['event-changed', 'event-restored', 'invitation-changed']
   for (const kind of ['rsvp-confirmed', 'rsvp-waitlisted', 'event-reminder', ...changes])
     expect(played.join('\n')).toContain(`(${kind})`)

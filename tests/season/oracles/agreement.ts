@@ -1,0 +1,133 @@
+import { visitor } from '#lib/auth/actor'
+import { getPrivacy } from '#lib/board/privacy'
+import { getGathering } from '#lib/board/queries-gathering'
+import { getInvitation } from '#lib/events/announcements/invitation'
+import { getAnnouncementState } from '#lib/events/announcements/queries'
+import { getDeskEvent, getEvent } from '#lib/events/queries'
+import { getEventsPage } from '#lib/events/queries-lists'
+import { getEventRatings } from '#lib/notes/feedback'
+import { getNotes, getNotesForDesk } from '#lib/notes/queries'
+import { Breach } from '#tests/season/breach'
+import type { Evidence } from '#tests/season/check'
+import { invitationTokens } from '#tests/season/inbox'
+import { meetingOf } from '#tests/season/meetings'
+import { wordsIn } from '#tests/season/words'
+import { isOver, labelOf, type StoredEvent, type World } from '#tests/season/world'
+import { valued } from '#tests/support/factories'
+
+/** Queries and emails agree with each other, and with what happened. */
+export async function* agreement(evidence: Evidence): AsyncIterable<Breach> {
+  const { world, events } = evidence
+  for (const event of events.filter(({ status }) => status === 'published')) {
+    yield* privacy(world, event)
+    if (!event.board && !isOver(event)) continue
+    yield* over(world, event)
+    yield* topics(world, event)
+    if (!isOver(event)) continue
+    yield* came(world, event)
+    yield* ratings(world, event)
+  }
+  yield* emails(evidence)
+}
+
+async function* over(world: World, event: StoredEvent): AsyncIterable<Breach> {
+  const among = new Set([event.id])
+  const [token] = world.people.flatMap((person) => (person.leftList ? [] : invitationTokens(person, event)))
+  const [upcoming, past, announcement, invitation] = await Promise.all([
+    getEventsPage(visitor, 'upcoming', 1, among),
+    getEventsPage(visitor, 'past', 1, among),
+    getDeskEvent(world.organizer, event.id).then((desk) => getAnnouncementState(world.organizer, valued(desk))),
+    token ? getInvitation(visitor, token) : null,
+  ])
+  const says = {
+    'the list of upcoming events': upcoming.total === 0,
+    'the list of past events': past.total > 0,
+    ...(announcement?.state !== 'sent' && { 'the offer to email subscribers': announcement?.state === 'closed' }),
+    ...(invitation?.ok && { 'the invitation': /is over/.test(invitation.value.closed ?? '') }),
+  }
+  for (const [source, isPast] of Object.entries(says))
+    if (isPast !== isOver(event))
+      yield new Breach(
+        'Agreement: an event has one end',
+        `${labelOf(event)} is ${isPast ? '' : 'not '}over for ${source}`,
+      )
+}
+
+async function* came(world: World, event: StoredEvent): AsyncIterable<Breach> {
+  const [page, desk, editor, notes] = await Promise.all([
+    getEvent(visitor, event.slug),
+    getDeskEvent(world.organizer, event.id).then(valued),
+    getNotesForDesk(world.organizer, event.id).then(valued),
+    getNotes(world.organizer, event.slug),
+  ])
+  const counts = [page?.came, desk.came, editor.came, ...(notes ? [notes.extras.came] : [])]
+  if (new Set(counts).size > 1)
+    yield new Breach(
+      'Agreement: one number came',
+      `${labelOf(event)} (page, overview, editor, notes): ${counts.join(', ')}`,
+    )
+  const { active, joined, checkedIn, walkIns } = meetingOf(world, event)
+  const atDoor = event.rsvps.filter(({ cameAt }) => cameAt)
+  const plusOnes = atDoor.reduce((sum, rsvp) => sum + rsvp.plusOnes, 0)
+  const most = active.union(checkedIn).size + walkIns + plusOnes
+  const least = Math.max(remaining(world, joined), atDoor.length + plusOnes + event.walkIns)
+  const count = page?.came ?? 0
+  if (count > most)
+    yield new Breach('Agreement: no more came than were there', `${labelOf(event)}: ${count} of ${most}`)
+  if (count < least)
+    yield new Breach(
+      'Agreement: those who joined or were checked in came',
+      `${labelOf(event)}: ${page?.came}, not ${least}`,
+    )
+}
+
+/** How many of these users still have their data. */
+const remaining = (world: World, names: Set<string>) =>
+  world.users.filter(({ name, deleted }) => names.has(name) && !deleted).length
+
+async function* ratings(world: World, event: StoredEvent): AsyncIterable<Breach> {
+  const { rated } = meetingOf(world, event)
+  const count = (await getEventRatings(world.organizer, event.id))?.count ?? 0
+  if (count > rated.size || count < remaining(world, rated))
+    yield new Breach(
+      'Agreement: each person rates once',
+      `${labelOf(event)} has ${count} ratings by ${rated.size} people`,
+    )
+}
+
+async function* privacy(world: World, event: StoredEvent): AsyncIterable<Breach> {
+  const chosen = meetingOf(world, event)
+  if (!chosen.chathamHouse && !chosen.notesHidden) return
+  const shown = await getPrivacy(visitor, event.id)
+  for (const setting of ['chathamHouse', 'notesHidden'] as const)
+    if (shown[setting] !== chosen[setting])
+      yield new Breach(
+        'Agreement: privacy stays as it was chosen',
+        `${labelOf(event)} has ${setting} ${shown[setting]}`,
+      )
+}
+
+async function* topics(world: World, event: StoredEvent): AsyncIterable<Breach> {
+  for (const { title } of (await getGathering(visitor, event.id)).board?.topics ?? [])
+    if (wordsIn(world, title).length === 0)
+      yield new Breach('Agreement: an event’s page lists only proposed topics', `${labelOf(event)} lists “${title}”`)
+}
+
+function* emails({ world, readings }: Evidence): Iterable<Breach> {
+  for (const { user, source, value } of readings) {
+    if (source === 'the email event-announced')
+      for (const { kind, text } of wordsIn(world, value))
+        if (kind === 'topic' && !world.seenByOrganizer.has(text))
+          yield new Breach(
+            'Agreement: subscribers get only topics that an organizer has seen',
+            `${user.name} got ${text}`,
+          )
+    if (source !== 'the email event-thanks' && source !== 'the email notes-sent') continue
+    const person = world.people.find((one) => one === user.account)
+    const mails =
+      person?.inbox.filter(({ kind, to }) => to === person.email && ['event-thanks', 'notes-sent'].includes(kind)) ?? []
+    for (const { kind, text } of new Set(wordsIn(world, value)))
+      if (kind === 'notes' && mails.filter((mail) => mail.text.includes(text)).length > 1)
+        yield new Breach('Agreement: an address gets the notes once', `${user.name} got ${text} again`)
+  }
+}

@@ -1,0 +1,43 @@
+import { Breach } from '#tests/season/breach'
+import type { Evidence } from '#tests/season/check'
+import { isClosed, meetingOf } from '#tests/season/meetings'
+import { boardsIn, editor } from '#tests/season/readings'
+import { isHidden } from '#tests/season/who-may-see'
+import { type Word, wordsIn } from '#tests/season/words'
+import { isOver, labelOf, type StoredEvent, type World } from '#tests/season/world'
+
+/** What people wrote stays within reach until someone removes it. */
+export function* kept({ world, readings }: Evidence): Iterable<Breach> {
+  for (const { user, event, page } of boardsIn(readings)) {
+    if (user.account?.blocked) continue
+    const { opened, joined, notesHidden } = meetingOf(world, event)
+    if (opened.has(user.name) && !page.me)
+      yield new Breach('Kept: people stay who they were on a board', `${user.name}, ${labelOf(event)}`)
+    // Someone who wrote a note before or after the meeting can't read private notes.
+    const readsNotes = !notesHidden || joined.has(user.name)
+    const own = textsOf(world, event).filter(({ by, kind }) => by === user.name && (kind === 'topic' || readsNotes))
+    for (const text of missing(world, own, page))
+      yield new Breach('Kept: authors reach their words', `${user.name} misses ${text} on ${labelOf(event)}`)
+  }
+  for (const { user, source, event, value } of readings) {
+    if (source !== editor || user.account !== world.organizer || event?.status !== 'published') continue
+    if (!isClosed(event) || !isOver(event)) continue
+    const notes = textsOf(world, event).filter(
+      ({ kind, text, under }) => kind !== 'topic' && !isHidden(event, text) && !isHidden(event, under),
+    )
+    for (const text of missing(world, notes, value))
+      yield new Breach('Kept: each note is in the draft, or offered', `The editor of ${labelOf(event)} lacks ${text}`)
+  }
+}
+
+/** What is on an event's board, or should be. */
+const textsOf = (world: World, event: StoredEvent) =>
+  world.words.filter(
+    ({ kind, eventId, removed, held }) =>
+      eventId === event.id && ['topic', 'note', 'takeaway'].includes(kind) && !removed && !held,
+  )
+
+function missing(world: World, words: Word[], value: unknown): string[] {
+  const found = wordsIn(world, value)
+  return words.filter((word) => !found.includes(word)).map(({ text }) => text)
+}

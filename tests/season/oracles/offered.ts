@@ -1,0 +1,83 @@
+import { boardCommand } from '#lib/board/model/schema'
+import type { BoardPage } from '#lib/board/queries'
+import { settleBatch } from '#lib/board/write/batch'
+import { allOrNothing } from '#lib/db/client'
+import { newId } from '#lib/ids'
+import { fail, type Result } from '#lib/result'
+import type { Order } from '#tests/season/boards'
+import { Breach } from '#tests/season/breach'
+import type { Evidence } from '#tests/season/check'
+import { isClosed, meetingOf } from '#tests/season/meetings'
+import { boardsIn } from '#tests/season/readings'
+import { actorOf, claimOf, isAppointed, type User } from '#tests/season/users'
+import { isHidden } from '#tests/season/who-may-see'
+import { isOver, labelOf, rsvpOf, type StoredEvent, type World } from '#tests/season/world'
+import { day } from '#tests/support/factories'
+
+type Viewer = { world: World; user: User; event: StoredEvent; page: BoardPage }
+
+/** What a board shows a button for, or the manual promises. Each returns its command, if it is offered to this viewer. */
+const offers: Record<string, (viewer: Viewer) => Order | false> = {
+  'add a takeaway': (viewer) => {
+    const { event, page } = viewer
+    return (
+      cameAndClosed(viewer, day) && !isHidden(event, page.me?.takeaway?.text) && { type: 'set-takeaway', text: 'Tea' }
+    )
+  },
+  rate: (viewer) => cameAndClosed(viewer, 7 * day) && { type: 'rate', value: 3 },
+  vote: ({ page: { me, voting, topics } }) => {
+    const topic = topics.find(({ id, status, hidden }) => status === 'open' && !hidden && !me?.votes.includes(id))
+    return voting && me !== null && me.votesLeft > 0 && topic !== undefined && { type: 'vote', topicId: topic.id }
+  },
+  // Last, since others need the closed board.
+  'undo the closing': ({ user, event, page: { undoable, acts } }) =>
+    isAppointed(event, user) &&
+    undoable !== null &&
+    acts.some(({ id, kind }) => id === undoable && kind === 'phase-closed') && { type: 'undo', actId: undoable },
+}
+
+/** Whether the viewer took part for certain, and the board ended the meeting less than so many ms ago. */
+function cameAndClosed({ world, user, event }: Viewer, ms: number): boolean {
+  const actor = actorOf(user)
+  const came =
+    meetingOf(world, event).joined.has(user.name) || (actor.kind === 'member' && rsvpOf(event, actor)?.cameAt)
+  return Boolean(came) && isClosed(event) && isOver(event) && Date.now() < Number(event.board?.closedAt) + ms - 60_000
+}
+
+/** What is offered succeeds. */
+export async function* offered({ world, readings }: Evidence): AsyncIterable<Breach> {
+  for (const { user, event, page } of boardsIn(readings)) {
+    if (event.status !== 'published' || user.account?.blocked) continue
+    const orders = Object.entries(offers).flatMap(([what, offer]) => {
+      const order = offer({ world, user, event, page })
+      return order ? [{ what, order }] : []
+    })
+    if (orders.length === 0) continue
+    const answers = await tryOut(
+      user,
+      event,
+      orders.map(({ order }) => order),
+    )
+    for (const [at, answer] of answers.entries())
+      if (!answer.ok)
+        yield new Breach(
+          `Offered: people can ${orders[at]?.what}`,
+          `${user.name}, ${labelOf(event)}: ${answer.failure.message}`,
+        )
+  }
+}
+
+/** Opens the board and sends commands as the board's queue does, but rolls them back. */
+async function tryOut(user: User, event: StoredEvent, orders: Order[]): Promise<Result<unknown>[]> {
+  const claim = claimOf(user, event)
+  const join = { type: 'join', claim, id: newId(), name: user.name, watching: true, browser: null } as const
+  const commands = orders.map(
+    (order) => ({ type: 'command', claim, command: boardCommand.parse({ id: newId(), ...order }) }) as const,
+  )
+  let answers: Result<unknown>[] = []
+  await allOrNothing(async (tx) => {
+    answers = (await settleBatch(tx, event.id, [join, ...commands], null)).answers
+    return fail('conflict', 'rolled-back', 'This was only a try.')
+  })
+  return answers.slice(1)
+}

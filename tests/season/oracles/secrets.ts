@@ -1,0 +1,54 @@
+import { Breach } from '#tests/season/breach'
+import type { Evidence } from '#tests/season/check'
+import { meetingOf } from '#tests/season/meetings'
+import type { Reading } from '#tests/season/readings'
+import { participantsOf } from '#tests/season/users'
+import { maySee } from '#tests/season/who-may-see'
+import { recordsIn, type Word, wordsIn } from '#tests/season/words'
+import { labelOf, type World } from '#tests/season/world'
+
+/** A planted word reaches only the readers that the table allows, and under the Chatham House Rule without its author. */
+export function* secrets({ world, readings }: Evidence): Iterable<Breach> {
+  for (const reading of readings) {
+    const words = [...new Set(wordsIn(world, reading.value))]
+    for (const word of words)
+      if (!maySee(world, reading, word))
+        yield new Breach(`Secrets: each ${word.kind} reaches only those who may see it`, tell(reading, word.text))
+    const unsigned = words.filter((word) => word.by !== reading.user.name && isUnderRule(world, word))
+    if (unsigned.length > 0) yield* authors(world, reading, unsigned)
+  }
+}
+
+const tell = ({ user, source, event }: Reading, what: string) =>
+  `${user.name} reads ${what} in ${source}${event ? ` of ${labelOf(event)}` : ''}`
+
+/** What editors have saved stays as they wrote it. */
+function isUnderRule(world: World, { kind, text, eventId }: Word): boolean {
+  if (!eventId || !['topic', 'note', 'takeaway'].includes(kind)) return false
+  const { chathamHouse, saved } = meetingOf(world, { id: eventId })
+  return chathamHouse && !saved.has(text)
+}
+
+function* authors(world: World, reading: Reading, words: Word[]): Iterable<Breach> {
+  const records = recordsIn(reading.value)
+  for (const word of words) {
+    const beside = records.filter((record) => record.includes(word.text)).join('\n')
+    if (marksOf(world, word).some((mark) => beside.includes(mark)))
+      yield new Breach('Secrets: the Chatham House Rule names no author', tell(reading, `who wrote ${word.text}`))
+    // Organizers know when each RSVP came, so the time of a topic would name its author.
+    const times = beside.match(/\d{4}-\d\d-\d\dT[\d:.]+(?:Z|\+00:00)/g) ?? []
+    if (word.kind === 'topic' && times.some((time) => Math.abs(Date.parse(time) - word.typedAt) < 30_000))
+      yield new Breach(
+        'Secrets: the Chatham House Rule dates no topic',
+        tell(reading, `when ${word.text} was proposed`),
+      )
+  }
+}
+
+/** All that stands for the author of a word: their name, their address, and their ids. */
+function marksOf(world: World, { by, eventId }: Word): string[] {
+  const author = world.users.find(({ name }) => name === by)
+  const event = world.events.find(({ id }) => id === eventId)
+  const ids = author && event ? participantsOf(event, author).map(({ id }) => id) : []
+  return [by, by.toLowerCase(), ...ids, ...(author?.account ? [author.account.id] : [])]
+}

@@ -1,0 +1,192 @@
+import { text as textOf } from 'node:stream/consumers'
+import type { Actor } from '#lib/auth/actor'
+import type { Claim } from '#lib/board/identity'
+import { type BoardPage, getBoard } from '#lib/board/queries'
+import { getEarlier } from '#lib/board/queries-carry'
+import { getGathering } from '#lib/board/queries-gathering'
+import { getInvitation } from '#lib/events/announcements/invitation'
+import { getPublicCalendar } from '#lib/events/calendar/queries-feeds'
+import { getDoor, getWalkIns } from '#lib/events/check-in/queries'
+import { getAllGuests, getLatestGuests } from '#lib/events/guests/queries'
+import { getDeskEvent, getEvent } from '#lib/events/queries'
+import { getEventRoles } from '#lib/events/roles/queries'
+import { writeFiles } from '#lib/export/community/commands'
+import { getBoardFile, getGuestsFile } from '#lib/export/queries'
+import { getActionsForBoard } from '#lib/notes/actions/queries'
+import { getBoardRecord } from '#lib/notes/board-privacy'
+import { getHistory, getVersion } from '#lib/notes/editor/queries'
+import { getNotes, getNotesForDesk, getNotesPage } from '#lib/notes/queries'
+import { getFeed, getSitemap } from '#lib/notes/queries-feeds'
+import { getHighlights } from '#lib/notes/queries-highlights'
+import { getFrequentTopics } from '#lib/notes/queries-similar'
+import { getWarmUp } from '#lib/notes/queries-warm-up'
+import { getOwnData } from '#lib/privacy/queries'
+import type { Result } from '#lib/result'
+import { findEverywhere } from '#lib/search/queries'
+import type { Mail } from '#tests/season/inbox'
+import { type Standing, standingOf } from '#tests/season/standing'
+import { actorOf, claimOf, organizerName, type User, visitorName } from '#tests/season/users'
+import type { Person, StoredEvent, World } from '#tests/season/world'
+import { valued } from '#tests/support/factories'
+
+// What people can read: the results of the queries that pages and routes call, exports, search, feeds and emails.
+
+/** What one user got from one source. Names in it can come from the events in `about`. */
+export type Reading = { user: User; source: string; event?: StoredEvent; about: StoredEvent[]; value: unknown }
+
+type Reader = { actor: Actor; claim: Claim; event: StoredEvent }
+
+type Source = {
+  read: (reader: Reader) => Promise<unknown>
+  /** Who also reads it after ordinary steps. */
+  often?: (is: Standing, event: StoredEvent) => boolean
+  /** Whether it's the same for everyone, so that a visitor's reading is enough. */
+  isPublic?: true
+  /** Reading would create the board. */
+  needsBoard?: true
+  /** It has the draft of the notes, which is behind while the worker is stopped. */
+  needsWorker?: true
+  /** It shows other events than its own. */
+  aboutOthers?: true
+}
+
+export const board = 'the board'
+export const editor = 'the notes editor'
+
+/** What belongs to one event. */
+const sources: Record<string, Source> = {
+  [board]: { read: ({ claim, event }) => getBoard(claim, event.id), often: () => true, needsBoard: true },
+  'the board’s earlier topics': {
+    read: ({ claim, event }) => getEarlier(claim, event.id),
+    often: (is, event) => is.onBoard && event.board?.stage === 'before',
+    needsBoard: true,
+    aboutOthers: true,
+  },
+  'the board’s export': {
+    read: async ({ claim, event }) => {
+      const [json, markdown] = await Promise.all([
+        getBoardFile(claim, event.id, 'json'),
+        getBoardFile(claim, event.id, 'md'),
+      ])
+      return [json.ok && JSON.parse(json.value.text), markdown]
+    },
+    needsBoard: true,
+  },
+  'the event’s page': {
+    read: ({ actor, event }) =>
+      Promise.all([
+        getEvent(actor, event.slug),
+        getGathering(actor, event.id),
+        getEventRoles(actor, event.id),
+        getWarmUp(actor, event.id),
+        getHighlights(actor, event.id),
+        getFrequentTopics(actor, event.id),
+        getActionsForBoard(actor, { startsAt: event.startsAt.toISOString() }),
+      ]),
+    isPublic: true,
+  },
+  'the page of the notes': { read: ({ actor, event }) => getNotes(actor, event.slug), needsWorker: true },
+  [editor]: {
+    read: ({ actor, event }) => getNotesForDesk(actor, event.id),
+    often: (is, event) => is.editor && event.notes !== null,
+    needsWorker: true,
+  },
+  'the names that the notes editor marks': { read: ({ actor, event }) => getBoardRecord(actor, event.id) },
+  'the versions of the notes': {
+    read: async ({ actor, event }) => {
+      const ref = { textKind: 'notes', textId: event.id } as const
+      const { versions } = await getHistory(actor, ref)
+      return Promise.all(versions.map(({ id }) => getVersion(actor, ref, id)))
+    },
+    needsWorker: true,
+  },
+  'the event’s overview': {
+    read: ({ actor, event }) => Promise.all([getDeskEvent(actor, event.id), getLatestGuests(actor, event.id)]),
+  },
+  'the guest list': {
+    read: ({ actor, event }) =>
+      Promise.all([getAllGuests(actor, event.id), getWalkIns(actor, event.id), getGuestsFile(actor, event.id)]),
+  },
+  'the check-in page': { read: ({ actor, event }) => getDoor(actor, event.id) },
+}
+
+/** What these users read of an event. */
+export async function readEvent(
+  world: World,
+  event: StoredEvent,
+  users: User[],
+  everything: boolean,
+): Promise<Reading[]> {
+  const others = world.events.filter((one) => one !== event)
+  const readings = Object.entries(sources).flatMap(([source, { read, often, ...rules }]) => {
+    if ((rules.needsBoard && !event.board) || (rules.needsWorker && !world.workerRuns)) return []
+    return users
+      .filter((user) => !rules.isPublic || user.name === visitorName)
+      .filter((user) => everything || often?.(standingOf(world, event, user), event))
+      .map(async (user) => {
+        const value = await read({ actor: actorOf(user), claim: claimOf(user, event), event })
+        return { user, source, event, about: rules.aboutOthers ? others : [event], value }
+      })
+  })
+  return Promise.all(readings)
+}
+
+/** What belongs to no single event. */
+export async function readSite(world: World): Promise<Reading[]> {
+  const files = await readExport()
+  const readings = world.users.flatMap((user) => {
+    const actor = actorOf(user)
+    const values: Record<string, unknown> = {
+      ...(user.name === visitorName && {
+        'the feeds': Promise.all([getFeed(actor), getSitemap(actor), getPublicCalendar(actor), getNotesPage(actor, 1)]),
+        'the public part of the export': files.public,
+      }),
+      ...(user.name === organizerName && world.workerRuns && { 'the private part of the export': files.private }),
+      ...((user.name === visitorName || user.account === world.people[0]) && { 'the search': search(world, actor) }),
+      ...(user.account === world.people.at(-1) && { 'their own data': getOwnData(actor) }),
+      ...(user.forwarded && { 'a forwarded invitation': getInvitation(actor, user.forwarded.token) }),
+    }
+    return Object.entries(values).map(async ([source, value]) => ({
+      user,
+      source,
+      about: world.events,
+      value: await value,
+    }))
+  })
+  return Promise.all(readings)
+}
+
+async function readExport(): Promise<{ public: string[]; private: string[] }> {
+  const files = { public: [] as string[], private: [] as string[] }
+  await writeFiles(async ({ path, content }) => {
+    if (content instanceof Uint8Array) return
+    files[path.startsWith('private/') ? 'private' : 'public'].push(
+      typeof content === 'string' ? content : await textOf(content),
+    )
+  })
+  return files
+}
+
+/** Searches for the latest text of each kind. Leaves out `missing`, which repeats what was typed. */
+function search(world: World, actor: Actor): Promise<unknown> {
+  const latest = ['topic', 'note', 'notes'].flatMap((kind) => world.words.findLast((word) => word.kind === kind) ?? [])
+  return Promise.all(
+    latest.map(async ({ text }) =>
+      valued(await findEverywhere(actor, text)).results.map((found) => ({ ...found, missing: [] })),
+    ),
+  )
+}
+
+export function readMail(world: World, person: Person, mail: Mail): Reading[] {
+  const value = [mail.subject, mail.text, ...mail.entries.map(({ text }) => text)]
+  return world.users
+    .filter(({ account }) => account === person)
+    .map((user) => ({ user, source: `the email ${mail.kind}`, about: world.events, value }))
+}
+
+/** The boards among these readings, with their readers. */
+export function boardsIn(readings: Reading[]): { user: User; event: StoredEvent; page: BoardPage }[] {
+  return readings.flatMap(({ user, source, event, value }) =>
+    source === board && event ? [{ user, event, page: valued(value as Result<BoardPage>) }] : [],
+  )
+}

@@ -1,0 +1,33 @@
+import { meetingOf } from '#tests/season/meetings'
+import { actorOf, hasRole, isActingModerator, isAppointed, organizerName, type User } from '#tests/season/users'
+import { rsvpOf, type StoredEvent, type World } from '#tests/season/world'
+
+/** What a user is at an event. Each role includes those with more rights. */
+export type Standing = {
+  organizer: boolean
+  /** The organizer, or an appointed moderator. */
+  appointed: boolean
+  /** Also an acting moderator. */
+  moderator: boolean
+  host: boolean
+  /** May edit the draft of the notes. */
+  editor: boolean
+  onBoard: boolean
+  tookPart: boolean
+}
+
+export function standingOf(world: World, event: StoredEvent, user: User): Standing {
+  const meeting = meetingOf(world, event)
+  const actor = actorOf(user)
+  const appointed = isAppointed(event, user)
+  const checkedIn = actor.kind === 'member' && Boolean(rsvpOf(event, actor)?.cameAt)
+  return {
+    organizer: user.name === organizerName,
+    appointed,
+    moderator: appointed || isActingModerator(event, user),
+    host: appointed || hasRole(event, user, 'host'),
+    editor: appointed || hasRole(event, user, 'note-taker'),
+    onBoard: meeting.onBoard.has(user.name),
+    tookPart: checkedIn || meeting.active.has(user.name),
+  }
+}

@@ -1,0 +1,299 @@
+import fc from 'fast-check'
+import { guestTopics } from '#lib/board/commands-carry'
+import type { BoardPage } from '#lib/board/queries'
+import { getEvent, getMyRsvpLink } from '#lib/events/queries'
+import { rsvpAsMember } from '#lib/events/rsvp/commands'
+import { actByRsvpLink } from '#lib/events/rsvp/commands-link'
+import { rsvpActionBody } from '#lib/events/schema'
+import { join, look, type Order, send } from '#tests/season/boards'
+import { hasStarted, isOn, meetingOf } from '#tests/season/meetings'
+import { authorAmong } from '#tests/season/oracles/twins'
+import { type UserScene, userStep, weighted } from '#tests/season/step'
+import { fillInForm } from '#tests/season/steps-guests'
+import { actorOf, findUser, type User, type Who } from '#tests/season/users'
+import { newWord, plant, type Word, wordsIn } from '#tests/season/words'
+import { guestNames, names } from '#tests/season/world'
+
+const anyone = [...names, ...guestNames, ...guestNames] as const
+const moderators = ['moderator', 'moderator', 'moderator', 'organizer', 'acting moderator'] as const
+
+/** Which of several things on the board. */
+const which = fc.nat(5)
+const pick = <T>(all: T[], at: number): T | undefined => all[at % all.length]
+const shownTopics = ({ topics }: BoardPage) =>
+  topics.filter(({ hidden }) => !hidden).toSorted((a, b) => a.position - b.position)
+
+/** Sends a command with a new word, and plants the word if the site accepts it. */
+async function write(
+  scene: UserScene,
+  kind: Word['kind'],
+  choose: (word: Word, page: BoardPage) => Order | null | undefined,
+) {
+  const word = newWord(scene.world, kind, scene.user.name, scene.event.id)
+  const done = await send(scene, (page) => choose(word, page))
+  if (done.ok) plant(scene.world, word)
+  return done
+}
+
+export const lookAtBoard = userStep(
+  'PERSON looks at the board of EVENT',
+  [...anyone, 'organizer'],
+  {},
+  async (scene) => {
+    const page = await look(scene)
+    return page.ok && scene.user.account ? join(scene, true) : page
+  },
+)
+
+export const joinBoard = userStep('PERSON joins the board of EVENT', anyone, {}, (scene) => join(scene))
+
+export const strangerJoins = userStep('PERSON, a stranger, joins the board of EVENT', ['stranger'], {}, (scene) =>
+  join(scene),
+)
+
+/** The second of two people, so that a twin can swap them. */
+function partnerOf({ world, user, event }: UserScene, who: Who): User | undefined {
+  const other = findUser(world, event, who)
+  return other !== user && !other?.account?.blocked && !user.account?.blocked ? other : undefined
+}
+
+export const propose = userStep(
+  'PERSON and another join the board of EVENT, and one proposes a topic',
+  anyone,
+  { other: fc.constantFrom(...anyone) },
+  async (scene, chosen) => {
+    const { world, user, event } = scene
+    const other = partnerOf(scene, chosen.other)
+    const joined = await join(scene)
+    if (!joined.ok) return joined
+    const isPair = other && (await join({ ...scene, user: other })).ok
+    const author = isPair ? authorAmong(world, event, [user, other]) : user
+    return write({ ...scene, user: author }, 'topic', ({ text }) => ({ type: 'propose', title: text }))
+  },
+)
+
+/** RSVPs if needed. Returns the token of the RSVP's page, and whether the RSVP waits for approval. */
+async function openRsvp(scene: UserScene): Promise<{ token: string; waits: boolean } | null> {
+  const actor = actorOf(scene.user)
+  await rsvpAsMember(actor, scene.event.id, fillInForm(scene))
+  const page = await getEvent(actor, scene.event.slug)
+  const token = page && (await getMyRsvpLink(actor, page))?.split('/').at(-1)
+  return token ? { token: decodeURIComponent(token), waits: page?.mine?.state === 'to-approve' } : null
+}
+
+export const proposeByRsvp = userStep(
+  'PERSON and another RSVP to EVENT, and one adds a topic',
+  names,
+  { other: fc.constantFrom(...names) },
+  async (scene, chosen) => {
+    const { world, user, event } = scene
+    const other = partnerOf(scene, chosen.other)
+    const first = await openRsvp(scene)
+    if (!first) return null
+    const second = other && (await openRsvp({ ...scene, user: other }))
+    // A topic that waits for approval, or makes its author take part, differs for good reasons.
+    const isPair = other && second && !first.waits && !second.waits && !isOn(event)
+    const author = isPair ? authorAmong(world, event, [user, other]) : user
+    const word = newWord(world, 'topic', author.name, event.id)
+    const { token } = (author === other && second) || first
+    const action = rsvpActionBody.parse({ action: 'change', topic: word.text })
+    const done = await actByRsvpLink(actorOf(author), token, action, { userAgent: 'a test', topics: guestTopics })
+    if (done.ok) plant(world, { ...word, held: true })
+    return done
+  },
+)
+
+export const vote = userStep('PERSON votes on the board of EVENT', anyone, { which }, (scene, { which }) =>
+  send(scene, (page) => {
+    const topic = pick(shownTopics(page), which)
+    return topic && { type: 'vote', topicId: topic.id }
+  }),
+)
+
+export const note = userStep(
+  'PERSON writes a note on the board of EVENT',
+  anyone,
+  { which, kind: fc.constantFrom('note', 'decision', 'action') },
+  (scene, { which, kind }) =>
+    write(scene, 'note', (word, page) => {
+      const topic = pick(shownTopics(page), which)
+      if (!topic || page.notesWithheld) return null
+      word.under = topic.title
+      return {
+        type: 'add-line',
+        topicId: topic.id,
+        kind,
+        text: word.text,
+        ...(kind === 'action' && { ownerId: page.me?.id ?? null }),
+      }
+    }),
+)
+
+export const discuss = userStep(
+  'PERSON starts the discussion at EVENT',
+  ['moderator'],
+  { which },
+  async (scene, { which }) => {
+    if (!hasStarted(scene.event)) return null
+    const started = await send(scene, () => ({ type: 'set-phase', phase: 'discussing' }))
+    if (!started.ok) return started
+    return send(scene, (page) => {
+      const topic = pick(shownTopics(page), which)
+      return topic && { type: 'start-topic', topicId: topic.id }
+    })
+  },
+)
+
+export const split = userStep('PERSON splits the room of EVENT', moderators, {}, (scene) =>
+  send(scene, () => ({ type: 'set-tables', count: 2 })),
+)
+
+export const hide = userStep(
+  'PERSON hides something on the board of EVENT',
+  moderators,
+  { which, what: fc.constantFrom('topic', 'line', 'line', 'person') },
+  (scene, { which, what }) =>
+    send(scene, (page) => {
+      const people = page.people.toSorted((a, b) => a.name.localeCompare(b.name))
+      const targets: { id: string }[] = {
+        topic: shownTopics(page),
+        line: [...(page.closing ?? []), ...page.lines],
+        person: people,
+      }[what]
+      const target = pick(targets, which)
+      return target && { type: 'hide', what, targetId: target.id }
+    }),
+)
+
+export const drop = userStep('PERSON drops the leftover topics of EVENT', ['moderator'], {}, (scene) =>
+  send(scene, () => ({ type: 'drop-topic', topicId: null })),
+)
+
+export const takeOver = userStep('PERSON takes over as moderator of EVENT', [...anyone, 'stranger'], {}, (scene) =>
+  send(scene, () => ({ type: 'take-over' })),
+)
+
+type Privacy = { chathamHouse?: boolean; notesHidden?: boolean }
+
+const changePrivacy = (words: string, who: readonly Who[], ...settings: Privacy[]) =>
+  userStep(words, who, { settings: fc.constantFrom(...settings) }, (scene, chosen) =>
+    send(scene, () => ({ type: 'change-settings', ...chosen })),
+  )
+
+export const tighten = changePrivacy(
+  'PERSON makes EVENT more private',
+  ['moderator'],
+  { chathamHouse: true },
+  { chathamHouse: true, notesHidden: true },
+  { notesHidden: true },
+)
+
+export const loosen = changePrivacy(
+  'PERSON makes EVENT less private',
+  ['moderator'],
+  { chathamHouse: false },
+  { notesHidden: false },
+)
+
+export const actingSetsPrivacy = changePrivacy(
+  'PERSON, the acting moderator, sets the privacy of EVENT',
+  ['acting moderator'],
+  { chathamHouse: false },
+  { chathamHouse: false, notesHidden: false },
+  { notesHidden: true },
+  { chathamHouse: true },
+)
+
+export const close = userStep('PERSON closes the board of EVENT', ['moderator'], {}, (scene) =>
+  send(scene, () => ({ type: 'set-phase', phase: 'closed' })),
+)
+
+export const undo = userStep('PERSON undoes the last act on the board of EVENT', moderators, {}, (scene) =>
+  send(scene, ({ undoable }) => (undoable ? { type: 'undo', actId: undoable } : null)),
+)
+
+/** Marks the takeaway that a user had as removed. */
+function forgetTakeaway({ world }: UserScene, text: string | undefined): void {
+  for (const word of wordsIn(world, text)) word.removed = true
+}
+
+/** Mostly someone who was at the meeting, since others can't join a closed board. */
+function attendee(scene: UserScene, at: number): UserScene {
+  const { joined } = meetingOf(scene.world, scene.event)
+  const users = scene.world.users.filter(({ name, deleted }) => joined.has(name) && !deleted)
+  return { ...scene, user: pick(users, at) ?? scene.user }
+}
+
+export const takeaway = userStep(
+  'Someone who came adds a takeaway to EVENT',
+  anyone,
+  { which },
+  async (drawn, { which }) => {
+    const scene = attendee(drawn, which)
+    let earlier: string | undefined
+    const done = await write(scene, 'takeaway', ({ text }, page) => {
+      earlier = page.me?.takeaway?.text
+      return { type: 'set-takeaway', text }
+    })
+    if (done.ok) forgetTakeaway(scene, earlier)
+    return done
+  },
+)
+
+export const takeBack = userStep(
+  'The author of the last takeaway of EVENT takes it back',
+  ['organizer'],
+  {},
+  async (scene) => {
+    const { world, event } = scene
+    const word = world.words.findLast(
+      ({ kind, eventId, removed }) => kind === 'takeaway' && eventId === event.id && !removed,
+    )
+    const user = world.users.find(({ name, deleted }) => name === word?.by && !deleted)
+    if (!user) return null
+    const done = await send({ ...scene, user }, () => ({ type: 'remove-takeaway' }))
+    if (done.ok) forgetTakeaway(scene, word?.text)
+    return done
+  },
+)
+
+export const rate = userStep(
+  'Someone who came rates EVENT on its board',
+  anyone,
+  { which },
+  async (drawn, { which }) => {
+    const scene = attendee(drawn, which)
+    const done = await send(scene, () => ({ type: 'rate', value: 4 }))
+    if (done.ok) meetingOf(scene.world, scene.event).rated.add(scene.user.name)
+    return done
+  },
+)
+
+/** What can happen on a board that is open. */
+export const anyOpenStep = weighted(
+  [3, lookAtBoard],
+  [2, joinBoard],
+  [1, strangerJoins],
+  [2, propose],
+  [2, proposeByRsvp],
+  [3, vote],
+  [3, note],
+  [2, split],
+  [3, hide],
+  [1, takeOver],
+  [1, tighten],
+  [2, loosen],
+  [2, undo],
+)
+
+/** What can happen on a board that is closed. */
+export const anyClosedStep = weighted(
+  [1, lookAtBoard],
+  [1, strangerJoins],
+  [2, takeaway],
+  [2, takeBack],
+  [2, rate],
+  [4, hide],
+  [2, drop],
+  [1, undo],
+)

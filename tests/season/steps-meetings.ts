@@ -1,0 +1,63 @@
+import fc from 'fast-check'
+import { createEvent } from '#lib/events/commands'
+import { assignRole } from '#lib/events/roles/commands-assign'
+import { eventBody } from '#lib/events/schema'
+import { restoreSeriesDate, skipSeriesDate } from '#lib/events/series/commands'
+import { writtenEvent } from '#lib/events/view-api'
+import { join, look } from '#tests/season/boards'
+import { Breach } from '#tests/season/breach'
+import { isClosed, meetingOf } from '#tests/season/meetings'
+import { userStep } from '#tests/season/step'
+import { edit, filledIn } from '#tests/season/steps-organizer'
+import { addDays, labelOf, names, periodOf } from '#tests/season/world'
+import { day, valued } from '#tests/support/factories'
+
+// What the organizer does around a meeting.
+
+const appoint = (role: 'moderator' | 'note-taker') =>
+  userStep(`PERSON becomes the ${role} of EVENT`, names, {}, async ({ world, user, event }) =>
+    user.account ? assignRole(world.organizer, event.id, { role, email: user.account.email }) : null,
+  )
+
+export const appointModerator = appoint('moderator')
+export const appointNoteTaker = appoint('note-taker')
+
+export const moveAfterClose = userStep(
+  'EVENT moves to a later day, after its board was closed',
+  ['organizer'],
+  { days: fc.constantFrom(1, 3) },
+  async (scene, { days }) =>
+    isClosed(scene.event) ? edit(scene, { date: addDays(scene.event.date, days) }, { emailInvited: true }) : null,
+)
+
+export const copy = userStep('EVENT is copied', ['organizer'], {}, async ({ world, event }) => {
+  const change = { title: `Copy ${world.events.length} of a chat`, date: addDays(event.date, 9) }
+  const made = await createEvent(world.organizer, eventBody.parse(filledIn(writtenEvent(event), change)), event.id)
+  const { chathamHouse, notesHidden } = meetingOf(world, event)
+  if (made.ok) Object.assign(meetingOf(world, made.value), { chathamHouse, notesHidden })
+  return made
+})
+
+/** The first skip shows that nothing else is in the way. */
+export const lookAndSkip = userStep(
+  'PERSON looks at the board of the last event of the series, and skips it',
+  ['organizer'],
+  {},
+  async ({ world, user }) => {
+    const event = world.events.findLast(({ seriesDate, status }) => seriesDate && status === 'published')
+    // Restoring a nearer date would invite people.
+    if (!event?.seriesDate || event.startsAt.getTime() < world.time + 8 * day) return null
+    const date = event.seriesDate
+    const skip = () => skipSeriesDate(world.organizer, world.seriesId, date)
+    const skipped = await skip()
+    if (!skipped.ok) return skipped
+    valued(await restoreSeriesDate(world.organizer, world.seriesId, date))
+    await look({ world, user, event })
+    await join({ world, user, event }, true)
+    const again = await skip()
+    if (!again.ok)
+      throw new Breach('Twins: a look at a board changes nothing', `${labelOf(event)}: ${again.failure.message}`)
+    world.calledOff.add(periodOf(world, date))
+    return again
+  },
+)

@@ -1,0 +1,109 @@
+import fc from 'fast-check'
+import { importFile } from '#lib/import/commands'
+import { publishNotes, saveNotes, startNotes } from '#lib/notes/commands'
+import { actByFeedbackLink } from '#lib/notes/feedback'
+import { getNotesForDesk } from '#lib/notes/queries'
+import { confirmNotesRequest, requestNotes } from '#lib/notes/requests/commands'
+import { hasStarted, meetingOf } from '#tests/season/meetings'
+import { settle, type UserScene, userStep } from '#tests/season/step'
+import { lastToken } from '#tests/season/steps-guests'
+import { actorOf } from '#tests/season/users'
+import { newWord, plant, showTopicsToOrganizer, wordsIn } from '#tests/season/words'
+import { guestNames, names } from '#tests/season/world'
+
+/** Opens the editor, adds a line, and saves. */
+async function addLine({ world, user, event }: UserScene, save: typeof saveNotes) {
+  const actor = actorOf(user)
+  const started = event.notes ? null : await startNotes(actor, event.id)
+  if (started?.ok === false) return started
+  const desk = await getNotesForDesk(actor, event.id)
+  if (!desk.ok || !desk.value.notes) return desk
+  const { markdown: before, revision, status } = desk.value.notes
+  const word = newWord(world, 'notes', user.name, event.id)
+  const markdown = `${before}\n\n## More\n\n- ${word.text}`
+  const done = await save(actor, event.id, { markdown, revision })
+  if (!done.ok) return done
+  plant(world, word)
+  const meeting = meetingOf(world, event)
+  const isPublic = save === publishNotes || status === 'published'
+  meeting.editors.add(user.name)
+  for (const { text } of wordsIn(world, markdown)) {
+    meeting.saved.add(text)
+    if (isPublic) meeting.published.add(text)
+  }
+  if (isPublic) showTopicsToOrganizer(world)
+  return done
+}
+
+export const save = userStep(
+  'PERSON saves the notes of EVENT',
+  ['note-taker', 'note-taker', 'moderator'],
+  {},
+  (scene) => addLine(scene, saveNotes),
+)
+
+export const publish = userStep('PERSON publishes the notes of EVENT', ['organizer'], {}, (scene) =>
+  addLine(scene, publishNotes),
+)
+
+export const importNotes = userStep(
+  'PERSON imports notes for EVENT that quote a guest',
+  ['organizer'],
+  { guest: fc.constantFrom(...guestNames) },
+  async ({ world, user, event }, { guest }) => {
+    // Otherwise the file would become an event of its own.
+    if (event.notes || !hasStarted(event) || world.events.filter(({ date }) => date === event.date).length > 1)
+      return null
+    const word = newWord(world, 'notes', user.name, event.id)
+    const bytes = Buffer.from(`# Meeting notes\n\n## Budgets\n\n- ${guest} said ${word.text}.\n`)
+    const done = await importFile(
+      world.organizer,
+      { name: `${event.date}-notes.md`, bytes },
+      { timeZone: event.timeZone },
+    )
+    if (!done.ok) return done
+    plant(world, word)
+    const meeting = meetingOf(world, event)
+    for (const text of [guest, word.text]) {
+      meeting.saved.add(text)
+      // No one has checked these notes for names.
+      if (!meeting.chathamHouse) meeting.published.add(text)
+    }
+    return done
+  },
+)
+
+export const askForNotes = userStep(
+  'PERSON asks for the notes of EVENT by email',
+  names,
+  {},
+  async ({ world, user, event }) => {
+    const person = world.people.find((one) => one === user.account)
+    if (!person) return null
+    const read = person.inbox.length
+    const asked = await requestNotes(event.slug, { email: person.email })
+    if (!asked.ok) return asked
+    await settle(world)
+    const token = lastToken(person.inbox.slice(read), 'notes-request')
+    return token ? confirmNotesRequest(token) : asked
+  },
+)
+
+export const rateByLink = userStep(
+  'The first guest who was thanked for EVENT rates it',
+  ['organizer'],
+  {},
+  async ({ world, event }) => {
+    for (const { name, inbox } of world.people) {
+      const token = lastToken(
+        inbox.filter(({ eventIds }) => eventIds.includes(event.id)),
+        'feedback',
+      )
+      if (!token) continue
+      const done = await actByFeedbackLink(token, { action: 'rate', value: 5 })
+      if (done.ok) meetingOf(world, event).rated.add(name)
+      return done
+    }
+    return null
+  },
+)
