@@ -9,12 +9,21 @@ import { offered } from '#tests/season/oracles/offered'
 import { secrets } from '#tests/season/oracles/secrets'
 import { noteSights } from '#tests/season/oracles/twins'
 import { type Reading, readEvent, readMail, readSite } from '#tests/season/readings'
-import { standingOf } from '#tests/season/standing'
 import type { User } from '#tests/season/users'
 import { noteChoices, readEvents, type StoredEvent, type World } from '#tests/season/world'
 
 /** What an oracle gets after a step: the events that it touched, and what people can read now. */
-export type Evidence = { world: World; events: StoredEvent[]; readings: Reading[] }
+export type Evidence = {
+  world: World
+  events: StoredEvent[]
+  /** All events before the step. */
+  earlier: StoredEvent[]
+  readings: Reading[]
+  /** Who has just acted. */
+  actor: User | undefined
+  /** Whether the step was a milestone, after which everything is checked. */
+  everything: boolean
+}
 
 type Oracle = (evidence: Evidence) => Iterable<Breach> | AsyncIterable<Breach>
 
@@ -37,23 +46,27 @@ export async function check(world: World, actor?: User): Promise<void> {
   for (const oracle of oracles) for await (const breach of oracle(evidence)) throw breach
 }
 
-/** Reading is what takes a season's time. So after most steps, only a few people read, and only the events that changed. */
+/** Reading is what takes a season's time. So after most steps, only the events that changed are read. */
 async function gather(world: World, earlier: StoredEvent[], actor: User | undefined): Promise<Evidence> {
-  const before = (event: StoredEvent) => earlier.find(({ id }) => id === event.id)
-  const users = world.users.filter(({ deleted }) => !deleted)
-  const shown = world.events.filter(({ status }) => status !== 'draft')
   const milestones = milestonesOf(world)
   const everything = milestones.some((one) => !world.milestones.includes(one))
   world.milestones = milestones
-  const events = shown.filter((event) => (everything && isUsed(event)) || !isDeepStrictEqual(before(event), event))
+  const hasChanged = (event: StoredEvent) => {
+    const before = earlier.find(({ id }) => id === event.id)
+    return !before || !isDeepStrictEqual(meetingFacts(before), meetingFacts(event))
+  }
+  const events = world.events.filter(
+    (event) => event.status !== 'draft' && ((everything && isUsed(event)) || hasChanged(event)),
+  )
   const readings = await Promise.all([
-    ...events
-      .filter(isUsed)
-      .map((event) => readEvent(world, event, everything ? users : oneOfEach(world, event, users, actor), everything)),
+    ...events.filter(isUsed).map((event) => readEvent(world, event, actor, everything)),
     everything ? readSite(world) : [],
   ])
-  return { world, events, readings: readings.flat() }
+  return { world, events, earlier, readings: readings.flat(), actor, everything }
 }
+
+/** Leaves out who has a seat, which the invariants check. */
+const meetingFacts = (event: StoredEvent) => ({ ...event, rsvps: event.rsvps.filter(({ cameAt }) => cameAt) })
 
 const isUsed = ({ board, notes, walkIns, rsvps }: StoredEvent) =>
   board !== null || notes !== null || walkIns > 0 || rsvps.some(({ cameAt }) => cameAt)
@@ -66,11 +79,4 @@ function milestonesOf({ events, users }: World): string[] {
     ...events.filter(({ notes }) => notes?.status === 'published').map(({ id }) => `published ${id}`),
     ...users.filter(({ deleted }) => deleted).map(({ name }) => `deleted ${name}`),
   ]
-}
-
-/** The actor, and one user for each standing at the event. */
-function oneOfEach(world: World, event: StoredEvent, users: User[], actor: User | undefined): User[] {
-  const ordered = [...users.filter((user) => user === actor), ...users]
-  const alike = Map.groupBy(ordered, (user) => JSON.stringify(standingOf(world, event, user)))
-  return [...alike.values()].flatMap((group) => group.slice(0, 1))
 }

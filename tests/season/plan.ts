@@ -45,7 +45,7 @@ const beforeMeeting = inOrder(
   board.proposeByRsvp,
   board.anyOpenStep,
   fc.oneof(board.strangerJoins, board.lookAtBoard),
-  maybe(accounts.useForwarded),
+  mostly(accounts.useForwarded),
 )
 
 /** Topics arrive between the organizer's look at an invitation and its sending. */
@@ -61,14 +61,13 @@ const meeting = inOrder(
   board.propose,
   board.propose,
   board.vote,
-  maybe(inOrder(board.takeOver, board.actingSetsPrivacy, maybe(board.undo))),
+  maybe(inOrder(board.takeOver, rarely(board.tighten), mostly(board.actingSetsPrivacy), maybe(board.actingUndoes))),
   rarely(board.loosen),
   maybe(board.split),
   mostly(board.discuss),
   board.note,
   board.note,
-  board.anyOpenStep,
-  fc.oneof(board.anyOpenStep, accounts.guestSignsIn),
+  fc.oneof(board.anyOpenStep, board.anyOpenStep, accounts.guestSignsIn),
 )
 
 /** What a site that is wrong about the end would still accept. */
@@ -79,13 +78,13 @@ const closedMeeting = inOrder(
   board.takeaway,
   board.rate,
   maybe(accounts.guestSignsIn),
-  maybe(board.hide),
-  maybe(board.drop),
+  mostly(board.hide),
+  mostly(board.drop),
   board.anyClosedStep,
-  maybe(board.takeBack),
-  maybe(board.takeaway),
+  mostly(board.takeBack),
+  mostly(board.takeaway),
   maybe(tooLate),
-  maybe(notes.save),
+  mostly(notes.save),
   maybe(notes.askForNotes),
   fc.oneof(inOrder(notes.publish, time.meetingEnds), inOrder(time.meetingEnds, mostly(notes.publish))),
   notes.rateByLink,
@@ -143,7 +142,7 @@ export const plans: fc.Arbitrary<Plan> = fc.record({
     .map(({ format, ...others }) => ({ ...format, ...others })),
   steps: inOrder(
     organizer.setDoorCode,
-    maybe(meetings.lookAndSkip),
+    mostly(meetings.lookAndSkip),
     oneEvent,
     maybe(accounts.deleteAccount),
     organizer.publish,

@@ -38,10 +38,10 @@ type Reader = { actor: Actor; claim: Claim; event: StoredEvent }
 
 type Source = {
   read: (reader: Reader) => Promise<unknown>
+  /** Of users who are alike in these, only one reads it. */
+  differsBy: (keyof Standing)[]
   /** Who also reads it after ordinary steps. */
   often?: (is: Standing, event: StoredEvent) => boolean
-  /** Whether it's the same for everyone, so that a visitor's reading is enough. */
-  isPublic?: true
   /** Reading would create the board. */
   needsBoard?: true
   /** It has the draft of the notes, which is behind while the worker is stopped. */
@@ -53,11 +53,21 @@ type Source = {
 export const board = 'the board'
 export const editor = 'the notes editor'
 
+const onTheBoard: Source['differsBy'] = ['appointed', 'moderator', 'onBoard', 'tookPart']
+const amongEditors: Source['differsBy'] = ['organizer', 'appointed', 'editor']
+const amongHosts: Source['differsBy'] = ['organizer', 'appointed', 'host']
+
 /** What belongs to one event. */
 const sources: Record<string, Source> = {
-  [board]: { read: ({ claim, event }) => getBoard(claim, event.id), often: () => true, needsBoard: true },
+  [board]: {
+    read: ({ claim, event }) => getBoard(claim, event.id),
+    differsBy: onTheBoard,
+    often: () => true,
+    needsBoard: true,
+  },
   'the board’s earlier topics': {
     read: ({ claim, event }) => getEarlier(claim, event.id),
+    differsBy: onTheBoard,
     often: (is, event) => is.onBoard && event.board?.stage === 'before',
     needsBoard: true,
     aboutOthers: true,
@@ -70,6 +80,7 @@ const sources: Record<string, Source> = {
       ])
       return [json.ok && JSON.parse(json.value.text), markdown]
     },
+    differsBy: ['moderator', 'onBoard', 'tookPart'],
     needsBoard: true,
   },
   'the event’s page': {
@@ -83,47 +94,65 @@ const sources: Record<string, Source> = {
         getFrequentTopics(actor, event.id),
         getActionsForBoard(actor, { startsAt: event.startsAt.toISOString() }),
       ]),
-    isPublic: true,
+    differsBy: ['appointed'],
   },
-  'the page of the notes': { read: ({ actor, event }) => getNotes(actor, event.slug), needsWorker: true },
+  'the page of the notes': {
+    read: ({ actor, event }) => getNotes(actor, event.slug),
+    differsBy: ['appointed', 'editor'],
+    needsWorker: true,
+  },
   [editor]: {
     read: ({ actor, event }) => getNotesForDesk(actor, event.id),
+    differsBy: amongEditors,
     often: (is, event) => is.editor && event.notes !== null,
     needsWorker: true,
   },
-  'the names that the notes editor marks': { read: ({ actor, event }) => getBoardRecord(actor, event.id) },
+  'the names that the notes editor marks': {
+    read: ({ actor, event }) => getBoardRecord(actor, event.id),
+    differsBy: amongEditors,
+  },
   'the versions of the notes': {
     read: async ({ actor, event }) => {
       const ref = { textKind: 'notes', textId: event.id } as const
       const { versions } = await getHistory(actor, ref)
       return Promise.all(versions.map(({ id }) => getVersion(actor, ref, id)))
     },
+    differsBy: ['appointed', 'editor'],
     needsWorker: true,
   },
   'the event’s overview': {
     read: ({ actor, event }) => Promise.all([getDeskEvent(actor, event.id), getLatestGuests(actor, event.id)]),
+    differsBy: amongHosts,
   },
   'the guest list': {
     read: ({ actor, event }) =>
       Promise.all([getAllGuests(actor, event.id), getWalkIns(actor, event.id), getGuestsFile(actor, event.id)]),
+    differsBy: amongHosts,
   },
-  'the check-in page': { read: ({ actor, event }) => getDoor(actor, event.id) },
+  'the check-in page': { read: ({ actor, event }) => getDoor(actor, event.id), differsBy: amongHosts },
 }
 
-/** What these users read of an event. */
+/** What people read of an event: everything, or only what is read often. */
 export async function readEvent(
   world: World,
   event: StoredEvent,
-  users: User[],
+  actor: User | undefined,
   everything: boolean,
 ): Promise<Reading[]> {
   const others = world.events.filter((one) => one !== event)
-  const readings = Object.entries(sources).flatMap(([source, { read, often, ...rules }]) => {
+  const users = world.users
+    .filter(({ deleted }) => !deleted)
+    .toSorted((a, b) => Number(b === actor) - Number(a === actor))
+    .map((user) => ({ user, is: standingOf(world, event, user) }))
+  const readings = Object.entries(sources).flatMap(([source, { read, differsBy, often, ...rules }]) => {
     if ((rules.needsBoard && !event.board) || (rules.needsWorker && !world.workerRuns)) return []
-    return users
-      .filter((user) => !rules.isPublic || user.name === visitorName)
-      .filter((user) => everything || often?.(standingOf(world, event, user), event))
-      .map(async (user) => {
+    const readers = users.filter(({ is }) => everything || often?.(is, event))
+    const alike = Map.groupBy(readers, ({ user, is }) =>
+      everything && source === board ? user : differsBy.map((key) => is[key]).join(),
+    )
+    return [...alike.values()]
+      .flatMap((group) => group.slice(0, 1))
+      .map(async ({ user }) => {
         const value = await read({ actor: actorOf(user), claim: claimOf(user, event), event })
         return { user, source, event, about: rules.aboutOthers ? others : [event], value }
       })

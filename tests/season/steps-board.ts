@@ -208,9 +208,13 @@ export const close = userStep('PERSON closes the board of EVENT', ['moderator'],
   send(scene, () => ({ type: 'set-phase', phase: 'closed' })),
 )
 
-export const undo = userStep('PERSON undoes the last act on the board of EVENT', moderators, {}, (scene) =>
-  send(scene, ({ undoable }) => (undoable ? { type: 'undo', actId: undoable } : null)),
-)
+const undoBy = (...who: Who[]) =>
+  userStep('PERSON undoes the last act on the board of EVENT', who, {}, (scene) =>
+    send(scene, ({ undoable }) => (undoable ? { type: 'undo', actId: undoable } : null)),
+  )
+
+export const undo = undoBy('moderator', 'moderator', 'organizer')
+export const actingUndoes = undoBy('acting moderator')
 
 /** Marks the takeaway that a user had as removed. */
 function forgetTakeaway({ world }: UserScene, text: string | undefined): void {

@@ -10,17 +10,19 @@ import { getNotes, getNotesForDesk } from '#lib/notes/queries'
 import { Breach } from '#tests/season/breach'
 import type { Evidence } from '#tests/season/check'
 import { invitationTokens } from '#tests/season/inbox'
-import { meetingOf } from '#tests/season/meetings'
+import { isClosed, meetingOf } from '#tests/season/meetings'
 import { wordsIn } from '#tests/season/words'
 import { isOver, labelOf, type StoredEvent, type World } from '#tests/season/world'
 import { valued } from '#tests/support/factories'
 
 /** Queries and emails agree with each other, and with what happened. */
 export async function* agreement(evidence: Evidence): AsyncIterable<Breach> {
-  const { world, events } = evidence
+  const { world, events, earlier, everything } = evidence
   for (const event of events.filter(({ status }) => status === 'published')) {
     yield* privacy(world, event)
-    if (!event.board && !isOver(event)) continue
+    // An open board changes at almost every step, and none of these with it.
+    const wasClosed = earlier.some((one) => one.id === event.id && isClosed(one))
+    if (!everything && !isOver(event) && !isClosed(event) && !wasClosed) continue
     yield* over(world, event)
     yield* topics(world, event)
     if (!isOver(event)) continue

@@ -45,9 +45,9 @@ function cameAndClosed({ world, user, event }: Viewer, ms: number): boolean {
 }
 
 /** What is offered succeeds. */
-export async function* offered({ world, readings }: Evidence): AsyncIterable<Breach> {
+export async function* offered({ world, readings, actor, everything }: Evidence): AsyncIterable<Breach> {
   for (const { user, event, page } of boardsIn(readings)) {
-    if (event.status !== 'published' || user.account?.blocked) continue
+    if (event.status !== 'published' || user.account?.blocked || !(everything || user === actor)) continue
     const orders = Object.entries(offers).flatMap(([what, offer]) => {
       const order = offer({ world, user, event, page })
       return order ? [{ what, order }] : []
