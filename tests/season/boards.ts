@@ -2,6 +2,8 @@ import { joinBoard, runBoardCommand } from '#lib/board/commands'
 import { claimOf as claimInCookies, guestCookie } from '#lib/board/identity'
 import { type BoardCommandInput, boardCommand } from '#lib/board/model/schema'
 import { type BoardPage, getBoard } from '#lib/board/queries'
+import { linkRememberedSeat } from '#lib/events/announcements/invitation'
+import { seatCookie } from '#lib/http/seat-cookie'
 import { newId } from '#lib/ids'
 import { fail, type Result } from '#lib/result'
 import { hasStarted, isOn, meetingOf } from '#tests/season/meetings'
@@ -35,6 +37,9 @@ export async function join({ world, user, event }: UserScene, watching = false):
   if (guest && participantId) {
     const [cookie = ''] = guestCookie(event.id, participantId).split(';')
     user.guestIds.set(event.id, (await claimInCookies(cookie, event.id)).guest ?? '')
+    // Their browser remembers the seat that they saved with someone else's invitation.
+    const [seat = ''] = user.forwarded ? seatCookie(event, user.forwarded.token).split(';') : []
+    await linkRememberedSeat(seat, event.id, participantId)
   }
   const meeting = meetingOf(world, event)
   meeting.opened.add(user.name)

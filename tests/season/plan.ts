@@ -50,7 +50,11 @@ const beforeMeeting = inOrder(
 
 /** Topics arrive between the organizer's look at an invitation and its sending. */
 const slowInvitation = inOrder(time.stopWorker, organizer.announce, board.propose, time.startWorker)
-const earlyClose = inOrder(board.close, fc.oneof(organizer.announce, guests.saveSeat, anything), mostly(board.undo))
+const earlyClose = inOrder(
+  board.close,
+  fc.oneof(organizer.announce, guests.saveSeat, anything),
+  mostly(fc.oneof(board.undo, board.reopen)),
+)
 
 const meeting = inOrder(
   rarely(notes.save),
@@ -61,6 +65,7 @@ const meeting = inOrder(
   board.propose,
   board.propose,
   board.vote,
+  maybe(board.changeName),
   maybe(inOrder(board.takeOver, rarely(board.tighten), mostly(board.actingSetsPrivacy), maybe(board.actingUndoes))),
   rarely(board.loosen),
   maybe(board.split),
@@ -81,6 +86,7 @@ const closedMeeting = inOrder(
   mostly(board.hide),
   mostly(board.drop),
   board.anyClosedStep,
+  rarely(inOrder(board.reopen, board.anyOpenStep, board.close)),
   mostly(board.takeBack),
   mostly(board.takeaway),
   maybe(tooLate),
@@ -99,7 +105,12 @@ const unclosedMeeting = inOrder(
   maybe(tooLate),
 )
 
-const movedMeeting = inOrder(board.close, meetings.moveAfterClose, atUpcoming(anything), maybe(atUpcoming(board.undo)))
+const movedMeeting = inOrder(
+  board.close,
+  meetings.moveAfterClose,
+  atUpcoming(anything),
+  mostly(atUpcoming(fc.oneof(board.undo, board.reopen))),
+)
 
 const ending = fc.oneof(
   { weight: 5, arbitrary: closedMeeting },

@@ -208,6 +208,15 @@ export const close = userStep('PERSON closes the board of EVENT', ['moderator'],
   send(scene, () => ({ type: 'set-phase', phase: 'closed' })),
 )
 
+export const reopen = userStep('PERSON reopens the board of EVENT', moderators, {}, (scene) =>
+  send(scene, () => ({ type: 'reopen' })),
+)
+
+/** The new name has the planted word too. */
+export const changeName = userStep('A guest corrects their name on the board of EVENT', guestNames, {}, (scene) =>
+  send(scene, () => ({ type: 'change-name', name: `Dr. ${scene.user.name}` })),
+)
+
 const undoBy = (...who: Who[]) =>
   userStep('PERSON undoes the last act on the board of EVENT', who, {}, (scene) =>
     send(scene, ({ undoable }) => (undoable ? { type: 'undo', actId: undoable } : null)),
@@ -288,6 +297,7 @@ export const anyOpenStep = weighted(
   [1, tighten],
   [2, loosen],
   [2, undo],
+  [2, changeName],
 )
 
 /** What can happen on a board that is closed. */
@@ -300,4 +310,5 @@ export const anyClosedStep = weighted(
   [4, hide],
   [2, drop],
   [1, undo],
+  [1, changeName],
 )

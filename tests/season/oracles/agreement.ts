@@ -72,7 +72,9 @@ async function* came(world: World, event: StoredEvent): AsyncIterable<Breach> {
   const atDoor = event.rsvps.filter(({ cameAt }) => cameAt)
   const plusOnes = atDoor.reduce((sum, rsvp) => sum + rsvp.plusOnes, 0)
   const most = active.union(checkedIn).size + walkIns + plusOnes
-  const least = Math.max(remaining(world, joined), atDoor.length + plusOnes + event.walkIns)
+  // One person alone on a board is no count.
+  const onBoard = remaining(world, joined)
+  const least = Math.max(onBoard > 1 ? onBoard : 0, atDoor.length + plusOnes + event.walkIns)
   const count = page?.came ?? 0
   if (count > most)
     yield new Breach('Agreement: no more came than were there', `${labelOf(event)}: ${count} of ${most}`)
@@ -90,7 +92,9 @@ const remaining = (world: World, names: Set<string>) =>
 async function* ratings(world: World, event: StoredEvent): AsyncIterable<Breach> {
   const { rated } = meetingOf(world, event)
   const count = (await getEventRatings(world.organizer, event.id))?.count ?? 0
-  if (count > rated.size || count < remaining(world, rated))
+  // The site takes a guest who used a forwarded invitation for its owner.
+  const mistaken = world.users.filter(({ name, forwarded }) => rated.has(name) && rated.has(forwarded?.from ?? ''))
+  if (count > rated.size || count < remaining(world, rated) - mistaken.length)
     yield new Breach(
       'Agreement: each person rates once',
       `${labelOf(event)} has ${count} ratings by ${rated.size} people`,

@@ -29,12 +29,18 @@ const offers: Record<string, (viewer: Viewer) => Order | false> = {
     const topic = topics.find(({ id, status, hidden }) => status === 'open' && !hidden && !me?.votes.includes(id))
     return voting && me !== null && me.votesLeft > 0 && topic !== undefined && { type: 'vote', topicId: topic.id }
   },
+  'correct their name': ({ page: { me } }) => me?.guest === true && !me.removed && { type: 'change-name', name: 'Tea' },
   // Last, since others need the closed board.
   'undo the closing': ({ user, event, page: { undoable, acts } }) =>
     isAppointed(event, user) &&
     undoable !== null &&
-    acts.some(({ id, kind }) => id === undoable && kind === 'phase-closed') && { type: 'undo', actId: undoable },
+    isLastAct(acts, undoable, 'phase-closed') && { type: 'undo', actId: undoable },
+  'reopen the board': ({ user, event, page: { undoable, acts } }) =>
+    isAppointed(event, user) && isClosed(event) && !isLastAct(acts, undoable, 'phase-closed') && { type: 'reopen' },
 }
+
+const isLastAct = (acts: BoardPage['acts'], undoable: string | null, kind: string) =>
+  acts.some((act) => act.id === undoable && act.kind === kind)
 
 /** Whether the viewer took part for certain, and the board ended the meeting less than so many ms ago. */
 function cameAndClosed({ world, user, event }: Viewer, ms: number): boolean {
