@@ -14,7 +14,7 @@ export type KnownLink = { item: LibraryItem; href: string; said: string }
 
 export type ShownPart = Part | { kind: 'entries'; entries: KnownLink[] }
 
-/** The text of a topic. `facts` are its votes and time in words, and may be empty. */
+/** The text of a topic. `facts` are its votes, time and table in words, and may be empty. */
 export type TopicBody = { votes: number | null; facts: string; parts: ShownPart[] }
 
 /** A topic, or the text between topics. */
@@ -59,9 +59,10 @@ function digestOf({ topic, parts }: Chapter): Outline['digest'] {
   return texts.map((text) => ({ text, anchor: id ? String(id) : null }))
 }
 
-const factsLine = /^(?:(\d{1,4}) votes?(?:, | · |$))?(?:less than a minute|\d{1,4} min(?:utes?)?)?$/
+const factsLine =
+  /^(?:(\d[\d,]{0,8}) votes?(?:, | · |$))?(?:(?:less than a minute|\d[\d,]{0,8} min(?:utes?)?)(?:(?:, | · )table \d{1,2})?)?$/
 
-/** The blocks below a topic's heading: as in a board's draft, they may start with its votes and time, then its question. */
+/** The blocks below a topic's heading: as in a board's draft, they may start with its votes, time and table, then its question. */
 export function topicBodyOf(nodes: readonly RootContent[], known: KnownLinks): TopicBody {
   const blocks = nodes.filter(isElement)
   const [first] = blocks
@@ -72,8 +73,8 @@ export function topicBodyOf(nodes: readonly RootContent[], known: KnownLinks): T
   const question = end < 0 ? below : below.slice(0, end)
   const parts = partsOf(below.slice(question.length))
   return {
-    votes: line?.[1] ? Number(line[1]) : null,
-    facts: line?.[0].replace(', ', ' · ') ?? '',
+    votes: line?.[1] ? Number(line[1].replaceAll(',', '')) : null,
+    facts: line?.[0].replaceAll(', ', ' · ') ?? '',
     parts: shown(question.length > 0 ? [{ kind: 'question', blocks: question }, ...parts] : parts, known),
   }
 }

@@ -1,5 +1,7 @@
+import fc from 'fast-check'
 import type { RootContent } from 'hast'
 import { describe, expect, it } from 'vitest'
+import { MOST_TABLES } from '#lib/board/model/state'
 import { textOf } from '#lib/markdown/excerpt'
 import { mustRender } from '#lib/markdown/render'
 import { draftMarkdown } from '#lib/notes/rules'
@@ -54,6 +56,27 @@ describe('the outline of a board’s draft', () => {
       'entries: jitter',
     ])
     expect(chapters[1]?.topic).toMatchObject({ votes: null, facts: 'less than a minute' })
+  })
+
+  it('reads the votes, time, table and question of whatever the draft writes', () => {
+    const anyTopic = fc.record(
+      {
+        votes: fc.option(fc.nat(200_000)),
+        spentMs: fc.oneof(fc.nat(120_000), fc.nat(2 ** 31 - 1)),
+        table: fc.integer({ min: 1, max: MOST_TABLES }),
+        merged: fc.constant(['Herds']),
+      },
+      { requiredKeys: ['votes', 'spentMs'] },
+    )
+    fc.assert(
+      fc.property(anyTopic, (topic) => {
+        const draft = draftMarkdown([{ ...topic, title: 'Raft', questions: ['Why?'], discussedOrder: 1, lines: [] }])
+        const [chapter] = outline(draft).chapters
+        const facts = /^\*(.*)\*$/m.exec(draft)?.[1]?.replaceAll(', ', ' · ')
+        expect(chapter?.topic).toMatchObject({ votes: topic.votes, facts })
+        expect(chapter?.parts.map(({ kind }) => kind)).toEqual(['question'])
+      }),
+    )
   })
 
   it('does not say that an unreached topic had no votes', () => {
