@@ -74,7 +74,7 @@ export const paths = {
   notes: (slug: string) => `/notes/${part(slug)}`,
   topic: (eventSlug: string, slug: string) => `/notes/${part(eventSlug)}/${part(slug)}`,
   /** Redirects to what `[[name]]` leads to. */
-  named: (name: string) => `/go?to=${part(name.toWellFormed())}`,
+  named: (name: string, eventId?: string) => `/go?to=${part(name.toWellFormed())}${eventId ? `&event=${eventId}` : ''}`,
   resource: (slug: string) => `/resources/item/${part(slug)}`,
   organizeBrokenLinks: () => '/organize/links',
   conduct: () => '/conduct',

@@ -1,4 +1,5 @@
 import type { Element, ElementContent, Root, RootContent } from 'hast'
+import { paths } from '../paths.ts'
 import { shownAs, withoutTracking } from './addresses.ts'
 import { type Piece, piecesOf } from './pieces.ts'
 
@@ -56,4 +57,12 @@ export function withLinks<T extends Root | Element>(node: T, replace: (link: Ele
     return child.tagName === 'a' ? replace(child) : [withLinks(child, replace)]
   })
   return { ...node, children }
+}
+
+/** An event's description whose `[[links]]` name that event, so that they follow its bindings when someone opens them. */
+export function withEventLinks(tree: Root, eventId: string): Root {
+  return withLinks(tree, (link) => {
+    const name = wikiNameOf(link)
+    return [name === null ? link : { ...link, properties: { href: paths.named(name, eventId) } }]
+  })
 }

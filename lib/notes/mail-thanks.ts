@@ -15,6 +15,7 @@ import { textOf } from '../markdown/excerpt.ts'
 import { paths } from '../paths.ts'
 import { becauseImported } from '../people/subscriptions/rules.ts'
 import { findSubscribedId } from '../people/subscriptions/store.ts'
+import { resolveLinks } from '../resources/mentions/queries.ts'
 import { getSite } from '../site/queries.ts'
 import { wasSentBefore } from './requests/store.ts'
 import { readMeeting } from './store.ts'
@@ -55,7 +56,7 @@ export async function notesBlocks(
         ]
       : []),
     extras.photos.length > 0 ? { ...card, cover: photo } : card,
-    { markdown: beginning, siteUrl },
+    { markdown: await resolveLinks(visitor, beginning, { source: `notes:${event.id}` }), siteUrl },
     {
       text: beginning === tree ? 'Want to share the notes?' : 'There’s more.',
       links: [

@@ -9,6 +9,7 @@ export const metadata: Metadata = { robots: { index: false } }
 
 /** Follows a `[[link]]` from an email, a calendar or a board. If nothing has that name, searches for it. */
 export default async function NamedPage({ searchParams }: PageProps<'/go'>): Promise<ReactNode> {
-  const name = ([(await searchParams).to].flat()[0] ?? '').slice(0, 200).toWellFormed()
-  redirect((await getNamedPath(await currentActor(), name)) ?? paths.search(name))
+  const { to, event } = await searchParams
+  const name = ([to].flat()[0] ?? '').slice(0, 200).toWellFormed()
+  redirect((await getNamedPath(await currentActor(), name, [event].flat()[0])) ?? paths.search(name))
 }

@@ -5,6 +5,7 @@ import { env } from '../../env.ts'
 import type { MailTemplates, RenderedMail } from '../../mail/kinds.ts'
 import { becauseOrganizer, layMail, type MailBlock, type MailLink } from '../../mail/layout.ts'
 import { renderMarkdown } from '../../markdown/render.ts'
+import { withEventLinks } from '../../markdown/wiki.ts'
 import { paths } from '../../paths.ts'
 import { unsubscribeToken, whySubscribed } from '../../people/subscriptions/queries.ts'
 import { getSite } from '../../site/queries.ts'
@@ -46,7 +47,7 @@ async function layInvitation(
       ...(event.inviteNote ? [noteBlock(event.inviteNote)] : []),
       await eventCard(event, site, false),
       button,
-      ...(event.summary ? [{ markdown: event.summaryTree as unknown as Root, siteUrl }] : []),
+      ...(event.summary ? [{ markdown: withEventLinks(event.summaryTree as unknown as Root, event.id), siteUrl }] : []),
       ...teaser,
       {
         text: 'Know someone who’d like it?',

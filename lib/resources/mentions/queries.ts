@@ -1,6 +1,7 @@
 import type { Root } from 'hast'
 import type { Actor } from '../../auth/actor.ts'
 import { db, type Tx } from '../../db/client.ts'
+import { isId } from '../../ids.ts'
 import { linksIn } from '../../markdown/wiki.ts'
 import { paths } from '../../paths.ts'
 import { ok, organizersOnly, type Result } from '../../result.ts'
@@ -57,9 +58,10 @@ export async function getKnownLinks(_actor: Actor, tree: Root): Promise<Map<stri
   return new Map(linked.flatMap(({ href, id }) => (items.get(id) ?? []).map((item) => [href, item] as const)))
 }
 
-/** The address that `[[name]]` leads to; null if there is none. */
-export async function getNamedPath(_actor: Actor, name: string): Promise<string | null> {
-  const [target] = (await store.findTargets(db(), [storable(name)])).values()
+/** The address that `[[name]]` leads to, by name or in an event's description; null if there is none. */
+export async function getNamedPath(_actor: Actor, name: string, eventId = ''): Promise<string | null> {
+  const source = isId(eventId) ? (`event:${eventId}` as const) : undefined
+  const [target] = (await store.findTargets(db(), [storable(name)], source)).values()
   return target ? pathOf(target) : null
 }
 

@@ -1,0 +1,45 @@
+import { expect, it } from 'vitest'
+import { visitor } from '#lib/auth/actor'
+import { db, transaction } from '#lib/db/client'
+import { json } from '#lib/db/json'
+import { announcementMail } from '#lib/events/announcements/mail'
+import { layMail } from '#lib/mail/layout'
+import { mustRender } from '#lib/markdown/render'
+import { putManyNotes } from '#lib/notes/commands'
+import { notesBlocks } from '#lib/notes/mail-thanks'
+import { readMeeting } from '#lib/notes/store'
+import { getNamedPath } from '#lib/resources/mentions/queries'
+import { anEvent, day, fromNow, hour } from '#tests/support/factories'
+
+/** An event called "Coffee chat" that ended so many days ago, with these published notes. */
+async function aChat(days: number, markdown: string) {
+  const [date, endsAt] = [
+    fromNow(-days * day)
+      .toISOString()
+      .slice(0, 10),
+    fromNow(-days * day),
+  ]
+  const event = await anEvent({ title: 'Coffee chat', date, startsAt: fromNow(-days * day - hour), endsAt })
+  await transaction((tx) => putManyNotes(tx, [{ eventId: event.id, text: mustRender(markdown), publishedAt: endsAt }]))
+  return event
+}
+
+const lastTimeIn = ({ text }: { text: string }) => new URL(/last time \((\S+)\)/.exec(text)?.[1] ?? '')
+
+it('links emailed notes to what their page links to', async () => {
+  const earlier = await aChat(9, '## Clocks')
+  const event = await aChat(1, 'As we said [[Coffee chat|last time]].')
+  const notes = (await readMeeting(db(), { id: event.id }))?.notes ?? expect.unreachable()
+  const mail = layMail('Notes', { name: 'Tea', contactEmail: null }, await notesBlocks(event, notes, 'h12'), '')
+  expect(lastTimeIn(mail).pathname).toBe(`/notes/${earlier.slug}`)
+})
+
+it('links an invitation to what the event’s page links to, after something else has taken the name', async () => {
+  const earlier = await aChat(9, '## Clocks')
+  const { markdown: summary, tree } = mustRender('As we said [[Coffee chat|last time]].')
+  const event = await anEvent({ title: 'Clocks again', summary, summaryTree: json(tree) })
+  await aChat(1, '## Raft')
+  const { searchParams } = lastTimeIn(await announcementMail(event, null, async () => []))
+  const path = await getNamedPath(visitor, searchParams.get('to') ?? '', searchParams.get('event') ?? '')
+  expect(path).toBe(`/notes/${earlier.slug}`)
+})
