@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
 import { NotesForm } from '#components/notes/notes-form.tsx'
 import { Empty } from '#components/ui/empty.tsx'
+import { TextArea } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -37,14 +38,33 @@ export function NotesDesk({
 }): ReactNode {
   const { event, notes, mayPublish } = desk
   if (!notes) return <NotBegun desk={desk} begin={begin} />
-  if (!mayPublish && notes.status === 'published')
-    return <Notice title="These notes are published.">Only an organizer can change them now.</Notice>
+  if (!mayPublish && notes.status === 'published') return <Published unsaved={history.resumed?.markdown} />
   return (
     <NotesForm {...{ who, notes, history, record, mayPublish }} action={write} eventId={event.id} came={desk.came}>
       {thanks && mayPublish ? (
         <Recipients {...thanks} eventId={event.id} isDraft={notes.status === 'draft'} isOver={isOver} />
       ) : null}
     </NotesForm>
+  )
+}
+
+/** For editors who can no longer save. They can still copy what they had typed. */
+function Published({ unsaved }: { unsaved: string | undefined }): ReactNode {
+  return (
+    <div className="grid gap-6">
+      <Notice title="These notes are published.">Only an organizer can change them now.</Notice>
+      {unsaved ? (
+        <TextArea
+          name="unsaved"
+          label="Your unsaved text"
+          hint="Only you can see it. To get it into the notes, copy it for an organizer."
+          value={unsaved}
+          rows={16}
+          readOnly
+          className="font-mono"
+        />
+      ) : null}
+    </div>
   )
 }
 
