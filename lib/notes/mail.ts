@@ -16,6 +16,7 @@ export const notesMails: Pick<MailTemplates, 'notes-drafted'> = {
     const person = await findPersonByEmail(db(), to)
     if (meeting?.notes?.status !== 'draft' || !person || person.removedAt) return null
     const publishes = person.role === 'organizer'
+    if (!publishes && meeting.event.status === 'draft') return null
     const moderates = meeting.moderatorIds.includes(person.id)
     if (!publishes && !moderates && !(await judgeNoteTaker(db(), eventId, person.id)).ok) return null
     const { event } = meeting

@@ -2,6 +2,7 @@ import type { Actor } from '../auth/actor.ts'
 import { readPrivacy } from '../board/privacy.ts'
 import { seesNotes, viewKind } from '../board/rules/policy.ts'
 import { db, type Tx } from '../db/client.ts'
+import { maySeeEvent } from '../events/policy.ts'
 import { fail, ok, type Result } from '../result.ts'
 import { mayEditNotes } from './policy.ts'
 import type { Meeting } from './store.ts'
@@ -44,5 +45,6 @@ async function readsBoardNotes(tx: Tx, eventId: string, personId: string): Promi
 /** Whether the actor may open the editor of an event's notes, and save a draft. */
 export async function judgeEditor(tx: Tx, actor: Actor, meeting: Meeting): Promise<Result<null>> {
   if (mayEditNotes(actor, meeting)) return ok(null)
+  if (!maySeeEvent(actor, meeting.event)) return refuse('Only organizers see the notes of an unpublished event.')
   return actor.kind === 'member' ? judgeNoteTaker(tx, meeting.event.id, actor.id) : notAnEditor()
 }

@@ -37,6 +37,6 @@ export async function markAction(actor: Actor, { eventId, text, done }: ActionCh
 
 async function mayMark(tx: Tx, actor: Actor, meeting: Meeting): Promise<boolean> {
   if (mayEditNotes(actor, meeting)) return true
-  if (actor.kind !== 'member' || meeting.notes?.status !== 'published') return false
+  if (actor.kind !== 'member' || meeting.notes?.status !== 'published' || meeting.event.status === 'draft') return false
   return moderatesLater(tx, actor.id, new Date(meeting.event.startsAt))
 }

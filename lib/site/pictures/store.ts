@@ -48,8 +48,9 @@ export async function readPicture(
     SELECT ${column} AS "bytes", coalesce(used."isPublic", false) AS "isPublic",
       EXISTS (SELECT 1 FROM (SELECT "eventId", "personId" FROM "EventModerator"
                 UNION ALL SELECT "eventId", "personId" FROM "EventRole" WHERE "role" = 'note-taker') m
+                JOIN "Event" own ON own."id" = m."eventId"
                WHERE m."personId" = ${readerId}::uuid
-                 AND (used."count" = 0 OR m."eventId" = ANY(used."notesIds"))) AS "isEdited"
+                 AND (used."count" = 0 OR own."status" <> 'draft' AND m."eventId" = ANY(used."notesIds"))) AS "isEdited"
       FROM "Picture" p, LATERAL (
         SELECT count(*) AS "count", bool_or(u."isPublic") AS "isPublic", array_agg(u."notesId") AS "notesIds" FROM (${uses}) u
       ) used

@@ -80,3 +80,21 @@ it('opens private notes to a member who claimed the role only if they took part'
   valued(await assignRole(organizer, eventId, { role: 'note-taker', email: nora.email }))
   expect(codeOf(await getNotesForDesk(nora, eventId))).toBe('ok')
 })
+
+it('shows the notes of an unpublished event to organizers only', async () => {
+  const { eventId, slug, ref, organizer, moderator, nora } = await aDraft()
+  await db().event.updateMany({ data: { status: 'draft' } })
+  for (const actor of [nora, moderator]) {
+    expect(await getNotes(actor, slug)).toBeNull()
+    const answers = [
+      await getNotesForDesk(actor, eventId),
+      await saveDraft(actor, eventId, { markdown: 'Mine', revision: 0 }),
+      await autosaveText(actor, ref, { formId: newId(), markdown: 'Typed', revision: 0 }),
+      await markAction(actor, { eventId, text: 'Book', done: true }),
+    ]
+    expect(answers.map(codeOf)).toEqual(Array(4).fill('not-your-notes'))
+  }
+  await deliver()
+  expect(await mailbox(nora.email)).toEqual([])
+  expect(await getNotes(organizer, slug)).toMatchObject({ status: 'draft' })
+})

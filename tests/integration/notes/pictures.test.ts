@@ -36,7 +36,7 @@ async function someNotes() {
   return { ...meeting, ref: { textKind: 'notes', textId: meeting.eventId } as const }
 }
 
-it('shows a picture in a draft to its note-taker, and not to those of other events', async () => {
+it('shows a picture in a draft to its note-taker, but not to those of other events, nor once its event is unpublished', async () => {
   const { eventId, ref } = await someNotes()
   const [nora, other] = [await aMember('Nora'), await aMember('Other')]
   await db().eventRole.create({ data: { eventId, personId: nora.id, role: 'note-taker' } })
@@ -45,6 +45,8 @@ it('shows a picture in a draft to its note-taker, and not to those of other even
   expect(await isSeenBy(nora)).toBe(true)
   valued(await saveNotes(nora, eventId, { markdown, revision: 0 }))
   expect([await isSeenBy(nora), await isSeenBy(other), await isSeenBy(visitor)]).toEqual([true, false, false])
+  await db().event.update({ where: { id: eventId }, data: { status: 'draft' } })
+  expect(await isSeenBy(nora)).toBe(false)
 })
 
 it.each(['text', 'photos'])(
