@@ -48,6 +48,8 @@ export type PlannedEvent = Planned<'event'> &
     fromCalendar?: boolean
     /** Markdown. */
     notes?: string | undefined
+    /** Its notes become a draft, even if the event is published. */
+    notesHeld?: boolean
     /** The file says that it is canceled, or a draft. */
     status?: 'cancelled' | 'draft' | undefined
     /** Its series' key, and its day by that series' rule. */

@@ -91,7 +91,7 @@ function detailsOf(item: Item): (string | false | undefined)[] {
         dateInWords(item.date),
         item.startTime && `${item.startTime} – ${item.endTime ?? '?'} ${item.timeZone}`,
         item.mode === 'online' ? 'Online' : item.place,
-        item.notes && 'With notes',
+        item.notes && (item.notesHeld ? 'With notes as a draft' : 'With notes'),
         item.status && (item.status === 'draft' ? 'Draft' : 'Canceled'),
       ]
     case 'series':

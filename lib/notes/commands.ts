@@ -15,7 +15,7 @@ import { createVersions, deleteIdleVersions, keepVersion } from '../site/version
 import { keepPrivacy } from './board-privacy.ts'
 import { mayEditNotes, mayPublishNotes } from './policy.ts'
 import { judgeEditor } from './queries-editors.ts'
-import { type DraftTopic, draftMarkdown, fullDraft, judgeStart } from './rules.ts'
+import { type DraftTopic, draftMarkdown, fullDraft, judgePublish, judgeStart } from './rules.ts'
 import type { NotesInput } from './schema.ts'
 import * as store from './store.ts'
 import { withdrawNotes } from './store.ts'
@@ -172,10 +172,11 @@ async function write(
     if (input.revision !== notes.revision) return editedMeanwhile('saved these notes')
     const text = render(input.markdown)
     if (!text.ok) return text
-    if (status === 'published' && text.value.markdown.trim() === '')
-      return wrongText('notes-empty', 'There’s nothing to publish yet. Write something first.')
     if (status === null && notes.status === 'published' && text.value.markdown.trim() === '')
       return wrongText('notes-empty', 'These notes are published, so they can’t be empty. Unpublish them instead.')
+    const willBePublic = (status ?? notes.status) === 'published'
+    const judged = willBePublic ? judgePublish(text.value.markdown) : ok(null)
+    if (!judged.ok) return wrongText(judged.failure.code, judged.failure.message)
     const extras = await extrasOf(tx, input)
     if (!extras.ok) return extras
     const now = await clockTimestamp(tx)
@@ -188,7 +189,7 @@ async function write(
     if (!(await reviseNotes(tx, eventId, notes, change, actor.kind === 'member' ? actor.id : null)))
       return editedMeanwhile('saved these notes')
     if (input.board) await keepPrivacy(tx, actor, eventId, input.board)
-    if ((status ?? notes.status) === 'published') await thankLater(tx, meeting.value.event)
+    if (willBePublic) await thankLater(tx, meeting.value.event)
     const act = status === 'published' ? 'notes-published' : status === 'draft' ? 'notes-withdrawn' : 'notes-saved'
     await recordAct(tx, actor, { act, subject: 'notes', subjectId: eventId })
     return ok(null)
@@ -212,9 +213,17 @@ export async function reviseNotes(
   return true
 }
 
-/** Creates or replaces the notes of events, for imports. Emails no one. */
-export async function putManyNotes(tx: Tx, all: readonly store.NewNotes[]): Promise<void> {
-  if (all.length === 0) return
+/** Creates or replaces the notes of events, for imports. Those that may not be published become drafts. Emails no one. */
+export async function putManyNotes(tx: Tx, wanted: readonly store.NewNotes[]): Promise<void> {
+  if (wanted.length === 0) return
+  const events = await store.readConfidential(
+    tx,
+    wanted.map(({ eventId }) => eventId),
+  )
+  const all = wanted.map((notes) => {
+    const own = events.filter(({ id }) => id === notes.eventId)
+    return judgePublish(notes.text.markdown, own).ok ? notes : { ...notes, publishedAt: null }
+  })
   const saved = { revision: 1, updatedAt: await clockTimestamp(tx) }
   const made = await store.createManyNotes(tx, all, saved)
   const { fresh = [], existing = [] } = Object.groupBy(all, ({ eventId }) => (made.has(eventId) ? 'fresh' : 'existing'))

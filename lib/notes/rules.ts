@@ -226,3 +226,23 @@ export function judgeStart(
     return fail('conflict', 'board-running', 'The board is still open. Close it to get a draft of the notes.')
   return ok(null)
 }
+
+/** What people at an event may rely on: the Chatham House Rule, and that its board's notes are only for them. */
+export type Confidential = { chathamHouse: boolean; privateNotes: boolean }
+
+/**
+ * Whether notes may be published, in any way.
+ * @param unreviewed - for a text that no organizer has sent as these notes, such as an imported one: what applies to its event
+ */
+export function judgePublish(markdown: string, unreviewed?: readonly Confidential[]): Result<null> {
+  if (markdown.trim() === '')
+    return fail('invalid', 'notes-empty', 'There’s nothing to publish yet. Write something first.')
+  const review = (why: string) => fail('conflict', 'review-needed', why)
+  if (unreviewed?.some(({ chathamHouse }) => chathamHouse))
+    return review('The Chatham House Rule may apply, so these notes stay a draft. Remove any names, then publish them.')
+  if (unreviewed?.some(({ privateNotes }) => privateNotes))
+    return review(
+      'The board’s notes are only for people who took part, so these stay a draft. Review and publish them.',
+    )
+  return ok(null)
+}

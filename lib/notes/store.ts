@@ -4,7 +4,7 @@ import type { Prisma } from '../db/generated/client.ts'
 import { json } from '../db/json.ts'
 import type { EventMode } from '../events/schema.ts'
 import type { Rendered } from '../markdown/render.ts'
-import type { DraftTopic } from './rules.ts'
+import type { Confidential, DraftTopic } from './rules.ts'
 import { areTopicsPublic, keepTopics, topicRowsOf } from './topics/store.ts'
 import type { NotesEvent, NotesExtras, NotesStatus } from './view.ts'
 
@@ -183,6 +183,21 @@ export async function readHidden(tx: Tx, eventId: string): Promise<string[]> {
     ...topics.flatMap(({ title, hidden, lines }) => [...(hidden ? [title] : []), ...lines.map(({ text }) => text)]),
     ...closing.map(({ text }) => text),
   ]
+}
+
+/**
+ * What is confidential at each of these events, which need not exist yet. Without a board, the site's default counts too: no one
+ * knows which rule people met under.
+ */
+export async function readConfidential(
+  tx: Tx,
+  eventIds: readonly string[],
+): Promise<(Confidential & { id: string })[]> {
+  return tx.$queryRaw`
+    SELECT given."id",
+           e."chathamHouse" IS TRUE OR b."id" IS NULL AND EXISTS (SELECT FROM "Site" WHERE "chathamHouse") AS "chathamHouse",
+           e."notesHidden" IS TRUE AND EXISTS (SELECT FROM "Line" WHERE "boardId" = e."id") AS "privateNotes"
+      FROM unnest(${eventIds}::uuid[]) given("id") LEFT JOIN "Event" e ON e."id" = given."id" LEFT JOIN "Board" b ON b."id" = e."id"`
 }
 
 const content = (text: Rendered) => ({ markdown: text.markdown, tree: json(text.tree) })

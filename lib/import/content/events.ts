@@ -10,7 +10,8 @@ import { createEvents, type WholeEvent } from '../../events/store.ts'
 import { newId } from '../../ids.ts'
 import { renderMarkdown } from '../../markdown/render.ts'
 import { putManyNotes } from '../../notes/commands.ts'
-import type { NewNotes } from '../../notes/store.ts'
+import { judgePublish } from '../../notes/rules.ts'
+import { type NewNotes, readConfidential } from '../../notes/store.ts'
 import { withAnd } from '../../wording.ts'
 import type { PlannedEvent, PlannedSeries, Problem, Verdict } from '../model.ts'
 import { type KnownEvent, listEventsOn } from '../store.ts'
@@ -70,7 +71,30 @@ export async function placeEvents(
   calendar.forEach(place)
   for (const event of added) byDay.set(event.date, [...(byDay.get(event.date) ?? []), event])
   others.forEach(place)
+  await holdNotes(tx, places, byDay, problems)
   return places
+}
+
+/**
+ * Marks the notes that may not be published, and says why. Those of a new event may be about another event of that day, which
+ * has notes already.
+ */
+async function holdNotes(tx: Tx, places: Places, byDay: Map<string, KnownEvent[]>, problems: Problem[]): Promise<void> {
+  const noted = [...places].flatMap(([item, { id, isThere }]) => {
+    const others = isThere ? [] : (byDay.get(item.date) ?? [])
+    return item.notes ? { item, notes: item.notes, ids: [id, ...others.map((event) => event.id)] } : []
+  })
+  const read = await readConfidential(tx, [...new Set(noted.flatMap(({ ids }) => ids))])
+  const events = Map.groupBy(read, ({ id }) => id)
+  for (const { item, notes, ids } of noted) {
+    const judged = judgePublish(
+      notes,
+      ids.flatMap((id) => events.get(id) ?? []),
+    )
+    if (judged.ok) continue
+    item.notesHeld = true
+    problems.push({ file: item.file, line: item.line, message: judged.failure.message })
+  }
 }
 
 /** Takes the description, the links and the call out of an event, and names them. */
@@ -149,7 +173,7 @@ function rowsOf(
     event.status === 'cancelled' && (!isDraft || inSeries)
       ? ({ status: 'cancelled', updatedAt: at } as const)
       : !isDraft && ({ status: 'published', revision: 1, updatedAt: at } as const)
-  const publishedAt = isDraft || date > dayOf(now, timeZone) ? null : at
+  const publishedAt = isDraft || event.notesHeld || date > dayOf(now, timeZone) ? null : at
   return {
     event: { ...row, id, uid: uidOf({ id }), ...inSeries, ...state },
     notes: notes ? { eventId: id, text: accepted(event, renderMarkdown(notes)), publishedAt } : null,
