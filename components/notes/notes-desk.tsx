@@ -36,11 +36,16 @@ export function NotesDesk({
   /** Whether the event has ended. The email waits for that. */
   isOver?: boolean
 }): ReactNode {
-  const { event, notes, mayPublish } = desk
+  const { event, notes, board, missing, mayPublish } = desk
   if (!notes) return <NotBegun desk={desk} begin={begin} />
   if (!mayPublish && notes.status === 'published') return <Published unsaved={history.resumed?.markdown} />
   return (
-    <NotesForm {...{ who, notes, history, record, mayPublish }} action={write} eventId={event.id} came={desk.came}>
+    <NotesForm
+      {...{ who, notes, board, missing, history, record, mayPublish }}
+      action={write}
+      eventId={event.id}
+      came={desk.came}
+    >
       {thanks && mayPublish ? (
         <Recipients {...thanks} eventId={event.id} isDraft={notes.status === 'draft'} isOver={isOver} />
       ) : null}

@@ -7,11 +7,13 @@ import { saveIntentOf, TextButtons } from '#components/editor/text-buttons.tsx'
 import { TextNotices } from '#components/editor/text-notices.tsx'
 import { TextPreview } from '#components/editor/text-preview.tsx'
 import { Versions } from '#components/editor/versions.tsx'
+import { BoardOffers } from '#components/notes/board-offers.tsx'
 import { NamesNotice } from '#components/notes/names-notice.tsx'
 import { NotesReaders } from '#components/notes/notes-readers.tsx'
 import { PhotosField } from '#components/notes/photos-field.tsx'
 import { RecordFields } from '#components/notes/record-fields.tsx'
 import { TextInput } from '#components/ui/field.tsx'
+import { Notice } from '#components/ui/notice.tsx'
 import type { BoardRecord } from '#lib/notes/board-privacy'
 import type { DeskNotes } from '#lib/notes/view'
 import type { TextHistory } from '#lib/site/versions/view'
@@ -32,6 +34,8 @@ export function NotesForm({
   action,
   eventId,
   notes,
+  board,
+  missing,
   history,
   came,
   record,
@@ -43,6 +47,8 @@ export function NotesForm({
   action: TextFormAction
   eventId: string
   notes: NonNullable<DeskNotes['notes']>
+  board: DeskNotes['board']
+  missing: DeskNotes['missing']
   history: TextHistory
   /** How many people came, as far as we know. */
   came: number | null
@@ -70,6 +76,12 @@ export function NotesForm({
           draft={{ who, name: `notes ${eventId}` }}
           saveIntent={saveIntentOf(isPublished)}
         />
+        {board === 'running' && !isPublished ? (
+          <Notice silent title="The board is still open.">
+            Once it closes, you’ll find its topics and notes here.
+          </Notice>
+        ) : null}
+        {missing.length > 0 ? <BoardOffers offers={missing} typed={typed} /> : null}
         <div className="grid gap-1.5">
           <MarkdownEditor
             {...field('markdown')}

@@ -4,6 +4,9 @@ import type { Tx } from '../db/client.ts'
 export type Tasks = {
   'send-mail': { mailId: string }
   'board-closed': { boardId: string }
+  /** A closed board has changed, or is open again. */
+  'board-changed': { boardId: string }
+  'person-renamed': { personId: string }
   'redraft-notes': { boardId: string }
   'announce-event': { eventId: string }
   'send-message': { messageId: string }

@@ -100,7 +100,8 @@ export type MailPayloads = {
   'event-roles-changed': { eventId: string; roles: EventRole[]; change: 'claimed' | 'returned' }
   /** To organizers: a check that keeps failing. */
   'site-problem': { check: string }
-  'notes-drafted': { eventId: string }
+  /** `saved` if someone had saved notes before the board closed, so that it made no draft. */
+  'notes-drafted': { eventId: string; saved?: boolean }
   'role-changed': { role: 'member' | 'organizer' }
   'offer-request': { offerId: string }
   'offer-arrived': { offerId: string }

@@ -1,6 +1,6 @@
 import type { Actor } from '../auth/actor.ts'
 import { recordAct } from '../auth/audit.ts'
-import { clockTimestamp, type Tx, transaction } from '../db/client.ts'
+import { clockTimestamp, db, type Tx, transaction } from '../db/client.ts'
 import { moderatorAddresses } from '../events/moderators/store-roles.ts'
 import { noSuchEvent } from '../events/rules.ts'
 import { isId } from '../ids.ts'
@@ -16,6 +16,7 @@ import { keepPrivacy } from './board-privacy.ts'
 import { mayEditNotes, mayPublishNotes } from './policy.ts'
 import { judgeEditor } from './queries-editors.ts'
 import { type DraftTopic, draftMarkdown, fullDraft, judgePublish, judgeStart } from './rules.ts'
+import { missingFrom } from './rules-offers.ts'
 import type { NotesInput } from './schema.ts'
 import * as store from './store.ts'
 import { withdrawNotes } from './store.ts'
@@ -24,36 +25,59 @@ import type { NotesExtras, NotesStatus } from './view.ts'
 const noNotes = () => fail('not-found', 'no-notes', 'This event has no notes yet.')
 const notPublished = () => fail('conflict', 'not-published', 'These notes aren’t published.')
 
-/** The job that drafts the notes after a board is closed, and again when its lines change. Notes that someone has saved are not changed. */
+/** The job that follows the close of a board. If someone has saved notes already, their editors hear what the board adds. */
 export async function draftFromBoard(boardId: string): Promise<void> {
   await transaction(async (tx) => {
-    const topics = await store.readClosedBoard(tx, boardId)
-    if (!topics) return
-    const kept = await keepDraft(tx, boardId)
-    // Later drafts replace the first without another email.
-    if (kept === 'first' && topics.length > 0) await tellEditors(tx, boardId)
+    const { meeting, board } = await follow(tx, boardId)
+    if (!board || meeting?.notes?.status !== 'draft' || meeting.notes.fromBoard) return
+    if (missingFrom(meeting.notes.markdown, board).length > 0) await tellEditors(tx, meeting, board, true)
   })
+}
+
+/** The job that follows a change to a closed board, and its reopening. Idempotent. */
+export async function followBoard(boardId: string): Promise<void> {
+  await transaction((tx) => follow(tx, boardId))
+}
+
+/** The job that follows a member's new name. Boards read it from their account, so no board changes with it. Idempotent. */
+export async function followName(personId: string): Promise<void> {
+  const where = { fromBoard: true, event: { board: { participants: { some: { personId } } } } }
+  for (const { eventId } of await db().notes.findMany({ where, select: { eventId: true } })) await followBoard(eventId)
 }
 
 /** The job that rewrites a draft that no one has saved, after a participant's data was deleted. Idempotent. */
 export async function redraftFromBoard(boardId: string): Promise<void> {
   await transaction(async (tx) => {
-    await store.lockNotes(tx, boardId)
-    if (!(await store.isUntouchedDraft(tx, boardId)) || !(await store.readClosedBoard(tx, boardId))) return
-    await keepDraft(tx, boardId)
+    const { meeting } = await follow(tx, boardId)
     // These are earlier drafts, with the same name and words.
-    await deleteIdleVersions(tx, versionsOf(boardId))
+    if (meeting?.notes?.fromBoard) await deleteIdleVersions(tx, versionsOf(boardId))
   })
 }
 
-/** Emails organizers and the event’s moderators and note-takers that a draft is ready. */
-async function tellEditors(tx: Tx, eventId: string): Promise<void> {
+async function follow(tx: Tx, boardId: string): Promise<Followed> {
+  const followed = await keepDraft(tx, boardId, false)
+  const { meeting, board, kept } = followed
+  // Later drafts replace the first without another email.
+  if (meeting && board && kept === 'first' && board.topics.length > 0) await tellEditors(tx, meeting, board, false)
+  return followed
+}
+
+/** Emails organizers and the event’s moderators and note-takers that there are notes to review. */
+async function tellEditors(
+  tx: Tx,
+  { event }: store.Meeting,
+  { closedAt }: store.ReadBoard,
+  saved: boolean,
+): Promise<void> {
+  // A board that is closed before its event ends nothing.
+  if (closedAt && closedAt < new Date(event.startsAt)) return
+  const eventId = event.id
   const where = { eventRoles: { some: { eventId, role: 'note-taker' } } }
   const takers = (await tx.person.findMany({ where, select: { email: true } })).map(({ email }) => email)
   const editors = new Set([...(await organizerAddresses(tx)), ...(await moderatorAddresses(tx, eventId)), ...takers])
   await enqueueMails(
     tx,
-    [...editors].map((to) => ({ kind: 'notes-drafted', to, payload: { eventId } })),
+    [...editors].map((to) => ({ kind: 'notes-drafted', to, payload: { eventId, saved } })),
   )
 }
 
@@ -70,19 +94,32 @@ export function draftOf(topics: readonly DraftTopic[], closing: readonly string[
   return mustRender(nothingFits)
 }
 
-/** Drafts the notes from the closed board, unless someone has saved them. Null if nothing changed; `first` if they had no text. */
-async function keepDraft(tx: Tx, eventId: string): Promise<'first' | 'later' | null> {
+/** `meeting` is as it was before, and `board` is null unless it is closed. `kept` is `first` if the notes had no text. */
+type Followed = {
+  meeting: store.Meeting | null
+  board: store.ReadBoard | null
+  kept: 'first' | 'later' | null
+}
+
+/**
+ * Makes the notes the draft of their closed board, unless someone has saved them. While the board is open they are empty, since
+ * they would miss what is hidden there.
+ * @param byHand - creates them even without a closed board
+ */
+async function keepDraft(tx: Tx, eventId: string, byHand: boolean): Promise<Followed> {
   // The board is read after the lock, so that an earlier job cannot replace the draft of a later one.
   await store.lockNotes(tx, eventId)
-  const before = (await store.readMeeting(tx, { id: eventId }))?.notes
-  if (before && !(await store.isUntouchedDraft(tx, eventId))) return null
-  const topics = await store.readClosedBoard(tx, eventId)
-  const draft = topics ? draftOf(topics, await store.readClosingRound(tx, eventId)) : draftOf([])
-  if (!before) return (await store.createNotes(tx, eventId, draft)) ? 'first' : keepDraft(tx, eventId)
-  if (!topics || !(await store.renewDraft(tx, eventId, draft, await clockTimestamp(tx)))) return null
+  const meeting = await store.readMeeting(tx, { id: eventId })
+  const board = meeting?.board === 'closed' ? await store.readBoardNotes(tx, eventId) : null
+  const done = (kept: Followed['kept']) => ({ meeting, board, kept })
+  const before = meeting?.notes
+  if (before ? !before.fromBoard : !board && !byHand) return done(null)
+  const draft = draftOf(board?.topics ?? [], board?.closing)
+  if (!before) return (await store.createNotes(tx, eventId, draft)) ? done('first') : keepDraft(tx, eventId, byHand)
+  if (!(await store.renewDraft(tx, eventId, draft, await clockTimestamp(tx)))) return done(null)
   // Someone may be editing the earlier draft, and a merge needs it.
   await keepVersion(tx, versionsOf(eventId), before, null)
-  return before.markdown ? 'later' : 'first'
+  return done(before.markdown ? 'later' : 'first')
 }
 
 type Begun = store.Meeting & { notes: NonNullable<store.Meeting['notes']> }
@@ -112,7 +149,7 @@ export async function startNotes(actor: Actor, eventId: string): Promise<Result<
     const state = { startsAt: new Date(event.startsAt), status: event.status, board }
     const start = judgeStart(state, await clockTimestamp(tx))
     if (!start.ok) return start
-    if (await keepDraft(tx, eventId))
+    if ((await keepDraft(tx, eventId, true)).kept)
       await recordAct(tx, actor, { act: 'notes-begun', subject: 'notes', subjectId: eventId })
     return ok(null)
   })
@@ -169,7 +206,10 @@ async function write(
       return fail('forbidden', 'not-your-notes', 'Only organizers and this event’s moderators change its board.')
     if (intent === 'draft' && notes.status === 'published')
       return editedMeanwhile('published these notes', 'If you save now, everyone can read your changes.')
-    if (input.revision !== notes.revision) return editedMeanwhile('saved these notes')
+    if (input.revision !== notes.revision)
+      return notes.fromBoard
+        ? editedMeanwhile('changed the board', 'The draft has changed with it. Check the text, then save again.')
+        : editedMeanwhile('saved these notes')
     const text = render(input.markdown)
     if (!text.ok) return text
     if (status === null && notes.status === 'published' && text.value.markdown.trim() === '')

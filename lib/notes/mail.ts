@@ -10,11 +10,23 @@ import { getSite } from '../site/queries.ts'
 import { judgeNoteTaker } from './queries-editors.ts'
 import { readMeeting } from './store.ts'
 
+const draftWords = {
+  organizer: 'A draft of the notes is ready. Read it over, then publish it.',
+  editor: 'A draft of the notes is ready. Read it over and add what’s missing. An organizer publishes it.',
+}
+
+const savedWords = {
+  organizer: 'The board is closed, and has more than the saved notes. Add what you want, then publish them.',
+  editor: 'The board is closed, and has more than the saved notes. Add what you want. An organizer publishes them.',
+}
+
 export const notesMails: Pick<MailTemplates, 'notes-drafted'> = {
-  'notes-drafted': async ({ eventId }, to) => {
+  'notes-drafted': async ({ eventId, saved }, to) => {
     const meeting = await readMeeting(db(), { id: eventId })
     const person = await findPersonByEmail(db(), to)
     if (meeting?.notes?.status !== 'draft' || !person || person.removedAt) return null
+    // The board is open again.
+    if (saved ? meeting.board !== 'closed' : meeting.notes.markdown === '') return null
     const publishes = person.role === 'organizer'
     if (!publishes && meeting.event.status === 'draft') return null
     const moderates = meeting.moderatorIds.includes(person.id)
@@ -22,14 +34,10 @@ export const notesMails: Pick<MailTemplates, 'notes-drafted'> = {
     const { event } = meeting
     const site = await getSite(visitor)
     return layMail(
-      `Draft of the notes: ${isolate(event.title)}`,
+      `${saved ? 'Add to the notes' : 'Draft of the notes'}: ${isolate(event.title)}`,
       site,
       [
-        {
-          text: publishes
-            ? 'A draft of the notes is ready. Read it over, then publish it.'
-            : 'A draft of the notes is ready. Read it over and add what’s missing. An organizer publishes it.',
-        },
+        { text: (saved ? savedWords : draftWords)[publishes ? 'organizer' : 'editor'] },
         await readEventCard(db(), eventId, site),
         { link: { label: 'Review the notes', url: env().siteUrl + paths.organizeNotes(event.id) } },
       ],

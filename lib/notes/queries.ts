@@ -15,6 +15,7 @@ import { storedSlug } from '../slugs.ts'
 import { mayEditNotes, mayPublishNotes, mayReadNotes } from './policy.ts'
 import { judgeEditor } from './queries-editors.ts'
 import { judgeStart } from './rules.ts'
+import { missingFrom } from './rules-offers.ts'
 import { recapOf } from './rules-recap.ts'
 import * as store from './store.ts'
 import { type DeskNotes, foundIn, type NotesPage, type NotesView, topicsOf } from './view.ts'
@@ -91,8 +92,7 @@ export async function getNotesForDesk(actor: Actor, eventId: string): Promise<Re
   const { event, board, notes } = meeting
   const start = judgeStart({ startsAt: new Date(event.startsAt), status: event.status, board }, new Date())
   const hiddenWords = notes ? foundIn(notes.tree, await store.readHidden(db(), event.id)) : []
-  const closing = await store.readClosingRound(db(), event.id)
-  const quoted = notes ? foundIn(notes.tree, closing) : closing
+  const onBoard = board === 'closed' && notes && !notes.fromBoard ? await store.readBoardNotes(db(), event.id) : null
   const came = await countAttendance(db(), event.id)
   const cameOnBoard = await suggestCame(event.id)
   return ok({
@@ -111,7 +111,7 @@ export async function getNotesForDesk(actor: Actor, eventId: string): Promise<Re
     },
     mayPublish: mayPublishNotes(actor),
     hiddenWords,
-    missingTakeaways: closing.filter((text) => !quoted.includes(text)),
+    missing: notes && onBoard ? missingFrom(notes.markdown, onBoard) : [],
     notYet: start.ok ? null : start.failure.message,
   })
 }

@@ -29,10 +29,14 @@ export type DraftTopic = {
   questions?: readonly string[]
 }
 
+/** What a board has for its notes: topics in the order in which they were proposed, and the takeaways of its closing round. */
+export type BoardNotes = { topics: readonly DraftTopic[]; closing: readonly string[] }
+
 /** The heading above topics that were not discussed. `topicsOf` recognizes it in published notes, so it must not change. */
 export const carriedOver = 'Not reached'
 
-const groups = [
+/** The kinds of entries that have a heading of their own below a topic. */
+export const groups = [
   { kind: 'takeaway', heading: 'Takeaways' },
   { kind: 'decision', heading: 'Decisions' },
   { kind: 'action', heading: 'Actions' },
@@ -103,6 +107,10 @@ const bullets = (lines: readonly DraftLine[], words: Words, indent = '') =>
     (line) =>
       `${indent}- ${indent && line.kind === 'action' ? '[ ] ' : ''}${lineWords(line, words)}${assigned(line, words)}`,
   )
+
+/** An entry as a list item, as the draft writes it. */
+export const lineMarkdown = (line: DraftLine, indent = ''): string =>
+  bullets([line], linked(escapeMarkdown), indent).join('')
 
 function lineWords({ kind, text }: DraftLine, words: Words): string {
   return words.links && kind === 'link' && isWebUrl(text) ? linkLine(text) : words(text)

@@ -4,7 +4,7 @@ import type { Prisma } from '../db/generated/client.ts'
 import { json } from '../db/json.ts'
 import type { EventMode } from '../events/schema.ts'
 import type { Rendered } from '../markdown/render.ts'
-import type { Confidential, DraftTopic } from './rules.ts'
+import type { BoardNotes, Confidential, DraftTopic } from './rules.ts'
 import { areTopicsPublic, keepTopics, topicRowsOf } from './topics/store.ts'
 import type { NotesEvent, NotesExtras, NotesStatus } from './view.ts'
 
@@ -38,6 +38,8 @@ export type Meeting = {
     tree: Root
     status: NotesStatus
     revision: number
+    /** A draft from the board that no one has saved. */
+    fromBoard: boolean
     updatedAt: Date
     publishedAt: Date | null
     extras: NotesExtras
@@ -112,7 +114,7 @@ export async function listPublished(tx: Tx, range: { skip: number; take: number 
 
 const draftColumns = {
   ...{ id: true, title: true, details: true, spentMs: true, discussedOrder: true, paperVotes: true, mergedInto: true },
-  table: true,
+  ...{ table: true, dropped: true, takenBack: true },
   lines: {
     where: { hidden: false, removed: false },
     select: { kind: true, text: true, position: true, ownerId: true, due: true },
@@ -122,26 +124,34 @@ const draftColumns = {
 
 type DraftRow = Prisma.TopicGetPayload<{ select: typeof draftColumns }>
 
-/**
- * The topics of a closed board for the draft of its notes, in the order in which they were proposed. Merged topics are part
- * of their target. Null if the board is open or does not exist.
- */
-export async function readClosedBoard(tx: Tx, boardId: string): Promise<DraftTopic[] | null> {
-  const select = { stage: true, event: { select: { chathamHouse: true } } } as const
+export type ReadBoard = BoardNotes & { closedAt: Date | null }
+
+/** What a board has for its notes, whether it is open or closed. Merged topics are part of their target. Null if there is no board. */
+export async function readBoardNotes(tx: Tx, boardId: string): Promise<ReadBoard | null> {
+  const select = { closedAt: true, event: { select: { chathamHouse: true } } } as const
   const board = await tx.board.findUnique({ where: { id: boardId }, select })
-  if (board?.stage !== 'closed') return null
+  if (!board) return null
   const rows = await tx.topic.findMany({
-    where: { boardId, status: { not: 'removed' }, hidden: false, dropped: false },
+    where: { boardId, status: { not: 'removed' }, hidden: false },
     select: draftColumns,
     orderBy: { position: 'asc' },
   })
-  const people = await tx.participant.findMany({
-    where: { boardId, hidden: false, name: { not: '' } },
-    select: { id: true, name: true },
-  })
-  const names = new Map(board.event.chathamHouse ? [] : people.map(({ id, name }) => [id, name]))
+  const names = board.event.chathamHouse ? new Map() : await readNames(tx, { boardId, hidden: false })
   const merged = Map.groupBy(rows, ({ mergedInto }) => mergedInto)
-  return (merged.get(null) ?? []).map((row) => toDraft(row, merged.get(row.id) ?? [], names))
+  const topics = (merged.get(null) ?? []).flatMap((row) => {
+    const topic = toDraft(row, merged.get(row.id) ?? [], names)
+    // Dropping only says that a topic won't come back, so what was said about it stays.
+    const isBlank = topic.lines.length === 0 && topic.discussedOrder === null
+    return isBlank && (row.dropped || (row.takenBack && !topic.merged)) ? [] : [topic]
+  })
+  return { topics, closing: await readClosingRound(tx, boardId), closedAt: board.closedAt }
+}
+
+/** The names of participants by id, as their board shows them. */
+async function readNames(tx: Tx, where: { boardId: string; hidden: boolean }): Promise<Map<string, string>> {
+  const select = { id: true, name: true, person: { select: { name: true } } } as const
+  const rows = await tx.participant.findMany({ where, select })
+  return new Map(rows.map(({ id, name, person }) => [id, person?.name ?? name]))
 }
 
 function toDraft(row: DraftRow, merged: readonly DraftRow[], names: ReadonlyMap<string, string>): DraftTopic {
@@ -162,27 +172,24 @@ function toDraft(row: DraftRow, merged: readonly DraftRow[], names: ReadonlyMap<
 }
 
 /** The takeaways of a board's closing round, oldest first, without hidden ones. */
-export async function readClosingRound(tx: Tx, boardId: string): Promise<string[]> {
+async function readClosingRound(tx: Tx, boardId: string): Promise<string[]> {
   const where = { boardId, topicId: null, hidden: false, removed: false }
   return (await tx.line.findMany({ where, select: { text: true }, orderBy: { position: 'asc' } })).map(
     ({ text }) => text,
   )
 }
 
-/** The titles and entries that moderators have hidden on an event’s board. */
+/** The titles, questions, entries and names that moderators have hidden on an event’s board. */
 export async function readHidden(tx: Tx, eventId: string): Promise<string[]> {
-  const topics = await tx.topic.findMany({
-    where: { boardId: eventId, status: { not: 'removed' } },
-    select: { title: true, hidden: true, lines: { where: { hidden: true }, select: { text: true } } },
-  })
-  const closing = await tx.line.findMany({
-    where: { boardId: eventId, topicId: null, hidden: true },
-    select: { text: true },
-  })
-  return [
-    ...topics.flatMap(({ title, hidden, lines }) => [...(hidden ? [title] : []), ...lines.map(({ text }) => text)]),
-    ...closing.map(({ text }) => text),
+  const where = { boardId: eventId, hidden: true }
+  const topics = await tx.topic.findMany({ where, select: { title: true, details: true } })
+  const lines = await tx.line.findMany({ where, select: { text: true } })
+  const all = [
+    ...topics.flatMap(({ title, details }) => [title, ...details.split('\n')]),
+    ...lines.map(({ text }) => text),
+    ...(await readNames(tx, where)).values(),
   ]
+  return [...new Set(all)].filter(Boolean)
 }
 
 /**

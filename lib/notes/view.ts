@@ -3,6 +3,8 @@ import type { CoveredEvent } from '../events/pictures/view.ts'
 import type { EventView } from '../events/view.ts'
 import { textOf } from '../markdown/excerpt.ts'
 import type { PictureView } from '../site/pictures/view.ts'
+import type { Offer } from './rules-offers.ts'
+import { quotedIn } from './rules-quotes.ts'
 import { sectionsOf } from './topics/rules.ts'
 
 export { excerptOf } from '../markdown/excerpt.ts'
@@ -81,22 +83,15 @@ export type DeskNotes = {
   mayPublish: boolean
   /** Text in the notes that a moderator has hidden on the board since. Editors are asked to remove it. */
   hiddenWords: string[]
-  /** Takeaways of the closing round that the notes lack, such as those added after someone saved them. */
-  missingTakeaways: string[]
+  /** What the closed board has and saved notes lack. */
+  missing: Offer[]
   /** Why notes cannot be started now; null if they can. */
   notYet: string | null
 }
 
-const squeezed = (text: string) => text.replace(/\s+/g, ' ').trim()
-
-// Decodes characters that the draft percent-encodes in URLs.
-const plain = (text: string) =>
-  squeezed(text.replace(/%([2-7][0-9a-f])/gi, (_, code: string) => String.fromCharCode(Number.parseInt(code, 16))))
-
 /** The words from the board that appear in the notes. */
 export function foundIn(tree: Root, words: readonly string[]): string[] {
-  const text = plain(tree.children.map(textOf).join(' '))
-  return words.filter((word) => text.includes(plain(word)))
+  return quotedIn(tree.children.map(textOf).join(' '), words)
 }
 
 /** The titles of the topics of notes. */

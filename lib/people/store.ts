@@ -2,6 +2,7 @@ import { sessionSeconds } from '../auth/session-length.ts'
 import { db, type Tx } from '../db/client.ts'
 import type { Person, SignInRequest } from '../db/generated/client.ts'
 import { newId } from '../ids.ts'
+import { enqueueJob } from '../jobs/queue.ts'
 import { notify } from '../realtime/port.ts'
 
 type Locked = { person: Person; isNew: boolean }
@@ -61,7 +62,7 @@ export async function findPersonByEmail(tx: Tx, email: string): Promise<Person |
   return tx.person.findUnique({ where: { email } })
 }
 
-/** Saves a name and time zone. Their open boards show a new name at once. */
+/** Saves a name and time zone. Their open boards show a new name at once, and drafts of notes follow. */
 export async function savePerson(
   tx: Tx,
   personId: string,
@@ -69,7 +70,9 @@ export async function savePerson(
 ): Promise<void> {
   const before = await tx.person.findUnique({ where: { id: personId }, select: { name: true } })
   await tx.person.update({ where: { id: personId }, data })
-  if (before?.name !== data.name) await notify(tx, 'quorum_person', personId)
+  if (before?.name === data.name) return
+  await notify(tx, 'quorum_person', personId)
+  if (before?.name) await enqueueJob(tx, 'person-renamed', { personId }, { key: `person-renamed:${personId}` })
 }
 
 /** Whether members can find this person by name in the search. */

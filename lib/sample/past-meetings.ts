@@ -8,7 +8,7 @@ import { daysOf } from '../calendar/recurrence.ts'
 import { dayOf } from '../dates.ts'
 import type { Tx } from '../db/client.ts'
 import { draftMarkdown, fullDraft } from '../notes/rules.ts'
-import { readClosedBoard } from '../notes/store.ts'
+import { readBoardNotes } from '../notes/store.ts'
 import { slugFrom } from '../slugs.ts'
 import { attendanceOf, ensureGuests } from './guests.ts'
 import { loadEvents, loadNotes } from './past-event.ts'
@@ -51,7 +51,7 @@ export async function loadPastMeetings(tx: Tx, now: Date): Promise<void> {
     const notReached = (dated[(nth + 1) % dated.length] ?? meeting).topics[2]
     left = { boardId: event.id, topicId: play(board, members, meeting, carried, notReached) }
     await board.save(tx)
-    const draft = draftMarkdown((await readClosedBoard(tx, event.id)) ?? [], fullDraft, meeting.closing)
+    const draft = draftMarkdown((await readBoardNotes(tx, event.id))?.topics ?? [], fullDraft, meeting.closing)
     noted.push({ ...event, notes: reviewed(draft, nth < dated.length - withOpenAction) })
   }
   await loadNotes(tx, noted)

@@ -81,7 +81,7 @@ function WayToNotes({ event }: { event: BoardEvent }): ReactNode {
       ) : (
         <p className="text-muted">
           {writes
-            ? `We made a draft of the notes from this board. Review it, then ${publishes ? 'publish it' : 'an organizer publishes it'}.`
+            ? `This board’s topics and notes are in the editor. Review them, then ${publishes ? 'publish' : 'an organizer publishes'} them.`
             : 'Notes will be up once an organizer has reviewed them.'}
         </p>
       )}

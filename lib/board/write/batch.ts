@@ -2,7 +2,8 @@ import { recordAct } from '../../auth/audit.ts'
 import type { Tx } from '../../db/client.ts'
 import { enqueueJob } from '../../jobs/queue.ts'
 import type { Result } from '../../result.ts'
-import type { Board, Id } from '../model/state.ts'
+import { changed } from '../model/entries.ts'
+import type { Board, Id, Participant } from '../model/state.ts'
 import { lockSources } from '../store/carry.ts'
 import {
   type Answer,
@@ -112,7 +113,18 @@ async function saveLedger(tx: Tx, boardId: Id, { before, board, entries, care }:
       { kind: 'member', id: personId },
       { act, subject: 'event', subjectId: boardId, detail: { what } },
     )
-  // The draft of the notes follows the closing round, and what moderators hide.
-  if (board.stage === 'closed' && (before.stage !== 'closed' || before.lines !== board.lines))
-    await enqueueJob(tx, 'board-closed', { boardId }, { key: `board-closed:${boardId}` })
+  const task = draftTask(before, board)
+  if (task) await enqueueJob(tx, task, { boardId }, { key: `${task}:${boardId}` })
+}
+
+/** The job that keeps the draft of the notes up to date. An open board has no draft, and ratings are in none. */
+function draftTask(before: Board, after: Board): 'board-closed' | 'board-changed' | null {
+  if (before.stage !== 'closed') return after.stage === 'closed' ? 'board-closed' : null
+  const parts = ['stage', 'settings', 'topics', 'lines', 'ballots'] as const
+  const isRenamed = ([id, { name, hidden }]: [Id, Participant]) => {
+    const was = before.participants.get(id)
+    return was !== undefined && (was.name !== name || was.hidden !== hidden)
+  }
+  const differs = parts.some((part) => before[part] !== after[part])
+  return differs || changed(before.participants, after.participants).put.some(isRenamed) ? 'board-changed' : null
 }

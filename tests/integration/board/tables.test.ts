@@ -15,7 +15,7 @@ import { db } from '#lib/db/client'
 import { env } from '#lib/env'
 import { importFile } from '#lib/import/commands'
 import { draftMarkdown } from '#lib/notes/rules'
-import { readClosedBoard } from '#lib/notes/store'
+import { readBoardNotes } from '#lib/notes/store'
 import { seedEmpty } from '#lib/sample/seed'
 import { aBoard, aCommand, accepted, aGuest, aMember, aTopic, codeOf, run, stranger, watch } from '#tests/support/board'
 import { exported } from '#tests/support/community'
@@ -116,7 +116,7 @@ it('tells the notes the table of each topic, and no reader of the closed board w
   expect(JSON.stringify(late.seen)).not.toContain(`"by":"${bo.guest}"`)
   expect(JSON.stringify(reader.seen)).toContain(`"by":"${bo.guest}"`)
   for (const one of [reader, late]) one.close()
-  expect(draftMarkdown((await readClosedBoard(db(), boardId)) ?? [])).toContain(
+  expect(draftMarkdown((await readBoardNotes(db(), boardId))?.topics ?? [])).toContain(
     '*0 votes, less than a minute, table 2*',
   )
 })

@@ -5,6 +5,7 @@ import { db } from '#lib/db/client'
 import { draftFromBoard, publishNotes, saveDraft } from '#lib/notes/commands'
 import { mergeWithSaved } from '#lib/notes/editor/queries'
 import { getNotesForDesk } from '#lib/notes/queries'
+import { textOfOffer } from '#lib/notes/rules-offers'
 import { forgetPerson } from '#lib/privacy/commands'
 import { getOwnData } from '#lib/privacy/queries'
 import { accepted, aMember, aTopic, joins, run, stranger, watch } from '#tests/support/board'
@@ -36,7 +37,7 @@ it('keeps an unsaved draft up to date with the closing round', async () => {
   const first = await draft()
   await say('Clocks *drift*')
   expect(await draft()).toBe(`## Takeaways\n\n- Clocks \\*drift\\*\n\n${first}`)
-  expect((await desk()).missingTakeaways).toEqual([])
+  expect((await desk()).missing).toEqual([])
   expect(await db().notesTopic.count()).toBe(0)
   await send(zora, { type: 'remove-takeaway' })
   expect(await draft()).toBe(first)
@@ -74,7 +75,8 @@ it.each([saveDraft, publishNotes])('leaves saved notes alone, and tells editors 
   const { eventId, organizer, say, desk } = await aClosingRound()
   accepted(await save(organizer, eventId, { markdown: 'My words', revision: 0 }))
   await say('Clocks drift')
-  expect(await desk()).toMatchObject({ notes: { markdown: 'My words' }, missingTakeaways: ['Clocks drift'] })
+  const { notes, missing } = await desk()
+  expect([notes?.markdown, missing.map(textOfOffer)]).toEqual(['My words', ['Clocks drift', 'Clocks']])
 })
 
 it('warns editors of a takeaway that was hidden after they saved it', async () => {
@@ -82,7 +84,8 @@ it('warns editors of a takeaway that was hidden after they saved it', async () =
   await say('Rudeness')
   accepted(await saveDraft(organizer, eventId, { markdown: '- Rudeness', revision: 1 }))
   await hide()
-  expect(await desk()).toMatchObject({ hiddenWords: ['Rudeness'], missingTakeaways: [] })
+  const { hiddenWords, missing } = await desk()
+  expect([hiddenWords, missing.map(textOfOffer)]).toEqual([['Rudeness'], ['Clocks']])
 })
 
 it('streams a takeaway to readers and to its author, and offers its links to the library', async () => {

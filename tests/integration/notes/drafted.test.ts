@@ -11,6 +11,7 @@ import { deliver, mailbox, queued } from '#tests/support/mails'
 /** A closed board with these topics, and Mo as the event's moderator. */
 async function aClosedBoard(topics: string[]) {
   const [olga, mo, eventId] = [await aMember('Olga', 'organizer'), await aMember('Mo'), await aBoard()]
+  await db().event.update({ where: { id: eventId }, data: { startsAt: new Date(0) } })
   await db().eventModerator.create({ data: { eventId, personId: mo.id } })
   const ana = await onBoard('Ana', 'organizer')
   await joins(ana, eventId)

@@ -5,7 +5,6 @@ import { ResetOnSave } from '#components/editor/reset-on-save.tsx'
 import { MessagePost } from '#components/events/messages/message-post.tsx'
 import { EventNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
-import { MissingTakeaways } from '#components/notes/missing-takeaways.tsx'
 import { NotesDesk } from '#components/notes/notes-desk.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
@@ -39,7 +38,7 @@ export default async function NotesDeskPage({
   const actor = await requireMember(paths.organizeNotes(id))
   const desk = await getNotesForDesk(actor, id)
   if (!desk.ok) return refusedPage(desk.failure)
-  const { event, notes, mayPublish, hiddenWords, missingTakeaways, recap } = desk.value
+  const { event, notes, mayPublish, hiddenWords, recap } = desk.value
   // Note-takers see no other page of the event.
   const hosts = (await getDeskEvent(actor, id)).ok
   const { done, at } = await searchParams
@@ -90,7 +89,6 @@ export default async function NotesDeskPage({
           </ul>
         </Notice>
       ) : null}
-      <MissingTakeaways texts={missingTakeaways} />
       <ResetOnSave at={at}>
         <NotesDesk
           who={actor.id}

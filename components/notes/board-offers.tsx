@@ -1,0 +1,124 @@
+'use client'
+
+import { Check, Plus } from 'lucide'
+import { type ReactNode, useDeferredValue, useMemo, useState } from 'react'
+import { typeInto } from '#components/editor/field-value.ts'
+import { Button } from '#components/ui/button.tsx'
+import { Card } from '#components/ui/card.tsx'
+import { cx } from '#components/ui/cx.ts'
+import { Icon } from '#components/ui/icon.tsx'
+import { hasOffers, type Offer, textOfOffer, withOffers } from '#lib/notes/rules-offers'
+import { counted, withAnd } from '#lib/wording'
+import type { FormValues } from '../desk/form-state.ts'
+import { useFormData } from './use-form-data.ts'
+
+const kinds = {
+  topic: 'Topic',
+  note: 'Note',
+  takeaway: 'Takeaway',
+  decision: 'Decision',
+  action: 'Action',
+  link: 'Link',
+}
+
+const kindOf = ({ line }: Offer) => line?.kind ?? 'topic'
+
+/** "2 topics and 1 decision". */
+function summaryOf(offers: readonly Offer[]): string {
+  const counts = Object.keys(kinds).map(
+    (kind) => [offers.filter((offer) => kindOf(offer) === kind).length, kind] as const,
+  )
+  return withAnd(counts.filter(([count]) => count > 0).map(([count, kind]) => counted(count, kind)))
+}
+
+/** A longer list starts folded, since editors may have left it out on purpose. */
+const mostUnfolded = 4
+
+/** What the board has and the saved notes lack. A press types it into the editor. Rows stay, so that nothing moves or loses focus. */
+export function BoardOffers({ offers, typed }: { offers: readonly Offer[]; typed: FormValues }): ReactNode {
+  const [markdown, setMarkdown] = useState(typed.markdown ?? '')
+  const place = useFormData<HTMLDivElement>(typed, (data) => setMarkdown(String(data.get('markdown'))))
+  const text = useDeferredValue(markdown)
+  const missing = useMemo(() => {
+    const has = hasOffers(text)
+    return new Set(offers.filter((offer) => !has(offer)))
+  }, [offers, text])
+  const add = (wanted: readonly Offer[]) => {
+    const field = place.current?.closest('form')?.querySelector<HTMLTextAreaElement>('[name="markdown"]')
+    if (!field) return
+    const has = hasOffers(field.value)
+    const fresh = wanted.filter((offer) => !has(offer))
+    if (fresh.length > 0) typeInto(field, withOffers(field.value, fresh))
+  }
+  return (
+    <Card as="section" aria-labelledby="board-offers" size="small" className="grid gap-1">
+      <div ref={place} className="flex items-start justify-between gap-4">
+        <div>
+          <h2 id="board-offers" className="font-semibold text-base">
+            More from the board
+          </h2>
+          <p role="status" className="text-muted">
+            {missing.size > 0
+              ? `Not in these notes: ${summaryOf([...missing])}.`
+              : 'It’s all in your text. Save to keep it.'}
+          </p>
+        </div>
+        <AddButton label="Add all" variant="secondary" isAdded={missing.size === 0} onClick={() => add(offers)} />
+      </div>
+      <details className="fold" open={offers.length <= mostUnfolded} suppressHydrationWarning>
+        <summary>Choose what to add</summary>
+        <ul className="relative -mx-1 max-h-96 divide-y divide-line overflow-y-auto px-1">
+          {offers.map((offer, at) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: texts can repeat, and rows have no state
+            <Row key={at} offer={offer} isAdded={!missing.has(offer)} onAdd={() => add([offer])} />
+          ))}
+        </ul>
+      </details>
+    </Card>
+  )
+}
+
+function Row({ offer, isAdded, onAdd }: { offer: Offer; isAdded: boolean; onAdd: () => void }): ReactNode {
+  const text = textOfOffer(offer)
+  return (
+    <li className="flex items-center justify-between gap-4 py-2">
+      <div className="min-w-0 wrap-anywhere">
+        <p className="text-fine text-muted">
+          {kinds[kindOf(offer)]}
+          {offer.line ? (
+            <>
+              {' · '}
+              <bdi>{offer.topic?.title ?? 'Closing round'}</bdi>
+            </>
+          ) : null}
+        </p>
+        <p dir="auto" className={cx(!offer.line && 'font-semibold', isAdded && 'text-muted')}>
+          {text}
+        </p>
+      </div>
+      <AddButton label="Add" of={text} variant="quiet" isAdded={isAdded} onClick={onAdd} />
+    </li>
+  )
+}
+
+function AddButton({
+  label,
+  of,
+  isAdded,
+  ...rest
+}: {
+  label: string
+  /** For screen readers. */
+  of?: string
+  isAdded: boolean
+  variant: 'secondary' | 'quiet'
+  onClick: () => void
+}): ReactNode {
+  return (
+    <Button size="small" aria-disabled={isAdded} className="shrink-0 noscript:hidden" {...rest}>
+      <Icon of={isAdded ? Check : Plus} size={16} />
+      {isAdded ? 'Added' : label}
+      {of ? <span className="sr-only">: {of}</span> : null}
+    </Button>
+  )
+}

@@ -1,0 +1,127 @@
+import { expect, it } from 'vitest'
+import { hideName } from '#lib/board/commands-hide-name'
+import { setPrivacy } from '#lib/board/privacy'
+import { db, transaction } from '#lib/db/client'
+import { draftFromBoard, followBoard } from '#lib/notes/commands'
+import { textOfOffer, withOffers } from '#lib/notes/rules-offers'
+import { savePerson } from '#lib/people/store'
+import { accepted, run } from '#tests/support/board'
+import { aRunningMeeting } from '#tests/support/drafted-meeting'
+import { runDueJobs } from '#tests/support/due-jobs'
+import { fromNow, hour } from '#tests/support/factories'
+import { deliver, jobs, mailbox } from '#tests/support/mails'
+
+type Meeting = Awaited<ReturnType<typeof aRunningMeeting>>
+
+const changes: Record<string, [gone: string, (meeting: Meeting) => Promise<unknown>]> = {
+  'a hidden topic': ['Fraud', ({ send, fraud }) => send({ type: 'hide', what: 'topic', targetId: fraud })],
+  'a dropped topic': ['Fraud', ({ send, fraud }) => send({ type: 'drop-topic', topicId: fraud })],
+  'a name hidden on the board': [
+    'Zora',
+    ({ send, zoraId }) => send({ type: 'hide', what: 'person', targetId: zoraId }),
+  ],
+  'a name hidden on the site': [
+    'Zora',
+    ({ organizer, zora }) => hideName(organizer, { personId: zora.personId, hidden: true }),
+  ],
+  'a member’s new name': ['Zora', ({ zora }) => transaction((tx) => savePerson(tx, zora.personId, { name: 'Quill' }))],
+  'the Chatham House Rule': [
+    'Zora',
+    ({ eventId }) => transaction((tx) => setPrivacy(tx, eventId, { chathamHouse: true })),
+  ],
+}
+
+it.each(Object.entries(changes))('drafts the notes of a closed board again after %s', async (_name, [gone, change]) => {
+  const meeting = await aRunningMeeting()
+  await meeting.close()
+  expect(await meeting.draft()).toContain(gone)
+  await change(meeting)
+  await runDueJobs()
+  expect(await meeting.draft()).not.toContain(gone)
+  expect(await meeting.draft()).toContain('Book the room')
+})
+
+it('enqueues nothing for a rating', async () => {
+  const { eventId, zora, close } = await aRunningMeeting()
+  await close()
+  const before = await jobs()
+  accepted(await run(zora.claim, eventId, { type: 'rate', value: 4 }))
+  expect(await jobs()).toEqual(before)
+})
+
+it('keeps a dropped topic that has notes', async () => {
+  const { rooms, zora, send, close, draft } = await aRunningMeeting()
+  await send({ type: 'park-topic', topicId: rooms })
+  await close()
+  await send({ type: 'drop-topic', topicId: null })
+  await send({ type: 'set-takeaway', text: 'A good hour' }, zora)
+  expect(await draft()).toContain('Book the room')
+  expect(await draft()).not.toContain('Fraud')
+})
+
+async function subjectsFor({ olga }: Meeting): Promise<string[]> {
+  await deliver()
+  const { email } = await db().person.findUniqueOrThrow({ where: { id: olga.personId } })
+  return (await mailbox(email)).map(({ subject }) => subject)
+}
+
+it('has no draft while the board is open again, and emails the next one', async () => {
+  const meeting = await aRunningMeeting()
+  const { fraud, send, close, undo, draft } = meeting
+  await close()
+  await undo()
+  expect(await draft()).toBe('')
+  await send({ type: 'hide', what: 'topic', targetId: fraud })
+  await close()
+  expect(await draft()).toMatch(/^(?!.*Fraud).*Book the room/s)
+  expect(await subjectsFor(meeting)).toEqual(Array(2).fill('Draft of the notes: Coffee Chat'))
+})
+
+it('drops the email if the board is opened again before it is sent', async () => {
+  const meeting = await aRunningMeeting()
+  accepted(await run(meeting.olga.claim, meeting.eventId, { type: 'set-phase', phase: 'closed' }))
+  await draftFromBoard(meeting.eventId)
+  const { id: actId } = await db().boardAct.findFirstOrThrow({ orderBy: { position: 'desc' } })
+  accepted(await run(meeting.olga.claim, meeting.eventId, { type: 'undo', actId }))
+  await followBoard(meeting.eventId)
+  expect(await subjectsFor(meeting)).toEqual([])
+})
+
+it('emails no draft of a board that was closed before its event, but that of the real close', async () => {
+  const meeting = await aRunningMeeting()
+  const moveTo = (start: number) =>
+    db().event.updateMany({ data: { startsAt: fromNow(start), endsAt: fromNow(start + hour) } })
+  await moveTo(hour)
+  await meeting.close()
+  expect(await meeting.draft()).toContain('Book the room')
+  expect(await subjectsFor(meeting)).toEqual([])
+  await meeting.undo()
+  await moveTo(-hour / 2)
+  await meeting.close()
+  expect(await subjectsFor(meeting)).toEqual(['Draft of the notes: Coffee Chat'])
+})
+
+it('warns of a name that was hidden after someone saved it', async () => {
+  const { zoraId, send, close, save, desk } = await aRunningMeeting()
+  await close()
+  await save('Thanks, Zoran')
+  await send({ type: 'hide', what: 'person', targetId: zoraId })
+  expect((await desk()).hiddenWords).toEqual([])
+  await save('Thanks, Zora')
+  expect((await desk()).hiddenWords).toEqual(['Zora'])
+})
+
+it('offers what the board has to notes that were saved before it closed, and emails no claim of a draft', async () => {
+  const meeting = await aRunningMeeting()
+  const { eventId, close, save, desk, draft } = meeting
+  await db().notes.create({ data: { eventId, markdown: '', tree: { type: 'root', children: [] }, fromBoard: true } })
+  await save('Twelve people came.')
+  expect((await desk()).missing).toEqual([])
+  await close()
+  const { missing } = await desk()
+  expect(missing.map(textOfOffer)).toEqual(['Rooms', 'Book the room', 'Fraud'])
+  expect(await subjectsFor(meeting)).toEqual(['Add to the notes: Coffee Chat'])
+  await save(withOffers(await draft(), missing))
+  expect(await draft()).toMatch(/^Twelve people came\.\n\n## Rooms.*Book the room \(Zora\)/s)
+  expect((await desk()).missing).toEqual([])
+})

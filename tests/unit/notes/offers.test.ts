@@ -1,0 +1,70 @@
+import fc from 'fast-check'
+import { expect, it } from 'vitest'
+import { type BoardNotes, type DraftLine, draftMarkdown, fullDraft } from '#lib/notes/rules'
+import { missingFrom, textOfOffer, withOffers } from '#lib/notes/rules-offers'
+
+const lines: DraftLine[] = [
+  { kind: 'note', text: 'Leaders *time out*' },
+  { kind: 'takeaway', text: 'Start small' },
+  { kind: 'decision', text: 'Yes' },
+  { kind: 'action', text: 'Read it', owner: 'Ana', due: '2026-12-01' },
+  { kind: 'link', text: 'https://example.org/raft_(paper)' },
+]
+const left = { spentMs: 0, discussedOrder: null }
+const board: BoardNotes = {
+  topics: [
+    { ...left, title: 'Gossip', votes: 0, lines: [] },
+    { ...left, title: 'Paxos', votes: 2, questions: ['Why?'], lines: [{ kind: 'action', text: 'Ask Bo' }] },
+    { title: '# Clocks', votes: 1, spentMs: 1, discussedOrder: 2, table: 2, lines: [] },
+    { title: 'Raft', votes: 5, spentMs: 600_000, discussedOrder: 1, questions: ['How?'], merged: ['Zab'], lines },
+  ],
+  closing: ['A good hour', '時計はずれる'],
+}
+const draft = draftMarkdown(board.topics, fullDraft, board.closing).trim()
+const missing = (markdown: string) => missingFrom(markdown, board).map(textOfOffer)
+const added = (markdown: string, ...texts: string[]) =>
+  withOffers(
+    markdown,
+    missingFrom(markdown, board).filter((offer) => texts.includes(textOfOffer(offer))),
+  )
+
+it('offers nothing to the board’s own draft, and gives that draft to notes that lack everything', () => {
+  expect(missing(draft)).toEqual([])
+  expect(withOffers('', missingFrom('', board))).toBe(draft)
+  expect(withOffers('Twelve came.', missingFrom('Twelve came.', board))).toBe(`Twelve came.\n\n${draft}`)
+})
+
+it('recognizes edited text, but not a short one inside a sentence', () => {
+  const found = missing('### 1. RAFT\n\nAll said it was **a good** hour, and yes to gossip.\n\n- [x] Read it, everyone')
+  expect(missing('').filter((text) => !found.includes(text))).toEqual(['Raft', 'Read it', 'A good hour'])
+})
+
+it('puts an entry below its topic, and a new topic before the takeaways', () => {
+  const notes = '## Raft\n\nMy words\n\n```sh\n# Code\n```\n\n### Decisions\n\n- Mine\n\n## Takeaways\n- Mine too'
+  expect(added(notes, 'Leaders *time out*', 'Yes', 'Read it', '# Clocks', 'A good hour', 'Ask Bo')).toBe(
+    '## Raft\n\nMy words\n\n```sh\n# Code\n```\n\n- Leaders \\*time out\\*\n\n### Decisions\n\n- Mine\n- Yes\n\n' +
+      '### Actions\n\n- Read it (Ana, by December 1)\n\n## \\# Clocks\n\n*1 vote, less than a minute, table 2*\n\n' +
+      '## Takeaways\n- Mine too\n- A good hour\n\n## Not reached\n\n- Paxos (2 votes)\n  > Why?\n  - [ ] Ask Bo',
+  )
+})
+
+it('no longer offers what was added, whatever it says, and keeps every line of the notes', () => {
+  const text = fc.string({
+    unit: fc.constantFrom(...'ab1 .-#*_`[]()<>\\%&|!~=:é時', 'https://example.org/'),
+    minLength: 1,
+  })
+  const words = text.map((one) => one.trim()).filter(Boolean)
+  const line = fc.record({ kind: fc.constantFrom(...lines.map(({ kind }) => kind)), text: words })
+  const topic = fc.record({
+    ...{ title: words, votes: fc.nat(3), spentMs: fc.nat(), discussedOrder: fc.option(fc.nat(3), { freq: 2 }) },
+    lines: fc.array(line, { maxLength: 3 }),
+  })
+  const anyBoard = fc.record({ topics: fc.array(topic, { maxLength: 3 }), closing: fc.array(words, { maxLength: 2 }) })
+  fc.assert(
+    fc.property(anyBoard, fc.constantFrom('', 'Mine', draft), (other, notes) => {
+      const after = withOffers(notes, missingFrom(notes, other))
+      expect(missingFrom(after, other)).toEqual([])
+      expect(after.split('\n')).toEqual(expect.arrayContaining(notes.split('\n').filter(Boolean)))
+    }),
+  )
+})
