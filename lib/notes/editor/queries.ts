@@ -10,9 +10,18 @@ import { readEntry } from '../../resources/store-entries.ts'
 import { fail, ok, organizersOnly, type Result } from '../../result.ts'
 import { getSite } from '../../site/queries.ts'
 import { compareTexts, mergeTexts } from '../../site/versions/rules.ts'
-import { listVersions, readRevision, readUnsaved, readVersion, type VersionOwner } from '../../site/versions/store.ts'
+import {
+  listVersions,
+  readBoardDrafts,
+  readRevision,
+  readUnsaved,
+  readVersion,
+  type VersionOwner,
+} from '../../site/versions/store.ts'
 import type { DiffBlock, TextHistory, VersionItem } from '../../site/versions/view.ts'
 import { openNotes } from '../commands.ts'
+import { readBoardNotes, readHidden } from '../store.ts'
+import { type Withdrawn, withdrawnFrom } from './rules.ts'
 import type { TextRef } from './schema.ts'
 
 /** `owner` is null for a text without versions. `saved` is empty before the first save. */
@@ -37,6 +46,15 @@ export async function openText(tx: Tx, actor: Actor, { textKind, textId }: TextR
   return ok({ editorId, owner: { notesId: null, entryId: entry?.id ?? null }, saved: entry?.markdown ?? '' })
 }
 
+/** Only notes with a board have lines to leave out. */
+async function readWithdrawn({ owner, saved }: OpenText): Promise<Withdrawn> {
+  const eventId = owner?.notesId
+  const board = eventId ? await readBoardNotes(db(), eventId) : null
+  if (!eventId || !board) return { fromTyped: (markdown) => markdown, fromVersion: (markdown) => markdown }
+  const [drafts, hidden] = await Promise.all([readBoardDrafts(db(), eventId), readHidden(db(), eventId)])
+  return withdrawnFrom(board, { drafts, hidden, saved })
+}
+
 /** The versions of a text, and what the actor left unsaved. Has none of either unless they may write it. */
 export async function getHistory(actor: Actor, ref: TextRef): Promise<TextHistory> {
   const { timeZone } = await getSite(actor)
@@ -45,7 +63,8 @@ export async function getHistory(actor: Actor, ref: TextRef): Promise<TextHistor
   if (!text.ok || !text.value.owner) return none
   const { owner, editorId, saved } = text.value
   const unsaved = await readUnsaved(db(), owner, editorId)
-  const resumed = unsaved?.markdown === saved ? null : unsaved
+  const typed = unsaved && { ...unsaved, markdown: (await readWithdrawn(text.value)).fromTyped(unsaved.markdown) }
+  const resumed = typed?.markdown === saved ? null : typed
   const versions = (await listVersions(db(), owner, editorId)).filter(({ id }) => id !== resumed?.id)
   return { ...none, versions, resumed }
 }
@@ -60,7 +79,8 @@ export async function getVersion(
   if (!text.ok) return text
   const { owner, editorId } = text.value
   const found = owner && isId(id) ? await readVersion(db(), owner, editorId, id) : null
-  return found ? ok(found) : fail('not-found', 'no-such-version', 'We no longer have that version.')
+  if (!found) return fail('not-found', 'no-such-version', 'We no longer have that version.')
+  return ok({ ...found, markdown: (await readWithdrawn(text.value)).fromVersion(found.markdown) })
 }
 
 /**
@@ -79,12 +99,16 @@ export async function mergeWithSaved(
   if (!text.ok) return text
   const { owner, saved } = text.value
   const base = owner && (await readRevision(db(), owner, typed.revision))
-  if (base === null)
-    return ok({ markdown: typed.markdown, changes: compareTexts(typed.markdown, saved), outcome: 'separate' })
+  const { fromTyped, fromVersion } = await readWithdrawn(text.value)
+  const mine = fromTyped(typed.markdown)
+  if (base === null) return ok({ markdown: mine, changes: compareTexts(mine, saved), outcome: 'separate' })
+  // A draft is empty while its board is open again, which must not cost an editor their text.
+  if (base.fromBoard && saved === '') return ok({ markdown: mine, changes: [], outcome: 'merged' })
   // Typed texts are trimmed, but a board's draft ends with a line break.
-  const [before, theirs] = [base.trim(), saved.trim()]
-  const { text: markdown, overlaps } = mergeTexts(before, theirs, typed.markdown)
-  return ok({ markdown, changes: compareTexts(before, theirs), outcome: overlaps ? 'overlapping' : 'merged' })
+  const [before, theirs] = [base.markdown.trim(), saved.trim()]
+  const { text: merged, overlaps } = mergeTexts(before, theirs, typed.markdown)
+  const changes = compareTexts(fromVersion(before), theirs)
+  return ok({ markdown: fromTyped(merged), changes, outcome: overlaps ? 'overlapping' : 'merged' })
 }
 
 /** Renders a text as its page would, without saving it. */

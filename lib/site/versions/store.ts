@@ -6,8 +6,8 @@ import type { VersionItem } from './view.ts'
 /** The notes or the page that versions belong to. Neither for a page that was never saved. */
 export type VersionOwner = { notesId: string | null; entryId: string | null }
 
-/** A text as it was saved. */
-export type SavedText = { markdown: string; revision: number; updatedAt: Date }
+/** A text as it was saved, or with `fromBoard` as a board has drafted it. */
+export type SavedText = { markdown: string; revision: number; updatedAt: Date; fromBoard?: boolean }
 
 /** The autosave of an open form, and the earlier one that the form started with. */
 export type OwnAutosaves = { formId: string; resumedId?: string | undefined }
@@ -18,8 +18,12 @@ const latestFirst = [{ savedAt: 'desc' }, { revision: 'desc' }] satisfies Prisma
 
 const isUnsaved = { formId: { not: null }, setAside: false }
 
-/** Autosaves are for their author alone. */
-const readableBy = (owner: VersionOwner, authorId: string) => ({ ...owner, OR: [{ formId: null }, { authorId }] })
+/** Autosaves are for their author alone, and a board's drafts for no one. */
+const readableBy = (owner: VersionOwner, authorId: string) => ({
+  ...owner,
+  fromBoard: false,
+  OR: [{ formId: null }, { authorId }],
+})
 
 async function keepLatest(tx: Tx, where: Prisma.TextVersionWhereInput, count: number): Promise<void> {
   const older = await tx.textVersion.findMany({ where, select: { id: true }, orderBy: latestFirst, skip: count })
@@ -27,13 +31,22 @@ async function keepLatest(tx: Tx, where: Prisma.TextVersionWhereInput, count: nu
 }
 
 /** The text that a revision had; null if it is not kept. Without `revision`, the latest version's. */
-export async function readRevision(tx: Tx, owner: VersionOwner, revision?: number): Promise<string | null> {
-  const row = await tx.textVersion.findFirst({
+export function readRevision(
+  tx: Tx,
+  owner: VersionOwner,
+  revision?: number,
+): Promise<Pick<SavedText, 'markdown' | 'fromBoard'> | null> {
+  return tx.textVersion.findFirst({
     where: { ...owner, formId: null, ...(revision !== undefined && { revision: { lte: revision } }) },
-    select: { markdown: true },
+    select: { markdown: true, fromBoard: true },
     orderBy: { revision: 'desc' },
   })
-  return row?.markdown ?? null
+}
+
+/** The earlier drafts that a board has made of these notes. */
+export async function readBoardDrafts(tx: Tx, notesId: string): Promise<string[]> {
+  const rows = await tx.textVersion.findMany({ where: { notesId, fromBoard: true }, select: { markdown: true } })
+  return rows.map(({ markdown }) => markdown)
 }
 
 /** Adds a version to each of these texts. Enough for new texts; others need `keepVersion`. */
@@ -42,8 +55,8 @@ export async function createVersions(
   texts: readonly (VersionOwner & SavedText)[],
   authorId: string | null,
 ): Promise<void> {
-  const data = texts.map(({ notesId, entryId, markdown, revision, updatedAt: savedAt }) => ({
-    ...{ id: newId(), notesId, entryId },
+  const data = texts.map(({ notesId, entryId, markdown, revision, updatedAt: savedAt, fromBoard = false }) => ({
+    ...{ id: newId(), notesId, entryId, fromBoard },
     ...{ markdown, revision, authorId, savedAt },
   }))
   await tx.textVersion.createMany({ data })
@@ -56,7 +69,8 @@ export async function keepVersion(
   text: SavedText,
   authorId: string | null,
 ): Promise<void> {
-  if ((await readRevision(tx, owner)) === text.markdown) return
+  const latest = await readRevision(tx, owner)
+  if (latest?.markdown === text.markdown && latest.fromBoard === (text.fromBoard ?? false)) return
   await createVersions(tx, [{ ...text, ...owner }], authorId)
   await keepLatest(tx, { ...owner, formId: null }, mostVersions)
 }
@@ -134,5 +148,5 @@ export async function readUnsaved(
 
 /** Whether this text is among the saved versions. */
 export async function hasVersion(tx: Tx, owner: VersionOwner, markdown: string): Promise<boolean> {
-  return (await tx.textVersion.count({ where: { ...owner, formId: null, markdown } })) > 0
+  return (await tx.textVersion.count({ where: { ...owner, formId: null, fromBoard: false, markdown } })) > 0
 }

@@ -200,14 +200,15 @@ it('sets aside, on upgrading, the autosaves that a later version had ended', asy
   expect(await db().textVersion.findMany({ where: { setAside: true } })).toMatchObject([{ markdown: 'Ended' }])
 })
 
-it('keeps the draft from the board as the first version', async () => {
+it('lists a board’s draft as a version only once someone has saved it', async () => {
   const { eventId, moderator } = await aClosedMeeting()
   await draftFromBoard(eventId)
-  valued(await saveDraft(moderator, eventId, { markdown: 'Mine', revision: 0 }))
-  expect(await textsOf(moderator, { textKind: 'notes', textId: eventId })).toEqual([
-    'Mine',
-    expect.stringContaining('drift'),
-  ])
+  const { markdown } = await db().notes.findFirstOrThrow()
+  valued(await saveDraft(moderator, eventId, { markdown, revision: 0 }))
+  valued(await saveDraft(moderator, eventId, { markdown: 'Mine', revision: 1 }))
+  const ref = { textKind: 'notes', textId: eventId } as const
+  expect(await textsOf(moderator, ref)).toEqual(['Mine', markdown])
+  expect((await getHistory(moderator, ref)).versions.map(({ author }) => author)).toEqual(['Mo', 'Mo'])
 })
 
 it('keeps 100 versions, and autosaves for 30 days', async () => {
@@ -218,7 +219,7 @@ it('keeps 100 versions, and autosaves for 30 days', async () => {
     return { id: newId(), notesId: eventId, revision, markdown: `Old ${revision}`, savedAt: new Date(revision) }
   })
   await db().textVersion.createMany({ data })
-  await db().notes.updateMany({ data: { revision: 99, markdown: 'Old 99' } })
+  await db().notes.updateMany({ data: { revision: 99, markdown: 'Old 99', fromBoard: false } })
   valued(await saveNotes(organizer, eventId, { markdown: 'New', revision: 99 }))
   await autosaveText(organizer, ref, { formId: newId(), markdown: 'Typed', revision: 100 })
   await db().textVersion.updateMany({
