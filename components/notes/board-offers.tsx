@@ -67,7 +67,7 @@ export function BoardOffers({ offers, typed }: { offers: readonly Offer[]; typed
       </div>
       <details className="fold" open={offers.length <= mostUnfolded} suppressHydrationWarning>
         <summary>Choose what to add</summary>
-        <ul className="relative -mx-1 max-h-96 divide-y divide-line overflow-y-auto px-1">
+        <ul className="divide-y divide-line">
           {offers.map((offer, at) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: texts can repeat, and rows have no state
             <Row key={at} offer={offer} isAdded={!missing.has(offer)} onAdd={() => add([offer])} />

@@ -57,17 +57,11 @@ export function NotesDesk({
 function Published({ unsaved }: { unsaved: string | undefined }): ReactNode {
   return (
     <div className="grid gap-6">
-      <Notice title="These notes are published.">Only an organizer can change them now.</Notice>
+      <Notice title="These notes are published.">
+        Only an organizer can change them now.{unsaved ? ' You can copy your text for them.' : ''}
+      </Notice>
       {unsaved ? (
-        <TextArea
-          name="unsaved"
-          label="Your unsaved text"
-          hint="Only you can see it. To get it into the notes, copy it for an organizer."
-          value={unsaved}
-          rows={16}
-          readOnly
-          className="font-mono"
-        />
+        <TextArea name="unsaved" label="Your unsaved text" value={unsaved} rows={16} readOnly className="font-mono" />
       ) : null}
     </div>
   )
