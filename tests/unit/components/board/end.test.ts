@@ -84,7 +84,7 @@ it('shows takeaways, rating, notes and remaining topics in this order', () => {
     'Brew',
     'Decision: Green',
     'Was the hour worth your time?',
-    'Review it, then publish it.',
+    'Review them, then publish them.',
     'Carry over to the next event',
   ].map((words) => page.indexOf(words))
   expect(at).toEqual(at.toSorted((a, b) => a - b))
