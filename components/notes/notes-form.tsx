@@ -23,9 +23,8 @@ import { notesValues } from './notes-values.ts'
 
 const scope = 'notes'
 
-function cameHint({ cameOnBoard, extras }: NonNullable<DeskNotes['notes']>, came: number | null): string | undefined {
-  if (cameOnBoard) return `${cameOnBoard} took part on the board. Add anyone who didn’t.`
-  return came !== null && extras.came === null ? `If it’s empty, we use the check-ins: ${came}.` : undefined
+function cameHint({ extras }: NonNullable<DeskNotes['notes']>, came: number | null): string | undefined {
+  return came !== null && extras.came === null ? `If it’s empty, we use our own count: ${came}.` : undefined
 }
 
 /** The form of the notes. Do not use the revision as its `key`: without JavaScript, React could not match the server’s answer to it. */

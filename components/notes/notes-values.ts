@@ -4,14 +4,14 @@ import type { FormValues } from '../desk/form-state.ts'
 import { type Conflict, conflictIn } from '../desk/saved-values.ts'
 
 /** The form’s values for notes. Photos are Markdown, one per line. */
-export function notesValues({ markdown, revision, extras, cameOnBoard }: NonNullable<DeskNotes['notes']>): FormValues {
+export function notesValues({ markdown, revision, extras }: NonNullable<DeskNotes['notes']>): FormValues {
   return {
     markdown,
     revision: String(revision),
     photos: extras.photos.map(pictureMarkdown).join('\n'),
     recordingUrl: extras.recordingUrl ?? '',
     slidesUrl: extras.slidesUrl ?? '',
-    came: String(extras.came ?? cameOnBoard ?? ''),
+    came: String(extras.came ?? ''),
   }
 }
 

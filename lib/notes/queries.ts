@@ -1,7 +1,7 @@
 import type { Actor } from '../auth/actor.ts'
 import { db } from '../db/client.ts'
 import { env } from '../env.ts'
-import { countAttendance, isCounted } from '../events/check-in/store-came.ts'
+import { countAttendance } from '../events/check-in/store-came.ts'
 import { findNextDate } from '../events/feedback/store.ts'
 import { getPicture } from '../events/pictures/queries.ts'
 import { listCovers } from '../events/pictures/store.ts'
@@ -73,15 +73,6 @@ async function recapFor({ event, notes }: store.Meeting, came: number | null): P
   return recapOf(event, said, next && { ...next, url: env().siteUrl + paths.event(next.slug) })
 }
 
-/** How many people took part on an event's board. 0 if check-ins count them, or someone has saved its notes. */
-async function suggestCame(eventId: string): Promise<number> {
-  const [row] = await db().$queryRaw<{ people: number }[]>`
-    SELECT count(*)::int AS "people"
-      FROM "Event" e JOIN "Notes" n ON n."eventId" = e."id" JOIN "Participant" p ON p."boardId" = e."id"
-     WHERE e."id" = ${eventId}::uuid AND n."fromBoard" AND NOT ${isCounted} AND p."attended" AND p."removedAt" IS NULL`
-  return row?.people ?? 0
-}
-
 /** An event with its notes for editing; `notes` is null if they were not started. */
 export async function getNotesForDesk(actor: Actor, eventId: string): Promise<Result<DeskNotes>> {
   if (actor.kind !== 'member') return signInFirst()
@@ -94,7 +85,6 @@ export async function getNotesForDesk(actor: Actor, eventId: string): Promise<Re
   const hiddenWords = notes ? foundIn(notes.tree, await store.readHidden(db(), event.id)) : []
   const onBoard = board === 'closed' && notes && !notes.fromBoard ? await store.readBoardNotes(db(), event.id) : null
   const came = await countAttendance(db(), event.id)
-  const cameOnBoard = await suggestCame(event.id)
   return ok({
     event,
     board,
@@ -107,7 +97,6 @@ export async function getNotesForDesk(actor: Actor, eventId: string): Promise<Re
       revision: notes.revision,
       updatedAt: notes.updatedAt.toISOString(),
       extras: notes.extras,
-      ...(cameOnBoard > 0 && { cameOnBoard }),
     },
     mayPublish: mayPublishNotes(actor),
     hiddenWords,

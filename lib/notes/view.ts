@@ -73,8 +73,6 @@ export type DeskNotes = {
     revision: number
     updatedAt: string
     extras: NotesExtras
-    /** How many took part on the board. Only until someone saves the notes, and only if there are no check-ins. */
-    cameOnBoard?: number
   } | null
   /** How many people came, by check-ins or by the published notes. */
   came: number | null
