@@ -144,7 +144,7 @@ test('24 people split into three tables, and each runs its own', async ({
   }
   await button(page, 'Close…').click()
   await expect(page.getByRole('dialog')).toContainText(/Table 2 is still discussing “.Retry storms.”\./)
-  await expect(page.getByRole('dialog')).toContainText('This event hasn’t started yet, but will count as past.')
+  await expect(page.getByRole('dialog')).toContainText('This event hasn’t started yet. It stays upcoming')
   await button(page, 'Close board').click()
   await expect(gus.getByText('Table 2 would start small.').first()).toBeVisible()
   await expect(gus.locator('.table-bar')).toHaveCount(0)

@@ -254,3 +254,36 @@ test('gives its author to moderators alone until voting ends', async () => {
   expect(await tellWhose('member')).toEqual([])
   expect(await tellWhose('guest')).toHaveLength(1)
 })
+
+test('shows the notes and people of a private meeting that is over only to those who took part, closed or not', async () => {
+  const hours = (count: number) => new Date(Date.now() + count * 3_600_000)
+  for (const closes of [true, false]) {
+    const privately = { chathamHouse: true, notesHidden: true }
+    const event = await meeting(site, { ...privately, startsAt: hours(-0.5), endsAt: hours(0.5) })
+    const board = `${site.base}/api/boards/${event.id}`
+    const author = await joinedAsGuest(site, event.id, 'Bartholomew')
+    const topicId = await post(board, author, 'commands', { type: 'propose', title: 'Saying no' })
+    await post(board, author, 'commands', { type: 'add-line', topicId, kind: 'note', text: 'Ask for a sabbatical' })
+    await post(board, world.cookies.member, 'participants', { name: 'Mia', watching: true })
+    if (closes) await post(board, world.cookies.organizer, 'commands', { type: 'set-phase', phase: 'closed' })
+    else await site.client.query('UPDATE "Event" SET "endsAt" = $2 WHERE id = $1', [event.id, hours(-0.1)])
+    const late = closes ? '' : await joinedAsGuest(site, event.id)
+
+    const api = `/api/boards/${event.id}`
+    const pages = [paths.event(event.slug), paths.board(event.slug), `${paths.board(event.slug)}/screen`]
+    const addresses = [...pages, api, ...['md', 'csv', 'json'].map((format) => `${api}/export?format=${format}`)]
+    const toldTo = async (cookie: string) => {
+      const reader = { ...world, cookies: { ...world.cookies, guest: cookie } }
+      const stop = new AbortController()
+      const sent = await answersFrom(site, reader, 'guest', addresses)
+      for await (const frame of readFrames(`${board}/stream`, { cookie }, stop.signal)) {
+        sent.push({ address: 'stream', outcome: '200', text: JSON.stringify(frame) })
+        if (frame.event === 'snapshot') break
+      }
+      stop.abort()
+      return telling(sent, /Bartholomew|sabbatical/)
+    }
+    for (const cookie of [world.cookies.visitor, world.cookies.member, late]) expect(await toldTo(cookie)).toEqual([])
+    expect(await toldTo(author)).toEqual(expect.arrayContaining([paths.board(event.slug), api, 'stream']))
+  }
+})

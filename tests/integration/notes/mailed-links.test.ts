@@ -39,7 +39,7 @@ it('links an invitation to what the event’s page links to, after something els
   const { markdown: summary, tree } = mustRender('As we said [[Coffee chat|last time]].')
   const event = await anEvent({ title: 'Clocks again', summary, summaryTree: json(tree) })
   await aChat(1, '## Raft')
-  const { searchParams } = lastTimeIn(await announcementMail(event, null, async () => []))
+  const { searchParams } = lastTimeIn(await announcementMail(event, null, []))
   const path = await getNamedPath(visitor, searchParams.get('to') ?? '', searchParams.get('event') ?? '')
   expect(path).toBe(`/notes/${earlier.slug}`)
 })

@@ -1,0 +1,51 @@
+import { expect } from '@playwright/test'
+import { newId } from '#lib/ids'
+import { test } from '#tests/support/browser'
+import { aMeeting } from '#tests/support/dump'
+import { axeFindings, sidewaysFindings } from '#tests/support/looks'
+import { signInAs } from '#tests/support/site'
+
+test('a guest corrects their name and hands the phone on, and an organizer reopens the board', async ({
+  page,
+  browser,
+  baseURL,
+}) => {
+  const startsAt = new Date(Date.now() - 600_000)
+  const times = { startsAt, endsAt: new Date(+startsAt + 3_600_000) }
+  const { id, slug } = await aMeeting(`Coffee on one phone ${newId().slice(0, 8)}`, times)
+  const phone = await (
+    await browser.newContext({ baseURL: baseURL ?? '', viewport: { width: 390, height: 664 } })
+  ).newPage()
+  const join = async (name: string) => {
+    await phone.getByLabel('Your name').fill(name)
+    await phone.getByRole('button', { name: 'Join', exact: true }).click()
+  }
+  const dialog = phone.getByRole('dialog')
+  const typo = 'Jhon Wolfeschlegelsteinhausenbergerdorff-Featherstonehaugh'
+  await phone.goto(`/events/${slug}/board`)
+  await join(typo)
+
+  await phone.getByRole('button', { name: `Not ${typo}? Change name` }).click()
+  await dialog.getByLabel('Your name').fill(' ')
+  await dialog.getByRole('button', { name: 'Save name' }).click()
+  await expect(dialog).toContainText('Enter your name.')
+  expect([...(await axeFindings(phone)), ...(await sidewaysFindings(phone))]).toEqual([])
+  await dialog.getByLabel('Your name').fill('John')
+  await dialog.getByRole('button', { name: 'Save name' }).click()
+
+  await phone.getByRole('button', { name: 'Not John? Change name' }).click()
+  await dialog.getByRole('button', { name: 'Join as someone else' }).click()
+  await expect(phone.getByText('Join as a guest')).toBeVisible()
+  await phone.reload()
+  await join('Mary')
+  await expect(phone.getByRole('button', { name: 'Not Mary? Change name' })).toBeVisible()
+
+  await signInAs(page, 'organizer')
+  await page.request.post(`/api/boards/${id}/commands`, { data: { id: newId(), type: 'set-phase', phase: 'closed' } })
+  await page.goto(`/events/${slug}`)
+  await expect(page.getByRole('heading', { name: 'This event is over' })).toBeVisible()
+  await expect(page.getByText('2 people came')).toBeVisible()
+  await page.goto(`/events/${slug}/board`)
+  await page.getByRole('button', { name: 'Reopen the board' }).click()
+  await expect(phone.getByRole('button', { name: 'Propose', exact: true })).toBeVisible()
+})
