@@ -1,7 +1,7 @@
 import { type Actor, isOrganizer } from '../auth/actor.ts'
 import { averageOf } from '../board/view/ratings.ts'
 import { db } from '../db/client.ts'
-import { hasCheckIns, isCounted, knownVisits } from '../events/check-in/store-came.ts'
+import { addsToCount, hasCheckIns, isCounted, knownVisits } from '../events/check-in/store-came.ts'
 import { judgeHost } from '../events/guests/queries.ts'
 import { getEventsPage } from '../events/queries-lists.ts'
 import type { EventView } from '../events/view.ts'
@@ -70,7 +70,8 @@ async function readCounts(ids: readonly string[]): Promise<Map<string, Counts>> 
     WITH held AS MATERIALIZED (
       SELECT e."id", e."startsAt", ${isCounted} AS "counted", ${hasCheckIns} AS "checkedIn" FROM "Event" e
        WHERE e."status" = 'published' AND e."startsAt" <= now()),
-    guests AS (SELECT DISTINCT v."eventId", v."personId" FROM ${knownVisits} v WHERE v."eventId" = ANY(${ids}::uuid[])),
+    guests AS (SELECT DISTINCT v."eventId", v."personId" FROM ${knownVisits} v JOIN "Event" e ON e."id" = v."eventId"
+       WHERE e."id" = ANY(${ids}::uuid[]) AND ${addsToCount}),
     visits AS (
       SELECT v."personId", v."eventId", true AS "sure" FROM ${knownVisits} v WHERE v."personId" IN (SELECT "personId" FROM guests)
       UNION ALL SELECT r."personId", r."eventId", false FROM "Rsvp" r

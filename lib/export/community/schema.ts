@@ -237,7 +237,7 @@ export const records = {
     voting: flag,
     closedAt: instant.nullable(),
     /** How many people came, if the board helped to count them. Its participants are not exported. */
-    came: count.max(100_000).nullable().default(null),
+    came: count.max(10_000).nullable().default(null),
     ...boardRules.shape,
   }),
   topics: z.object({

@@ -62,6 +62,14 @@ describe('the count', () => {
     expect(await came()).toBe(4)
   })
 
+  it('leaves people without an RSVP to the door, if there were check-ins', async () => {
+    const { event, seated, close, came } = await aRunningEvent({ mode: 'in-person' })
+    for (const name of ['Ada', 'Ben', 'Cleo']) await seated(name, { cameAt: new Date() })
+    await joins(await seated('Dev'), event.id)
+    await close()
+    expect(await came()).toBe(4)
+  })
+
   it('is unknown if only the moderator used the board', async () => {
     const { event, olga, seated, close, came } = await aRunningEvent({ mode: 'in-person' })
     await seated('Ada')
