@@ -17,6 +17,7 @@ import { judgeRoleChange, noSuchPerson } from '../people/rules.ts'
 import { lockOrganizers, lockPerson } from '../people/store.ts'
 import { notify } from '../realtime/port.ts'
 import { fail, ok, organizersOnly, type Result, signInFirst } from '../result.ts'
+import { lockSite } from '../site/store.ts'
 import { isRecent, signInAgain } from './rules.ts'
 import * as store from './store-forget.ts'
 
@@ -102,6 +103,8 @@ async function forget(
     const still = await mayGo(tx)
     if (!still.ok) return still
     const person = still.value
+    // Their address may be the site's contact, and saving the settings locks the site before its events.
+    await lockSite(tx)
     const seats = await leaveEvents(tx, personId)
     await freeRoles(tx, person, { notOverAt: await clockTimestamp(tx) })
     // Boards that they joined in the meantime.

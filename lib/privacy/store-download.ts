@@ -23,7 +23,11 @@ export async function readPerson(tx: Tx, personId: string) {
       suggestions: { omit: { id: true, personId: true }, orderBy: { createdAt: 'asc' } },
       offerMessages: { select: { kind: true, createdAt: true }, orderBy: { createdAt: 'asc' } },
       // All columns, so that a new one cannot be forgotten.
-      rsvps: { omit: { personId: true, eventId: true }, include: { event }, orderBy: { createdAt: 'asc' } },
+      rsvps: {
+        omit: { personId: true, eventId: true, participantId: true },
+        include: { event },
+        orderBy: { createdAt: 'asc' },
+      },
     },
   })
 }
