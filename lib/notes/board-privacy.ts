@@ -26,13 +26,14 @@ export async function getBoardRecord(actor: Actor, eventId: string): Promise<Boa
 
 /**
  * The names of everyone who may have been at an event, besides its guests. People can speak without touching the board, so that is
- * everyone with a role, and everyone who took part on the board, joined it before the end, or wrote on it.
+ * everyone with a role, and everyone who took part on the board, joined it before the end, or wrote on it. Under the Chatham House
+ * Rule, someone who never opened the board is left out: their name would show that they proposed a topic.
  */
 async function listOtherNames(eventId: string): Promise<string[]> {
   const found = await db().$queryRaw<{ name: string }[]>`
     WITH known AS (
       SELECT a."personId", a."name" FROM "Participant" a JOIN "Event" e ON e."id" = a."boardId"
-       WHERE e."id" = ${eventId}::uuid AND (a."attended" OR a."joinedAt" < e."overAt"
+       WHERE e."id" = ${eventId}::uuid AND (a."listed" OR NOT e."chathamHouse") AND (a."attended" OR a."joinedAt" < e."overAt"
          OR a."id" IN (SELECT "authorId" FROM "Topic" WHERE "boardId" = e."id")
          OR EXISTS (SELECT FROM "Line" l WHERE l."boardId" = e."id" AND a."id" IN (l."authorId", l."ownerId")))
       UNION ALL SELECT NULL, "name" FROM "WalkIn" WHERE "eventId" = ${eventId}::uuid

@@ -3,13 +3,13 @@
 import { type ReactNode, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { Button } from '#components/ui/button.tsx'
-import { isOver } from '#lib/board/model/state'
+import { meetingHasEnded } from '#lib/board/model/state'
 
 /** Stands in for private notes, and lets someone who has only watched take part. */
 export function NotesWithheld(): ReactNode {
   const { takePart, clock } = useBoardLive()
   const name = useBoard(({ me }) => (me && !me.removed ? me.name : null))
-  const isOn = useBoard(({ meeting }) => meeting && !isOver(meeting, clock.now()))
+  const isOn = useBoard(({ meeting }) => meeting && !meetingHasEnded(meeting, clock.now()))
   const [error, setError] = useState('')
 
   async function join(as: string): Promise<void> {

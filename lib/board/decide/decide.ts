@@ -76,7 +76,7 @@ export function decide(
   if (hidden) return refuse(hidden)
   const events = eventsOf(board, command, by, at)
   // The result is compared, so that undo is no way around this.
-  if (isDeputy(board, by.id) && !by.appointed && isLooser(board.settings, events.reduce(evolve, board).settings))
+  if (isDeputy(board, by.id) && !by.appointed && isLooser(board, events.reduce(evolve, board)))
     return refuse('stays-private')
   if (isLogged(command)) return ok(acted(board, command, by.id, events, at))
   // Authors may remove their own lines. If a moderator removes someone else's, that is logged.
@@ -96,6 +96,9 @@ function toStored(
       return toStandIn(standIn ?? { going: false, awayMs: null }, board, id, at)
     case 'remove-participant':
       return isDeputy(board, id) && office?.has(command.participantId) ? 'not-for-deputies' : null
+    // The notes editor warns of the hidden name, and could not if it changed.
+    case 'change-name':
+      return id !== null && board.participants.get(id)?.hidden ? 'name-hidden' : null
     case 'carry-in':
       return toCarryIn(board, { boardId: command.fromBoardId, topicId: command.fromTopicId }, sources)
     case 'undo':

@@ -268,17 +268,17 @@ function withHidden(board: Board, what: Hideable, id: Id, hidden: boolean): Boar
 /**
  * Moves the guest's topics, lines and actions to the member, and removes the guest. One ballot per person: the member
  * gets the guest's only if they have joined and have none. The same holds for the rating. They stay at the guest's table.
- * On a closed board all votes stay where they are, since its result is final.
+ * A closed board loses no vote, since its result is final: if both have a ballot, the guest's stays behind.
  */
 function mergeGuest(board: Board, guestId: Id, memberId: Id, at: number): Board {
   const memberIsHere = board.participants.get(memberId)?.removedAt === null
   const isFinal = board.stage === 'closed'
-  const takes = !isFinal && memberIsHere && !board.ballots.has(memberId)
+  const takes = memberIsHere && !board.ballots.has(memberId)
   const gone = withParticipant(board, guestId, { ...GONE, name: '', rating: null, attended: false, removedAt: at })
   const rating = board.participants.get(memberId)?.rating ?? board.participants.get(guestId)?.rating ?? null
   const either = (field: 'attended' | 'listed') => [memberId, guestId].some((id) => board.participants.get(id)?.[field])
   const both = withParticipant(gone, memberId, { rating, attended: either('attended'), listed: either('listed') })
-  const joined = isFinal ? withoutPart(both, guestId) : withoutSay(both, guestId)
+  const joined = isFinal && !takes ? withoutPart(both, guestId) : withoutSay(both, guestId)
   const table = board.participants.get(guestId)?.table
   const left = table && memberIsHere ? sit(joined, memberId, table) : joined
   const voting: Ballots = takes ? handedOver(left, board, guestId, memberId) : left

@@ -23,7 +23,7 @@ const mostBacklog = 64 * 1024
 
 /**
  * Finds a viewer's access. A guest's cookie counts until the guest has signed in; then the session does.
- * @param over - as in `isOver`
+ * @param over - as in `meetingHasEnded`
  */
 export function accessOf(board: Board, viewer: Viewer, over: boolean): ViewerAccess {
   const { who, guest } = viewer

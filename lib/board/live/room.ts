@@ -2,7 +2,7 @@ import { log } from '../../log.ts'
 import { openStreams } from '../../realtime/streams.ts'
 import { AWAY_MS, LONG_AWAY_MS } from '../decide/people.ts'
 import { changed } from '../model/entries.ts'
-import { type Board, type EventStatus, type Id, isOver } from '../model/state.ts'
+import { type Board, type EventStatus, type Id, meetingHasEnded } from '../model/state.ts'
 import type { ViewKind } from '../rules/policy.ts'
 import { serverNow } from '../server-time.ts'
 import type { Place } from '../view/place.ts'
@@ -57,7 +57,7 @@ export class Room {
   enter(viewer: Viewer, sink: Sink, place: Place | null): Reader {
     const { board } = this.live
     if (!board) throw new Error('The board must be read before a reader can enter.')
-    const reader = new Reader(viewer, accessOf(board, viewer, this.#isOver()), sink)
+    const reader = new Reader(viewer, accessOf(board, viewer, this.#hasEnded()), sink)
     const told = this.#channels.get(reader.access.kind)?.version ?? board.version
     // A client must not get an older state than it saw at another process, so collected changes are sent now.
     if (place && place.version > told && this.#timers.has('flush')) this.#flush()
@@ -164,7 +164,7 @@ export class Room {
 
   /** Updates the readers' access if the meeting has ended since the last call, or is on again. */
   noticeEnd(): void {
-    const over = this.#isOver()
+    const over = this.#hasEnded()
     if (over !== this.#wasOver) this.refreshAccess()
     this.#wasOver = over
   }
@@ -178,8 +178,8 @@ export class Room {
   }
 
   /** Until the event is known, the stricter answer holds. */
-  #isOver(): boolean {
-    return this.live.meeting === null || isOver(this.live.meeting, serverNow())
+  #hasEnded(): boolean {
+    return this.live.meeting === null || meetingHasEnded(this.live.meeting, serverNow())
   }
 
   /** Whether the board is open, and either discusses or is within its event's hours. */
@@ -289,7 +289,7 @@ export class Room {
 
   #tell(reader: Reader, board: Board, patches: ReadonlyMap<ViewKind, Uint8Array | null>): void {
     const before = reader.access
-    reader.access = accessOf(board, reader.viewer, this.#isOver())
+    reader.access = accessOf(board, reader.viewer, this.#hasEnded())
     const { kind, participant } = reader.access
     if (before.participant) {
       // A guest who has signed in elsewhere reconnects with the new cookies.

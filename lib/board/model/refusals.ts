@@ -23,6 +23,7 @@ export const REFUSALS = {
   'not-running': ['conflict', 'The event hasn’t started yet.'],
   'moderator-is-here': ['conflict', 'A moderator was here less than a minute ago. Ask them, or wait a minute.'],
   'not-for-deputies': ['forbidden', 'Acting moderators can’t choose other moderators, or reopen the board.'],
+  'name-hidden': ['conflict', 'A moderator has hidden your name. Ask them to restore it, then change it.'],
   'stays-private': [
     'forbidden',
     'Acting moderators can’t make this event less private. Ask an organizer or one of its moderators.',

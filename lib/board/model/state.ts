@@ -168,7 +168,7 @@ export type Meeting = {
 }
 
 /** Whether the meeting of a board that is still open has ended: by the clock, or because its notes are published. */
-export function isOver({ endsAt, hasNotes }: Pick<Meeting, 'endsAt' | 'hasNotes'>, now: Instant): boolean {
+export function meetingHasEnded({ endsAt, hasNotes }: Pick<Meeting, 'endsAt' | 'hasNotes'>, now: Instant): boolean {
   return Date.parse(endsAt) <= now || hasNotes === true
 }
 

@@ -1,7 +1,7 @@
 import type { Tx } from '../../db/client.ts'
 import { Prisma } from '../../db/generated/client.ts'
 import { prepared } from '../../db/prepared.ts'
-import { type Board, type EventStatus, type Id, type Instant, isOver, type Meeting } from '../model/state.ts'
+import { type Board, type EventStatus, type Id, type Instant, type Meeting, meetingHasEnded } from '../model/state.ts'
 import { boardFrom, type FoundRow } from './shape.ts'
 import { actTable, boardColumns, jsonOf, lineTable, ms, participants, roundTable, topicColumns } from './tables.ts'
 
@@ -12,7 +12,7 @@ export type Found = {
   now: Instant
   /** The event's start has passed. */
   started: boolean
-  /** As in `isOver`. */
+  /** As in `meetingHasEnded`. */
   over: boolean
   joinCode: string | null
   meeting: Meeting
@@ -137,7 +137,16 @@ export async function readBoard(tx: Tx, boardId: Id): Promise<Found | null> {
   if (!found) return null
   const { status, now, joinCode, meeting, revision } = found
   const started = Date.parse(meeting.startsAt) <= now
-  return { board: boardFrom(found), status, now, started, over: isOver(meeting, now), joinCode, meeting, revision }
+  return {
+    board: boardFrom(found),
+    status,
+    now,
+    started,
+    over: meetingHasEnded(meeting, now),
+    joinCode,
+    meeting,
+    revision,
+  }
 }
 
 /** The people behind these sessions, with their roles for this board. Leaves out expired sessions. */

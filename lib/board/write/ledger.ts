@@ -1,7 +1,7 @@
 import { newId } from '../../ids.ts'
 import { fail, ok, type Result } from '../../result.ts'
 import { apply, type BoardActor, decide } from '../decide/decide.ts'
-import { attend, claimable, type SystemCommand } from '../decide/people.ts'
+import { attend, claimable, list, type SystemCommand } from '../decide/people.ts'
 import { sealEarlyVotes } from '../decide/seal.ts'
 import type { Claim } from '../identity.ts'
 import { strip } from '../model/events.ts'
@@ -278,7 +278,9 @@ export class Ledger {
     // In the same change, so that no vote from after the start is ever shown.
     const seal = this.#started && !('system' in by) ? sealEarlyVotes(next, at) : []
     const attended = isOwnAct && participantId && this.#isOn() ? attend(next, participantId, at) : []
-    const events = [...decided.value, ...seal, ...attended]
+    // A vote shows that someone is there, and not what they wrote.
+    const listed = command.type === 'vote' && participantId && this.#isOn() ? list(next, participantId, at) : []
+    const events = [...decided.value, ...seal, ...attended, ...listed]
     this.#board = events.length > decided.value.length ? apply(this.#board, events, at) : next
     const { version } = this.#board
     const answer = this.#answer(participantId)

@@ -49,6 +49,12 @@ describe('an acting moderator', () => {
     expect(await set({ chathamHouse: false }, olga)).toBe('accepted')
   })
 
+  it('cannot unlock a private board', async () => {
+    const { id, deputy } = await takenOver(privately)
+    accepted(await run(deputy, id, { type: 'lock-board' }))
+    expect(codeOf(await run(deputy, id, { type: 'unlock-board' }))).toBe('stays-private')
+  })
+
   it('cannot undo the rule', async () => {
     const { id, deputy, set, olga } = await takenOver({})
     await set({ chathamHouse: true }, olga)
@@ -70,6 +76,17 @@ describe('under the Chatham House Rule', () => {
     expect(await db().participant.findFirst({ where: { name: 'Zora' } })).toMatchObject({ attended: false })
     accepted(await joinBoard(max.claim, id, { id: newId(), name: 'Max', watching: true }, null))
     expect(await namesFor(yan, id)).toEqual(['Abe', 'Max', 'Yan'])
+  })
+
+  it('nor among the names that the notes editor points out, until they vote', async () => {
+    const { id } = await running({ chathamHouse: true })
+    const [max, olga] = [await aMember('Max'), await aMember('Olga', 'organizer')]
+    const topicId = await aTopic(max.claim, id)
+    const names = async () => (await getBoardRecord(actorOf(olga, 'organizer'), id))?.names
+    expect(await names()).not.toContain('Max')
+    accepted(await run(olga.claim, id, { type: 'set-phase', phase: 'voting' }))
+    accepted(await run(max.claim, id, { type: 'vote', topicId }))
+    expect(await names()).toContain('Max')
   })
 
   it('nor does starting to write a topic before the event', async () => {
@@ -151,7 +168,7 @@ describe('a copy', () => {
   })
 })
 
-it('lets a guest correct their name, also on the closed board, and a hidden name stays hidden', async () => {
+it('lets a guest correct their name, also on the closed board, unless a moderator has hidden it', async () => {
   const { id } = await running({})
   const [john, bo] = [await aGuest(id, 'Jhon'), await aGuest(id, 'Bo')]
   const { claim } = await aMember('Olga', 'organizer')
@@ -159,7 +176,7 @@ it('lets a guest correct their name, also on the closed board, and a hidden name
   accepted(await run(john, id, { type: 'change-name', name: 'John' }))
   expect(await namesFor(bo, id)).toEqual(['John', 'Bo', 'Olga'])
   accepted(await run(claim, id, { type: 'hide', what: 'person', targetId: john.guest ?? '' }))
-  accepted(await run(john, id, { type: 'change-name', name: 'Rude' }))
+  expect(codeOf(await run(john, id, { type: 'change-name', name: 'Rude' }))).toBe('name-hidden')
   expect(await namesFor(bo, id)).toEqual(['Someone', 'Bo', 'Olga'])
   expect(codeOf(await run(stranger, id, { type: 'change-name', name: 'Eve' }))).toBe('not-joined')
 })

@@ -29,7 +29,13 @@ const offers: Record<string, (viewer: Viewer) => Order | false> = {
     const topic = topics.find(({ id, status, hidden }) => status === 'open' && !hidden && !me?.votes.includes(id))
     return voting && me !== null && me.votesLeft > 0 && topic !== undefined && { type: 'vote', topicId: topic.id }
   },
-  'correct their name': ({ page: { me } }) => me?.guest === true && !me.removed && { type: 'change-name', name: 'Tea' },
+  'correct their name': ({ page: { me, people } }) =>
+    me?.guest === true &&
+    !me.removed &&
+    people.some(({ id, hidden }) => id === me.id && !hidden) && {
+      type: 'change-name',
+      name: 'Tea',
+    },
   // Last, since others need the closed board.
   'undo the closing': ({ user, event, page: { undoable, acts } }) =>
     isAppointed(event, user) &&

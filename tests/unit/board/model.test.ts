@@ -284,6 +284,7 @@ const FOR_THE_SERVER = new Set([
   'rsvps-only',
   'moderator-is-here',
   'not-running',
+  'name-hidden',
 ])
 
 /** Commands whose result a browser shows before the server has answered. */
