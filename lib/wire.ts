@@ -25,7 +25,7 @@ import type { Workers } from './jobs/worker.ts'
 import type { MailTemplates } from './mail/kinds.ts'
 import { mailMails } from './mail/mail.ts'
 import { sendQueuedMail } from './mail/send.ts'
-import { draftFromBoard, followBoard, followName, redraftFromBoard } from './notes/commands.ts'
+import { draftFromBoard, redraftFromBoard, updateDraft, updateDraftsOfPerson } from './notes/commands.ts'
 import { thankGuests, thankSooner } from './notes/commands-thanks.ts'
 import { notesMails } from './notes/mail.ts'
 import { thanksMails } from './notes/mail-thanks.ts'
@@ -68,8 +68,8 @@ export const mailTemplates: MailTemplates = {
 export const workers: Workers = {
   'send-mail': ({ mailId }, attempt) => sendQueuedMail(mailTemplates, mailId, attempt),
   'board-closed': ({ boardId }) => draftFromBoard(boardId).then(() => thankSooner(boardId)),
-  'board-changed': ({ boardId }) => followBoard(boardId),
-  'person-renamed': ({ personId }) => followName(personId),
+  'board-changed': ({ boardId }) => updateDraft(boardId),
+  'person-renamed': ({ personId }) => updateDraftsOfPerson(personId),
   'redraft-notes': ({ boardId }) => redraftFromBoard(boardId),
   'announce-event': ({ eventId }) => writeAnnouncement(eventId),
   'send-message': ({ messageId }) => sendMessages(messageId),

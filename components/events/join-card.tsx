@@ -53,7 +53,7 @@ export function JoinCard({
         ) : null}
         {now < new Date(overAt)
           ? 'The organizers see that you’re here.'
-          : 'This event was planned to end by now. If it’s still going, you can join.'}
+          : 'This event is over. If people are still talking, you can join.'}
       </p>
       {details ? <JoinDetails text={details} /> : null}
       <form method="post" action={paths.api.join(token)}>

@@ -7,7 +7,7 @@ import { Button } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { Icon } from '#components/ui/icon.tsx'
-import { hasOffers, type Offer, textOfOffer, withOffers } from '#lib/notes/rules-offers'
+import { isInNotes, type MissingItem, textOfOffer, withOffers } from '#lib/notes/rules-offers'
 import { counted, withAnd } from '#lib/wording'
 import type { FormValues } from '../desk/form-state.ts'
 import { useFormData } from './use-form-data.ts'
@@ -21,10 +21,10 @@ const kinds = {
   link: 'Link',
 }
 
-const kindOf = ({ line }: Offer) => line?.kind ?? 'topic'
+const kindOf = ({ line }: MissingItem) => line?.kind ?? 'topic'
 
 /** "2 topics and 1 decision". */
-function summaryOf(offers: readonly Offer[]): string {
+function summaryOf(offers: readonly MissingItem[]): string {
   const counts = Object.keys(kinds).map(
     (kind) => [offers.filter((offer) => kindOf(offer) === kind).length, kind] as const,
   )
@@ -35,18 +35,18 @@ function summaryOf(offers: readonly Offer[]): string {
 const mostUnfolded = 4
 
 /** What the board has and the saved notes lack. A press types it into the editor. Rows stay, so that nothing moves or loses focus. */
-export function BoardOffers({ offers, typed }: { offers: readonly Offer[]; typed: FormValues }): ReactNode {
+export function BoardOffers({ offers, typed }: { offers: readonly MissingItem[]; typed: FormValues }): ReactNode {
   const [markdown, setMarkdown] = useState(typed.markdown ?? '')
   const place = useFormData<HTMLDivElement>(typed, (data) => setMarkdown(String(data.get('markdown'))))
   const text = useDeferredValue(markdown)
   const missing = useMemo(() => {
-    const has = hasOffers(text)
+    const has = isInNotes(text)
     return new Set(offers.filter((offer) => !has(offer)))
   }, [offers, text])
-  const add = (wanted: readonly Offer[]) => {
+  const add = (wanted: readonly MissingItem[]) => {
     const field = place.current?.closest('form')?.querySelector<HTMLTextAreaElement>('[name="markdown"]')
     if (!field) return
-    const has = hasOffers(field.value)
+    const has = isInNotes(field.value)
     const fresh = wanted.filter((offer) => !has(offer))
     if (fresh.length > 0) typeInto(field, withOffers(field.value, fresh))
   }
@@ -78,7 +78,7 @@ export function BoardOffers({ offers, typed }: { offers: readonly Offer[]; typed
   )
 }
 
-function Row({ offer, isAdded, onAdd }: { offer: Offer; isAdded: boolean; onAdd: () => void }): ReactNode {
+function Row({ offer, isAdded, onAdd }: { offer: MissingItem; isAdded: boolean; onAdd: () => void }): ReactNode {
   const text = textOfOffer(offer)
   return (
     <li className="flex items-center justify-between gap-4 py-2">

@@ -58,7 +58,7 @@ function Published({ unsaved }: { unsaved: string | undefined }): ReactNode {
   return (
     <div className="grid gap-6">
       <Notice title="These notes are published.">
-        Only an organizer can change them now.{unsaved ? ' You can copy your text for them.' : ''}
+        Only an organizer can change them now.{unsaved ? ' Copy your unsaved text to send it to one.' : ''}
       </Notice>
       {unsaved ? (
         <TextArea name="unsaved" label="Your unsaved text" value={unsaved} rows={16} readOnly className="font-mono" />

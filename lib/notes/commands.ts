@@ -4,7 +4,6 @@ import { clockTimestamp, db, type Tx, transaction } from '../db/client.ts'
 import { moderatorAddresses } from '../events/moderators/store-roles.ts'
 import { noSuchEvent } from '../events/rules.ts'
 import { isId } from '../ids.ts'
-import { enqueueJob } from '../jobs/queue.ts'
 import { enqueueMails } from '../mail/outbox.ts'
 import { pictureIdOf } from '../markdown/links.ts'
 import { mustRender, type Rendered, renderMarkdown } from '../markdown/render.ts'
@@ -13,6 +12,7 @@ import { editedMeanwhile, fail, ok, organizersOnly, type Result } from '../resul
 import { readSizes } from '../site/pictures/store.ts'
 import { createVersions, deleteIdleVersions, keepVersion } from '../site/versions/store.ts'
 import { keepPrivacy } from './board-privacy.ts'
+import { thankAt } from './commands-thanks.ts'
 import { mayEditNotes, mayPublishNotes } from './policy.ts'
 import { judgeEditor } from './queries-editors.ts'
 import { type DraftTopic, draftMarkdown, fullDraft, judgePublish, judgeStart } from './rules.ts'
@@ -25,51 +25,51 @@ import type { NotesExtras, NotesStatus } from './view.ts'
 const noNotes = () => fail('not-found', 'no-notes', 'This event has no notes yet.')
 const notPublished = () => fail('conflict', 'not-published', 'These notes aren’t published.')
 
-/** The job that follows the close of a board. If someone has saved notes already, their editors hear what the board adds. */
+/** Runs after a board is closed. If someone has saved notes already, their editors hear what the board adds. */
 export async function draftFromBoard(boardId: string): Promise<void> {
   await transaction(async (tx) => {
-    const { meeting, board } = await follow(tx, boardId)
+    const { meeting, board } = await refresh(tx, boardId)
     if (!board || meeting?.notes?.status !== 'draft' || meeting.notes.fromBoard) return
     if (missingFrom(meeting.notes.markdown, board).length > 0) await tellEditors(tx, meeting, board, true)
   })
 }
 
-/** The job that follows a change to a closed board, and its reopening. Idempotent. */
-export async function followBoard(boardId: string): Promise<void> {
-  await transaction((tx) => follow(tx, boardId))
+/** Runs after a closed board is changed or reopened. Idempotent. */
+export async function updateDraft(boardId: string): Promise<void> {
+  await transaction((tx) => refresh(tx, boardId))
 }
 
-/** The job that follows a member's new name. Boards read it from their account, so no board changes with it. Idempotent. */
-export async function followName(personId: string): Promise<void> {
+/** Runs after a member is renamed. Boards read it from their account, so no board changes with it. Idempotent. */
+export async function updateDraftsOfPerson(personId: string): Promise<void> {
   const where = { fromBoard: true, event: { board: { participants: { some: { personId } } } } }
-  for (const { eventId } of await db().notes.findMany({ where, select: { eventId: true } })) await followBoard(eventId)
+  for (const { eventId } of await db().notes.findMany({ where, select: { eventId: true } })) await updateDraft(eventId)
 }
 
 /** The job that rewrites a draft that no one has saved, after a participant's data was deleted. Idempotent. */
 export async function redraftFromBoard(boardId: string): Promise<void> {
   await transaction(async (tx) => {
-    const { meeting } = await follow(tx, boardId)
+    const { meeting } = await refresh(tx, boardId)
     // These are earlier drafts, with the same name and words.
     if (meeting?.notes?.fromBoard) await deleteIdleVersions(tx, versionsOf(boardId))
   })
 }
 
-async function follow(tx: Tx, boardId: string): Promise<Followed> {
-  const followed = await keepDraft(tx, boardId, false)
-  const { meeting, board, kept } = followed
+async function refresh(tx: Tx, boardId: string): Promise<Refreshed> {
+  const refreshed = await keepDraft(tx, boardId, false)
+  const { meeting, board, written } = refreshed
   // Later drafts replace the first without another email.
-  if (meeting && board && kept === 'first' && board.topics.length > 0) await tellEditors(tx, meeting, board, false)
-  return followed
+  if (meeting && board && written === 'first' && board.topics.length > 0) await tellEditors(tx, meeting, board, false)
+  return refreshed
 }
 
 /** Emails organizers and the event’s moderators and note-takers that there are notes to review. */
 async function tellEditors(
   tx: Tx,
   { event }: store.Meeting,
-  { closedAt }: store.ReadBoard,
+  { closedAt }: store.ClosedBoard,
   saved: boolean,
 ): Promise<void> {
-  // A board that is closed before its event ends nothing.
+  // The meeting is still to come.
   if (closedAt && closedAt < new Date(event.startsAt)) return
   const eventId = event.id
   const where = { eventRoles: { some: { eventId, role: 'note-taker' } } }
@@ -94,11 +94,11 @@ export function draftOf(topics: readonly DraftTopic[], closing: readonly string[
   return mustRender(nothingFits)
 }
 
-/** `meeting` is as it was before, and `board` is null unless it is closed. `kept` is `first` if the notes had no text. */
-type Followed = {
+/** `meeting` is as it was before, and `board` is null unless it is closed. `written` is `first` if the notes had no text. */
+type Refreshed = {
   meeting: store.Meeting | null
-  board: store.ReadBoard | null
-  kept: 'first' | 'later' | null
+  board: store.ClosedBoard | null
+  written: 'first' | 'later' | null
 }
 
 /**
@@ -106,12 +106,12 @@ type Followed = {
  * they would miss what is hidden there.
  * @param byHand - creates them even without a closed board
  */
-async function keepDraft(tx: Tx, eventId: string, byHand: boolean): Promise<Followed> {
+async function keepDraft(tx: Tx, eventId: string, byHand: boolean): Promise<Refreshed> {
   // The board is read after the lock, so that an earlier job cannot replace the draft of a later one.
   await store.lockNotes(tx, eventId)
   const meeting = await store.readMeeting(tx, { id: eventId })
   const board = meeting?.board === 'closed' ? await store.readBoardNotes(tx, eventId) : null
-  const done = (kept: Followed['kept']) => ({ meeting, board, kept })
+  const done = (written: Refreshed['written']) => ({ meeting, board, written })
   const before = meeting?.notes
   if (before ? !before.fromBoard : !board && !byHand) return done(null)
   const draft = draftOf(board?.topics ?? [], board?.closing)
@@ -149,7 +149,7 @@ export async function startNotes(actor: Actor, eventId: string): Promise<Result<
     const state = { startsAt: new Date(event.startsAt), status: event.status, board }
     const start = judgeStart(state, await clockTimestamp(tx))
     if (!start.ok) return start
-    if ((await keepDraft(tx, eventId, true)).kept)
+    if ((await keepDraft(tx, eventId, true)).written)
       await recordAct(tx, actor, { act: 'notes-begun', subject: 'notes', subjectId: eventId })
     return ok(null)
   })
@@ -229,7 +229,8 @@ async function write(
     if (!(await reviseNotes(tx, eventId, notes, change, actor.kind === 'member' ? actor.id : null)))
       return editedMeanwhile('saved these notes')
     if (input.board) await keepPrivacy(tx, actor, eventId, input.board)
-    if (willBePublic) await thankLater(tx, meeting.value.event)
+    // Also for guests and requesters who haven't got the notes, as after an import.
+    if (willBePublic) await thankAt(tx, eventId, new Date(meeting.value.event.overAt))
     const act = status === 'published' ? 'notes-published' : status === 'draft' ? 'notes-withdrawn' : 'notes-saved'
     await recordAct(tx, actor, { act, subject: 'notes', subjectId: eventId })
     return ok(null)
@@ -298,11 +299,6 @@ async function extrasOf(tx: Tx, input: NotesInput): Promise<Result<Partial<Notes
   if (photos.length === wanted.length) return ok({ ...extras, photos })
   const message = 'We no longer have one of these photos. Remove it, then add it again.'
   return fail('invalid', 'no-such-picture', message, { fields: { photos: [message] } })
-}
-
-/** Emails the notes to guests and requesters who haven't got them, as after an import. Waits for the event's end. */
-function thankLater(tx: Tx, { id, overAt }: store.Meeting['event']): Promise<void> {
-  return enqueueJob(tx, 'thank-guests', { eventId: id }, { key: `thanks:${id}`, runAt: new Date(overAt) })
 }
 
 function mayWrite(actor: Actor, before: NotesStatus, after: NotesStatus | null): Result<null> {

@@ -90,19 +90,19 @@ export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
     const feedback = siteUrl + paths.feedback(makeToken(rsvpId, feedbackExpiry(event.endsAt), scope))
     // Someone may have come without being counted, so this claims nothing.
     const uncounted = !came && (await countAttendance(db(), event.id)) !== null
-    const hasNotes = thankedAt !== null && (await wasSentBefore(db(), { eventId: event.id, email: to }, thankedAt))
-    const where = hasNotes ? 'We’ve already sent you the notes.' : 'The notes are below.'
+    const alreadySent = thankedAt !== null && (await wasSentBefore(db(), { eventId: event.id, email: to }, thankedAt))
+    const aboutNotes = alreadySent ? 'We’ve already sent you the notes.' : 'The notes are below.'
     return layMail(
       `${uncounted ? 'Notes' : 'Thanks for coming'}: ${isolate(event.title)}`,
       site,
       [
         {
           text: uncounted
-            ? `${where} Were you there? Then tell us whether the hour was worth your time.`
-            : `Thank you for coming. ${where} Was the hour worth your time?`,
+            ? `${aboutNotes} Were you there? Then tell us whether the hour was worth your time.`
+            : `Thank you for coming. ${aboutNotes} Was the hour worth your time?`,
         },
         { link: { label: 'Rate the event', url: feedback } },
-        ...(hasNotes ? [] : await notesBlocks(event, notes, site.hourCycle)),
+        ...(alreadySent ? [] : await notesBlocks(event, notes, site.hourCycle)),
         ...((await findSubscribedId(db(), to))
           ? []
           : [

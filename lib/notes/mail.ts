@@ -16,8 +16,10 @@ const draftWords = {
 }
 
 const savedWords = {
-  organizer: 'The board is closed, and has more than the saved notes. Add what you want, then publish them.',
-  editor: 'The board is closed, and has more than the saved notes. Add what you want. An organizer publishes them.',
+  organizer:
+    'The board is closed. It has topics or notes that the saved draft lacks. Add what you want, then publish the notes.',
+  editor:
+    'The board is closed. It has topics or notes that the saved draft lacks. Add what you want. An organizer publishes the notes.',
 }
 
 export const notesMails: Pick<MailTemplates, 'notes-drafted'> = {

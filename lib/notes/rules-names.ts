@@ -19,7 +19,7 @@ export type Place = { from: number; to: number }
 
 /** Each place in a text that has a word of these names, in order. Ignores accents and case, except in a common word. */
 export function placesOfNames(text: string, names: readonly string[]): Place[] {
-  // The second spelling finds O'Brien in "OBrien", and Mary-Jane in "maryjane".
+  // The second normalized finds O'Brien in "OBrien", and Mary-Jane in "maryjane".
   const spellings = names.flatMap((name) => [name, name.replace(/[-'’]/g, ''), name.replace(/[\s'’-]/g, '')])
   const words = spellings.flatMap((name) => name.match(spacedWord) ?? []).map(fold)
   const wanted = new Set(words.filter((word) => word.length > 1 && !particles.has(word)))

@@ -7,38 +7,38 @@ import {
   groups,
   lineMarkdown,
 } from './rules.ts'
-import { spelling } from './rules-quotes.ts'
+import { normalized } from './rules-quotes.ts'
 
 /** Something of a board that an editor can add to the notes: a topic, one of its entries, or a takeaway of the closing round. */
-export type Offer = { topic: DraftTopic; line: DraftLine | null } | { topic: null; line: DraftLine }
+export type MissingItem = { topic: DraftTopic; line: DraftLine | null } | { topic: null; line: DraftLine }
 
 /** An offer's own words. */
-export const textOfOffer = ({ topic, line }: Offer): string => line?.text ?? topic?.title ?? ''
+export const textOfOffer = ({ topic, line }: MissingItem): string => line?.text ?? topic?.title ?? ''
 
-/** The spelling of a line without the marks of a heading or a list item. */
-const bare = (line: string) => spelling(line.replace(/^\s*(?:(?:#{1,6}|[*+-]|\d+[.)]|\[[ x]\]) +)*/i, ''))
+/** The normalized of a line without the marks of a heading or a list item. */
+const bare = (line: string) => normalized(line.replace(/^\s*(?:(?:#{1,6}|[*+-]|\d+[.)]|\[[ x]\]) +)*/i, ''))
 
 /** Returns a test of whether notes have an offer. One or two words turn up by chance, so they count only at the start of a line. */
-export function hasOffers(markdown: string): (offer: Offer) => boolean {
-  const [all, starts] = [spelling(markdown), `\n${markdown.split('\n').map(bare).join('\n')}`]
+export function isInNotes(markdown: string): (offer: MissingItem) => boolean {
+  const [all, starts] = [normalized(markdown), `\n${markdown.split('\n').map(bare).join('\n')}`]
   return (offer) => {
-    const words = spelling(textOfOffer(offer))
+    const words = normalized(textOfOffer(offer))
     return words.trim().split(' ').length > 2 ? all.includes(words) : starts.includes(`\n${words}`)
   }
 }
 
 /** What a board has and notes lack, in the order of its draft. */
-export function missingFrom(markdown: string, { topics, closing }: BoardNotes): Offer[] {
-  const offersOf = ({ lines, ...rest }: DraftTopic): Offer[] => {
+export function missingFrom(markdown: string, { topics, closing }: BoardNotes): MissingItem[] {
+  const offersOf = ({ lines, ...rest }: DraftTopic): MissingItem[] => {
     const topic = { ...rest, lines: [] }
     return [null, ...lines].map((line) => ({ topic, line }))
   }
   const discussed = topics.filter(({ discussedOrder }) => discussedOrder !== null)
   const left = topics.filter(({ discussedOrder }) => discussedOrder === null)
-  const has = hasOffers(markdown)
+  const has = isInNotes(markdown)
   return [
     ...discussed.toSorted((a, b) => (a.discussedOrder ?? 0) - (b.discussedOrder ?? 0)).flatMap(offersOf),
-    ...closing.map((text): Offer => ({ topic: null, line: { kind: 'takeaway', text } })),
+    ...closing.map((text): MissingItem => ({ topic: null, line: { kind: 'takeaway', text } })),
     ...left.toSorted((a, b) => (b.votes ?? 0) - (a.votes ?? 0)).flatMap(offersOf),
   ].filter((offer) => !has(offer))
 }
@@ -69,15 +69,15 @@ function inserted(lines: readonly string[], at: number, block: string): string[]
 }
 
 const mainSection = (lines: readonly string[], title: string) =>
-  sectionsIn(lines).find((one) => one.level <= 2 && one.title === spelling(title))
+  sectionsIn(lines).find((one) => one.level <= 2 && one.title === normalized(title))
 
 const sectionOf = (lines: readonly string[], { title }: DraftTopic) =>
-  sectionsIn(lines).find((one) => one.title === spelling(title))
+  sectionsIn(lines).find((one) => one.title === normalized(title))
 
 /** The line of a topic in the list of those that were not reached; -1 if it has none. */
 function itemOf(lines: readonly string[], { title }: DraftTopic): number {
   const { from = 0, to = 0 } = mainSection(lines, carriedOver) ?? {}
-  const [plain, withVotes] = [spelling(title), `${spelling(title)}( `]
+  const [plain, withVotes] = [normalized(title), `${normalized(title)}( `]
   const isItem = (line: string) => line.startsWith('- ') && (bare(line) === plain || bare(line).startsWith(withVotes))
   return lines.findIndex((line, at) => at > from && at < to && isItem(line))
 }
@@ -99,7 +99,7 @@ function withLine(lines: string[], topic: DraftTopic, line: DraftLine): string[]
   const heading = groups.find(({ kind }) => kind === line.kind)?.heading
   if (!heading) return inserted(lines, own.next, lineMarkdown(line))
   const group = sectionsIn(lines).find(
-    ({ title, from }) => title === spelling(heading) && from > own.from && from < own.to,
+    ({ title, from }) => title === normalized(heading) && from > own.from && from < own.to,
   )
   if (group) return inserted(lines, group.next, lineMarkdown(line))
   return inserted(lines, own.to, `${'#'.repeat(Math.min(own.level + 1, 6))} ${heading}\n\n${lineMarkdown(line)}`)
@@ -112,7 +112,7 @@ function withTakeaway(lines: string[], line: DraftLine): string[] {
 }
 
 /** Adds offers to notes, each where the draft would have it. An entry brings its topic along. Changes no other line. */
-export function withOffers(markdown: string, offers: readonly Offer[]): string {
+export function withOffers(markdown: string, offers: readonly MissingItem[]): string {
   let lines = markdown.trim() === '' ? [] : markdown.split('\n')
   for (const { topic, line } of offers) {
     if (topic) lines = withTopic(lines, topic)

@@ -5,7 +5,7 @@ const token = /(?:(?![\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc
  * The words and signs of a text, each between spaces. It's the same for a board's text and for its Markdown: without case, escapes,
  * emphasis and the percent-encoding of the draft's URLs.
  */
-export function spelling(text: string): string {
+export function normalized(text: string): string {
   const decoded = text.replace(/%([2-7][0-9a-f])/gi, (_, code: string) =>
     String.fromCharCode(Number.parseInt(code, 16)),
   )
@@ -21,6 +21,6 @@ export function spelling(text: string): string {
 
 /** The texts from a board that another text quotes, as whole words. */
 export function quotedIn(text: string, texts: readonly string[]): string[] {
-  const all = spelling(text)
-  return texts.filter((one) => spelling(one).trim() !== '' && all.includes(spelling(one)))
+  const all = normalized(text)
+  return texts.filter((one) => normalized(one).trim() !== '' && all.includes(normalized(one)))
 }

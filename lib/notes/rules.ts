@@ -249,8 +249,6 @@ export function judgePublish(markdown: string, unreviewed?: readonly Confidentia
   if (unreviewed?.some(({ chathamHouse }) => chathamHouse))
     return review('The Chatham House Rule may apply, so these notes stay a draft. Remove any names, then publish them.')
   if (unreviewed?.some(({ privateNotes }) => privateNotes))
-    return review(
-      'The board’s notes are only for people who took part, so these stay a draft. Review and publish them.',
-    )
+    return review('This event’s board has private notes, so this text stays a draft. Review it, then publish it.')
   return ok(null)
 }

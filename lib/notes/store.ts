@@ -124,10 +124,10 @@ const draftColumns = {
 
 type DraftRow = Prisma.TopicGetPayload<{ select: typeof draftColumns }>
 
-export type ReadBoard = BoardNotes & { closedAt: Date | null }
+export type ClosedBoard = BoardNotes & { closedAt: Date | null }
 
 /** What a board has for its notes, whether it is open or closed. Merged topics are part of their target. Null if there is no board. */
-export async function readBoardNotes(tx: Tx, boardId: string): Promise<ReadBoard | null> {
+export async function readBoardNotes(tx: Tx, boardId: string): Promise<ClosedBoard | null> {
   const select = { closedAt: true, event: { select: { chathamHouse: true } } } as const
   const board = await tx.board.findUnique({ where: { id: boardId }, select })
   if (!board) return null

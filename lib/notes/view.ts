@@ -3,7 +3,7 @@ import type { CoveredEvent } from '../events/pictures/view.ts'
 import type { EventView } from '../events/view.ts'
 import { textOf } from '../markdown/excerpt.ts'
 import type { PictureView } from '../site/pictures/view.ts'
-import type { Offer } from './rules-offers.ts'
+import type { MissingItem } from './rules-offers.ts'
 import { quotedIn } from './rules-quotes.ts'
 import { sectionsOf } from './topics/rules.ts'
 
@@ -74,7 +74,7 @@ export type DeskNotes = {
     updatedAt: string
     extras: NotesExtras
   } | null
-  /** How many people came, by check-ins or by the published notes. */
+  /** How many people came, as on the event’s page. */
   came: number | null
   /** A post for other sites; null unless the notes are public. */
   recap: string | null
@@ -82,7 +82,7 @@ export type DeskNotes = {
   /** Text in the notes that a moderator has hidden on the board since. Editors are asked to remove it. */
   hiddenWords: string[]
   /** What the closed board has and saved notes lack. */
-  missing: Offer[]
+  missing: MissingItem[]
   /** Why notes cannot be started now; null if they can. */
   notYet: string | null
 }

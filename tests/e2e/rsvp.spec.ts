@@ -83,13 +83,13 @@ for (const scripts of [true, false]) {
       await expect(page.getByText('Your seat is saved.')).toBeVisible()
 
       await openLink('Bruno')
-      await expect(page.getByText('This address already has a seat.')).toBeVisible()
-      await page.getByRole('button', { name: 'Bring them as my guest' }).click()
+      await expect(page.getByText('This email address already has a seat.')).toBeVisible()
+      await page.getByRole('button', { name: 'Add a guest to my RSVP' }).click()
       await expect(page.getByLabel('Who’s coming?')).toHaveValue('1')
       await expect(page.getByText('Ana', { exact: true }).last()).toBeVisible()
 
       await openLink('Cy')
-      await expect(page.getByRole('button', { name: 'Bring them as my guest' })).toBeHidden()
+      await expect(page.getByRole('button', { name: 'Add a guest to my RSVP' })).toBeHidden()
       await page.getByLabel('Their email address').fill(own)
       await page.getByRole('button', { name: 'Email them a link' }).click()
       await expect(page.getByText('We’ve emailed them a link.')).toBeVisible()

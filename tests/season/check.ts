@@ -2,12 +2,12 @@ import { isDeepStrictEqual } from 'node:util'
 import type { Breach } from '#tests/season/breach'
 import { collectMail } from '#tests/season/inbox'
 import { checkInvariants } from '#tests/season/invariants'
-import { isClosed, noteMeetings } from '#tests/season/meetings'
+import { isClosed, recordMeetings } from '#tests/season/meetings'
 import { agreement } from '#tests/season/oracles/agreement'
 import { kept } from '#tests/season/oracles/kept'
 import { offered } from '#tests/season/oracles/offered'
 import { secrets } from '#tests/season/oracles/secrets'
-import { noteSights } from '#tests/season/oracles/twins'
+import { recordViews } from '#tests/season/oracles/twins'
 import { type Reading, readEvent, readMail, readSite } from '#tests/season/readings'
 import type { User } from '#tests/season/users'
 import { noteChoices, readEvents, type StoredEvent, type World } from '#tests/season/world'
@@ -37,12 +37,12 @@ export async function check(world: World, actor?: User): Promise<void> {
   const earlier = world.events
   world.events = await readEvents()
   noteChoices(world, earlier)
-  noteMeetings(world)
+  recordMeetings(world)
   const delivered = await collectMail(world)
   await checkInvariants(world, earlier, delivered)
   const evidence = await gather(world, earlier, actor)
   evidence.readings.push(...delivered.flatMap(([person, mail]) => readMail(world, person, mail)))
-  noteSights(evidence)
+  recordViews(evidence)
   for (const oracle of oracles) for await (const breach of oracle(evidence)) throw breach
 }
 

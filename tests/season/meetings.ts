@@ -43,7 +43,7 @@ export const isOn = (event: StoredEvent): boolean =>
   !isOver(event) && !isClosed(event) && (hasStarted(event) || event.board?.stage === 'running')
 
 /** Records what the last step caused besides its own act. */
-export function noteMeetings(world: World): void {
+export function recordMeetings(world: World): void {
   for (const event of world.events) {
     const meeting = meetingOf(world, event)
     // Undo changes these too, so they are read from the event. But only some people may loosen them.

@@ -65,8 +65,8 @@ const table: Record<string, Row> = {
     kinds: ['name'],
     allows: (one) => {
       const { is, event, meeting } = one
-      const isShut = (meeting.chathamHouse || meeting.notesHidden) && (isClosed(event) || isOver(event))
-      return isListed(one) && !one.hidden && (is.tookPart || is.editor || (is.onBoard && !isShut))
+      const namesArePrivate = (meeting.chathamHouse || meeting.notesHidden) && (isClosed(event) || isOver(event))
+      return isListed(one) && !one.hidden && (is.tookPart || is.editor || (is.onBoard && !namesArePrivate))
     },
   },
   'Moderators see the names on their board, also hidden ones': {

@@ -42,9 +42,9 @@ export default async function PrivacyPage(): Promise<ReactNode> {
             Anyone can see our events, how many people are going, the names of those who chose to show theirs, the
             topics on each board without their authors, and the published notes. A board’s own notes are public too,
             unless the board says that only people who take part can read them. People on the same board can see your
-            name there. After an event with private notes or under the Chatham House Rule, only people who took part
-            can. Under that rule, no one sees what you proposed, wrote, or voted for. Members can find you in the search
-            only if you turn that on.
+            name there. If an event has private notes or the Chatham House Rule, only people who took part can see your
+            name once it’s over. Under that rule, no one sees what you proposed, wrote, or voted for. Members can find
+            you in the search only if you turn that on.
           </p>
           <ul>
             <li>

@@ -81,7 +81,7 @@ function WayToNotes({ event }: { event: BoardEvent }): ReactNode {
       ) : (
         <p className="text-muted">
           {writes
-            ? `This board’s topics and notes are in the editor. Review them, then ${publishes ? 'publish' : 'an organizer publishes'} them.`
+            ? `This board’s topics and notes are in the editor. ${publishes ? 'Review them, then publish them.' : 'Review them. An organizer will publish them.'}`
             : 'Notes will be up once an organizer has reviewed them.'}
         </p>
       )}

@@ -81,7 +81,7 @@ export function ConfirmChange({
           scope={scope}
           name="note"
           label="Note in the email"
-          hint={invited ? 'People who were only invited don’t get it.' : undefined}
+          hint={invited ? 'Invited people without an RSVP won’t see this note.' : undefined}
           optional
           rows={2}
           maxLength={1000}

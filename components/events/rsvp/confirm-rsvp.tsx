@@ -79,7 +79,7 @@ export function ConfirmRsvp(props: Props): ReactNode {
           {canBringMore(link) ? (
             <Action token={token} action="confirm">
               <input type="hidden" name="asPlusOne" value="on" />
-              <SubmitButton wide>Bring them as my guest</SubmitButton>
+              <SubmitButton wide>Add a guest to my RSVP</SubmitButton>
             </Action>
           ) : null}
           <OtherAddress link={link} open />
@@ -110,7 +110,7 @@ function ConfirmForm({ token, link, draft, board, signedInAs }: Props): ReactNod
       <p>
         {isNew
           ? confirmWords(link.event, draft?.values.mode ?? link.mode, Number(draft?.values.plusOnes ?? link.plusOnes))
-          : 'Confirm to add these details to it.'}
+          : 'Confirm to add these details to your RSVP.'}
         {link.first && !signedInAs ? ' This also signs you in, so you can vote.' : null}
       </p>
       {link.speaks ? null : <SignInToEdit link={link} />}

@@ -15,19 +15,20 @@ export function KnownAddress({
 }: { name: string } & NonNullable<RsvpLinkView['known']>): ReactNode {
   if (!rsvp)
     return (
-      <Notice title="This address already has a name.">
+      <Notice title="We know this email address by another name.">
         <span className="wrap-anywhere">
-          This RSVP will be for <bdi>{name}</bdi>, not <bdi>{otherName}</bdi>. A second person needs their own address.
+          This RSVP will be for <bdi>{name}</bdi>, not <bdi>{otherName}</bdi>. A second person needs their own email
+          address.
         </span>
       </Notice>
     )
   return (
-    <Notice title={`This address already has ${rsvp.state === 'going' ? 'a seat' : 'an RSVP'}.`}>
+    <Notice title={`This email address already has ${rsvp.state === 'going' ? 'a seat' : 'an RSVP'}.`}>
       <span className="wrap-anywhere">
         It’s for <bdi>{name}</bdi>.{' '}
         {otherName ? (
           <>
-            <bdi>{otherName}</bdi> isn’t on the list yet.
+            <bdi>{otherName}</bdi> doesn’t have an RSVP yet.
           </>
         ) : null}
       </span>

@@ -111,7 +111,7 @@ function Manage(props: RsvpLinkCardProps): ReactNode {
         <Notice tone="success" title={done === 'undo' ? 'You have your seat back.' : 'Your seat is saved.'}>
           {done === 'confirm' || done === 'accept' ? 'We’re emailing you a calendar invite.' : null}
           {done === 'undo' && link.roles.length > 0 ? `You’re ${doingWords(link.roles)} again. Thank you!` : null}
-          {done === 'unchanged' ? 'This address already had it, so we didn’t add another.' : null}
+          {done === 'unchanged' ? 'You already had a seat, so we didn’t add another.' : null}
           {done === 'keep' ? 'Thanks for telling us. See you there.' : null}
           {done === 'switch' ? 'We’re emailing you the details.' : null}
           {isSaved ? 'Your change is saved.' : null}

@@ -67,7 +67,10 @@ export async function addGuest(
     if (!seats) return noSuchEvent()
     const before = await readChanged(tx, eventId, person)
     if (checksName && before.status !== 'cancelled' && isOtherName(person, guest.name))
-      return wrongField('email', `This address already has an RSVP, for ${isolate(person.name)}. Enter another one.`)
+      return wrongField(
+        'email',
+        `${isolate(person.name)} already has an RSVP with this email address. Enter another address.`,
+      )
     const { mode, plusOnes } = guest
     // Organizers can add guests after the deadline for RSVPs.
     const who = { personId: person.id, email: person.email, askedAt: new Date(0), approved: true as const }

@@ -5,7 +5,7 @@ import type { MailTemplates } from '../../mail/kinds.ts'
 import { layMail, type MailBlock } from '../../mail/layout.ts'
 import { paths } from '../../paths.ts'
 import { getSite } from '../../site/queries.ts'
-import { eventCard, subjectOf } from '../mail-parts.ts'
+import { eventCard, isOver, subjectOf } from '../mail-parts.ts'
 import { joinLink } from '../rules.ts'
 import { findEvent } from '../store.ts'
 import { findModeratedEvent } from './store-roles.ts'
@@ -16,7 +16,7 @@ const becauseModerator = 'You got this email because an organizer asked you to m
 function whatToDo(event: Event & { invited: boolean }): MailBlock[] {
   const url = env().siteUrl
   if (event.status === 'draft') return [{ text: 'It isn’t published yet. We’ll email you once it is.' }]
-  if (event.overAt <= new Date())
+  if (isOver(event))
     return [
       { text: 'This event is over. You can still edit its notes, and an organizer publishes them.' },
       { link: { label: 'Edit notes', url: url + paths.organizeNotes(event.id) } },

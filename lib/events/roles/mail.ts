@@ -7,7 +7,7 @@ import { readHeldBack } from '../../mail/store-unsent.ts'
 import { paths } from '../../paths.ts'
 import { getSite } from '../../site/queries.ts'
 import { findJoinPath } from '../join/queries.ts'
-import { eventCard, subjectOf } from '../mail-parts.ts'
+import { eventCard, isOver, subjectOf } from '../mail-parts.ts'
 import { findEvent } from '../store.ts'
 import { eventRoles, openRoles } from './rules.ts'
 import * as store from './store.ts'
@@ -18,7 +18,7 @@ type Change = MailPayloads['event-roles-changed']
 /** What an event's roles look like now. Null once it is over or canceled. */
 async function readNews(eventId: string) {
   const event = await findEvent(eventId)
-  if (event?.status !== 'published' || event.overAt <= new Date()) return null
+  if (event?.status !== 'published' || isOver(event)) return null
   const { holders, taken } = await store.readRoles(db(), eventId)
   const needed = neededWords(openRoles(event, taken, new Date()))
   const lines = eventRoles.flatMap((role) => {
@@ -60,7 +60,7 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
   {
     'event-role-assigned': async ({ eventId, role }, to) => {
       const found = await store.findHolding(eventId, role, to)
-      if (found?.event.status !== 'published' || found.event.overAt <= new Date()) return null
+      if (found?.event.status !== 'published' || isOver(found.event)) return null
       const { event, personId, hasSeat } = found
       const joinPath = await findJoinPath(event.id, personId)
       const site = await getSite(visitor)
@@ -87,7 +87,7 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
     },
     'event-role-removed': async ({ eventId, role }, to) => {
       const event = await findEvent(eventId)
-      if (event?.status !== 'published' || event.overAt <= new Date()) return null
+      if (event?.status !== 'published' || isOver(event)) return null
       if (await store.findHolding(eventId, role, to)) return null
       const site = await getSite(visitor)
       const { act } = roleWords[role]

@@ -33,7 +33,7 @@ function* authors(world: World, reading: Reading, words: Word[]): Iterable<Breac
   const records = recordsIn(reading.value)
   for (const word of words) {
     const beside = records.filter((record) => record.includes(word.text)).join('\n')
-    if (marksOf(world, word).some((mark) => beside.includes(mark)))
+    if (identifiersOf(world, word).some((mark) => beside.includes(mark)))
       yield new Breach('Secrets: the Chatham House Rule names no author', tell(reading, `who wrote ${word.text}`))
     // Organizers know when each RSVP came, so the time of a topic would name its author.
     const times = beside.match(/\d{4}-\d\d-\d\dT[\d:.]+(?:Z|\+00:00)/g) ?? []
@@ -46,7 +46,7 @@ function* authors(world: World, reading: Reading, words: Word[]): Iterable<Breac
 }
 
 /** All that stands for the author of a word: their name, their address, and their ids. */
-function marksOf(world: World, { by, eventId }: Word): string[] {
+function identifiersOf(world: World, { by, eventId }: Word): string[] {
   const author = world.users.find(({ name }) => name === by)
   const event = world.events.find(({ id }) => id === eventId)
   const ids = author && event ? participantsOf(event, author).map(({ id }) => id) : []

@@ -18,16 +18,16 @@ export type Twin = {
   /** By time: whether the site accepted the step. */
   accepted: Map<number, boolean>
   /** What the others saw, by time, reader and source. Planted words and counts, since ids and times always differ. */
-  sights: Map<string, { time: number; saw: string }>
+  views: Map<string, { time: number; saw: string }>
   /** The rule was lifted, or an author was deleted. From then on, the plays may differ. */
   ended: boolean
-  /** How many sights were compared. */
+  /** How many views were compared. */
   compared: number
 }
 
 export const newTwin = (swaps: boolean): Twin => ({
   ...{ swaps, authors: new Set(), eventIds: new Set() },
-  ...{ accepted: new Map(), sights: new Map(), ended: false, compared: 0 },
+  ...{ accepted: new Map(), views: new Map(), ended: false, compared: 0 },
 })
 
 /** Which of two users proposes a topic. They must have done the same in this step. */
@@ -39,7 +39,7 @@ export function authorAmong(world: World, event: StoredEvent, [one, other]: [Use
 }
 
 /** Records what everyone but the authors sees. */
-export function noteSights({ world, readings }: Evidence): void {
+export function recordViews({ world, readings }: Evidence): void {
   const { twin, time } = world
   twin.ended ||=
     [...twin.eventIds].some((id) => !meetingOf(world, { id }).chathamHouse) ||
@@ -47,7 +47,7 @@ export function noteSights({ world, readings }: Evidence): void {
   if (twin.ended || twin.authors.size === 0) return
   const note = (user: User, what: string, event: StoredEvent | undefined, saw: unknown[]) => {
     const key = `${new Date(time).toISOString().slice(0, 16)}Z ${user.name}, ${what}${event ? ` of ${event.date}` : ''}`
-    if (!twin.authors.has(user)) twin.sights.set(key, { time, saw: saw.join(' ') })
+    if (!twin.authors.has(user)) twin.views.set(key, { time, saw: saw.join(' ') })
   }
   const textsIn = (value: unknown) => wordsIn(world, value).map(({ text }) => text)
   // Topics with the same votes are in random order.
@@ -62,8 +62,8 @@ export function noteSights({ world, readings }: Evidence): void {
 export function* twins(first: Twin, second: Twin): Iterable<Breach> {
   const times = [...first.accepted.keys(), ...second.accepted.keys()]
   const until = Math.min(...times.filter((time) => first.accepted.get(time) !== second.accepted.get(time)))
-  for (const [key, { time, saw }] of first.sights) {
-    const other = second.sights.get(key)
+  for (const [key, { time, saw }] of first.views) {
+    const other = second.views.get(key)
     if (time >= until || !other) continue
     first.compared++
     if (other.saw !== saw)
