@@ -1,3 +1,4 @@
+import { clearBoardAttendance } from './board/commands-attendance.ts'
 import { guestTopics } from './board/commands-carry.ts'
 import { stillInterested } from './board/mail.ts'
 import { transaction } from './db/client.ts'
@@ -69,6 +70,7 @@ export const workers: Workers = {
   'send-mail': ({ mailId }, attempt) => sendQueuedMail(mailTemplates, mailId, attempt),
   'board-closed': ({ boardId }) => draftFromBoard(boardId).then(() => thankSooner(boardId)),
   'board-changed': ({ boardId }) => updateDraft(boardId),
+  'event-put-off': ({ eventId }) => transaction((tx) => clearBoardAttendance(tx, eventId)),
   'person-renamed': ({ personId }) => updateDraftsOfPerson(personId),
   'redraft-notes': ({ boardId }) => redraftFromBoard(boardId),
   'announce-event': ({ eventId }) => writeAnnouncement(eventId),

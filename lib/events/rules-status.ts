@@ -19,6 +19,11 @@ export function judgeMove(before: Standing, after: { endsAt: Date }, isExpected:
   return ok(null)
 }
 
+/** Whether an event that has begun moves to a time after its planned end. A delay of some minutes is the same meeting. */
+export function isPutOff(before: { startsAt: Date; endsAt: Date }, after: { startsAt: Date }, now: Date): boolean {
+  return before.startsAt <= now && now < after.startsAt && before.endsAt <= after.startsAt
+}
+
 const wrongDay = (message: string) => fail('invalid', 'invalid', message, { fields: { date: [message] } })
 
 /** Whether an event can be canceled or restored. */

@@ -6,6 +6,7 @@ export type Tasks = {
   'board-closed': { boardId: string }
   /** A closed board has changed, or is open again. */
   'board-changed': { boardId: string }
+  'event-put-off': { eventId: string }
   'person-renamed': { personId: string }
   'redraft-notes': { boardId: string }
   'announce-event': { eventId: string }

@@ -21,6 +21,8 @@ export type Meeting = {
   published: Set<string>
   /** Who has saved the notes. */
   editors: Set<string>
+  /** The event after the step before. */
+  before?: StoredEvent
 }
 
 /** What is known of an event's meeting. */
@@ -42,10 +44,19 @@ export const isClosed = (event: StoredEvent): boolean => event.board?.stage === 
 export const isOn = (event: StoredEvent): boolean =>
   !isOver(event) && !isClosed(event) && (hasStarted(event) || event.board?.stage === 'running')
 
+/** Whether an event that had begun has moved to after its end, without published notes. */
+const isPutOff = (before: StoredEvent, after: StoredEvent): boolean =>
+  hasStarted(before) && !hasStarted(after) && before.endsAt <= after.startsAt && after.notes?.status !== 'published'
+
 /** Records what the last step caused besides its own act. */
 export function recordMeetings(world: World): void {
   for (const event of world.events) {
     const meeting = meetingOf(world, event)
+    if (meeting.before && isPutOff(meeting.before, event)) {
+      for (const people of [meeting.active, meeting.joined, meeting.checkedIn, meeting.rated]) people.clear()
+      meeting.walkIns = 0
+    }
+    meeting.before = event
     // Undo changes these too, so they are read from the event. But only some people may loosen them.
     for (const setting of ['chathamHouse', 'notesHidden'] as const)
       if (event[setting] || world.mayLoosen === event.id) meeting[setting] = event[setting]

@@ -9,6 +9,7 @@ import {
   type Board,
   type Id,
   type Instant,
+  type Participant,
   type Phase,
   rungSeconds,
   switchesOf,
@@ -16,7 +17,7 @@ import {
 } from '../model/state.ts'
 import { onTable, runningOf, seatOf } from '../model/tables.ts'
 import { type Sources, toCarryIn, toReturn } from '../rules/carry.ts'
-import { isDeputy, isLooser } from '../rules/policy.ts'
+import { isDeputy, isLooser, isPrivate } from '../rules/policy.ts'
 import { isLogged, refusal } from '../rules/rules.ts'
 import { toHiddenVotes } from '../rules/votes.ts'
 import { acted, moderatorBack, toLastState, undoing } from './acts.ts'
@@ -75,13 +76,24 @@ export function decide(
   const hidden = toHiddenVotes(board, command) ?? toLastState(board, command) ?? toStored(board, command, by, at)
   if (hidden) return refuse(hidden)
   const events = eventsOf(board, command, by, at)
-  // The result is compared, so that undo is no way around this.
-  if (isDeputy(board, by.id) && !by.appointed && isLooser(board, events.reduce(evolve, board)))
-    return refuse('stays-private')
+  const beyond =
+    isDeputy(board, by.id) && !by.appointed && toDeputy(board, events.reduce(evolve, board), command, by.id)
+  if (beyond) return refuse(beyond)
   if (isLogged(command)) return ok(acted(board, command, by.id, events, at))
   // Authors may remove their own lines. If a moderator removes someone else's, that is logged.
   const removesOthers = command.type === 'remove-line' && events.some(({ type }) => type === 'line-taken')
   return ok(removesOthers ? acted(board, command, by.id, events, at) : events)
+}
+
+/** Why an acting moderator may not make this change, or null. The result is compared, so that undo is no way around it. */
+function toDeputy(before: Board, after: Board, command: BoardCommand, deputyId: Id): RefusalCode | null {
+  if (isLooser(before.settings, after.settings)) return 'stays-private'
+  if (command.type === 'undo' && before.acts.get(command.actId)?.by === deputyId) return null
+  if (before.stage === 'closed' && after.stage !== 'closed') return 'not-for-deputies'
+  if (!isPrivate(before.settings)) return null
+  const isBack = ({ id, removedAt }: Participant) =>
+    removedAt !== null && after.participants.get(id)?.removedAt === null
+  return (before.locked && !after.locked) || [...before.participants.values()].some(isBack) ? 'stays-private' : null
 }
 
 /** The rules that need more from the database than the board. */
@@ -134,6 +146,8 @@ function ofTheSite(board: Board, command: SystemCommand, at: Instant): Result<Bo
       return moderatorBack(board, command, at)
     case 'meeting-started':
       return ok(sealEarlyVotes(board, at))
+    case 'clear-attendance':
+      return ok([{ type: 'attendance-cleared', at }])
     case 'claim-guest':
       return claimGuest(board, command, at)
     case 'forget':

@@ -21,6 +21,7 @@ export type SystemCommand =
   | { type: 'outcome-due'; id: Id; roundId: Id; actsAt: Instant }
   | { type: 'moderator-back'; id: Id; deputyId: Id; at: Instant }
   | { type: 'meeting-started'; id: Id }
+  | { type: 'clear-attendance'; id: Id }
   | Joining
   | { type: 'claim-guest'; id: Id; guestId: Id; personId: Id; name: string; hidden?: boolean }
   | { type: 'attend' | 'list'; id: Id; participantId: Id }
@@ -43,7 +44,7 @@ export const SYSTEM_COMMANDS = {
     'restore-name': true,
     rename: true,
   },
-  ...{ forget: true, 'let-go': true, 'import-topic': true, 'set-privacy': true },
+  ...{ forget: true, 'let-go': true, 'import-topic': true, 'set-privacy': true, 'clear-attendance': true },
 } as const satisfies Record<SystemCommand['type'], true>
 
 /** `welcome`: the facts that decide about admission to a restricted board. */

@@ -149,6 +149,11 @@ export function evolve(board: Board, event: BoardEvent): Board {
     }
     case 'attended':
       return withParticipant(board, event.participantId, { attended: true })
+    case 'attendance-cleared':
+      return {
+        ...board,
+        participants: mapped(board.participants, (one) => ({ ...one, attended: false, rating: null })),
+      }
     case 'listed':
       return withParticipant(board, event.participantId, { listed: true })
     case 'guest-renamed':

@@ -43,7 +43,7 @@ type Happening =
   | { type: 'voted'; topicId: Id; participantId: Id }
   | { type: 'unvoted'; topicId: Id; participantId: Id }
   | { type: 'done-set'; participantId: Id; done: boolean }
-  | { type: 'ballots-renewed' | 'votes-sealed' }
+  | { type: 'ballots-renewed' | 'votes-sealed' | 'attendance-cleared' }
   | { type: 'paper-voters-set'; count: number }
   | { type: 'paper-votes-set'; topicId: Id; votes: number }
   | { type: 'clock-started'; clock: PhaseClock }

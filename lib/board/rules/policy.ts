@@ -16,18 +16,13 @@ export function isPrivate({ notesHidden, chathamHouse }: Privacy): boolean {
   return notesHidden || chathamHouse
 }
 
-type Guarded = { settings: Settings; locked: boolean }
-
-/** Whether a change to a board lets more people read what a private meeting keeps to itself. */
-export function isLooser(
-  { settings: before, locked }: Guarded,
-  { settings: after, locked: staysLocked }: Guarded,
-): boolean {
+/** Whether new settings let more people read what a private meeting keeps to itself. */
+export function isLooser(before: Settings, after: Settings): boolean {
   if ((before.chathamHouse && !after.chathamHouse) || (before.notesHidden && !after.notesHidden)) return true
   // Only these changes of admission let no one new in.
   const admitsNoMore =
     before.admission === after.admission || before.admission === 'guests' || after.admission === 'rsvps'
-  return isPrivate(before) && (!admitsNoMore || (locked && !staysLocked))
+  return isPrivate(before) && !admitsNoMore
 }
 
 /**

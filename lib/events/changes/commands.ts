@@ -6,6 +6,7 @@ import { enqueueJob } from '../../jobs/queue.ts'
 import type { MailPart } from '../../mail/kinds.ts'
 import { enqueueMails, type PlainMail } from '../../mail/outbox.ts'
 import { lockAnnouncement } from '../announcements/store.ts'
+import { clearCheckIns } from '../check-in/store.ts'
 import { freeSlug } from '../commands-slugs.ts'
 import { reminderTimes } from '../reminders/rules.ts'
 import { seatSpeakers } from '../roles/planned-offers.ts'
@@ -92,6 +93,10 @@ async function carryOut(tx: Tx, plan: Consequences, now: Date, post: Post): Prom
   const eventId = after.id
   if (before.date !== after.date || before.title !== after.title)
     await changeSlug(tx, before, await freeSlug(tx, eventId, after))
+  if (plan.clearsAttendance) {
+    await enqueueJob(tx, 'event-put-off', { eventId })
+    await clearCheckIns(tx, eventId)
+  }
   if (place?.isSame) await copyVenue(tx, place.from, place.to)
 
   await setSequences(

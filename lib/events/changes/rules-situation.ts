@@ -30,6 +30,8 @@ export type Situation = {
   /** In the order of the waitlist. */
   guests: readonly Guest[]
   walkIns: number
+  /** Whether anyone is recorded as having come, or has rated it on the board. */
+  hasAttendance: boolean
   /** Without the organizer who makes the change. */
   helpers: readonly RoleHolder[]
   invited: readonly Invitee[]

@@ -5,6 +5,7 @@ import type { Failure } from '../../result.ts'
 import type { WebhookKind } from '../../site/webhooks/view.ts'
 import { newDate, type Reminder, reminders } from '../reminders/rules.ts'
 import { sequenceAfter } from '../rules.ts'
+import { isPutOff } from '../rules-status.ts'
 import type { EventRow } from '../store.ts'
 import { beforeEdit, changesOf, type EventChange, newsFor, type Told } from './rules-notices.ts'
 import { isDeletion, ownTextOf, type Removal, refusalOf } from './rules-removal.ts'
@@ -43,6 +44,8 @@ export type Consequences = {
   /** Invited people whose invitation is no longer right. They have a notice only with `emailInvited`. */
   invited: readonly Invitee[]
   seats: SeatChanges
+  /** Whether it had begun and is put off, so that who came the first time no longer counts. */
+  clearsAttendance: boolean
   /** Whether the regulars of its series get their seats now. */
   opens: boolean
   /** Reminders that guests got, and get again before the new date. */
@@ -101,7 +104,9 @@ export function consequencesOf(change: Change, found: Situation, choices: Choice
   const { now, guests, messages, knownPlaces } = situation
   const headline = headlineOf(before, after, now)
   const changes = changesOf(asKnown(before), after)
-  const seats = seatChangesOf(before, after, situation)
+  // Published notes show that it was held.
+  const clearsAttendance = isPutOff(before, after, now) && situation.hasAttendance && !situation.hasNotes
+  const seats = seatChangesOf(before, after, clearsAttendance ? { ...situation, walkIns: 0 } : situation)
   const isOn = after.status === 'published' && now < after.overAt
   const opens = isOn && before.status !== 'published'
   const closes = before.status === 'published' && after.status !== 'published'
@@ -129,6 +134,7 @@ export function consequencesOf(change: Change, found: Situation, choices: Choice
     changes,
     ...told,
     seats,
+    clearsAttendance,
     opens,
     reminders: isOn && isMoved ? reminders.filter((one) => isRepeated(one) && !after.mutedReminders.includes(one)) : [],
     stoppedMessages: messages.filter(({ sendAt }) => closes || (isMoved && sendAt !== null && sendAt > now)),

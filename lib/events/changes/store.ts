@@ -2,6 +2,7 @@ import type { Tx } from '../../db/client.ts'
 import { Prisma } from '../../db/generated/client.ts'
 import { json } from '../../db/json.ts'
 import { notify } from '../../realtime/port.ts'
+import { hasAttendance } from '../check-in/store-came.ts'
 import { moderatorAddresses } from '../moderators/store-roles.ts'
 import { listToTell } from '../roles/store.ts'
 import { questionsOf, reviseQuestions } from '../rules-questions.ts'
@@ -20,10 +21,11 @@ async function listHelpers(tx: Tx, eventId: string): Promise<RoleHolder[]> {
 export async function readSituation(tx: Tx, { event, row, removal }: Change, now: Date): Promise<Situation> {
   const eventId = event.id
   const { startsAt, endsAt } = row ?? event
-  type Facts = Pick<Situation, 'closedAt' | 'walkIns' | 'hasNotes' | 'knownPlaces' | 'webhookKinds'>
+  type Facts = Pick<Situation, 'closedAt' | 'walkIns' | 'hasAttendance' | 'hasNotes' | 'knownPlaces' | 'webhookKinds'>
   const [facts] = await tx.$queryRaw<[Facts]>`
     SELECT closed_between(${eventId}::uuid, ${startsAt}::timestamptz, ${endsAt}::timestamptz) AS "closedAt",
       (SELECT count(*)::int FROM "WalkIn" WHERE "eventId" = ${eventId}::uuid) AS "walkIns",
+      (SELECT ${hasAttendance} FROM "Event" e WHERE e."id" = ${eventId}::uuid) AS "hasAttendance",
       EXISTS (SELECT 1 FROM "Notes" WHERE "eventId" = ${eventId}::uuid AND "status" = 'published') AS "hasNotes",
       ARRAY(SELECT "place" FROM "Venue" WHERE "place" IN (${event.place}, ${row?.place ?? null})
                AND ("directions" <> '' OR "doorCode" IS NOT NULL OR "photoId" IS NOT NULL)) AS "knownPlaces",

@@ -83,8 +83,9 @@ function seatEffects(plans: readonly Consequences[]): string[] {
 export function confirmationOf(plans: readonly Consequences[], hourCycle: HourCycle): Confirmation {
   const first = plans.find(({ changes }) => changes.length > 0)
   const words = first && changeWords(beforeEdit(asKnown(first.before), first.after), first.after, true, hourCycle)
-  const effects = plans.flatMap(({ deletion, reminders, stoppedMessages, thanksAt, webhook }) => [
+  const effects = plans.flatMap(({ deletion, clearsAttendance, reminders, stoppedMessages, thanksAt, webhook }) => [
     ...(deletion?.ownText.length ? [`This also deletes what you added to it: ${withAnd(deletion.ownText)}.`] : []),
+    ...(clearsAttendance ? ['Check-ins, ratings and the count of who came start again for the new date.'] : []),
     ...(reminders.length > 0 ? ['Guests are reminded again before the new date.'] : []),
     ...stoppedMessages.map(({ subject }) => `Your scheduled message “${isolate(subject)}” becomes a draft.`),
     ...(thanksAt ? ['The thank-you with the notes goes out after the new end.'] : []),

@@ -35,6 +35,10 @@ const onBoard = Prisma.sql`(SELECT count(*) FROM "Participant" a WHERE a."boardI
 const byCheckInOrLink = Prisma.sql`((SELECT coalesce(sum(1 + c."plusOnes"), 0) FROM "Rsvp" c
   WHERE c."eventId" = e."id" AND c."cameAt" IS NOT NULL) + ${walkIns})`
 
+/** In SQL: anyone is recorded as having come to the event `e`, or has rated it on the board. */
+export const hasAttendance: Prisma.Sql = Prisma.sql`(${byCheckInOrLink} > 0
+  OR EXISTS (SELECT FROM "Participant" a WHERE a."boardId" = e."id" AND (a."attended" OR a."rating" IS NOT NULL)))`
+
 const knownPeople = Prisma.sql`(SELECT count(*) FROM (
   SELECT v."personId" FROM ${knownVisits} v WHERE v."eventId" = e."id" AND ${addsToCount}
   UNION

@@ -41,3 +41,9 @@ export async function setCame(
   })
   return count > 0 ? 'changed' : 'same'
 }
+
+/** Removes all check-ins of an event, also those of walk-ins and by a link to the call. */
+export async function clearCheckIns(tx: Tx, eventId: string): Promise<void> {
+  await tx.rsvp.updateMany({ where: { eventId, cameAt: { not: null } }, data: { cameAt: null, cameOnline: false } })
+  await tx.walkIn.deleteMany({ where: { eventId } })
+}

@@ -49,10 +49,23 @@ describe('an acting moderator', () => {
     expect(await set({ chathamHouse: false }, olga)).toBe('accepted')
   })
 
-  it('cannot unlock a private board', async () => {
-    const { id, deputy } = await takenOver(privately)
-    accepted(await run(deputy, id, { type: 'lock-board' }))
-    expect(codeOf(await run(deputy, id, { type: 'unlock-board' }))).toBe('stays-private')
+  it('cannot unlock a private board or readmit anyone to it', async () => {
+    const { id, deputy, olga } = await takenOver(privately)
+    const participantId = (await aGuest(id, 'Spam')).guest ?? ''
+    accepted(await run(olga, id, { type: 'remove-participant', participantId }))
+    accepted(await run(olga, id, { type: 'lock-board' }))
+    for (const command of [{ type: 'unlock-board' }, { type: 'readmit-participant', participantId }] as const)
+      expect(codeOf(await run(deputy, id, command))).toBe('stays-private')
+  })
+
+  it('can undo only their own close', async () => {
+    const { id, deputy, olga } = await takenOver({})
+    const undoClose = async (closer: Claim) => {
+      accepted(await run(closer, id, { type: 'set-phase', phase: 'closed' }))
+      return codeOf(await run(deputy, id, { type: 'undo', actId: accepted(await getBoard(olga, id)).undoable ?? '' }))
+    }
+    expect(await undoClose(deputy)).toBe('accepted')
+    expect(await undoClose(olga)).toBe('not-for-deputies')
   })
 
   it('cannot undo the rule', async () => {

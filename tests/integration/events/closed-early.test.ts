@@ -12,6 +12,7 @@ import { eventBody } from '#lib/events/schema'
 import { createSeries } from '#lib/events/series/commands'
 import { getDeskSeries } from '#lib/events/series/queries'
 import { listSeries } from '#lib/events/series/store'
+import { newId } from '#lib/ids'
 import { publishNotes, startNotes } from '#lib/notes/commands'
 import { getTurnout } from '#lib/notes/turnout'
 import { accepted, aGuest, aMember, aTopic, codeOf, run } from '#tests/support/board'
@@ -87,10 +88,14 @@ describe('closing the board during the event', () => {
     expect(await mailKinds()).toContain('event-thanks')
   })
 
-  it('no longer ends an event that is then moved to a later day', async () => {
+  it('no longer ends an event that is then moved to a later day, where no one has come yet', async () => {
     const { running, organizer, close } = await twoEvents()
     accepted(await rsvpAsMember(await aSignedIn('Ana'), running.id))
+    await db().rsvp.updateMany({ data: { cameAt: new Date() } })
+    await db().walkIn.create({ data: { id: newId(), eventId: running.id, name: 'Ben', cameAt: new Date() } })
+    const cy = await aGuest(running.id, 'Cy')
     await close()
+    accepted(await run(cy, running.id, { type: 'rate', value: 1 }))
     const date = fromNow(7 * day)
       .toISOString()
       .slice(0, 10)
@@ -99,6 +104,10 @@ describe('closing the board during the event', () => {
     accepted(await editEvent(organizer, running.id, running.revision, input))
     expect((await rowOf(running.id)).overAt).toEqual(new Date(`${date}T19:00Z`))
     expect(await mailKinds()).toContain('event-changed')
+    await runDueJobs()
+    expect(await db().participant.findFirst({ where: { name: 'Cy' } })).toMatchObject({ attended: false, rating: null })
+    expect(await db().rsvp.findMany()).toMatchObject([{ status: 'going', cameAt: null }])
+    expect(await db().walkIn.count()).toBe(0)
   })
 })
 

@@ -47,7 +47,17 @@ describe('random histories', () => {
       for (const { command, events } of play(history).steps) (events ? accepted : refused).add(command.type)
     }
     expect([...accepted].sort()).toEqual([...new Set(TYPES)].sort())
-    const never = ['hide-name', 'restore-name', 'rename', 'forget', 'meeting-started', 'set-privacy', 'attend', 'list']
+    const never = [
+      'hide-name',
+      'restore-name',
+      'rename',
+      'forget',
+      'meeting-started',
+      'set-privacy',
+      'attend',
+      'list',
+      'clear-attendance',
+    ]
     expect([...refused].sort()).toEqual([...new Set(TYPES)].filter((type) => !never.includes(type)).sort())
   })
 })
@@ -156,11 +166,11 @@ describe('after any history', () => {
     })
   })
 
-  it('nobody who left speaks, stands in or owns an action, and removing somebody with their texts leaves none', () => {
+  it('nobody who left speaks, stands in or owns an action, and removing somebody with their texts leaves none, unless the Chatham House Rule applies', () => {
     always(({ after, command, events }) => {
       for (const id of [...tableNumbers(after).map((table) => tableOf(after, table).speakerId), after.deputy?.id])
         if (id) expect(after.participants.get(id)?.removedAt).toBeNull()
-      if (!events || command.type !== 'remove-participant' || !command.words) return
+      if (!events || command.type !== 'remove-participant' || !command.words || after.settings.chathamHouse) return
       const left = [...after.topics.values()].filter(({ authorId }) => authorId === command.participantId)
       for (const { status, anonymous } of left)
         expect(anonymous || status === 'discussing' || status === 'removed').toBe(true)

@@ -183,6 +183,7 @@ function chosenFor(
       }
     case 'claim-guest':
       return { type, id, guestId: person(who), personId: `person-${pick % 5}`, name: word, hidden: pick > 50 }
+    case 'clear-attendance':
     case 'meeting-started':
       return { type, id }
     case 'change-name':
