@@ -15,15 +15,28 @@ export type MissingItem = { topic: DraftTopic; line: DraftLine | null } | { topi
 /** An offer's own words. */
 export const textOfOffer = ({ topic, line }: MissingItem): string => line?.text ?? topic?.title ?? ''
 
-/** The normalized of a line without the marks of a heading or a list item. */
+/** A normalized line without the marks of a heading or a list item. */
 const bare = (line: string) => normalized(line.replace(/^\s*(?:(?:#{1,6}|[*+-]|\d+[.)]|\[[ x]\]) +)*/i, ''))
 
-/** Returns a test of whether notes have an offer. One or two words turn up by chance, so they count only at the start of a line. */
+const isWord = (token = '') => /[\p{L}\p{N}]/u.test(token)
+
+/**
+ * Returns a test of whether notes have an item. Its words must stand alone, between signs or the ends of a line: "Ship on Fridays"
+ * is not in "We don't ship on Fridays". One or two words turn up by chance, so they must also start the line.
+ */
 export function isInNotes(markdown: string): (offer: MissingItem) => boolean {
-  const [all, starts] = [normalized(markdown), `\n${markdown.split('\n').map(bare).join('\n')}`]
+  const lines = `\n${markdown
+    .split('\n')
+    .flatMap((line) => [bare(line), normalized(line)])
+    .join('\n')}\n`
   return (offer) => {
     const words = normalized(textOfOffer(offer))
-    return words.trim().split(' ').length > 2 ? all.includes(words) : starts.includes(`\n${words}`)
+    const isShort = words.trim().split(' ').length <= 2
+    for (let at = lines.indexOf(words); at >= 0; at = lines.indexOf(words, at + 1)) {
+      const [before, after] = [lines[at - 1], lines[at + words.length]]
+      if ((isShort ? before === '\n' : !isWord(before)) && !isWord(after)) return true
+    }
+    return false
   }
 }
 

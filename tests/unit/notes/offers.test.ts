@@ -34,8 +34,12 @@ it('offers nothing to the board’s own draft, and gives that draft to notes tha
   expect(withOffers('Twelve came.', missingFrom('Twelve came.', board))).toBe(`Twelve came.\n\n${draft}`)
 })
 
+it('offers words that the notes only have inside other words', () => {
+  expect(missing('## Raft in production\n\n- It was not a good hour\n- Start small teams')).toEqual(missing(''))
+})
+
 it('recognizes edited text, but not a short one inside a sentence', () => {
-  const found = missing('### 1. RAFT\n\nAll said it was **a good** hour, and yes to gossip.\n\n- [x] Read it, everyone')
+  const found = missing('### 1. RAFT\n\nAll said: **a good** hour. Yes, and yes to gossip.\n\n- [x] Read it, everyone')
   expect(missing('').filter((text) => !found.includes(text))).toEqual(['Raft', 'Read it', 'A good hour'])
 })
 
