@@ -49,10 +49,9 @@ export function onDemand<Code extends object>(
         () => store.refuse('board', unreachable),
       )
     }, [missingAt, store])
-    if (awaited === true) {
-      first ??= load().catch(() => undefined)
-      use(first)
-    }
+    if (awaited === true) first ??= load().catch(() => undefined)
+    // Also once the code has come: React replays a suspended render, and expects the same call.
+    if (awaited && first) use(first)
     return wanted ? code : null
   }
 
