@@ -100,7 +100,7 @@ export default async function HomePage(): Promise<ReactNode> {
       {next ? (
         <TopicsSoFar title="Next on the table" board={board} slug={next.slug} past={false} waiting={waiting} most={4} />
       ) : null}
-      {form ? <HomeRsvp event={next} /> : null}
+      {form ? <HomeRsvp event={next} board={board} /> : null}
       {recent.length > 0 ? (
         <Section title="Past events" aside={<TextLink href={paths.allNotes()}>See all notes</TextLink>}>
           <PastEvents events={recent} teasers={teasers} />

@@ -43,7 +43,7 @@ export async function EventLead({ event, children }: { event: DeskEvent; childre
       </div>
       {event.status === 'published' ? (
         <div className="col-span-full grid content-center justify-items-start gap-2 self-stretch border-line max-lg:border-t max-lg:pt-4 lg:col-[3] lg:row-[1/3] lg:w-64 lg:border-s lg:ps-6">
-          {past ? (
+          {past || event.boardIsClosed ? (
             next
           ) : (
             <AnnounceOffer timeZone={event.timeZone} eventId={event.id} standing={standing}>

@@ -25,16 +25,17 @@ export function ClosedSummary({ event, children }: { event: BoardEvent; children
   const people = useBoard((state) => state.view.counts.people)
   const open = useBoard((state) => state.view.topics.some(({ status }) => status === 'open'))
   const parked = useBoard((state) => state.view.topics.some(({ status }) => status === 'parked'))
-  const { next } = event
   const { pageTime, practice } = useBoardLive()
   const isEarly = !practice && pageTime < Date.parse(event.startsAt)
+  const wasHeld = !isEarly || discussed.length > 0
+  const next = wasHeld ? event.next : null
   const minutes = hourMinutes(discussed.map(({ spentMs: ms }) => ({ ms }))).reduce((sum, each) => sum + each, 0)
   return (
     <div className="board-body board-closed">
       {isEarly ? <ClosedEarly /> : null}
-      <ClosingRound />
+      {wasHeld ? <ClosingRound /> : null}
       <Outcomes />
-      <RateHour />
+      {wasHeld ? <RateHour /> : null}
       <Card size="roomy" className="closed-card">
         <div>
           <h2 className="heading-tight text-display">This board is closed.</h2>
@@ -49,9 +50,9 @@ export function ClosedSummary({ event, children }: { event: BoardEvent; children
                 : []),
             ]}
           />
-          <WayToNotes event={event} />
-          {isEarly ? null : <Reopen className="mt-4" />}
-          {children ? <div className="mt-4 max-lg:mb-8">{children}</div> : null}
+          {wasHeld ? <WayToNotes event={event} /> : null}
+          {isEarly ? null : <Reopen className="mt-4" until={event.hasNotes ? event.endsAt : undefined} />}
+          {children && wasHeld ? <div className="mt-4 max-lg:mb-8">{children}</div> : null}
         </div>
         <DiscussedRing event={event} />
       </Card>

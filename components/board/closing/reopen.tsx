@@ -1,12 +1,16 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useBoard } from '#components/board/live/context.tsx'
+import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { ActButton } from '#components/board/parts/act-button.tsx'
 import { Said } from '#components/board/parts/said.tsx'
 
-/** Lets moderators open a closed board again. */
-export function Reopen({ className }: { className?: string }): ReactNode {
+/**
+ * Lets moderators open a closed board again.
+ * @param until - the planned end, if the notes are published
+ */
+export function Reopen({ className, until }: { className?: string; until?: string | undefined }): ReactNode {
+  const { pageTime } = useBoardLive()
   const may = useBoard(({ me, view }) => me?.moderator === true && view.deputyId !== me.id && !view.cancelled)
   if (!may) return null
   return (
@@ -14,6 +18,11 @@ export function Reopen({ className }: { className?: string }): ReactNode {
       <ActButton size="small" variant="secondary" className="needs-script" place="reopen" order={{ type: 'reopen' }}>
         Reopen the board
       </ActButton>
+      {until && pageTime < Date.parse(until) ? (
+        <p className="mt-2 text-fine text-muted">
+          The notes stay published, but the event is on again and takes RSVPs.
+        </p>
+      ) : null}
       <Said place="reopen" />
     </div>
   )

@@ -10,6 +10,7 @@ import { leaveBoard } from '../live/api.ts'
 export function NameForm({ close }: { close: () => void }): ReactNode {
   const { run, boardId } = useBoardLive()
   const name = useBoard(({ me }) => me?.name ?? '')
+  const isClosed = useBoard(({ view }) => view.stage === 'closed')
   const [errors, setErrors] = useState<{ name?: string[]; leave?: string }>({})
 
   async function save(event: FormEvent<HTMLFormElement>): Promise<void> {
@@ -47,22 +48,25 @@ export function NameForm({ close }: { close: () => void }): ReactNode {
           </Button>
         </div>
       </form>
-      <section aria-labelledby="not-you" className="grid justify-items-start gap-2 border-line border-t pt-4">
-        <h3 id="not-you" className="text-lead">
-          Not you?
-        </h3>
-        <p className="text-muted">
-          Topics and votes from this browser stay on the board, but no one can change them from here anymore.
-        </p>
-        <Button size="small" variant="secondary" onClick={() => void leave()}>
-          Join as someone else
-        </Button>
-        {errors.leave ? (
-          <p role="alert" className="said">
-            {errors.leave}
+      {/* No one else could join a closed board. */}
+      {isClosed ? null : (
+        <section aria-labelledby="not-you" className="grid justify-items-start gap-2 border-line border-t pt-4">
+          <h3 id="not-you" className="text-lead">
+            Not you?
+          </h3>
+          <p className="text-muted">
+            Topics and votes from this browser stay on the board, but no one can change them from here anymore.
           </p>
-        ) : null}
-      </section>
+          <Button size="small" variant="secondary" onClick={() => void leave()}>
+            Join as someone else
+          </Button>
+          {errors.leave ? (
+            <p role="alert" className="said">
+              {errors.leave}
+            </p>
+          ) : null}
+        </section>
+      )}
     </>
   )
 }

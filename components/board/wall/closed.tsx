@@ -32,10 +32,13 @@ export function Closed({ event, address }: Props): ReactNode {
   const notes = useNotes()
   const cards = notes ? cardsOf(notes) : []
   const now = useMinute()
-  const asks = useBoard(({ view }) => closingRoundOpen(view, now))
+  const wasHeld = useBoard(
+    ({ view }) => now >= Date.parse(event.startsAt) || view.topics.some(({ status }) => status === 'discussed'),
+  )
+  const asks = useBoard(({ view }) => wasHeld && closingRoundOpen(view, now))
   const heading = (
     <div>
-      <h2 className="heading-tight wall-title">Thank you for coming.</h2>
+      <h2 className="heading-tight wall-title">{wasHeld ? 'Thank you for coming.' : 'This board is closed.'}</h2>
       {asks ? <p className="wall-request">Add your takeaway on your phone.</p> : null}
     </div>
   )

@@ -104,6 +104,8 @@ function ConfirmForm({ token, link, draft, board, signedInAs }: Props): ReactNod
   // Confirm leaves the seats of an existing RSVP as they are.
   const isNew = !link.known?.rsvp
   const full = isNew && isFull(link.event)
+  const losesTopic = Boolean(link.topic) && board?.stage === 'closed'
+  const shown = { ...link, ...(!isNew && { mode: null, plusOnes: 0 }), ...(losesTopic && { topic: '' }) }
   return (
     <Action token={token} action="confirm">
       <ZoneField />
@@ -113,10 +115,11 @@ function ConfirmForm({ token, link, draft, board, signedInAs }: Props): ReactNod
           : 'Confirm to add these details to your RSVP.'}
         {link.first && !signedInAs ? ' This also signs you in, so you can vote.' : null}
       </p>
+      {losesTopic ? <p>The board is closed, so we can’t add your topic.</p> : null}
       {link.speaks ? null : <SignInToEdit link={link} />}
       <div className="group/details grid gap-2">
         <ul className="font-semibold wrap-anywhere group-has-open/details:hidden">
-          {summaryOf(isNew ? link : { ...link, mode: null, plusOnes: 0 }).map(([first, second]) => (
+          {summaryOf(shown).map(([first, second]) => (
             <li key={`${first} ${second}`}>
               <bdi>{first}</bdi> {second ? <bdi>{second}</bdi> : null}
             </li>

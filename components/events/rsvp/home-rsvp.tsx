@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import type { BoardState } from '#components/events/board-link.tsx'
 import { dayOf, homeForm } from '#components/events/home-actions.tsx'
 import { RsvpForm } from '#components/events/rsvp/rsvp-form.tsx'
 import { Card } from '#components/ui/card.tsx'
@@ -8,7 +9,7 @@ import type { EventPageView } from '#lib/events/view'
 import { openingOf } from '#lib/markdown/plain'
 
 /** The RSVP form on the home page, beside a cup with a dot for each seat. The event’s page shows the answer. */
-export function HomeRsvp({ event }: { event: EventPageView }): ReactNode {
+export function HomeRsvp({ event, board }: { event: EventPageView; board: BoardState }): ReactNode {
   return (
     <Card
       as="section"
@@ -27,7 +28,7 @@ export function HomeRsvp({ event }: { event: EventPageView }): ReactNode {
             {openingOf(event.summaryTree, 320)}
           </p>
         ) : null}
-        <RsvpForm event={event} draft={null} />
+        <RsvpForm event={event} board={board} draft={null} />
       </div>
       <figure className="mx-auto grid w-44 gap-3 md:w-full">
         <Cup total={event.capacity ?? Math.max(event.going, 7)} filled={event.going} label={seatsTaken(event)} />

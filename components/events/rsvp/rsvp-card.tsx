@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import type { BoardState } from '#components/events/board-link.tsx'
 import { InvitedSeat, NotYou } from '#components/events/rsvp/invited-seat.tsx'
 import { LeaveButton } from '#components/events/rsvp/leave-button.tsx'
 import { LinkAgain } from '#components/events/rsvp/link-again.tsx'
@@ -30,6 +31,7 @@ export type MemberActs = Readonly<Record<'rsvp' | 'cancel' | 'undo', (form: Form
 
 export type RsvpCardProps = {
   event: EventPageView
+  board: BoardState
   past: boolean
   /** Null for visitors, who get the form. */
   member: {
@@ -114,6 +116,7 @@ export function RsvpCard(props: RsvpCardProps): ReactNode {
 }
 
 function Answer({
+  board,
   event,
   member,
   remembered,
@@ -144,7 +147,7 @@ function Answer({
       </div>
     )
   // A member's draft has an email address only if they asked for someone else.
-  if (!member || draft?.values.email) return <RsvpForm event={event} draft={draft} />
+  if (!member || draft?.values.email) return <RsvpForm event={event} board={board} draft={draft} />
   return (
     <div className="grid gap-4">
       {sent === 'other' ? (

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import type { BoardState } from '#components/events/board-link.tsx'
 import { SeatFields, seatAct } from '#components/events/rsvp/seat-fields.tsx'
 import { Checkbox, TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
@@ -8,7 +9,15 @@ import type { Draft } from '#lib/http/handler/drafts'
 import { paths } from '#lib/paths'
 
 /** RSVP by email. A plain form, which works without JavaScript. */
-export function RsvpForm({ event, draft }: { event: EventPageView; draft: Draft | null }): ReactNode {
+export function RsvpForm({
+  event,
+  board,
+  draft,
+}: {
+  event: EventPageView
+  board: BoardState
+  draft: Draft | null
+}): ReactNode {
   const fields = draft?.failure.fields
   return (
     <form method="post" action={paths.api.rsvps(event.slug)} className="@container grid gap-4">
@@ -36,16 +45,18 @@ export function RsvpForm({ event, draft }: { event: EventPageView; draft: Draft 
         />
       </div>
       <SeatFields event={event} draft={draft} />
-      <TextInput
-        scope="rsvp"
-        name="topic"
-        label="What should we talk about?"
-        optional
-        hint="We’ll add it to the board, with your name unless the board hides names."
-        maxLength={140}
-        defaultValue={draft?.values.topic}
-        errors={fields?.topic}
-      />
+      {board?.stage === 'closed' ? null : (
+        <TextInput
+          scope="rsvp"
+          name="topic"
+          label="What should we talk about?"
+          optional
+          hint="We’ll add it to the board, with your name unless the board hides names."
+          maxLength={140}
+          defaultValue={draft?.values.topic}
+          errors={fields?.topic}
+        />
+      )}
       <Checkbox
         scope="rsvp"
         name="subscribe"

@@ -20,7 +20,16 @@ const member = {
   roles: [],
   undo: null,
 }
-const rest = { past: false, closed: false, draft: null, againDraft: null, sent: null, later: false, mailbox: null }
+const rest = {
+  past: false,
+  board: null,
+  closed: false,
+  draft: null,
+  againDraft: null,
+  sent: null,
+  later: false,
+  mailbox: null,
+}
 
 /** Every place that offers an RSVP to a member. */
 const offers = {

@@ -135,6 +135,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
   const live = !over && board?.stage === 'running'
   const card: RsvpCardProps = {
     event,
+    board,
     past,
     member:
       actor.kind === 'member' && !preview

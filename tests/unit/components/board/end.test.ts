@@ -97,3 +97,12 @@ it('links to the notes for those who may write them, but not for moderators of t
   expect(madeHere).toContain('Notes will be up once an organizer has reviewed them.')
   expect(madeHere).not.toContain('Edit notes')
 })
+
+it('asks for no takeaway and no rating if the board was closed before its meeting', () => {
+  const asks = (startsAt: string) =>
+    wordsOf(shownTo('ana', closed(withTopics()), ClosedSummary, { event: { ...event, startsAt } })).match(
+      /takeaway\?|worth your time/g,
+    )
+  expect(asks('1970-01-01T00:00:00Z')).toHaveLength(2)
+  expect(asks('2999-01-01T00:00:00Z')).toBeNull()
+})
