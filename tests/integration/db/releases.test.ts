@@ -60,7 +60,9 @@ function rowCounts(release: string): [table: string, rows: number][] {
 
 it.each(['0.1.0', '0.2.0', '0.3.0', '0.4.0'])('opens a backup of %s with all rows', async (release) => {
   const { url } = await open(release)
-  const tables = rowCounts(release).filter(([table, rows]) => rows > 0 && table !== 'public."Session"')
+  // A restore ends sessions, and forgets the other machine's backups and problems.
+  const emptied = ['public."Session"', 'public."BackupState"', 'public."SiteProblem"']
+  const tables = rowCounts(release).filter(([table, rows]) => rows > 0 && !emptied.includes(table))
   expect(tables.length).toBeGreaterThan(15)
   for (const [table, rows] of tables)
     expect((await rowsOf(url, `SELECT FROM ${table}`)).length, table).toBeGreaterThanOrEqual(rows)
@@ -169,7 +171,7 @@ async function expectRecordsOf(release: string, count: number, organizer: { emai
   const ruled = await db().event.findMany({ where: { chathamHouse: true } })
   const withoutTime = (topic: { eventId: string }) => {
     const event = ruled.find(({ id }) => id === topic.eventId)
-    return event ? { ...topic, proposedAt: event.createdAt.toISOString() } : topic
+    return event ? { ...topic, proposedAt: event.createdAt.toISOString().replace(/\.?0*Z$/, '+00:00') } : topic
   }
   for (const [path, bytes] of lists) {
     const [now, then] = [today.get(path), Buffer.from(bytes)].map((file) => JSON.parse(String(file)))
@@ -280,9 +282,9 @@ it.each([
   const board = valued(await getBoard(stranger, split.id))
   expect(board).toMatchObject({ lines: [{ text: 'Bound the drift' }], closing: [{ text: 'Read the paper twice' }] })
   expect(board.topics.map(({ title, table }) => [title, table])).toEqual([
+    ['Backpressure', undefined],
     ['Raft or Paxos?', 1],
     ['Hybrid clocks', 2],
-    ['Backpressure', undefined],
   ])
   expect(+split.overAt).toBe(board.closedAt)
 
@@ -303,6 +305,6 @@ it('counts and lists the people who took part on the boards of 0.4.0', async () 
   expect((await getEvent(visitor, (await eventCalled('Two tables')).slug))?.came).toBe(4)
   const yan = await db().participant.findFirstOrThrow({ where: { name: 'Yan' } })
   const { people, lines } = valued(await getBoard({ sessionId: null, guest: yan.id }, yan.boardId))
-  expect(people.map(({ name }) => name)).toEqual([expect.stringMatching(/^Ines/), 'Max', 'Yan'])
+  expect(people.map(({ name }) => name)).toEqual(['Inês Carvalho', 'Max', 'Yan'])
   expect(lines).toHaveLength(1)
 })
