@@ -13,6 +13,7 @@ const PATIENCE_MS = 4 * 60_000
  * @throws Refusal with what to do
  */
 export async function ensureChromium(): Promise<string> {
+  await ensureFallbackFonts()
   const found = findChromium()
   if (found) return found
   if (process.env.CHROMIUM_PATH) throw new Refusal(`CHROMIUM_PATH is ${process.env.CHROMIUM_PATH}, which does not run.`)
@@ -50,6 +51,15 @@ async function byDebian(): Promise<void> {
     for (const [program, args] of installing(name)) await run(program, args, { env, timeoutMs: PATIENCE_MS })
     if (findChromium()) return
   }
+}
+
+/** Pages use these until their own fonts have loaded, and a test measures them. Debian's Chromium only recommends them. */
+async function ensureFallbackFonts(): Promise<void> {
+  if (process.getuid?.() !== 0 || !existsSync('/etc/debian_version')) return
+  if (existsSync('/usr/share/fonts/truetype/liberation')) return
+  step('trying apt-get install fonts-liberation')
+  const options = { env: { DEBIAN_FRONTEND: 'noninteractive' }, timeoutMs: PATIENCE_MS }
+  for (const [program, args] of installing('fonts-liberation')) await run(program, args, options)
 }
 
 /** True for root, or with sudo without a password, because no one may be there to type it. */
