@@ -106,7 +106,7 @@ test('a full room ends its hour with a closing round', async ({ page, browser, p
       .poll(draft)
       .toMatch(/^(?!.*rude).*## Takeaways\n\n- Restore a backup every month(?:\n- [^\n]+){14}\n\n/s)
     await page.goto(`/organize/events/${id}/notes`)
-    await expect(page.getByLabel('People who came')).toHaveValue('17')
+    await expect(page.getByLabel('People who came')).toHaveAccessibleDescription(/we use our own count: 17\./)
     await page.getByRole('button', { name: 'Save and publish' }).click()
     await expect(page.getByText('Published. Everyone can read them now.')).toBeVisible()
     await phone.getByRole('button', { name: 'Take back' }).click()
