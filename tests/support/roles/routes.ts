@@ -323,7 +323,7 @@ export const routeRows: Readonly<Record<string, Row>> = {
     id: fresh(),
     name: 'Somebody else',
   })),
-  'POST api/boards/[boardId]/leave/route.ts': board('200', '/leave'),
+  'POST api/boards/[boardId]/leave/route.ts': board('200', '/leave', () => ({})),
   'POST api/boards/[boardId]/commands/route.ts': board(
     'not-joined 200 200 200 200 200 200',
     '/commands',
