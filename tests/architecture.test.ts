@@ -118,6 +118,7 @@ describe('the checks', () => {
     ['lib/db/client.ts', "import { currentContext } from '../http/context.ts'"],
     ['lib/jobs/worker.ts', "import { workers } from '../wire.ts'"],
     ['lib/jobs/worker.ts', "import { anEvent } from '#tests/support/factories'"],
+    ['lib/cli/seed.ts', "import { anEvent } from '#tests/support/factories'"],
   ])('refuse an import in %s: %s', (path, line) => expect(importing(path, line)).toHaveLength(1))
 
   it('allow functions of other domains only if they take tx', () => {

@@ -1,5 +1,5 @@
 // The entry point of every npm script, which runs before `npm ci`: plain JavaScript for Node 18 without dependencies.
-// Installs the dependencies and Node, then runs lib/cli/<command>.ts.
+// Installs the dependencies and Node, then runs <command>.ts in lib/cli or tests/commands.
 import { existsSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import process from 'node:process'
@@ -79,7 +79,8 @@ function needsPostgres() {
 /** Runs the command with this Node, and exits with it. */
 function handOver(node) {
   const path = join(root, 'node_modules', '.bin') + delimiter + (process.env.PATH ?? '')
-  const script = join(root, 'lib', 'cli', `${command}.ts`)
+  const inLib = join(root, 'lib', 'cli', `${command}.ts`)
+  const script = existsSync(inLib) ? inLib : join(root, 'tests', 'commands', `${command}.ts`)
   const options = { cwd: root, stdio: 'inherit', env: { ...env, PATH: path } }
   keep(node, ['--disable-warning=ExperimentalWarning', script, ...args], options)
 }

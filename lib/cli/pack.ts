@@ -55,10 +55,9 @@ function write(path: string, content: Buffer | string): void {
   writeFileSync(join(stage, path), content)
 }
 
-/** Adds TypeScript as JavaScript. Leaves out code that needs our tests. */
+/** Adds a source file. TypeScript is converted to JavaScript. */
 function addSource(files: Files, path: string): void {
   const text = readFileSync(join(root, path), 'utf8')
-  if (text.includes("'#tests/") || path.endsWith('.d.ts')) return
   const relativeImport = /(\b(?:from|import)[\s(]*)(['"])(\.[^'"]*)\.ts\2/g
   const script = () => stripTypeScriptTypes(text).replace(relativeImport, '$1$2$3.js$2')
   const name = path.replaceAll('\\', '/').replace(/\.ts$/, '.js')

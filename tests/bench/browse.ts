@@ -1,6 +1,6 @@
 import { type Browser, type BrowserContext, type CDPSession, chromium, devices, type Page } from '@playwright/test'
-import { ensureChromium } from '#lib/cli/testing/browser'
 import type { Bench } from '#tests/bench/bench'
+import { ensureChromium } from '#tests/commands/testing/browser'
 import { chromiumArgs } from '#tests/support/chromium'
 
 /** Lighthouse's mobile profile: a CPU four times slower, and slow 4G. */

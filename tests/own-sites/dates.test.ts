@@ -1,6 +1,6 @@
 import { request as programs } from '@playwright/test'
 import { afterAll, afterEach, describe, expect, it } from 'vitest'
-import { clockAt, findClock } from '#lib/cli/testing/clock'
+import { clockAt, findClock } from '#tests/commands/testing/clock'
 import { meetingRow } from '#tests/support/meeting'
 import { moveDate } from '#tests/support/moved-date'
 import { needs } from '#tests/support/needs'

@@ -15,7 +15,7 @@ afterEach(async () => {
 test('keeps every vote and every limit while connections, processes and the database fail', async () => {
   const args = [
     '--disable-warning=ExperimentalWarning',
-    'lib/cli/faults.ts',
+    'tests/commands/faults.ts',
     '--only',
     'board',
     '--seconds',

@@ -45,8 +45,6 @@ export function judgeImport(from: Source, to: Import, read: (path: string) => st
   return reason && `${from.path} -> ${to.target}: ${reason}`
 }
 
-/** Files that may import tests: the npm scripts that run them, and config files in the root. */
-const mayRunTests = /^(?:lib\/cli\/|[^/]+$)/
 /** Whether a file in lib/ also runs in browsers. */
 export const isPure = (path: string) => browserKernel.test(path) || placeOf(path)?.room === 'pure'
 
@@ -57,7 +55,8 @@ function reasonAgainst(from: Source, to: Import, read: (path: string) => string)
   if (!to.ours)
     return forBrowser && !to.typeOnly && serverPackages.test(target) ? 'a server-only package in browser code' : null
   if (path.startsWith('tests/')) return null
-  if (target.startsWith('tests/')) return mayRunTests.test(path) ? null : 'only tests may import tests'
+  // The config files in the root folder set up the test runners.
+  if (target.startsWith('tests/')) return path.includes('/') ? 'only tests may import tests' : null
   if (target.startsWith('prisma/') && !/^(?:lib\/(?:sample|cli)|prisma)\//.test(path))
     return 'only sample and cli may import seeds'
   if (path.startsWith('prisma/')) return target.startsWith('prisma/') ? null : 'seeds may import only seeds'

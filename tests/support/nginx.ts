@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { installing } from '#lib/cli/testing/debian'
+import { installing } from '#tests/commands/testing/debian'
 import { makeCertificate } from '#tests/support/certificate'
 
 /** A running nginx with the example configuration of lib/cli/deploy. */

@@ -4,10 +4,10 @@ import { chownSync, existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { vi } from 'vitest'
-import { installing } from '#lib/cli/testing/debian'
 import { newClient } from '#lib/db/connection'
 import { serviceUser } from '#lib/db/embedded/account'
 import { choosePort } from '#lib/db/embedded/port'
+import { installing } from '#tests/commands/testing/debian'
 
 /** A running PgBouncer. `url` leads to the same database through it. */
 export type PgBouncer = { url: string; stop(): Promise<void>; restart(): Promise<void> }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { readAudit } from '#lib/cli/testing/advisories'
+import { readAudit } from '#tests/commands/testing/advisories'
 
 it("counts the advisories in the registry's report", () => {
   expect(readAudit('{"metadata":{"vulnerabilities":{"low":3,"high":1,"critical":0}}}')).toEqual({

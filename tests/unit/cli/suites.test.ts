@@ -1,8 +1,8 @@
 import { resolve } from 'node:path'
 import { afterEach, expect, it, vi } from 'vitest'
-import { resultsIn, slowest } from '#lib/cli/testing/results'
-import { countPlaywright, countVitest, lastLine } from '#lib/cli/testing/suites'
-import { conclude, newTally } from '#lib/cli/testing/tally'
+import { resultsIn, slowest } from '#tests/commands/testing/results'
+import { countPlaywright, countVitest, lastLine } from '#tests/commands/testing/suites'
+import { conclude, newTally } from '#tests/commands/testing/tally'
 
 afterEach(() => vi.restoreAllMocks())
 

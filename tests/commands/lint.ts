@@ -1,5 +1,5 @@
-import { runCommand, step } from './steps.ts'
-import { lint } from './testing/suites.ts'
+import { runCommand, step } from '#lib/cli/steps'
+import { lint } from '#tests/commands/testing/suites'
 
 // npm run lint: runs Biome's linter and checks the formatting.
 

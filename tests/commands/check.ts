@@ -1,8 +1,8 @@
-import { ensureBuild, ensureClient } from './serve/build.ts'
-import { runCommand, step } from './steps.ts'
-import { ensureChromium } from './testing/browser.ts'
-import { lint, playwright, types, vitest } from './testing/suites.ts'
-import { conclude, forgetSite, newTally } from './testing/tally.ts'
+import { ensureBuild, ensureClient } from '#lib/cli/serve/build'
+import { runCommand, step } from '#lib/cli/steps'
+import { ensureChromium } from '#tests/commands/testing/browser'
+import { lint, playwright, types, vitest } from '#tests/commands/testing/suites'
+import { conclude, forgetSite, newTally } from '#tests/commands/testing/tally'
 
 // npm run check: types, lint and unit tests, before every commit. `npm run check -- FILE...` runs only these test files,
 // with the right Node; for those that need a site it builds and starts one.

@@ -1,5 +1,5 @@
-import { ensureClient } from './serve/build.ts'
-import { runTier } from './testing/tier.ts'
+import { ensureClient } from '#lib/cli/serve/build'
+import { runTier } from '#tests/commands/testing/tier'
 
 // npm run test:slow: the tests that npm test leaves out.
 

@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs'
+import { Refusal } from '#lib/cli/refusal'
+import { run, runTool } from '#lib/cli/run'
+import { step } from '#lib/cli/steps'
+import { installing } from '#tests/commands/testing/debian'
 import { findChromium } from '#tests/support/chromium'
-import { Refusal } from '../refusal.ts'
-import { run, runTool } from '../run.ts'
-import { step } from '../steps.ts'
-import { installing } from './debian.ts'
 
 const PATIENCE_MS = 4 * 60_000
 

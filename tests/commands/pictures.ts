@@ -1,11 +1,11 @@
+import { ensureBuild, ensureClient } from '#lib/cli/serve/build'
+import { runCommand, step } from '#lib/cli/steps'
 import { full } from '#tests/bench/bench'
 import { openSite } from '#tests/bench/site'
+import { ensureChromium } from '#tests/commands/testing/browser'
+import { forgetSite } from '#tests/commands/testing/tally'
 import { takeAllPictures } from '#tests/pictures/all'
 import { takePictures } from '#tests/pictures/take'
-import { ensureBuild, ensureClient } from './serve/build.ts'
-import { runCommand, step } from './steps.ts'
-import { ensureChromium } from './testing/browser.ts'
-import { forgetSite } from './testing/tally.ts'
 
 // npm run pictures: takes the pictures of the README and the manual from the production build with the sample community.
 // npm run pictures -- all: takes screenshots of every page into tests/.results/pictures; further words select those whose name

@@ -1,6 +1,6 @@
-import { ensureClient } from './serve/build.ts'
-import { runCommand, step } from './steps.ts'
-import { types } from './testing/suites.ts'
+import { ensureClient } from '#lib/cli/serve/build'
+import { runCommand, step } from '#lib/cli/steps'
+import { types } from '#tests/commands/testing/suites'
 
 // npm run typecheck: generates the types of Prisma and Next, then runs the compiler.
 

@@ -1,7 +1,7 @@
-import { ensureClient } from './serve/build.ts'
-import { advisories } from './testing/advisories.ts'
-import { lint, types } from './testing/suites.ts'
-import { runTier } from './testing/tier.ts'
+import { ensureClient } from '#lib/cli/serve/build'
+import { advisories } from '#tests/commands/testing/advisories'
+import { lint, types } from '#tests/commands/testing/suites'
+import { runTier } from '#tests/commands/testing/tier'
 
 // npm test: types, lint, unit and integration tests, a journey over HTTP, and the main paths in a browser.
 

@@ -1,6 +1,6 @@
-import { root } from '../data-folder.ts'
-import { run } from '../run.ts'
-import type { Count } from './suites.ts'
+import { root } from '#lib/cli/data-folder'
+import { run } from '#lib/cli/run'
+import type { Count } from '#tests/commands/testing/suites'
 
 /** The counts in the output of `npm audit --json`; null if the registry could not provide them. */
 export function readAudit(output: string): { high: number; critical: number } | null {

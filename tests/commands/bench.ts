@@ -1,13 +1,13 @@
 import { parseArgs } from 'node:util'
+import { Refusal } from '#lib/cli/refusal'
+import { ensureBuild, ensureClient } from '#lib/cli/serve/build'
+import { runCommand, step } from '#lib/cli/steps'
 import { full, quick } from '#tests/bench/bench'
 import { crowdPieces } from '#tests/bench/crowd'
 import { machineFacts } from '#tests/bench/facts'
 import { parts } from '#tests/bench/parts'
 import { type Row, renderTable } from '#tests/bench/table'
-import { Refusal } from './refusal.ts'
-import { ensureBuild, ensureClient } from './serve/build.ts'
-import { runCommand, step } from './steps.ts'
-import { forgetSite } from './testing/tally.ts'
+import { forgetSite } from '#tests/commands/testing/tally'
 
 // npm run bench: prints a table of performance figures, each next to a yardstick from the same run. npm run bench -- pages
 // board: only these parts. --quick: one second each, as a smoke test.

@@ -1,9 +1,9 @@
 import { existsSync, globSync } from 'node:fs'
-import { Refusal } from '../refusal.ts'
-import { run } from '../run.ts'
-import { step } from '../steps.ts'
-import { mayInstall } from './browser.ts'
-import { installing } from './debian.ts'
+import { Refusal } from '#lib/cli/refusal'
+import { run } from '#lib/cli/run'
+import { step } from '#lib/cli/steps'
+import { mayInstall } from '#tests/commands/testing/browser'
+import { installing } from '#tests/commands/testing/debian'
 
 const PATIENCE_MS = 4 * 60_000
 

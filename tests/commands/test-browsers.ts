@@ -1,8 +1,8 @@
-import { ensureBuild, ensureClient } from './serve/build.ts'
-import { runCommand } from './steps.ts'
-import { ensureOtherBrowsers } from './testing/other-browsers.ts'
-import { vitest } from './testing/suites.ts'
-import { conclude, forgetSite, newTally } from './testing/tally.ts'
+import { ensureBuild, ensureClient } from '#lib/cli/serve/build'
+import { runCommand } from '#lib/cli/steps'
+import { ensureOtherBrowsers } from '#tests/commands/testing/other-browsers'
+import { vitest } from '#tests/commands/testing/suites'
+import { conclude, forgetSite, newTally } from '#tests/commands/testing/tally'
 
 // npm run test:browsers: plays a guest's path in WebKit and Firefox, on the production build.
 

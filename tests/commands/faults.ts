@@ -1,9 +1,9 @@
 import { parseArgs } from 'node:util'
-import { Refusal } from './refusal.ts'
-import { ensureBuild, ensureClient } from './serve/build.ts'
-import { runCommand, step } from './steps.ts'
-import type { Stops } from './stops.ts'
-import { forgetSite } from './testing/tally.ts'
+import { Refusal } from '#lib/cli/refusal'
+import { ensureBuild, ensureClient } from '#lib/cli/serve/build'
+import { runCommand, step } from '#lib/cli/steps'
+import type { Stops } from '#lib/cli/stops'
+import { forgetSite } from '#tests/commands/testing/tally'
 
 // npm run faults: two random tests, each with its invariants. One sends commands to a board while faults occur, and the other
 // plays seasons of events. --only board or --only season: one of them. --seed 7 --seconds 60: repeats this run. --seeds 20:

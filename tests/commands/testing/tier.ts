@@ -1,10 +1,10 @@
-import { ensureBuild } from '../serve/build.ts'
-import { runCommand } from '../steps.ts'
-import { ensureChromium } from './browser.ts'
-import { askedClock } from './clock.ts'
-import { slowest } from './results.ts'
-import { type Count, forgetData, type Project, playwright, vitest } from './suites.ts'
-import { conclude, forgetSite, newTally, type Tally } from './tally.ts'
+import { ensureBuild } from '#lib/cli/serve/build'
+import { runCommand } from '#lib/cli/steps'
+import { ensureChromium } from '#tests/commands/testing/browser'
+import { askedClock } from '#tests/commands/testing/clock'
+import { slowest } from '#tests/commands/testing/results'
+import { type Count, forgetData, type Project, playwright, vitest } from '#tests/commands/testing/suites'
+import { conclude, forgetSite, newTally, type Tally } from '#tests/commands/testing/tally'
 
 /** The suites of a run. Those that need the production build wait for it. */
 type Suites = { tally: Tally; project(name: Project): () => Promise<Count>; browser(): Promise<Count> }

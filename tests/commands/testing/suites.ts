@@ -1,8 +1,8 @@
 import { mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { root } from '../data-folder.ts'
-import { runTool } from '../run.ts'
-import { hasFailed, type Result, resultsIn } from './results.ts'
+import { root } from '#lib/cli/data-folder'
+import { runTool } from '#lib/cli/run'
+import { hasFailed, type Result, resultsIn } from '#tests/commands/testing/results'
 
 /** The result of a suite. A check without tests counts as one. */
 export type Count = { passed: number; failed: number; skipped: number; tests?: Result[] }

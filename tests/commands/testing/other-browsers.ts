@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs'
+import { Refusal } from '#lib/cli/refusal'
+import { run } from '#lib/cli/run'
+import { step } from '#lib/cli/steps'
 import { missingPackages } from '#tests/browsers/programs'
-import { ensureProgram } from '../../programs/install.mjs'
-import { Refusal } from '../refusal.ts'
-import { run } from '../run.ts'
-import { step } from '../steps.ts'
-import { installing } from './debian.ts'
+import { installing } from '#tests/commands/testing/debian'
+import { ensureProgram } from '../../../lib/programs/install.mjs'
 
 const PATIENCE_MS = 10 * 60_000
 

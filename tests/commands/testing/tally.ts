@@ -1,7 +1,7 @@
+import { step } from '#lib/cli/steps'
 import { environmentNames } from '#lib/env'
-import { step } from '../steps.ts'
-import { failures, hasFailed, type Result, skips } from './results.ts'
-import { type Count, lastLine } from './suites.ts'
+import { failures, hasFailed, type Result, skips } from '#tests/commands/testing/results'
+import { type Count, lastLine } from '#tests/commands/testing/suites'
 
 /** Runs suites and adds up their results. */
 export type Tally = {
