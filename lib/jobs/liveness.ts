@@ -1,5 +1,6 @@
 import type pg from 'pg'
 import { newClient } from '../db/connection.ts'
+import { jobHoldersSql } from '../db/queue-tables.ts'
 import { log } from '../log.ts'
 
 /** First half of the advisory lock's key; the second is a hash of the worker's id. */
@@ -87,10 +88,7 @@ export async function releaseDeadWorkers(url: string): Promise<number> {
   await client.connect()
   try {
     const { rows } = await client.query<{ id: string; free: boolean }>(
-      `SELECT id, pg_try_advisory_lock($1, hashtext(id)) AS free
-         FROM (SELECT locked_by AS id FROM graphile_worker._private_jobs
-                WHERE locked_by IS NOT NULL GROUP BY locked_by
-               HAVING max(locked_at) < clock_timestamp() - make_interval(secs => $2)) AS held`,
+      `SELECT id, pg_try_advisory_lock($1, hashtext(id)) AS free FROM (${jobHoldersSql}) AS holders`,
       [livenessSpace, graceSeconds],
     )
     const dead = rows.filter((row) => row.free).map((row) => row.id)

@@ -1,4 +1,5 @@
 import type { Tx } from '../db/client.ts'
+import { makeRetriesDue } from '../db/queue-tables.ts'
 
 /** The tasks and their payloads. lib/wire.ts registers the function for each. */
 export type Tasks = {
@@ -91,11 +92,5 @@ export async function enqueueJobs<T extends TaskName>(
  * gives up sooner for it. Jobs that are running or scheduled for later stay as they are. Idempotent.
  */
 export async function retryJobsNow(tx: Tx, task: TaskName): Promise<number> {
-  return tx.$executeRaw`
-    UPDATE graphile_worker._private_jobs SET run_at = now(), attempts = attempts - 1
-     WHERE id IN (
-       SELECT id FROM graphile_worker._private_jobs
-        WHERE task_id = (SELECT id FROM graphile_worker._private_tasks WHERE identifier = ${task})
-          AND locked_at IS NULL AND attempts BETWEEN 1 AND max_attempts - 1 AND run_at > clock_timestamp()
-          FOR UPDATE SKIP LOCKED)`
+  return makeRetriesDue(tx, task)
 }

@@ -2,6 +2,7 @@ import { EventEmitter } from 'node:events'
 import { setTimeout as wait } from 'node:timers/promises'
 import { Logger, parseCronItems, run, type TaskList, type WorkerEvents } from 'graphile-worker'
 import type pg from 'pg'
+import { unlockJobsOf } from '../db/queue-tables.ts'
 import { log } from '../log.ts'
 import type { LivenessLocks } from './liveness.ts'
 
@@ -84,13 +85,9 @@ export async function startRun(pool: pg.Pool, locks: LivenessLocks, taskList: Ta
     },
     handBack: async () => {
       await looked()
-      const { rowCount } = await pool.query(
-        `UPDATE graphile_worker._private_jobs SET locked_at = NULL, locked_by = NULL, attempts = greatest(0, attempts - 1)
-          WHERE locked_by = ANY($1)`,
-        [ids],
-      )
+      const unlocked = await unlockJobsOf(pool, ids)
       await locks.drop(ids)
-      return rowCount ?? 0
+      return unlocked
     },
   }
 }

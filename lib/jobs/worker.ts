@@ -1,6 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import type { JobHelpers, TaskList } from 'graphile-worker'
 import { newPool } from '../db/connection.ts'
+import { addRetryJitter } from '../db/queue-tables.ts'
 import { env } from '../env.ts'
 import { log } from '../log.ts'
 import { LivenessLocks, releaseDeadWorkers } from './liveness.ts'
@@ -39,23 +40,11 @@ function taskList(workers: Partial<Workers>): TaskList {
         try {
           await (work as (given: unknown, attempt: Attempt) => Promise<void>)(payload, attemptOf(helpers))
         } catch (error) {
-          await scatter(helpers).catch(() => undefined)
+          await addRetryJitter(helpers).catch(() => undefined)
           throw error
         }
       },
     ]),
-  )
-}
-
-/**
- * Delays a failed job by up to half of its next pause, which graphile-worker adds to `run_at` and which grows with each
- * attempt. Otherwise, jobs that failed together would all come back at the same moment.
- */
-async function scatter({ job, query }: JobHelpers): Promise<void> {
-  await query(
-    `UPDATE graphile_worker._private_jobs
-        SET run_at = now() + random() * 0.5 * exp(least(attempts, 10)) * interval '1 second' WHERE id = $1`,
-    [job.id],
   )
 }
 

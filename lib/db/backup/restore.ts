@@ -5,6 +5,7 @@ import { BackupError } from '../errors.ts'
 import { appliedMigrations, applyMigrations, migrate, migrateQueue, withMigrationLock } from '../migrate/migrate.ts'
 import { migrationNames } from '../migrate/migrations.ts'
 import { insistOnRights } from '../migrate/preconditions.ts'
+import { unlockAllJobs } from '../queue-tables.ts'
 import { type BackupEnd, type BackupHead, readTables, type TableHead } from './backup.ts'
 import { BackupLines } from './lines.ts'
 
@@ -112,10 +113,7 @@ async function load(client: Client, file: string, known: TableHead[]): Promise<v
     if (['public."BackupState"', 'public."SiteProblem"'].includes(table)) await client.query(`DELETE FROM ${table}`)
   for (const key of keys) await client.query(`ALTER TABLE ${key.table} ADD CONSTRAINT ${key.name} ${key.definition}`)
   // The workers that held these locks no longer exist.
-  await client.query(
-    'UPDATE graphile_worker._private_jobs SET locked_at = NULL, locked_by = NULL WHERE locked_by IS NOT NULL',
-  )
-  await client.query('UPDATE graphile_worker._private_job_queues SET locked_at = NULL, locked_by = NULL')
+  await unlockAllJobs(client)
 }
 
 /**

@@ -2,6 +2,7 @@ import type { Client } from 'pg'
 import { dayAfter, instantOf } from '../../dates.ts'
 import { log } from '../../log.ts'
 import { DatabaseError } from '../errors.ts'
+import { shiftedJobTimes } from '../queue-tables.ts'
 
 // Releases up to 0.2.0 sent times without an offset, so PostgreSQL took 06:00 UTC for 06:00 in its own time zone. Times that
 // came from the database's clock were stored correctly. This file works on the tables of those releases.
@@ -34,7 +35,7 @@ const shiftedColumns: (readonly [table: string, column: string, condition?: stri
   ['Webhook', 'stoppedAt'],
   ['WebhookDelivery', 'sentAt'],
   ['WebhookDelivery', 'failedAt'],
-  ['_private_jobs', 'run_at', `key ~ '^(message|thanks|seats):' AND extract(second FROM run_at) = 0`],
+  shiftedJobTimes,
 ]
 
 /**
@@ -120,7 +121,7 @@ async function insistOnStopped(client: Client): Promise<void> {
 
 async function correctColumns(client: Client, zone: string): Promise<void> {
   for (const [table, column, condition = 'true'] of shiftedColumns) {
-    const name = `${table === '_private_jobs' ? 'graphile_worker' : 'public'}."${table}"`
+    const name = table.includes('.') ? table : `public."${table}"`
     // The first release lacks some of them.
     const found = await client.query('SELECT FROM pg_attribute WHERE attrelid = to_regclass($1) AND attname = $2', [
       name,

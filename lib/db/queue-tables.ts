@@ -1,0 +1,80 @@
+import type { JobHelpers } from 'graphile-worker'
+import type { Client, Pool } from 'pg'
+import type { Tx } from './client.ts'
+
+// All SQL on graphile-worker's private tables, which any of its releases may change. Check this file when you upgrade it.
+// It uses `_private_jobs`, `_private_tasks` and `_private_job_queues`, and relies on this behavior of version 0.18:
+// - Locking a job sets `locked_at` and `locked_by` (the id of a worker or pool), and adds one to `attempts`.
+// - A finished job is deleted. A job that has used up `max_attempts` stays.
+// - A failure sets `run_at` to the later of now and `run_at`, plus exp(least(attempts, 10)) seconds.
+
+/**
+ * A subquery with one row of queue statistics; see `QueueRow` in lib/health/store.ts.
+ * `oldest` ignores bulk jobs, which may wait long.
+ */
+export const queueStatsSql = `
+  SELECT count(*) FILTER (WHERE run_at <= now() AND attempts < max_attempts)::int AS "waiting",
+         count(*) FILTER (WHERE attempts >= max_attempts)::int AS "failed",
+         coalesce(extract(epoch FROM now() - min(run_at) FILTER (WHERE run_at <= now() AND attempts < max_attempts
+           AND priority <= 0)), 0)::int AS "oldest",
+         coalesce(extract(epoch FROM now() - min(run_at) FILTER (WHERE run_at <= now() AND attempts < max_attempts
+           AND locked_at IS NULL)), 0)::int AS "untaken",
+         extract(epoch FROM now() - max(locked_at))::int AS "taken"
+    FROM graphile_worker._private_jobs`
+
+/** A subquery for the ids of emails whose job has been attempted and has not succeeded yet. */
+export const attemptedMailIdsSql = `SELECT (payload->>'mailId')::uuid FROM graphile_worker._private_jobs WHERE attempts > 0`
+
+/** The table, column and condition of the job times that lib/db/migrate/shifted-times.ts corrects. */
+export const shiftedJobTimes = [
+  'graphile_worker._private_jobs',
+  'run_at',
+  `key ~ '^(message|thanks|seats):' AND extract(second FROM run_at) = 0`,
+] as const
+
+/** Makes a task's jobs due now if they are waiting for a retry, and gives each one attempt back. Returns how many. */
+export function makeRetriesDue(tx: Tx, task: string): Promise<number> {
+  return tx.$executeRaw`
+    UPDATE graphile_worker._private_jobs SET run_at = now(), attempts = attempts - 1
+     WHERE id IN (
+       SELECT id FROM graphile_worker._private_jobs
+        WHERE task_id = (SELECT id FROM graphile_worker._private_tasks WHERE identifier = ${task})
+          AND locked_at IS NULL AND attempts BETWEEN 1 AND max_attempts - 1 AND run_at > clock_timestamp()
+          FOR UPDATE SKIP LOCKED)`
+}
+
+/**
+ * Adds a random delay to a failing job's retry, up to half of the backoff that graphile-worker adds afterwards. Otherwise, jobs
+ * that failed together would all be retried at the same moment.
+ */
+export async function addRetryJitter({ job, query }: JobHelpers): Promise<void> {
+  await query(
+    `UPDATE graphile_worker._private_jobs
+        SET run_at = now() + random() * 0.5 * exp(least(attempts, 10)) * interval '1 second' WHERE id = $1`,
+    [job.id],
+  )
+}
+
+/** Unlocks the jobs of these workers, and returns how many. The interrupted attempts don't count. */
+export async function unlockJobsOf(pool: Pool, workerIds: readonly string[]): Promise<number> {
+  const { rowCount } = await pool.query(
+    `UPDATE graphile_worker._private_jobs SET locked_at = NULL, locked_by = NULL, attempts = greatest(0, attempts - 1)
+      WHERE locked_by = ANY($1)`,
+    [workerIds],
+  )
+  return rowCount ?? 0
+}
+
+/** Unlocks every job and named queue. Only safe while no worker runs, as during a restore. */
+export async function unlockAllJobs(client: Client): Promise<void> {
+  await client.query(
+    'UPDATE graphile_worker._private_jobs SET locked_at = NULL, locked_by = NULL WHERE locked_by IS NOT NULL',
+  )
+  await client.query('UPDATE graphile_worker._private_job_queues SET locked_at = NULL, locked_by = NULL')
+}
+
+/** A subquery for the `id` of each worker that holds jobs and locked the latest one more than `$2` seconds ago. */
+export const jobHoldersSql = `
+  SELECT locked_by AS id FROM graphile_worker._private_jobs
+   WHERE locked_by IS NOT NULL GROUP BY locked_by
+  HAVING max(locked_at) < clock_timestamp() - make_interval(secs => $2)`
