@@ -7,8 +7,8 @@ import { enqueueMails } from '../mail/outbox.ts'
 import { paths } from '../paths.ts'
 import { organizerAddresses } from '../people/reports/store.ts'
 import { getSite } from '../site/queries.ts'
-import { ampleTime, readHealth } from './queries.ts'
-import { stopsEmail } from './rules.ts'
+import { ampleTime, takeReadings } from './queries.ts'
+import { canEmailOrganizers, findProblems } from './rules.ts'
 import { markTold, saveProblems } from './store.ts'
 
 const minute = 60_000
@@ -19,13 +19,13 @@ const recoveryMs = 15 * minute
 
 /** Runs the checks, and emails the organizers once about each lasting problem. Waits with that while email doesn't work. */
 export async function alertOrganizers(now: Date): Promise<void> {
-  const { problems, database, worker } = await readHealth(ampleTime, now)
-  if (database !== 'up') return
+  const { facts } = await takeReadings(ampleTime, now)
+  if (facts.database !== 'up') return
+  const problems = findProblems(facts)
   const before = (ms: number) => new Date(now.getTime() - ms)
-  const emailWorks = worker === 'up' && !problems.some(stopsEmail)
   await transaction(async (tx) => {
     await saveProblems(tx, problems, now, before(recoveryMs))
-    for (const { check } of emailWorks ? problems : []) {
+    for (const { check } of canEmailOrganizers(facts) ? problems : []) {
       if (!(await markTold(tx, check, now, before(lastingMs)))) continue
       const organizers = await organizerAddresses(tx)
       await enqueueMails(

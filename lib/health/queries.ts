@@ -31,11 +31,11 @@ const idle = 60
 /** In ms, where no load balancer waits for the answer. */
 export const ampleTime = 10_000
 
-/**
- * `degraded`: the site serves, but a check has failed. `stopping` and `down`: it does not serve. Sends each query once; a
- * database that takes over `patienceMs` counts as down.
- */
-export async function readHealth(patienceMs = 2_000, now = new Date()): Promise<Health> {
+/** What the checks need, and the rows that `Health` also shows. */
+type Readings = { facts: Facts; queue: QueueRow | undefined; backup: BackupFacts | null }
+
+/** Reads the state of the database, disk, queue and backups, without retries. A database slower than `patienceMs` counts as down. */
+export async function takeReadings(patienceMs: number, now: Date): Promise<Readings> {
   const { data, backups } = env()
   const uptime = Math.floor(process.uptime())
   const ask = <T>(asked: Promise<T>) => inTime(asked, patienceMs)
@@ -56,15 +56,21 @@ export async function readHealth(patienceMs = 2_000, now = new Date()): Promise<
     refusals: refusals ?? [],
     backup: data && backups === 'daily' ? backup : null,
   }
+  return { facts, queue, backup }
+}
+
+/** Runs the checks. A `degraded` site has failed a check but serves requests. A `stopping` or `down` site serves none. */
+export async function readHealth(patienceMs = 2_000, now = new Date()): Promise<Health> {
+  const { facts, queue, backup } = await takeReadings(patienceMs, now)
   const problems = findProblems(facts)
   return {
     status: !queue ? 'down' : isStopping() ? 'stopping' : problems.length > 0 ? 'degraded' : 'ok',
-    process: { uptime, streams: openStreams() },
+    process: { uptime: facts.uptime, streams: openStreams() },
     database: facts.database === 'disk-full' ? 'read-only' : facts.database,
     worker: facts.jobs?.worker ?? 'unknown',
     queue: queue ? { waiting: queue.waiting, failed: queue.failed, oldest: queue.oldest } : null,
     problems,
-    freeBytes: disk?.free ?? null,
+    freeBytes: facts.disk?.free ?? null,
     lastBackupAt: backup?.madeAt?.toISOString() ?? null,
   }
 }

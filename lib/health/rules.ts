@@ -1,4 +1,4 @@
-import { adviceFor } from '../mail/rules-delivery.ts'
+import { type DeliveryCause, isServerWideFailure, type MailSetting } from '../mail/rules-delivery.ts'
 import { counted } from '../wording.ts'
 
 /** The checks, the most pressing first. Health, metrics, To do and the email to organizers all use this list. */
@@ -8,8 +8,20 @@ export type CheckName = (typeof checkNames)[number]
 /** A failed check. `advice` has the cause and the next step. Only for organizers and the operator. */
 export type Problem = { check: CheckName; title: string; advice: string }
 
-/** Emails that wait for another attempt for one reason. `recipients` counts those refused since an email was last accepted. */
-export type Refusal = { reason: string; count: number; since: Date; recipients: number; lastSentAt: Date | null }
+/** A group of emails that failed in the same way and are waiting for a retry. */
+export type Refusal = {
+  /** The text for people, from one of the emails. */
+  reason: string
+  cause: DeliveryCause | null
+  setting: MailSetting | null
+  /** The SMTP command that the server refused. */
+  command: string | null
+  count: number
+  since: Date
+  /** How many recipients were refused since an email was last accepted. */
+  recipients: number
+  lastSentAt: Date | null
+}
 
 /** What is known of backups. `onVolume` is false in a container without one. */
 export type BackupFacts = { madeAt: Date | null; byWorker: boolean; error: string | null; onVolume: boolean }
@@ -101,34 +113,31 @@ function checkJobs({ jobs }: Facts): Finding {
   }
 }
 
-function checkMail({ refusals, now }: Facts): Finding {
+function checkMail(facts: Facts): Finding {
+  const outage = findMailOutage(facts)
+  if (!outage) return null
+  const waiting = facts.refusals.reduce((sum, { count }) => sum + count, 0)
+  const what = isBroadcast(outage) ? 'Email to subscribers' : 'Email'
+  return { title: `${what} isn’t going out (${counted(waiting, 'email')} waiting)`, advice: outage.reason }
+}
+
+/** The refusal that shows a lasting failure of a mail server. The main server comes first. */
+function findMailOutage({ refusals, now }: Facts): Refusal | undefined {
   const longAgo = (at: Date | null) => at === null || now.getTime() - at.getTime() >= tooLong
   const serious = refusals.filter(
-    ({ reason, since, recipients }) => longAgo(since) && (recipients >= manyRecipients || concernsAll(reason)),
+    ({ cause, command, since, recipients }) =>
+      longAgo(since) && (recipients >= manyRecipients || isServerWideFailure(cause, command)),
   )
-  // An accepted email says nothing about the server for subscribers: it may have taken the other one.
-  const lasting =
-    serious.find(({ reason, lastSentAt }) => !isOfBroadcast(reason) && longAgo(lastSentAt)) ??
-    serious.find(({ reason }) => isOfBroadcast(reason))
-  if (!lasting) return null
-  const waiting = refusals.reduce((sum, { count }) => sum + count, 0)
-  const what = isOfBroadcast(lasting.reason) ? 'Email to subscribers' : 'Email'
-  return { title: `${what} isn’t going out (${counted(waiting, 'email')} waiting)`, advice: lasting.reason }
+  // A recently sent email doesn't show that the broadcast server works, because the main server may have sent it.
+  return serious.find((refusal) => !isBroadcast(refusal) && longAgo(refusal.lastSentAt)) ?? serious.find(isBroadcast)
 }
 
-const isOfBroadcast = (reason: string) => reason.includes('MAIL_BROADCAST_URL')
+const isBroadcast = ({ setting }: Refusal) => setting === 'MAIL_BROADCAST_URL'
 
-/** Whether this problem keeps an email from reaching the organizers. */
-export function stopsEmail({ check, advice }: Problem): boolean {
-  return check === 'mail' && !isOfBroadcast(advice)
-}
-
-/** Whether a stored reason is about our account or the server. “Try later” to a recipient or a message may concern just that one. */
-function concernsAll(reason: string): boolean {
-  // The advice names the setting of the server that refused.
-  const text = reason.replaceAll(/MAIL_\w+_URL/g, 'MAIL_URL')
-  const [cause] = Object.entries(adviceFor).find(([, advice]) => advice && text.startsWith(advice)) ?? []
-  return cause === 'busy' ? !/ at (?:RCPT TO|DATA)\./.test(reason) : cause !== undefined
+/** Whether a worker runs and the main mail server works. */
+export function canEmailOrganizers(facts: Facts): boolean {
+  const outage = findMailOutage(facts)
+  return facts.jobs?.worker === 'up' && (!outage || isBroadcast(outage))
 }
 
 function checkBackup({ backup, now, uptime }: Pick<Facts, 'now' | 'uptime' | 'backup'>): Finding {

@@ -1,5 +1,6 @@
 import { db, type Tx } from '../db/client.ts'
-import type { BackupState } from '../db/generated/client.ts'
+import { type BackupState, Prisma } from '../db/generated/client.ts'
+import { attemptedMailIdsSql, queueStatsSql } from '../db/queue-tables.ts'
 import { livenessSpace } from '../jobs/liveness.ts'
 import type { Problem, Refusal } from './rules.ts'
 
@@ -15,19 +16,11 @@ export type QueueRow = {
 
 /** The live workers and the jobs that are due, in one row. */
 export function readQueue(): Promise<QueueRow[]> {
-  // Bulk mail may take its time, so only other jobs count as too old. Every live worker, in any process, holds an
-  // advisory lock (lib/jobs/liveness.ts).
+  // Every live worker, in any process, holds an advisory lock (lib/jobs/liveness.ts).
   return db().$queryRaw<QueueRow[]>`
     SELECT (SELECT count(*)::int FROM pg_locks WHERE locktype = 'advisory' AND classid = ${livenessSpace}::oid AND objsubid = 2 AND granted
-              AND database = (SELECT oid FROM pg_database WHERE datname = current_database())) AS "workers",
-           count(*) FILTER (WHERE run_at <= now() AND attempts < max_attempts)::int AS "waiting",
-           count(*) FILTER (WHERE attempts >= max_attempts)::int AS "failed",
-           coalesce(extract(epoch FROM now() - min(run_at) FILTER (WHERE run_at <= now() AND attempts < max_attempts
-             AND priority <= 0)), 0)::int AS "oldest",
-           coalesce(extract(epoch FROM now() - min(run_at) FILTER (WHERE run_at <= now() AND attempts < max_attempts
-             AND locked_at IS NULL)), 0)::int AS "untaken",
-           extract(epoch FROM now() - max(locked_at))::int AS "taken"
-      FROM graphile_worker._private_jobs`
+              AND database = (SELECT oid FROM pg_database WHERE datname = current_database())) AS "workers", stats.*
+      FROM (${Prisma.raw(queueStatsSql)}) AS stats`
 }
 
 /**
@@ -38,12 +31,14 @@ export function readRefusals(): Promise<Refusal[]> {
   return db().$queryRaw<Refusal[]>`
     WITH sent AS (SELECT max("sentAt") AS at FROM "OutgoingMail")
     SELECT min("lastError") AS "reason", count(*)::int AS "count", min("createdAt") AS "since",
+           "errorCause" AS "cause", "errorSetting" AS "setting", "errorCommand" AS "command",
            count(DISTINCT "recipient") FILTER (WHERE "createdAt" > coalesce((SELECT at FROM sent), '-infinity'))::int AS "recipients",
            (SELECT at FROM sent) AS "lastSentAt"
       FROM "OutgoingMail"
-     WHERE "id" = ANY(ARRAY(SELECT (payload->>'mailId')::uuid FROM graphile_worker._private_jobs WHERE attempts > 0))
+     WHERE "id" = ANY(ARRAY(${Prisma.raw(attemptedMailIdsSql)}))
        AND "lastError" IS NOT NULL AND num_nonnulls("sentAt", "failedAt", "droppedAt") = 0
-     GROUP BY split_part("lastError", ' It said: ', 1) ORDER BY count(*) DESC, "reason"`
+     GROUP BY "errorCause", "errorSetting", "errorCommand", coalesce(left("errorResponse", 3), "lastError")
+     ORDER BY count(*) DESC, "reason"`
 }
 
 /** Null before the first attempt at a backup. */

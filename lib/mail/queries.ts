@@ -108,5 +108,6 @@ async function countHeldMails(): Promise<HeldMails[]> {
   return db().$queryRaw<HeldMails[]>`
     SELECT count(*)::int AS count, min("lastError") AS reason FROM "OutgoingMail"
      WHERE "lastError" IS NOT NULL AND "sentAt" IS NULL AND "failedAt" IS NULL AND "droppedAt" IS NULL
-     GROUP BY split_part("lastError", ' It said: ', 1) ORDER BY count(*) DESC, reason LIMIT 5`
+     GROUP BY "errorCause", "errorSetting", "errorCommand", coalesce(left("errorResponse", 3), "lastError")
+     ORDER BY count(*) DESC, reason LIMIT 5`
 }

@@ -80,12 +80,16 @@ export function isProbablyDead(reason: string): boolean {
   return probablyDead.test(reason)
 }
 
+export type FailedDelivery = { failedAt: Date; errorResponse: string }
+
 /**
  * Whether an address is dead by the emails that failed since the last one that arrived. Their bounces must be a day apart,
  * since one outage can return several emails.
  */
-export function keepsBouncing(failed: readonly { failedAt: Date; lastError: string }[]): boolean {
-  const times = failed.filter(({ lastError }) => isProbablyDead(lastError)).map(({ failedAt }) => failedAt.getTime())
+export function keepsBouncing(failed: readonly FailedDelivery[]): boolean {
+  const times = failed
+    .filter(({ errorResponse }) => isProbablyDead(errorResponse))
+    .map(({ failedAt }) => failedAt.getTime())
   return Math.max(...times) - Math.min(...times) >= 86_400_000
 }
 

@@ -27,6 +27,18 @@ export type DeliveryCause =
   | 'busy'
   | 'unknown'
 
+/** The setting that names a mail server. */
+export type MailSetting = 'MAIL_URL' | 'MAIL_BROADCAST_URL'
+
+/** A failure as `OutgoingMail` stores it. `lastError` is text for people; code reads only the other fields. */
+export type MailFailure = {
+  lastError: string
+  errorCause?: DeliveryCause
+  errorSetting?: MailSetting
+  errorCommand?: string | null
+  errorResponse?: string | null
+}
+
 const certificate = /CERT|SELF_SIGNED|ALTNAME|LEAF_SIGNATURE/
 const noLogin = /authentication (?:is )?(?:required|needed)|not authenticated|must (?:authenticate|log ?in)/i
 /** Microsoft 365, with 5.7.30 or 5.7.139. Both codes have other meanings too. */
@@ -67,6 +79,12 @@ export function causeOf(error: DeliveryError): DeliveryCause {
 /** Whether another attempt is useless. A refusal that we don't recognize may be a limit or a wrong setting, so it is not. */
 export function isFinal(error: DeliveryError): boolean {
   return (error.responseCode ?? 0) >= 500 && ['dead-address', 'recipient', 'message'].includes(causeOf(error))
+}
+
+/** Whether a failure affects all emails. A “try later” in reply to a recipient or a message may affect just that email. */
+export function isServerWideFailure(cause: DeliveryCause | null, command: string | null): boolean {
+  if (cause === 'busy') return command !== 'RCPT TO' && command !== 'DATA'
+  return cause !== null && !['dead-address', 'recipient', 'message', 'unknown'].includes(cause)
 }
 
 /** What the operator should do. Null if the server’s response has to explain it. */

@@ -8,7 +8,14 @@ import { log } from '../log.ts'
 import { farewells, type MailKind, type MailTemplates, type RenderedMail } from './kinds.ts'
 import { sampleGuestDomain } from './rules.ts'
 import { cleanResponse } from './rules-bounce.ts'
-import { adviceFor, causeOf, type DeliveryError, isFinal } from './rules-delivery.ts'
+import {
+  adviceFor,
+  causeOf,
+  type DeliveryError,
+  isFinal,
+  type MailFailure,
+  type MailSetting,
+} from './rules-delivery.ts'
 import { beginTry, deleteMail, markMail, reserveTurn } from './store.ts'
 import { isAskedFor, suppressRecipient } from './store-suppressed.ts'
 import { sendMessage, serverFor } from './transport.ts'
@@ -24,24 +31,25 @@ export async function sendQueuedMail(templates: MailTemplates, mailId: string, {
   if (mail.recipient.endsWith(`@${sampleGuestDomain}`)) return endMail(mail, { dropped: true })
   const render = templates[mail.kind as MailKind] as (payload: unknown, to: string) => Promise<RenderedMail | null>
   let response: string | null
-  let setting = 'MAIL_URL'
+  let setting: MailSetting = 'MAIL_URL'
   try {
     const stopped = isAskedFor(mail.kind) ? null : mail.suppressed
-    if (stopped) return await endMail(mail, { error: `We no longer email this address. ${stopped}`, final: true })
+    if (stopped)
+      return await endMail(mail, { failure: { lastError: `We no longer email this address. ${stopped}` }, final: true })
     const rendered = await render(mail.payload, mail.recipient)
     if (!rendered) return await endMail(mail, { dropped: true })
     setting = serverFor(rendered).setting
     await awaitTurn()
     response = await sendMessage(mailId, mail.recipient, rendered)
   } catch (error) {
-    const reason = reasonOf(error, setting)
+    const failure = failureOf(error, setting)
     const final = last || isFinal(error as DeliveryError)
-    if (final) await endMail(mail, { error: reason, final })
-    else await markMail(mailId, { error: reason, final })
+    if (final) await endMail(mail, { failure, final })
+    else await markMail(mailId, { failure, final })
     log().warn({ mailId, kind: mail.kind, final, code: (error as { code?: string }).code }, 'a mail was not accepted')
     // Anyone can type an address into a form, which must have no effect (rule 4).
-    if (causeOf(error as DeliveryError) === 'dead-address' && !isAskedFor(mail.kind))
-      await transaction((tx) => suppressRecipient(tx, mailId, reason))
+    if (failure.errorCause === 'dead-address' && !isAskedFor(mail.kind))
+      await transaction((tx) => suppressRecipient(tx, mailId, failure.lastError))
     if (final) return
     throw new Error(`mail ${mailId} was not accepted`)
   }
@@ -68,14 +76,16 @@ function endMail({ id, kind }: { id: string; kind: string }, end: Parameters<typ
   return farewells.includes(kind) ? deleteMail(id) : markMail(id, end)
 }
 
-/** The reason of a failure and what to do, for organizers. Contains neither the content nor the recipient. */
-function reasonOf(error: unknown, setting: string): string {
+/** The cause of a failure, with a text that tells organizers what to do. Contains neither the content nor the recipient. */
+function failureOf(error: unknown, setting: MailSetting): MailFailure {
   const { code, originalCode, command, responseCode, response } = error as DeliveryError
-  if (!code && !responseCode) return error instanceof Error ? cleanResponse(error.message) : 'Unknown.'
-  const advice = adviceFor[causeOf(error as DeliveryError)]?.replaceAll('MAIL_URL', setting)
-  if (!responseCode) return `${advice} (${originalCode ?? code})`
+  if (!code && !responseCode) return { lastError: error instanceof Error ? cleanResponse(error.message) : 'Unknown.' }
+  const failure = { errorCause: causeOf(error as DeliveryError), errorSetting: setting }
+  const advice = adviceFor[failure.errorCause]?.replaceAll('MAIL_URL', setting)
+  if (!responseCode) return { ...failure, lastError: `${advice} (${originalCode ?? code})` }
   const server = setting === 'MAIL_URL' ? 'The mail server' : `The mail server in ${setting}`
   const refused = `${server} refused it with ${responseCode}${command ? ` at ${command}` : ''}.`
-  const said = response ? ` It said: ${cleanResponse(response)}` : ''
-  return `${advice ? `${advice} ` : ''}${refused}${said}`
+  const errorResponse = response ? cleanResponse(response) : null
+  const lastError = [advice, refused, errorResponse && `It said: ${errorResponse}`].filter(Boolean).join(' ')
+  return { ...failure, lastError, errorCommand: command ?? null, errorResponse }
 }

@@ -1,5 +1,8 @@
 import { clockTimestamp, db, type Tx } from '../db/client.ts'
 import { isId } from '../ids.ts'
+import type { FailedDelivery } from './rules-bounce.ts'
+import type { MailFailure } from './rules-delivery.ts'
+import { noFailure } from './store.ts'
 
 /** The kinds that someone has just asked for. They are sent to suppressed addresses too: the mailbox may work again. */
 const askedFor = [
@@ -65,19 +68,19 @@ export async function findBounced(tx: Tx, ids: readonly string[]): Promise<strin
 }
 
 /** Puts an email on the list of failed ones. */
-export async function markBounced(tx: Tx, id: string, lastError: string): Promise<void> {
+export async function markBounced(tx: Tx, id: string, failure: MailFailure): Promise<void> {
   await tx.outgoingMail.updateMany({
     where: { id },
-    data: { sentAt: null, failedAt: await clockTimestamp(tx), lastError },
+    data: { ...noFailure, ...failure, sentAt: null, failedAt: await clockTimestamp(tx) },
   })
 }
 
 /** The failed emails to the recipient of an email, since the last one that was sent and did not come back. */
-export async function listFailedInARow(tx: Tx, mailId: string): Promise<{ failedAt: Date; lastError: string }[]> {
+export async function listFailedInARow(tx: Tx, mailId: string): Promise<FailedDelivery[]> {
   return tx.$queryRaw`
     WITH theirs AS (
       SELECT * FROM "OutgoingMail" WHERE "recipient" = (SELECT "recipient" FROM "OutgoingMail" WHERE "id" = ${mailId}::uuid))
-    SELECT "failedAt", "lastError" FROM theirs
-     WHERE "failedAt" IS NOT NULL AND "lastError" IS NOT NULL
+    SELECT "failedAt", "errorResponse" FROM theirs
+     WHERE "failedAt" IS NOT NULL AND "errorResponse" IS NOT NULL
        AND "createdAt" > ALL (SELECT "createdAt" FROM theirs WHERE "sentAt" IS NOT NULL)`
 }

@@ -1,6 +1,16 @@
 import { db, type Tx } from '../db/client.ts'
 import { type OutgoingMail, Prisma } from '../db/generated/client.ts'
 import { signsIn } from './rules.ts'
+import type { MailFailure } from './rules-delivery.ts'
+
+/** Clears the columns that describe an email's last failure. */
+export const noFailure = {
+  lastError: null,
+  errorCause: null,
+  errorSetting: null,
+  errorCommand: null,
+  errorResponse: null,
+}
 
 /** The email; null if it was deleted. */
 export async function findMail(id: string): Promise<OutgoingMail | null> {
@@ -31,7 +41,7 @@ export async function lockMail(tx: Tx, id: string): Promise<OutgoingMail | null>
 
 /** Makes a failed email wait for delivery again. */
 export async function reopenMail(tx: Tx, id: string): Promise<void> {
-  await tx.outgoingMail.update({ where: { id }, data: { failedAt: null, lastError: null } })
+  await tx.outgoingMail.update({ where: { id }, data: { ...noFailure, failedAt: null } })
 }
 
 /** Failed emails that can be sent again, except those to addresses that don't work. */
@@ -50,7 +60,9 @@ export async function countResendable(): Promise<number> {
 export async function reopenFailedMails(tx: Tx): Promise<string[]> {
   const rows = await tx.$queryRaw<{ id: string }[]>`
     WITH reopened AS (
-      UPDATE "OutgoingMail" SET "failedAt" = NULL, "lastError" = NULL WHERE ${resendable()} RETURNING "id", "createdAt")
+      UPDATE "OutgoingMail" SET "failedAt" = NULL, "lastError" = NULL, "errorCause" = NULL, "errorSetting" = NULL,
+        "errorCommand" = NULL, "errorResponse" = NULL
+       WHERE ${resendable()} RETURNING "id", "createdAt")
     SELECT "id" FROM reopened ORDER BY "createdAt", "id"`
   return rows.map(({ id }) => id)
 }
@@ -69,15 +81,20 @@ export async function countMails(): Promise<MailCount[]> {
 /** Records the result of an attempt. */
 export async function markMail(
   id: string,
-  end: { sent: true; response: string | null } | { dropped: true } | { error: string; final: boolean },
+  end: { sent: true; response: string | null } | { dropped: true } | { failure: MailFailure; final: boolean },
 ): Promise<void> {
   const now = new Date()
   const data =
     'sent' in end
-      ? { sentAt: now, lastError: null, failedAt: null, response: end.response }
+      ? { ...noFailure, sentAt: now, failedAt: null, response: end.response }
       : 'dropped' in end
         ? { droppedAt: now }
-        : { lastError: end.error.slice(0, 500), ...(end.final && { failedAt: now }) }
+        : {
+            ...noFailure,
+            ...end.failure,
+            lastError: end.failure.lastError.slice(0, 500),
+            ...(end.final && { failedAt: now }),
+          }
   // Not `update`, which throws if the recipient and this row were deleted in the meantime.
   await db().outgoingMail.updateMany({ where: { id }, data })
 }

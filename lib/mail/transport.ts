@@ -2,6 +2,7 @@ import { createTransport, type Transporter } from 'nodemailer'
 import { env } from '../env.ts'
 import type { RenderedMail } from './kinds.ts'
 import { mailboxOf } from './rules.ts'
+import type { MailSetting } from './rules-delivery.ts'
 import { type LocalAttachment, putLocalMail } from './store.ts'
 
 const shared = globalThis as { __quorumMail?: Transporter; __quorumBroadcast?: Transporter }
@@ -28,7 +29,7 @@ export function transportOptions(mailUrl: string) {
 type Pool = keyof typeof shared
 
 /** The mail server for an email, and the setting that names it. Only emails to subscribers have List-Unsubscribe. */
-export function serverFor(mail: RenderedMail): { url: string | null; setting: string; pool: Pool } {
+export function serverFor(mail: RenderedMail): { url: string | null; setting: MailSetting; pool: Pool } {
   const { mailUrl, mailBroadcastUrl } = env()
   return mailBroadcastUrl && mail.headers?.['List-Unsubscribe']
     ? { url: mailBroadcastUrl, setting: 'MAIL_BROADCAST_URL', pool: '__quorumBroadcast' }

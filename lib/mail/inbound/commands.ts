@@ -21,7 +21,7 @@ export async function takeBounce(tx: Tx, bounce: BouncedMail): Promise<boolean> 
   if (!mailId) return false
   const said = cleanResponse(bounce.reason || bounce.status)
   const reason = said ? `It came back. The recipient’s server said: ${said}` : 'It came back without a reason.'
-  await markBounced(tx, mailId, reason)
+  await markBounced(tx, mailId, { lastError: reason, errorResponse: said || null })
   const isDead = isDeadAddress(bounce) || (isProbablyDead(said) && keepsBouncing(await listFailedInARow(tx, mailId)))
   if (isDead) await suppressRecipient(tx, mailId, reason)
   return true

@@ -21,11 +21,12 @@ import { scrape } from '#lib/health/scrape'
 import { startWatch } from '#lib/health/watch'
 import { livenessSpace } from '#lib/jobs/liveness'
 import { enqueueMail } from '#lib/mail/outbox'
+import { getHeldMails } from '#lib/mail/queries'
 import { sendQueuedMail } from '#lib/mail/send'
 import { closeTransport } from '#lib/mail/transport'
 import { mailTemplates, workers } from '#lib/wire'
 import { databaseUrl } from '#tests/support/database'
-import { aMember } from '#tests/support/factories'
+import { aMember, valued } from '#tests/support/factories'
 import { deliver, mailbox, queued } from '#tests/support/mails'
 import { emptyDatabase } from '#tests/support/other-database'
 import { rowsOf } from '#tests/support/rows'
@@ -234,6 +235,14 @@ describe('refused email', () => {
     await useSmtp({ recipient })
     await email(...names)
     expect(await problemsAfter(10)).toHaveLength(count)
+  })
+
+  it('is recognized and grouped by its stored cause, whatever the text says', async () => {
+    await useSmtp({ login: '535 wrong password' })
+    await email('ana', 'bo')
+    await db().$executeRaw`UPDATE "OutgoingMail" SET "lastError" = 'Not MAIL_BROADCAST_URL, ' || "recipient"`
+    expect(await problemsAfter(6)).toMatchObject([{ title: 'Email isn’t going out (2 emails waiting)' }])
+    expect(valued(await getHeldMails(await aMember('Olga', 'organizer')))).toMatchObject([{ count: 2 }])
   })
 
   it('is no problem if a few full mailboxes remain of an invitation', async () => {

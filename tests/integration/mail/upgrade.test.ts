@@ -2,6 +2,7 @@ import { expect, it } from 'vitest'
 import { applyMigrations, migrateQueue } from '#lib/db/migrate/migrate'
 import { migrationNames } from '#lib/db/migrate/migrations'
 import { newId } from '#lib/ids'
+import { adviceFor } from '#lib/mail/rules-delivery'
 import { meetingRow } from '#tests/support/meeting'
 import { emptyDatabase } from '#tests/support/other-database'
 import { insertion, rowsOf } from '#tests/support/rows'
@@ -31,4 +32,30 @@ it('tells the subscriptions that a bounce ended in 0.2.0 from those that people 
     { email: 'bounced@example.org' },
   ])
   expect(await rowsOf(url, 'SELECT "emailAt" FROM "InboundHook"')).toEqual([{ emailAt: repliedAt }])
+})
+
+it('derives the cause of failures that 0.4.0 stored only as text', async () => {
+  const url = await emptyDatabase()
+  const names = await migrationNames()
+  await applyMigrations(url, names.slice(0, names.indexOf('20261226232054_board_drafts') + 1))
+  const [main, broadcast] = ['MAIL_URL', 'MAIL_BROADCAST_URL']
+  const refused = 'refused it with 451 at RCPT TO. It said: 451 at DATA. It said: no'
+  const refusal = ['RCPT TO', '451 at DATA. It said: no']
+  const rows = [
+    ...Object.entries(adviceFor).flatMap(([cause, advice]) =>
+      advice ? [[`${advice} The mail server ${refused}`, cause, main, ...refusal]] : [],
+    ),
+    [`The mail server in ${broadcast} ${refused}`, 'unknown', broadcast, ...refusal],
+    [`${adviceFor.unreachable?.replace(main, broadcast)} (ECONNREFUSED)`, 'unreachable', broadcast, null, null],
+    ['It came back. The recipient’s server said: 550 5.5.0 No', null, null, null, '550 5.5.0 No'],
+    ['The template failed.', null, null, null, null],
+  ]
+  for (const [attempts, [lastError]] of rows.entries()) {
+    const mail = { id: newId(), kind: 'test', recipient: 'ana@example.org', payload: {}, attempts, lastError }
+    await rowsOf(url, ...insertion('OutgoingMail', mail))
+  }
+  await applyMigrations(url)
+  const columns = '"lastError", "errorCause", "errorSetting", "errorCommand", "errorResponse"'
+  const stored = await rowsOf(url, `SELECT ARRAY[${columns}] AS "row" FROM "OutgoingMail" ORDER BY "attempts"`)
+  expect(stored).toEqual(rows.map((row) => ({ row })))
 })

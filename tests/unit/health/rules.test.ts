@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest'
-import { type BackupFacts, backsUpDaily, type Facts, findProblems } from '#lib/health/rules'
-import { adviceFor } from '#lib/mail/rules-delivery'
+import { type BackupFacts, backsUpDaily, type Facts, findProblems, type Refusal } from '#lib/health/rules'
 
 const now = new Date('2027-03-14T12:00:00Z')
 const hoursAgo = (hours: number) => new Date(now.getTime() - hours * 3_600_000)
@@ -45,8 +44,9 @@ it.each<[Partial<Facts>, RegExp]>([
 })
 
 it('reports the server for subscribers while other email goes out, and the main server first', () => {
-  const main = { reason: String(adviceFor.password), count: 2, since: hoursAgo(1), recipients: 0, lastSentAt: now }
-  const broadcast = { ...main, reason: main.reason.replace('MAIL_URL', 'MAIL_BROADCAST_URL') }
+  const failure = { cause: 'password', command: 'AUTH PLAIN', count: 2, since: hoursAgo(1), recipients: 0 } as const
+  const main: Refusal = { ...failure, setting: 'MAIL_URL', reason: 'One.', lastSentAt: now }
+  const broadcast: Refusal = { ...main, setting: 'MAIL_BROADCAST_URL', reason: 'Other.' }
   expect(said({ refusals: [main] })).toEqual([])
   expect(said({ refusals: [broadcast] })).toEqual([
     `mail: Email to subscribers isn’t going out (2 emails waiting). ${broadcast.reason}`,
