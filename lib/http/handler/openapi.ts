@@ -88,12 +88,17 @@ function responsesOf(operation: Operation): Json {
 }
 
 function parametersOf(schema: z.ZodType, place: 'path' | 'query'): Json[] {
-  const { properties = {}, required = [] } = schemaOf(schema, 'input') as { properties?: Json; required?: string[] }
-  return Object.entries(properties).map(([name, of]) => ({
+  const { properties = {}, required = [] } = schemaOf(schema, 'input') as {
+    properties?: Record<string, Json>
+    required?: string[]
+  }
+  // API viewers show a parameter's own description, not that of its schema.
+  return Object.entries(properties).map(([name, { description, ...rest }]) => ({
     name,
     in: place,
+    ...(description !== undefined && { description }),
     required: required.includes(name),
-    schema: of,
+    schema: rest,
   }))
 }
 

@@ -105,3 +105,30 @@ it('includes schemas, examples and codes', () => {
     },
   })
 })
+
+it.each<[string, z.ZodType]>([
+  ['a plain field', z.string().describe('The size.')],
+  ['a field that is made optional afterwards', z.string().describe('The size.').optional()],
+  ['a field with a default', z.string().default('tall').describe('The size.')],
+  ['a field that is refined afterwards', z.string().describe('The size.').min(1).refine(Boolean)],
+  ['a field that is transformed afterwards', z.string().describe('The size.').transform(Number)],
+  ['a transformed field', z.string().transform(Number).describe('The size.')],
+  ['a preprocessed field', z.preprocess(String, z.string()).describe('The size.')],
+  ['a nullable field', z.string().nullable().describe('The size.')],
+])('includes the description of %s', (_name, size) => {
+  const cup = z.object({ size })
+  const schemas = { params: cup, query: cup, body: cup, answers: { 200: z.object({ size: size.describe('Served.') }) } }
+  const fill = operation({ method: 'POST', path: '/api/{size}', tag: 'cups', summary: 'Fills a cup.', ...schemas })
+  const described = (description: string) => ({
+    content: { 'application/json': { schema: { properties: { size: { description } } } } },
+  })
+  expect(makeDocument({ fill }).paths).toMatchObject({
+    '/api/{size}': {
+      post: {
+        parameters: [{ description: 'The size.' }, { description: 'The size.' }],
+        requestBody: described('The size.'),
+        responses: { 200: described('Served.') },
+      },
+    },
+  })
+})
