@@ -1,8 +1,9 @@
 'use client'
 
-import { type ReactNode, useActionState } from 'react'
+import type { ReactNode } from 'react'
 import { FormErrors } from '#components/ui/form-errors.tsx'
-import { type FormAction, untouched } from './form-state.ts'
+import type { FormAction } from './form-state.ts'
+import { useForm } from './use-form.ts'
 
 /** A form with one button and hidden fields. Shows errors above the button. Works without JavaScript. */
 export function ActionForm({
@@ -16,10 +17,10 @@ export function ActionForm({
   className?: string
   children: ReactNode
 }): ReactNode {
-  const [state, submit] = useActionState(action, untouched)
+  const { failure, submit } = useForm(action)
   return (
     <form action={submit} className={className}>
-      <FormErrors failure={state.failure} />
+      <FormErrors failure={failure} />
       {Object.entries(fields).map(([name, value]) => (
         <input key={name} type="hidden" name={name} value={value} />
       ))}

@@ -1,11 +1,12 @@
 'use client'
 
-import { type ReactNode, useActionState, useState } from 'react'
+import { type ReactNode, useState } from 'react'
 import { ErrorSummary } from '#components/desk/error-summary.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { DeskPerson } from '#lib/people/view-organizers'
-import { type FormAction, untouched } from './form-state.ts'
+import type { FormAction } from './form-state.ts'
+import { useForm } from './use-form.ts'
 
 /** Changes a person's tags. */
 export function TagsForm({
@@ -15,22 +16,20 @@ export function TagsForm({
   person: Pick<DeskPerson, 'id' | 'tags'>
   changeTags: FormAction
 }): ReactNode {
-  const [{ failure, values }, submit] = useActionState(changeTags, untouched)
+  const { failure, submit, field, typed } = useForm(changeTags, { scope: 'tags' })
   // The page's other forms refresh `tags`, but not what is typed here.
   const [opened] = useState(tags)
   return (
     <form action={submit} className="grid max-w-[34rem] gap-4">
       <ErrorSummary failure={failure} scope="tags" />
       <input type="hidden" name="personId" value={id} />
-      <input type="hidden" name="seen" value={values.seen ?? opened.join()} />
+      <input type="hidden" name="seen" value={typed.seen ?? opened.join()} />
       <TextInput
-        scope="tags"
-        name="tags"
+        {...field('tags')}
         label="Tags"
         hint="Separated by commas, such as: speaker, host. Only organizers see them, and the person if they download their data."
         optional
-        defaultValue={failure ? values.tags : opened.join(', ')}
-        errors={failure?.fields?.tags}
+        defaultValue={failure ? typed.tags : opened.join(', ')}
       />
       <div>
         <SubmitButton variant="secondary">Save tags</SubmitButton>

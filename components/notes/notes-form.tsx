@@ -1,6 +1,6 @@
 'use client'
 
-import { type ReactNode, useActionState, useState } from 'react'
+import { type ReactNode, useState } from 'react'
 import { Autosave } from '#components/editor/autosave.tsx'
 import { MarkdownEditor } from '#components/editor/markdown-editor.tsx'
 import { saveIntentOf, TextButtons } from '#components/editor/text-buttons.tsx'
@@ -17,7 +17,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import type { BoardRecord } from '#lib/notes/board-privacy'
 import type { DeskNotes } from '#lib/notes/view'
 import type { TextHistory } from '#lib/site/versions/view'
-import { untouched } from '../desk/form-state.ts'
+import { useForm } from '../desk/use-form.ts'
 import { type TextFormAction, textValues } from '../editor/text-state.ts'
 import { notesValues } from './notes-values.ts'
 
@@ -56,9 +56,10 @@ export function NotesForm({
   /** What publishing does, below the buttons. */
   children?: ReactNode
 }): ReactNode {
-  const [state, submit] = useActionState(action, untouched)
-  const typed = textValues(notesValues(notes), history, state)
-  const field = (name: string) => ({ scope, name, defaultValue: typed[name], errors: state.failure?.fields?.[name] })
+  const { state, submit, field, typed } = useForm(action, {
+    scope,
+    defaults: (result) => textValues(notesValues(notes), history, result),
+  })
   const text = { textKind: 'notes', textId: eventId } as const
   const isPublished = notes.status === 'published'
   const [marksNames, setMarksNames] = useState(false)

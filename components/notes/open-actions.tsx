@@ -1,13 +1,14 @@
 'use client'
 
-import { type ReactNode, useActionState } from 'react'
+import type { ReactNode } from 'react'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { formatShortDay } from '#lib/date-format'
 import type { OpenAction } from '#lib/notes/actions/schema'
 import { paths } from '#lib/paths'
-import { type FormAction, untouched } from '../desk/form-state.ts'
+import type { FormAction } from '../desk/form-state.ts'
+import { useForm } from '../desk/use-form.ts'
 
 /** A longer list starts folded. */
 const fewActions = 3
@@ -40,9 +41,9 @@ export function OpenActions({
 }
 
 function ActionForm({ action, checkOff }: { action: OpenAction; checkOff: FormAction }): ReactNode {
-  const [{ failure, values }, submit] = useActionState(checkOff, untouched)
+  const { failure, submit, typed } = useForm(checkOff)
   // Without JavaScript the list renders anew, and React may give this form the result of another row. So compare the text.
-  const done = values.done === 'true' && values.text === action.text
+  const done = typed.done === 'true' && typed.text === action.text
   const label = done ? 'Undo' : 'Done'
   return (
     <form action={submit} className="grid gap-2">

@@ -1,17 +1,17 @@
 'use client'
 
-import { type ReactNode, useActionState } from 'react'
+import type { ReactNode } from 'react'
 import { ErrorSummary } from '#components/desk/error-summary.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import { type FormAction, untouched } from '../desk/form-state.ts'
+import type { FormAction } from '../desk/form-state.ts'
+import { useForm } from '../desk/use-form.ts'
 
 const scope = 'organizer'
 
 /** Makes a member, a subscriber or someone new an organizer. */
 export function AddOrganizer({ action }: { action: FormAction }): ReactNode {
-  const [{ failure, values }, submit] = useActionState(action, untouched)
-  const field = (name: string) => ({ scope, name, defaultValue: values[name], errors: failure?.fields?.[name] })
+  const { failure, submit, field } = useForm(action, { scope })
   return (
     <details className="fold mb-6" open={Boolean(failure)}>
       <summary>Add an organizer</summary>

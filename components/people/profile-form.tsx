@@ -1,12 +1,13 @@
 'use client'
 
-import { type ReactNode, useActionState } from 'react'
+import type { ReactNode } from 'react'
 import { TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SaidOnce } from '#components/ui/said-once.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { SuggestInput, type Suggestion } from '#components/ui/suggest-input.tsx'
 import type { Failure } from '#lib/result'
+import { useForm } from '../desk/use-form.ts'
 
 export type ProfileState = {
   saved: boolean
@@ -26,29 +27,21 @@ export function ProfileForm({
   zones: readonly Suggestion[]
   action: (before: ProfileState, form: FormData) => Promise<ProfileState>
 }): ReactNode {
-  const [state, submit] = useActionState(action, { saved: false, values: { name, timeZone }, failure: null })
+  const { state, failure, submit, field, typed } = useForm(action, {
+    initial: { saved: false, values: { name, timeZone }, failure: null },
+  })
   return (
     <form action={submit} className="grid max-w-[28rem] gap-5">
-      <FormErrors failure={state.failure} />
+      <FormErrors failure={failure} />
       {state.saved ? <SaidOnce key={state.at} title="Saved." /> : null}
-      <TextInput
-        key={`name ${state.values.name}`}
-        name="name"
-        label="Name"
-        autoComplete="name"
-        required
-        defaultValue={state.values.name}
-        errors={state.failure?.fields?.name}
-      />
+      <TextInput key={`name ${typed.name}`} {...field('name')} label="Name" autoComplete="name" required />
       <SuggestInput
-        key={`zone ${state.values.timeZone}`}
-        name="timeZone"
+        key={`zone ${typed.timeZone}`}
+        {...field('timeZone')}
         label="Time zone"
         hint="Leave blank to use your device’s."
         optional
         options={zones}
-        defaultValue={state.values.timeZone}
-        errors={state.failure?.fields?.timeZone}
       />
       <div>
         <SubmitButton>Save</SubmitButton>

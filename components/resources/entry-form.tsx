@@ -1,6 +1,6 @@
 'use client'
 
-import { type ReactNode, useActionState } from 'react'
+import type { ReactNode } from 'react'
 import { Autosave } from '#components/editor/autosave.tsx'
 import { MarkdownEditor } from '#components/editor/markdown-editor.tsx'
 import { saveIntentOf, TextButtons } from '#components/editor/text-buttons.tsx'
@@ -11,7 +11,8 @@ import { Select, TextArea, TextInput } from '#components/ui/field.tsx'
 import { entryRef } from '#lib/notes/editor/view'
 import { type EntryStatus, entryKinds } from '#lib/resources/view-entry'
 import type { TextHistory } from '#lib/site/versions/view'
-import { type FormValues, untouched } from '../desk/form-state.ts'
+import type { FormValues } from '../desk/form-state.ts'
+import { useForm } from '../desk/use-form.ts'
 import { type TextFormAction, textValues } from '../editor/text-state.ts'
 
 const scope = 'entry'
@@ -31,9 +32,10 @@ export function EntryForm({
   history: TextHistory
   status: EntryStatus
 }): ReactNode {
-  const [state, submit] = useActionState(action, untouched)
-  const typed = textValues(values, history, state)
-  const field = (name: string) => ({ scope, name, defaultValue: typed[name], errors: state.failure?.fields?.[name] })
+  const { state, submit, field, typed } = useForm(action, {
+    scope,
+    defaults: (result) => textValues(values, history, result),
+  })
   const text = entryRef(values.id ?? 'new')
   const isPublished = status === 'published'
   return (

@@ -1,6 +1,6 @@
 'use client'
 
-import { type ReactNode, useActionState } from 'react'
+import type { ReactNode } from 'react'
 import { ErrorSummary } from '#components/desk/error-summary.tsx'
 import { Select, TextArea, TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
@@ -8,8 +8,9 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import { paths } from '#lib/paths'
 import { kindOrder, resourceKinds } from '#lib/resources/view'
-import { type FormAction, type FormValues, untouched } from '../desk/form-state.ts'
+import type { FormAction, FormValues } from '../desk/form-state.ts'
 import { openedWith } from '../desk/saved-values.ts'
+import { useForm } from '../desk/use-form.ts'
 
 const scope = 'resource'
 
@@ -28,20 +29,16 @@ export function ResourceForm({
   button: string
   isSuggestion?: boolean
 }): ReactNode {
-  const [state, submit] = useActionState(action, untouched)
-  const typed = { ...values, ...state.values }
+  const { state, failure, submit, field, typed } = useForm(action, {
+    scope,
+    defaults: (result) => ({ ...values, ...result.values }),
+  })
   // The unsaved text for one link must not show up in the form for another.
   const subject = (values.id === 'new' && values.url) || values.id
-  const field = (name: string) => ({
-    scope,
-    name,
-    defaultValue: typed[name],
-    errors: state.failure?.fields?.[name],
-  })
   return (
     <form action={submit} className="grid max-w-[46rem] gap-6">
       <UnsavedDraft who={who} name={`resource ${subject}`} answer={state} />
-      <ErrorSummary failure={state.failure} scope={scope} />
+      <ErrorSummary failure={failure} scope={scope} />
       {state.values.existing ? (
         <p>
           <TextLink href={paths.resource(state.values.existing)}>See it in the library</TextLink>

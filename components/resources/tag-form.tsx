@@ -1,25 +1,27 @@
 'use client'
 
-import { type ReactNode, useActionState } from 'react'
+import type { ReactNode } from 'react'
 import { ErrorSummary } from '#components/desk/error-summary.tsx'
 import { Select, TextArea, TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import { curveStages, stageOrder } from '#lib/resources/tags/view'
-import { type FormAction, type FormValues, untouched } from '../desk/form-state.ts'
+import type { FormAction, FormValues } from '../desk/form-state.ts'
 import { openedWith } from '../desk/saved-values.ts'
+import { useForm } from '../desk/use-form.ts'
 
 const scope = 'tag'
 
 /** The form for a tag's definition and its place on the curve. `who` is the organizer's id, for the draft. */
 export function TagForm({ who, action, values }: { who: string; action: FormAction; values: FormValues }): ReactNode {
-  const [state, submit] = useActionState(action, untouched)
-  const typed = { ...values, ...state.values }
-  const field = (name: string) => ({ scope, name, defaultValue: typed[name], errors: state.failure?.fields?.[name] })
+  const { state, failure, submit, field, typed } = useForm(action, {
+    scope,
+    defaults: (result) => ({ ...values, ...result.values }),
+  })
   return (
     <form action={submit} className="grid max-w-[46rem] gap-6">
       <UnsavedDraft who={who} name={`tag ${values.tag}`} answer={state} />
-      <ErrorSummary failure={state.failure} scope={scope} />
+      <ErrorSummary failure={failure} scope={scope} />
       <input type="hidden" name="tag" value={typed.tag} readOnly />
       <input type="hidden" name="revision" value={typed.revision} readOnly />
       <input type="hidden" name="opened" value={typed.opened ?? openedWith(values)} readOnly />

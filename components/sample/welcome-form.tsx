@@ -1,6 +1,6 @@
 'use client'
 
-import { type FormEvent, type ReactNode, startTransition, useActionState, useSyncExternalStore } from 'react'
+import { type FormEvent, type ReactNode, startTransition, useSyncExternalStore } from 'react'
 import { ErrorSummary } from '#components/desk/error-summary.tsx'
 import { PictureField } from '#components/desk/picture-field.tsx'
 import { AccentField } from '#components/site/accent-field.tsx'
@@ -9,7 +9,8 @@ import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { SuggestInput, type Suggestion } from '#components/ui/suggest-input.tsx'
 import { currentZoneName } from '#lib/date-format'
-import { type FormAction, type FormValues, untouched } from '../desk/form-state.ts'
+import type { FormAction } from '../desk/form-state.ts'
+import { useForm } from '../desk/use-form.ts'
 import { notesHiddenBox } from '../site/board-boxes.ts'
 
 const scope = 'welcome'
@@ -30,11 +31,11 @@ export function WelcomeForm({
   backupFolder: string | null
   zones: readonly Suggestion[]
 }): ReactNode {
-  const [state, submit] = useActionState(action, untouched)
   const timeZone = useSyncExternalStore(watchNothing, browserZone, () => '')
-  const typed: FormValues = { name, timeZone, ...state.values }
-  const errors = state.failure?.fields
-  const field = (key: string) => ({ scope, name: key, defaultValue: typed[key], errors: errors?.[key] })
+  const { failure, submit, field, typed } = useForm(action, {
+    scope,
+    defaults: ({ values }) => ({ name, timeZone, ...values }),
+  })
   // React resets a form after its action, which would drop the chosen logo if another field is refused.
   const submitAndKeep = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault()
@@ -43,7 +44,7 @@ export function WelcomeForm({
   }
   return (
     <form action={submit} onSubmit={submitAndKeep} className="grid gap-5">
-      <ErrorSummary failure={state.failure} scope={scope} />
+      <ErrorSummary failure={failure} scope={scope} />
       <TextInput {...field('name')} label="Community name" autoComplete="off" required />
       <TextInput
         {...field('ownName')}
@@ -60,7 +61,7 @@ export function WelcomeForm({
         name="isContact"
         label="Use my email as the contact address"
         hint="Replies to our emails go there. It’s shown on every page."
-        defaultChecked={!state.failure || typed.isContact === 'on'}
+        defaultChecked={!failure || typed.isContact === 'on'}
       />
       <SuggestInput
         key={timeZone}
@@ -70,9 +71,9 @@ export function WelcomeForm({
         options={zones}
         required
       />
-      <PictureField name="logo" scope={scope} label="Logo" optional errors={errors?.logo} />
+      <PictureField name="logo" scope={scope} label="Logo" optional errors={failure?.fields?.logo} />
       <AccentField {...field('accent')} />
-      <Checkbox scope={scope} {...notesHiddenBox} defaultChecked={!state.failure || typed.notesHidden === 'on'} />
+      <Checkbox scope={scope} {...notesHiddenBox} defaultChecked={!failure || typed.notesHidden === 'on'} />
       {backupFolder ? (
         <Notice silent title="This replaces the sample, and anything you added to it.">
           <p>

@@ -1,6 +1,6 @@
 'use client'
 
-import { type ReactNode, useActionState } from 'react'
+import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
 import { PictureField } from '#components/desk/picture-field.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
@@ -8,7 +8,8 @@ import { FormErrors } from '#components/ui/form-errors.tsx'
 import { FormFold } from '#components/ui/form-fold.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { paths } from '#lib/paths'
-import { type FormAction, untouched } from '../desk/form-state.ts'
+import type { FormAction } from '../desk/form-state.ts'
+import { useForm } from '../desk/use-form.ts'
 
 const scope = 'logo'
 
@@ -24,23 +25,23 @@ export function LogoForm({
   remove: FormAction
   open: boolean
 }): ReactNode {
-  const [state, submit] = useActionState(save, untouched)
+  const { failure, submit } = useForm(save)
   const logoUrl = version === null ? null : paths.logo(version)
   const seen = String(version ?? 0)
   return (
     <FormFold
       title="Logo"
       summary={logoUrl ? 'On pages, emails, and link previews' : 'None yet'}
-      open={open || state.failure !== null}
+      open={open || failure !== null}
     >
       <form action={submit} className="grid gap-6">
-        <FormErrors failure={state.failure} scope={scope} />
+        <FormErrors failure={failure} scope={scope} />
         <input type="hidden" name="seen" value={seen} />
         <PictureField
           name="logo"
           scope={scope}
           label={logoUrl ? 'New picture' : 'Picture'}
-          errors={state.failure?.fields?.logo}
+          errors={failure?.fields?.logo}
           thumbnail={logoUrl}
           required
         />

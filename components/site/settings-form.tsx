@@ -1,6 +1,6 @@
 'use client'
 
-import { type ReactNode, useActionState } from 'react'
+import type { ReactNode } from 'react'
 import { ErrorSummary } from '#components/desk/error-summary.tsx'
 import { MarkdownEditor } from '#components/editor/markdown-editor.tsx'
 import { AccentField } from '#components/site/accent-field.tsx'
@@ -11,8 +11,9 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { SuggestInput, type Suggestion } from '#components/ui/suggest-input.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import { defaultHeadline } from '#lib/site/view'
-import { type FormAction, type FormValues, untouched } from '../desk/form-state.ts'
+import type { FormAction, FormValues } from '../desk/form-state.ts'
 import { openedWith } from '../desk/saved-values.ts'
+import { useForm } from '../desk/use-form.ts'
 import { hourCycleWords, settingsBoxes } from './settings-values.ts'
 
 const scope = 'site'
@@ -57,15 +58,15 @@ export function SettingsForm({
   values: FormValues
   zones: readonly Suggestion[]
 }): ReactNode {
-  const [state, submit] = useActionState(action, untouched)
-  const typed = state.failure ? state.values : values
-  const errors = state.failure?.fields
-  const field = (name: string) => ({ scope, name, defaultValue: typed[name], errors: errors?.[name] })
-  const hasError = (names: string[]) => names.some((name) => errors?.[name])
+  const { state, failure, submit, field, typed } = useForm(action, {
+    scope,
+    defaults: (result) => (result.failure ? result.values : values),
+  })
+  const hasError = (names: string[]) => names.some((name) => failure?.fields?.[name])
   return (
     <form action={submit} className="grid max-w-[46rem] gap-6">
       <UnsavedDraft who={who} name="site" answer={state} />
-      <ErrorSummary failure={state.failure} scope={scope} />
+      <ErrorSummary failure={failure} scope={scope} />
       <input key={`revision ${typed.revision}`} type="hidden" name="revision" value={typed.revision} readOnly />
       <input type="hidden" name="opened" value={typed.opened ?? openedWith(values)} readOnly />
       <div className="grid items-start gap-6 sm:grid-cols-2">

@@ -1,6 +1,6 @@
 'use client'
 
-import { type ReactNode, useActionState } from 'react'
+import type { ReactNode } from 'react'
 import { ErrorSummary } from '#components/desk/error-summary.tsx'
 import { ConfirmChange } from '#components/events/edit/confirm-change.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
@@ -9,7 +9,8 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import type { Confirmation } from '#lib/events/changes/view'
 import { paths } from '#lib/paths'
-import { type FormAction, untouched } from '../../desk/form-state.ts'
+import type { FormAction } from '../../desk/form-state.ts'
+import { useForm } from '../../desk/use-form.ts'
 
 /** Asks for a reason and says who will get an email, before the event is canceled. */
 export function CancelForm({
@@ -24,8 +25,7 @@ export function CancelForm({
   eventId: string
   confirmation: Confirmation
 }): ReactNode {
-  const [state, submit] = useActionState(action, untouched)
-  const { failure, values } = state
+  const { state, failure, submit, field } = useForm(action, { scope: 'cancel' })
   return (
     <form action={submit} className="grid gap-6">
       <UnsavedDraft who={who} name={`cancel ${eventId}`} answer={state} />
@@ -33,14 +33,11 @@ export function CancelForm({
       <input type="hidden" name="id" value={eventId} />
       <p>The event and its board stay on the site, marked as canceled.</p>
       <TextArea
-        scope="cancel"
-        name="reason"
+        {...field('reason')}
         label="Reason"
         hint="It goes into the email and on the event’s page."
         rows={4}
         required
-        defaultValue={values.reason}
-        errors={failure?.fields?.reason}
       />
       <ConfirmChange confirmation={confirmation} state={state} scope="cancel" hasReason />
       <div className="flex flex-wrap gap-3">

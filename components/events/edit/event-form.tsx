@@ -1,6 +1,6 @@
 'use client'
 
-import { type ReactNode, useActionState } from 'react'
+import type { ReactNode } from 'react'
 import { Choice } from '#components/events/edit/choice.tsx'
 import { CheckFirst, ConfirmChange } from '#components/events/edit/confirm-change.tsx'
 import { EventLayout } from '#components/events/edit/event-layout.tsx'
@@ -16,9 +16,10 @@ import type { SavedExtras } from '#lib/events/form/queries'
 import { patternWords } from '#lib/events/series/rules'
 import { paths } from '#lib/paths'
 import { type FormValues, untouched } from '../../desk/form-state.ts'
+import { useForm } from '../../desk/use-form.ts'
 import type { SeriesAction } from '../series/series-values.ts'
 import { isRepeating, patternFrom, seriesDefaults } from '../series/series-values.ts'
-import { fieldsOf } from './form-fields.ts'
+import { eventFormValues } from './form-fields.ts'
 
 /** The form for a new event, which can repeat, or an edit. Keeps its values when it is refused. */
 export function EventForm({
@@ -43,14 +44,17 @@ export function EventForm({
   /** What happens on saving. */
   hint: string
 }): ReactNode {
-  const [state, submit] = useActionState(action, { ...untouched, plan: null })
-  const fields = fieldsOf(scope, { ...seriesDefaults, ...values, ...extras.values }, state)
-  const { field, hasError } = fields
+  const fields = useForm(action, {
+    scope,
+    initial: { ...untouched, plan: null },
+    defaults: (result) => eventFormValues({ ...seriesDefaults, ...values, ...extras.values }, result),
+  })
+  const { state, field, hasError } = fields
   const { confirmation, plan } = state
   const { id } = values
   return (
     <EventLayout
-      {...{ fields, extras, state, submit }}
+      {...{ fields, extras }}
       draft={{ who, name: `event ${id ?? `new ${values.copyOf ?? ''}`}` }}
       when={<EventTimeFields field={field} zones={zones} isNew={!id} />}
       options={(live) => (

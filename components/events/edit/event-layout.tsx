@@ -10,7 +10,7 @@ import { ShuffleCover } from '#components/events/edit/shuffle-cover.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import type { SavedExtras } from '#lib/events/form/queries'
-import type { FormState, FormValues } from '../../desk/form-state.ts'
+import type { FormValues } from '../../desk/form-state.ts'
 import { formValues } from '../../desk/form-state.ts'
 import type { Fields } from './form-fields.ts'
 
@@ -23,8 +23,6 @@ const hidden =
 export function EventLayout({
   fields,
   extras,
-  state,
-  submit,
   draft,
   when,
   options,
@@ -32,8 +30,6 @@ export function EventLayout({
 }: {
   fields: Fields
   extras: SavedExtras
-  state: FormState
-  submit: (form: FormData) => void
   /** Whose unsaved changes are kept, and under which name. */
   draft: { who: string; name: string }
   when: ReactNode
@@ -41,7 +37,7 @@ export function EventLayout({
   options: (live: FormValues) => ReactNode
   children: (live: FormValues) => ReactNode
 }): ReactNode {
-  const { field, typed } = fields
+  const { state, submit, field, typed } = fields
   const [live, setLive] = useState(typed)
   return (
     <form

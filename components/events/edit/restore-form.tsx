@@ -1,11 +1,12 @@
 'use client'
 
-import { type ReactNode, useActionState } from 'react'
+import type { ReactNode } from 'react'
 import { ConfirmChange } from '#components/events/edit/confirm-change.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { Confirmation } from '#lib/events/changes/view'
-import { type FormAction, untouched } from '../../desk/form-state.ts'
+import type { FormAction } from '../../desk/form-state.ts'
+import { useForm } from '../../desk/use-form.ts'
 
 /** Restores a canceled event. Says first what follows from that. */
 export function RestoreForm({
@@ -17,12 +18,12 @@ export function RestoreForm({
   eventId: string
   confirmation: Confirmation
 }): ReactNode {
-  const [state, submit] = useActionState(action, untouched)
+  const { state, failure, submit } = useForm(action)
   return (
-    <details className="fold" open={state.failure !== null}>
+    <details className="fold" open={failure !== null}>
       <summary>Is it back on?</summary>
       <form action={submit} className="mt-2 grid max-w-[46rem] gap-5">
-        <FormErrors failure={state.failure} scope="restore" />
+        <FormErrors failure={failure} scope="restore" />
         <input type="hidden" name="id" value={eventId} />
         <p>People keep their seats and places on the waitlist.</p>
         <ConfirmChange confirmation={confirmation} state={state} scope="restore" />

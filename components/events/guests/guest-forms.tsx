@@ -1,12 +1,13 @@
 'use client'
 
-import { type ReactNode, useActionState } from 'react'
+import type { ReactNode } from 'react'
 import { ErrorSummary } from '#components/desk/error-summary.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Select, TextArea, TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
-import { type FormAction, untouched } from '../../desk/form-state.ts'
+import type { FormAction } from '../../desk/form-state.ts'
+import { useForm } from '../../desk/use-form.ts'
 
 /** Adds a guest by hand. */
 export function AddGuestForm({
@@ -19,34 +20,22 @@ export function AddGuestForm({
   /** Whether the event has separate seats in person and online. */
   separate: boolean
 }): ReactNode {
-  const [{ failure, values }, submit] = useActionState(action, untouched)
+  const { failure, submit, field, typed } = useForm(action, { scope: 'guest' })
   return (
     <form action={submit} className="grid max-w-[28rem] gap-4">
       <ErrorSummary failure={failure} scope="guest" />
       <input type="hidden" name="id" value={eventId} />
+      <TextInput {...field('name')} label="Name" autoComplete="off" required maxLength={60} />
       <TextInput
-        scope="guest"
-        name="name"
-        label="Name"
-        autoComplete="off"
-        required
-        maxLength={60}
-        defaultValue={values.name}
-        errors={failure?.fields?.name}
-      />
-      <TextInput
-        scope="guest"
-        name="email"
+        {...field('email')}
         type="email"
         label="Email"
         hint="We’ll email them right away, with a link to cancel."
         autoComplete="off"
         required
-        defaultValue={values.email}
-        errors={failure?.fields?.email}
       />
       {separate ? (
-        <Select key={values.mode} scope="guest" name="mode" label="Joins" defaultValue={values.mode}>
+        <Select key={typed.mode} scope="guest" name="mode" label="Joins" defaultValue={typed.mode}>
           <option value="in-person">In person</option>
           <option value="online">Online</option>
         </Select>
@@ -77,8 +66,7 @@ export function RemoveGuestForm({
   /** The list without this form. */
   back: string
 }): ReactNode {
-  const [state, submit] = useActionState(action, untouched)
-  const { failure, values } = state
+  const { state, failure, submit, field } = useForm(action, { scope: 'remove' })
   return (
     <form action={submit} className="grid max-w-[36rem] gap-4">
       <UnsavedDraft who={who} name={`remove ${eventId} ${guest.id}`} answer={state} />
@@ -88,17 +76,7 @@ export function RemoveGuestForm({
       <p className="wrap-anywhere">
         We’ll email <bdi>{guest.email}</bdi>.{declines ? null : ' If they have a seat, it goes to the waitlist.'}
       </p>
-      <TextArea
-        scope="remove"
-        name="reason"
-        label="Reason"
-        hint="It goes into the email."
-        optional
-        rows={3}
-        maxLength={1000}
-        defaultValue={values.reason}
-        errors={failure?.fields?.reason}
-      />
+      <TextArea {...field('reason')} label="Reason" hint="It goes into the email." optional rows={3} maxLength={1000} />
       <div className="flex flex-wrap gap-3">
         <SubmitButton variant="danger">{declines ? 'Decline RSVP' : 'Remove guest'}</SubmitButton>
         <ButtonLink href={back} variant="secondary">

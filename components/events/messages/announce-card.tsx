@@ -1,11 +1,12 @@
 'use client'
 
-import { type ReactNode, useActionState } from 'react'
+import type { ReactNode } from 'react'
 import { ErrorSummary } from '#components/desk/error-summary.tsx'
 import { TextArea, TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
-import { type FormAction, type FormValues, untouched } from '../../desk/form-state.ts'
+import type { FormAction, FormValues } from '../../desk/form-state.ts'
+import { useForm } from '../../desk/use-form.ts'
 import { subscribersWords } from './announce-words.ts'
 
 const scope = 'invitation'
@@ -26,13 +27,14 @@ export function AnnounceCard({
   late: boolean
   action: FormAction
 }): ReactNode {
-  const [state, submit] = useActionState(action, untouched)
-  const typed = state.failure ? state.values : values
-  const field = (name: string) => ({ scope, name, defaultValue: typed[name], errors: state.failure?.fields?.[name] })
+  const { state, failure, submit, field, typed } = useForm(action, {
+    scope,
+    defaults: (result) => (result.failure ? result.values : values),
+  })
   return (
     <form action={submit} className="grid max-w-[46rem] gap-5">
       <UnsavedDraft who={who} name={`invitation ${values.id}`} answer={state} />
-      <ErrorSummary failure={state.failure} scope={scope} />
+      <ErrorSummary failure={failure} scope={scope} />
       <input type="hidden" name="id" value={values.id} />
       <input type="hidden" name="topics" value={values.topics} />
       <TextArea

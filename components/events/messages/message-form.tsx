@@ -1,12 +1,13 @@
 'use client'
 
-import { type ReactNode, useActionState } from 'react'
+import type { ReactNode } from 'react'
 import { ErrorSummary } from '#components/desk/error-summary.tsx'
 import { Checkbox, Select, TextArea, TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import { type Audience, audiences } from '#lib/events/messages/rules'
-import { type FormAction, type FormValues, untouched } from '../../desk/form-state.ts'
+import type { FormAction, FormValues } from '../../desk/form-state.ts'
+import { useForm } from '../../desk/use-form.ts'
 import { audienceWords } from './message-words.ts'
 
 const scope = 'message'
@@ -37,14 +38,14 @@ export function MessageForm({
   /** The name of the event’s time zone. */
   zone: string
 }): ReactNode {
-  const [state, submit] = useActionState(action, untouched)
-  const typed = state.failure ? state.values : values
-  const errors = state.failure?.fields
-  const field = (name: string) => ({ scope, name, defaultValue: typed[name], errors: errors?.[name] })
+  const { state, failure, submit, field, typed } = useForm(action, {
+    scope,
+    defaults: (result) => (result.failure ? result.values : values),
+  })
   return (
     <form action={submit} className="grid max-w-[46rem] gap-6">
       <UnsavedDraft who={who} name={isNew ? `new message ${values.eventId}` : `message ${values.id}`} answer={state} />
-      <ErrorSummary failure={state.failure} scope={scope} />
+      <ErrorSummary failure={failure} scope={scope} />
       <input type="hidden" name="id" value={typed.id} readOnly />
       <input type="hidden" name="eventId" value={typed.eventId} readOnly />
       <input key={`revision ${typed.revision}`} type="hidden" name="revision" value={typed.revision} readOnly />
@@ -78,7 +79,7 @@ export function MessageForm({
               name={each}
               label={`${audienceWords[each].label} (${counts[each].toLocaleString('en-US')})`}
               hint={audienceWords[each].hint}
-              errors={errors?.[each]}
+              errors={failure?.fields?.[each]}
               defaultChecked={typed[each] === 'on'}
             />
           ))}

@@ -1,20 +1,20 @@
 'use client'
 
-import { type ReactNode, useActionState } from 'react'
+import type { ReactNode } from 'react'
 import { ErrorSummary } from '#components/desk/error-summary.tsx'
 import { CheckFirst, ConfirmChange } from '#components/events/edit/confirm-change.tsx'
 import { TextArea, TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
-import { type FormAction, untouched } from '../../desk/form-state.ts'
+import type { FormAction } from '../../desk/form-state.ts'
+import { useForm } from '../../desk/use-form.ts'
 
 const scope = 'end'
 
 /** Ends a series. Its button first shows which events that cancels, and who gets an email. */
 export function EndForm({ who, action, seriesId }: { who: string; action: FormAction; seriesId: string }): ReactNode {
-  const [state, submit] = useActionState(action, untouched)
-  const { failure, values, confirmation } = state
-  const field = (name: string) => ({ scope, name, defaultValue: values[name], errors: failure?.fields?.[name] })
+  const { state, failure, submit, field } = useForm(action, { scope })
+  const { confirmation } = state
   return (
     <details className="fold max-w-[46rem]" open={Boolean(failure || confirmation)}>
       <summary>End series</summary>

@@ -1,6 +1,6 @@
 'use client'
 
-import { type ReactNode, useActionState } from 'react'
+import type { ReactNode } from 'react'
 import { Choice } from '#components/events/edit/choice.tsx'
 import { ConfirmChange } from '#components/events/edit/confirm-change.tsx'
 import { EventLayout } from '#components/events/edit/event-layout.tsx'
@@ -14,7 +14,8 @@ import { needsConfirmation } from '#lib/events/changes/view'
 import type { SavedExtras } from '#lib/events/form/queries'
 import { type repeats, weekdayNames } from '#lib/events/series/rules'
 import { type FormValues, untouched } from '../../desk/form-state.ts'
-import { fieldsOf } from '../edit/form-fields.ts'
+import { useForm } from '../../desk/use-form.ts'
+import { eventFormValues } from '../edit/form-fields.ts'
 import type { SeriesAction } from './series-values.ts'
 
 /** The form of a series. Its button first shows the dates and what else saving does, and saves once they have been seen. */
@@ -35,12 +36,16 @@ export function SeriesForm({
   /** The label of the button that saves. */
   button: string
 }): ReactNode {
-  const [state, submit] = useActionState(action, { ...untouched, plan: null })
-  const fields = fieldsOf(scope, { ...values, ...extras.values }, state)
+  const fields = useForm(action, {
+    scope,
+    initial: { ...untouched, plan: null },
+    defaults: (result) => eventFormValues({ ...values, ...extras.values }, result),
+  })
+  const { state } = fields
   const { plan } = state
   return (
     <EventLayout
-      {...{ fields, extras, state, submit }}
+      {...{ fields, extras }}
       draft={{ who, name: `series ${values.id ?? `new ${values.copyOf ?? ''}`}` }}
       when={
         <>

@@ -1,11 +1,12 @@
 'use client'
 
-import { type ReactNode, useActionState } from 'react'
+import type { ReactNode } from 'react'
 import { CopyBox } from '#components/desk/copy-box.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { type FormState, untouched } from '../../desk/form-state.ts'
+import { useForm } from '../../desk/use-form.ts'
 
 /** `token` is the new access token, which is shown this once. */
 export type TokenState = FormState & { token: string | null }
@@ -16,7 +17,8 @@ export function TokenForm({
 }: {
   action: (before: TokenState, form: FormData) => Promise<TokenState>
 }): ReactNode {
-  const [{ failure, values, token }, submit] = useActionState(action, { ...untouched, token: null })
+  const { state, failure, submit, field } = useForm(action, { scope: 'token', initial: { ...untouched, token: null } })
+  const { token } = state
   return (
     <>
       {token ? (
@@ -28,13 +30,11 @@ export function TokenForm({
       <form action={submit} className="grid max-w-[28rem] gap-3">
         <TextInput
           key={token}
-          scope="token"
-          name="name"
+          {...field('name')}
           label="New token"
           hint="What is it for? You’ll see this name in the list."
           autoComplete="off"
           required
-          defaultValue={values.name}
           errors={failure ? (failure.fields?.name ?? [failure.message]) : undefined}
         />
         <div>

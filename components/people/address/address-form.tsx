@@ -1,28 +1,26 @@
 'use client'
 
-import { type ReactNode, useActionState } from 'react'
+import type { ReactNode } from 'react'
 import { TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import { type FormAction, untouched } from '../../desk/form-state.ts'
+import type { FormAction } from '../../desk/form-state.ts'
+import { useForm } from '../../desk/use-form.ts'
 
 /** Requests a change of email address. */
 export function AddressForm({ action }: { action: FormAction }): ReactNode {
-  const [state, submit] = useActionState(action, untouched)
+  const { failure, submit, field, typed } = useForm(action, { scope: 'address' })
   return (
     <form action={submit} className="grid max-w-[28rem] gap-5">
-      <FormErrors failure={state.failure} scope="address" />
+      <FormErrors failure={failure} scope="address" />
       <TextInput
-        key={state.values.email}
-        scope="address"
-        name="email"
+        key={typed.email}
+        {...field('email')}
         type="email"
         label="New email address"
         hint="We’ll email both addresses. The change takes effect once you’ve confirmed from both."
         autoComplete="off"
         required
-        defaultValue={state.values.email}
-        errors={state.failure?.fields?.email}
       />
       <div>
         <SubmitButton variant="secondary">Change email address</SubmitButton>

@@ -1,11 +1,12 @@
 'use client'
 
-import { type ReactNode, useActionState } from 'react'
+import type { ReactNode } from 'react'
 import { ErrorSummary } from '#components/desk/error-summary.tsx'
 import { TextArea } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
-import { type FormAction, untouched } from '../../desk/form-state.ts'
+import type { FormAction } from '../../desk/form-state.ts'
+import { useForm } from '../../desk/use-form.ts'
 
 /** Emails the person who made an offer. */
 export function OfferAnswer({
@@ -23,8 +24,7 @@ export function OfferAnswer({
   seen: number
   replyTo: string
 }): ReactNode {
-  const [state, submit] = useActionState(action, untouched)
-  const { failure, values } = state
+  const { state, failure, submit, field } = useForm(action, { scope: 'answer' })
   const what = seen === 0 ? 'answer' : 'email'
   return (
     <form action={submit} className="grid gap-6">
@@ -33,14 +33,11 @@ export function OfferAnswer({
       <input type="hidden" name="id" value={id} />
       <input key={seen} type="hidden" name="seen" value={seen} readOnly />
       <TextArea
-        scope="answer"
-        name="text"
+        {...field('text')}
         label={`Your ${what}`}
         hint={`We’ll email it exactly as you write it. Replies go to ${replyTo}.`}
         rows={6}
         required
-        defaultValue={values.text}
-        errors={failure?.fields?.text}
       />
       <div>
         <SubmitButton>Send {what}</SubmitButton>

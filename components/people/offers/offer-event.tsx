@@ -1,11 +1,12 @@
 'use client'
 
-import { type ReactNode, useActionState } from 'react'
+import type { ReactNode } from 'react'
 import { Select } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { OfferState } from '#lib/people/offers/view'
-import { type FormAction, untouched } from '../../desk/form-state.ts'
+import type { FormAction } from '../../desk/form-state.ts'
+import { useForm } from '../../desk/use-form.ts'
 
 /** Names the event that an offer is planned for. */
 export function OfferEventForm({
@@ -25,7 +26,10 @@ export function OfferEventForm({
   events: readonly { id: string; label: string }[]
   action: FormAction
 }): ReactNode {
-  const [{ failure, values }, submit] = useActionState(action, untouched)
+  const { failure, submit, field, typed } = useForm(action, {
+    scope: 'plan',
+    defaults: ({ values }) => ({ eventId: chosen, ...values }),
+  })
   // After a refusal it stays, also if someone else has moved the offer.
   if (state !== 'planned' && !failure) return null
   return (
@@ -35,9 +39,8 @@ export function OfferEventForm({
       <input type="hidden" name="seenState" value={state} />
       <input type="hidden" name="seenEvent" value={chosen} />
       <Select
-        key={values.eventId ?? chosen}
-        scope="plan"
-        name="eventId"
+        key={typed.eventId}
+        {...field('eventId')}
         label="Planned for"
         hint={
           failure
@@ -46,8 +49,6 @@ export function OfferEventForm({
               ? 'They become its speaker and get a seat, even if it’s full. We’ll email them.'
               : undefined
         }
-        defaultValue={values.eventId ?? chosen}
-        errors={failure?.fields?.eventId}
       >
         <option value="">No event yet</option>
         {events.map((event) => (

@@ -1,11 +1,12 @@
 'use client'
 
-import { type ReactNode, useActionState } from 'react'
+import type { ReactNode } from 'react'
 import { Section } from '#components/layout/page.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import { type FormAction, untouched } from '../../desk/form-state.ts'
+import type { FormAction } from '../../desk/form-state.ts'
+import { useForm } from '../../desk/use-form.ts'
 
 const places = {
   topic: {
@@ -38,7 +39,10 @@ export function TopicForm({
   published: string | null
   action: FormAction
 }): ReactNode {
-  const [{ failure, values }, submit] = useActionState(action, untouched)
+  const { failure, submit, field } = useForm(action, {
+    scope: 'topic',
+    defaults: ({ values }) => ({ topic: published ?? topic, ...values }),
+  })
   if (!isOpen && !failure) return null
   const { title, label, hint } = places[kind]
   return (
@@ -47,17 +51,7 @@ export function TopicForm({
         <FormErrors failure={failure} scope="topic" />
         <input type="hidden" name="id" value={id} />
         <input type="hidden" name="seen" value={published ?? ''} />
-        <TextInput
-          key={published}
-          scope="topic"
-          name="topic"
-          label={label}
-          hint={hint}
-          maxLength={210}
-          autoComplete="off"
-          defaultValue={values.topic ?? published ?? topic}
-          errors={failure?.fields?.topic}
-        />
+        <TextInput key={published} {...field('topic')} label={label} hint={hint} maxLength={210} autoComplete="off" />
         <div className="flex flex-wrap gap-3">
           <SubmitButton name="intent" value="publish" variant="secondary">
             {published === null ? `Publish ${kind}` : `Save ${kind}`}

@@ -1,6 +1,6 @@
 'use client'
 
-import { type ReactNode, useActionState } from 'react'
+import type { ReactNode } from 'react'
 import { DeskTime } from '#components/desk/desk-time.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { Card } from '#components/ui/card.tsx'
@@ -9,7 +9,8 @@ import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import type { ReportView } from '#lib/people/reports/queries'
-import { type FormAction, untouched } from '../../desk/form-state.ts'
+import type { FormAction } from '../../desk/form-state.ts'
+import { useForm } from '../../desk/use-form.ts'
 import { mailtoLink } from '../../ui/mail-halves.ts'
 
 /** A report with the organizers’ note. */
@@ -25,9 +26,11 @@ export function ReportCard({
   zone: string
   save: FormAction
 }): ReactNode {
-  const [state, submit] = useActionState(save, untouched)
-  const typed = state.failure ? state.values : { note: report.note, revision: String(report.revision) }
   const scope = `report-${report.id}`
+  const { state, failure, submit, field, typed } = useForm(save, {
+    scope,
+    defaults: (result) => (result.failure ? result.values : { note: report.note, revision: String(report.revision) }),
+  })
   return (
     <Card as="article" tone={report.closedAt ? 'faded' : 'plain'} className="grid gap-4">
       <header className="flex flex-wrap items-baseline justify-between gap-x-6 gap-y-1">
@@ -55,19 +58,16 @@ export function ReportCard({
       </p>
       <form action={submit} className="grid gap-4 border-line border-t pt-4">
         <UnsavedDraft who={who} name={`report ${report.id}`} answer={state} />
-        <FormErrors failure={state.failure} scope={scope} />
+        <FormErrors failure={failure} scope={scope} />
         <input type="hidden" name="id" value={report.id} />
         <input key={typed.revision} type="hidden" name="revision" value={typed.revision} readOnly />
         <TextArea
           key={`note ${typed.note}`}
-          scope={scope}
-          name="note"
+          {...field('note')}
           label="Note"
           optional
           hint="Only organizers see this. Who talked to whom, and what did you decide?"
           rows={3}
-          defaultValue={typed.note}
-          errors={state.failure?.fields?.note}
         />
         <div className="flex flex-wrap gap-3">
           <SubmitButton name="state" value={report.closedAt ? 'closed' : 'open'} variant="secondary">
