@@ -19,7 +19,7 @@ import { paths } from '#lib/paths'
 import { counted } from '#lib/wording'
 import { sameItems } from '../live/index.ts'
 
-/** The closed board: takeaways, rating, the next date, and topics to carry over. `children` offer the notes by email. */
+/** The closed board: takeaways, rating, next date and topics to carry over. `children` is the email offer. */
 export function ClosedSummary({ event, children }: { event: BoardEvent; children?: ReactNode }): ReactNode {
   const discussed = useBoard((state) => state.view.topics.filter(({ status }) => status === 'discussed'), sameItems)
   const people = useBoard((state) => state.view.counts.people)
@@ -69,7 +69,7 @@ function WayToNotes({ event }: { event: BoardEvent }): ReactNode {
   const writes = useBoard(({ viewer }) => viewer.writesNotes === true)
   const publishes = useBoard(({ viewer }) => viewer.organizer === true)
   const owesTakeaway = useBoard(({ me }) => !me?.takeaway)
-  // One filled button on a screen.
+  // Keep to one primary button per screen: "Add takeaway" comes first.
   const lead = useHasSay() && owesTakeaway ? 'secondary' : 'primary'
   if (practice)
     return <p className="mt-5 text-muted">On a real board, we’d draft the notes now. Practice boards aren’t saved.</p>

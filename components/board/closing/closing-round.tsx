@@ -79,7 +79,7 @@ export function ClosingRound(): ReactNode {
   )
 }
 
-/** `children` are further buttons for the viewer's own. */
+/** One takeaway as a sticky note. `children` are extra buttons, shown only on the viewer's own takeaway. */
 function Takeaway({
   takeaway: { id, text, authorId, hidden },
   own,

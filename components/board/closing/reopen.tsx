@@ -28,7 +28,7 @@ export function Reopen({ className, until }: { className?: string; until?: strin
   )
 }
 
-/** For a closed board whose event is still to come: it was closed early, or the event has moved. */
+/** A notice on a closed board whose event has not started: the board was closed early, or the event was moved. */
 export function ClosedEarly(): ReactNode {
   const cancelled = useBoard(({ view }) => view.cancelled)
   if (cancelled) return null

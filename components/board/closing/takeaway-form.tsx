@@ -8,10 +8,10 @@ import { WhoReads } from '#components/board/topics/who-reads.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { useDraft } from '../parts/use-draft.ts'
 
-/** Where a refused takeaway is explained. */
+/** The key under which the error for a refused takeaway is stored and shown. */
 export const takeawayPlace = 'takeaway'
 
-/** Adds the viewer's takeaway, or changes the one that is `saved`. A refused text stays in the field. */
+/** The form that adds the viewer's takeaway, or edits it if `saved` is given. A refused text stays in the field. */
 export function TakeawayForm({ saved, onDone }: { saved?: string | undefined; onDone: () => void }): ReactNode {
   const { run, boardId } = useBoardLive()
   const field = useRef<HTMLTextAreaElement>(null)

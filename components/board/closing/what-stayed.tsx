@@ -11,7 +11,7 @@ import { sameItems } from '../live/index.ts'
 
 const byVotes = (a: TopicView, b: TopicView) => (b.votes ?? 0) - (a.votes ?? 0)
 
-/** For moderators, on the closed board: open topics are carried over to the next event unless dropped here. */
+/** Lets moderators choose which topics of a closed board carry over to the next event. All do, unless dropped. */
 export function WhatStayed(): ReactNode {
   const moderator = useBoard((state) => state.me?.moderator === true || state.viewer.moderator)
   const cancelled = useBoard((state) => state.view.cancelled)
