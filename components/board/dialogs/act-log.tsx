@@ -8,7 +8,7 @@ import { useHourCycle } from '#components/ui/hour-cycle.tsx'
 import { formatTime } from '#lib/date-format'
 import { actText, undoneText } from '../live/act-words.ts'
 
-/** The moderator log, newest first, open to everyone. Moderators can undo the latest act, and that of each table. */
+/** The moderator log, newest first, visible to all. Moderators can undo the latest entry, and each table's latest. */
 export function ActLog({ timeZone }: { timeZone: string }): ReactNode {
   const acts = useBoard((state) => state.view.acts)
   const undoable = useBoard((state) => state.view.undoable)
@@ -19,7 +19,7 @@ export function ActLog({ timeZone }: { timeZone: string }): ReactNode {
   const moderator = useBoard((state) => state.me?.moderator === true)
   const hourCycle = useHourCycle()
   const list = useRef<HTMLOListElement>(null)
-  // The Undo button moves to another act after use. Keep the focus in the list.
+  // After an undo, the Undo button moves to another entry and loses the focus. Keep the focus in the list.
   // biome-ignore lint/correctness/useExhaustiveDependencies: runs when the button has moved
   useEffect(() => {
     if (document.activeElement === document.body) list.current?.focus()

@@ -39,7 +39,9 @@ const titles = {
 /** Dialogs without a form to submit. They get a Close button. */
 const open: readonly DialogKind['kind'][] = ['people', 'acts', 'invite', 'tables', 'keys', 'signals']
 
-/** The board's dialog, a native `<dialog>`. `voice` receives the place for the live region, which must not be inert. */
+/**
+ * The board's modal `<dialog>`. The live region moves into the element given to the ref, as the page behind is inert.
+ */
 export function BoardDialog({
   dialog,
   onClose,
@@ -60,7 +62,7 @@ export function BoardDialog({
     ;(field ?? heading.current)?.focus()
   }, [])
   const close = (): void => element.current?.close()
-  // Selecting text may end outside the dialog. Close only if the press started there too.
+  // A text selection may end on the backdrop. Close only if the press also started on the backdrop.
   const closeOutside = (event: MouseEvent): void => {
     if (event.target === element.current && pressed.current === element.current) close()
   }
@@ -175,7 +177,7 @@ function Split(props: { address: string | null; slug: string }): ReactNode {
   return code && <code.SplitForm {...props} />
 }
 
-/** Refreshes who is here when opened, and whenever someone joins or leaves. */
+/** Reloads the list of connected people on mount, and whenever someone joins or leaves. */
 function PeopleHere({ children }: { children: ReactNode }): ReactNode {
   const { lookAround } = useBoardLive()
   const present = useBoard((state) => state.present)

@@ -16,7 +16,7 @@ const whoMayJoin = {
   rsvps: 'Only people with an RSVP can join.',
 }
 
-/** The board's short link and QR code. Moderators also get the code and the lock. */
+/** The board's short link and QR code. Moderators also see the join code and can lock the board. */
 export function Invite({ address, slug }: { address: string; slug: string }): ReactNode {
   const admission = useBoard((state) => state.view.settings.admission)
   const locked = useBoard((state) => state.view.locked)
@@ -69,7 +69,7 @@ export function Invite({ address, slug }: { address: string; slug: string }): Re
   )
 }
 
-/** Hidden over plain http, where browsers have no clipboard API. */
+/** Copies the link. Hidden over plain http, where browsers have no clipboard API. */
 function CopyButton({ text }: { text: string }): ReactNode {
   const [copied, setCopied] = useState<boolean | null>(null)
   const clipboard = typeof navigator === 'undefined' ? undefined : navigator.clipboard

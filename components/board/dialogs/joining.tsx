@@ -6,7 +6,7 @@ import { useBoard } from '#components/board/live/context.tsx'
 import { PrivacyNote } from '#components/board/privacy-note.tsx'
 import { Button } from '#components/ui/button.tsx'
 
-/** Asks visitors to join where they tried to take part. What they did is sent right after. */
+/** Asks a visitor who tried to take part to join first. The command that they tried is sent once they have joined. */
 export function Joining({
   slug,
   idea,

@@ -3,8 +3,9 @@ export const keyGroups = ['Topics', 'Voting', 'Discussion', 'Everywhere', 'Timer
 export type KeyGroup = (typeof keyGroups)[number]
 
 /**
- * A keyboard shortcut. `act` is the `data-key` of the button that it presses: in the focused card, else (unless `inCard`) the
- * first on the board. Without `act` it is only listed; the focused element handles it.
+ * A keyboard shortcut. It clicks the button whose `data-key` equals `action`: the one in the focused card or else,
+ * unless `inCard` is set, the first on the board. A shortcut without `action` is only listed; the focused element
+ * handles it.
  */
 export type BoardKey = {
   group: KeyGroup
@@ -12,9 +13,9 @@ export type BoardKey = {
   shift?: true
   act?: string
   inCard?: true
-  /** Its description in the shortcuts dialog. */
+  /** The description shown in the shortcuts dialog. */
   words: string
-  /** Only for moderators, or also for whoever runs a table. */
+  /** Who gets the shortcut: `moderate` means moderators, and `run` also includes the person who runs a table. */
   only?: 'moderate' | 'run'
 }
 
@@ -91,7 +92,7 @@ export const boardKeys: readonly BoardKey[] = [
   { group: 'Everywhere', key: '?', act: 'keys', words: 'Show these shortcuts' },
 ]
 
-/** The keys of a shortcut, as on the keyboard. */
+/** The key labels to display for a shortcut, such as `['Shift', 'V']`. */
 export function keyCaps({ key, shift }: Pick<BoardKey, 'key' | 'shift'>): string[] {
   const cap = key.length === 1 ? key.toUpperCase() : key
   return shift ? ['Shift', cap] : [cap]
@@ -99,7 +100,7 @@ export function keyCaps({ key, shift }: Pick<BoardKey, 'key' | 'shift'>): string
 
 export type Press = Pick<KeyboardEvent, 'key' | 'code' | 'shiftKey' | 'ctrlKey' | 'metaKey' | 'altKey'>
 
-/** The shortcut for a key press. On non-Latin layouts, the key's position decides. */
+/** Finds the shortcut for a key press. On non-Latin keyboard layouts, it matches by the key's physical position. */
 export function keyPressed({ key, code, shiftKey, ctrlKey, metaKey, altKey }: Press): BoardKey | undefined {
   if (ctrlKey || metaKey || altKey) return undefined
   const latin = /^[\u0021-\u007e]$/.test(key)
@@ -111,7 +112,7 @@ export function keyPressed({ key, code, shiftKey, ctrlKey, metaKey, altKey }: Pr
 }
 
 const kept = 'quorum board keys'
-/** The choice on this page, for browsers without storage. */
+/** The in-memory fallback for the setting, for browsers without localStorage. */
 let chosen = true
 
 /** Whether shortcuts are on in this browser. Voice control may trigger them, so they can be turned off (WCAG 2.1.4). */
@@ -130,6 +131,6 @@ export function turnKeys(on: boolean): void {
     if (on) localStorage.removeItem(kept)
     else localStorage.setItem(kept, 'off')
   } catch {
-    // Without storage, they are on again after a reload.
+    // Without localStorage, shortcuts are on again after a reload.
   }
 }

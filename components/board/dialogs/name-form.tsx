@@ -6,7 +6,7 @@ import { Button } from '#components/ui/button.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { leaveBoard } from '../live/api.ts'
 
-/** A guest corrects their name, or says that someone else has this browser now. */
+/** Lets a guest correct their name, or leave the board so that someone else can join from this browser. */
 export function NameForm({ close }: { close: () => void }): ReactNode {
   const { run, boardId } = useBoardLive()
   const name = useBoard(({ me }) => me?.name ?? '')
@@ -24,7 +24,7 @@ export function NameForm({ close }: { close: () => void }): ReactNode {
 
   async function leave(): Promise<void> {
     const outcome = await leaveBoard(boardId)
-    // Nothing of the earlier guest may stay on the page.
+    // Reload, so that no data of the previous guest stays on the page.
     if (outcome.ok) location.reload()
     else setErrors({ leave: outcome.refusal.message })
   }
@@ -48,7 +48,7 @@ export function NameForm({ close }: { close: () => void }): ReactNode {
           </Button>
         </div>
       </form>
-      {/* No one else could join a closed board. */}
+      {/* Hidden on a closed board, because no one else could join it. */}
       {isClosed ? null : (
         <section aria-labelledby="not-you" className="grid justify-items-start gap-2 border-line border-t pt-4">
           <h3 id="not-you" className="text-lead">

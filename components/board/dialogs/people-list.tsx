@@ -52,7 +52,7 @@ function Person({ person }: { person: PersonView }): ReactNode {
   )
 }
 
-/** A moderator's actions on one person, or on themselves: stepping down. */
+/** A moderator's buttons for one person: appoint or dismiss as moderator, or remove. On their own row: step down. */
 function PersonActs({
   person: { id, name, guest, moderates },
   mine,

@@ -1,9 +1,9 @@
 import { keyPressed, keysAreOn, type Press } from './keys.ts'
 
-/** Elements that take text. */
+/** Matches the elements that take text input. */
 const writing = 'input, textarea, select, [contenteditable]'
 
-/** While one is open, shortcuts are off, even if the focus has left it. */
+/** Matches an open dialog. Shortcuts are off while there is one, even if the focus has left it. */
 const dialog = 'dialog[open]'
 
 /**
@@ -38,7 +38,7 @@ export function pressKey(
 }
 
 function inSight(within: ParentNode | null, act: string): HTMLElement | undefined {
-  // Safari has `checkVisibility` only since 17.4. What a closed fold hides may still have a box.
+  // Safari has `checkVisibility` only since 17.4. Content of a closed `<details>` may still have a layout box.
   const shown = (one: HTMLElement) => one.getClientRects().length > 0 && !one.closest('details:not([open])')
   return [...(within?.querySelectorAll<HTMLElement>(`[data-key="${act}"]`) ?? [])].find(shown)
 }

@@ -3,10 +3,10 @@ import { LADDER_UNREAD, readLadder } from '#lib/site/rules-ladder'
 import { boardBoxes } from '../../site/board-boxes.ts'
 import type { Refusal } from '../live/outbox.ts'
 
-/** Errors by field name; `form` for those of no single field. */
+/** Errors by field name. Errors that belong to no single field are under `form`. */
 export type FieldErrors = Partial<Record<string, string[]>>
 
-/** Errors that prevent sending the form. The server validates the rest. */
+/** Returns the errors that prevent sending the form, or null. The server validates everything else. */
 export function judgeSettings(typed: FormData): FieldErrors | null {
   const read = (name: string) => readLadder(String(typed.get(name) ?? ''))
   const errors = {
@@ -37,7 +37,7 @@ export function settingsChanged(opened: Settings, typed: FormData): Partial<Sett
   return Object.fromEntries(changed.map((name) => [name, next[name]]))
 }
 
-/** Assigns a refusal to the fields that caused it. */
+/** Maps the server's refusal to error messages on the form fields that caused it. */
 export function settingsErrors({ code, message, fields }: Refusal, sent: Partial<Settings>): FieldErrors {
   if (fields) {
     const found: FieldErrors = {}

@@ -5,7 +5,7 @@ import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { Button } from '#components/ui/button.tsx'
 import { pressKey } from './press-key.ts'
 
-/** Handles the board's keyboard shortcuts (keys.ts). The button to list them is hidden on touch-only devices. */
+/** Listens for the board's keyboard shortcuts. Renders the button that lists them, except on touch-only devices. */
 export function BoardKeys(): ReactNode {
   const openDialog = useDialog()
   useEffect(() => {

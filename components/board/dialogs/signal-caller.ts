@@ -5,7 +5,7 @@ import { type Moment, marksOf } from '../live/signals.ts'
 /** A timer. `endsAt` is null while it is paused. */
 export type Timed = { id: Id; endsAt: Instant | null; lengthMs: number }
 
-/** Skip the one-minute alert if it would come later than this. */
+/** The one-minute alert is skipped if its timeout fires this much too late. */
 const lateMs = 10_000
 
 /**
@@ -27,7 +27,7 @@ export function createCaller(clock: Pick<BoardClock, 'now' | 'subscribe'>, call:
     }
     const was = over
     over = endsAt <= clock.now()
-    // Ended early, or while the machine slept.
+    // The timer was ended early, or ran out while the device was asleep.
     if (over && !was) call('zero')
     timers = marksOf({ ...time, endsAt }, clock.now()).map(({ moment, at }) =>
       setTimeout(reach, at - clock.now(), moment, at),
@@ -43,7 +43,7 @@ export function createCaller(clock: Pick<BoardClock, 'now' | 'subscribe'>, call:
 
   const forget = clock.subscribe(plan)
   return {
-    /** Sets the current timer. One that is already over causes no alert. */
+    /** Sets the timer to watch. A new timer that has already run out causes no alert. */
     watch(next: Timed): void {
       if (next.id !== time.id) over = next.endsAt !== null && next.endsAt <= clock.now()
       time = next

@@ -8,7 +8,7 @@ import { give, wakeSound } from '../live/signals.ts'
 import { useSignal } from '../live/use-signal.ts'
 import { createCaller } from './signal-caller.ts'
 
-/** Gives the alerts for the timer of a topic or of a phase, and keeps the screen on if asked to. Renders nothing. */
+/** Plays the alerts for a topic's or a phase's timer, and keeps the screen on if enabled. Renders nothing. */
 export function SignalGiver(): ReactNode {
   const { clock } = useBoardLive()
   const time = useBoard(({ view }) => view.current?.timebox ?? view.clock)
