@@ -3,7 +3,7 @@ import type { ActView } from '#lib/board/view/acts'
 import type { BoardIndex } from './index.ts'
 import { apart } from './words.ts'
 
-/** Text of each kind of act, after the name of its actor. `…` stands for the topic or person acted on. */
+/** The text for each kind of log entry. It follows the actor's name, and `…` stands for the target topic or person. */
 const done = {
   'phase-collecting': 'went back to collecting topics',
   'phase-voting': 'started voting',
@@ -64,7 +64,7 @@ export function hasActWords(kind: string): kind is ActKind {
 
 type Named = Pick<BoardIndex, 'topics' | 'people'>
 
-/** "Mo started “Tea”", with the names that this viewer may see. */
+/** A log entry as a sentence, such as "Mo started “Tea”". Uses only names that this viewer may see. */
 export function actText(act: Pick<ActView, 'kind' | 'by' | 'target' | 'table'>, named: Named, meId?: string): string {
   const { kind, by, target, table } = act
   const unnamed = table ? 'Someone' : 'A moderator'
@@ -74,7 +74,7 @@ export function actText(act: Pick<ActView, 'kind' | 'by' | 'target' | 'table'>, 
   return `${who} ${what.replace('…', () => targetName(kind, target, named))}${table ? ` at table ${table}` : ''}`
 }
 
-/** "undone by Mo", with the name that this viewer may see, if it is known. */
+/** Returns "undone by Mo", or just "undone" if the entry does not say by whom. */
 export function undoneText({ undoneBy }: Pick<ActView, 'undoneBy'>, named: Named, meId?: string): string {
   if (!undoneBy) return 'undone'
   return `undone by ${undoneBy === meId ? 'you' : nameOf(undoneBy, named, 'a moderator')}`

@@ -5,13 +5,12 @@ import type { Earlier } from '#lib/board/view/carry'
 import { paths } from '#lib/paths'
 import type { Answer, Outcome, Refusal } from './outbox.ts'
 
-/** Request timeout. */
 const patienceMs = 15_000
 
-/** Statuses worth a retry: database down, rate limit, proxy without its server. */
+/** HTTP statuses worth a retry: timeout, rate limit, database down, or a proxy that cannot reach the server. */
 const notNow = new Set([408, 425, 429, 502, 503, 504])
 
-/** Sends a command. A retry after a lost answer is safe: the command's id makes it idempotent. */
+/** Sends a command. A retry after a lost response is safe, because the command's id makes it idempotent. */
 export async function sendCommand(boardId: Id, command: BoardCommand): Promise<Answer> {
   try {
     const response = await post(paths.api.boardCommands(boardId), command)
@@ -24,7 +23,7 @@ export async function sendCommand(boardId: Id, command: BoardCommand): Promise<A
   }
 }
 
-/** Joins as a guest. The id becomes the participant's, so a retry sends the same one. */
+/** Joins the board. `guest.id` becomes the participant's id, so a retry must send the same id. */
 export function joinBoard(
   boardId: Id,
   guest: { id: Id; name: string; member?: true; watching?: true },
@@ -32,7 +31,7 @@ export function joinBoard(
   return outcomeOf(post(paths.api.boardParticipants(boardId), guest))
 }
 
-/** Makes this browser forget its guest. */
+/** Signs this browser's guest out of the board, so that someone else can join from it. */
 export function leaveBoard(boardId: Id): Promise<Outcome> {
   return outcomeOf(post(paths.api.boardLeave(boardId), {}))
 }

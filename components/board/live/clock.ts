@@ -1,4 +1,4 @@
-/** One time request: the server's answer, and the local clock before and after. All in ms. */
+/** One time measurement, in ms: the local clock at the request and at the response, and the time the server sent. */
 export type Sample = { asked: number; answered: number; server: number }
 
 /** The server clock's offset, from the sample with the shortest round trip. The error is at most half of that round trip. */
@@ -12,20 +12,25 @@ export function offsetOf(samples: readonly Sample[]): number | null {
 export type BoardClock = {
   /** The server's time now, in ms since 1970. */
   now(): number
-  /** Takes several samples. Does nothing while another call is running. */
+  /** Measures the offset from several samples. Does nothing while a measurement is already running. */
   measure(): Promise<void>
-  /** Compares a time that the server sent, and measures again after a drift. */
+  /** Compares the estimate with a time that the server sent, and measures again if it has drifted. */
   hint(server: number): void
-  /** Calls back after a noticeable change of the offset. */
+  /** Calls the listener after each noticeable change of the offset. Returns a function that unsubscribes. */
   subscribe(told: () => void): () => void
 }
 
 const samplesEach = 5
-/** Ignore smaller differences of a hint: its frame may have been delayed. */
+/** A smaller difference from a time that the server sent is ignored, because the message may have been delayed. */
 const driftMs = 1_500
 const blinkMs = 40
 
-/** @param ask - fetches the server's time; @param local - this machine's clock; @param server - its time on the page */
+/**
+ * Creates an estimate of the server's clock.
+ * @param fetchTime - fetches the server's time
+ * @param local - reads this device's clock
+ * @param server - the server's time when it rendered the page
+ */
 export function createClock(ask: () => Promise<number>, local: () => number, server: number): BoardClock {
   const listeners = new Set<() => void>()
   let offset = server - local()
@@ -50,7 +55,7 @@ export function createClock(ask: () => Promise<number>, local: () => number, ser
         if (count === 0) set(offsetOf(samples))
       }
     } catch {
-      // Use the samples so far. The next wake or hint measures again.
+      // Use the samples so far. The clock is measured again when the tab becomes visible or a drift is noticed.
     }
     set(offsetOf(samples))
     measuring = false

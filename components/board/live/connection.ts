@@ -1,37 +1,37 @@
 import type { Frames } from '#lib/board/live/frames'
 
-/** State of the event stream. `asleep`: closed because the tab is hidden. */
+/** The state of the event stream. `asleep` means that it is closed because the tab is hidden. */
 export type LinkState = 'connecting' | 'live' | 'reconnecting' | 'asleep'
 
 export const frameNames = ['snapshot', 'patch', 'me', 'presence', 'beat', 'pulse', 'bye'] as const
 export type FrameName = (typeof frameNames)[number]
 
-/** The part of EventSource in use. */
+/** The subset of `EventSource` that this module uses. */
 export type Source = {
   addEventListener(name: string, heard: (event: { data?: unknown; lastEventId?: string }) => void): void
   close(): void
 }
 
 export type ConnectionPort = {
-  /** Position in the stream that the page was rendered from. */
+  /** The stream position at which the server rendered the page. */
   place: string
-  /** Opens a stream after a position, or with a snapshot for null. */
+  /** Opens a stream that resumes after `since`, or starts with a snapshot if `since` is null. */
   open(since: string | null): Source
   onFrame(name: FrameName, data: string): void
   onState(state: LinkState): void
-  /** Whether someone can see the page. */
+  /** Whether the tab is visible. */
   visible(): boolean
 }
 
 export type Connection = ReturnType<typeof createConnection>
 
-/** A stream without a frame for this long is dead: the server sends a beat every 15 s. */
+/** A stream without a frame for this long counts as dead. The server sends a heartbeat every 15 s. */
 export const silenceMs = 40_000
-/** A stream with a pulse is in doubt after two missed pulses and two of these. */
+/** A stream that sends `pulse` frames counts as stalled after two missed pulses plus twice this grace period. */
 const graceMs = 500
-/** The longest time between two attempts, for a visible page and for a hidden one. */
+/** The longest delay between two connection attempts, for a visible tab and for a hidden one. */
 const slowestMs = { visible: 5_000, hidden: 30_000 }
-/** After waking up, the browser may pick connections that died meanwhile, so further attempts follow quickly. */
+/** Quick retries after the tab wakes up, because the browser may reuse connections that died in the meantime. */
 const waking = { attempts: 4, apartMs: 400 }
 
 /**
@@ -39,7 +39,9 @@ const waking = { attempts: 4, apartMs: 400 }
  * all clients reconnect at the same moment.
  */
 export function createConnection(port: ConnectionPort) {
-  /** The live stream, or up to two attempts and a silent stream: one that is slow may still answer before the next. */
+  /**
+   * The live stream, or else up to two connection attempts and one stalled stream: a slow one may still respond first.
+   */
   let streams: Source[] = []
   let since: string | null = port.place
   let tries = 0
@@ -51,7 +53,7 @@ export function createConnection(port: ConnectionPort) {
     timers.push(setTimeout(work, ms))
   }
 
-  /** Stops all timers, and closes all streams but these. */
+  /** Clears all timers and closes every stream except the given ones. */
   function drop(...kept: (Source | undefined)[]): void {
     for (const timer of timers) clearTimeout(timer)
     timers = []
@@ -80,7 +82,7 @@ export function createConnection(port: ConnectionPort) {
     })
   }
 
-  /** Waits for the stream's next frame. */
+  /** Starts the timeout for the stream's next frame, and reconnects if none arrives. */
   function watch(stream: Source, { nextMs, spreadMs }: Frames['pulse']): void {
     if (nextMs === null) {
       after(silenceMs, again)
@@ -90,18 +92,18 @@ export function createConnection(port: ConnectionPort) {
       port.onState('reconnecting')
       after(Math.random() * spreadMs, () => replace(stream, spreadMs, 1_000))
     }
-    // Two timers, because the first may run before the frames that arrived while the page was blocked.
+    // Two chained timers, because the first may fire before frames that arrived while the main thread was blocked.
     after(2 * nextMs + graceMs, () => after(graceMs, doubt))
   }
 
-  /** Tries new streams beside a silent one. That one stays open, since the server may only be busy. */
+  /** Tries new streams with backoff while the stalled one stays open, since the server may only be busy. */
   function replace(silent: Source, spreadMs: number, waitMs: number): void {
     drop(silent, streams.at(-1))
     attempt()
     after(waitMs + spreadMs, () => replace(silent, spreadMs, Math.min(slowest(), 2 * waitMs)))
   }
 
-  /** Opens a stream. The first to bring a frame is kept. */
+  /** Opens one more stream. The first stream to deliver a frame is kept, and the others are closed. */
   function attempt(): void {
     const opened = port.open(since)
     let pulse: Frames['pulse'] = { nextMs: null, spreadMs: 0 }
@@ -130,7 +132,7 @@ export function createConnection(port: ConnectionPort) {
       })
   }
 
-  /** The first attempt stays open throughout, in case the network is only slow. */
+  /** Retries in quick succession. The first attempt stays open throughout, in case the network is only slow. */
   function hurry(attempts: number): void {
     after(waking.apartMs, () => {
       open(streams[0])
@@ -149,16 +151,20 @@ export function createConnection(port: ConnectionPort) {
       port.onState('connecting')
       open()
     },
-    /** Reconnects at once. `afresh` asks for a snapshot: after a gap, or when the viewer has changed. */
+    /**
+     * Reconnects at once. `withSnapshot` requests a full snapshot, needed after a missed patch or a change of viewer.
+     */
     restart(afresh = false): void {
       if (afresh) since = null
       restart()
     },
-    /** Drops the stream because the browser has lost its network. A new one right away could still get through, and stall. */
+    /**
+     * Closes the stream when the browser goes offline. The retry is delayed: an immediate one could connect and stall.
+     */
     lose(): void {
       if (streams.length > 0) again()
     },
-    /** Frees the connection while the tab is hidden: browsers limit them per site. */
+    /** Closes the stream while the tab is hidden, because browsers limit the connections per site. */
     sleep(): void {
       drop()
       port.onState('asleep')

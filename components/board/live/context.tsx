@@ -16,7 +16,7 @@ import type { BoardState } from './store.ts'
 
 const BoardContext = createContext<BoardLive | null>(null)
 
-/** Provides the live board. Starts with what the server rendered. */
+/** Provides the live board to its children, starting from the state that the server rendered. */
 export function BoardProvider({
   first,
   serve,
@@ -26,7 +26,7 @@ export function BoardProvider({
   first: FirstSight
   /** Replaces the site's API, for a practice board. */
   serve?: (() => BoardServer) | undefined
-  /** For a wall: the table to show while the room is split. */
+  /** For the wall: the number of the table to show while the room is split into tables. */
   table?: number | undefined
   children: ReactNode
 }): ReactNode {
@@ -35,7 +35,7 @@ export function BoardProvider({
   return <BoardContext value={live}>{children}</BoardContext>
 }
 
-/** The board's actions and clock. A stable object, so it causes no render. */
+/** Returns the board's actions and clock. The object never changes, so this hook causes no re-render. */
 export function useBoardLive(): BoardLive {
   const live = use(BoardContext)
   if (!live) throw new Error('useBoard needs a BoardProvider around it.')
@@ -43,8 +43,8 @@ export function useBoardLive(): BoardLive {
 }
 
 /**
- * Selects from the board's state: the server's view with pending commands applied. Renders only when the selection changes.
- * Pass `same` if `select` returns a new object each time.
+ * Selects a value from the board's state, which is the server's view with pending commands applied. Re-renders only
+ * when the value changes. Pass the comparison `same` if `select` returns a new object each time.
  */
 export function useBoard<T>(select: (state: BoardState) => T, same: (a: T, b: T) => boolean = Object.is): T {
   const { store } = useBoardLive()

@@ -1,10 +1,10 @@
-/** Topic of an announcement. Of two of one kind in quick succession, only the later one is spoken. */
+/** The category of an announcement. If two of the same category are queued, only the later one is spoken. */
 export type NewsKind = 'board' | 'own' | 'link'
 
 /** Minimum time between announcements, so that a screen reader can finish one before the next. */
 export const paceMs = 2_000
 
-/** Throttles announcements to a live region. Those that wait are spoken together, the latest of each kind. */
+/** Throttles screen reader announcements. Queued ones are spoken together, keeping only the latest of each kind. */
 export function createCrier(speak: (text: string) => void) {
   const waiting = new Map<NewsKind, string>()
   let timer: ReturnType<typeof setTimeout> | undefined

@@ -4,10 +4,10 @@ import { callsFromBehind } from './signals.ts'
 /** How long a hidden tab keeps its stream: long enough to look something up in another tab. */
 const hiddenMs = 60_000
 
-/** Callbacks: the tab is visible; the tab should free its connection. */
+/** `onVisible` runs when the tab becomes visible, and `onSleep` when a hidden tab should close its stream. */
 export type GazePort = { onLook(): void; onAway(): void }
 
-/** Message between tabs of one browser: which board or wall screen has become visible or hidden. */
+/** A message between tabs: this board, or its wall, became visible (`front` is true) or hidden. */
 type Told = { boardId: Id; wall: boolean; front: boolean }
 
 /**
@@ -46,7 +46,7 @@ export function createGaze(boardId: Id, { onLook, onAway }: GazePort, wall = fal
     }
   }
 
-  /** A page that has just loaded has just connected, too. */
+  /** Reacts only to a restore from the back/forward cache. A freshly loaded page has just connected anyway. */
   const restored = ({ persisted }: PageTransitionEvent): void => (persisted ? look() : undefined)
   const gone = (): void => tell(false)
 
@@ -60,7 +60,7 @@ export function createGaze(boardId: Id, { onLook, onAway }: GazePort, wall = fal
   }
 
   return {
-    /** Returns a function that stops it. */
+    /** Starts watching the tab's visibility. Returns a function that stops watching. */
     start(): () => void {
       tabs = channel()
       tabs?.addEventListener('message', hear)
@@ -80,7 +80,7 @@ export function createGaze(boardId: Id, { onLook, onAway }: GazePort, wall = fal
   }
 }
 
-/** Null in browsers without BroadcastChannel, and in those that block site data. */
+/** Opens the channel between tabs. Null if the browser lacks BroadcastChannel or blocks site data. */
 function channel(): BroadcastChannel | null {
   try {
     return new BroadcastChannel('quorum tabs')

@@ -1,6 +1,7 @@
 /**
- * Calls back on each tap, click and key press. Safari allows sound and a screen that stays on only then: for a finger,
- * `pointerdown` is too early (https://webkit.org/blog/13862/the-user-activation-api/). Returns a function that stops it.
+ * Calls back on each tap, click and key press, and returns a function that stops listening. Safari allows audio and
+ * wake locks only during a user gesture, and for touch `pointerdown` is too early
+ * (https://webkit.org/blog/13862/the-user-activation-api/).
  */
 export function onGesture(work: () => void): () => void {
   const gestures = ['pointerup', 'keydown']

@@ -2,10 +2,10 @@ import type { Id } from '#lib/board/model/state'
 import { nameAmong } from '#lib/board/view/namesakes'
 import type { BoardView, LineView, PersonView, TopicView } from '#lib/board/view/view'
 
-/** A view by id. Unchanged entries keep their identity, so that cards do not render again. */
+/** Lookup maps by id for a board view. Unchanged entries keep their identity, so that cards do not re-render. */
 export type BoardIndex = {
   topics: ReadonlyMap<Id, TopicView>
-  /** With the names to show. */
+  /** The participants, each with the display name that `nameAmong` gives them. */
   people: ReadonlyMap<Id, PersonView>
   linesOf: ReadonlyMap<Id, readonly LineView[]>
 }

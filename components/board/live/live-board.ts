@@ -65,13 +65,14 @@ export function createBoardLive(
     keys: () => whoIsHere(store.server().me, store.get().viewer).map((who) => `board ${boardId} ${who}`),
   })
 
-  // The process that rendered the page may be ahead of the one that serves the stream.
+  // The stream resumes from this page's version and view kind, because the process that rendered the page may be ahead
+  // of the one that serves the stream.
   const participant = me && { removedAt: me.removed ? now : null, attended: !view.notesWithheld }
   const held = viewKind(view, { moderator: viewer.moderator, participant, checkedIn: false })
   const connection = createConnection({
     place: placeText({ version: view.version, kind: held }),
     open: (since) => {
-      // Canceling an event changes the view, not the version.
+      // Canceling an event changes the view but not its version, so a canceled board always asks for a snapshot.
       const whole = since === null || store.server().view.cancelled
       return server.open(whole ? null : since)
     },
@@ -92,7 +93,10 @@ export function createBoardLive(
 
   const membership = createMembership(server, store, () => connection.restart(true), clock.now)
 
-  /** Saved commands normally show through the stream. Without one, or if the command made this client a participant, ask. */
+  /**
+   * Makes a saved command show in the view. Normally the stream does that; without a live stream this fetches the
+   * board, and if the command made this client a participant it reconnects.
+   */
   function catchUp({ version }: Pending): void {
     const { view, me } = store.server()
     if (!me) connection.restart(true)
@@ -100,7 +104,7 @@ export function createBoardLive(
     else if (store.get().link !== 'live') void refresh()
   }
 
-  /** False if the board cannot be reached. The stream brings a snapshot later. */
+  /** Fetches the whole board. Returns false if that fails; the stream then brings a snapshot later. */
   async function refresh(): Promise<boolean> {
     try {
       takeBoard(await server.read())
@@ -134,7 +138,7 @@ export function createBoardLive(
 
   let inbox: (() => void)[] = []
 
-  /** One change arrives as several frames (the view, then the participant's own part). Apply them in one render. */
+  /** Buffers frames briefly, so that the frames of one change (the view, then `me`) are applied in one render. */
   function hear(name: FrameName, data: string): void {
     met = true
     gap.heard()
@@ -149,7 +153,7 @@ export function createBoardLive(
       for (const read of frames) read()
     })
     const { version } = store.server().view
-    // The participant's own part may arrive a packet later. Until then keep the optimistic change.
+    // The `me` frame may arrive in a later packet, so keep the optimistic update a little longer.
     if (outbox.list().length > 0) setTimeout(() => outbox.settle(version), settleMs)
     void membership.join()
   }
@@ -168,11 +172,11 @@ export function createBoardLive(
         break
       case 'presence':
         store.setPresence(frame as Frames['presence'])
-        // Last of a stream's opening frames.
+        // `presence` is the last of a stream's initial frames, so the view is now up to date.
         gap.close(store.atTable())
         break
       case 'pulse':
-        // A stream that was only silent goes on without opening frames.
+        // A stalled stream that recovers sends no initial frames, so a pulse also ends the gap.
         gap.close(store.server().view)
         break
       case 'beat':
@@ -191,24 +195,24 @@ export function createBoardLive(
   const gaze = createGaze(boardId, { onLook, onAway: connection.sleep }, publicly)
 
   function onOnline(): void {
-    // A hidden tab reconnects when it is looked at.
+    // A sleeping tab reconnects only when it becomes visible.
     if (store.get().link !== 'asleep') connection.restart()
     outbox.hurry()
   }
 
-  /** Predicts the server's answer, with pending phase changes applied first. */
+  /** Predicts whether the server will accept a command, taking pending phase changes into account. */
   function verdictOn(command: BoardCommand): ReturnType<typeof judge> {
     const { view, me } = store.get()
     return judge({ ...view, phase: phaseMeant(store.get()) }, me, command, clock.now())
   }
 
-  /** In a split room, a topic starts at the table that the page shows. */
+  /** Gives a draft its id. In a split room, `start-topic` also gets the table that the page shows. */
   function commandOf(order: CommandDraft): BoardCommand {
     const { table } = store.get()
     return { id: newId(), ...(order.type === 'start-topic' && table && { table }), ...order } as BoardCommand
   }
 
-  /** Confirms a new topic once it is saved. */
+  /** Shows the confirmation for a new topic once the server has saved it. */
   async function confirmed({ id, type }: BoardCommand, outcome: Promise<Outcome>): Promise<Outcome> {
     const adds = type === 'propose' || type === 'carry-in'
     if (adds && (await outcome).ok) store.setAdded(id)
@@ -235,28 +239,32 @@ export function createBoardLive(
     boardId,
     store,
     clock,
-    /** A practice board: nothing is saved. */
+    /** True on a practice board, where nothing is saved. */
     practice: server.practice,
     /** The server's time when it rendered the page. */
     pageTime: now,
     run,
-    /** Whether the board would accept this now. Checked before asking for confirmation. */
+    /** Whether the board would accept this command now. Used before asking the user to confirm it. */
     takes: (order: CommandDraft): boolean => verdictOn(commandOf(order)).ok,
-    /** Refreshes who is here, and nothing else: the stream may have brought a newer view by the time of the answer. */
+    /** Reloads only the list of connected people. The rest of the response may be older than the stream's view. */
     lookAround: (): void =>
       void server.read().then(
         ({ here }) => store.setHere(here),
         () => undefined,
       ),
-    /** Call when a member starts to write: joins early, so that an anonymous topic does not reveal who just joined. */
+    /**
+     * Call when a member starts typing. Joins them now, so that a fresh join can't reveal an anonymous topic's author.
+     */
     writing: (): void => void membership.join(true),
-    /** Joins again, so that someone who came early or has only watched takes part. The stream then brings the notes. */
+    /**
+     * Joins again, which turns an early arrival or onlooker into a full participant. The stream then sends the notes.
+     */
     takePart: (name: string): Promise<Outcome> =>
       server.join({ id: newId(), name, ...(store.get().viewer.member && { member: true as const }) }),
-    /** Joins as a guest or with the board's code, then runs the command that asked for it. */
+    /** Joins as a guest or with the board's code, then runs the command that prompted the user to join. */
     async join(name: string, code?: string): Promise<Outcome> {
       guestId ??= newId()
-      // The first answer sets a cookie. With it, a retry after a lost answer is recognized.
+      // The server's first response sets a cookie, which lets it recognize a retried join after a lost response.
       if (!met) await refresh()
       const { member } = store.get().viewer
       const who = member ? { name: member.name, member: true as const } : { name }
@@ -265,7 +273,7 @@ export function createBoardLive(
         if (outcome.refusal.code !== 'unreachable') guestId = null
         return outcome
       }
-      // Still unknown after joining: the browser dropped the cookie.
+      // If the server still doesn't know us after joining, the browser has dropped the cookie.
       if ((await refresh()) && !store.server().me) return { ok: false, refusal: noCookies }
       connection.restart(true)
       for (const [place, { code }] of Object.entries(store.get().refusals))
@@ -274,10 +282,10 @@ export function createBoardLive(
       whenJoined = null
       return outcome
     },
-    /** Connects, and sends commands that an earlier page left behind. Returns a function that stops everything. */
+    /** Connects, and sends commands left unsent by an earlier page load. Returns a function that stops everything. */
     start(): () => void {
       store.setPending(outbox.list(), false)
-      // A practice board starts over with each page.
+      // A practice board restarts on each page load, so there is no last-seen state to remember.
       const forgets = server.practice ? undefined : seen.start()
       void clock.measure()
       connection.start()
@@ -297,7 +305,7 @@ export function createBoardLive(
   }
 }
 
-/** Resolves after the next frame. Hidden tabs have none, so there is a timeout. */
+/** Resolves after the next paint, or after a timeout, because hidden tabs don't paint. */
 function painted(): Promise<void> {
   return new Promise((resolve) => {
     requestAnimationFrame(() => setTimeout(resolve))

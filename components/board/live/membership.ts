@@ -5,7 +5,7 @@ import type { Refusal } from './outbox.ts'
 import type { BoardServer } from './server.ts'
 import type { BoardStore } from './store.ts'
 
-/** Refusals that a member gets only after the session has ended: members join automatically. */
+/** Members join automatically, so for a member these refusal codes mean that the session has ended. */
 const strangers = new Set(['signed-out', 'not-joined', 'not-admitted'])
 
 const justCame = {
@@ -15,10 +15,10 @@ const justCame = {
 
 const signedOut = { code: 'signed-out', message: 'You’re signed out. Sign in and try again.' }
 
-/** People arrive some minutes early. */
+/** How long before its start an event counts as on, because people arrive early. */
 const earlyMs = 15 * 60_000
 
-/** Keeps a request from reaching the server before its clock says that the event is on. */
+/** A margin for clock error, so that the request does not arrive before the start time by the server's clock. */
 const clockSlackMs = 2_000
 
 function isOn(meeting: Meeting | null, now: number, beforeMs = earlyMs): boolean {
@@ -44,7 +44,10 @@ export function createMembership(
     comeBack()
   }
 
-  /** Under the Chatham House Rule, the list of people lacks a member who has only proposed a topic. It shows them once the event is on. */
+  /**
+   * Adds this member to the list of people once the event has started. Under the Chatham House Rule, the list omits a
+   * member who has only proposed a topic.
+   */
   async function showOnList(): Promise<void> {
     const { view, me, meeting } = store.get()
     const hasStarted = view.stage === 'running' || (view.stage === 'before' && isOn(meeting, now() - clockSlackMs, 0))
@@ -56,9 +59,9 @@ export function createMembership(
   }
 
   /**
-   * A member joins by opening the board during the event, and a moderator at any time. Otherwise they join when they start
-   * `writing`, well before they send: a new participant next to a new anonymous topic would reveal its author.
-   * Neither counts as taking part.
+   * Joins a member who has the board open during the event, and a moderator at any time. Other members join when they
+   * start typing (`writing`), well before they send: a new participant next to a new anonymous topic would reveal its
+   * author. Neither way of joining counts as taking part.
    */
   async function join(writing = false): Promise<void> {
     const { view, viewer, joined, me, meeting } = store.get()
@@ -71,7 +74,7 @@ export function createMembership(
     if (!writing && (view.stage === 'closed' || waits)) return
     joining = true
     const outcome = await server.join({ id: newId(), name, member: true, watching: true })
-    // The stream brings the participant's own part. After a failure, the next frame or keystroke tries again.
+    // On success the stream sends the `me` frame. After a failure, the next frame or keystroke tries again.
     if (outcome.ok) return
     joining = false
     if (!writing || outcome.refusal.code !== 'unreachable') joinsLeft -= 1
@@ -80,7 +83,7 @@ export function createMembership(
 
   return {
     join,
-    /** Translates a refusal: it may mean that the session has ended. */
+    /** Returns the refusal to show. Also signs out if it means that the session ended, and joins on `join-first`. */
     judge({ code, message, fields }: Refusal): Refusal {
       if (isOver({ code, message })) end()
       if (code === justCame.code) {
@@ -90,7 +93,7 @@ export function createMembership(
       const away = store.get().signedOut && strangers.has(code)
       return away ? signedOut : { code, message, ...(fields && { fields }) }
     },
-    /** A member whose own part becomes null was signed out while this page was disconnected. */
+    /** Stores the `me` frame. If a member's `me` turns null, they were signed out while this page was disconnected. */
     takeMe(me: Me | null): void {
       const before = store.server().me
       if (before && !before.guest && !me) store.signOut()

@@ -4,7 +4,7 @@ import type { BoardView, Me, TopicView } from '#lib/board/view/view'
 import { counted } from '#lib/wording'
 import { apart } from './words.ts'
 
-/** Shorter absences are not reported. */
+/** Absences shorter than this get no "While you were away" notice. */
 const worthMs = 20_000
 const mostLines = 3
 
@@ -12,17 +12,17 @@ const mostLines = 3
 export type Seen = Pick<BoardView, 'phase' | 'cancelled'> & {
   topics: readonly (Pick<TopicView, 'id' | 'status'> & { merged?: readonly { id: Id }[] })[]
   lines: readonly { id: Id }[]
-  /** Absent in data from earlier releases. */
+  /** Missing in data that older releases stored. */
   acts?: readonly Pick<ActView, 'id' | 'kind'>[]
 }
 
-/** The last view that was seen, and when. */
+/** The last view that the user saw, and when they saw it. */
 export type Left = { view: Seen; at: number }
 
-/** One line of “While you were away”. It is shown for as long as it `holds`. */
+/** One line of "While you were away". It is shown as long as `isStillTrue` returns true. */
 export type Missed = { text: string; holds(view: BoardView, me: Me | null): boolean }
 
-/** What happened between two views, in up to three lines, most important first. None outlasts the phase. */
+/** Summarizes what happened between two views in up to three lines, most important first. All expire with the phase. */
 export function missedBetween(before: Seen, after: BoardView): Missed[] {
   const lines = [phaseLine, resetLine, topicLine, notesLine, proposedLine].flatMap((line) => line(before, after) ?? [])
   return lines.slice(0, mostLines).map(({ text, holds }) => ({
@@ -62,7 +62,7 @@ function resetLine(before: Seen, { acts, voting, settings }: BoardView): Missed 
   }
 }
 
-/** "“Tea” and 2 more topics were discussed. Now it’s “Naps”." */
+/** The line about discussed topics, such as "“Tea” and 2 more topics were discussed. Now it’s “Naps”." */
 function topicLine(before: Seen, after: BoardView): Missed | null {
   const was = new Map(before.topics.map(({ id, status }) => [id, status]))
   const changedTo = (to: TopicView['status']) =>
@@ -87,7 +87,7 @@ function named(topics: readonly TopicView[]): string {
 
 const quoted = ({ title }: TopicView) => `“${apart(title)}”`
 
-/** Decisions, actions and takeaways by kind; without any, the number of other notes. */
+/** The line about new notes. Counts decisions, actions and takeaways by kind or, if there are none, the other notes. */
 function notesLine(before: Seen, after: BoardView): Missed | null {
   const known = new Set(before.lines.map(({ id }) => id))
   const added = after.lines.filter(({ id }) => !known.has(id))
@@ -123,28 +123,28 @@ export function createGap(tell: (lines: Missed[]) => void, now: () => number = D
   let heardAt = now()
   let left: Left | null = null
   return {
-    /** Continues the gap that began when an earlier page of this tab was left. */
+    /** Continues an absence that began when the user left an earlier page in this tab. */
     resume(earlier: Left | null): void {
       left ??= earlier
     },
-    /** What to remember if this page is left now. */
+    /** Returns the state to store if the user leaves the page now. */
     seen: (view: BoardView): Left => left ?? { view, at: now() },
-    /** The connection is lost. */
+    /** Starts a gap. Call when the connection is lost. */
     open(view: BoardView): void {
       left ??= { view, at: heardAt }
     },
-    /** A frame arrived. */
+    /** Records that a frame has arrived. */
     heard(): void {
       if (!left) heardAt = now()
     },
-    /** The view is up to date again. */
+    /** Ends the gap and reports what was missed. Call when the view is up to date again. */
     close(view: BoardView): void {
       const gap = left
       left = null
       const away = gap ? now() - gap.at : 0
       heardAt = now()
       const lines = gap && away >= worthMs ? missedBetween(gap.view, view) : []
-      // An empty gap must not clear unread lines of an earlier one.
+      // A gap in which nothing happened must not clear the unread lines of an earlier gap.
       if (lines.length > 0) tell(lines)
     },
   }

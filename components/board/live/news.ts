@@ -12,7 +12,10 @@ const phases = {
   closed: 'The board is closed.',
 }
 
-/** The announcement for a change of the view: phase, acting moderator, reset votes, timers, thumb votes, topic. Null for the rest, such as single votes. */
+/**
+ * The screen reader announcement for a change of phase, tables, acting moderator, timer, thumb vote or topic, or for a
+ * reset of the votes. Null for other changes, such as a single vote.
+ */
 export function newsOf(before: BoardView, after: BoardView): string | null {
   if (before.cancelled !== after.cancelled)
     return after.cancelled ? 'This event is canceled.' : 'This event is back on.'
@@ -29,7 +32,7 @@ export function newsOf(before: BoardView, after: BoardView): string | null {
   return news.length > 0 ? news.join(' ') : null
 }
 
-/** The announcement for a change of the participant's own part. */
+/** The announcement when the viewer is removed or let back in, or gains or loses the moderator role. Otherwise null. */
 export function newsOfMe(before: Me | null, after: Me | null): string | null {
   if (!before || !after || before.id !== after.id) return null
   if (before.removed !== after.removed)
@@ -50,7 +53,7 @@ function newsOfDeputy({ deputyId: was }: BoardView, { deputyId: is, people, phas
   return `${name ? apart(name) : 'Someone'} is acting moderator.`
 }
 
-/** Null if there were no visible votes to reset. */
+/** Announces that the votes were reset. Null if they weren't, or if there were visibly none to reset. */
 function newsOfBallots(before: BoardView, after: BoardView): string | null {
   const any = before.votesHidden || before.topics.some(({ votes = 0 }) => votes > 0)
   return any && votesWereReset(before.acts, after.acts)
@@ -69,7 +72,10 @@ function newsOfClock({ clock: was, phase }: BoardView, { clock: is, phase: now }
   return was && !is && phase === now ? 'The timer was stopped.' : null
 }
 
-/** "Thumbs: 3 more time, 1 either, 2 move on. Another 3 minutes in 5 seconds." once they are counted. */
+/**
+ * Announces a thumb vote's result or a stopped countdown. Example: "Thumbs: 3 more time, 1 either, 2 move on. Another 3
+ * minutes in 5 seconds."
+ */
 function newsOfRound({ round: was }: BoardView, after: BoardView): string | null {
   const { round: is, current } = after
   if (!is || is.open || was?.id !== is.id) return null

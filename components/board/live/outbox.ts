@@ -4,7 +4,10 @@ import type { Id } from '#lib/board/model/state'
 /** Why a command was refused. The message is shown to the user. */
 export type Refusal = { code: string; message: string; fields?: Record<string, string[]> }
 
-/** A command that the server's view does not include yet. `place` names where it came from; `version` is the board's version that saved it. */
+/**
+ * A command that the server's view does not include yet. `place` is where on the page a refusal is shown. `version` is
+ * the board version that contains the command, once it is saved.
+ */
 export type Pending = {
   command: BoardCommand
   place: string
@@ -12,7 +15,7 @@ export type Pending = {
   version: number | null
 }
 
-/** Result of one attempt. `again`: retry with the same id, after `afterMs` or the outbox's own backoff. */
+/** The result of one send attempt. `again` means retry with the same id, after `afterMs` or the default backoff. */
 export type Answer =
   | { kind: 'saved'; version: number }
   | { kind: 'refused'; refusal: Refusal }
@@ -21,16 +24,19 @@ export type Answer =
 export type Outcome = { ok: true } | { ok: false; refusal: Refusal }
 
 export type OutboxPort = {
-  /** Resolves after the next paint: sending first would delay the optimistic change. */
+  /** Resolves after the next paint. The outbox waits for it, so that sending doesn't delay the optimistic update. */
   painted(): Promise<void>
   send(command: BoardCommand): Promise<Answer>
-  /** `stuck`: the last attempt failed. */
+  /** Called when the queue changes. `stuck` is true if the last send attempt failed. */
   onChange(pending: readonly Pending[], stuck: boolean): void
   onRefused(pending: Pending, refusal: Refusal): void
   onSaved(pending: Pending): void
   /** Storage that survives a reload. */
   keep: Pick<Storage, 'getItem' | 'setItem' | 'removeItem'> | null
-  /** Storage keys of this board and user. The first one is written; all are read. Empty for anonymous clients: nothing is stored. */
+  /**
+   * The storage keys for this board and user. All are read, but only the first is written. Empty for anonymous clients,
+   * which store nothing.
+   */
   keys(): readonly string[]
 }
 
@@ -72,7 +78,7 @@ export function createOutbox(port: OutboxPort) {
 
   function refuse(item: Pending, refusal: Refusal): void {
     set(pending.filter((other) => other.command.id !== item.command.id))
-    // After a reload, the place that the command came from may not be on the page.
+    // A command restored after a reload shows its refusal at the top of the board, as its own place may be gone.
     port.onRefused(waiting.has(item.command.id) ? item : { ...item, place: 'board' }, refusal)
     finish(item, { ok: false, refusal })
   }
@@ -132,17 +138,17 @@ export function createOutbox(port: OutboxPort) {
       void pump()
       return done
     },
-    /** Drops commands that the server's view includes at this version. */
+    /** Removes the commands that the server's view already includes at this version. */
     settle(version: number): void {
       const left = pending.filter((item) => item.version === null || item.version > version)
       if (left.length < pending.length) set(left)
     },
-    /** Also sends commands that an earlier page left behind. */
+    /** Starts sending, including commands left unsent by an earlier page load. */
     start(): void {
       stopped = false
       void pump()
     },
-    /** Retries at once, for when the connection is back. */
+    /** Skips the backoff and retries now. Call when the connection is back. */
     hurry(): void {
       tries = 0
       wake?.()

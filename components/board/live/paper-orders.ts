@@ -7,13 +7,16 @@ export type PaperCount = { voters: number; votes: ReadonlyMap<Id, number> }
 
 type PaperOrder = Extract<CommandDraft, { type: 'set-paper-voters' | 'set-paper-votes' }>
 
-/** The board's current count, for the open topics. */
+/** The paper voters and paper votes that the board has now, for its open topics. */
 export function paperOn({ paperVoters, topics }: Pick<BoardView, 'paperVoters' | 'topics'>): PaperCount {
   const open = topics.filter(({ status }) => status === 'open')
   return { voters: paperVoters, votes: new Map(open.map(({ id, paperVotes = 0 }) => [id, paperVotes])) }
 }
 
-/** The commands for a submitted form, compared with the board as it is now: it may have changed since the form was opened. */
+/**
+ * The commands for a submitted paper votes form. Compares with the current board, which may have changed since the form
+ * was opened.
+ */
 export function paperTyped(
   board: Pick<BoardView, 'paperVoters' | 'topics'>,
   typed: Pick<FormData, 'get'>,
@@ -28,8 +31,8 @@ export function paperTyped(
 }
 
 /**
- * The commands that turn one count into the other. Ordered so that no step has more votes than its voters may cast: add
- * voters first, then lower votes, then raise votes, and remove voters last.
+ * The commands that change the count `from` into `to`. They are ordered so that no step has more votes than its voters
+ * may cast: add voters first, then lower votes, then raise votes, and remove voters last.
  */
 export function paperOrders(from: PaperCount, to: PaperCount): PaperOrder[] {
   const voters: PaperOrder[] = from.voters === to.voters ? [] : [{ type: 'set-paper-voters', count: to.voters }]

@@ -13,7 +13,7 @@ import type { Result } from '#lib/result'
 import type { FrameName, Source } from './connection.ts'
 import type { BoardServer } from './server.ts'
 
-/** Delay until the next simulated act. */
+/** The range of the random delay between two actions of the simulated participants. */
 const thinkMs = { fewest: 250, most: 900 }
 const beatMs = 15_000
 
@@ -115,7 +115,7 @@ export function practiceServer(first: Board): BoardServer {
       end()
       const heard = new Map<FrameName, Heard>()
       listeners = heard
-      // Like a real stream, answer after the caller has added its listeners.
+      // Like a real stream, send the first frames asynchronously, after the caller has added its listeners.
       setTimeout(() => listeners === heard && begin())
       return {
         addEventListener: (name, hear) => heard.set(name as FrameName, hear),

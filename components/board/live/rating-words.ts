@@ -1,7 +1,7 @@
 import { averageOf, FEWEST_RATINGS, type Ratings } from '#lib/board/view/ratings'
 import { counted } from '#lib/wording'
 
-/** "Rated 4.1 out of 5 by 7 people". Below the minimum number of ratings there is no average. */
+/** A summary such as "Rated 4.1 out of 5 by 7 people". With too few ratings it gives only their number. */
 export function ratingText(ratings: Ratings): string {
   const { count } = ratings
   const average = averageOf(ratings)

@@ -3,12 +3,12 @@ import type { BoardView, RoundView } from '#lib/board/view/view'
 import { counted } from '#lib/wording'
 import { lengthText } from './words.ts'
 
-/** How many more thumbs a quorum needs: more than half of those present. */
+/** How many more votes a thumb vote needs for a quorum, which is more than half of those present. */
 export function answersMissing({ thumbs, headCount }: Pick<RoundView, 'thumbs' | 'headCount'>): number {
   return Math.max(0, Math.floor(headCount / 2) + 1 - thumbs)
 }
 
-/** "1 of 5 voted, 2 more needed". */
+/** The turnout of a thumb vote, such as "1 of 5 voted, 2 more needed". */
 export function answeredText({ thumbs, headCount, open }: Pick<RoundView, 'thumbs' | 'headCount' | 'open'>): string {
   if (thumbs + headCount === 0) return 'No one’s here to vote'
   const missing = answersMissing({ thumbs, headCount })
@@ -17,19 +17,19 @@ export function answeredText({ thumbs, headCount, open }: Pick<RoundView, 'thumb
   return open ? `${voted}, ${missing} more needed` : `${voted}, ${missing} short`
 }
 
-/** What the thumb vote is about. */
+/** The prompt of a thumb vote, such as "Vote on another 3 minutes." */
 export function askText(view: Pick<BoardView, 'current' | 'settings'>): string {
   return `Vote on another ${lengthText(nextSeconds(view))}.`
 }
 
-/** How the thumbs are counted. From the last extension on, more time needs everyone's consent. */
+/** The sentence that explains how thumbs are counted. From the last extension on, one thumb down ends the topic. */
 export function ruleText(view: Pick<BoardView, 'current' | 'settings'>): string {
   return (view.current?.timebox.number ?? 1) >= view.settings.ladder.length
     ? 'From here on, one thumb down moves us on.'
     : 'A tie means we move on.'
 }
 
-/** Who decides if the thumb vote doesn't. */
+/** The word for who decides when a thumb vote doesn't: "table" in a split room, otherwise "moderator". */
 export function decider({ tables }: Pick<BoardView, 'tables'>): string {
   return tables ? 'table' : 'moderator'
 }
@@ -63,10 +63,10 @@ export function nextSeconds({ current, settings }: Pick<BoardView, 'current' | '
   return rungSeconds(settings.ladder, (current?.timebox.number ?? 0) + 1)
 }
 
-/** Label for moving on: there may be no next topic. */
+/** The label of the button that moves on: "Next topic", or "Finish topic" if no open topic is left. */
 export function nextText({ topics }: Pick<BoardView, 'topics'>): string {
   return topics.some(({ status }) => status === 'open') ? 'Next topic' : 'Finish topic'
 }
 
-/** "in 5 seconds". */
+/** Formats a delay, such as "in 5 seconds". */
 export const inSeconds = (seconds: number): string => `in ${counted(seconds, 'second')}`

@@ -1,6 +1,6 @@
 import type { BoardState } from './store.ts'
 
-/** Whether the viewer may run the stage: start, pause, extend, finish, decide, give the floor, and undo the last step. */
+/** Whether the viewer may run the discussion: start, pause, extend, finish, decide, call on speakers and undo. */
 export function runsStage({ me, table, runsTable }: BoardState): boolean {
   return me?.moderator === true || (table !== null && table === runsTable)
 }

@@ -1,8 +1,8 @@
 import { onGesture } from './gestures.ts'
 
 /**
- * Keeps the screen on, where the browser can. It ends that whenever the page is hidden, and Safari refuses until the first
- * tap, so this asks again. Returns a function that stops it.
+ * Keeps the screen on with a wake lock, where supported. Requests it again as needed: browsers release it when the page
+ * is hidden, and Safari refuses it until the first tap. Returns a function that releases the lock.
  */
 export function keepScreenOn(): () => void {
   let lock: WakeLockSentinel | null = null

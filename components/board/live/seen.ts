@@ -6,8 +6,8 @@ import type { Gap, Left, Seen } from './missed.ts'
 export type SeenPort = { who(): Id | undefined; boardId: Id; view(): BoardView }
 
 /**
- * Remembers what a user last saw of a board, in this tab, so that the next page can tell what they missed: phones discard
- * hidden pages. Only ids and states are stored, no text.
+ * Stores what the user last saw of a board in this tab, so that after a reload the page can show what they missed.
+ * Phones discard hidden pages. Only ids and statuses are stored, no text.
  */
 export function createSeen(gap: Gap, { boardId, who, view }: SeenPort) {
   const name = (): string => draftName(who() ?? '', `seen ${boardId}`)
@@ -22,7 +22,10 @@ export function createSeen(gap: Gap, { boardId, who, view }: SeenPort) {
   }
 
   return {
-    /** Resumes from an earlier page of this tab. Returns a function that stops it. */
+    /**
+     * Restores what an earlier page load stored, and saves whenever the tab is hidden. Returns a function that stops
+     * it.
+     */
     start(): () => void {
       gap.resume(leftIn(draftAt(name())))
       document.addEventListener('visibilitychange', look)
@@ -47,7 +50,7 @@ function outlineOf({ phase, cancelled, topics, lines, acts = [] }: Seen): Seen {
   }
 }
 
-/** Null for data of another release that has a different shape. */
+/** Parses the stored last-seen state. Null if there is none, or if another release stored it in a different shape. */
 function leftIn(kept: string | null): Left | null {
   try {
     const { at, view } = JSON.parse(kept ?? '')

@@ -6,14 +6,14 @@ import { askTime, fetchBoard, joinBoard, sendCommand } from './api.ts'
 import type { Source } from './connection.ts'
 import type { Answer, Outcome } from './outbox.ts'
 
-/** What a live board needs of its server: the site's API, or a practice board in the browser. */
+/** The backend of a live board. Implemented by the site's API, and in the browser for a practice board. */
 export type BoardServer = {
   send(command: BoardCommand): Promise<Answer>
   join(guest: Parameters<typeof joinBoard>[1]): Promise<Outcome>
   read(): Promise<BoardPage>
-  /** Its time, in ms since 1970. */
+  /** The server's time, in ms since 1970. */
   time(): Promise<number>
-  /** Opens the stream after a position, or with a snapshot for null. */
+  /** Opens a stream that resumes after `since`, or starts with a snapshot if `since` is null. */
   open(since: string | null): Source
   practice: boolean
 }

@@ -1,6 +1,6 @@
 import type { Instant } from '#lib/board/model/state'
 
-/** Alerts for one minute left and for time's up, and a screen that stays on to show them. */
+/** The alert options: three ways to signal "one minute left" and "time's up", and keeping the screen on. */
 export const signals = ['sound', 'vibration', 'notification', 'screen'] as const
 export type Signal = (typeof signals)[number]
 export type Moment = 'minute' | 'zero'
@@ -8,14 +8,14 @@ export type Moment = 'minute' | 'zero'
 /** Timers up to this length, in seconds, have no alert at one minute left. */
 const shortSeconds = 90
 
-/** The moment that was passed between two readings of a timer, in seconds left. */
+/** Which alert point a timer passed between the readings `before` and `now` (seconds left), or null if none. */
 export function momentBetween(before: number, now: number, lengthSeconds: number): Moment | null {
   if (before > 0 && now <= 0) return 'zero'
   const minute = before > 60 && now <= 60 && now > 50
   return minute && lengthSeconds > shortSeconds ? 'minute' : null
 }
 
-/** The coming moments of a timer. */
+/** The alerts that are still to come for a timer, each with the time at which it is due. */
 export function marksOf(
   { endsAt, lengthMs }: { endsAt: Instant; lengthMs: number },
   now: Instant,
@@ -27,7 +27,7 @@ export function marksOf(
 
 const keyOf = (signal: Signal) => `quorum board ${signal}`
 
-/** Alerts are off until turned on in this browser. */
+/** Whether the user turned this alert on in this browser. All are off by default. */
 export function signalIsOn(signal: Signal): boolean {
   try {
     return localStorage.getItem(keyOf(signal)) === 'on'
@@ -38,13 +38,13 @@ export function signalIsOn(signal: Signal): boolean {
 
 const listeners = new Set<() => void>()
 
-/** Calls back whenever an alert was turned on or off on this page. Returns how to stop. */
+/** Calls the listener whenever an alert is turned on or off on this page. Returns a function that unsubscribes. */
 export function subscribeSignals(listener: () => void): () => void {
   listeners.add(listener)
   return () => void listeners.delete(listener)
 }
 
-/** Whether this browser supports it. Notifications and keeping the screen on need https or localhost. */
+/** Whether this browser supports the alert. Notifications and keeping the screen on need https or localhost. */
 export function canGive(signal: Signal): boolean {
   switch (signal) {
     case 'sound':
@@ -73,17 +73,17 @@ export async function turnSignal(signal: Signal, on: boolean): Promise<boolean> 
   return true
 }
 
-/** Asks for permission, then tries: Chrome on Android has `Notification` but throws when one is created. */
+/** Asks for permission, then creates a test notification: Chrome on Android has the API but throws when it is used. */
 async function mayNotify(): Promise<boolean> {
   const answer = await Promise.resolve(Notification.requestPermission()).catch(() => 'denied')
   if (answer !== 'granted') return false
   return attempt(() => new Notification('We’ll let you know like this when time’s up.', anew).close())
 }
 
-/** Each notification replaces the last one. Without `renotify` it would do so silently. */
+/** The shared tag makes each notification replace the previous one. `renotify` makes it alert the user again. */
 const anew = { tag: 'quorum-time', renotify: true }
 
-/** A failing alert must not break the page. */
+/** Runs the callback and returns false if it throws, so that a failing alert cannot break the page. */
 function attempt(work: () => void): boolean {
   try {
     work()
@@ -98,7 +98,7 @@ export function callsFromBehind(): boolean {
   return signalIsOn('sound') || signalIsOn('notification')
 }
 
-/** Gives every alert that is on. Notifications only come while the tab is hidden, or when `tried` out. */
+/** Plays every enabled alert. A notification is shown only while the tab is hidden, or for a test. */
 export function give(moment: Moment, about: string, tried = false): void {
   if (signalIsOn('sound') && canGive('sound')) attempt(() => sound(moment))
   if (signalIsOn('vibration') && canGive('vibration'))
@@ -109,7 +109,7 @@ export function give(moment: Moment, about: string, tried = false): void {
 
 let audio: AudioContext | null = null
 
-/** A spoon on a cup: once at one minute left, twice when time's up. */
+/** Plays the chime: once at one minute left, twice when time's up. */
 function sound(moment: Moment): void {
   audio ??= new AudioContext()
   const { currentTime } = audio
@@ -121,8 +121,8 @@ function sound(moment: Moment): void {
 let ringing: ReturnType<typeof setTimeout> | undefined
 
 /**
- * An iPhone in silent mode mutes Web Audio, unless the page says that it plays media. That pauses other audio, so it
- * lasts only for the sound.
+ * Lets the chime play on an iPhone in silent mode, which mutes Web Audio unless the page declares media playback.
+ * Playback mode pauses other audio, so it is switched off again after the chime.
  */
 function overSilentMode(): void {
   const { audioSession } = navigator as { audioSession?: { type: string } }
@@ -150,7 +150,9 @@ function ring(context: AudioContext, at: number): void {
   }
 }
 
-/** Call this on each user gesture: browsers allow no sound before one, and a locked phone stops it again. */
+/**
+ * Unlocks audio. Call on each user gesture: browsers block sound before the first, and again after a phone is locked.
+ */
 export function wakeSound(): void {
   if (!signalIsOn('sound') || !canGive('sound')) return
   attempt(() => {

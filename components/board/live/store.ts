@@ -17,61 +17,66 @@ import type { Missed } from './missed.ts'
 import { newsOf, newsOfMe } from './news.ts'
 import type { Pending, Refusal } from './outbox.ts'
 
-/** The viewer. A member joins automatically with the first act or keystroke; a visitor joins as a guest first. */
+/**
+ * The person viewing the board. A member joins automatically on their first command or keystroke; a visitor must join
+ * as a guest first.
+ */
 export type Viewer = {
   member: { id: Id; name: string } | null
-  /** The name of a visitor who saved a seat in this browser, with an invitation. */
+  /** The name of a visitor who used an invitation in this browser to save a seat. */
   invitedName?: string | undefined
   moderator: boolean
   going: boolean
   checkedIn?: boolean
   organizer?: boolean
-  /** False for someone who is a moderator on this board only. */
+  /** Whether the viewer may edit the event's notes. False for someone who is a moderator on this board only. */
   writesNotes?: boolean
 }
 
 /** What the page shows: the server's view with pending commands applied, and the state of the connection. */
 export type BoardState = {
-  /** In a split room: as the viewer's table sees it. */
+  /** The board view. In a split room, it is the view for the viewer's table. */
   view: BoardView
-  /** The table that the viewer chose, or that a wall shows. Null without one, and unless the room is split. */
+  /** The table that the viewer chose, or that a wall shows. Null if there is none, or if the room is not split. */
   table: number | null
-  /** The table whose buttons the viewer has asked for. */
+  /** The table that the viewer has chosen to run, which shows them its timer controls. */
   runsTable: number | null
-  /** The viewer's own part. For a member who has not joined yet: what joining would give. */
+  /** The viewer's private state, such as their votes. For a member who has not joined yet, it is a placeholder. */
   me: Me | null
   joined: boolean
   viewer: Viewer
-  /** The member has signed out in another tab or device, and is treated as a visitor. */
+  /** True if the member has signed out in another tab or on another device, and is now treated as a visitor. */
   signedOut: boolean
   index: BoardIndex
   pending: readonly Pending[]
-  /** Commands cannot be sent right now. */
+  /** True while commands cannot be sent, because the last attempt failed. */
   stuck: boolean
-  /** The last refusal at each place. */
+  /** The latest refusal, keyed by the place on the page where it is shown. */
   refusals: Readonly<Record<string, Refusal>>
   link: LinkState
   /** Number of participants with the board open. */
   present: number
-  /** Their ids at the last refresh; null before the first. */
+  /** The ids of those participants as of the last refresh. Null before the first refresh. */
   here: readonly Id[] | null
-  /** No moderator has been connected for a minute. `longAway`: for three. */
+  /** `away` is true once no moderator has been connected for a minute, and `longAway` after three minutes. */
   away: boolean
   longAway: boolean
   /** Title and time of the event, if they have changed since the page was rendered. */
   meeting: Meeting | null
   /** What happened while this page was disconnected. */
   missed: readonly Missed[]
-  /** The latest announcement for screen readers. The count distinguishes equal texts. */
+  /**
+   * The latest announcement for screen readers. `count` increases each time, so that a repeated text is spoken again.
+   */
   news: { kind: NewsKind; text: string; count: number }
-  /** Number of commands so far that needed joining first, and the type of the latest one. */
+  /** `joinAsked` counts the commands refused because the viewer must join first. `joinFor` is the latest one's type. */
   joinAsked: number
   joinFor: BoardCommand['type'] | null
-  /** The topic that this page has just added, until its confirmation is gone. */
+  /** The topic that this page has just added. Null once its confirmation is no longer shown. */
   added: Id | null
 }
 
-/** The viewer's ids: that of a member's account, which exists before they join, then that of the participant. */
+/** The viewer's known ids: first the member's account id, which exists before they join, then the participant id. */
 export function whoIsHere(me: Pick<Me, 'id'> | null, { member }: Pick<Viewer, 'member'>): Id[] {
   return [member?.id, me?.id].flatMap((id) => id || [])
 }
@@ -81,8 +86,9 @@ export type BoardStore = ReturnType<typeof createBoardStore>
 export type Snapshot = { view: BoardView; me: Me | null; present: number }
 
 /**
- * @param now - the server's time, for optimistic changes
- * @param fixedTable - the table that a wall shows, whoever is signed in on it
+ * Creates the client-side store that holds the `BoardState`.
+ * @param now - returns the server's time, for optimistic updates
+ * @param fixedTable - the table that a wall shows, regardless of who is signed in on it
  */
 export function createBoardStore(first: Snapshot, opened: Viewer, now: () => number, fixedTable?: number) {
   let viewer = opened
@@ -95,7 +101,7 @@ export function createBoardStore(first: Snapshot, opened: Viewer, now: () => num
   function forPage(seen: Seen): Pick<BoardState, 'view' | 'table'> {
     const table = tableOf(seen)
     const view = atTable(withOwnTopics(seen.view, seen.me), table ?? 1)
-    // Before the discussion, someone without a table sees all topics alike.
+    // Before the discussion, a viewer without a table sees all topics, not one table's queue.
     const queue = table ?? (view.phase === 'discussing' ? 1 : null)
     return { table, view: queue && !fixedTable ? withTableQueue(view, queue) : view }
   }
@@ -125,7 +131,7 @@ export function createBoardStore(first: Snapshot, opened: Viewer, now: () => num
     added: null,
   }
 
-  /** The refused command at each place, and the latest verdict on it; null if it would be accepted now. */
+  /** For each place, the refused command and the refusal code last predicted for it (null if it would be accepted). */
   const refused = new Map<string, { command: BoardCommand; verdict: string | null }>()
 
   let held = 0
@@ -138,7 +144,7 @@ export function createBoardStore(first: Snapshot, opened: Viewer, now: () => num
     if (!untold) for (const told of listeners) told()
   }
 
-  /** Applies pending commands to the server's view. */
+  /** Recomputes the state by applying pending commands to the server's view. Inside a batch, this is deferred. */
   function draw(change: Partial<BoardState> = {}): void {
     const pending = change.pending ?? state.pending
     stale = held > 0
@@ -170,13 +176,13 @@ export function createBoardStore(first: Snapshot, opened: Viewer, now: () => num
     return verdict.ok ? null : verdict.failure.code
   }
 
-  /** Drops refusals whose reason is gone: the board would answer differently now. */
+  /** Removes the refusals that no longer apply, because the board would now answer their command differently. */
   function standing(shown: Seen, refusals: BoardState['refusals']): BoardState['refusals'] {
     const over = Object.entries(refusals).filter(([place, { code }]) => {
       const about = refused.get(place)
       if (!about) return false
       const verdict = verdictOn(about.command, shown)
-      // The server's reason may reach this page a moment after its refusal.
+      // The change that caused the refusal may reach this page a moment later, so an unchanged prediction also counts.
       const holds = verdict === code || verdict === about.verdict
       about.verdict = verdict
       return !holds
@@ -207,14 +213,14 @@ export function createBoardStore(first: Snapshot, opened: Viewer, now: () => num
     },
     /** The server's latest view, without pending commands. */
     server: (): Seen => server,
-    /** The same view at the viewer's table. */
+    /** The server's latest view, narrowed to the viewer's table. */
     atTable: (): BoardView => atOwnTable(server.view),
     subscribe(told: () => void): () => void {
       listeners.add(told)
       return () => listeners.delete(told)
     },
     takeSnapshot: (view: BoardView): void => take(view),
-    /** False if the patch starts at another version. Then a snapshot is needed. */
+    /** Applies a patch. Returns false if it starts at another version, in which case a snapshot is needed. */
     takePatch(patch: ViewPatch): boolean {
       const view = applyPatch(server.view, patch)
       if (view === 'gap') return false
@@ -253,7 +259,7 @@ export function createBoardStore(first: Snapshot, opened: Viewer, now: () => num
     },
     setRunsTable: (runsTable: number | null): void => set({ runsTable }),
     setHere: (here: readonly Id[]): void => set({ here }),
-    /** Shows and announces what was missed. */
+    /** Shows and announces the "While you were away" lines. */
     setMissed(lines: readonly Missed[]): void {
       const missed = stillTrue(lines)
       const texts = missed.map(({ text }) => text).join(' ')
@@ -261,7 +267,7 @@ export function createBoardStore(first: Snapshot, opened: Viewer, now: () => num
     },
     /** Announces to screen readers. */
     say: (text: string, kind: NewsKind = 'own'): void => set({ news: said(text, kind) }),
-    /** Shows and announces a refusal. With its command, it disappears once its reason is gone. */
+    /** Shows and announces a refusal. If `command` is given, the refusal is cleared once it no longer applies. */
     refuse(place: string, refusal: Refusal, command?: BoardCommand): void {
       if (command) refused.set(place, { command, verdict: verdictOn(command, state) })
       else refused.delete(place)
@@ -273,20 +279,20 @@ export function createBoardStore(first: Snapshot, opened: Viewer, now: () => num
       const { [place]: _gone, ...refusals } = state.refusals
       set({ refusals })
     },
-    /** Moves a refusal to the board's own place, for when its place (a dialog) is gone. */
+    /** Moves a refusal to the top of the board, for when its own place (a dialog) has closed. */
     rescue(place: string): void {
       const { [place]: refusal, ...refusals } = state.refusals
       if (refusal) set({ refusals: { ...refusals, board: refusal } })
     },
     askToJoin: (joinFor: BoardCommand['type']): void => set({ joinAsked: state.joinAsked + 1, joinFor }),
-    /** Confirms a new topic; null ends that. */
+    /** Shows and announces the confirmation for a new topic. Null hides the confirmation. */
     setAdded(added: Id | null): void {
       set(added === null ? { added } : { added, news: said('Your topic is on the board.', 'own') })
     },
   }
 }
 
-/** The own part that joining would give a member, shown until their first act joins them. */
+/** A placeholder `Me` for a member who has not joined yet. Null for a visitor, or if the board would refuse them. */
 function standIn(view: BoardView, viewer: Viewer): Me | null {
   const { member, moderator } = viewer
   if (!member || toNewcomer(view, false, viewer) !== null) return null

@@ -2,7 +2,7 @@
 
 import { startTransition, useEffect, useState } from 'react'
 
-/** False until hydration is done. Use it to render content outside the first screen later. */
+/** False until a transition after hydration. Use it to defer rendering content that is below the fold. */
 export function useOpened(): boolean {
   const [opened, open] = useState(false)
   useEffect(() => startTransition(() => open(true)), [])

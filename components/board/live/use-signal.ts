@@ -1,7 +1,7 @@
 import { useSyncExternalStore } from 'react'
 import { canGive, type Signal, signalIsOn, subscribeSignals } from './signals.ts'
 
-/** Whether a signal is on in this browser. Null if the browser lacks it, and on the server. */
+/** Whether an alert is turned on in this browser. Null on the server, or if the browser doesn't support it. */
 export function useSignal(signal: Signal): boolean | null {
   return useSyncExternalStore(
     subscribeSignals,

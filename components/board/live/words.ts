@@ -26,7 +26,7 @@ export function spokenTime(ms: number): string {
   return parts.filter(Boolean).join(' ') || 'no time'
 }
 
-/** "5 minutes" for a whole number of them, else "4:30". */
+/** Formats a duration: "5 minutes" for whole minutes, otherwise like "4:30". */
 export function lengthText(seconds: number): string {
   return seconds % 60 === 0 ? counted(seconds / 60, 'minute') : clockText(seconds * 1000)
 }
@@ -52,12 +52,12 @@ export const lineNames: Record<LineKind, string> = {
   link: 'Link',
 }
 
-/** Owner and due date of an action: "Ana, due December 1". Empty without both. */
+/** The owner and due date of an action, such as "Ana, due December 1". Empty if it has neither. */
 export function assignedText(owner: string | undefined, due: string | undefined): string {
   return [owner && apart(owner), due && `due ${formatShortDay(new Date(due), 'UTC')}`].filter(Boolean).join(', ')
 }
 
-/** A note that is just a URL is sent as a link. */
+/** The kind and trimmed text to send for a typed line. A note that is just a URL becomes a link. */
 export function lineToSend(kind: LineKind, typed: string): Pick<LineView, 'kind' | 'text'> {
   const text = typed.trim()
   return { kind: kind === 'note' && asAddress(text) ? 'link' : kind, text }
@@ -68,10 +68,10 @@ export function withoutScheme(address: string): string {
   return address.replace(/^https?:\/\//i, '')
 }
 
-/** Follows the count of topics if a moderator has ordered them. */
+/** The suffix after the topic count when a moderator has ordered the topics by hand. */
 export const byHand = ' · in the moderator’s order'
 
-/** Starts a line of small facts with a capital letter. */
+/** Capitalizes the first letter. */
 export function sentence(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1)
 }
@@ -82,14 +82,14 @@ export function gistOf(details: string, longest = 100): string | null {
   const text = details
     .replace(/!?\[([^[\]]*)\]\([^)[]*\)/g, '$1')
     .replace(/^[ \t]*(?:[-+*>]|#+|\d+[.)])\s+/gm, '')
-    // Within a word they are text, as in 3~5 and snake_case.
+    // Strip emphasis marks, except inside a word, as in snake_case. A single tilde, as in 3~5, stays too.
     .replace(/([a-z\d][*_]+(?=[a-z\d]))|[*_`]+|~~/gi, '$1')
     .replace(/\s+/g, ' ')
     .trim()
   return text.length <= longest ? text : `${text.slice(0, longest).replace(/ \S*$/, '')}…`
 }
 
-/** Who will see a vote, told before it is cast. Undefined if votes are open and without names. */
+/** The hint that says who will see a vote, shown before voting. Undefined if votes are visible and anonymous. */
 export function whoSeesVotes(hidden: boolean, named: boolean): string | undefined {
   if (hidden) return `Votes are hidden until voting ends${named ? ', then shown with names' : ''}`
   return named ? 'Votes are shown with names' : undefined
