@@ -7,7 +7,7 @@ import { Button } from '#components/ui/button.tsx'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { CommandDraft } from '../live/live-board.ts'
 
-/** Whether a command from this place is still unsaved. */
+/** Whether a command sent from this place on the page is still unsaved. `matches` narrows which commands count. */
 export function useBusy(place: string, counts: (command: BoardCommand) => boolean = () => true): boolean {
   return useBoard((state) =>
     state.pending.some((item) => item.place === place && item.state !== 'saved' && counts(item.command)),
@@ -19,15 +19,16 @@ export function isSecond({ detail }: { detail: number }): boolean {
   return detail > 1
 }
 
-/** Whether a command was made from this order. */
+/** Whether a command was created from this draft, which means that it has all of the draft's values. */
 function isOf(command: BoardCommand, order: CommandDraft): boolean {
   const given = new Map<string, unknown>(Object.entries(command))
   return Object.entries(order).every(([key, value]) => given.get(key) === value)
 }
 
 /**
- * A button that runs one command optimistically and is busy until it is saved. Ignores the second click of a double click,
- * unless `again`. With `once`, it ignores every click while busy: for buttons whose meaning changes with each click.
+ * A button that runs one command optimistically and is busy until it is saved. It ignores the second click of a double
+ * click, unless `repeatable` is set. With `once` it ignores all clicks while busy, for buttons whose command changes
+ * after each click.
  */
 export function ActButton({
   order,
@@ -41,7 +42,7 @@ export function ActButton({
   'onClick'
 >): ReactNode {
   const { run } = useBoardLive()
-  // A toggle shows its other order at once, but stays busy with the one that was pressed.
+  // A toggle button switches to its opposite command at once, but must stay busy until the pressed one is saved.
   const [pressed, press] = useState<CommandDraft | null>(null)
   const busy = useBusy(place, (command) => isOf(command, order) || (pressed !== null && isOf(command, pressed)))
   return (

@@ -2,7 +2,7 @@
 
 import { createContext } from 'react'
 
-/** Query for the page with all topics. */
+/** The query string that makes the server render all topics. */
 export const askWhole = '?all=1'
 
 /** Whether the page was requested with all topics, for clients without JavaScript. */

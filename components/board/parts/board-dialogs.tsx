@@ -6,7 +6,7 @@ import { useBoardLive } from '#components/board/live/context.tsx'
 import { type DialogKind, OpenContext, VoiceContext } from '#components/board/parts/dialog-context.ts'
 import { contentId } from '#components/layout/skip-link.tsx'
 
-/** Holds the board's one dialog. Its code is loaded when the first one opens. */
+/** Provides `useDialog` and renders the open dialog, one at a time. The dialog code is loaded on first use. */
 export function BoardDialogs({ children }: { children: ReactNode }): ReactNode {
   const { store, run, takes } = useBoardLive()
   const [shown, show] = useState<{ dialog: DialogKind; Dialog: typeof BoardDialog } | null>(null)
@@ -15,7 +15,7 @@ export function BoardDialogs({ children }: { children: ReactNode }): ReactNode {
   const open = useCallback(
     (dialog: DialogKind) => {
       const asked = dialog.kind === 'confirm' ? dialog.choices[0]?.order : undefined
-      // It would be refused: show why instead of asking for confirmation.
+      // The command would be refused, so show the reason instead of asking for confirmation.
       if (dialog.kind === 'confirm' && asked && !takes(asked)) {
         void run(asked, dialog.askedAt ?? dialog.place)
         return

@@ -4,7 +4,7 @@ import { type ComponentProps, type ReactNode, useMemo } from 'react'
 import { Anchor, Markdown } from '#components/ui/markdown.tsx'
 import { renderMarkdown } from '#lib/markdown/render'
 
-/** Heading levels to add: card titles are level 3. */
+/** Headings in details are shifted down by this many levels, because card titles are level 3. */
 const belowTitles = 3
 
 /** A topic's details as Markdown, parsed in the browser because they come with the live state (rule 11). */

@@ -4,15 +4,15 @@ import { lazy, type ReactNode, Suspense } from 'react'
 import { LinkedText } from '#components/board/parts/linked-text.tsx'
 import { useOpened } from '../live/use-opened.ts'
 
-/** Markdown syntax. Text without any needs no parser. */
+/** Matches Markdown syntax. For text without any, the parser is not loaded. */
 const marks = /[*_`~#>|[\]\\]|^[ \t]*(?:[-+]|\d+[.)])[ \t]/m
 
 type Props = { details: string; plain: ReactNode }
-/** Shown if the parser cannot be loaded. */
+/** The fallback module if the parser cannot be loaded. It shows the plain text. */
 const asTyped = { default: ({ plain }: Props): ReactNode => plain }
 const Marked = lazy(() => import('#components/board/parts/details-markdown.tsx').catch(() => asTyped))
 
-/** A topic's details. Markdown is rendered after hydration, by a parser loaded on demand; not while `folded`. */
+/** A topic's details. Markdown is rendered after hydration by a lazily loaded parser, unless they are `folded`. */
 export function DetailsText({ details, folded = false }: { details: string; folded?: boolean }): ReactNode {
   if (!details) return null
   const plain = (

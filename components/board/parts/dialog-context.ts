@@ -2,7 +2,7 @@ import { createContext, use } from 'react'
 import type { Id } from '#lib/board/model/state'
 import type { CommandDraft } from '../live/live-board.ts'
 
-/** What the board's dialog shows. A `confirm` runs the order of the chosen button. */
+/** What the board's dialog shows. A `confirm` dialog runs the command of the button that the user picks. */
 export type DialogKind =
   | { kind: 'propose'; idea?: string }
   | { kind: 'join'; slug: string; idea: string; voting: boolean }
@@ -23,7 +23,7 @@ export type DialogKind =
       title: string
       text: string
       choices: { yes: string; order: CommandDraft }[]
-      /** Where a refusal is shown. `askedAt`: where, if the command would be refused before asking. */
+      /** Where a refusal is shown. If the command is refused before the dialog opens, `askedAt` is used instead. */
       place: string
       askedAt?: string
     }
@@ -37,7 +37,7 @@ export function useDialog(): (dialog: DialogKind) => void {
 
 export const VoiceContext = createContext<Element | null>(null)
 
-/** The place for the live region inside the open dialog, because everything outside is inert. Null without a dialog. */
+/** The element in the open dialog that hosts the live region, as everything outside is inert. Null if none is open. */
 export function useVoicePlace(): Element | null {
   return use(VoiceContext)
 }

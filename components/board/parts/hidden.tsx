@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import type { Id } from '#lib/board/model/state'
 
-/** Explains hidden words to moderators, and shows them to their author. */
+/** The note under content that a moderator hid. Moderators see that it is hidden, and its author sees the original. */
 export function HiddenNote({ id }: { id: Id }): ReactNode {
   const moderator = useBoard(({ me }) => me?.moderator === true)
   const own = useBoard(({ me }) => me?.hidden?.find((words) => words.id === id))

@@ -5,7 +5,7 @@ import { useBoard } from '#components/board/live/context.tsx'
 import { ActButton } from '#components/board/parts/act-button.tsx'
 import type { Hideable, Id } from '#lib/board/model/state'
 
-/** For moderators: hides someone's words from participants, or shows them again. */
+/** A moderator's button that hides a topic, note or name from participants, or restores it. */
 export function HideButton({
   what,
   targetId,

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { isWebUrl } from '#lib/markdown/addresses'
 import { piecesOf } from '#lib/markdown/pieces'
 
-/** User text with its web addresses and `[[links]]` as links. `whole`: the text may be a single URL. */
+/** Renders user text with its URLs and `[[links]]` as links. With `whole`, a text that is one URL is linked in full. */
 export function LinkedText({ text, whole = false }: { text: string; whole?: boolean }): ReactNode {
   const pieces = whole && isWebUrl(text) ? [{ text, href: text }] : piecesOf(text)
   return pieces.map((piece, at) =>

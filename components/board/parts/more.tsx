@@ -5,14 +5,14 @@ import { type MouseEvent, type ReactNode, useEffect, useRef, useState } from 're
 import { Icon } from '#components/ui/icon.tsx'
 
 /**
- * The “More” button of a card or note, with its actions. `name` says what they are about. Not a native popover: iOS has
- * those since 17, and closes them on a tap outside since 18.3.
+ * The "More" menu of a card or note. `name` names that item for screen readers. It is not a native popover, because iOS
+ * has popovers only since 17, and closes them on an outside tap only since 18.3.
  */
 export function More({ name, children }: { name: string; children: ReactNode }): ReactNode {
   const menu = useRef<HTMLDivElement>(null)
   const button = useRef<HTMLButtonElement>(null)
   const [open, setOpen] = useState(false)
-  // Null until first used, and the actions are not rendered before: a board may have hundreds of these.
+  // Null until the menu is first opened. Its items are not rendered before, as a board may have hundreds of menus.
   const [side, setSide] = useState<'above' | 'below' | null>(null)
 
   useEffect(() => {
@@ -37,7 +37,7 @@ export function More({ name, children }: { name: string; children: ReactNode }):
     setSide(currentTarget.getBoundingClientRect().bottom < innerHeight / 2 ? 'below' : 'above')
     setOpen(!open)
   }
-  // Before the action runs, so that the focus comes back to the button from a dialog.
+  // Closes the menu before the action runs, so that a dialog opened by the action returns the focus to the button.
   const closeOnAct = ({ target }: MouseEvent<HTMLElement>): void => {
     if (!(target instanceof Element && target.closest('button, a'))) return
     setOpen(false)
@@ -52,7 +52,7 @@ export function More({ name, children }: { name: string; children: ReactNode }):
         <div
           className={`popup more-acts ${side}`}
           hidden={!open}
-          // Safari doesn't focus a pressed button. The focus would go to the page around it, and close the menu.
+          // Safari doesn't focus a pressed button. Without this, the focus would leave the menu and close it.
           tabIndex={-1}
           onClickCapture={closeOnAct}
         >

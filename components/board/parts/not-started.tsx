@@ -3,7 +3,10 @@
 import type { ReactNode } from 'react'
 import { useOpened } from '../live/use-opened.ts'
 
-/** Explains a board whose scripts don't run. They remove it once they do; until then not-started.css decides when it shows. */
+/**
+ * A notice for when the board's scripts don't run. Hydration removes it; until then not-started.css decides when it
+ * shows.
+ */
 export function NotStarted(): ReactNode {
   if (useOpened()) return null
   return (

@@ -10,9 +10,9 @@ const unreachable = {
 }
 
 /**
- * Makes a hook for code that only some viewers need. The hook returns the code while it is `needed` and loaded, else null.
- * The server and hydration wait for it. Later the page goes on without it, and a failed download is tried again whenever
- * the connection changes.
+ * Creates a hook that lazily loads a module that only some viewers need. The hook returns the module while it is
+ * `needed` and loaded, else null. Server rendering and hydration suspend until it loads. Later renders don't wait for
+ * it, and a failed download is retried whenever the connection state changes.
  */
 export function onDemand<Code extends object>(
   download: () => Promise<Code>,
@@ -50,7 +50,7 @@ export function onDemand<Code extends object>(
       )
     }, [missingAt, store])
     if (awaited === true) first ??= load().catch(() => undefined)
-    // Also once the code has come: React replays a suspended render, and expects the same call.
+    // Call `use` even after the module has loaded: React replays a suspended render and expects the same call.
     if (awaited && first) use(first)
     return wanted ? code : null
   }

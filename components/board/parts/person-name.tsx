@@ -7,7 +7,7 @@ import { Face } from '#components/ui/face.tsx'
 import type { Id } from '#lib/board/model/state'
 import type { PersonView } from '#lib/board/view/view'
 
-/** A participant's face. There is none for a hidden name, or under the Chatham House Rule. */
+/** A participant's avatar. Renders nothing for a hidden name, or under the Chatham House Rule. */
 export function PersonFace({ id }: { id: Id | undefined }): ReactNode {
   const name = useBoard(({ view, index }) => {
     const person = index.people.get(id ?? '')
@@ -16,7 +16,7 @@ export function PersonFace({ id }: { id: Id | undefined }): ReactNode {
   return name ? <Face name={name} size="small" /> : null
 }
 
-/** A person's face and name in a list. `marksGuests` marks every guest, not only one with a member's name. */
+/** A person's avatar and name. `marksGuests` labels every guest, not only a guest who has a member's name. */
 export function PersonName({ person, marksGuests = false }: { person: PersonView; marksGuests?: boolean }): ReactNode {
   const name = useBoard(({ index }) => (!marksGuests && index.people.get(person.id)?.name) || person.name)
   return (
@@ -30,7 +30,7 @@ export function PersonName({ person, marksGuests = false }: { person: PersonView
   )
 }
 
-/** "You" or "Away" beside a name. Who is away is known as of the last refresh, so only `fresh` lists may say so. */
+/** "You" or "Away" beside a name. "Away" is shown only in `fresh` lists, which have just reloaded who is connected. */
 export function PersonMark({ id, fresh = true }: { id: Id; fresh?: boolean }): ReactNode {
   const mine = useBoard(({ me }) => me?.id === id)
   const away = useBoard(({ here }) => fresh && here?.includes(id) === false)

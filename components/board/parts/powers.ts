@@ -3,16 +3,16 @@
 import { runsStage } from '../live/runs.ts'
 import { onDemand } from './on-demand.ts'
 
-/** The buttons that run the stage. Null for a viewer who may not. */
+/** Lazily loads the buttons that run the discussion. Returns null for a viewer who may not use them. */
 export const useStageControls = onDemand(() => import('#components/board/stage/controls.tsx'), runsStage)
 
-/** A moderator's other buttons: phases, settings, order, merging and hiding. Null for everyone else. */
+/** Lazily loads a moderator's other buttons: phases, settings, order, merging and hiding. Null for everyone else. */
 export const useModeration = onDemand(
   async () => {
     const [phases, menus] = await Promise.all([
       import('#components/board/phase-bar.tsx'),
       import('#components/board/topics/moderate.tsx'),
-      // Side by side, so that hydration waits only once.
+      // Loaded in parallel, so that hydration waits only once.
       useStageControls.load(),
     ])
     return { ...phases, ...menus }
@@ -20,7 +20,7 @@ export const useModeration = onDemand(
   ({ me }) => me?.moderator === true,
 )
 
-/** What a split room adds to the page. Null at one table. */
+/** Lazily loads the components for a room that is split into tables. Null if the room is not split. */
 export const useTables = onDemand(
   () => import('#components/board/tables/table-bar.tsx'),
   ({ view }) => view.tables !== undefined,

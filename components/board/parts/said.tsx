@@ -8,7 +8,7 @@ import { useVoicePlace } from '#components/board/parts/dialog-context.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import { createCrier } from '../live/crier.ts'
 
-/** Why the last command from this place was refused. The live region announces it. */
+/** Shows why the last command sent from this place on the page was refused. The live region announces it. */
 export function Said({ place, id }: { place: string; id?: string }): ReactNode {
   const refusal = useBoard((state) => state.refusals[place])
   if (!refusal) return null
@@ -51,7 +51,7 @@ export function LiveRegion(): ReactNode {
   return place ? createPortal(region, place) : region
 }
 
-/** Shorter interruptions are not announced. */
+/** Connection losses shorter than this are not announced. */
 const awayMs = 4_000
 
 function useLinkNews(): void {

@@ -7,7 +7,7 @@ import { useHydrated } from '../../ui/use-hydrated.ts'
 
 type Props = Pick<ComponentProps<typeof Button>, 'variant' | 'children'> & { busy: boolean }
 
-/** Submits a form of the board. Disabled until the scripts run, because the form would reload the page and lose its text. */
+/** The submit button of a board form. Disabled until hydration, as a native submit would reload and lose the text. */
 export function SendButton({ busy, children, ...look }: Props): ReactNode {
   const hydrated = useHydrated()
   return (

@@ -9,8 +9,9 @@ import { whoIsHere } from '../live/store.ts'
 export const ticked = 'on'
 
 /**
- * Stores a field's unsent value in this tab, for this user. Stores nothing without a key.
- * @param onKept - called with the restored text; must be stable
+ * Restores a field's unsent value from this tab's storage, and returns a function that saves it. Drafts are per user.
+ * With a null key, nothing is stored.
+ * @param onRestored - called with the restored text; must be stable
  */
 export function useDraft(
   key: string | null,
@@ -32,7 +33,7 @@ export function useDraft(
   }
 }
 
-/** Storage key of a draft, for this user. Null without a key. */
+/** The storage key of a draft for the current user. Null if `key` is null. */
 export function useDraftName(key: string | null): string | null {
   const who = useBoard(({ me, viewer }) => whoIsHere(me, viewer)[0] ?? '')
   return key === null ? null : draftName(who, key)

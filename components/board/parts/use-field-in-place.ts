@@ -3,8 +3,8 @@
 import { type RefObject, useEffect } from 'react'
 
 /**
- * Keeps the note that someone is writing at its place on the screen while notes, hands or notices appear above it. Safari
- * has no scroll anchoring, and other browsers may anchor to something else; lines.css turns theirs off meanwhile.
+ * Keeps the focused note field at the same screen position while notes, hands or notices appear above it. Safari has no
+ * scroll anchoring, and other browsers may anchor to another element, so lines.css turns theirs off meanwhile.
  */
 export function useFieldInPlace(board: RefObject<HTMLElement | null>): void {
   useEffect(() => {

@@ -4,8 +4,8 @@ import { type RefObject, useEffect } from 'react'
 import { useBoardLive } from '#components/board/live/context.tsx'
 
 /**
- * When the focused element is removed from the board, moves the focus to the nearest home: the element whose id the closest
- * `data-home` ancestor names, else `fallback`.
+ * When the focused element is removed from the board, focuses the element whose id is in the closest ancestor's
+ * `data-home` attribute, or else the element with the id `fallback`.
  */
 export function useFocusHome(board: RefObject<HTMLElement | null>, fallback: string): void {
   const { store } = useBoardLive()
