@@ -16,7 +16,9 @@ export function readLength(text: string): number | null {
   return seconds >= 10 && seconds <= 3600 ? seconds : null
 }
 
-/** For moderators: sets a timer for proposing or voting, which everyone sees. Nothing happens when it ends. */
+/**
+ * Lets a moderator set a timer for proposing or voting, which everyone sees. The phase does not change when it ends.
+ */
 export function ClockFold(): ReactNode {
   const running = useBoard((state) => state.view.clock?.id)
   const [open, setOpen] = useState(false)

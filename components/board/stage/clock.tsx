@@ -11,8 +11,8 @@ import { clockText, spokenTime } from '../live/words.ts'
 import { useSecondsLeft } from './use-countdown.ts'
 
 /**
- * The cup while people propose and vote: the moderator's timer, if there is one, and a dot per person, filled once
- * they're done voting.
+ * The coffee cup graphic shown while people propose and vote. It has the moderator's timer, if any, and one dot per
+ * person, filled once they're done voting.
  */
 export function ChoosingCup(): ReactNode {
   const clock = useBoard((state) => state.view.clock)
@@ -57,7 +57,7 @@ export function DoneCup({ people, done, className }: { people: number; done: num
   )
 }
 
-/** The cup with the timer for proposing or voting. Needs the timer's id as its key. */
+/** The cup with the timer for proposing or voting. Callers must pass the timer's id as the React `key`. */
 export function ClockCup({
   clock,
   people,

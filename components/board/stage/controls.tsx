@@ -1,6 +1,6 @@
 'use client'
 
-// The buttons of whoever runs the stage. Loaded on demand: see parts/powers.ts.
+// The buttons for the person who runs the discussion. This module is loaded on demand by `useStageControls`.
 
 import { X } from 'lucide'
 import { type ReactNode, useEffect } from 'react'
@@ -22,7 +22,7 @@ function useTimeIsUp({ timebox }: Current): boolean {
   return useSecondsLeft(timebox) === 0 && timebox.endsAt !== null
 }
 
-/** Next speaker, Pause and Next topic. They keep their places when time is up, and the decision gets a row above them. */
+/** The Next speaker, Pause and Next topic buttons. They stay in place when time is up; `DecisionButtons` go above. */
 export function MainButtons({ current }: { current: Current }): ReactNode {
   const next = useBoard((state) => nextText(state.view))
   const over = useTimeIsUp(current)
@@ -53,7 +53,7 @@ export function MainButtons({ current }: { current: Current }): ReactNode {
   )
 }
 
-/** Decides without the thumb vote, or against its result. */
+/** Buttons to add time or stop the countdown, without waiting for the thumb vote or against its result. */
 function Decision({ current }: { current: Current }): ReactNode {
   const more = useBoard((state) => nextSeconds(state.view))
   const actsAt = useBoard(({ view }) => (view.round?.id === current.roundId ? view.round?.actsAt : null) ?? null)
@@ -74,7 +74,7 @@ function Decision({ current }: { current: Current }): ReactNode {
   )
 }
 
-/** Gives the floor to the first raised hand. Without one, ends the speaker's turn. */
+/** The button that calls on the first raised hand. If no hand is raised, it ends the current speaker's turn. */
 function NextSpeaker({ topicId }: { topicId: Id }): ReactNode {
   const next = useBoard(({ view, index }) => index.people.get(handsOf(view)[0]?.id ?? ''))
   const speaker = useBoard(({ view, index }) => index.people.get(view.speakerId ?? ''))
@@ -96,7 +96,7 @@ function NextSpeaker({ topicId }: { topicId: Id }): ReactNode {
   )
 }
 
-/** Refreshes who is away when hands or people change, so that no one is called on who has left. */
+/** Reloads who is connected when hands or people change, so that the moderator doesn't call on someone who has left. */
 function useWhoIsAway(): void {
   const { lookAround } = useBoardLive()
   const present = useBoard((state) => state.present)
@@ -107,7 +107,7 @@ function useWhoIsAway(): void {
   }, [hands, present, lookAround])
 }
 
-/** The less frequent buttons during a topic. */
+/** The less frequently used buttons during a topic. */
 export function MoreButtons({ current }: { current: Current }): ReactNode {
   const over = useTimeIsUp(current)
   const { topicId } = current
@@ -159,7 +159,7 @@ const minutes = [
   { seconds: 60, sign: '+1 min', asks: 'add one minute' },
 ]
 
-/** A raised hand whose name gives it the floor, with a button to lower it. */
+/** Buttons to call on a person or lower their hand. */
 export function HandActs({ topicId, person }: { topicId: Id; person: PersonView }): ReactNode {
   const { id: participantId } = person
   const name = useBoard(({ index }) => index.people.get(participantId)?.name)
@@ -182,7 +182,7 @@ export function HandActs({ topicId, person }: { topicId: Id; person: PersonView 
   )
 }
 
-/** Between topics: Start, where Pause will be, and Undo. */
+/** The Start and Undo buttons shown between topics. Start is in the position that Pause takes during a topic. */
 export function StartButtons({ topicId }: { topicId: Id | undefined }): ReactNode {
   const seconds = useBoard((state) => state.view.settings.ladder[0] ?? 300)
   const place = 'start next'

@@ -11,8 +11,8 @@ import { runsStage } from '../live/runs.ts'
 import { useStageControls } from '../parts/powers.ts'
 
 /**
- * The viewer's main buttons during a topic: below the cup, or at the bottom of a phone's screen. The last row never changes
- * its buttons. Whatever is new gets a row above, so that it doesn't appear under a thumb.
+ * The viewer's main buttons during a topic: below the cup, or at the bottom of a phone's screen. The bottom row never
+ * changes. New buttons appear in a row above it, so that no one taps them by accident.
  */
 export function HandBar({ current }: { current: Current }): ReactNode {
   const joined = useBoard((state) => ownId(state) !== null)
@@ -34,7 +34,7 @@ export function HandBar({ current }: { current: Current }): ReactNode {
   )
 }
 
-/** Your place in the speaking queue, or that it's your turn. */
+/** Shows the viewer's position in the speaking queue, or that it is their turn. */
 function Turn(): ReactNode {
   const hand = useBoard((state) => state.index.people.get(ownId(state) ?? '')?.hand ?? 0)
   const speaks = useBoard((state) => state.view.speakerId !== null && state.view.speakerId === ownId(state))
@@ -47,7 +47,7 @@ function placeText(hand: number): string {
   return hand === 1 ? 'You’re next' : `${counted(hand - 1, 'person', 'people')} ahead of you`
 }
 
-/** Tells a screen reader when your place in the queue changes, but not where you were when the page loaded. */
+/** Tells screen readers when the viewer's position in the speaking queue changes. Silent on page load. */
 function useTurnNews(hand: number, speaks: boolean): void {
   const { store } = useBoardLive()
   const last = useRef({ hand, speaks })

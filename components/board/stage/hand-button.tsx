@@ -9,12 +9,12 @@ import type { Id } from '#lib/board/model/state'
 import type { BoardView, PersonView } from '#lib/board/view/view'
 import type { BoardState } from '../live/store.ts'
 
-/** The raised hands, in their order: people who haven't spoken yet come first. */
+/** The people with a raised hand, in speaking order. People who haven't spoken yet come first. */
 export function handsOf({ people }: Pick<BoardView, 'people'>): PersonView[] {
   return people.filter(({ hand }) => hand).toSorted((a, b) => (a.hand ?? 0) - (b.hand ?? 0))
 }
 
-/** The viewer's id, once they have joined. */
+/** The viewer's participant id. Null until they have joined, and after they are removed. */
 export function ownId({ me }: BoardState): Id | null {
   return me && me.id !== '' && !me.removed ? me.id : null
 }

@@ -10,7 +10,7 @@ import { type MeetingEnd, useUntil } from './use-finish-line.ts'
 
 const nearMs = 12 * 60 * 60 * 1000
 
-/** "Voting · Ends 7:00 PM". */
+/** The phase and the event's start or end time, such as "Voting · Ends 7:00 PM". */
 export function PhaseFact({ event }: Parameters<typeof HourFact>[0]): ReactNode {
   const phase = useBoard((state) => state.view.phase)
   return (
@@ -23,7 +23,9 @@ export function PhaseFact({ event }: Parameters<typeof HourFact>[0]): ReactNode 
   )
 }
 
-/** "Starts 6:00 PM" on the day, then "Ends 7:00 PM · 33 min left", by the server's time and in the event's zone. */
+/**
+ * Shows "Starts 6:00 PM" on the day, then "Ends 7:00 PM · 33 min left". Uses the server's clock and the event's zone.
+ */
 export function HourFact({ event }: { event: MeetingEnd & { startsAt: string } }): ReactNode {
   const now = useMinute()
   const hourCycle = useHourCycle()

@@ -11,7 +11,9 @@ import { Card } from '#components/ui/card.tsx'
 
 const sectionId = 'stage-notes'
 
-/** The notes of the current topic, beside its timer. The field comes first and the latest note next, so both stay in sight. */
+/**
+ * The notes of the current topic, beside its timer. The input is first and the newest note next, so both stay visible.
+ */
 export function StageNotes(): ReactNode {
   const topicId = useBoard(({ view }) => view.current?.topicId ?? '')
   const title = useBoard(({ index }) => index.topics.get(topicId)?.title)
@@ -31,7 +33,7 @@ export function StageNotes(): ReactNode {
     >
       <div className="notes-head">
         <h2 id="notes-title">Notes</h2>
-        {/* A phone's keyboard pushes the stage and the header out of sight. */}
+        {/* Repeats the topic and the timer, because a phone's keyboard pushes both off the screen. */}
         <span aria-hidden="true" dir="auto" className="notes-topic fact text-muted" data-title={title} />
         <TimeLeft />
       </div>
@@ -47,13 +49,15 @@ export function StageNotes(): ReactNode {
   )
 }
 
-/** At the bottom of a phone's screen: leads to the field, and sends the note once it has text. Styles pick the label. */
+/**
+ * The note button in a phone's bottom bar. It focuses the field, or sends the note if it has text. CSS picks the label.
+ */
 export function NoteButton(): ReactNode {
   return (
     <Button
       size="small"
       className="note-button"
-      // The field keeps the focus, and the phone its keyboard.
+      // Keep the focus in the field, so that the phone's keyboard stays open.
       onMouseDown={(event) => event.preventDefault()}
       onClick={writeOrSend}
     >
@@ -67,7 +71,7 @@ function writeOrSend(): void {
   const section = document.getElementById(sectionId)
   const field = section?.querySelector<HTMLElement>('[data-key="line"]')
   if (field !== document.activeElement) section?.scrollIntoView({ behavior: 'instant' })
-  // During the tap, or an iPhone does not open its keyboard.
+  // Focus synchronously during the tap, or an iPhone does not open its keyboard.
   field?.focus()
   field?.closest('form')?.requestSubmit()
 }

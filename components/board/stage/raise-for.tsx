@@ -7,7 +7,7 @@ import { ActButton } from '#components/board/parts/act-button.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import type { Id } from '#lib/board/model/state'
 
-/** For people in the room without a phone. */
+/** Lets the moderator raise a hand for someone in the room who has no phone. */
 export function RaiseFor({ topicId }: { topicId: Id }): ReactNode {
   const [open, unfold] = useState(false)
   return (

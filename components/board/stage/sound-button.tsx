@@ -7,7 +7,7 @@ import { Icon } from '#components/ui/icon.tsx'
 import { give, turnSignal } from '../live/signals.ts'
 import { useSignal } from '../live/use-signal.ts'
 
-/** Turns on the sound for when time is up, or off again. Browsers allow sound only after a tap, such as this one. */
+/** Turns the timer's sound on or off. The tap also unlocks audio, which browsers allow only after a user gesture. */
 export function SoundButton(): ReactNode {
   const on = useSignal('sound')
   if (on === null) return null

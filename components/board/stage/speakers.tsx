@@ -9,7 +9,7 @@ import type { Id } from '#lib/board/model/state'
 import { sameItems } from '../live/index.ts'
 import { useStageControls } from '../parts/powers.ts'
 
-/** Who is speaking and who is next. Until someone is, says what to do during a topic. */
+/** Shows the current speaker and the raised hands. If there are none, it shows a hint on what to do. */
 export function Speakers({ topicId }: { topicId: Id }): ReactNode {
   const speaker = useBoard(({ view, index }) => index.people.get(view.speakerId ?? ''))
   const hands = useBoard(({ view }) => handsOf(view), sameItems)
@@ -18,7 +18,7 @@ export function Speakers({ topicId }: { topicId: Id }): ReactNode {
   const waiting = hands.length > 0
   const several = hands.length > 1
   return (
-    // A long list scrolls, so the keyboard has to reach it.
+    // A long list scrolls, so it must be focusable for keyboard users.
     <section aria-labelledby="speakers" className="speakers" tabIndex={several ? 0 : undefined}>
       <h3 id="speakers" className={waiting && !speaker ? 'speakers-title' : 'sr-only'}>
         {waiting && !speaker ? 'Waiting to speak' : 'Speaking'}

@@ -26,7 +26,7 @@ import { byHand, clockText, sentence } from '../live/words.ts'
 import { useModeration, useStageControls } from '../parts/powers.ts'
 import { useSecondsLeft } from './use-countdown.ts'
 
-/** The current topic, or the next one. */
+/** The panel that shows the current topic or, between topics, the next one. */
 export function Stage(): ReactNode {
   const current = useBoard((state) => state.view.current)
   const topic = useBoard((state) => state.index.topics.get(state.view.current?.topicId ?? ''))
@@ -103,7 +103,7 @@ function SpentSoFar({ current, spentMs }: { current: Current; spentMs: number })
   return ` · ${clockText(spentMs + Math.max(0, running))} so far`
 }
 
-/** "5-minute timebox", "1:30 extension". */
+/** A timebox's label, such as "5-minute timebox" or "1:30 extension". */
 function timeboxText({ number, lengthMs }: Timebox): string {
   const length = lengthMs % 60_000 === 0 ? `${lengthMs / 60_000}-minute` : clockText(lengthMs)
   return `${length} ${number === 1 ? 'timebox' : 'extension'}`
@@ -119,7 +119,7 @@ function NextUp(): ReactNode {
   const split = useBoard(({ view }) => view.tables !== undefined)
   const othersTalk = useBoard(({ view }) => view.topics.some(({ status }) => status === 'discussing'))
   const anyDiscussed = useBoard((state) => state.view.topics.some((topic) => topic.status === 'discussed'))
-  // Counts under the next topic would look like its own, unless they are why the last one ended.
+  // Show the last thumb vote only if it ended the previous topic. Otherwise it would seem to be about the next one.
   const round = useBoard(({ view }) => (view.round?.outcome === 'move-on' ? view.round : null))
   if (!next)
     return (
@@ -161,7 +161,7 @@ function NextUp(): ReactNode {
   )
 }
 
-/** Offers a phone to keep its screen on during the discussion, so that its owner sees each thumb vote. */
+/** The "Keep screen on" toggle for phones, so that their users don't miss a thumb vote. */
 function ScreenButton(): ReactNode {
   const on = useSignal('screen')
   if (on === null) return null

@@ -6,10 +6,7 @@ import { askText, resultText } from '../live/round-words.ts'
 import { thumbs } from '../live/words.ts'
 import { useSecondsLeft, useSecondsTo } from './use-countdown.ts'
 
-/**
- * The thumb vote at the bottom of a phone's screen, in reach wherever the page is scrolled. Wider screens have it on
- * the stage.
- */
+/** The thumb vote buttons, fixed to the bottom of a phone's screen. Wider screens show them with the current topic. */
 export function ThumbBar(): ReactNode {
   const { run } = useBoardLive()
   const current = useBoard(({ view }) => view.current)

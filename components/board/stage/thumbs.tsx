@@ -57,7 +57,7 @@ export function Thumbs({ timeboxId }: { timeboxId: Id }): ReactNode {
   )
 }
 
-/** How long the vote stays open; after that, when its result takes effect. */
+/** Shows how long the vote stays open or, once it is closed, when its result takes effect. */
 function RoundState({ round, runs }: { round: RoundView; runs: boolean }): ReactNode {
   const closesIn = useSecondsTo(round.open ? round.endsAt : null)
   const actsIn = useSecondsTo(round.actsAt)

@@ -7,7 +7,9 @@ import { Icon } from '#components/ui/icon.tsx'
 import { clockText } from '../live/words.ts'
 import { useSecondsLeft } from './use-countdown.ts'
 
-/** The timer in small digits, for when the cup is out of sight. Screen readers have the cup. */
+/**
+ * The timer in small digits, for when the cup is scrolled out of view. Hidden from screen readers, which read the cup.
+ */
 export function TimeLeft(): ReactNode {
   const time = useBoard(({ view }) => (view.cancelled ? null : (view.current?.timebox ?? view.clock)))
   const seconds = useSecondsLeft({ endsAt: null, leftMs: null, ...time })

@@ -8,7 +8,7 @@ import { clockWord } from '../live/clock-words.ts'
 import { clockText, spokenTime } from '../live/words.ts'
 import { useSecondsLeft } from './use-countdown.ts'
 
-/** The cup: coffee for the time left, a dot per person. Once time is up, the dots count the thumbs. */
+/** The topic's timer, drawn as a cup of coffee with one dot per person. Once time is up, the dots count the thumbs. */
 export function BoardTimer({ current }: { current: Current }): ReactNode {
   const { timebox } = current
   const seconds = useSecondsLeft(timebox)
@@ -42,7 +42,7 @@ export function BoardTimer({ current }: { current: Current }): ReactNode {
   )
 }
 
-/** "1 person is here.", "3 of 5 people are here." */
+/** Says how many people are present, such as "1 person is here." or "3 of 5 people are here." */
 export function hereText(present: number, people: number): string {
   if (present === 0) return 'No one is here.'
   if (people === 1) return '1 person is here.'
@@ -50,7 +50,7 @@ export function hereText(present: number, people: number): string {
   return `${present} of ${people} people ${present === 1 ? 'is' : 'are'} here.`
 }
 
-/** Tells screen readers that a minute is left. The thumb vote tells them that time is up. */
+/** Tells screen readers that a minute is left. "Time's up" is announced with the thumb vote instead. */
 function useLastMinute(seconds: number, { lengthMs }: Timebox, runs: boolean): void {
   const { store } = useBoardLive()
   const last = useRef(seconds)

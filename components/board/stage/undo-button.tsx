@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { ActButton } from '#components/board/parts/act-button.tsx'
 import type { Id } from '#lib/board/model/state'
 
-/** Undoes an entry of the moderator log; `text` describes it. A refusal shows at the place "undo". */
+/** Undoes the moderator log entry that `text` describes. The caller must render refusals for the place "undo". */
 export function UndoButton({
   actId,
   text,

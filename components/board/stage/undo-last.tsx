@@ -8,10 +8,10 @@ import { actText } from '../live/act-words.ts'
 import { runsStage } from '../live/runs.ts'
 import { useSecondsTo } from './use-countdown.ts'
 
-/** How long Undo stays beside the timer, in ms. The moderator log has it for longer. */
+/** How long Undo is shown beside the timer. The moderator log offers it for longer. */
 const freshMs = 30_000
 
-/** For whoever runs the stage: the last step, with Undo. */
+/** Shows the latest moderator action with an Undo button, to the person who runs the discussion. */
 export function UndoLast(): ReactNode {
   const runs = useBoard(runsStage)
   const act = useBoard(({ view, me }) =>

@@ -4,15 +4,15 @@ import { useCallback, useSyncExternalStore } from 'react'
 import { useBoardLive } from '#components/board/live/context.tsx'
 import type { Instant, Timebox } from '#lib/board/model/state'
 
-/** How long after each full second to draw, in ms: timers can fire early, and would show the same second twice. */
+/** A small delay after each full second, because a timer that fires early would show the same second twice. */
 const marginMs = 8
 
-/** Whole seconds until an instant, by the server's time; 0 for null. Redraws every second until then. */
+/** Whole seconds until `endsAt` by the server's clock, or 0 if it is null. Re-renders every second until then. */
 export function useSecondsTo(endsAt: Instant | null): number {
   return useSecondsLeft({ endsAt, leftMs: 0 })
 }
 
-/** Whole seconds left on a timer, by the server's time. Redraws every second while it runs. */
+/** Whole seconds left on a timebox by the server's clock. Re-renders every second while it runs. */
 export function useSecondsLeft({ endsAt, leftMs }: Pick<Timebox, 'endsAt' | 'leftMs'>): number {
   const { clock, pageTime } = useBoardLive()
   const left = (now: number) => Math.max(0, Math.ceil((endsAt === null ? (leftMs ?? 0) : endsAt - now) / 1000))

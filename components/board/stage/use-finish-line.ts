@@ -7,7 +7,7 @@ import { type FinishLine, finishLine } from '#lib/board/view/finish-line'
 
 const tickMs = 1_000
 
-/** The topics that still fit into the event. Redraws only when they change. */
+/** Which open topics still fit before the event ends. Re-renders only when the result changes. */
 export function useFinishLine(until: Instant | null): FinishLine | null {
   const { store, clock, pageTime } = useBoardLive()
   const last = useRef<FinishLine | null>(null)
@@ -38,7 +38,7 @@ export function useFinishLine(until: Instant | null): FinishLine | null {
   )
 }
 
-/** The fields of an event for finding out when it ends. */
+/** The fields of an event that determine when it ends. */
 export type MeetingEnd = Pick<Meeting, 'endsAt' | 'hasTime' | 'timeZone'> & { slug: string }
 
 /** The event with its latest title and time: an organizer may change them while the board is open. */
@@ -47,7 +47,7 @@ export function useMeeting<E extends Meeting>(event: E): E {
   return meeting ? { ...event, ...meeting } : event
 }
 
-/** When the event ends, by its latest time; null if it has only a date. */
+/** The event's end time, including changes made while the board is open. Null if the event has only a date. */
 export function useUntil(event: MeetingEnd): Instant | null {
   const { hasTime, endsAt } = useBoard((state) => state.meeting) ?? event
   return hasTime ? Date.parse(endsAt) : null
