@@ -10,11 +10,11 @@ import { paths } from '#lib/paths'
 import { counted } from '#lib/wording'
 import { cx } from '../../ui/cx.ts'
 
-/** How many people a table should have at most, so that everyone gets a word in. */
+/** The suggested maximum of people per table, so that everyone gets to speak. */
 const goodSize = 8
 const numbersTo = (last: number) => Array.from({ length: last }, (_, at) => at + 1)
 
-/** Sets the number of tables, and shows the code of each. A practice board has no `address`. */
+/** Sets the number of tables and shows a QR code for each. `address` is null on a practice board. */
 export function SplitForm({ slug, address }: { slug: string; address: string | null }): ReactNode {
   const tables = useBoard(({ view }) => view.tables?.length ?? 1)
   const people = useBoard(({ view }) => view.counts.people)

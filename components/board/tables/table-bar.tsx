@@ -1,6 +1,6 @@
 'use client'
 
-// What a split room adds to the board's page. Loaded on demand: see parts/powers.ts.
+// The components for a room that is split into tables. This module is loaded on demand by `useTableControls`.
 
 import { ChevronDown } from 'lucide'
 import { type ReactNode, useEffect, useState } from 'react'
@@ -15,7 +15,7 @@ import { counted } from '#lib/wording'
 import { draftAt, draftName, keepDraft } from '../../ui/drafts.ts'
 import { sameItems } from '../live/index.ts'
 
-/** Asks where the viewer sits. After that: their table in one line, and the others in a fold. */
+/** Asks which table the viewer is at. Once they have chosen, it shows their table and collapses the list. */
 export function TableBar(): ReactNode {
   const table = useBoard((state) => state.table)
   const moderator = useBoard(({ me }) => me?.moderator === true)
@@ -52,7 +52,7 @@ export function TableBar(): ReactNode {
   )
 }
 
-/** Anyone at a table may run it. This only shows the buttons. */
+/** The "Run this table" toggle. It only reveals the timer controls, since anyone at a table may use them. */
 function RunButton(): ReactNode {
   const { store } = useBoardLive()
   const table = useBoard((state) => state.table)
@@ -75,7 +75,7 @@ function useRunningName(): string {
   return draftName(meId, `runs ${boardId}`)
 }
 
-/** Whoever runs a table keeps the buttons after a reload: phones discard hidden pages. */
+/** Restores the "Run this table" choice after a reload, because phones discard hidden pages. */
 function useKeptRunning(): void {
   const { store } = useBoardLive()
   const name = useRunningName()
@@ -85,7 +85,7 @@ function useKeptRunning(): void {
   }, [name, store])
 }
 
-/** Seats someone who came by a table's QR code. Returns that table while they have yet to join. */
+/** Seats someone who scanned a table's QR code. Returns that table's number until they have joined, then null. */
 function useScannedTable(): number | null {
   const { run } = useBoardLive()
   const count = useBoard(({ view }) => view.tables?.length ?? 0)
@@ -97,7 +97,7 @@ function useScannedTable(): number | null {
     const exists = Number.isInteger(table) && table >= 1 && table <= count
     setScanned(exists && !mayAct ? table : null)
     if (!exists || !mayAct) return
-    // Only once, so that a reload doesn't move them back.
+    // Remove the parameter, so that a reload doesn't move the user back to this table.
     here.searchParams.delete('table')
     history.replaceState(null, '', here)
     void run({ type: 'sit', table }, 'table')

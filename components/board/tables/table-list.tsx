@@ -9,7 +9,7 @@ import { cx } from '../../ui/cx.ts'
 import { clockText } from '../live/words.ts'
 import { useSecondsLeft } from '../stage/use-countdown.ts'
 
-/** Whether a table's thumb vote won't take effect by itself. */
+/** Whether someone must decide at this table, because its thumb vote won't take effect automatically. */
 export function needsDecision({ current, round }: TableView): boolean {
   return round !== null && round.id === current?.roundId && round.actsAt === null && !(round.open && round.endsAt)
 }
