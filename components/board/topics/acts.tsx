@@ -7,7 +7,7 @@ import { VoteButton } from '#components/board/voting/vote-button.tsx'
 import type { TopicView } from '#lib/board/view/view'
 import { runsStage } from '../live/runs.ts'
 
-/** The buttons beside a topic's title: Vote, and between topics Start. */
+/** The buttons beside a topic's title: Vote, and also Start while no topic is being discussed. */
 export function TopicActs({ topic }: { topic: TopicView }): ReactNode {
   const { id: topicId, title, status } = topic
   const takesNone = topic.hidden === true || status === 'parked'

@@ -8,14 +8,14 @@ import { Icon } from '#components/ui/icon.tsx'
 
 const shownMs = 10_000
 
-/** Confirms a topic that was just added, and leads to its card: on a long board it is far below. */
+/** Confirms that a topic was added, with a button that jumps to its card, which may be far down the page. */
 export function TopicAdded(): ReactNode {
   const { store } = useBoardLive()
   const added = useBoard((state) => (state.index.topics.has(state.added ?? '') ? state.added : null))
   const message = useRef<HTMLDivElement>(null)
   useEffect(() => {
     if (added === null) return
-    // Keep the message while it has the focus or the pointer.
+    // Keep the message while it is focused or hovered.
     const timer = setInterval(() => {
       if (!message.current?.matches(':focus-within, :hover')) store.setAdded(null)
     }, shownMs)

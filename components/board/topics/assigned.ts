@@ -1,6 +1,6 @@
 import type { LineView } from '#lib/board/view/view'
 
-/** Owner and due date from a note's form. Only actions have these fields. */
+/** Reads the owner and due date from a note's form. Only notes of the kind "action" have these fields. */
 export function assignedIn(data: FormData): Pick<LineView, 'ownerId' | 'due'> {
   const ownerId = data.get('ownerId')
   const due = data.get('due')

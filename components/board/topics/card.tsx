@@ -22,7 +22,7 @@ import type { BoardState } from '../live/store.ts'
 import { apart, clockText, gistOf, sentence } from '../live/words.ts'
 import { useModeration } from '../parts/powers.ts'
 
-/** The author, if this viewer may know: "by Ana", "by you", "anonymous", or an empty string. */
+/** A topic's byline: "by Ana", "by you" or "anonymous". Empty if this viewer may not see the author. */
 export function authorOf({ index, me }: BoardState, topicId: Id): string {
   const topic = index.topics.get(topicId)
   const how = topic?.carried?.own === false ? 'brought up by' : 'by'
@@ -32,12 +32,12 @@ export function authorOf({ index, me }: BoardState, topicId: Id): string {
   return author ? `${how} ${apart(author.name)}` : ''
 }
 
-/** The face of the author that `authorOf` names. */
+/** The avatar of the topic's author. Renders nothing for an anonymous topic. */
 export function AuthorFace({ topic }: { topic: TopicView }): ReactNode {
   return topic.anonymous ? null : <PersonFace id={topic.authorId} />
 }
 
-/** One topic of a list: a sticky note while it is open. Renders only when its own data changes, so that a vote costs one card. */
+/** A topic's card, drawn as a sticky note while it is open. Memoized, so that a vote re-renders only one card. */
 export const TopicCard = memo(function TopicCard({ topicId }: { topicId: Id }): ReactNode {
   const topic = useBoard((state) => state.index.topics.get(topicId))
   const author = useBoard((state) => authorOf(state, topicId))
@@ -95,7 +95,7 @@ export const TopicCard = memo(function TopicCard({ topicId }: { topicId: Id }): 
   )
 })
 
-/** The small facts of a card in one line. Breaks only between facts. */
+/** The metadata line of a card, such as table, time spent and author. Non-breaking spaces keep short items together. */
 function factsOf(topic: TopicView, { author, intro }: { author: string; intro: string }, phase: Phase): string {
   const { status, spentMs, continued, interest, paperVotes, guestVotes, dropped, pending } = topic
   const table = topic.table ?? topic.elsewhere
@@ -123,7 +123,7 @@ function times(count: number): string {
   return count === 1 ? 'once' : count === 2 ? 'twice' : counted(count, 'time')
 }
 
-/** Short details in full; of long ones the beginning, which unfolds. `brief` ones take one line. */
+/** Shows short details in full, and long ones as an excerpt that expands. With `brief`, the excerpt is one line. */
 function TopicDetails({ details, brief }: { details: string; brief: boolean }): ReactNode {
   const [unfolded, unfold] = useState(false)
   const gist = gistOf(details, brief ? 36 : 100)

@@ -1,17 +1,17 @@
 /** A card being dragged within its list. */
 export type Drag = {
-  /** Follows the pointer. */
+  /** Moves the card to follow the pointer. */
   to(pointer: Pointer): void
-  /** Drops the card. Null if it stays where it was. */
+  /** Ends the drag and returns the drop position, or null if the card stays where it was. */
   end(): Drop | null
 }
 
-/** A place in a list, relative to another card. */
+/** A drop position in a list: before or after another card. */
 export type Drop = { card: Element; side: 'before' | 'after' }
 
 type Pointer = { clientX: number; clientY: number }
 
-/** Shorter movements, in px, are clicks. */
+/** A pointer movement shorter than this, in px, counts as a click and starts no drag. */
 const slack = 4
 /** Scrolls by `step` px for each move within `near` px of the screen's edge. */
 const edge = { near: 96, step: 14 }
@@ -54,7 +54,7 @@ export function beginDrag(handle: Element, start: Pointer): Drag | null {
       const drop = over
       mark(null)
       card.style.translate = ''
-      // Keep the mark until the card is at its new place, so that useSlide does not animate it.
+      // Keep `data-dragged` until the card is in its new position, so that `useSlide` does not animate it.
       requestAnimationFrame(() => delete card.dataset.dragged)
       return drop
     },

@@ -13,7 +13,7 @@ import { sourceKey } from '#lib/board/rules/carry'
 import type { EarlierTopic } from '#lib/board/view/carry'
 import { sameItems } from '../live/index.ts'
 
-/** Number shown at first: the viewer's own, then those with the most votes. */
+/** How many topics are shown before "Show more". The viewer's own come first, then those with the most votes. */
 const few = 4
 
 /** Topics that earlier events did not get to. One click puts one on this board. */
@@ -42,7 +42,7 @@ export function EarlierTopics(): ReactNode {
         open={opened}
         data-home={headId}
         onToggle={(event) => {
-          // Joining right before an anonymous topic appears would reveal its author. Join now.
+          // Join now, because joining right before an anonymous topic appears would reveal its author.
           if (event.currentTarget.open && left.some(({ mine, anonymous }) => mine && anonymous)) writing()
         }}
       >
@@ -73,7 +73,7 @@ function Waiting({ topic }: { topic: EarlierTopic }): ReactNode {
     ask(true)
     const { ok } = await run({ type: 'carry-in', fromBoardId, fromTopicId }, 'earlier')
     ask(false)
-    // It may be on another board by now.
+    // The topic may have been carried to another board in the meantime, so reload the list.
     if (!ok) reload()
   }
   return (

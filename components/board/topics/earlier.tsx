@@ -17,12 +17,12 @@ type Known = {
 const none: Earlier = { waiting: [], carried: [] }
 const EarlierContext = createContext<Known>({ waiting: [], origins: new Map(), reload: () => undefined })
 
-/** Topics of earlier boards. Not part of the live view: they come with the page and are fetched again when needed. */
+/** Returns the topics of earlier boards. They are not in the live view: they come with the page and are refetched. */
 export function useEarlier(): Known {
   return use(EarlierContext)
 }
 
-/** Maximum random delay before fetching, so that a whole room does not ask at once. */
+/** The maximum random delay before fetching, so that not all clients send their request at once. */
 const jitterMs = 2_000
 
 /**

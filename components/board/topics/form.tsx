@@ -39,7 +39,7 @@ export function TopicForm({
   const [refusal, setRefusal] = useState<Refusal | null>(null)
   const place = topicId ? `edit ${topicId}` : `propose ${scope}`
   const busy = useBusy(place)
-  // A refusal by the board disappears once its reason is gone.
+  // The store clears a refusal once it no longer applies, and the form's error then disappears too.
   const stands = useBoard((state) => state.refusals[place] !== undefined)
   const shown = refusal && (refusal.code === untitled || stands) ? refusal : null
   const [titleField, detailsField] = [useRef<HTMLInputElement>(null), useRef<HTMLTextAreaElement>(null)]
@@ -70,7 +70,7 @@ export function TopicForm({
     await run(form, { title, details, anonymous })
   }
 
-  /** Clears the form optimistically. A refused topic comes back into it. */
+  /** Sends the topic and clears the form optimistically. If the topic is refused, its text is put back. */
   async function run(form: HTMLFormElement, { title, details, anonymous }: Typed): Promise<void> {
     setRefusal(null)
     const order = topicId
@@ -192,7 +192,7 @@ export function TopicForm({
   )
 }
 
-/** The form's own refusal code. */
+/** The error code for a missing title. The form checks this itself, without asking the server. */
 const untitled = 'untitled'
 
 type Typed = { title: string; details: string; anonymous: boolean }

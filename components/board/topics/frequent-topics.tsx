@@ -29,7 +29,8 @@ export function FrequentTopics({ onPropose }: { onPropose: (title: string) => vo
               dir="auto"
               className="frequent-topic"
               aria-label={`Propose ${title}`}
-              // The next one moves up here, under the second click of a double click.
+              // Ignore the second click of a double click, because the next suggestion has moved under the pointer by
+              // then.
               onClick={(event) => {
                 if (!isSecond(event)) onPropose(title)
               }}

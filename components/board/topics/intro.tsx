@@ -20,9 +20,9 @@ export function introOf({ index, me }: BoardState, topicId: Id): string {
 }
 
 /**
- * Whether the viewer can offer to introduce a topic. Only topics whose author no one knows here need that: other authors
- * introduce their own, and visitors see no authors at all. While authors are hidden, that is every topic, also for its author,
- * who would stand out without the button.
+ * Whether the viewer can offer to introduce a topic. Only topics without a known author on this board need an
+ * introducer; visitors, who see no authors, get no offer. While authors are hidden, the button is on every topic, even
+ * for its author, who would otherwise be identifiable.
  */
 export function needsIntro({ view, index, me }: BoardState, topic: TopicView): boolean {
   const { status, authorId, hidden, introducerId, introduced } = topic

@@ -4,14 +4,14 @@ import { type ReactNode, useEffect, useState } from 'react'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 
-/** For organizers: leads to the resource at a web address, or else to the form that adds it. */
+/** A link for organizers to the library resource with this URL or, if there is none, to the form that adds it. */
 export function LibraryOffer({ address }: { address: string }): ReactNode {
   const [slug, setSlug] = useState<string>()
   useEffect(() => {
     fetch(paths.api.resourcesAt(address))
       .then((response) => response.json() as Promise<{ resources?: { slug: string }[] }>)
       .then(({ resources }) => setSlug(resources?.[0]?.slug))
-      // Offline, the offer stays. The form knows the library too.
+      // If the lookup fails, keep showing "Add to library". The form also checks for an existing resource.
       .catch(() => undefined)
   }, [address])
   return (

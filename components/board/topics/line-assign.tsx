@@ -36,7 +36,7 @@ export function Assign({ ownerId, due }: { ownerId: Id | undefined; due: string 
   )
 }
 
-/** "Ana, due December 1", beside an action. */
+/** Shows an action's owner and due date, such as "Ana, due December 1". */
 export function Assigned({ line }: { line: LineView }): ReactNode {
   const owner = useBoard(({ index }) => index.people.get(line.ownerId ?? '')?.name)
   const text = assignedText(owner, line.due)

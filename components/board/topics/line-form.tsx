@@ -46,7 +46,7 @@ export function LineForm({
   const editing = line !== undefined
   const place = line ? `line ${line.id}` : `lines ${topicId}`
   const busy = useBusy(place) && editing
-  // A refusal by the board disappears once its reason is gone.
+  // The store clears a refusal once it no longer applies, and the form's error then disappears too.
   const stands = useBoard((state) => state.refusals[place] !== undefined)
   const error = refusal && (stands || !refusal.byBoard) ? refusal.message : null
 

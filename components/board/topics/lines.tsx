@@ -111,7 +111,7 @@ const Line = memo(function Line({ line }: { line: LineView }): ReactNode {
   )
 })
 
-/** Links in notes are suggested to the library. Tells the author, and links organizers to the form that adds it. */
+/** For a note with a link: tells its author that it is suggested for the library, and lets organizers add it. */
 function ToTheLibrary({ line, mine }: { line: LineView; mine: boolean }): ReactNode {
   const organizer = useBoard((state) => state.viewer.organizer === true)
   const [address] = addressesOf(line)

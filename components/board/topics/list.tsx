@@ -16,9 +16,12 @@ import { byHand } from '../live/words.ts'
 import { AskedWhole, askWhole } from '../parts/asked-whole.ts'
 import { useSlide } from './use-slide.ts'
 
-/** Topics rendered at first, enough for a large window. The rest follows after hydration; without JavaScript, behind a link. */
+/**
+ * How many topics the server renders, enough to fill a large window. The rest are rendered after hydration or, without
+ * JavaScript, reached through a link.
+ */
 const firstSight = 18
-/** Lists of this length use `content-visibility`. */
+/** Lists with at least this many topics use `content-visibility`, so that the browser skips off-screen cards. */
 const many = 60
 
 /** The topics of one status under a heading, in the board's order. */
@@ -36,7 +39,7 @@ export function TopicList({
   aside?: ReactNode
   empty?: ReactNode
   grid?: boolean
-  /** An item between the topics, after the first `below` of them. */
+  /** An extra item to insert into the list, after the first `below` topics. */
   line?: { below: number; item: ReactNode } | undefined
   /** Shown below the topics. */
   children?: ReactNode
@@ -47,7 +50,7 @@ export function TopicList({
     sameItems,
   )
   const [ids, chips] = useOwnFilter(all, status === 'open')
-  // The sentence below the heading counts them.
+  // If other people's topics are hidden, the heading shows no count, because the sentence below it has one.
   const others = useBoard((state) => status === 'open' && state.view.topics.some(({ secret }) => secret))
   const placed = useBoard((state) => status === 'open' && state.view.topics.some((topic) => topic.placed))
   useSlide(list, ids)
@@ -96,11 +99,11 @@ export function TopicList({
   )
 }
 
-/** During the discussion, the topics of other tables have a fold of their own. */
+/** Leaves out secret topics and, during the discussion, other tables' topics, which have their own section. */
 const isListed = ({ secret, elsewhere }: TopicView, { phase }: BoardView) =>
   !secret && !(elsewhere && phase === 'discussing')
 
-/** While topics are hidden: how many others there are, and who reads them. */
+/** While topics are hidden until voting starts, says how many other topics there are and who can see them. */
 function WhoReads(): ReactNode {
   const on = useBoard(({ view }) => isSecret(view))
   const moderator = useBoard(({ me }) => me?.moderator === true)
@@ -116,7 +119,7 @@ function WhoReads(): ReactNode {
   )
 }
 
-/** Explains the button on topics without a known author. */
+/** Explains the "Introduce" button, which appears on topics without a known author. */
 function WhatIntroIs(): ReactNode {
   const offered = useBoard(
     (state) => state.view.stage !== 'closed' && state.view.topics.some((topic) => needsIntro(state, topic)),

@@ -10,7 +10,7 @@ import { counted } from '#lib/wording'
 import { sameItems } from '../live/index.ts'
 import { apart } from '../live/words.ts'
 
-/** Longer lists get a search field. */
+/** A list with more topics than this gets a search field. */
 const mostAtOnce = 7
 
 /** The dialog that merges a topic into another one. */
@@ -41,7 +41,7 @@ export function MergeTopics({ topicId, close }: { topicId: Id; close: () => void
     setTimeout(() => document.getElementById(`topic-${into.id}`)?.focus())
   }
 
-  // The merge may show before the command is answered.
+  // The merged topic may disappear from the view before the server's response arrives.
   if (!topic && merging) return null
   if (!topic || topic.merged || others.length === 0)
     return (

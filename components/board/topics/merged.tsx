@@ -10,7 +10,7 @@ import { counted } from '#lib/wording'
 import type { BoardState } from '../live/store.ts'
 import { apart } from '../live/words.ts'
 
-/** The topics merged into one, and what became of the viewer's votes for them. */
+/** Lists the topics that were merged into this one, and any votes that the viewer got back because of that. */
 export function TopicMerged({
   intoId,
   merged,
@@ -69,7 +69,7 @@ function MergedDetails({ details, whole }: { details: string; whole: boolean }):
   )
 }
 
-/** For each merged topic, what to tell the viewer about votes that came back. */
+/** The messages about votes that the viewer got back, by the id of the merged topic. */
 function wordsOf(state: BoardState): Readonly<Record<Id, string>> {
   return Object.fromEntries((state.me?.released ?? []).map((item) => [item.topicId, releasedWord(state, item)]))
 }
@@ -78,7 +78,7 @@ const sameText = (a: unknown, b: unknown) => JSON.stringify(a) === JSON.stringif
 
 type Released = Me['released'][number]
 
-/** Why votes came back after a merge: the viewer had voted for both topics, or the merged one is their own. */
+/** Explains why a merge returned votes: the viewer had voted for both topics, or the resulting topic is their own. */
 export function releasedWord({ view, me }: Pick<BoardState, 'view' | 'me'>, { intoId, votes }: Released): string {
   const into = view.topics.find(({ id }) => id === intoId)
   const own = !view.settings.selfVotes && into?.anonymous !== true && me?.topics.includes(intoId) === true

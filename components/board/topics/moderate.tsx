@@ -1,6 +1,6 @@
 'use client'
 
-// A moderator's buttons on topics and notes. Loaded on demand: see parts/powers.ts.
+// A moderator's buttons on topics and notes. This module is loaded on demand by `useModeratorControls`.
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
@@ -21,7 +21,7 @@ const moves: { move: Move; words: string; name: (title: string) => string }[] = 
   { move: 'down', words: 'Move down', name: (title) => `Move ${title} down` },
 ]
 
-/** The handle and the menu of a topic's card. A moderator edits and withdraws their own topics there, too. */
+/** A moderator's drag handle and menu on a topic's card. The menu also has Edit and Withdraw for their own topics. */
 export function TopicMenu({ topic }: { topic: TopicView }): ReactNode {
   return (
     <>
@@ -68,7 +68,7 @@ export function LineMenu({ line: { id, text, hidden }, children }: { line: LineV
   )
 }
 
-/** What a moderator does with a topic that waits: its place in the order, parking, merging. */
+/** A moderator's menu items for an open topic: move it, park it or merge it. */
 function TopicOrder({ topic: { id: topicId, title } }: { topic: TopicView }): ReactNode {
   const move = useMove(topicId, title)
   const several = useBoard(({ view }) => view.topics.filter(({ status }) => status === 'open').length > 1)
@@ -105,7 +105,7 @@ function TopicOrder({ topic: { id: topicId, title } }: { topic: TopicView }): Re
   )
 }
 
-/** Puts a parked topic back among those that wait. */
+/** The button that puts a parked topic back among the open topics. */
 export function Unpark({ topic: { id: topicId, title } }: { topic: TopicView }): ReactNode {
   return (
     <ActButton

@@ -4,7 +4,7 @@ import type { BoardView } from '#lib/board/view/view'
 /** A move within the open topics: one step, to the top, to the end, or next to another topic. */
 export type Move = 'up' | 'down' | 'top' | 'end' | { beside: Id; side: 'before' | 'after' }
 
-/** The open topics, in order. */
+/** The ids of the open topics, in order. */
 export function waiting({ topics }: Pick<BoardView, 'topics'>): Id[] {
   return topics.filter(({ status }) => status === 'open').map(({ id }) => id)
 }
@@ -15,7 +15,7 @@ function placeBeside(others: readonly Id[], { beside, side }: Exclude<Move, stri
   return side === 'before' ? at : at + 1
 }
 
-/** The command for a move, and the topic's new place, from 1. Null if nothing changes or the other topic is gone. */
+/** The command for a move, and the topic's new 1-based position. Null if nothing changes or the other topic is gone. */
 export function moveOf(
   ids: readonly Id[],
   topicId: Id,

@@ -22,7 +22,7 @@ export function NewcomerForm({
 }: {
   scope: string
   signIn: string
-  /** Says what will happen. */
+  /** The opening sentence, which says what will happen after joining. */
   lead: string
   asksName?: boolean
   asksCode?: boolean

@@ -5,7 +5,7 @@ import { useBoard } from '#components/board/live/context.tsx'
 import { TopicLines } from '#components/board/topics/lines.tsx'
 import type { Id } from '#lib/board/model/state'
 
-/** The folded notes of a topic in a list. Without notes, only discussed topics offer the form. */
+/** A topic's notes in a collapsed section of its card. If there are none, only a discussed topic offers the form. */
 export function TopicNotes({ topicId, title, open }: { topicId: Id; title: string; open: boolean }): ReactNode {
   const count = useBoard((state) => state.index.linesOf.get(topicId)?.length ?? 0)
   const mayWrite = useBoard(

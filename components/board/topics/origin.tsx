@@ -13,7 +13,7 @@ import { paths } from '#lib/paths'
 import { counted } from '#lib/wording'
 import { apart } from '../live/words.ts'
 
-/** The origin of a carried topic, on its card. For a hidden topic, its earlier title is left out. */
+/** Says where a carried-over topic came from. For a hidden topic, its earlier title is left out. */
 export function TopicOrigin({
   topic: { title, hidden },
   carried,
@@ -31,7 +31,10 @@ export function TopicOrigin({
   )
 }
 
-/** "Proposed by Ana on April 16, 3 votes · carried over from May 21". Days link to the event's notes, if there are any. */
+/**
+ * A topic's history, such as "Proposed by Ana on April 16, 3 votes · carried over from May 21". Each date links to that
+ * event's notes, if it has any.
+ */
 export function OriginWords({ origin, title }: { origin: Origin; title: string }): ReactNode {
   const { by, guest, anonymous, meetings, title: first = title } = origin
   const name = useBoard(({ view }) => by && nameAmong({ name: by, guest }, view.people))

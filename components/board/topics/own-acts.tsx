@@ -7,7 +7,7 @@ import { Button } from '#components/ui/button.tsx'
 import type { TopicView } from '#lib/board/view/view'
 import { apart } from '../live/words.ts'
 
-/** Edits and withdraws one's own topic, for as long as it has not been discussed. */
+/** The Edit and Withdraw buttons for the viewer's own topic, shown until the topic is discussed. */
 export function OwnActs({ topic }: { topic: TopicView }): ReactNode {
   const { id: topicId, title, status, hidden } = topic
   const mine = useBoard(({ me }) => me?.topics.includes(topicId) === true)
@@ -31,7 +31,7 @@ export function OwnActs({ topic }: { topic: TopicView }): ReactNode {
   )
 }
 
-/** Takes a topic off the board, after a question. */
+/** The button that withdraws or removes a topic, after asking for confirmation. */
 export function Leave({ topic: { id: topicId, title }, mine }: { topic: TopicView; mine: boolean }): ReactNode {
   const openDialog = useDialog()
   const word = mine ? 'Withdraw' : 'Remove'

@@ -5,13 +5,13 @@ import { useBoard } from '#components/board/live/context.tsx'
 import type { Id } from '#lib/board/model/state'
 import { sameItems } from '../live/index.ts'
 
-/** Up to this many topics need no filter. */
+/** The filter is offered only for lists with more topics than this. */
 const few = 6
 const none: readonly Id[] = []
 
 /**
- * Narrows a long list to the viewer's votes or topics while people vote. Returns the ids to show, and the chips. A choice
- * keeps its topics, so that taking back a vote doesn't move another button under the thumb.
+ * Filters a long list to the viewer's votes or topics during voting. Returns the ids to show and the filter chips. The
+ * filtered list is frozen when a chip is chosen, so that taking back a vote doesn't shift the other buttons.
  */
 export function useOwnFilter(ids: readonly Id[], offered: boolean): [readonly Id[], ReactNode] {
   const on = useBoard(({ view, me }) => offered && ids.length > few && view.voting && me !== null && !me.removed)
@@ -19,7 +19,7 @@ export function useOwnFilter(ids: readonly Id[], offered: boolean): [readonly Id
   const topics = useBoard(({ me }) => (on && me ? me.topics : none), sameItems)
   const [choice, choose] = useState<{ name: string; ids: readonly Id[]; proposed: number } | null>(null)
   if (!on) return [ids, null]
-  // A topic that the viewer proposes must show.
+  // Drop the filter when the viewer proposes a topic, so that the new topic is visible.
   const chosen = choice && topics.length <= choice.proposed ? choice : null
   const among = (some: readonly Id[]) => ids.filter((id) => some.includes(id))
   const filters = { All: ids, 'My votes': among(votes), 'My topics': among(topics) }

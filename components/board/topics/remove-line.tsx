@@ -9,11 +9,13 @@ import { Button } from '#components/ui/button.tsx'
 import type { LineView } from '#lib/board/view/view'
 import { apart } from '../live/words.ts'
 
-/** A second click confirms within `armedMs`. Before `doubleMs` it is part of a double click. */
+/** A second click within `confirmWindowMs` confirms, unless it is within `doubleClickMs` and so a double click. */
 const armedMs = 5_000
 const doubleMs = 400
 
-/** Removes a note: the user's own after a second click, anyone else's after a dialog. */
+/**
+ * The button that removes a note. The user confirms with a second click for their own, or in a dialog for another's.
+ */
 export function RemoveLine({ line, mine, author }: { line: LineView; mine: boolean; author: string }): ReactNode {
   const { run } = useBoardLive()
   const openDialog = useDialog()

@@ -13,8 +13,8 @@ type Here = Found['here'][number]
 type Ways = { onVoted: () => void; onLeave: (() => void) | undefined }
 
 /**
- * Topics similar to the one being typed: on this board, where a vote may be enough, and in notes and the library. Below the
- * form's buttons, so that its appearance moves nothing under a finger.
+ * Lists topics similar to the one being typed: those on this board, which the user can vote for instead, and those in
+ * notes and the library. It is below the form's buttons, so that they don't move when it appears.
  */
 export function SimilarTopics({
   id,
@@ -23,7 +23,7 @@ export function SimilarTopics({
 }: {
   id: string
   found: Found
-  /** The user voted instead of proposing. */
+  /** Called when the user votes for a similar topic instead of proposing their own. */
   onVoted: () => void
   /** Closes the dialog that the form is in, if any. */
   onLeave: (() => void) | undefined
@@ -46,7 +46,7 @@ export function SimilarTopics({
           {earlier.map(({ kind, title, when, href }) => (
             <li key={`${href} ${title}`}>
               <span className="fact text-muted">{kind === 'library' ? 'In the library' : talkedIn(when)}</span>
-              {/* A new tab keeps the draft in sight. */}
+              {/* Opens in a new tab, so that the user's draft stays open. */}
               <a dir="auto" href={href} target="_blank" rel="noopener" className="wrap-anywhere">
                 {title}
                 <span className="sr-only">, opens in a new tab</span>
@@ -59,7 +59,7 @@ export function SimilarTopics({
   )
 }
 
-/** Points to the similar topics below, which an on-screen keyboard may cover. */
+/** A button that jumps to the similar topics below, which an on-screen keyboard may cover. */
 export function SimilarCue({ id, found: { here, earlier } }: { id: string; found: Found }): ReactNode {
   const count = here.length + earlier.length
   if (count === 0) return null
@@ -70,7 +70,7 @@ export function SimilarCue({ id, found: { here, earlier } }: { id: string; found
   )
 }
 
-/** "We talked about this in April 2026". */
+/** A label such as "We talked about this in April 2026". */
 function talkedIn(day: string | null): string {
   return `We talked about this${day === null ? '' : ` in ${formatMonth(new Date(day), 'UTC')}`}`
 }

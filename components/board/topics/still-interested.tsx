@@ -7,8 +7,8 @@ import { paths } from '#lib/paths'
 import { counted } from '#lib/wording'
 
 /**
- * On the RSVP page: the guest's open topics of earlier events, to bring back or drop. Works without JavaScript. `ids` are
- * the new topics' ids, so that a form sent twice adds one topic.
+ * A card on the RSVP page that lets people bring back or drop their open topics from earlier events. It works without
+ * JavaScript. `ids` are pregenerated ids for the new topics, so that a form sent twice adds only one.
  */
 export function StillInterested({
   questions: { count, waiting, brought },

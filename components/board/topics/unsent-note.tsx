@@ -10,7 +10,7 @@ import { whoIsHere } from '../live/store.ts'
 import { apart } from '../live/words.ts'
 import { lineDraftIn } from './use-line-draft.ts'
 
-/** Brings back a note that was being written when its topic ended: its form has left the stage. */
+/** Shows a note that was still being typed when its topic ended and its form disappeared, so that it can be sent. */
 export function UnsentNote(): ReactNode {
   const { store } = useBoardLive()
   const current = useBoard(({ view }) => view.current?.topicId ?? null)
@@ -34,7 +34,7 @@ export function UnsentNote(): ReactNode {
     const nameOf = (id: Id) => draftName(whoIsHere(me, viewer)[0] ?? '', `line ${id}`)
     const ended = last.current
     last.current = current
-    // After a reload, look at all topics that have been discussed.
+    // After a reload no topic has just ended, so look for a draft on any discussed topic.
     const found = view.topics.find(({ id, status }) => status === 'discussed' && draftAt(nameOf(id)))
     const topicId = ended === undefined ? found?.id : ended
     if (!topicId || topicId === current || !draftAt(nameOf(topicId))) return

@@ -2,8 +2,8 @@ import { useEffect } from 'react'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 
 /**
- * Shows the topic that a link has brought along, as soon as its reader can propose. Phones hide the form beside the topics, so
- * they get it in the dialog.
+ * Opens the propose dialog with the title from the `idea` URL parameter, once the viewer may propose. Does so only
+ * where the sidebar form is hidden, as on phones.
  */
 export function useIdeaDialog(idea: string, proposing: boolean): void {
   const openDialog = useDialog()
@@ -11,7 +11,7 @@ export function useIdeaDialog(idea: string, proposing: boolean): void {
     const here = new URL(location.href)
     const sideForm = document.querySelector<HTMLElement>('.side-propose')
     if (!idea || !proposing || !here.searchParams.has('idea') || sideForm?.offsetParent) return
-    // Only once, also after a reload.
+    // Remove the parameter, so that the dialog doesn't open again after a reload.
     here.searchParams.delete('idea')
     history.replaceState(null, '', here)
     openDialog({ kind: 'propose', idea })

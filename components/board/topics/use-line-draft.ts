@@ -5,12 +5,12 @@ import { draftAt, keepDraft } from '../../ui/drafts.ts'
 import { lineNames } from '../live/words.ts'
 import { useDraftName } from '../parts/use-draft.ts'
 
-/** An unsent note, as its form holds it. */
+/** The form values of an unsent note. */
 export type LineDraft = { kind: LineKind; text: string } & Pick<LineView, 'ownerId' | 'due'>
 
 /**
- * Stores an unsent note in this tab, as `useDraft` does for a field. Stores nothing without a key.
- * @param onKept - called with the stored draft; must be stable
+ * Stores an unsent note in this tab, as `useDraft` does for a field. With a null key, nothing is stored.
+ * @param onRestored - called with the stored draft; must be stable
  */
 export function useLineDraft(key: string | null, onKept: (draft: LineDraft) => void): (draft: LineDraft) => void {
   const name = useDraftName(key)
@@ -23,7 +23,7 @@ export function useLineDraft(key: string | null, onKept: (draft: LineDraft) => v
   }
 }
 
-/** A stored note. Earlier releases stored plain text. */
+/** Parses a stored draft. Also accepts plain text, which earlier releases stored. */
 export function lineDraftIn(kept: string): LineDraft {
   try {
     const draft = JSON.parse(kept)

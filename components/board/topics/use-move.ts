@@ -5,7 +5,7 @@ import type { Id } from '#lib/board/model/state'
 import { apart } from '../live/words.ts'
 import { type Move, moveOf, waiting } from './moves.ts'
 
-/** Moves an open topic and announces its new place. */
+/** Returns a function that moves an open topic and announces its new position. */
 export function useMove(topicId: Id, title: string): (move: Move) => void {
   const { run, store } = useBoardLive()
   return (move) => {

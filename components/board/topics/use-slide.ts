@@ -4,7 +4,7 @@ import { type RefObject, useLayoutEffect, useRef } from 'react'
 
 const slide = { duration: 220, easing: 'cubic-bezier(0.2, 0.7, 0.2, 1)' }
 
-/** Animates the children of a list to their new places when the order changes, except a dragged one, and not under reduced motion. */
+/** Animates a list's children to their new positions on reorder. Skips a dragged child and respects reduced motion. */
 export function useSlide(list: RefObject<HTMLElement | null>, order: readonly string[]): void {
   const places = useRef(new Map<Element, Place>())
   const key = order.join()
@@ -27,10 +27,10 @@ export function useSlide(list: RefObject<HTMLElement | null>, order: readonly st
   }, [key])
 }
 
-/** Position within the list, px. */
+/** A position within the list, in px. */
 type Place = { left: number; top: number }
 
-/** Relative to the list, so that changes around it cause no animation. */
+/** A child's position relative to the list, so that layout changes around the list cause no animation. */
 function placeIn(list: HTMLElement | null, { offsetParent, offsetLeft, offsetTop }: HTMLElement): Place {
   const from = offsetParent === list || !list ? { offsetLeft: 0, offsetTop: 0 } : list
   return { left: offsetLeft - from.offsetLeft, top: offsetTop - from.offsetTop }

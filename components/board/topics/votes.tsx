@@ -9,17 +9,17 @@ import { counted } from '#lib/wording'
 import { sameItems } from '../live/index.ts'
 import { apart } from '../live/words.ts'
 
-/** With more votes than this, only their number fits on a card. */
+/** Up to this many votes are drawn as dots. More don't fit on a card, so only the number is shown. */
 const mostPips = 12
 
-/** The votes on a topic as pips and a number, with the viewer's own highlighted. While votes are hidden, only their own. */
+/** A topic's votes as dots and a number, with the viewer's own highlighted. While votes are hidden, only their own. */
 export function TopicVotes({ topicId }: { topicId: Id }): ReactNode {
   const votes = useBoard((state) => state.index.topics.get(topicId)?.votes)
   const own = useBoard((state) => ownVotes(state, topicId))
   const idle = useBoard(({ view }) => view.phase === 'collecting' && !view.voting)
   if (votes === undefined)
     return own ? <Pips filled={own} own={own} label={own === 1 ? 'Your vote' : `Your ${own} votes`} /> : null
-  // A zero says nothing while no one can vote.
+  // Don't show "0" before voting has opened.
   if (votes === 0 && idle) return null
   const yours = own === 0 ? '' : own === 1 ? ', 1 is yours' : `, ${own} are yours`
   const label = `${counted(votes, 'vote')}${yours}`
@@ -35,10 +35,10 @@ export function TopicVotes({ topicId }: { topicId: Id }): ReactNode {
   )
 }
 
-/** Names shown before the rest is folded away. */
+/** How many voters' names are shown before the rest are collapsed. */
 const mostNames = 4
 
-/** Who voted for a topic, if votes have names and are visible. */
+/** Lists who voted for a topic. Used only if the board shows votes with names. */
 export function TopicVoters({ voters }: { voters: readonly Id[] }): ReactNode {
   const names = useBoard(({ index }) => voters.map((id) => index.people.get(id)?.name ?? 'someone who left'), sameItems)
   if (names.length === 0) return null

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import type { Settings } from '#lib/board/model/state'
 
-/** Tells someone who writes a note who will read it. */
+/** The hint below a note's field that says who will be able to read the note. */
 export function WhoReads({ id }: { id: string }): ReactNode {
   const words = useBoard(({ view }) => readersOf(view.settings, view.locked))
   return (
