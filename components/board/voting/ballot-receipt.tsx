@@ -6,7 +6,7 @@ import type { Id } from '#lib/board/model/state'
 import { counted } from '#lib/wording'
 import type { BoardState } from '../live/store.ts'
 
-/** Your votes per topic, in the order of the board. Null while you can still change them. */
+/** The viewer's votes per topic, in the board's order. Null while voting is open, or if they cast none. */
 export function receiptOf({
   view,
   me,
@@ -20,7 +20,7 @@ export function receiptOf({
 
 const sameText = (a: unknown, b: unknown) => JSON.stringify(a) === JSON.stringify(b)
 
-/** Your own votes, to look up once voting is over. */
+/** Lists the viewer's own votes once voting is over. */
 export function BallotReceipt(): ReactNode {
   const receipt = useBoard(receiptOf, sameText)
   const closed = useBoard((state) => state.view.stage === 'closed')

@@ -5,7 +5,7 @@ import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { counted } from '#lib/wording'
 
-/** What resetting votes does, and the button for it. */
+/** The dialog content that explains resetting all votes and asks for confirmation. */
 export function FreshBallots({ close }: { close: () => void }): ReactNode {
   const { run } = useBoardLive()
   const each = useBoard((state) => state.view.settings.votesEach)

@@ -7,7 +7,7 @@ import { TextInput } from '#components/ui/field.tsx'
 import { sameItems } from '../live/index.ts'
 import { paperTyped } from '../live/paper-orders.ts'
 
-/** Where the moderator enters the votes of people without a phone. */
+/** The form in which the moderator enters the votes of people without a phone. */
 export function PaperVotes({ close }: { close: () => void }): ReactNode {
   const { run, store } = useBoardLive()
   const voters = useBoard((state) => state.view.paperVoters)

@@ -7,8 +7,8 @@ import type { BoardLive } from '../live/live-board.ts'
 import type { BoardState } from '../live/store.ts'
 
 /**
- * Marks the viewer as done if they have no vote left. The browser does this, since the server must not reveal hidden votes,
- * and would also count early voters who didn't come.
+ * Marks the viewer as done voting if they have no votes left. The browser does this, because on the server it would
+ * reveal hidden votes, and would also count early voters who didn't come.
  */
 export function markDoneIfSpent({ run, store }: Pick<BoardLive, 'run' | 'store'>): void {
   const { me, view } = store.get()
@@ -16,7 +16,7 @@ export function markDoneIfSpent({ run, store }: Pick<BoardLive, 'run' | 'store'>
   void run({ type: 'set-done', done: true }, 'done')
 }
 
-/** Marks someone who used all their votes early as done, once voting starts. */
+/** When the voting phase starts, marks the viewer as done if they had already used all their votes. */
 export function useEarlyVotes(): void {
   const live = useBoardLive()
   const voting = useBoard(({ view, joined }) => view.phase === 'voting' && joined)
@@ -31,7 +31,7 @@ export async function giveVote(live: Pick<BoardLive, 'run' | 'store'>, topicId: 
   if (ok) markDoneIfSpent(live)
 }
 
-/** Takes a vote back. A voter who was done isn't anymore, with a vote to use again. */
+/** Takes a vote back. Also clears the voter's "done" state, since they now have a vote to use. */
 export function takeVoteBack({ run, store }: Pick<BoardLive, 'run' | 'store'>, topicId: Id): void {
   const had = store.get().me?.votes.includes(topicId) === true
   void run({ type: 'unvote', topicId }, `topic ${topicId}`)

@@ -16,7 +16,7 @@ export function ownVotes({ me }: BoardState, topicId: Id): number {
   return me?.votes.filter((id) => id === topicId).length ?? 0
 }
 
-/** Why you can't vote for a topic, as the server would say it; empty if you can. */
+/** The reason why the viewer can't vote for a topic, in the server's wording. Empty if they can. */
 function hintOf({ view, me }: BoardState, topicId: Id): string {
   if (!view.settings.selfVotes && me?.topics.includes(topicId)) return REFUSALS['own-topic'][1]
   return me?.votesLeft === 0 ? REFUSALS['no-votes-left'][1] : ''
@@ -27,11 +27,11 @@ const isVote = ({ type }: BoardCommand): boolean => type === 'vote' || type === 
 type Props = {
   topicId: Id
   title: string
-  /** A hidden or parked topic keeps its votes but takes no more. */
+  /** True for a hidden or parked topic, which keeps its votes but accepts no more. */
   hidden: boolean
 }
 
-/** Votes for a topic, or takes the vote back. If a topic can have several votes of yours, there is a button for each. */
+/** A topic's vote button. It toggles the vote or, if votes can be stacked, has separate Vote and Take back buttons. */
 export function VoteButton(props: Props): ReactNode {
   const voting = useBoard((state) => state.view.voting)
   const stacking = useBoard((state) => state.view.settings.stacking)
@@ -73,7 +73,7 @@ function Toggle({ topicId, title, hidden, own }: Props & { own: number }): React
   )
 }
 
-/** The first button always votes, so that you can press it several times. */
+/** The buttons for when votes can be stacked: the first always adds a vote, and the second takes one back. */
 function Stack({ topicId, title, hidden, own }: Props & { own: number }): ReactNode {
   const { vote, takeBack } = useVoting(topicId)
   const busy = useBusy(`topic ${topicId}`, isVote)

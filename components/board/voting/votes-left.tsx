@@ -6,7 +6,7 @@ import { DoneButton } from '#components/board/voting/voting-progress.tsx'
 import { Pips } from '#components/ui/pips.tsx'
 import { counted } from '#lib/wording'
 
-/** Your remaining votes, always in sight while voting is open: beside the topics, or at the bottom of a phone. */
+/** The viewer's remaining votes, always visible while voting is open: in the sidebar, or at the bottom on a phone. */
 export function VotesLeft(): ReactNode {
   const voting = useBoard((state) => state.view.voting)
   const each = useBoard((state) => state.view.settings.votesEach)

@@ -13,7 +13,7 @@ export function progressOf({ view, present }: Pick<BoardState, 'view' | 'present
   return { done: view.done, people: Math.max(present, view.done, 1) }
 }
 
-/** Says that you're done voting. Your last vote says it too. */
+/** The "I'm done" toggle during voting. Casting the last vote also turns it on. */
 export function DoneButton(): ReactNode {
   const { run } = useBoardLive()
   const offered = useBoard(({ view, me }) => view.phase === 'voting' && view.voting && me !== null && !me.removed)
