@@ -14,7 +14,7 @@ import { cx } from '../../ui/cx.ts'
 import { sameItems } from '../live/index.ts'
 import { waitingIn } from '../live/waiting.ts'
 
-/** While people propose and vote: every topic as a sticky note. */
+/** The wall while people propose and vote. It shows every topic as a sticky note. */
 export function Choosing({ address, table }: { address: string; table: number | undefined }): ReactNode {
   const voting = useBoard(({ view }) => view.voting && view.stage === 'running')
   const secret = useBoard(({ view }) => isSecret(view))

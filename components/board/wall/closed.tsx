@@ -10,10 +10,10 @@ import { closingRoundOpen, takeawaysOf } from '#lib/board/view/takeaways'
 import type { BoardView } from '#lib/board/view/view'
 import { useMinute } from '../stage/use-countdown.ts'
 
-/** The takeaways of one topic, or one of the closing round, which has neither title nor table. */
+/** A card on the closed wall: the takeaways of one topic, or one closing-round takeaway (without title and table). */
 type Card = { id: string; title?: string; table?: number | undefined; lines: { id: string; text: string }[] }
 
-/** The closing round comes first, unless the board was split: then the tables report, in the order of their numbers. */
+/** The takeaway cards in display order: cards with a table by table number, then the closing round, then the rest. */
 function cardsOf(view: BoardView): Card[] {
   const { closing, topics } = takeawaysOf(view)
   const tableOf = new Map(view.topics.map(({ id, table }) => [id, table]))
@@ -27,7 +27,7 @@ function cardsOf(view: BoardView): Card[] {
 
 type Props = { event: { startsAt: string; endsAt: string; next?: { when: string } | null }; address: string }
 
-/** After the hour: the takeaways, or the topics until there is one. Beside them, the next date and the way to the notes. */
+/** The wall of a closed board: the takeaways (or the topics if there are none), the next date and a QR code. */
 export function Closed({ event, address }: Props): ReactNode {
   const notes = useNotes()
   const cards = notes ? cardsOf(notes) : []

@@ -15,7 +15,7 @@ import type { MeetingEnd } from '../stage/use-finish-line.ts'
 
 type Props = { event: MeetingEnd; address: string; table: number | undefined }
 
-/** The discussion at one table: the topic with its cup, and what comes next. A thumb vote takes over the whole wall. */
+/** The wall during the discussion: the topic, its timer and the next topics. A thumb vote replaces all of it. */
 export function Discussion({ event, address, table }: Props): ReactNode {
   const current = useBoard(({ view }) => view.current)
   const title = useBoard(({ view, index }) => index.topics.get(view.current?.topicId ?? '')?.title ?? '')
@@ -49,7 +49,9 @@ export function Discussion({ event, address, table }: Props): ReactNode {
   )
 }
 
-/** Between two topics. A table's next topic follows from its authors, so a table's wall must not show it. */
+/**
+ * The wall between two topics. A table's wall doesn't name the next topic, which would reveal where its author sits.
+ */
 function UpNext({ table }: Pick<Props, 'table'>): ReactNode {
   const next = useBoard(({ view }) => waitingIn(view)[0])
   const title = !next ? 'We’ve covered everything.' : table ? 'Choose your next topic.' : next.title

@@ -8,13 +8,13 @@ import { withoutScheme } from '../live/words.ts'
 /** A host or path with more characters than this may wrap. */
 const longestWhole = 22
 
-/** The parts of an address that stay on one line: host and path, or the words of a long one. A port stays with its host. */
+/** Splits a URL into parts that must not wrap: host (with port) and path, or the segments of a long host or path. */
 export function addressParts(address: string): string[] {
   const [, host = '', path = ''] = /^([^/]*)(\/.*)?$/.exec(withoutScheme(address)) ?? []
   return [host, path].flatMap((part) => (part.length > longestWhole ? part.split(/(?=[./-])/) : part || []))
 }
 
-/** The board's address and its QR code, which preselects `table`. Once the board is closed, they lead to the notes. */
+/** The board's URL and its QR code, which preselects `table`. Once the board is closed, they lead to the notes. */
 export function HowToJoin({ address, table }: { address: string; table?: number | undefined }): ReactNode {
   const closed = useBoard(({ view }) => view.stage === 'closed')
   const shut = useBoard(({ view }) => view.cancelled || (view.locked && !closed))

@@ -8,8 +8,8 @@ import { bestFit } from './fit.ts'
 const pageMs = 12_000
 
 /**
- * Fits its content into the space that it gets: the text shrinks from `--largest` to `--smallest`, and what is still too long
- * goes on further pages, which take turns. All pages stay in the document, for screen readers.
+ * Fits its content into the available space. The text shrinks from `--largest` to `--smallest`, and what still doesn't
+ * fit goes onto further pages, which rotate. All pages stay in the DOM for screen readers.
  */
 export function Pages({
   heading,
@@ -50,7 +50,7 @@ export function Pages({
   )
 }
 
-/** Fits the text again whenever it, its space or its font changes. Returns a function that stops it. */
+/** Refits the text whenever its content, box size or font changes. Returns a function that stops observing. */
 function keepFitted(flow: HTMLElement, onPages: (pages: number) => void): () => void {
   // The browser puts the columns that don't fit to the right of the box.
   const pagesAt = (fit: number): number => {

@@ -10,11 +10,11 @@ import { waitingIn } from '../live/waiting.ts'
 import { byHand } from '../live/words.ts'
 import { type MeetingEnd, useFinishLine, useUntil } from '../stage/use-finish-line.ts'
 
-/** How many topics fit beside the cup, large enough to be read from the last row. */
+/** How many topics are listed beside the timer, at a size that is readable from the back of the room. */
 const besideCup = 4
 const aboveTakeaways = 2
 
-/** The next topics that there is time for. Parallel tables share one queue, which has no finish line. */
+/** The next topics that there is time for. In a split room the tables share one queue, which has no time cutoff. */
 export function WallQueue({ event, short }: { event: MeetingEnd; short: boolean }): ReactNode {
   const split = useBoard(({ view }) => view.tables !== undefined)
   const nextIsOnStage = useBoard(({ view }) => view.current === null) && !split

@@ -18,16 +18,16 @@ import { type MeetingEnd, useMeeting } from '../stage/use-finish-line.ts'
 
 export type WallEvent = MeetingEnd & { title: string; startsAt: string; next?: { when: string } | null }
 
-/** Shown if the code for tables cannot be loaded. */
+/** The fallback module if the code for the table tiles cannot be loaded. */
 const noTiles = {
   default: (_: { address: string }): ReactNode => <p className="wall-word">Reload this page to see the tables.</p>,
 }
-// No Suspense around it, so that the server renders the tiles in place.
+// There is no Suspense boundary around this, so that the server renders the tiles inline.
 const Tiles = lazy(() => import('#components/board/wall/tiles.tsx').catch(() => noTiles))
 
 type Props = { event: WallEvent; address: string; table?: number | undefined }
 
-/** The board for a projector: large, with nothing to click and no names. With `table`, that table's, while it exists. */
+/** The board for a projector: large text, no controls and no names. Shows one `table`, if given and while it exists. */
 export function WallScreen({ first, ...wall }: Props & { first: FirstSight }): ReactNode {
   useEffect(keepScreenOn, [])
   return (

@@ -6,15 +6,15 @@ import { Pages } from '#components/board/wall/pages.tsx'
 import type { BoardView, LineView } from '#lib/board/view/view'
 import { fetchBoard } from '../live/api.ts'
 
-/** How many fit between the next topics and the QR code. */
+/** How many takeaways fit between the next topics and the QR code. */
 const most = 2
 
-/** In ms: how long changes are collected before the notes are read again. */
+/** How long to wait for further changes before the notes are fetched again. */
 const gatherMs = 300
 
 /**
- * The view to take notes from. If they are only for people who take part, the wall's public stream has none. Then this reads them
- * with the browser's own access, which is usually the moderator's, and is null until there is an answer.
+ * Returns the view from which the wall reads notes. The wall's public stream omits private notes, so those are fetched
+ * with the browser's own session, usually the moderator's. Null until that response arrives.
  */
 export function useNotes(): BoardView | null {
   const { boardId } = useBoardLive()
@@ -34,7 +34,7 @@ export function useNotes(): BoardView | null {
       clearTimeout(timer)
     }
   }, [boardId, version])
-  // The topics stay the public ones: a moderator's view has the titles of hidden topics.
+  // Keep the public topics, because a moderator's view includes the titles of hidden topics.
   return version === null ? view : own && { ...own, topics: view.topics }
 }
 
@@ -47,7 +47,7 @@ export function latestTakeaways({ lines, topics }: BoardView, table: number | un
     .toReversed()
 }
 
-/** Shows the room that someone is writing things down, and what. */
+/** Lists the latest takeaways, so that the room sees what is being written down. */
 export function LatestTakeaways({ takeaways }: { takeaways: readonly LineView[] }): ReactNode {
   if (takeaways.length === 0) return null
   return (

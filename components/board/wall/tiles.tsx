@@ -16,10 +16,10 @@ import { waitingIn } from '../live/waiting.ts'
 import { clockText, spokenTime, thumbs } from '../live/words.ts'
 import { useSecondsLeft, useSecondsTo } from '../stage/use-countdown.ts'
 
-/** Up to this many tiles stand in one row, and have room for a cup. */
+/** Up to this many tiles are shown in one row, which leaves room for a timer cup in each. */
 const oneRow = 3
 
-/** The discussion of a split board: a tile for each table, and the way in. */
+/** The wall during the discussion in a split room: one tile per table, and the QR code for joining. */
 export default function Tiles({ address }: { address: string }): ReactNode {
   const tables = useBoard(({ view }) => view.tables) ?? []
   const waiting = useBoard(({ view }) => waitingIn(view).length)

@@ -3,14 +3,14 @@
 import type { ReactNode } from 'react'
 import { cx } from '../../ui/cx.ts'
 
-/** The lengths from which a title gets one size smaller, and two. */
+/** The title lengths at which the font gets one step smaller, and two steps smaller. */
 const [long, longest] = [60, 150]
 
 /** Characters as wide as two letters: East Asian ones, and emoji. */
 const wide =
   /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff00-\uff60]|\p{Extended_Pictographic}/gu
 
-/** How many sizes smaller a title has to be to fit above its cup. */
+/** By how many steps a title's font must shrink to fit above the timer. Wide and capital letters count extra. */
 export function wallSize(title: string): 0 | 1 | 2 {
   const counted = (signs: RegExp) => title.match(signs)?.length ?? 0
   const letters = [...title].length + counted(wide) + counted(/\p{Lu}/gu) / 2
