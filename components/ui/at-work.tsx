@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 
-/** Three dots below a button's label that show progress. They take no space. */
+/** A busy indicator: three dots below a button's label. They don't change the button's size. */
 export function AtWork({ on }: { on: boolean }): ReactNode {
   if (!on) return null
   return (

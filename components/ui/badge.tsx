@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { cx } from './cx.ts'
 
-/** One or two words on a status. No tone follows the accent color. Use `now` only for something live, or about to end. */
+/** A short status label. Its colors never depend on the accent. Use `now` only for something live or about to end. */
 export function Badge({
   tone = 'quiet',
   children,

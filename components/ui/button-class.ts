@@ -1,6 +1,6 @@
 import { cx } from './cx.ts'
 
-/** The look of a button. `wide` fills its column. */
+/** The style props of a button. `wide` makes it fill its column. */
 export type ButtonLook = {
   variant?: 'primary' | 'secondary' | 'quiet' | 'danger' | undefined
   size?: 'small' | 'medium' | 'large' | undefined

@@ -9,7 +9,7 @@ type LinkProps = Pick<ComponentProps<'a'>, 'className' | 'children' | 'id' | 'ar
   plain?: boolean
 }
 
-/** A button. Submits no form, unless its `type` is "submit". */
+/** A button. Its `type` defaults to "button", so it submits a form only if that is set to "submit". */
 export function Button({
   variant,
   size,

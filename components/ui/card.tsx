@@ -2,8 +2,8 @@ import type { ComponentProps, ReactNode } from 'react'
 import { cx } from './cx.ts'
 
 /**
- * A card. `act` has a thick rim, for the one card of a page on which to act, and `now` for the live one. `remember` is
- * yellow, for takeaways. `faded` is for one that is closed, or may not come up.
+ * A card. The tone `act` has a thick border, for the page's main action. `now` marks something live, `remember` is
+ * yellow, for takeaways, and `faded` is for something that is closed or may not happen.
  */
 export function Card({
   as: Tag = 'div',

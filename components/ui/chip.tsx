@@ -22,7 +22,7 @@ export function Chips({
   )
 }
 
-/** A small link for a tag, a filter or an order. A `removable` one is an active filter, and leads to the list without it. */
+/** A small link for a tag, a filter or a sort order. A `removable` chip is an active filter; clicking it removes it. */
 export function Chip({
   href,
   current = false,

@@ -3,8 +3,8 @@ import { Logo } from '#components/ui/logo.tsx'
 import { cx } from './cx.ts'
 
 /**
- * The community's logo in its own proportions; without one, Quorum's. Needs the name next to it. `className` sets the
- * height.
+ * The community's logo, or Quorum's if it has none. It has no alt text, so put the name next to it. `className` sets
+ * the height, and the width follows the aspect ratio.
  */
 export function CommunityLogo({ url, className }: { url: string | null; className: string }): ReactNode {
   if (url === null) return <Logo className={cx('aspect-square shrink-0', className)} />

@@ -3,8 +3,8 @@ import { mostDots } from '#components/ui/pips.tsx'
 import { Ring } from '#components/ui/ring.tsx'
 
 /**
- * A full cup from above, with a dot for each person around it. `label` is the text for screen readers. Never use it as
- * decoration.
+ * Draws a head count as a full coffee cup seen from above, with one dot per person around it. `label` is the text for
+ * screen readers. Never use it as decoration.
  */
 export function Cup({
   total,

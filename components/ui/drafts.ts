@@ -1,6 +1,6 @@
 const start = 'quorum draft '
 
-/** The session storage key of a person's draft. The next person at this device does not see it. */
+/** The session storage key of a draft. It includes the user, so that the next user of this device doesn't see it. */
 export function draftName(who: string, key: string): string {
   return `${start}${who} ${key}`
 }
@@ -13,29 +13,29 @@ export function keepDraft(name: string, text: string): void {
   attempt(() => (text === '' ? sessionStorage.removeItem(name) : sessionStorage.setItem(name, text)))
 }
 
-/** Deletes all drafts of this tab, on signing out. */
+/** Deletes all drafts of this tab. Called on sign-out. */
 export function forgetDrafts(): void {
   attempt(() => {
     for (const name of Object.keys(sessionStorage)) if (name.startsWith(start)) sessionStorage.removeItem(name)
   })
 }
 
-// The key that names the draft whose form was submitted.
+// This storage entry holds the key of the draft whose form was last submitted.
 const sent = `${start}sent`
 
-/** Stores the name of the submitted draft; null if the form was refused. */
+/** Records which draft's form was submitted. Pass null if the submission was refused. */
 export function markSent(name: string | null): void {
   keepDraft(sent, name ?? '')
 }
 
-/** Deletes the submitted draft, after it was saved. */
+/** Deletes the draft of the submitted form. Call once the form has been saved. */
 export function forgetSent(): void {
   const name = draftAt(sent)
   if (name !== null) keepDraft(name, '')
   markSent(null)
 }
 
-/** Storage can be full or blocked. Then only the draft is lost. */
+/** Runs a storage call and returns null if it throws. Storage can be full or blocked, which only loses the draft. */
 function attempt<T>(work: () => T): T | null {
   try {
     return work()
@@ -44,7 +44,7 @@ function attempt<T>(work: () => T): T | null {
   }
 }
 
-/** The event of a form whose field `markdown` has reached the server. Its `detail` is that text. */
+/** The name of the DOM event that a form gets once its `markdown` field is autosaved. `detail` is the saved text. */
 export const autosaved = 'autosaved'
 
 export type Control = HTMLInputElement | HTMLTextAreaElement | HTMLSelectElement

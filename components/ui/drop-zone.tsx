@@ -8,8 +8,8 @@ import { Icon } from '#components/ui/icon.tsx'
 type InputProps = Pick<ComponentProps<'input'>, 'accept' | 'multiple' | 'required' | 'disabled'>
 
 /**
- * A field on which to drop files, or to click and choose them. The browser's own input covers it, so both work without
- * JavaScript. `onFiles` may clear the input, to refuse the files or after it has taken them.
+ * A file field that accepts dropped files or a click. The native input covers it, so both work without JavaScript.
+ * `onFiles` may clear the input, either to reject the files or after it has processed them.
  */
 export function DropZone({
   what,
@@ -23,11 +23,11 @@ export function DropZone({
   ...field
 }: FieldProps &
   InputProps & {
-    /** Such as "a picture". */
+    /** What to choose, as used in the label, such as "a picture". */
     what: string
-    /** The address of the picture that the server has already. */
+    /** The URL of the picture that is already uploaded. */
     thumbnail?: string | null | undefined
-    /** The name under which the files are sent, if it is not that of the field. */
+    /** The form field name for the files, if it differs from `name`. */
     inputName?: string
     onFiles: (files: File[], input: HTMLInputElement) => void | Promise<void>
   }): ReactNode {
@@ -84,7 +84,9 @@ export function DropZone({
   )
 }
 
-/** Drawn on a canvas, since the content security policy allows no `blob:` address. Empty if the file is no picture. */
+/**
+ * Previews a file on a canvas, since the content security policy forbids `blob:` URLs. Empty if it is not a picture.
+ */
 function Thumbnail({ file }: { file: File }): ReactNode {
   const canvas = useRef<HTMLCanvasElement>(null)
   useEffect(() => {
@@ -100,7 +102,7 @@ function Thumbnail({ file }: { file: File }): ReactNode {
         }
         bitmap.close()
       },
-      // The server says what is wrong with the file.
+      // Ignore decoding errors: the server reports what is wrong with the file.
       () => undefined,
     )
     return () => {

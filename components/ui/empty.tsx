@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { cx } from './cx.ts'
 
-/** An empty mug from above. */
+/** An illustration of an empty coffee cup, seen from above. */
 export function EmptyCup({ className }: { className?: string }): ReactNode {
   return (
     <svg viewBox="0 0 120 96" aria-hidden="true" className={className} fill="none">

@@ -6,7 +6,7 @@ type Size = 'small' | 'medium' | 'large'
 
 const look = (size: Size) => cx('face', size !== 'medium' && `face-${size}`)
 
-/** The first letters of the first and last word, without remarks in parentheses. For a name without letters, its first sign. */
+/** The first letters of a name's first and last word, ignoring parentheses. Without letters, its first character. */
 export function initialsOf(name: string): string {
   const words = name.replace(/\([^()]*\)/g, ' ').split(/\s+/)
   const letters = words.flatMap((word) => /\p{L}\p{M}*/u.exec(word) ?? [])
@@ -16,14 +16,14 @@ export function initialsOf(name: string): string {
 }
 
 /**
- * A person's initials on a color that follows from the name. Use it only where the name may show. Screen readers skip it, so
- * write the name beside it.
+ * A person's initials on a color derived from the name. Use it only where the name may be shown. Screen readers skip
+ * it, so write the name beside it.
  */
 export function Face({ name, size = 'medium' }: { name: string; size?: Size }): ReactNode {
   return <span aria-hidden="true" className={look(size)} style={paperOf(name)} data-initials={initialsOf(name)} />
 }
 
-/** The first few faces in a row, then how many more people there are of `total`. Nothing if there are no names. */
+/** A row of the first few avatars, then "+N" for the rest of `total`. Renders nothing if there are no names. */
 export function Faces({
   names,
   total = names.length,

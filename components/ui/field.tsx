@@ -54,7 +54,7 @@ function Hints({ id, hint, errors }: { id: string } & Pick<FieldProps, 'hint' | 
   )
 }
 
-/** Label, hint and errors of any control. The child receives the props that connect them. */
+/** Wraps any form control with its label, hint and errors. `children` gets the id and ARIA props for the control. */
 export function Field({
   children,
   ...field

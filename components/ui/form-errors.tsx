@@ -12,7 +12,7 @@ export function FormErrors({
 }): ReactNode {
   if (!failure) return null
   const fields = Object.entries(failure.fields ?? {}).filter(([, messages]) => messages.length > 0)
-  // Do not repeat the message of a single field.
+  // If the message is already listed for a field, use a generic title instead of repeating it.
   const repeated = fields.some(([, messages]) => messages.includes(failure.message))
   return (
     <Notice tone="error" title={repeated ? 'Check the marked field.' : failure.message} first>

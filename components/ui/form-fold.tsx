@@ -2,7 +2,10 @@
 
 import { type ReactNode, useEffect, useRef } from 'react'
 
-/** Rare fields of a form, folded under their name and current value. Opens for an invalid field, and for a link to one of them. */
+/**
+ * A collapsed section for rarely used form fields, labeled with a title and the current value. It opens when one of its
+ * fields is invalid or is the target of the URL's fragment.
+ */
 export function FormFold({
   title,
   summary,
@@ -25,7 +28,7 @@ export function FormFold({
     <details
       ref={fold}
       open={open}
-      // Browsers can't point at an invalid field that is folded away.
+      // Open on an invalid field, because browsers can't show a validation message on a hidden one.
       onInvalidCapture={({ currentTarget }) => {
         currentTarget.open = true
       }}

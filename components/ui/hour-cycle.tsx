@@ -12,18 +12,18 @@ function readersHourCycle(): HourCycle {
   return hour12 ? 'h12' : 'h23'
 }
 
-/** Server-rendered times follow the site's setting. The browser then switches to the reader's own convention. */
+/** Provides the 12- or 24-hour format: the site's setting on the server, then the reader's own in the browser. */
 export function HourCycleProvider({ site, children }: { site: HourCycle; children: ReactNode }): ReactNode {
   const hourCycle = useSyncExternalStore(neverChanges, readersHourCycle, () => site)
   return <HourCycleContext value={hourCycle}>{children}</HourCycleContext>
 }
 
-/** The hour cycle to write times in, for `formatTime` and its neighbors. */
+/** The 12- or 24-hour format to pass to `formatTime` and the other time formatters. */
 export function useHourCycle(): HourCycle {
   return use(HourCycleContext)
 }
 
-/** One of two texts. Server components use `TimeText`. */
+/** Renders `h12` or `h23`, depending on the reader's time format. Server components use `TimeText`. */
 export function ByHourCycle({ h12, h23 }: Record<HourCycle, string>): ReactNode {
   return useHourCycle() === 'h12' ? h12 : h23
 }

@@ -2,13 +2,13 @@ import type { ReactNode } from 'react'
 
 export type HourPart = { label: string; ms: number; extensions: number }
 
-/** An arc of the ring, in thousandths, with the positions of its notches. */
+/** An arc of the ring with the positions of its notches, all in thousandths of the circle. */
 export type HourArc = { from: number; length: number; notches: number[] }
 
-// The gap between two arcs, in thousandths.
+// The gap between two arcs, in thousandths of the circle.
 const gap = 6
 
-/** The arcs for the parts of an event, clockwise from the top. Longer for more minutes, with a notch for each extension. */
+/** One arc per topic, clockwise from the top. Its length shows the time spent, with a notch for each extension. */
 export function hourArcs(parts: readonly HourPart[], wholeMs: number): HourArc[] {
   const spent = parts.reduce((sum, part) => sum + part.ms, 0)
   const whole = Math.max(spent, wholeMs, 1)
@@ -37,7 +37,7 @@ export function hourMinutes(parts: readonly Pick<HourPart, 'ms'>[]): number[] {
   return whole.map((minutes, at) => (up.has(at) ? minutes + 1 : minutes))
 }
 
-/** The topics of an event as a ring, with a legend. */
+/** A ring chart of the time spent on each topic of an event, with a legend. */
 export function HourRing({ parts, wholeMs }: { parts: readonly HourPart[]; wholeMs: number }): ReactNode {
   const minutes = hourMinutes(parts)
   const total = minutes.reduce((sum, each) => sum + each, 0)

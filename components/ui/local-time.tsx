@@ -17,8 +17,8 @@ export function useDeviceZone(): string | null {
 }
 
 /**
- * An event's time in the time zone of the reader's device. The server does not know that zone, so it renders the children.
- * Without JavaScript, they stay.
+ * Shows an event's time in the time zone of the reader's device. On the server and without JavaScript that zone is
+ * unknown, so `children` are shown instead.
  */
 export function LocalTime({
   start,

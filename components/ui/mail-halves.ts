@@ -4,7 +4,7 @@ export function mailtoLink(address: string): string {
   return `mailto:${encodeURIComponent(user)}@${host}`
 }
 
-/** The two parts of an email address. */
+/** Splits an email address at its last `@`. */
 export function halvesOf(address: string): { user: string; host: string } {
   const at = address.lastIndexOf('@')
   return { user: address.slice(0, at), host: address.slice(at + 1) }

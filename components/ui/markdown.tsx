@@ -4,7 +4,9 @@ import type { ComponentProps, ReactNode } from 'react'
 import { Fragment, jsx, jsxs } from 'react/jsx-runtime'
 import { cx } from './cx.ts'
 
-/** A link in rendered Markdown, including those of footnotes. Print adds its URL, unless it is `bare` and shows it already. */
+/**
+ * A link in rendered Markdown. Print styles append its URL, unless `data-bare` says that the text is the URL already.
+ */
 export function Anchor({ href = '', children, ...rest }: ComponentProps<'a'>): ReactNode {
   const outside = /^https?:/i.test(href)
   return (

@@ -5,12 +5,12 @@ import { usePathname } from 'next/navigation'
 import type { MouseEvent, ReactNode } from 'react'
 import { AtWork } from '#components/ui/at-work.tsx'
 
-/** Shows progress inside a link while its page loads. The link must be `relative`. */
+/** Shows a busy indicator inside a link while its page loads. The link needs `position: relative`. */
 export function LinkHint(): ReactNode {
   return <AtWork on={useLinkStatus().pending} />
 }
 
-/** The `aria-current` of a link: "page" for the page itself, "true" for pages below it. `/` has no pages below it. */
+/** The `aria-current` of a link: "page" on the linked page itself, "true" on its subpages. `/` has no subpages. */
 function place(path: string, href: string): 'page' | 'true' | undefined {
   if (path === href) return 'page'
   return href !== '/' && path.startsWith(`${href}/`) ? 'true' : undefined
@@ -20,9 +20,7 @@ function closeMenu(event: MouseEvent<HTMLAnchorElement>): void {
   event.currentTarget.closest('details')?.removeAttribute('open')
 }
 
-/**
- * A link of a menu. Marks the current page, shows progress, and closes its menu. `current` overrides the check of the URL.
- */
+/** A menu link. It marks the current page, shows progress and closes its menu. `current` overrides the URL check. */
 export function NavLink({
   href,
   current,

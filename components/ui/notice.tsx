@@ -6,8 +6,8 @@ import { cx } from './cx.ts'
 const icons = { info: Info, success: CircleCheck, warning: TriangleAlert, error: CircleX }
 
 /**
- * A message on what happened and what to do next. Errors interrupt screen readers, others wait. `silent` is for messages
- * that are announced elsewhere. `first` focuses the notice when the page loads.
+ * A message box that says what happened and what to do next. Screen readers announce errors at once and other tones
+ * politely. `silent` is for messages that are announced elsewhere. `first` focuses the notice when the page loads.
  */
 export function Notice({
   tone = 'info',

@@ -15,17 +15,17 @@ export type PictureFacts = {
   /** The community's name, beside its logo. */
   kicker: string
   title: string
-  /** Replaces a title that cannot be drawn. */
+  /** The fallback title, used if the fonts can't draw `title`. */
   instead: string
-  /** The day, then smaller lines. */
+  /** Lines of text below the title: first the date, then others in smaller type. */
   lines: readonly string[]
-  /** What a meeting was about. */
+  /** The titles of the event's topics. */
   topics?: readonly string[]
-  /** The number of guests, beside a dot for each seat. */
+  /** The attendance as text, shown beside one dot per seat. */
   count: string
   total: number
   filled: number
-  /** The community's color, and its shade for text and dots. */
+  /** `accent` is the community's color, and `rim` is the shade of it used for text and dots. */
   accent?: string
   rim?: string
 }
@@ -33,17 +33,20 @@ export type PictureFacts = {
 /** A PNG or JPEG file with its size in pixels. */
 type Image = { bytes: Uint8Array; type: string; width: number; height: number }
 
-/** `table` is an SVG drawing that fills the picture. An uploaded `cover` lies on the accent instead. */
+/**
+ * The images of a preview. `table` is the generated cover, an SVG that fills the background. An uploaded `cover` is
+ * shown on the accent color instead.
+ */
 type Images = { logo?: Image | null; cover?: Image | null; table?: string }
 
-// One font family per file, because the library reads only one file for each.
+// Each font subset is its own family, because the image library reads only one file per family.
 const face = (name: string): string => ['latin', 'latin-ext', 'vietnamese'].map((part) => `${name} ${part}`).join(', ')
 
 const column: CSSProperties = { display: 'flex', flexDirection: 'column' }
 const row: CSSProperties = { display: 'flex', alignItems: 'center' }
 const shadow = '7px 9px 0 rgba(0, 0, 0, 0.2)'
 
-/** The preview picture of a link on other sites, 1200 × 630 pixels, for next/og: a card with the text, beside the cover. */
+/** The link preview image for other sites, 1200 × 630 pixels, rendered by next/og: a text card beside the cover. */
 export function Picture(facts: PictureFacts, { logo, cover, table }: Images = {}): ReactElement {
   const { accent = colors.rim } = facts
   return (
@@ -155,7 +158,7 @@ function Words({ logo, ...facts }: PictureFacts & { logo: Image | null }): React
 
 const papers = ['#ffe9a0', '#d2f0de', '#dbe5ff']
 
-/** Topics as strips of sticky notes. */
+/** Lists topics as strips in the colors of sticky notes. */
 function Topics({ titles }: { titles: readonly string[] }): ReactNode {
   return (
     <div style={{ ...column, gap: 8 }}>
@@ -173,7 +176,7 @@ function Topics({ titles }: { titles: readonly string[] }): ReactNode {
   )
 }
 
-/** A dot for each seat, or ten dots that show the share of many seats. */
+/** One dot per seat. If there are many seats, ten dots show the share that is taken. */
 function Seats({ total, filled, rim }: { total: number; filled: number; rim: string }): ReactNode {
   const count = total > mostDots ? 10 : total
   const taken = Math.floor((Math.min(filled, total) * count) / total)
@@ -199,7 +202,7 @@ function Seats({ total, filled, rim }: { total: number; filled: number; rim: str
 const dataUrl = (type: string, content: Uint8Array | string) =>
   `data:${type};base64,${Buffer.from(content).toString('base64')}`
 
-/** An image without cropping, as large as fits this size. */
+/** Scales an image to fit the given size without cropping. */
 function Whole({
   image,
   width,
@@ -247,7 +250,7 @@ function Mark({ rim }: { rim: string }): ReactNode {
   )
 }
 
-// The characters in the fonts of preview pictures. tests/unit/components/picture.test.ts checks each of them.
+// The characters that the preview image fonts contain. tests/unit/components/picture.test.ts checks each of them.
 const drawn =
   '\\x20-\\x7E\\xA1-\\xAC\\xAE-\\xFF\\u0100-\\u017E\\u01A0\\u01A1\\u01AF\\u01B0\\u0218-\\u021B\\u1E80-\\u1E85\\u1E9E\\u1EA0-\\u1EF9' +
   '\\u2013\\u2014\\u2018-\\u201A\\u201C-\\u201E\\u2022\\u2026\\u2039\\u203A\\u20AC\\u2122'
@@ -255,8 +258,8 @@ const strange = new RegExp(`[^${drawn}]`, 'gu')
 const letters = /[\p{L}\p{M}\p{N}]/u
 
 /**
- * Removes emoji and symbols that the fonts of preview pictures lack. Null if letters are missing, since half a title would
- * mislead. The image library would otherwise download fonts.
+ * Removes emoji and symbols that the preview image fonts lack, which the image library would otherwise download fonts
+ * for. Returns null if the fonts lack any letter, since half a title would mislead.
  */
 export function drawable(text: string): string | null {
   const composed = text.normalize('NFC').replace(/\s/g, ' ')
@@ -266,7 +269,7 @@ export function drawable(text: string): string | null {
   return composed.replace(strange, '').replace(/ +/g, ' ').trim() || null
 }
 
-/** The font size at which a title fits the card, also its longest word. Above topics, it has two lines. */
+/** The font size at which a title, including its longest word, fits the card. With `brief` it must fit two lines. */
 function titleSize(title: string, brief: boolean): number {
   const longestWord = Math.max(...title.split(' ').map((word) => word.length))
   const fitting = brief ? 1500 / title.length : 340 / Math.sqrt(title.length)

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { cx } from './cx.ts'
 
-/** Larger numbers are shown as a bar or an arc, with "n of m". */
+/** The most dots that are drawn. Larger totals are shown as a bar or an arc, with "n of m". */
 export const mostDots = 24
 
 /**

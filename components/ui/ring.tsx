@@ -7,7 +7,7 @@ function rounded(value: number): number {
   return Math.round(value * 100) / 100
 }
 
-/** The dots of a ring in a 200 × 200 box, clockwise from the top. More dots are smaller. */
+/** The positions of `total` dots on a ring in a 200 × 200 box, clockwise from the top. The more dots, the smaller. */
 export function ringDots(total: number): { x: number; y: number; r: number }[] {
   const r = rounded(Math.min(7.6, ((2 * Math.PI * radius) / Math.max(total, 1)) * 0.27))
   return Array.from({ length: total }, (_, at) => {
@@ -16,7 +16,7 @@ export function ringDots(total: number): { x: number; y: number; r: number }[] {
   })
 }
 
-/** The dots around a cup, filled from the top. For many people, a single arc. Renders part of a 200 × 200 SVG. */
+/** The dots around a cup, filled clockwise, or a single arc for many people. Must be inside a 200 × 200 SVG. */
 export function Ring({ total, filled }: { total: number; filled: number }): ReactNode {
   if (total > mostDots) {
     const share = Math.round((Math.min(filled, total) / total) * 1000)

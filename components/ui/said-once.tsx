@@ -7,8 +7,8 @@ import { say } from './toasts.ts'
 import { useHydrated } from './use-hydrated.ts'
 
 /**
- * The result of an action. Shown as a notice after a page load, and as a toast if the page was already open, so that nothing
- * moves. Needs a new `key` for each action, to repeat the same words.
+ * The success message of an action. It is a notice after a page load, and a toast if the page was already open, which
+ * avoids a layout shift. Give it a new `key` for each action, so that the same text shows again.
  */
 export function SaidOnce({ title, className }: { title: string; className?: string }): ReactNode {
   const open = useHydrated()

@@ -2,7 +2,7 @@ import type { ComponentProps, ReactNode } from 'react'
 import { cx } from './cx.ts'
 import { paperOf } from './paper.ts'
 
-/** A topic on pale paper, in both themes. The color follows from `seed`, which must not reveal the author. */
+/** A sticky note, pale in both themes. Its color is derived from `seed`, which must not reveal the author. */
 export function StickyNote({
   as: Tag = 'div',
   seed,

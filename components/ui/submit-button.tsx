@@ -7,7 +7,7 @@ import { type ButtonLook, buttonClass } from './button-class.ts'
 import { cx } from './cx.ts'
 import { useLeaving } from './use-leaving.ts'
 
-/** Submits its form. Shows progress, without hiding its label. */
+/** A submit button that shows a busy indicator below its label while its form is being submitted. */
 export function SubmitButton({
   variant,
   size,

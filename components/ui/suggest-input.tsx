@@ -12,7 +12,9 @@ const plain = (text: string): string =>
     .toLowerCase()
     .replaceAll(/[_/\s]+/g, ' ')
 
-/** A suggestion: the field's new value, and more words that find it. An alias shows only while it matches. */
+/**
+ * A suggestion: `value` goes into the field, and `words` and `aliases` also match it. An alias shows only if matched.
+ */
 export type Suggestion = { value: string; words: string; aliases?: string[] }
 
 const aliasFor = ({ aliases = [] }: Suggestion, typed: string) =>
@@ -41,7 +43,7 @@ export function SuggestInput({
       {({ name, ...control }) => (
         <>
           <Autocomplete.Root
-            // It reads its default only once, and an answer to the form can bring another.
+            // Remount on a new default: Autocomplete reads it only once, and the form's response can change it.
             key={defaultValue}
             items={options}
             itemToStringValue={({ value }: Suggestion) => value}

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { cx } from './cx.ts'
 
-/** `className` can set a column's width, to align two tables on a page. */
+/** A table column. `className` can set its width, to align two tables on a page. */
 export type Column = { label: string; end?: boolean; hideLabel?: boolean; className?: string }
 export type Row = { key: string; cells: readonly ReactNode[] }
 

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { Icon } from '#components/ui/icon.tsx'
 import { tileOf } from '#lib/date-format'
 
-/** Month and day, like a leaf of a calendar. Screen readers skip it, so write the date beside it. */
+/** A small calendar tile with month and day. Screen readers skip it, so write the date beside it. */
 export function DateTile({ at, timeZone }: { at: Date; timeZone: string }): ReactNode {
   const { month, day } = tileOf(at, timeZone)
   return <span aria-hidden="true" className="tile date-tile" data-month={month} data-day={day} />

@@ -4,7 +4,7 @@ import { type ReactNode, useState } from 'react'
 import { mostDots } from '#components/ui/pips.tsx'
 import { Ring } from '#components/ui/ring.tsx'
 
-/** A step of this many thousandths is seen as a jump. A second is less, even of one minute. */
+/** Larger changes of the level, in thousandths, are animated. One second is less, even on a one-minute timer. */
 const jump = 50
 
 /**
@@ -63,8 +63,8 @@ export function TimerCup({
 }
 
 /**
- * Whether the level just jumped, such as by an extra minute, and should move there. Each second is a step of a pixel or two:
- * an animation of these would keep a phone drawing throughout a meeting.
+ * Whether the coffee level just jumped, as after an added minute, and should be animated. The small steps of each
+ * second are not, because that would keep a phone rendering for the whole event.
  */
 function useJump(left: number): boolean {
   const [levels, setLevels] = useState({ now: left, before: left })

@@ -3,7 +3,7 @@
 import { Tooltip } from '@base-ui/react/tooltip'
 import { type ReactNode, useEffect } from 'react'
 
-/** A tooltip next to its anchor, if there is one. Escape closes it. Loaded on demand. */
+/** A tooltip next to `anchor`, hidden while that is null. Escape closes it. Loaded on demand. */
 export default function TipPopup({ anchor, onClose }: { anchor: HTMLElement | null; onClose: () => void }): ReactNode {
   useEffect(() => {
     if (!anchor) return
@@ -15,7 +15,7 @@ export default function TipPopup({ anchor, onClose }: { anchor: HTMLElement | nu
   }, [anchor, onClose])
   return (
     <Tooltip.Root open={anchor !== null}>
-      {/* Within the anchor's landmark, where screen readers find it. */}
+      {/* Render inside the anchor's landmark, so that screen readers find the tooltip. */}
       <Tooltip.Portal container={anchor?.closest<HTMLElement>('header, main, footer') ?? undefined}>
         <Tooltip.Positioner anchor={anchor} sideOffset={8} className="popup-place">
           <Tooltip.Popup className="tip">{anchor?.dataset.tip}</Tooltip.Popup>

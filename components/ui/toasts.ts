@@ -1,16 +1,15 @@
-/** A short message on what was done. `id` distinguishes repeated ones. */
+/** A toast's message. `id` tells apart repeated messages with the same text. */
 export type Said = { id: number; text: string }
 
 let last: Said | null = null
 const listeners = new Set<() => void>()
 
-/** Shows a toast. */
 export function say(text: string): void {
   last = { id: (last?.id ?? 0) + 1, text }
   for (const listener of listeners) listener()
 }
 
-/** For useSyncExternalStore. */
+/** Subscribes to new toasts, in the form that `useSyncExternalStore` expects. */
 export function watchSaid(listener: () => void): () => void {
   listeners.add(listener)
   return () => listeners.delete(listener)

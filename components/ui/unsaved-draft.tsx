@@ -7,17 +7,17 @@ import { autosaved, type Control, draftAt, draftName, fill, isBox, keepDraft, ma
 
 type Values = Record<string, string>
 
-/** The hidden fields that say what the changes are based on. */
+/** The hidden fields that identify the saved version on which the changes are based. */
 const basis = ['revision', 'seen', 'opened']
 
-/** What someone can type or choose in a form, and its basis. */
+/** A form's editable controls and its base version fields, each with the key under which its value is stored. */
 function controlsOf(form: HTMLFormElement): [string, Control][] {
   return [...form.elements].flatMap((element): [string, Control][] => {
     if (!('value' in element) || !/^(?:input|textarea|select)$/i.test(element.tagName)) return []
     const control = element as Control
     if (basis.includes(control.name)) return [[control.name, control]]
     const fixed = /^(?:hidden|file|password|submit)$/.test(control.type) || ('readOnly' in control && control.readOnly)
-    // The field behind an editor has given its id away.
+    // An editor's hidden textarea has passed its id to the editor, so it has the key in `data-draft`.
     const key = control.dataset.draft ?? control.id
     return fixed || !key ? [] : [[key, control]]
   })
@@ -29,29 +29,34 @@ function valuesOf(form: HTMLFormElement, read = currentValue): Values {
   return Object.fromEntries(controlsOf(form).map(([name, control]) => [name, read(control)]))
 }
 
-/** The value that the server sent. It differs from today's if somebody typed before the page's scripts had loaded. */
+/** The value that the server rendered. It differs from the current value if the user typed before hydration. */
 function sentValue(control: Control): string {
   if (isBox(control)) return String(control.defaultChecked)
   return 'defaultValue' in control && control.type !== 'hidden' ? control.defaultValue : control.value
 }
 
-/** The changed values with their basis; null if there are none. Other fields must show what someone else saves meanwhile. */
+/**
+ * The changed values plus the base version fields, or null if nothing changed. Unchanged fields are left out, so that
+ * they show what someone else saves in the meantime.
+ */
 function changesOf(values: Values, sent: Values): Values | null {
   const changes = Object.entries(values).filter(([name, value]) => basis.includes(name) || value !== sent[name])
   return changes.every(([name]) => basis.includes(name)) ? null : Object.fromEntries(changes)
 }
 
-/** For a form whose field `markdown` is autosaved. Its Discard also goes to the server, as `intent=discard`. */
+/**
+ * Options for a form whose `markdown` field is autosaved. Its Discard button submits `intent=discard` to the server.
+ */
 type Autosave = {
-  /** New each time the server renders the page. */
+  /** An id that changes each time the server renders the page. */
   pageId: string
   /** The time of the autosave that the form opened with. */
   resumedAt: ReactNode
 }
 
 /**
- * The changes that this tab has kept. Once the server has the text, its copy is the only one, so that a save or Discard in any tab
- * ends it. The exception is Back, which shows the same page again, from before the autosave.
+ * Reads the changes stored in this tab. Autosaved text is left out, so that a save or Discard in any tab removes the
+ * only copy, the server's. The exception is the Back button, which shows the same page from before the autosave.
  */
 function readKept(key: string, pageId: string | undefined): Values {
   const { autosavedOn, autosavedField = '', ...kept } = JSON.parse(draftAt(key) ?? '{}') as Values
@@ -59,7 +64,9 @@ function readKept(key: string, pageId: string | undefined): Values {
   return kept
 }
 
-/** Completes a Discard that was pressed before the scripts had loaded. Once, since a reload has the same URL. */
+/**
+ * Deletes the stored draft if Discard was pressed before hydration. Does so only once, as a reload has the same URL.
+ */
 function completeDiscard(key: string): void {
   const query = new URLSearchParams(location.search)
   const at = query.get('done') === 'discarded' ? query.get('at') : null
@@ -69,10 +76,10 @@ function completeDiscard(key: string): void {
 }
 
 /**
- * Keeps what is typed into the form around it in this tab until it is saved or discarded: over links, reloads, errors and the
- * page's other forms.
- * @param who - the id of whoever is signed in; no one else gets the draft
- * @param answer - the state of the form's action, new with each answer that is not a save
+ * Stores the enclosing form's unsaved changes in this tab until they are saved or discarded. They survive navigation,
+ * reloads, errors and submits of the page's other forms.
+ * @param who - the id of the signed-in user; no one else gets the draft
+ * @param answer - the state of the form's action, which changes with each response that is not a successful save
  */
 export function UnsavedDraft({
   who,
@@ -87,7 +94,7 @@ export function UnsavedDraft({
 }): ReactNode {
   const place = useRef<HTMLDivElement>(null)
   const [restored, setRestored] = useState(false)
-  // What the restored changes were based on. Not in the hidden fields, which React resets whenever it renders them.
+  // The base version of the restored changes. It is in a ref, because React resets hidden fields on each render.
   const keptBasis = useRef<Values>({})
   const key = draftName(who, `form ${name}`)
   const pageId = useEffectEvent(() => autosave?.pageId)
@@ -121,7 +128,7 @@ export function UnsavedDraft({
     }
     const send = (): void => {
       markSent(key)
-      // Once the form is read for this submission. Its answer brings the next basis.
+      // Clear the base version after this submission has read the form. The response brings the next one.
       setTimeout(() => {
         keptBasis.current = {}
       })

@@ -1,14 +1,15 @@
 import { type RefObject, useEffect, useRef, useState } from 'react'
 
 /**
- * Whether this button is submitting a plain form, which loads a new page. Reset if the user returns with the Back button.
+ * Returns a ref for a button, and whether it is submitting a plain form, which loads a new page. The state resets if
+ * the user returns with the Back button.
  */
 export function useLeaving(): [RefObject<HTMLButtonElement | null>, boolean] {
   const button = useRef<HTMLButtonElement>(null)
   const [leaving, setLeaving] = useState(false)
   useEffect(() => {
-    // On window, so that React handles the event first. It prevents the default for forms with an action, which do not
-    // matter here.
+    // Listen on window, so that React handles the event first. React prevents the default for forms with an action, and
+    // those are ignored here.
     const leave = (event: SubmitEvent): void => {
       const own = event.target === button.current?.form && (event.submitter ?? button.current) === button.current
       if (own && !event.defaultPrevented) setLeaving(true)

@@ -3,7 +3,7 @@ import { Fragment, type ReactNode } from 'react'
 import { Icon } from '#components/ui/icon.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 
-/** Links to the pages above this one, outermost first. For the `kicker` of a page's header. */
+/** Breadcrumb links to the parent pages, outermost first. Pass it as the `kicker` of a `PageHeader`. */
 export function WayBack({ to }: { to: readonly (readonly [label: string, href: string])[] }): ReactNode {
   return (
     <span className="way-back">
