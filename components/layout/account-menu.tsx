@@ -6,15 +6,15 @@ import { Icon } from '#components/ui/icon.tsx'
 import { NavLink } from '#components/ui/nav-link.tsx'
 import { paths } from '#lib/paths'
 
-// Loaded when the pointer or focus reaches the button.
+// The menu's code is loaded when its button is hovered or focused.
 const fetchMenu = () => import('#components/ui/link-menu.tsx')
 const LinkMenu = lazy(fetchMenu)
 
 export type MenuLink = { label: string; href: string }
 
 /**
- * The signed-in person’s menu. A `details` element until the menu has loaded, or without JavaScript. The menu then supports
- * arrow keys, typing ahead and Escape.
+ * The signed-in person’s menu. It is a plain `<details>` without JavaScript and until the menu's code has loaded. After
+ * that it supports arrow keys, typeahead and Escape.
  */
 export function AccountMenu({ name, links }: { name: string; links: readonly MenuLink[] }): ReactNode {
   const summary = useRef<HTMLElement>(null)

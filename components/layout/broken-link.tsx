@@ -3,17 +3,17 @@ import { Page, PageHeader } from '#components/layout/page.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { paths } from '#lib/paths'
 
-/** The page of an emailed link that does not work. */
+/** The page shown when a link from an email does not work. */
 export function BrokenLink({
   lead,
   expires = false,
   next = { href: paths.events(), label: 'See upcoming events' },
 }: {
-  /** Why it may not work, and what to do. */
+  /** Explains why the link may not work, and what to do. */
   lead: string
-  /** Whether the usual reason is its age. */
+  /** Whether this kind of link usually fails because it has expired. */
   expires?: boolean
-  /** The button that leads on from there. */
+  /** The button for the next step. */
   next?: { href: string; label: string }
 }): ReactNode {
   return (

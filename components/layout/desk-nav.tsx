@@ -4,7 +4,7 @@ import { Icon } from '#components/ui/icon.tsx'
 import { NavLink } from '#components/ui/nav-link.tsx'
 import { paths } from '#lib/paths'
 
-/** The sections, each with its pages. The first of them is the section's own. */
+/** The sections of Organize, each with its pages. A section links to its first page. */
 const sections = [
   { name: 'Home', icon: House, pages: [{ room: 'home', label: 'Home', href: paths.organize() }] },
   { name: 'Events', icon: CalendarDays, pages: [{ room: 'events', label: 'Events', href: paths.organizeEvents() }] },
@@ -46,13 +46,13 @@ export type EventRoom = 'overview' | 'guests' | 'door' | 'moderators' | 'message
 
 type DeskPage = { room: string; label: string; href: string }
 
-/** The navigation of Organize. `active` is also marked on pages below it, such as one person's. */
+/** The navigation of Organize. Subpages, such as one person's page, pass their parent page as `active`. */
 export function DeskNav({ active }: { active: DeskRoom }): ReactNode {
   const { name, pages } = sections.find((one) => one.pages.some(({ room }) => room === active)) ?? sections[0]
   return <Nav open={name}>{pages.length > 1 ? <Pages label={name} pages={pages} active={active} /> : null}</Nav>
 }
 
-/** The same on the pages of an event. Moderators get only the event's pages that they may open. */
+/** The Organize navigation on an event's pages. Moderators see only the event's pages that they may open. */
 export function EventNav({ id, active, edits }: { id: string; active: EventRoom; edits: boolean }): ReactNode {
   const pages = [
     { room: 'overview', label: 'Overview', href: paths.organizeEvent(id) },
@@ -70,7 +70,7 @@ export function EventNav({ id, active, edits }: { id: string; active: EventRoom;
   )
 }
 
-/** The sections, with `children` below the open one. If none is open, only `children`. */
+/** Lists the sections, with `children` below the open one. If no section is open, renders only `children`. */
 function Nav({ open, children }: { open: string | null; children: ReactNode }): ReactNode {
   return (
     <div className="desk-side">

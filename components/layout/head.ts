@@ -1,6 +1,6 @@
 import type { Metadata } from 'next'
 
-/** The preview of a link on other sites: the site’s name and a picture of 1200 × 630 pixels. */
+/** The Open Graph and Twitter metadata for link previews: the site’s name and a picture of 1200 × 630 pixels. */
 export function pictured(
   siteName: string,
   picture: { url: string; alt: string },
@@ -20,9 +20,7 @@ export function titled(words: string): string {
   return words.replaceAll('$', '$$$$')
 }
 
-/**
- * The template of all titles. Next would insert the page’s title at a `%s` in the site’s name too, so it is changed there.
- */
+/** The template for all page titles. A `%s` in the site’s name is escaped, or Next would insert the title there too. */
 export function titlePattern(siteName: string): string {
   return `%s · ${siteName.replaceAll('%s', '%\u2060s')}`
 }

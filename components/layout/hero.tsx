@@ -1,6 +1,8 @@
 import type { ReactNode } from 'react'
 
-/** The top of the home page: the community beside a `figure`. On a phone, the figure comes right after the title. */
+/**
+ * The top of the home page: the community's title and intro beside `figure`. On a phone, `figure` follows the title.
+ */
 export function Hero({
   kicker,
   title,

@@ -12,7 +12,7 @@ export function Page({
   children,
 }: {
   width?: 'wide' | 'text' | 'narrow' | 'desk'
-  /** With little room above, for pages that start with a picture. */
+  /** Reduces the top padding, for pages that start with a picture. */
   tight?: boolean
   className?: string
   children: ReactNode

@@ -18,7 +18,7 @@ export function SiteFooter({
   logoUrl: string | null
   contactEmail: string | null
   theme: ThemeName
-  /** Members have a switch in their settings instead of the form. */
+  /** Whether a member is signed in. Members get a link to their settings instead of the subscribe form. */
   member: boolean
 }): ReactNode {
   return (

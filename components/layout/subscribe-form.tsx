@@ -38,12 +38,12 @@ export function SubscribeForm({ source, draft = null }: { source: FormSource; dr
   )
 }
 
-/** The form for visitors, or a link to the settings for members. Nothing for subscribers. */
+/** Offers the mailing list: the form for visitors, a link to the settings for members, and nothing for subscribers. */
 export function SubscribeOffer({
   subscribed,
   source,
 }: {
-  /** Null for a visitor. */
+  /** Whether the member is subscribed. Null for a visitor. */
   subscribed: boolean | null
   source: FormSource
 }): ReactNode {

@@ -41,7 +41,7 @@ export function keepTexts(page: Node): () => void {
     }
   }
 
-  /** Handles a change of the page’s language, back to the original or to another one. */
+  /** Handles the removal of a translation element, when the user switches to the original or to another language. */
   function translationLeft(by: Element, { addedNodes }: MutationRecord): void {
     const text = originals.get(by)
     const known = text && translated.get(text)
@@ -65,7 +65,7 @@ export function keepTexts(page: Node): () => void {
       }
     }
     for (const [text] of translated) if (!text.isConnected) translated.delete(text)
-    // Ignores the changes made above.
+    // Discard the mutation records of the changes made above, so that they don't trigger this observer again.
     observer.takeRecords()
   })
   observer.observe(page, { childList: true, characterData: true, subtree: true })

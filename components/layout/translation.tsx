@@ -3,7 +3,7 @@
 import { useEffect } from 'react'
 import { keepTexts } from './translated-texts.ts'
 
-/** Keeps every page working while the browser translates it. Renders nothing. */
+/** Keeps React working while the browser translates the page. Renders nothing. */
 export function Translation(): null {
   useEffect(() => keepTexts(document.body), [])
   return null

@@ -1,9 +1,9 @@
 import { type Control, draftAt, fill, isBox, keepDraft, markSent } from '../ui/drafts.ts'
 import { say } from '../ui/toasts.ts'
 
-// Restores the text of a form whose submission caused an error. It is kept in this tab’s session storage, so that it
-// survives the error page and a reload. Signing out deletes it, like all drafts (components/ui/drafts.ts).
-// A form with `UnsavedDraft` has its copy already, and gets no second one.
+// Restores the text of a form whose submission caused an error. The text is in this tab’s session storage, so that it
+// survives the error page and a reload. Signing out deletes it, like all drafts (components/ui/drafts.ts). Forms with
+// `UnsavedDraft` store their own copy and are skipped.
 
 export type TypedField = { name: string; label: string; value: string }
 type Typed = { path: string; at: number; fields: TypedField[] }
@@ -32,9 +32,9 @@ export function watchForms(): void {
   if (kept?.path === location.pathname) fillIn(kept.fields)
 }
 
-/** Stores the values of the last submitted form after an error, and returns those that are not empty. */
+/** Call after an error. Stores the last submitted form's values, and returns the fields that are not empty. */
 export function keepTyped(): TypedField[] {
-  // It was not saved, so the next success must not delete its draft.
+  // The form was not saved, so the next successful save must not delete its draft.
   markSent(null)
   if (last?.path !== location.pathname || !last.fields.some(({ value }) => value.trim() !== '')) return []
   if (!last.isKept) keepDraft(key, JSON.stringify(last))
@@ -63,7 +63,7 @@ function fieldsOf(form: HTMLFormElement): TypedField[] {
     }))
 }
 
-/** Waits until the form exists and React has hydrated it, since hydration could reset the values. */
+/** Fills in the form once it exists and React has hydrated it, since hydration could reset the values. */
 function fillIn(fields: readonly TypedField[]): void {
   const began = Date.now()
   const timer = setInterval(() => {
