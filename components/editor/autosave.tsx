@@ -8,7 +8,7 @@ import { autosaved } from '../ui/drafts.ts'
 import { type AutosaveState, autosaver } from './autosaver.ts'
 import { useEditorAction } from './editor-actions.tsx'
 
-/** Keeps the field `markdown` of the form around it on the server while someone types, and says whether that works. */
+/** Autosaves the `markdown` field of the enclosing form to the server while the user types, and shows the status. */
 export function Autosave({ text }: { text: TextRef }): ReactNode {
   const place = useRef<HTMLDivElement>(null)
   const [state, setState] = useState<AutosaveState>({ is: 'untouched' })
@@ -42,7 +42,8 @@ export function Autosave({ text }: { text: TextRef }): ReactNode {
       },
       stop,
     )
-    // Otherwise it could arrive after the save. React resets the form after any other answer.
+    // Cancel on submit, so that no autosave arrives after the real save. If the form stays on the page, React resets it
+    // after the response, which restarts autosaving.
     form.addEventListener('submit', saver.cancel, stop)
     form.addEventListener('reset', () => isTyped && saver.changed(), stop)
     form.addEventListener('focusout', saver.flush, stop)

@@ -1,18 +1,18 @@
 import type { Result } from '#lib/result'
 
-/** `typing` until the server has the latest text. */
+/** The autosave status. It is `typing` until the server has the latest text, and then `kept`. */
 export type AutosaveState = { is: 'untouched' | 'typing' | 'kept' } | { is: 'failed'; message: string }
 
 export type Autosaver = {
-  /** Saves soon. */
+  /** Marks the text as changed and schedules a save. */
   changed: () => void
   /** Saves now, if anything has changed. */
   flush: () => void
-  /** Drops what is waiting, because the form is being submitted, or is gone. */
+  /** Cancels the scheduled save, because the form is being submitted or was unmounted. */
   cancel: () => void
 }
 
-// Each save counts toward a person's limit for the hour, which an hour of typing must not use up.
+// Saves are spaced out, because each counts toward the user's hourly rate limit, which must last an hour of typing.
 const pauseMs = { first: 1_000, between: 5_000, afterFailure: 15_000 }
 
 /** Calls `save` after changes, one call at a time, and again after a failure. */
@@ -34,7 +34,7 @@ export function autosaver(save: () => Promise<Result<null>>, report: (state: Aut
     const saved = await save()
     isSaving = false
     if (!saved.ok) {
-      // The same text would be refused again.
+      // Retry, unless the text was invalid: the same text would be refused again.
       isChanged ||= saved.failure.kind !== 'invalid'
       report({ is: 'failed', message: saved.failure.message })
     } else if (!isChanged) report({ is: 'kept' })

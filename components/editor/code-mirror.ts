@@ -17,7 +17,7 @@ const highlighting = HighlightStyle.define([
   { tag: [tags.url, tags.quote, tags.processingInstruction], color: 'var(--muted)' },
 ])
 
-// The frame is that of `.input`. These replace CodeMirror's own colors and sizes.
+// Overrides CodeMirror's own colors and sizes. The border comes from the `.input` class.
 const theme = EditorView.theme({
   '&': { padding: '0', maxHeight: '60vh' },
   '&.cm-focused, &:has(.cm-content:focus)': {
@@ -51,7 +51,7 @@ function completing(findLinks: (typed: string) => Promise<LinkOffer[]>): Complet
   return async (context) => {
     const typed = context.matchBefore(/\[\[[^[\]|]{0,140}/)
     if (!typed) return null
-    // Otherwise an answer to the first letters could replace a longer word.
+    // Abort when the text changes, or a late response for the first letters could replace a longer word.
     context.addEventListener('abort', () => undefined, { onDocChange: true })
     const closed = context.state.sliceDoc(context.pos, context.pos + 2) === ']]'
     const options = (await findLinks(typed.text.slice(2))).map(
@@ -63,24 +63,29 @@ function completing(findLinks: (typed: string) => Promise<LinkOffer[]>): Complet
 
 export type Editor = {
   text: () => string
-  /** Replaces the text, which can be undone. */
+  /** Replaces the whole text. The user can undo this. */
   setText: (text: string) => void
   /** Sets the id and the ARIA attributes of the element that takes the focus. */
   setAttributes: (attributes: Record<string, string>) => void
-  /** Marks these names wherever the text has them. */
+  /** Highlights every occurrence of these names in the text. */
   markNames: (names: readonly string[]) => void
-  /** Holds the place of the cursor, or the one at a point, while the text changes. The result inserts paragraphs there. */
+  /**
+   * Tracks the cursor position, or the position at `point`, through edits. Returns a function that inserts Markdown
+   * there.
+   */
   holdPlace: (point?: { x: number; y: number }) => (markdown: string) => void
   focus: () => void
   destroy: () => void
 }
 
-/** The nonce of the page that the browser loaded, whose policy applies. Scripts that a later navigation adds have others. */
+/**
+ * The CSP nonce of the initially loaded page, whose policy still applies. Scripts from later navigations have others.
+ */
 function documentNonce(): string {
   return document.querySelector<HTMLScriptElement>('body > script[nonce]:not([src])')?.nonce ?? ''
 }
 
-/** Starts CodeMirror in `parent`, with the text, selection and look of a plain field. */
+/** Starts CodeMirror in `parent`, copying the text, selection and CSS classes of the textarea `field`. */
 export function openEditor(
   parent: HTMLElement,
   field: HTMLTextAreaElement,
@@ -88,7 +93,8 @@ export function openEditor(
 ): Editor {
   const attributes = new Compartment()
   const marks = new Compartment()
-  // The cursor moves below a picture, so that what comes next follows it. Not if someone has typed or moved it meanwhile.
+  // Insert positions for uploads. With `hasCursor`, the cursor moves below the inserted picture; typing or moving the
+  // cursor in the meantime clears that flag.
   const places: { at: number; hasCursor: boolean }[] = []
   const view = new EditorView({
     parent,
@@ -96,7 +102,7 @@ export function openEditor(
     selection: { anchor: field.selectionStart, head: field.selectionEnd },
     extensions: [
       history(),
-      // Not `markdown()`, which brings parsers for HTML, CSS and JavaScript.
+      // `markdown()` is avoided because it would bundle parsers for HTML, CSS and JavaScript.
       markdownLanguage,
       pasteURLAsLink,
       syntaxHighlighting(highlighting),
@@ -135,7 +141,7 @@ export function openEditor(
       const place = { at: view.state.doc.lineAt(at).to, hasCursor: !point }
       places.push(place)
       return (markdown) => {
-        // After the line, so that a picture never splits a sentence.
+        // Insert after the end of the line, so that a picture never splits a sentence.
         const { to, length } = view.state.doc.lineAt(place.at)
         const insert = `${length > 0 ? '\n\n' : to > 0 ? '\n' : ''}${markdown}\n`
         const end = to + insert.length

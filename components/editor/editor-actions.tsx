@@ -7,10 +7,10 @@ import { fail, type Result } from '#lib/result'
 
 type Action<T> = (form: FormData) => Promise<Result<T>>
 
-/** Something that `[[` can link to. `insert` goes between the brackets. */
+/** An autocomplete suggestion for a `[[link]]`. `insert` is the text that goes between the brackets. */
 export type LinkOffer = { kind: string; title: string; insert: string }
 
-/** What an editor asks of the server. Each form names the text, as `TextRef` does. */
+/** The server actions that an editor calls. Each form includes the `TextRef` fields that identify the text. */
 export type EditorActions = {
   autosave: Action<null>
   preview: Action<Root>
@@ -20,7 +20,7 @@ export type EditorActions = {
 
 const Context = createContext<EditorActions | null>(null)
 
-/** Gives the server actions to all editors below it. */
+/** Provides the server actions to all editors inside it. */
 export function EditorActionsProvider({
   actions,
   children,
@@ -37,7 +37,10 @@ export const unreachable = fail(
   'We can’t reach the site. Check your connection and try again.',
 )
 
-/** One of the actions, for this text. It never throws, so that a lost connection doesn't take the form away. */
+/**
+ * Returns a function that calls a server action for this text. It never throws, so that a lost connection doesn't
+ * replace the form with the error page.
+ */
 export function useEditorAction<Name extends keyof EditorActions>(
   name: Name,
   { textKind, textId = '' }: TextRef,

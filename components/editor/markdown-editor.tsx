@@ -17,9 +17,11 @@ type Props = Omit<FieldProps, 'label'> & {
   text: TextRef
   defaultValue: string | undefined
   placeholder?: string
-  /** For the text that a page is about. Its editor loads with the page, others with the first click or key. */
+  /**
+   * True for a page's main text, whose editor loads with the page. Other editors load on the first click or key press.
+   */
   long?: boolean
-  /** Names to mark in the text. */
+  /** Names of people to highlight in the text. */
   names?: readonly string[] | undefined
 }
 
@@ -53,7 +55,7 @@ export function MarkdownEditor({ text, defaultValue, placeholder, long = false, 
   // biome-ignore lint/correctness/useExhaustiveDependencies: opens the editor on mount, not on each render
   useEffect(() => {
     if (long) void open()
-    // An answer to the form can change the text, or find fault with it.
+    // Leave the preview after a submit, because the response may change the text or show errors in it.
     const form = field.current?.form
     const edit = () => setPreview(null)
     form?.addEventListener('reset', edit)
@@ -92,7 +94,7 @@ export function MarkdownEditor({ text, defaultValue, placeholder, long = false, 
     // biome-ignore lint/a11y/noStaticElementInteractions: these are events of the field and its label
     <div
       className="relative grid min-w-0 gap-1.5 [&_.field-label]:pe-44"
-      // A label finds only form controls by itself.
+      // Focus the editor when its label is clicked. Browsers do that only for native form controls.
       onClickCapture={({ target }) => target instanceof Element && target.closest('label') && editor?.focus()}
       onPasteCapture={(event) => isWords(event.clipboardData) || take(event, event.clipboardData)}
       onDropCapture={(event) => take(event, event.dataTransfer, { x: event.clientX, y: event.clientY })}
@@ -111,7 +113,7 @@ export function MarkdownEditor({ text, defaultValue, placeholder, long = false, 
           <>
             <div hidden={preview !== null} className="grid min-w-0">
               {editor ? (
-                // The editor has taken its id, and with that its label.
+                // This hidden textarea only submits the text. The editor has taken over its id and its label.
                 <textarea
                   key="kept"
                   ref={field}
@@ -130,7 +132,7 @@ export function MarkdownEditor({ text, defaultValue, placeholder, long = false, 
                   {...{ defaultValue, placeholder }}
                   rows={long ? 24 : 3}
                   className={look}
-                  // Not on focus, when the cursor has no place yet.
+                  // Load the editor on click, not on focus, because the cursor position isn't set yet on focus.
                   onClick={open}
                   onKeyUp={({ nativeEvent }) => nativeEvent.isComposing || open()}
                 />
@@ -164,6 +166,6 @@ export function MarkdownEditor({ text, defaultValue, placeholder, long = false, 
   )
 }
 
-/** Word processors and spreadsheets copy a picture of the text along with it. */
+/** Whether the clipboard holds text. Word processors and spreadsheets also put an image of the copied text there. */
 const isWords = (copied: DataTransfer) =>
   copied.types.includes('text/html') && copied.getData('text/plain').trim() !== ''

@@ -13,7 +13,7 @@ const theme = EditorView.theme({
   },
 })
 
-/** Marks each place in the text that has one of these names. */
+/** A CodeMirror extension that highlights every occurrence of these names. */
 export function nameMarks(names: readonly string[]): Extension {
   if (names.length === 0) return []
   const marks = EditorView.decorations.compute(['doc'], ({ doc }) =>

@@ -3,8 +3,8 @@
 import { Fragment, type ReactNode, useState } from 'react'
 
 /**
- * Starts its form anew for each new `at`, which a save puts into the URL. A plain `key` won't do: `SaidOnce` removes `at`
- * again, and the next refresh would drop the form's state.
+ * Remounts its children for each new `at`, which a save puts into the URL. A plain `key` isn't enough: `at` is removed
+ * from the URL afterward, so the next refresh would remount the form and lose its state.
  */
 export function ResetOnSave({ at, children }: { at: string | string[] | undefined; children: ReactNode }): ReactNode {
   const [last, setLast] = useState(at)

@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 
-/** The value of the button that only saves. The server refuses `draft` if the text was published in the meantime. */
+/** The `intent` value of the Save button. The server refuses `draft` if the text was published in the meantime. */
 export const saveIntentOf = (isPublished: boolean): string => (isPublished ? 'save' : 'draft')
 
-/** The buttons of the form of notes or a page. `unpublish` is the value of that button. */
+/** The save and publish buttons for notes or a page. `unpublish` is the `intent` value of the unpublish button. */
 export function TextButtons({
   isPublished,
   mayPublish = true,

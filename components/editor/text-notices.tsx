@@ -18,7 +18,7 @@ const mergeWords = {
   separate: 'This is how their text differs from yours. If you save yours, theirs stays under Versions.',
 }
 
-/** The top of the form of notes or a page: what has happened to its text, and its hidden fields. */
+/** The top of the form for notes or a page: errors, merge and version notices, and the form's hidden fields. */
 export function TextNotices({
   draft,
   scope,
@@ -27,25 +27,25 @@ export function TextNotices({
   history,
   saveIntent,
 }: {
-  /** Whose unsaved changes this tab keeps, and under which name. */
+  /** The user and the key under which this tab stores unsaved changes. */
   draft: { who: string; name: string }
   scope: string
   state: TextFormState
   typed: FormValues
   history: TextHistory
-  /** The value of the button that only saves. */
+  /** The `intent` value of the Save button. */
   saveIntent: string
 }): ReactNode {
   const { failure, compared, merge, isRestored, values } = state
   const answer = useRef<HTMLDivElement>(null)
-  // The button that was pressed may be a screen away.
+  // Focus the result, because the button that was pressed may be far down the page.
   useEffect(() => {
     if (state.failure || state.compared || state.isRestored) answer.current?.focus()
   }, [state])
   const resumed = values.formId ? null : history.resumed
   return (
     <>
-      {/* Enter presses a form's first button, which must not be one that discards or restores. */}
+      {/* Enter triggers a form's first submit button. This hidden one makes that Save, never discard or restore. */}
       <button type="submit" name="intent" value={saveIntent} tabIndex={-1} aria-hidden="true" className="sr-only" />
       {['revision', 'opened', 'formId', 'resumedId'].map((name) => (
         <input key={name} type="hidden" name={name} value={typed[name]} readOnly />

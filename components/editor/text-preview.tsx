@@ -2,7 +2,7 @@ import type { Root } from 'hast'
 import type { ReactNode } from 'react'
 import { Markdown, topHeading } from '#components/ui/markdown.tsx'
 
-/** A text the way people will read it. */
+/** Renders the Markdown preview as readers will see it. */
 export function TextPreview({ tree }: { tree: Root }): ReactNode {
   return (
     <section

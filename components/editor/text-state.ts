@@ -4,20 +4,20 @@ import type { DiffBlock, TextHistory, VersionItem } from '#lib/site/versions/vie
 import type { FormState, FormValues } from '../desk/form-state.ts'
 import { openedWith } from '../desk/saved-values.ts'
 
-/** The answer to the form of notes or a page, if it was no successful save. */
+/** The state that the form for notes or a page gets back from any submit other than a successful save. */
 export type TextFormState = Omit<FormState, 'confirmation'> & {
-  /** For browsers without JavaScript. */
+  /** The rendered preview, for browsers without JavaScript. */
   preview?: Root
   /** What restoring this version would change. */
   compared?: { version: VersionItem; changes: DiffBlock[] }
   isRestored?: boolean
-  /** What someone else has saved. It is part of `values` now. */
+  /** The changes that someone else saved in the meantime. They are already merged into `values`. */
   merge?: Omit<Merge, 'markdown'>
 }
 
 export type TextFormAction = (before: TextFormState, form: FormData) => Promise<TextFormState>
 
-/** What a form shows: the saved values, over them the autosaved text, and over that what was submitted. */
+/** The values to show in the form: the saved ones, overridden by the autosaved text, then by the submitted values. */
 export function textValues(saved: FormValues, { formId, resumed }: TextHistory, state: TextFormState): FormValues {
   const unsaved = resumed && { markdown: resumed.markdown, revision: String(resumed.revision), resumedId: resumed.id }
   return { ...saved, opened: openedWith(saved), formId, resumedId: '', ...unsaved, ...state.values }

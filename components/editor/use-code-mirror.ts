@@ -5,15 +5,15 @@ import type { LinkOffer } from './editor-actions.tsx'
 import { typeInto, watchField } from './field-value.ts'
 
 type CodeMirror = {
-  /** For the textarea that the form submits. It always has the text, and a change to it reaches the editor. */
+  /** The ref for the textarea that the form submits. It is kept in sync with the editor in both directions. */
   field: RefObject<HTMLTextAreaElement | null>
   parent: RefObject<HTMLDivElement | null>
   editor: Editor | null
-  /** Loads the editor, once. Null if that failed: the plain field goes on working. */
+  /** Loads the editor, once. Resolves to null if that fails, in which case the plain textarea keeps working. */
   open: () => Promise<Editor | null>
 }
 
-/** CodeMirror in front of a textarea. */
+/** Upgrades a textarea to a lazily loaded CodeMirror editor. */
 export function useCodeMirror(findLinks: (typed: string) => Promise<LinkOffer[]>): CodeMirror {
   const field = useRef<HTMLTextAreaElement>(null)
   const parent = useRef<HTMLDivElement>(null)
@@ -29,7 +29,7 @@ export function useCodeMirror(findLinks: (typed: string) => Promise<LinkOffer[]>
     const hadFocus = document.activeElement === field.current
     const onChange = (text: string) => field.current && typeInto(field.current, text)
     const opened = code.openEditor(parent.current, field.current, { onChange, findLinks })
-    // At once, so that no key goes to the field that is about to be replaced.
+    // Render synchronously, so that no keystroke goes to the textarea that is being replaced.
     flushSync(() => setEditor(opened))
     field.current.value = opened.text()
     if (hadFocus) opened.focus()

@@ -2,7 +2,7 @@ import { useLayoutEffect, useState, useSyncExternalStore } from 'react'
 
 const watchNothing = () => () => undefined
 
-/** Keeps what was typed into a textarea before the page's scripts had loaded. Hydration puts the server's text back. */
+/** Preserves text typed into a textarea before hydration, which would otherwise restore the server's text. */
 export function useEarlyTyping(id: string): void {
   const isHydrating = useSyncExternalStore(
     watchNothing,

@@ -4,18 +4,20 @@ import { mostPictureBytes, pictureTooLarge } from '#lib/site/pictures/rules'
 import { say } from '../ui/toasts.ts'
 import { useEditorAction } from './editor-actions.tsx'
 
-/** Without HEIC, so that iPhones convert their photos to JPEG. */
+/** The accepted picture types. HEIC is left out, so that iPhones convert their photos to JPEG. */
 export const pictureTypes = 'image/png,image/jpeg,image/webp,image/gif,image/avif'
 
 type Upload = {
-  /** Uploads files in turn, and calls `add` with the address of each that worked. */
+  /** Uploads the files one by one, and calls `add` with the URL of each successful upload. */
   upload: (files: readonly File[], add: (url: string) => void) => Promise<void>
-  /** How many are left, in words; empty if none is. */
+  /** A status text such as "Uploading 2 pictures…". Empty when no upload is running. */
   progress: string
   errors: string[]
 }
 
-/** Uploads pictures for a text. Meanwhile the form of `field` can't be submitted, since it would lack them. */
+/**
+ * Uploads pictures for a text. Blocks submitting the form of `field` meanwhile, as the text would lack the pictures.
+ */
 export function useUpload(text: TextRef, field: RefObject<HTMLTextAreaElement | null>): Upload {
   const send = useEditorAction('upload', text)
   const [left, setLeft] = useState(0)
@@ -30,7 +32,7 @@ export function useUpload(text: TextRef, field: RefObject<HTMLTextAreaElement | 
       event.stopImmediatePropagation()
       say('A picture is still uploading. Try again in a moment.')
     }
-    // Before the autosave and the tab's draft, which would take it for a save.
+    // Listen in the capture phase, so that autosave and the tab's draft don't mistake the blocked submit for a save.
     form.addEventListener('submit', wait, true)
     return () => form.removeEventListener('submit', wait, true)
   }, [isBusy, field])

@@ -14,7 +14,9 @@ export function VersionName({ version, zone }: { version: VersionItem; zone: str
   )
 }
 
-/** The versions of the form's text. Each is a button of that form, so nothing typed is lost. Put it after the Save button. */
+/**
+ * Lists the text's earlier versions as submit buttons, so that nothing typed is lost. Place it after the Save button.
+ */
 export function Versions({ history: { versions, timeZone } }: { history: TextHistory }): ReactNode {
   if (versions.length === 0) return null
   return (
