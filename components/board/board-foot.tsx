@@ -33,7 +33,7 @@ export function SignalsButton(): ReactNode {
   )
 }
 
-/** Lets a guest correct their name, or hand this browser to someone else. */
+/** Opens the dialog where a guest corrects their name or lets someone else join from this browser. */
 export function GuestNameButton({ named = false }: { named?: boolean }): ReactNode {
   const name = useBoard(({ me }) => (me?.guest && !me.removed ? me.name : null))
   const openDialog = useDialog()

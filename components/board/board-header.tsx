@@ -24,13 +24,13 @@ export type BoardEvent = {
   /** False if the event has only a date. */
   hasTime: boolean
   hasNotes: boolean
-  /** The event to come back to, with its time in words. */
+  /** The next event, with its date and time formatted for display. */
   next?: { slug: string; when: string } | null
   /** The short link for joining. */
   joinAddress: string | null
-  /** The link to the video call; null for those who may not have it. */
+  /** The link to the video call. Null if this viewer may not see it. */
   callUrl?: string | null
-  /** The community's own logo, where it has one. */
+  /** The community's own logo, or null if it has none. */
   logoUrl: string | null
 }
 

@@ -11,10 +11,10 @@ import { Icon } from '#components/ui/icon.tsx'
 import { paths } from '#lib/paths'
 import { votesSeen } from './voting/use-voting.ts'
 
-/** Up to this many people are one table. */
+/** "Split into tables" is offered only for more people than this. */
 const oneTable = 10
 
-/** Less frequent moderator actions, beside the phases. */
+/** Buttons for the less frequent moderator actions, shown beside the phase bar. */
 export function BoardTools({ event }: { event?: Pick<BoardEvent, 'slug' | 'joinAddress'> | undefined }): ReactNode {
   const choosing = useBoard(({ view }) => view.phase === 'collecting' || view.phase === 'voting')
   const voting = useBoard((state) => state.view.voting)

@@ -71,7 +71,7 @@ export function Board({
   serve?: () => BoardServer
   /** Shown above the board. */
   notice?: ReactNode
-  /** Shown on the closed board: a way to get the notes. */
+  /** Shown on the closed board: the offer to get the notes by email. */
   afterward?: ReactNode
   /** Open actions of earlier events, shown while people propose and vote. */
   actions?: ReactNode
@@ -120,7 +120,7 @@ function BoardShell({
   const moderation = useModeration()
   const closing = useClosing()
   const tables = useTables()
-  // Loads them before the first topic, while there is a connection.
+  // Preload the timer controls before the first topic starts, in case the connection drops later.
   useStageControls()
   useFocusHome(board, contentId)
   useFieldInPlace(board)
@@ -177,8 +177,8 @@ function BoardShell({
 }
 
 /**
- * Shows the discussion and the closed board from their top: the page is a new one, and a phone may be scrolled to where the
- * votes were. Someone who is writing keeps their place.
+ * Scrolls to the top when the discussion starts or the board closes, because the whole layout changes and a phone may
+ * be scrolled far down. Does not scroll while the user is typing.
  */
 function useNewPhaseFromTop(phase: Phase): void {
   const last = useRef(phase)
@@ -201,7 +201,7 @@ function useJoinDialog(slug: string, idea: string): void {
   }, [asked])
 }
 
-/** The board while people propose and vote. The side with form and votes comes first, because there may be hundreds of topics. */
+/** The board while people propose and vote. The sidebar comes first, because there may be hundreds of topics. */
 function Choosing({ idea, still, actions }: { idea: string; still: boolean; actions: ReactNode }): ReactNode {
   const proposing = useBoard(({ view, me }) => view.proposing && me !== null && !me.removed)
   const hidden = useBoard((state) => state.view.votesHidden)
@@ -244,7 +244,7 @@ function Choosing({ idea, still, actions }: { idea: string; still: boolean; acti
   )
 }
 
-/** `others`: whether other people's topics are hidden until voting starts. */
+/** The text for an empty topic list. `others` is true if other people's topics are hidden until voting starts. */
 function noTopics(still: boolean, others: boolean): string {
   if (others)
     return still ? 'You didn’t propose a topic.' : 'You haven’t proposed a topic yet. What should we talk about?'
@@ -262,7 +262,7 @@ function Parked({ grid = false }: { grid?: boolean }): ReactNode {
   return any ? <TopicList status="parked" title="Parked" grid={grid} /> : null
 }
 
-/** The board during the discussion, in three columns. On a phone the stage and its notes come first. */
+/** The board during the discussion, in three columns. On a phone the current topic and its notes come first. */
 function Discussing({ until, timeZone }: { until: Instant | null; timeZone: string }): ReactNode {
   return (
     <div className="board-body board-discussing">

@@ -7,7 +7,10 @@ import { PhaseFact } from '#components/board/stage/hour-fact.tsx'
 import { counted } from '#lib/wording'
 import type { BoardState } from './live/store.ts'
 
-/** What a participant should do before the discussion. Moderators get advice beside the phases, and visitors the join form. */
+/**
+ * Tells a participant what to do before the discussion. Empty for moderators, who get advice in the phase bar, and for
+ * visitors, who get the join form.
+ */
 function adviceOf({ view, me }: BoardState): string {
   if (!me || me.removed || me.moderator) return ''
   if (view.phase === 'voting')
@@ -17,7 +20,9 @@ function adviceOf({ view, me }: BoardState): string {
     : 'Propose what you’d like to talk about, and we’ll vote once the moderator starts voting.'
 }
 
-/** Says in one sentence what to do while people propose and vote. Also has the phase, for which a phone's header has no room. */
+/**
+ * One sentence on what to do while people propose and vote. On phones it also shows the phase, to save header space.
+ */
 export function Guide({ event }: { event: BoardEvent }): ReactNode {
   const choosing = useBoard(({ view }) => (view.phase === 'collecting' || view.phase === 'voting') && !view.cancelled)
   const advice = useBoard(adviceOf)

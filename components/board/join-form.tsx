@@ -9,7 +9,10 @@ import type { BoardView } from '#lib/board/view/view'
 import { paths } from '#lib/paths'
 import { apart, lengthText } from './live/words.ts'
 
-/** How to join, or why that is not possible. Nothing for participants. `scope` keeps ids unique if a page has two. */
+/**
+ * The join form, or the reason why joining is not possible. Renders nothing for participants. `scope` keeps ids unique
+ * if a page has two of these forms.
+ */
 export function JoinForm({ slug, idea, scope = 'join' }: { slug: string; idea: string; scope?: string }): ReactNode {
   const me = useBoard((state) => state.me)
   const signedOut = useBoard((state) => state.signedOut)
@@ -17,9 +20,9 @@ export function JoinForm({ slug, idea, scope = 'join' }: { slug: string; idea: s
   const member = useBoard((state) => state.viewer.member)
   const refused = useBoard(({ view, viewer }) => toNewcomer(view, viewer.member === null, viewer))
   const lead = useBoard(({ view }) => leadOf(view, idea))
-  // The page may have cut the idea inside an emoji.
+  // The page may have truncated `idea` in the middle of an emoji.
   const withIdea = paths.proposeIdea(slug, idea.toWellFormed())
-  // Signing in ignores a way back of more than 200 characters.
+  // The sign-in page ignores a return path of more than 200 characters.
   const signIn = paths.signIn(idea && withIdea.length <= 200 ? withIdea : paths.board(slug))
   if (closed) return null
   if (me?.removed)
@@ -49,7 +52,7 @@ export function JoinForm({ slug, idea, scope = 'join' }: { slug: string; idea: s
   )
 }
 
-/** What will happen after joining. */
+/** The join form's opening sentence, which says what will happen after joining. */
 function leadOf({ phase, proposing, settings }: BoardView, idea: string): string {
   if (idea && proposing) return `Join to propose “${apart(idea.toWellFormed())}”.`
   if (phase === 'discussing') return 'We’re discussing: join to speak, take notes, and vote on more time.'

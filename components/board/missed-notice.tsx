@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { Button } from '#components/ui/button.tsx'
 
-/** What happened while this page was disconnected, until it is dismissed or no longer true. */
+/** The "While you were away" notice. It stays until the user dismisses it or its lines are no longer true. */
 export function MissedNotice(): ReactNode {
   const { store } = useBoardLive()
   const missed = useBoard((state) => state.missed)

@@ -63,7 +63,7 @@ function PhaseButton({ to, now }: { to: Phase; now: boolean }): ReactNode {
   )
 }
 
-/** The next step, and when to take it. During the discussion, the stage has the next step. */
+/** The button for the next phase, with advice on when to press it. Not shown during the discussion. */
 function NextPhase({ event }: Parameters<typeof PhaseBar>[0]): ReactNode {
   const phase = useBoard((state) => state.view.phase)
   const from = useBoard(phaseMeant)
@@ -92,7 +92,7 @@ function NextPhase({ event }: Parameters<typeof PhaseBar>[0]): ReactNode {
   )
 }
 
-/** On an empty board: bring people here first. */
+/** The moderator's first step on an empty board: invite people. */
 function FirstStep({ slug, address }: { slug: string; address: string }): ReactNode {
   const openDialog = useDialog()
   return (
@@ -103,7 +103,7 @@ function FirstStep({ slug, address }: { slug: string; address: string }): ReactN
   )
 }
 
-/** For the stage, once every topic was discussed. */
+/** The "Close the board" button, shown once every topic has been discussed. */
 export function CloseButton(): ReactNode {
   return (
     <Button className="needs-script" onClick={useCloseBoard()}>
@@ -112,7 +112,7 @@ export function CloseButton(): ReactNode {
   )
 }
 
-/** In a split room, the moderator can't see who is still talking. */
+/** Lists the tables that are still discussing, because in a split room the moderator can't see them all. */
 function stillRunning({ view, index }: BoardState): string {
   const sentences = view.tables?.map(({ number, current }) => {
     const title = index.topics.get(current?.topicId ?? '')?.title
@@ -121,7 +121,7 @@ function stillRunning({ view, index }: BoardState): string {
   return sentences?.join('') ?? ''
 }
 
-/** Closes the board for everyone, after asking. */
+/** Returns a function that asks for confirmation and then closes the board for everyone. */
 function useCloseBoard(): () => void {
   const from = useBoard(phaseMeant)
   const running = useBoard(stillRunning)

@@ -21,7 +21,7 @@ export function PracticeBoard({
 }: {
   name: string
   settings: Settings
-  /** When the page was made, and the practice event starts. */
+  /** The time when the page was rendered, which is also the start of the practice event. */
   now: Instant
   timeZone: string
   logoUrl: string | null
@@ -55,7 +55,7 @@ function Notice(): ReactNode {
   return (
     <aside className="board-notice" aria-label="Practice">
       You’re the moderator, and everyone else is simulated. Timers run five times as fast, and nothing is saved.{' '}
-      {/* A plain link: only a new page starts over. */}
+      {/* A plain link, because only a full page load resets the practice board. */}
       <a href={paths.practiceBoard()}>Start over</a>
     </aside>
   )
