@@ -6,7 +6,7 @@ import { runAction } from '#lib/http/run-action'
 import { markAction } from '#lib/notes/actions/commands'
 import { actionChange } from '#lib/notes/actions/schema'
 
-/** Checks off an action, or opens it again. The list is not refreshed, so that a slip can be undone. */
+/** Checks off an action item, or opens it again. The list is not refreshed, so that a mistake can be undone. */
 export async function checkOff(before: FormState, form: FormData): Promise<FormState> {
   const values = formValues(form)
   const change = parse(actionChange, values)

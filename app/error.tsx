@@ -5,8 +5,7 @@ import { ErrorView } from '#components/layout/error-view.tsx'
 import { keepTyped, type TypedField, watchForms } from '#components/layout/typed-text.ts'
 import { Button } from '#components/ui/button.tsx'
 
-// Every page loads this file, so it is the place to remember submitted forms: if one causes an error, its text can be
-// restored.
+// Every page loads this file, so it records submitted forms here. If one causes an error, its text can be restored.
 watchForms()
 
 export default function ErrorPage({

@@ -9,7 +9,7 @@ import { setStatus } from '#lib/http/context'
 import { paths } from '#lib/paths'
 import { type Failure, statusOfKind } from '#lib/result'
 
-// What a page returns instead of its content. Each sets the status too, and works without JavaScript.
+// A page returns these instead of its content. Each also sets the HTTP status, and works without JavaScript.
 
 /** The signed-in member. Redirects a visitor to sign in, and from there to `returnTo`. */
 export async function requireMember(returnTo: string): Promise<Member> {
@@ -23,12 +23,10 @@ export function refusedPage({ kind, message }: Pick<Failure, 'kind' | 'message'>
   return createElement(kind === 'not-found' ? NotFoundView : ForbiddenView, null, message)
 }
 
-/** The page for a 403. */
 export function forbiddenPage(message: string): ReactNode {
   return refusedPage({ kind: 'forbidden', message })
 }
 
-/** The page for a 404. */
 export function notFoundPage(explanation?: ReactNode): ReactNode {
   setStatus(404)
   return createElement(NotFoundView, null, explanation)

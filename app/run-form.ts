@@ -6,7 +6,10 @@ import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
 import type { Failure, Result } from '#lib/result'
 
-/** What a form shows after a stale save: the differences by field, and the values that let the next save through. */
+/**
+ * What a form shows if someone else saved first: the differences by field, and the values with which the next save
+ * succeeds.
+ */
 type Conflict = { fields?: Record<string, string[]>; values: FormValues }
 
 type Steps<Input, Value> = {

@@ -5,7 +5,7 @@ import { embeddedEvents, embedPage } from '#lib/events/view-embed'
 import { answerWithFeed } from '#lib/http/feed'
 import { getSite, outsideName } from '#lib/site/queries'
 
-/** The next events for a frame on another site. Not a page of Next, so that it has no scripts. */
+/** The next events, for an iframe on another site. It is a route and not a page, so that it has no scripts. */
 export function GET(request: Request): Promise<Response> {
   return answerWithFeed(request, async () => {
     const [site, events] = await Promise.all([getSite(visitor), getUpcomingEvents(visitor, embeddedEvents)])

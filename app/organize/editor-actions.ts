@@ -25,7 +25,7 @@ function onText<S extends z.ZodType, T>(
   })
 }
 
-/** Keeps what someone is typing. */
+/** Saves the unsaved text of an editor, so that it can be restored. */
 export async function autosave(form: FormData): Promise<Result<null>> {
   return onText(form, autosaveBody, autosaveText)
 }
@@ -35,7 +35,7 @@ export async function preview(form: FormData): Promise<Result<Root>> {
   return onText(form, typedText, (actor, text, { markdown }) => previewText(actor, text, markdown))
 }
 
-/** What a `[[link]]` with these letters could lead to. */
+/** Suggests targets for a `[[link]]` that is being typed. */
 export async function findLinks(form: FormData): Promise<Result<LinkOffer[]>> {
   return onText(form, typedName, (actor, text, { typed }) => listLinkOffers(actor, text, typed))
 }

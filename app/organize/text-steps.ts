@@ -12,7 +12,7 @@ import { autosaveBody, ownAutosaves, type TextRef, typedText } from '#lib/notes/
 import { type Failure, ok, type Result } from '#lib/result'
 import { compareTexts, mergeLists } from '#lib/site/versions/rules'
 
-// What the actions for notes and for library pages share.
+// Steps that the actions for notes and for library pages share.
 
 async function endUnsaved(text: TextRef, values: FormValues): Promise<Result<null>> {
   const own = parse(ownAutosaves, values)
@@ -20,19 +20,19 @@ async function endUnsaved(text: TextRef, values: FormValues): Promise<Result<nul
 }
 
 function reopen(path: string, done: string): never {
-  // Otherwise Back would show the page with the unsaved text again.
+  // Without a refresh, the browser's Back button would show the page with the unsaved text again.
   refresh()
-  // The timestamp gives each end its own URL, so that the page resets the form.
+  // The timestamp makes the URL new each time, so that the page resets the form.
   redirect(`${path}?done=${done}&at=${Date.now()}`)
 }
 
-/** Ends a form after its text was saved. */
+/** After a text was saved: discards its autosaved copy, and redirects to `path` with the confirmation `done`. */
 export async function finishText(text: TextRef, values: FormValues, path: string, done: string): Promise<never> {
   await endUnsaved(text, values)
   reopen(path, done)
 }
 
-/** Answers the buttons that save nothing: discard, preview, compare and restore. Null for any other. */
+/** Handles the buttons that save nothing: discard, preview, compare and restore. Null for any other button. */
 export async function textStep(text: TextRef, values: FormValues, path: string): Promise<TextFormState | null> {
   const { intent, compare, restore } = values
   if (intent === 'discard') {
@@ -63,9 +63,9 @@ export async function textStep(text: TextRef, values: FormValues, path: string):
 }
 
 /**
- * Answers a save that someone else came before: the form gets their changes too, and can be saved again.
- * @param saved - the form's values for what is saved now
- * @param conflictOf - joins the fields besides the text
+ * Handles a save after someone else has saved: merges their changes into the form, which can then be saved again.
+ * @param saved - the form's values for the version that is saved now
+ * @param conflictOf - merges the fields other than the text
  */
 export async function afterConflict(
   text: TextRef,
@@ -76,7 +76,7 @@ export async function afterConflict(
   const typed = parse(autosaveBody.pick({ markdown: true, revision: true }), values)
   const merged = typed.ok ? await mergeWithSaved(await currentActor(), text, typed.value) : typed
   if (!merged.ok) return { failure, values }
-  // For the badge and the buttons, if they have published or unpublished it.
+  // Updates the badge and the buttons, in case the other person has published or unpublished the text.
   refresh()
   const { markdown, ...merge } = merged.value
   const conflict = conflictOf(values, saved)

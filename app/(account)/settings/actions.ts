@@ -66,7 +66,7 @@ export async function switchInvitations(_before: FormState, form: FormData): Pro
   })
 }
 
-/** Makes the member a regular of a series, or no longer. */
+/** Makes the member a regular of a series, or ends that. */
 export async function switchRegular(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, regularSwitch, {
     command: (actor, { seriesId, to }) => countMeIn(actor, seriesId, to),
@@ -74,7 +74,7 @@ export async function switchRegular(_before: FormState, form: FormData): Promise
   })
 }
 
-/** Lets other members find this person in the search, or no longer. */
+/** Turns on or off whether other members can find this person in the search. */
 export async function switchFindable(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, findableBody, {
     command: (actor, { to }) => setFindable(actor, to === 'on'),

@@ -4,7 +4,7 @@ import { notFoundPage } from '#app/guard'
 
 export const metadata: Metadata = { title: 'Not found' }
 
-/** Every URL that has no page. */
+/** The 404 page, for every URL that no other page matches. */
 export default function NoPage(): ReactNode {
   return notFoundPage()
 }

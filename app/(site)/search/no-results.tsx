@@ -5,7 +5,7 @@ import { getNextBoard } from '#lib/resources/mentions/queries'
 import { getCommonTags } from '#lib/resources/tags/queries'
 import { findWiderSearch } from '#lib/search/queries'
 
-/** Reads and shows what to try after a search without results. */
+/** Suggests what to try after a search without results. */
 export async function NoResults({ typed }: { typed: string }): Promise<ReactNode> {
   const actor = await currentActor()
   const [wider, next, tags] = await Promise.all([

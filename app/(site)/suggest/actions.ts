@@ -8,7 +8,7 @@ import { paths } from '#lib/paths'
 import { suggestionBody } from '#lib/resources/schema'
 import { suggestResource } from '#lib/resources/suggestions/commands'
 
-/** Suggests a resource. If it is in the library, the page for its URL links to it. */
+/** Suggests a resource. If the library has that URL already, the next page links to the resource. */
 export async function suggest(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, suggestionBody, {
     command: suggestResource,

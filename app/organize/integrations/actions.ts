@@ -16,7 +16,7 @@ import type { Result } from '#lib/result'
 import { addWebhook, removeWebhook, resendWebhook, testWebhook } from '#lib/site/webhooks/commands'
 import { webhookBody, webhookChoice } from '#lib/site/webhooks/schema'
 
-/** Makes an access token. The page shows it this once. */
+/** Creates an access token. The page shows it only once. */
 export async function makeToken(_before: TokenState, form: FormData): Promise<TokenState> {
   const values = formValues(form)
   const wish = parse(tokenBody, values)
@@ -34,7 +34,7 @@ export async function revokeToken(_before: FormState, form: FormData): Promise<F
   })
 }
 
-/** Runs a command for the webhook or message that a form names, then says that it is done. */
+/** Runs a command for the webhook or message with the form's id, then shows the confirmation. */
 async function forChosen(
   form: FormData,
   command: (actor: Actor, id: string) => Promise<Result<null>>,

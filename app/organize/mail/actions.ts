@@ -24,7 +24,7 @@ export async function allAgain(): Promise<FormState> {
   showDone(paths.organizeMail(), 'mails-resent')
 }
 
-/** Tries the waiting emails at once. */
+/** Retries all waiting emails now. */
 export async function tryNow(): Promise<FormState> {
   const done = await runAction(tryWaitingMails)
   if (!done.ok) return { failure: done.failure, values: {} }
@@ -38,7 +38,7 @@ export async function tryOut(): Promise<FormState> {
   redirect(paths.organizeMailFate(sent.value.mailId))
 }
 
-/** Allows emails to an address again that had bounced. */
+/** Allows emails again to an address that had bounced. */
 export async function allow(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, addressChoice, {
     command: (actor, { email }) => allowAddress(actor, email),

@@ -8,7 +8,7 @@ import { paths } from '#lib/paths'
 import { matchOffers } from '#lib/people/offers/commands-organizers'
 import { offerChange, offerPair, offerWish } from '#lib/people/offers/schema'
 
-/** Moves an offer to another state, and shows the same part of the list again. `shown` is its state before. */
+/** Changes an offer's state, and returns to the same filter and page of the list. `shown` is its state before. */
 export async function move(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, offerChange, {
     command: changeOffer,
@@ -19,7 +19,7 @@ export async function move(_before: FormState, form: FormData): Promise<FormStat
   })
 }
 
-/** Writes to both sides of a match. */
+/** Emails the two people whose offers match. */
 export async function match(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, offerPair, {
     command: matchOffers,

@@ -28,7 +28,7 @@ export default async function OffersPage({ searchParams }: PageProps<'/organize/
   const { offers, counts, pages, unconfirmed } = found.value
   const zone = actor.timeZone ?? (await currentSite()).timeZone
   const matches = await getMatches(actor)
-  // The forms of the page return to the same part of the list.
+  // The page's forms send these along, to return to the same filter and page of the list.
   const shown = Object.fromEntries(new URL(paths.organizeOffers(wish), 'http://here').searchParams)
   return (
     <Page className="group/desk">

@@ -39,7 +39,7 @@ export default async function InvitationPage({
   const { event } = found.value
   const past = isPast(event, new Date())
   const over = past || event.status === 'cancelled'
-  // With a seat, the card leads to the board.
+  // A guest with a seat gets a link to the board instead of the list of topics.
   const showsTopics = found.value.state !== 'going'
   const [site, gathering, lastTime, waiting, draft] = await Promise.all([
     currentSite(),

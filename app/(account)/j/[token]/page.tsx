@@ -13,8 +13,8 @@ import { paths } from '#lib/paths'
 export const metadata: Metadata = { title: 'Join online' }
 
 /**
- * A guest's personal link to the online meeting. Only its button leads there and counts them as here, because email scanners
- * open the page too.
+ * The page behind a guest's personal link to the call. Email scanners open it too, so only its button opens the call
+ * and records that the guest came.
  */
 export default async function JoinPage({ params, searchParams }: PageProps<'/j/[token]'>): Promise<ReactNode> {
   markTokenPage()

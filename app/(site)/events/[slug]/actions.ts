@@ -30,7 +30,7 @@ const Form = z.object({
   mode: z.enum(seatModes).optional(),
   plusOnes: plusOnes.optional(),
   ...answers,
-  /** The browser’s, for times in emails. */
+  /** The browser’s time zone, for times in emails. */
   timeZone: optional(timeZone).catch(undefined),
   subscribe: choice,
   /** The series to become a regular of. */
@@ -101,7 +101,7 @@ export async function giveBack(_before: FormState, form: FormData): Promise<Form
   return changeRole(form, (actor, { eventId, role }) => returnRole(actor, eventId, role))
 }
 
-/** Shows the member's name with their role on the event's page, or no longer. */
+/** Shows or hides the member's name beside their role on the event's page. */
 export async function showName(_before: FormState, form: FormData): Promise<FormState> {
   return changeRole(form, (actor, { eventId, role, named }) => nameInRole(actor, eventId, role, named === 'on'))
 }

@@ -128,7 +128,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
     event.hasNotes ? getHighlights(actor, event.id) : null,
   ])
   const { board, privacy, faces } = gathering
-  // Someone who has filled in the form since gets its answer instead.
+  // After the RSVP form was sent, the page shows that result instead of the remembered seat.
   const remembered =
     over || kept || sent === '1' ? null : await getRememberedSeat(actor, await currentCookies(), event.id)
   const access = known && { ...known, joinUrl: joinPath ?? known.joinUrl }
@@ -144,7 +144,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
             acts: { rsvp: saveSeat, cancel: cancelSeat, undo: undoCancel },
             subscribed: subscribed ?? false,
             link,
-            // Moderators keep theirs.
+            // Leaves out the moderator role, which its holder keeps after canceling.
             roles: roles.flatMap(({ role, mine }) => (mine && role !== 'moderator' ? [role] : [])),
             undo,
           }
@@ -157,7 +157,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
     mailbox: env().mode === 'local' ? paths.localMail() : null,
   }
   const { isNew, title } = rsvpStanding(card)
-  // A phone has room for one button. The card with the form then follows what the event is about.
+  // A phone's first screen has room for one button only, so it links to the form below the description.
   const shortcut =
     isNew && !sent && !kept && !againDraft
       ? { href: '#rsvp', plain: true, children: title }

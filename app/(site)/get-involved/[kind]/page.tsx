@@ -53,7 +53,7 @@ export default async function OfferPage({ params, searchParams }: Props): Promis
   )
 }
 
-/** The topic that a link fills in. */
+/** The topic from the query string, which prefills the form. */
 function topicIn(given: string | string[] | undefined): string | undefined {
   return typeof given === 'string' ? given.slice(0, 140) : undefined
 }

@@ -4,7 +4,7 @@ import { handleForm } from '#lib/http/handler/handle-form'
 import { paths } from '#lib/paths'
 import { ok } from '#lib/result'
 
-/** Marks a guest as here, and leads to the online meeting. */
+/** Records that a guest came, and redirects to the call. */
 export const POST = handleForm(
   joinMeeting,
   { name: 'join-link', back: ({ token }) => paths.join(token) },

@@ -13,7 +13,7 @@ export const POST = handle(runImport, ({ actor, request, body: { text = '', file
   const { response } = requestContext()
   const clientLeft = new AbortController()
   finished(response, () => clientLeft.abort())
-  // Thousands of notes take longer than a connection may usually be silent. The transaction has a limit of its own.
+  // Importing thousands of notes takes longer than the socket's idle timeout. The transaction has a timeout of its own.
   if (isOrganizer(actor)) response.setTimeout(0)
   const bytes = file ? Buffer.from(file, 'base64') : Buffer.from(text)
   const run = (onProgress?: (progress: Progress) => void) =>

@@ -62,7 +62,7 @@ export async function plan(_before: FormState, form: FormData): Promise<FormStat
   return run(form, offerPlan, planOffer, () => 'saved')
 }
 
-/** Writes to both sides of a match of this offer. */
+/** Emails the person who made this offer and the person whose offer matches it. */
 export async function match(_before: FormState, form: FormData): Promise<FormState> {
   return run(form, offerPair.extend({ id }), matchOffers, () => 'offers-matched')
 }

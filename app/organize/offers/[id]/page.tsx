@@ -130,7 +130,7 @@ export default async function OfferDeskPage({
   )
 }
 
-/** The next events that take place, and the chosen one. */
+/** The options for the event field: upcoming events, and the one that is chosen now. */
 async function eventChoices(actor: Actor, chosen: OfferView['event']): Promise<{ id: string; label: string }[]> {
   const { events } = await getEventsPage(actor, 'upcoming', 1)
   const others = events

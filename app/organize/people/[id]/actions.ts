@@ -14,7 +14,7 @@ import { getDeskPerson } from '#lib/people/queries'
 import { nameBody, roleBody } from '#lib/people/schema'
 import { removalBody, tagsBody } from '#lib/people/schema-organizers'
 
-/** Makes a person an organizer or a member. Organizers who step down leave the area. */
+/** Makes a person an organizer or a member. An organizer who steps down is redirected out of Organize. */
 export async function changeRole(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, roleBody, {
     command: setRole,

@@ -86,7 +86,7 @@ async function changeDate(form: FormData, command: typeof skipSeriesDate, done: 
   })
 }
 
-/** Ends a series, once the organizer has seen what that does. */
+/** Ends a series, after the organizer has seen the consequences. */
 export async function end(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, End, {
     command: (actor, input) => previewEnd(actor, input.id, input),

@@ -17,7 +17,7 @@ export async function GET(request: Request, { params }: Context): Promise<Respon
     const event = parsed.success ? await getEvent(visitor, parsed.data.slug) : null
     if (!event) return noPicture()
     const facts = eventPicture(event, await getSite(visitor), isPast(event, new Date()))
-    // A posted picture never changes, so it has no number of seats.
+    // A picture in a LinkedIn post is never updated, so it leaves out the number of seats.
     return await answerWithPreview(request, isForPost(request) ? { ...facts, count: '' } : facts, event)
   } catch (error) {
     return unexpected(error)

@@ -20,7 +20,8 @@ export const GET = handle(watchBoard, async ({ request, params, query, address }
     'cache-control': 'no-cache, no-transform',
     'x-accel-buffering': 'no',
   })
-  // Identifies the browser of a guest whose answer to joining gets lost (see joinBoard).
+  // Sets the browser's cookie now, so that a guest can be recognized if the response to joining is lost (see
+  // joinBoard).
   const { cookie } = browserOf(cookies)
   if (cookie) headers.append('set-cookie', cookie)
   if (request.method === 'HEAD') return new Response(null, { headers })

@@ -16,7 +16,7 @@ export const POST = handleForm(
     const limited = await limitMail(address)
     if (!limited.ok) return limited
     const done = await requestRsvp(params.slug, body)
-    // Members need no form for themselves.
+    // A member who uses this form signs up someone else, so the next page has other words.
     const sent = actor.kind === 'member' ? paths.rsvpSentToOther : paths.rsvpSent
     return done.ok ? ok({ to: `${sent(params.slug)}#rsvp`, status: 202, json: {} }) : done
   },

@@ -4,7 +4,7 @@ import { getWrittenEvent } from '#lib/events/queries-organizers'
 import { handle } from '#lib/http/handler/handle'
 import { runForActor } from '#lib/http/run-action'
 
-/** An event with the fields of an edit, for organizers. */
+/** An event with all its editable fields, for organizers. */
 export const GET = handle(readWrittenEvent, ({ actor, params }) => getWrittenEvent(actor, params.eventId))
 
 /** Replaces the fields of an event. */

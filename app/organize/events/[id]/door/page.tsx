@@ -13,7 +13,9 @@ import { tick } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: check-in', robots: { index: false } }
 
-/** Who is here. The QR code of a guest opens it with `guest`; nothing happens before a press of a button. */
+/**
+ * The check-in page. A guest's QR code opens it with `?guest=`; the guest is checked in only when a button is pressed.
+ */
 export default async function DoorPage({
   params,
   searchParams,

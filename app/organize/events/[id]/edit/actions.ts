@@ -21,8 +21,8 @@ import { id, revisionNumber } from '#lib/text'
 const Edit = z.object({ id, revision: revisionNumber })
 
 /**
- * Saves an edit. If someone else saved in the meantime, the form gets their changes first.
- * An edit that affects people is saved once the organizer has seen how.
+ * Saves an edit. If someone else saved in the meantime, the form gets their changes first. An edit that affects people
+ * is saved only after the organizer has seen its consequences.
  */
 export async function saveEvent(_before: FormState, form: FormData): Promise<FormState> {
   const read = await readEventForm(form, formValues(form))

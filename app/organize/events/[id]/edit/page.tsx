@@ -41,7 +41,7 @@ export default async function EditEventPage({
   )
 }
 
-/** What saving does. */
+/** The hint beside the button that says what saving will do. */
 function savingWords(event: DeskEvent, past: boolean): string {
   if (event.status === 'draft') return 'It stays a draft.'
   if (past) return 'This event is over, so no one gets an email.'

@@ -34,12 +34,12 @@ export async function seat(_before: FormState, form: FormData): Promise<FormStat
   return change(form, seatGuest, { going: 'seated' })
 }
 
-/** Removes a guest, with a reason that they read. */
+/** Removes a guest, and emails them the reason. */
 export async function remove(_before: FormState, form: FormData): Promise<FormState> {
   return change(form, removeGuest, { removed: 'guest-removed', declined: 'declined' })
 }
 
-/** Declines an RSVP that waits for approval, with a reason that the guest reads. */
+/** Declines an RSVP that waits for approval, and emails the guest the reason. */
 export async function decline(_before: FormState, form: FormData): Promise<FormState> {
   return change(form, declineGuest, { declined: 'declined' })
 }

@@ -24,7 +24,7 @@ import { add, approve, decline, remove, seat } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: guests', robots: { index: false } }
 
-/** The addresses of longer lists are in the file only. */
+/** The most addresses that the page offers to copy. Longer lists must be downloaded. */
 const mostCopied = 500
 
 export default async function GuestsPage({

@@ -11,7 +11,7 @@ import { assign, remove, uninvite } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: roles', robots: { index: false } }
 
-/** Who does what at an event. The address is from when that was only moderators. */
+/** The roles at an event. Its URL says “moderators”, and stays so that links keep working. */
 export default async function RolesPage({
   params,
   searchParams,

@@ -33,7 +33,7 @@ export async function writeEntry(_before: TextFormState, form: FormData): Promis
   if (id === 'new') {
     const made = await runAction((actor) => createEntry(actor, said.value, intent))
     if (!made.ok) return refused(made.failure)
-    // By its new id, so that another new page in another tab stays unsaved.
+    // Uses the entry's new id, so that the unsaved text of another new page in another tab is not discarded.
     return finishText(entryRef(made.value.id), values, paths.organizeEntry(made.value.id), done[intent])
   }
   const revision = parse(revisionNumber, values.revision)

@@ -83,7 +83,7 @@ export default async function ResourceDeskPage({
   )
 }
 
-/** `title` is what notes call the link. It stands in if the page at `url` can't be read. */
+/** The form for a new resource. `title` is the link's text in the notes, used if the page at `url` can't be fetched. */
 async function NewResource({ actor, url, title }: { actor: Member; url: unknown; title: string }): Promise<ReactNode> {
   const typed = typeof url === 'string' ? url : ''
   const found = typed ? await lookUpAddress(actor, typed) : null

@@ -9,7 +9,7 @@ import { saveTag } from '#lib/resources/tags/commands'
 import { getTag } from '#lib/resources/tags/queries'
 import { tagBody } from '#lib/resources/tags/schema'
 
-/** Saves a tag's definition and place, and shows its page. */
+/** Saves a tag's definition and its place on the adoption curve, then shows its page. */
 export async function writeTag(_before: FormState, form: FormData): Promise<FormState> {
   const { tag = '' } = formValues(form)
   return runForm(form, tagBody, {

@@ -19,7 +19,10 @@ export const metadata: Metadata = { title: 'Big screen', robots: { index: false 
 
 type Props = PageProps<'/events/[slug]/board/screen'>
 
-/** The projector view, with `?table=2` of one table. Always shows the public view, even if a moderator opens it. */
+/**
+ * The wall: the board for a projector. `?table=2` shows only that table. It always shows the public view, even to a
+ * moderator.
+ */
 export default async function WallScreenPage({ params, searchParams }: Props): Promise<ReactNode> {
   const visitor = { kind: 'visitor' } as const
   const { slug: asked } = await params

@@ -3,8 +3,8 @@ import { checkIn } from '#lib/events/check-in/commands'
 import { getDoor } from '#lib/events/check-in/queries'
 import { handle } from '#lib/http/handler/handle'
 
-/** The guests with who is here, for organizers and the event's moderators. */
+/** The guest list with check-ins, for organizers and the event's moderators. */
 export const GET = handle(readDoor, ({ actor, params }) => getDoor(actor, params.eventId))
 
-/** Marks a guest as here. Not limited like other acts: at the door, several hosts tick one guest after another. */
+/** Checks in a guest. It has no rate limit, because hosts check in many guests in quick succession. */
 export const POST = handle(checkInGuest, ({ actor, params, body }) => checkIn(actor, params.eventId, body))

@@ -7,7 +7,7 @@ import { getNotesForDesk } from '#lib/notes/queries'
 import type { NotesAction } from '#lib/notes/schema'
 import { ok, type Result } from '#lib/result'
 
-/** The notes of an event as they are edited. */
+/** The notes of an event for their editors, also as a draft. */
 export const GET = handle(readNotes, async ({ actor, params }) => {
   const found = await getNotesForDesk(actor, params.eventId)
   if (!found.ok) return found

@@ -7,7 +7,7 @@ import { runForActor } from '#lib/http/run-action'
 /** The automatic emails to the guests of an event. */
 export const GET = handle(listReminders, ({ actor, params }) => getRemindersOf(actor, params.eventId))
 
-/** Switches one of them on or off. */
+/** Switches one reminder on or off. */
 export const POST = handle(changeReminders, ({ actor, params, body }) =>
   runForActor(actor, (organizer) => switchReminder(organizer, { id: params.eventId, ...body })),
 )

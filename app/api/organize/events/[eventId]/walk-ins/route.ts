@@ -3,7 +3,7 @@ import { addWalkIn } from '#lib/events/check-in/commands'
 import { handle } from '#lib/http/handler/handle'
 import { runForActor } from '#lib/http/run-action'
 
-/** Adds someone who is here without an RSVP. */
+/** Adds a walk-in: someone who came without an RSVP. */
 export const POST = handle(operation, ({ actor, params, body }) =>
   runForActor(actor, (host) => addWalkIn(host, params.eventId, body)),
 )

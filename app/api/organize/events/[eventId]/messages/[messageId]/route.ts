@@ -7,7 +7,7 @@ import { runForActor } from '#lib/http/run-action'
 /** A message with its email, and what happened for each recipient. */
 export const GET = handle(readMessage, ({ actor, params, query }) => getWrittenMessage(actor, params, query.page))
 
-/** Saves, tries out, sends or stops a message. */
+/** Saves, tests, sends or stops a message. */
 export const POST = handle(changeMessage, ({ actor, params, body }) =>
   runForActor(actor, (organizer) => actOnMessage(organizer, params, body)),
 )
