@@ -3,8 +3,7 @@ import { operation, type Refusals } from '../http/handler/operation.ts'
 import { statusOfKind } from '../result.ts'
 import { REFUSALS, type RefusalCode } from './model/refusals.ts'
 import { boardCommand, boardParams, participantBody } from './model/schema.ts'
-import type { Earlier } from './view/carry.ts'
-import { boardView, meView } from './view/shape.ts'
+import { boardPage, earlierTopics } from './view/shape.ts'
 
 const refusals: Partial<Record<keyof Refusals, string[]>> = {}
 for (const code of Object.keys(REFUSALS) as RefusalCode[]) {
@@ -23,38 +22,9 @@ export const readBoard = operation({
   summary: 'Returns the board as this viewer may see it.',
   params: boardParams,
   identify: false,
-  answers: {
-    200: boardView.extend({
-      me: meView.nullable(),
-      kind: z.enum(['public', 'participant', 'moderator']),
-      present: z.int().min(0),
-      here: z.array(z.uuid()),
-      now: z.number(),
-      going: z.boolean(),
-      checkedIn: z.boolean(),
-      joinCode: z.string().nullable(),
-    }),
-  },
+  answers: { 200: boardPage },
   refusals: noSuchBoard,
 })
-
-const origin = {
-  boardId: id,
-  topicId: id,
-  title: z.string().exactOptional(),
-  by: z.string().exactOptional(),
-  guest: z.literal(true).exactOptional(),
-  anonymous: z.literal(true).exactOptional(),
-  meetings: z.array(
-    z.strictObject({
-      title: z.string(),
-      slug: z.string(),
-      date: z.iso.date(),
-      votes: z.int().min(0),
-      notes: z.boolean(),
-    }),
-  ),
-}
 
 export const readEarlier = operation({
   method: 'GET',
@@ -64,19 +34,7 @@ export const readEarlier = operation({
     'Returns topics from earlier boards: `waiting` can be carried over to this board, most votes first, and `carried` already were.',
   params: boardParams,
   identify: false,
-  answers: {
-    200: z.strictObject({
-      waiting: z.array(
-        z.strictObject({
-          ...origin,
-          title: z.string(),
-          details: z.string(),
-          mine: z.literal(true).exactOptional(),
-        }),
-      ),
-      carried: z.array(z.strictObject(origin)),
-    }) satisfies z.ZodType<Earlier>,
-  },
+  answers: { 200: earlierTopics },
   refusals: noSuchBoard,
 })
 

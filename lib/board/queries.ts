@@ -6,33 +6,19 @@ import { claimIfGuest } from './commands.ts'
 import type { Claim } from './identity.ts'
 import { accessOf } from './live/reader.ts'
 import { identify } from './live/viewers.ts'
-import { type Id, type Instant, participantOf, type Stage } from './model/state.ts'
-import { type ApiKind, apiKind } from './rules/policy.ts'
+import { type Id, participantOf, type Stage } from './model/state.ts'
+import { apiKind } from './rules/policy.ts'
 import { keepTime, serverNow } from './server-time.ts'
 import { type Found, findByJoinCode, readBoard, readHere } from './store/read.ts'
 import { ensureBoard } from './store/write.ts'
-import { type BoardView, type Me, view } from './view/view.ts'
+import type { BoardPage } from './view/shape.ts'
+import { view } from './view/view.ts'
 import { ownPart, plainCode } from './write/admission.ts'
 import { noSuchBoard } from './write/entrance.ts'
 import { localPeople } from './write/presence.ts'
 import { settleStartOf, settleTimeOf } from './write/timers.ts'
 
-/**
- * A board as one viewer sees it. `present` is how many people are connected; `here` lists them, except in the public
- * view. `now` is the server's time.
- */
-export type BoardPage = BoardView & {
-  me: Me | null
-  kind: ApiKind
-  present: number
-  here: Id[]
-  now: Instant
-  /** Whether this viewer has a confirmed RSVP. */
-  going: boolean
-  /** Whether this viewer was checked in, which lets them join the closed board. */
-  checkedIn: boolean
-  joinCode: string | null
-}
+export type { BoardPage } from './view/shape.ts'
 
 /**
  * The board for this viewer, from the database. Creates it if the event has none yet, runs the steps of the clock that

@@ -4,16 +4,23 @@ import { themeBody } from '../http/themes.ts'
 
 const seconds = z.int().min(0)
 
-const status = z.enum(['ok', 'degraded', 'stopping', 'down'])
+const status = z
+  .enum(['ok', 'degraded', 'stopping', 'down'])
+  .describe('`degraded`: the site serves requests, but a check has failed. `stopping` and `down`: it serves none.')
 
 const details = z.strictObject({
   status,
-  process: z.strictObject({ uptime: seconds, streams: seconds }),
-  database: z.enum(['up', 'read-only', 'down']),
+  process: z.strictObject({ uptime: seconds.describe('In seconds.'), streams: seconds }),
+  database: z
+    .enum(['up', 'read-only', 'down'])
+    .describe('`read-only` if writes fail: the disk is full, or the database is a standby.'),
   worker: z.enum(['up', 'down', 'unknown']),
-  queue: z.strictObject({ waiting: z.int(), failed: z.int(), oldest: seconds }).nullable(),
+  queue: z
+    .strictObject({ waiting: z.int(), failed: z.int(), oldest: seconds })
+    .nullable()
+    .describe('Background jobs, except those scheduled for later. `oldest` is an age in seconds.'),
   problems: z.array(z.strictObject({ check: z.string(), title: z.string(), advice: z.string() })),
-  freeBytes: z.number().nullable(),
+  freeBytes: z.number().nullable().describe('Free space on the disk of this server’s data folder.'),
   lastBackupAt: z.iso.datetime().nullable(),
 })
 

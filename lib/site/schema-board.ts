@@ -1,6 +1,5 @@
 import { z } from 'zod'
 import { LADDER_UNREAD, readLadder } from './rules-ladder.ts'
-import { admissions } from './view.ts'
 
 const range = (what: string, least: number, most: number) => `${what} can be ${least} to ${most} seconds.`
 
@@ -13,30 +12,44 @@ export function boardSeconds(what: string, least: number): z.ZodInt {
 /** Per topic. The last timebox repeats. */
 export const mostTimeboxes = 6
 
+const yesOrNo = z.boolean('Choose yes or no.')
+
 const rules = {
-  votesEach: z.int('Votes can be 1 to 10.').min(1, 'Votes can be 1 to 10.').max(10, 'Votes can be 1 to 10.'),
-  stacking: z.boolean('Choose yes or no.'),
-  votesHidden: z.boolean('Choose yes or no.'),
-  votesNamed: z.boolean('Choose yes or no.'),
-  topicsHidden: z.boolean('Choose yes or no.'),
-  authorsHidden: z.boolean('Choose yes or no.'),
-  selfVotes: z.boolean('Choose yes or no.'),
-  notesHidden: z.boolean('Choose yes or no.'),
-  chathamHouse: z.boolean('Choose yes or no.'),
-  earlyVoting: z.boolean('Choose yes or no.'),
-  admission: z.enum(admissions, 'Choose who can join.'),
+  votesEach: z
+    .int('Votes can be 1 to 10.')
+    .min(1, 'Votes can be 1 to 10.')
+    .max(10, 'Votes can be 1 to 10.')
+    .describe('Votes per person.'),
+  stacking: yesOrNo.describe('Whether people can give a topic more than one vote.'),
+  votesHidden: yesOrNo.describe('Whether vote counts stay secret until voting closes.'),
+  votesNamed: yesOrNo.describe('Whether participants see who voted for what, once they see the votes.'),
+  topicsHidden: yesOrNo.describe('Whether other people’s topics are hidden until voting starts.'),
+  authorsHidden: yesOrNo.describe('Whether authors are hidden until voting ends.'),
+  selfVotes: yesOrNo.describe('Whether people can vote for their own topics.'),
+  notesHidden: yesOrNo.describe('Whether only people who took part can read the board’s notes.'),
+  chathamHouse: yesOrNo.describe('The Chatham House Rule: no one sees who proposed, wrote or voted for what.'),
+  earlyVoting: yesOrNo.describe('Whether people can vote before the event.'),
+  admission: z
+    .enum(['guests', 'code', 'members', 'rsvps'], 'Choose who can join.')
+    .describe(
+      'Who can join. `guests`: anyone who gives a name. `code`: people with the board’s code or an RSVP. `members`: members. `rsvps`: only people with an RSVP.',
+    ),
   ladder: z
     .array(boardSeconds('A timebox', 5), 'List the timeboxes.')
     .min(1, 'A topic needs a timebox.')
-    .max(mostTimeboxes, `A topic can have up to ${mostTimeboxes} timeboxes.`),
+    .max(mostTimeboxes, `A topic can have up to ${mostTimeboxes} timeboxes.`)
+    .describe('The timeboxes of a topic, in seconds. The last one repeats.'),
   romanVoteSeconds: z
     .int(range('The thumb vote', 0, 300))
     .min(0, range('The thumb vote', 0, 300))
-    .max(300, range('The thumb vote', 0, 300)),
+    .max(300, range('The thumb vote', 0, 300))
+    .describe('How long a thumb vote is open. At 0, it is open until the moderator ends it.'),
 }
 
 /** The rules of a board as typed values. `siteSettings` parses those of a form. */
 export const boardRules = z.strictObject(rules)
+/** The rules of a board. A new board copies those of the site. */
+export type BoardDefaults = z.infer<typeof boardRules>
 
 /** Changes to some of the rules. */
 export const boardRuleChanges = z

@@ -1,40 +1,9 @@
 import type { Root } from 'hast'
 import type { HourCycle } from '../date-format.ts'
+import type { BoardDefaults } from './schema-board.ts'
 
-/**
- * Who can join a board: guests with a name; people with the board’s code or an RSVP; members; or only people with an RSVP.
- */
-export const admissions = ['guests', 'code', 'members', 'rsvps'] as const
-export type Admission = (typeof admissions)[number]
-
-/** The rules that new boards start with. */
-export type BoardDefaults = {
-  /** Votes per person, from 1 to 10. */
-  votesEach: number
-  /** Whether people can give a topic more than one vote. */
-  stacking: boolean
-  /** Whether vote counts stay secret until voting closes. */
-  votesHidden: boolean
-  /** Whether participants see who voted for what, once they see the votes. */
-  votesNamed: boolean
-  /** Whether other people's topics are hidden until voting starts. */
-  topicsHidden: boolean
-  /** Whether authors are hidden until voting ends. */
-  authorsHidden: boolean
-  /** Whether people can vote for their own topics. */
-  selfVotes: boolean
-  /** Whether only people who joined the board can read its notes. */
-  notesHidden: boolean
-  /** The Chatham House Rule: no one sees who proposed, wrote or voted for what. */
-  chathamHouse: boolean
-  /** Whether people can vote before the event. */
-  earlyVoting: boolean
-  admission: Admission
-  /** The timeboxes of a topic in seconds. The last one repeats. */
-  ladder: number[]
-  /** How long a Roman vote is open, in seconds. At 0, it is open until the moderator ends it. */
-  romanVoteSeconds: number
-}
+export type { BoardDefaults } from './schema-board.ts'
+export type Admission = BoardDefaults['admission']
 
 /** The sample community, a site that no one has set up, one that shows its first steps, or one past them. */
 export type SiteStage = 'sample' | 'empty' | 'starting' | 'ready'

@@ -34,41 +34,52 @@ export const participantName = label('The name', 60)
 /** The path parameters of every board route. */
 export const boardParams = z.object({ boardId: z.uuid().toLowerCase() })
 
-/** The body for joining a board. `id` becomes the participant's id. */
+/** The body for joining a board. */
 export const participantBody = z.strictObject({
-  id,
+  id: id.describe('A UUID that the client makes. It becomes the participant’s id.'),
   name: participantName,
-  /** Sent by a member's page, so that a member whose session has ended does not join as a guest. */
-  member: z.literal(true).optional(),
-  /** Sent by a page that joins for a member who has only opened it. That doesn't count as taking part. */
-  watching: z.literal(true).optional(),
-  /** The admission code, if the board requires one. */
-  code: z.string().max(40, 'That code is too long.').optional(),
+  member: z
+    .literal(true)
+    .optional()
+    .describe(
+      'Set this to join only as a member. If the session has ended, the request is refused instead of adding a guest.',
+    ),
+  watching: z
+    .literal(true)
+    .optional()
+    .describe('Set this for a member who has only opened the board. Joining then doesn’t count as taking part.'),
+  code: z
+    .string()
+    .max(40, 'That code is too long.')
+    .optional()
+    .describe('The admission code, if the board requires one.'),
 })
 
 const topicRef = { id, topicId: id }
 const personRef = { id, participantId: id }
-/** For actions: the participant who does it, and the due date. */
 const assigned = {
-  ownerId: id.nullable().exactOptional(),
-  due: dueDate.nullable().exactOptional(),
+  ownerId: id.nullable().exactOptional().describe('Only for actions: the participant who does it.'),
+  due: dueDate.nullable().exactOptional().describe('Only for actions: the due date.'),
 }
 const bare = <T extends string>(type: T) => z.strictObject({ id, type: z.literal(type) })
 const aTopic = <T extends string>(type: T) => z.strictObject({ ...topicRef, type: z.literal(type) })
 const aPerson = <T extends string>(type: T) => z.strictObject({ ...personRef, type: z.literal(type) })
-/**
- * The id of the timebox, topic or clock that the sender saw. A late command is refused instead of affecting the next
- * one.
- */
 const meant = z
   .uuid('This doesn’t say which timer or topic it’s for. If you pressed a button, reload the page.')
   .toLowerCase()
+  .describe(
+    'The timebox, topic or clock that the sender saw. A late command is refused instead of affecting the next one.',
+  )
 const ofTimebox = { id, timeboxId: meant }
 const aTimebox = <T extends string>(type: T) => z.strictObject({ ...ofTimebox, type: z.literal(type) })
 const aHand = <T extends string>(type: T) => z.strictObject({ ...personRef, topicId: meant, type: z.literal(type) })
 const phase = z.enum(['collecting', 'voting', 'discussing', 'closed'], 'Choose a phase.')
-/** On a closed board: one remaining topic, or all of them if null. */
-const stayed = <T extends string>(type: T) => z.strictObject({ id, type: z.literal(type), topicId: id.nullable() })
+const stayed = <T extends string>(type: T) =>
+  z.strictObject({
+    id,
+    type: z.literal(type),
+    topicId: id.nullable().describe('An undiscussed topic of a closed board, or null for all of them.'),
+  })
 const paperCount = z.int('Enter a whole number.').min(0, 'Enter 0 or more.').max(500, 'Enter 500 or less.')
 const oneToTwelve = (error: string) => z.int(error).min(1, error).max(MOST_TABLES, error)
 const table = oneToTwelve(`Choose a table from 1 to ${MOST_TABLES}.`)
@@ -108,8 +119,9 @@ export const boardCommand = z.discriminatedUnion(
       id,
       type: z.literal('set-phase'),
       phase,
-      /** The current phase, as the sender saw it. Refused if the board is in another phase by now. */
-      from: phase.exactOptional(),
+      from: phase
+        .exactOptional()
+        .describe('The phase that the sender saw. The command is refused if the board is in another phase by now.'),
     }),
     bare('reopen'),
     z.strictObject({ id, type: z.literal('start-clock'), seconds: boardSeconds('The time', 10) }),
@@ -126,8 +138,7 @@ export const boardCommand = z.discriminatedUnion(
     z.strictObject({
       ...topicRef,
       type: z.literal('start-topic'),
-      /** By default 1. */
-      table: table.exactOptional(),
+      table: table.exactOptional().describe('The default is 1.'),
     }),
     aTimebox('pause-timebox'),
     aTimebox('resume-timebox'),
@@ -166,8 +177,7 @@ export const boardCommand = z.discriminatedUnion(
     z.strictObject({
       ...personRef,
       type: z.literal('remove-participant'),
-      /** Also removes their topics and lines. */
-      words: z.literal(true).exactOptional(),
+      words: z.literal(true).exactOptional().describe('Also removes their topics and notes.'),
     }),
     aPerson('readmit-participant'),
     aPerson('make-moderator'),

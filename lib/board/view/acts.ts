@@ -1,21 +1,8 @@
-import { type Act, type Board, type Id, type Instant, votesAreHidden } from '../model/state.ts'
+import { type Act, type Board, votesAreHidden } from '../model/state.ts'
 import type { ViewKind } from '../rules/policy.ts'
+import type { ActView } from './shape.ts'
 
-/**
- * An entry of the moderator log. Participants see who did it (`by`, `undoneBy`) and to whom (`target`). `by` is null if
- * a vote decided.
- */
-export type ActView = {
-  id: Id
-  kind: string
-  by: Id | null
-  target: Id | null
-  at: Instant
-  /** In a split room: the table that it was about. */
-  table?: number
-  undone?: true
-  undoneBy?: Id
-}
+export type { ActView } from './shape.ts'
 
 const aboutPeople = (kind: string) =>
   kind.endsWith('participant') || kind.endsWith('moderator') || kind.endsWith('person')

@@ -1,27 +1,9 @@
-import type { Id, Privacy } from '../model/state.ts'
+import type { Privacy } from '../model/state.ts'
 import { type Attendee, seesNames, type ViewKind, viewKind } from '../rules/policy.ts'
 import { HIDDEN_NAME } from './hidden.ts'
+import type { Origin } from './shape.ts'
 
-/**
- * A meeting at which a topic was not discussed: its date, the votes that the topic had there, and whether there are
- * notes.
- */
-export type EarlierMeeting = { title: string; slug: string; date: string; votes: number; notes: boolean }
-
-/**
- * Who first proposed a topic, and the meetings at which it was not discussed, oldest first. `title` is its first title,
- * missing if a moderator has hidden it on either board.
- */
-export type Origin = { title?: string; by?: string; guest?: true; anonymous?: true; meetings: EarlierMeeting[] }
-
-/** A topic of an earlier board, and where it came from. */
-type CameFrom = Origin & { boardId: Id; topicId: Id }
-
-/** A topic of an earlier board that can be carried over, with its current title. `mine` is only sent to its author. */
-export type EarlierTopic = CameFrom & { title: string; details: string; mine?: true }
-
-/** What one viewer sees of earlier boards: topics that can be carried over, and the origin of topics that were. */
-export type Earlier = { waiting: EarlierTopic[]; carried: CameFrom[] }
+export type { Earlier, EarlierTopic, Origin } from './shape.ts'
 
 /** One meeting in a topic's history. `title` is null if that board no longer shows it. */
 export type Step = {

@@ -1,11 +1,9 @@
 import type { Board, Id, Line, Topic } from '../model/state.ts'
+import type { OwnHidden } from './shape.ts'
 
 /** Replaces texts and names that a moderator has hidden. */
 export const HIDDEN_TEXT = 'Hidden by a moderator'
 export const HIDDEN_NAME = 'Someone'
-
-/** A participant's own text that a moderator has hidden. Only its author and moderators can read it. */
-export type OwnHidden = { id: Id; title: string; details: string } | { id: Id; text: string }
 
 type Words = 'title' | 'details' | 'text' | 'name'
 const SHOWN = { title: HIDDEN_TEXT, details: '', text: HIDDEN_TEXT, name: HIDDEN_NAME } as const

@@ -1,20 +1,8 @@
-import { type Board, type Id, isSecret, type LineKind, lineIn, topicIn } from '../model/state.ts'
+import { type Board, isSecret, lineIn, topicIn } from '../model/state.ts'
 import { seesNames, seesNotes, type ViewKind } from '../rules/policy.ts'
 import { veiled } from './hidden.ts'
 import { SECRET_TEXT } from './secret.ts'
-
-/** A line of notes as one kind of viewer sees it. */
-export type LineView = {
-  id: Id
-  topicId: Id
-  kind: LineKind
-  text: string
-  authorId?: Id
-  ownerId?: Id
-  due?: string
-  hidden?: true
-  pending?: true
-}
+import type { LineView, TakeawayView } from './shape.ts'
 
 /** The lines as one kind of viewer sees them. Lines of a merged topic appear under the other topic. */
 export function viewLines(board: Board, kind: ViewKind): LineView[] {
@@ -34,9 +22,6 @@ export function viewLines(board: Board, kind: ViewKind): LineView[] {
   }
   return shown
 }
-
-/** A takeaway of the closing round, as one kind of viewer sees it. */
-export type TakeawayView = Pick<LineView, 'id' | 'text' | 'authorId' | 'hidden' | 'pending'>
 
 /** The takeaways of the closing round, oldest first. They have the same readers as the other lines. */
 export function viewClosing(board: Board, kind: ViewKind): TakeawayView[] {

@@ -2,19 +2,7 @@ import { type Board, type Id, isRemoved, type Participant } from '../model/state
 import { seatOf } from '../model/tables.ts'
 import type { ViewKind } from '../rules/policy.ts'
 import { veiled } from './hidden.ts'
-
-/** A participant. Removed ones are sent to moderators only. */
-export type PersonView = {
-  id: Id
-  name: string
-  guest: boolean
-  moderates?: true
-  /** The place in their table's speaking queue, from 1. */
-  hand?: number
-  /** The table that they chose. A closed board doesn't say. */
-  table?: number
-  hidden?: true
-}
+import type { PersonView } from './shape.ts'
 
 type People = {
   people: PersonView[]

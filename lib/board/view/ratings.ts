@@ -1,10 +1,10 @@
 import type { Board } from '../model/state.ts'
+import type { Ratings } from './shape.ts'
+
+export type { Ratings } from './shape.ts'
 
 /** Fewer ratings than this are not shown: with two, each person could work out the other's. */
 export const FEWEST_RATINGS = 3
-
-/** How many people rated the meeting and, if there are enough, how often each value from 1 to 5 was given. */
-export type Ratings = { count: number; values: number[] | null }
 
 /** The ratings of a meeting, as everyone sees them. */
 export function viewRatings({ participants }: Pick<Board, 'participants'>): Ratings {

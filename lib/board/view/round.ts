@@ -1,24 +1,8 @@
-import { type Board, type Id, type Instant, type Outcome, type Round, topicIn } from '../model/state.ts'
+import { type Board, type Round, topicIn } from '../model/state.ts'
 import { roundAt, seatOf } from '../model/tables.ts'
 import type { ViewKind } from '../rules/policy.ts'
-import { type Tally, tallyOf } from '../rules/roman.ts'
-
-/**
- * The open Roman vote, or the last one. Everyone sees the tally once it is closed. If it stays open until the
- * moderator decides, the moderator sees the tally before.
- */
-export type RoundView = {
-  id: Id
-  topicId: Id
-  open: boolean
-  endsAt: Instant | null
-  headCount: number
-  thumbs: number
-  tally: Tally | null
-  outcome: Outcome | null
-  /** When the outcome takes effect. Null if it does not, or already has. */
-  actsAt: Instant | null
-}
+import { tallyOf } from '../rules/roman.ts'
+import type { RoundView } from './shape.ts'
 
 /** A table's Roman vote as one kind of viewer sees it. */
 export function viewRound(board: Board, kind: ViewKind, table: number): RoundView | null {

@@ -1,10 +1,8 @@
 import { type Board, type Id, isSecret, type Topic } from '../model/state.ts'
+import type { OwnSecret } from './shape.ts'
 
 /** Replaces the texts that only their author and moderators may read yet. */
 export const SECRET_TEXT = 'Hidden until voting starts'
-
-/** A participant's own topic that other participants may not read yet. */
-export type OwnSecret = { id: Id; title: string; details: string }
 
 /** A participant's own topics that others may not read yet, or null if there are none. */
 export function ownSecrets(board: Pick<Board, 'stage' | 'settings' | 'topics'>, authorId: Id): OwnSecret[] | null {

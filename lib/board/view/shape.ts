@@ -1,179 +1,280 @@
 import { z } from 'zod'
 import { boardRules } from '../../site/schema-board.ts'
-import type { Current, PhaseClock } from '../model/state.ts'
-import type { ActView } from './acts.ts'
-import type { BoardView, LineView, Me, PersonView, RoundView, TableView, Tally, TopicView } from './view.ts'
+import type { Carried, Current, PhaseClock } from '../model/state.ts'
+import type { Tally } from '../rules/roman.ts'
 
-// The schema of the board's view for the OpenAPI document. It has its own file because browsers do not need it.
-
-/** Does not compile if the type has a key that the schema lacks. */
-const shapeOf =
-  <T>() =>
-  <S extends { [K in keyof T]-?: z.ZodType }>(shape: S) =>
-    z.strictObject(shape)
+// The schemas of the board's views, for the OpenAPI document, and the types that are inferred from them. Code that
+// runs in browsers must use `import type`, so that Zod stays out of its bundle.
 
 const id = z.uuid()
 const count = z.int().min(0)
-const instant = z.number()
+const instant = z.number().describe('Milliseconds since 1970.')
+const flag = z.literal(true).exactOptional()
+const topicText = { id, title: z.string(), details: z.string() }
 
-const current = shapeOf<Current>()({
+const current = z.strictObject({
   topicId: id,
   timebox: z.strictObject({
     id,
     number: count,
     lengthMs: z.number(),
-    endsAt: instant.nullable(),
-    leftMs: z.number().nullable(),
+    endsAt: instant.nullable().describe('Set while the timebox runs.'),
+    leftMs: z.number().nullable().describe('Set while the timebox is paused.'),
   }),
-  clockStartedAt: instant.nullable(),
-  roundId: id.nullable(),
+  clockStartedAt: instant.nullable().describe('Null while the timebox is paused.'),
+  roundId: id.nullable().describe('The thumb vote, once time is up.'),
 }) satisfies z.ZodType<Current>
 
-const thumb = z.enum(['up', 'sideways', 'down'])
+const clock = z.strictObject({ id, lengthMs: z.number(), endsAt: instant }) satisfies z.ZodType<PhaseClock>
 const tally = z.strictObject({ up: count, sideways: count, down: count }) satisfies z.ZodType<Tally>
-
-const round = shapeOf<RoundView>()({
-  id,
+const carried = z.strictObject({
+  boardId: id,
   topicId: id,
-  open: z.boolean(),
-  endsAt: instant.nullable(),
-  headCount: count,
-  thumbs: count,
-  tally: tally.nullable(),
-  outcome: z.enum(['continue', 'move-on', 'undecided']).nullable(),
-  actsAt: instant.nullable(),
-}) satisfies z.ZodType<RoundView>
+  own: z.boolean().describe('Whether its author carried it over. False while authors are hidden.'),
+}) satisfies z.ZodType<Carried>
 
-const table = shapeOf<TableView>()({
-  id: z.string(),
+const round = z
+  .strictObject({
+    id,
+    topicId: id,
+    open: z.boolean(),
+    endsAt: instant.nullable().describe('Null if the vote stays open until the moderator decides.'),
+    headCount: count.describe('How many participants were present when the vote opened.'),
+    thumbs: count.describe('How many participants have voted.'),
+    tally: tally.nullable().describe('Null while the vote is open, except for moderators if it has no time limit.'),
+    outcome: z
+      .enum(['continue', 'move-on', 'undecided'])
+      .nullable()
+      .describe('`undecided` leaves the decision to the moderator.'),
+    actsAt: instant.nullable().describe('When the outcome takes effect. Null if it will not, or already has.'),
+  })
+  .describe('The open thumb vote, or else the last one.')
+export type RoundView = z.infer<typeof round>
+
+// A table has no vote counts, because they would reveal the ballot of a person who changes tables.
+const table = z.strictObject({
+  id: z.string().describe('The table’s number as text. Patches use it as the key.'),
   number: count,
-  people: count,
+  people: count.describe('How many people chose this table.'),
   hands: count,
   current: current.nullable(),
   round: round.nullable(),
   speakerId: id.nullable(),
-  undoable: id.nullable(),
-}) satisfies z.ZodType<TableView>
+  undoable: id.nullable().describe('The table’s last entry in the moderator log, if it can be undone.'),
+})
+export type TableView = z.infer<typeof table>
 
-const topic = shapeOf<Omit<TopicView, 'pending' | 'elsewhere'>>()({
-  id,
-  title: z.string(),
-  details: z.string(),
+const topic = z.strictObject({
+  ...topicText,
   status: z.enum(['open', 'discussing', 'discussed', 'parked', 'merged', 'removed']),
   position: count,
-  authorId: id.exactOptional(),
-  anonymous: z.literal(true).exactOptional(),
-  votes: count.exactOptional(),
-  guestVotes: count.exactOptional(),
-  paperVotes: count.exactOptional(),
-  voters: z.array(id).exactOptional(),
-  interest: count.exactOptional(),
+  authorId: id
+    .exactOptional()
+    .describe('Missing for anonymous topics and in views without names. Only for moderators while authors are hidden.'),
+  anonymous: flag,
+  votes: count.exactOptional().describe('Includes paper votes. Missing while votes are hidden.'),
+  guestVotes: count.exactOptional().describe('How many votes are from guests. Only for moderators.'),
+  paperVotes: count.exactOptional().describe('Votes that a moderator entered. Moderators always see them.'),
+  voters: z.array(id).exactOptional().describe('Only if the board shows who voted for what.'),
+  interest: count.exactOptional().describe('The votes that the topic had before votes were reset.'),
   merged: z
-    .array(z.strictObject({ id, title: z.string(), details: z.string(), hidden: z.literal(true).exactOptional() }))
-    .exactOptional(),
-  placed: z.literal(true).exactOptional(),
-  dropped: z.literal(true).exactOptional(),
-  introducerId: id.exactOptional(),
-  introduced: z.literal(true).exactOptional(),
-  carried: z.strictObject({ boardId: id, topicId: id, own: z.boolean() }).exactOptional(),
-  spentMs: z.number(),
-  continued: count,
+    .array(z.strictObject({ ...topicText, hidden: flag }))
+    .exactOptional()
+    .describe('The topics that were merged into this one.'),
+  placed: flag.describe('A moderator set its place in the order, regardless of votes.'),
+  dropped: flag.describe('The topic is not carried over to the next meeting.'),
+  introducerId: id.exactOptional().describe('The participant who introduces the topic.'),
+  introduced: flag.describe('Someone introduces the topic. Replaces `introducerId` in views without names.'),
+  carried: carried.exactOptional().describe('The topic of an earlier board that this one was copied from.'),
+  spentMs: z.number().describe('The time spent on the topic, without pauses and the running timebox.'),
+  continued: count.describe('How often the topic got another timebox.'),
   discussedOrder: count.nullable(),
-  table: count.exactOptional(),
-  hidden: z.literal(true).exactOptional(),
-  secret: z.literal(true).exactOptional(),
-}) satisfies z.ZodType<TopicView>
+  table: count.exactOptional().describe('In a split room: the table at which the topic is or was discussed.'),
+  hidden: flag.describe('A moderator has hidden the topic. Only moderators get its text; others get a placeholder.'),
+  secret: flag.describe('The text is a placeholder until voting starts. The author finds the text in `me.secrets`.'),
+})
+export type TopicView = z.infer<typeof topic> & {
+  /** Set in the browser: the number of another table, at which the topic's introducer or author sits. */
+  elsewhere?: number
+  /** Set in the browser: the topic was proposed or edited here, and is not saved yet. */
+  pending?: true
+}
 
-const line = shapeOf<Omit<LineView, 'pending'>>()({
+const line = z.strictObject({
   id,
   topicId: id,
   kind: z.enum(['note', 'takeaway', 'decision', 'action', 'link']),
   text: z.string(),
   authorId: id.exactOptional(),
-  ownerId: id.exactOptional(),
+  ownerId: id.exactOptional().describe('For actions: the participant who does it.'),
   due: z.iso.date().exactOptional(),
-  hidden: z.literal(true).exactOptional(),
-}) satisfies z.ZodType<LineView>
+  hidden: flag,
+})
+export type LineView = z.infer<typeof line> & { pending?: true }
 
-const person = shapeOf<PersonView>()({
+const takeaway = line.pick({ id: true, text: true, authorId: true, hidden: true })
+/** A takeaway of the closing round. */
+export type TakeawayView = z.infer<typeof takeaway> & { pending?: true }
+
+const person = z.strictObject({
   id,
   name: z.string(),
   guest: z.boolean(),
-  moderates: z.literal(true).exactOptional(),
-  hand: count.exactOptional(),
-  table: count.exactOptional(),
-  hidden: z.literal(true).exactOptional(),
-}) satisfies z.ZodType<PersonView>
+  moderates: flag,
+  hand: count.exactOptional().describe('Their place in the speaking queue of their table, from 1.'),
+  table: count.exactOptional().describe('The table that they chose. Missing on a closed board.'),
+  hidden: flag,
+})
+export type PersonView = z.infer<typeof person>
 
-const clock = shapeOf<PhaseClock>()({ id, lengthMs: z.number(), endsAt: instant }) satisfies z.ZodType<PhaseClock>
-
-const act = shapeOf<ActView>()({
+const act = z.strictObject({
   id,
   kind: z.string(),
-  by: id.nullable(),
-  target: id.nullable(),
+  by: id.nullable().describe('The participant who did it. Null if a vote decided, or if this viewer may not know.'),
+  target: id.nullable().describe('The topic, note or participant that it affected, if this viewer may know.'),
   at: instant,
-  table: count.exactOptional(),
-  undone: z.literal(true).exactOptional(),
+  table: count.exactOptional().describe('In a split room: the table that it affected.'),
+  undone: flag,
   undoneBy: id.exactOptional(),
-}) satisfies z.ZodType<ActView>
+})
+/** An entry of the moderator log. */
+export type ActView = z.infer<typeof act>
 
-export const boardView = shapeOf<BoardView>()({
+const ratings = z.strictObject({
+  count: count.describe('How many people rated the meeting.'),
+  values: z.array(count).nullable().describe('How often each rating from 1 to 5 was given. Null if too few rated.'),
+})
+export type Ratings = z.infer<typeof ratings>
+
+const boardView = z.strictObject({
   version: count,
   stage: z.enum(['before', 'running', 'closed']),
   phase: z.enum(['collecting', 'voting', 'discussing', 'closed']),
   proposing: z.boolean(),
   voting: z.boolean(),
-  votesHidden: z.boolean(),
+  votesHidden: z.boolean().describe('Whether votes are hidden now.'),
   settings: boardRules,
-  locked: z.boolean(),
+  locked: z.boolean().describe('Whether the board is closed to new participants.'),
   closedAt: instant.nullable(),
-  clock: clock.nullable(),
-  done: count,
-  paperVoters: count,
+  clock: clock.nullable().describe('A countdown for proposing or voting. Nothing happens automatically at its end.'),
+  done: count.describe('How many participants have said that they are done voting, whether or not they voted.'),
+  paperVoters: count.describe('How many people without a device the moderator enters votes for.'),
   speakerId: id.nullable(),
-  deputyId: id.nullable(),
-  cancelled: z.boolean(),
-  current: current.nullable(),
+  deputyId: id.nullable().describe('The acting moderator, who stands in while no moderator is connected.'),
+  cancelled: z.boolean().describe('Whether the event was canceled. The board is then read-only, as if it were closed.'),
+  current: current.nullable().describe('The topic that is being discussed.'),
   round: round.nullable(),
-  tables: z.array(table).exactOptional(),
-  counts: z.strictObject({ people: count, guests: count, hands: count, topics: count, text: count }),
-  topics: z.array(topic),
-  lines: z.array(line),
-  closing: z.array(line.pick({ id: true, text: true, authorId: true, hidden: true })).exactOptional(),
-  notesWithheld: z.boolean(),
+  tables: z
+    .array(table)
+    .exactOptional()
+    .describe('Only while the room is split. Then `current`, `round` and `speakerId` are those of table 1.'),
+  counts: z.strictObject({
+    people: count,
+    guests: count,
+    hands: count,
+    topics: count,
+    text: count.describe('The length of all texts on the board, including hidden ones.'),
+  }),
+  topics: z.array(topic).describe('In the order in which they are shown.'),
+  lines: z.array(line).describe('The notes of all topics.'),
+  closing: z.array(takeaway).exactOptional().describe('The takeaways of the closing round. Missing if there are none.'),
+  notesWithheld: z
+    .boolean()
+    .describe('Whether `lines` is empty and `closing` is missing because notes are only for people who took part.'),
   people: z.array(person),
-  acts: z.array(act),
-  undoable: id.nullable(),
-  ratings: z.strictObject({ count, values: z.array(count).nullable() }),
-  removed: z.array(person),
-}) satisfies z.ZodType<BoardView>
+  acts: z.array(act).describe('The moderator log, oldest first.'),
+  undoable: id.nullable().describe('The entry of the moderator log that can be undone now.'),
+  ratings: ratings.describe('The ratings of the meeting, on a closed board.'),
+  removed: z.array(person).describe('The participants who were removed from the board. Only for moderators.'),
+})
+type BrowserLists = { topics: TopicView[]; lines: LineView[]; closing?: TakeawayView[] }
+/** What all viewers of one kind see. Its lists also allow the fields that only the browser sets. */
+export type BoardView = Omit<z.infer<typeof boardView>, keyof BrowserLists> & BrowserLists
 
-export const meView = shapeOf<Me>()({
+const ownHidden = z.union([z.strictObject(topicText), z.strictObject({ id, text: z.string() })])
+/** A participant's own topic or line that a moderator has hidden. */
+export type OwnHidden = z.infer<typeof ownHidden>
+
+const ownSecret = z.strictObject(topicText)
+/** A participant's own topic that other participants may not read yet. */
+export type OwnSecret = z.infer<typeof ownSecret>
+
+const me = z.strictObject({
   id,
   name: z.string(),
   guest: z.boolean(),
   moderator: z.boolean(),
   removed: z.boolean(),
-  votes: z.array(id),
-  votesLeft: count,
-  released: z.array(z.strictObject({ topicId: id, intoId: id, votes: count })),
-  done: z.boolean(),
+  votes: z.array(id).describe('A topic id for each of their votes, in order of `position`.'),
+  votesLeft: count.describe('Votes on discussed topics can be used again.'),
+  released: z
+    .array(z.strictObject({ topicId: id, intoId: id, votes: count }))
+    .describe('The votes that they got back when topics were merged.'),
+  done: z.boolean().describe('Whether they have said that they are done voting.'),
   topicsLeft: count,
   linesLeft: count,
-  topics: z.array(id),
-  thumb: thumb.nullable(),
-  rating: z.int().min(1).max(5).nullable(),
-  takeaway: z.strictObject({ id, text: z.string() }).exactOptional(),
-  code: z.string().exactOptional(),
+  topics: z.array(id).describe('Their own topics, in order of `position`.'),
+  thumb: z.enum(['up', 'sideways', 'down']).nullable(),
+  rating: z.int().min(1).max(5).nullable().describe('Their rating of the meeting.'),
+  takeaway: z.strictObject({ id, text: z.string() }).exactOptional().describe('Their takeaway of the closing round.'),
+  code: z.string().exactOptional().describe('The admission code, if the board requires one. Only for moderators.'),
   hidden: z
-    .array(
-      z.union([
-        z.strictObject({ id, title: z.string(), details: z.string() }),
-        z.strictObject({ id, text: z.string() }),
-      ]),
-    )
-    .exactOptional(),
-  secrets: z.array(z.strictObject({ id, title: z.string(), details: z.string() })).exactOptional(),
-  unnamed: z.array(id).exactOptional(),
-}) satisfies z.ZodType<Me>
+    .array(ownHidden)
+    .exactOptional()
+    .describe('Their own texts that a moderator has hidden, if any. Missing for moderators, who see all texts.'),
+  secrets: z
+    .array(ownSecret)
+    .exactOptional()
+    .describe('Their own topics that others may not read yet, if any. Missing for moderators, who see all texts.'),
+  unnamed: z
+    .array(id)
+    .exactOptional()
+    .describe('Under the Chatham House Rule: their own notes, and the topics that they offered to introduce.'),
+})
+/** What only one participant sees. No other view depends on it. */
+export type Me = z.infer<typeof me>
+
+export const boardPage = boardView.extend({
+  me: me.nullable().describe('What only this participant sees. Null before they have joined.'),
+  kind: z.enum(['public', 'participant', 'moderator']).describe('Which view of the board this is.'),
+  present: count.describe('How many participants are connected.'),
+  here: z.array(id).describe('The connected participants. Empty in the public view.'),
+  now: instant.describe('The server’s time, in milliseconds since 1970.'),
+  going: z.boolean().describe('Whether this viewer has a confirmed RSVP.'),
+  checkedIn: z.boolean().describe('Whether this viewer was checked in, which lets them join the closed board.'),
+  joinCode: z.string().nullable(),
+})
+/** A board as one viewer sees it. */
+export type BoardPage = BoardView & Omit<z.infer<typeof boardPage>, keyof BoardView>
+
+const earlierMeeting = z.strictObject({
+  title: z.string(),
+  slug: z.string(),
+  date: z.iso.date(),
+  votes: count.describe('The votes that the topic had at that meeting.'),
+  notes: z.boolean().describe('Whether that meeting has notes.'),
+})
+
+const carriedTopic = z.strictObject({
+  boardId: id,
+  topicId: id,
+  title: z.string().exactOptional().describe('Its first title. Missing if a moderator has hidden it on either board.'),
+  by: z.string().exactOptional().describe('The name of the person who first proposed it, if this viewer may know.'),
+  guest: flag,
+  anonymous: flag,
+  meetings: z.array(earlierMeeting).describe('The meetings at which it was not discussed, oldest first.'),
+})
+/** Who first proposed a topic, and the meetings at which it was not discussed. */
+export type Origin = Omit<z.infer<typeof carriedTopic>, 'boardId' | 'topicId'>
+
+const earlierTopic = carriedTopic.extend({
+  title: z.string().describe('Its current title.'),
+  details: z.string(),
+  mine: flag.describe('This viewer is its author.'),
+})
+/** A topic of an earlier board that can be carried over. */
+export type EarlierTopic = z.infer<typeof earlierTopic>
+
+export const earlierTopics = z.strictObject({ waiting: z.array(earlierTopic), carried: z.array(carriedTopic) })
+/** What one viewer sees of earlier boards: topics that can be carried over, and the origin of topics that were. */
+export type Earlier = z.infer<typeof earlierTopics>

@@ -1,65 +1,9 @@
 import { countVotes, inOrder, introducerOf, type Votes } from '../model/order.ts'
-import {
-  authorsAreHidden,
-  type Board,
-  type Carried,
-  type Id,
-  isSecret,
-  type Topic,
-  type TopicStatus,
-  votesAreHidden,
-} from '../model/state.ts'
+import { authorsAreHidden, type Board, type Id, isSecret, type Topic, votesAreHidden } from '../model/state.ts'
 import { seesNames, type ViewKind } from '../rules/policy.ts'
 import { veiled } from './hidden.ts'
 import { SECRET_TEXT } from './secret.ts'
-
-/** A topic as one kind of viewer sees it. */
-export type TopicView = {
-  id: Id
-  title: string
-  details: string
-  status: TopicStatus
-  position: number
-  /** Missing on anonymous topics and in views without names. While authors are hidden, only moderators get it. */
-  authorId?: Id
-  anonymous?: true
-  /** Missing while votes are hidden. Includes paper votes. */
-  votes?: number
-  /** For moderators. */
-  guestVotes?: number
-  /** Moderators, who entered them, always see them. */
-  paperVotes?: number
-  /** If the board shows who voted for what. */
-  voters?: Id[]
-  /** Votes from before they were reset. */
-  interest?: number
-  /** The topics that were merged into it. */
-  merged?: { id: Id; title: string; details: string }[]
-  /** Its place was set by the moderator, not by votes. */
-  placed?: true
-  /** The participant who introduces it. Missing in views without names, which only tell that there is one. */
-  introducerId?: Id
-  introduced?: true
-  /** Not carried over to the next meeting. */
-  dropped?: true
-  /** The topic of an earlier board that it was copied from. */
-  carried?: Carried
-  spentMs: number
-  continued: number
-  discussedOrder: number | null
-  /** Hidden by a moderator. Everyone else gets a sentence that says so instead of the title. */
-  hidden?: true
-  /**
-   * This viewer may not read it yet: only its author and moderators may. Authors get their words with their own part.
-   */
-  secret?: true
-  /** The table at which it is or was discussed, in a split room. */
-  table?: number
-  /** In the browser: it goes with someone at this other table. */
-  elsewhere?: number
-  /** Proposed or edited in this browser, not saved yet. */
-  pending?: true
-}
+import type { TopicView } from './shape.ts'
 
 /** The topics as one kind of viewer sees them, in the order in which they are shown. */
 export function viewTopics(board: Board, kind: ViewKind, cancelled: boolean): TopicView[] {

@@ -1,6 +1,5 @@
 import type { Board, Id } from '../model/state.ts'
-import type { LineView } from './lines.ts'
-import type { TopicView } from './topics.ts'
+import type { LineView, TopicView } from './shape.ts'
 
 // Under the Chatham House Rule the shared views name no one. People still need to know what is theirs, to edit it.
 
