@@ -22,12 +22,12 @@ export const readNotes = operation({
           photos: z.array(z.strictObject({ url: z.string(), alt: z.string(), width: z.int(), height: z.int() })),
           recordingUrl: z.string().nullable(),
           slidesUrl: z.string().nullable(),
-          /** How many people came, if an editor has entered it. */
-          came: z.int().nullable(),
+          came: z.int().nullable().describe('How many people attended. Null unless an editor has entered it.'),
         })
         .nullable(),
-      /** Words in the notes that a moderator has hidden on the board since. */
-      hiddenWords: z.array(z.string()),
+      hiddenWords: z
+        .array(z.string())
+        .describe('Texts that a moderator has hidden on the board, but that are still in the notes.'),
     }),
   },
   refusals: { 401: ['sign-in-first'], 403: ['not-your-notes'], 404: ['no-such-event'] },

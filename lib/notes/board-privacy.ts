@@ -7,10 +7,10 @@ import { listSeatedNames } from '../events/guests/store-names.ts'
 import { mayEditNotes } from './policy.ts'
 import { readMeeting } from './store.ts'
 
-/** What the editor needs to say what is public. `names` are those to point out under the Chatham House Rule. */
+/** What the notes editor needs to explain what is public. It flags the `names` under the Chatham House Rule. */
 export type BoardRecord = Privacy & { hasNotes: boolean; eventIsDraft: boolean; names: string[] }
 
-/** What an event's board shows beside the published notes. Null unless the actor edits those notes. */
+/** The privacy settings of an event's board, and the attendees' names. Null unless the actor may edit the notes. */
 export async function getBoardRecord(actor: Actor, eventId: string): Promise<BoardRecord | null> {
   const meeting = await readMeeting(db(), { id: eventId })
   if (!meeting || !mayEditNotes(actor, meeting)) return null
@@ -25,9 +25,10 @@ export async function getBoardRecord(actor: Actor, eventId: string): Promise<Boa
 }
 
 /**
- * The names of everyone who may have been at an event, besides its guests. People can speak without touching the board, so that is
- * everyone with a role, and everyone who took part on the board, joined it before the end, or wrote on it. Under the Chatham House
- * Rule, someone who never opened the board is left out: their name would show that they proposed a topic.
+ * The names of everyone who may have attended an event, apart from its guests with a seat. People can speak without
+ * using the board, so this includes everyone with a role, and everyone who took part on the board, joined it before the
+ * end, or wrote on it. Under the Chatham House Rule, someone who never opened the board is left out, because their name
+ * would reveal that they proposed a topic.
  */
 async function listOtherNames(eventId: string): Promise<string[]> {
   const found = await db().$queryRaw<{ name: string }[]>`
@@ -45,7 +46,7 @@ async function listOtherNames(eventId: string): Promise<string[]> {
   return found.map(({ name }) => name)
 }
 
-/** Applies the choices that come with a save of the notes. The caller checks who may. */
+/** Saves the board privacy settings that were sent with the notes, and logs a change. The caller checks permission. */
 export async function keepPrivacy(tx: Tx, actor: Actor, eventId: string, privacy: Partial<Privacy>): Promise<void> {
   if (await setPrivacy(tx, eventId, privacy))
     await recordAct(tx, actor, { act: 'notes-privacy-changed', subject: 'notes', subjectId: eventId })

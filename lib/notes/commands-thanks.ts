@@ -5,8 +5,8 @@ import { enqueueMails, mailBatch } from '../mail/outbox.ts'
 import { sendRequestedNotes } from './requests/commands.ts'
 
 /**
- * The job `thank-guests`: emails published notes to the guests of the event, and to those who asked for them, once.
- * Idempotent, also with two workers.
+ * The job `thank-guests`: emails the published notes once to the event's guests and to everyone who requested them.
+ * Idempotent, even with two workers.
  */
 export async function thankGuests(eventId: string): Promise<void> {
   const event = await db().event.findUnique({ where: { id: eventId }, select: { overAt: true } })
@@ -16,12 +16,12 @@ export async function thankGuests(eventId: string): Promise<void> {
   await sendRequestedNotes(eventId)
 }
 
-/** Schedules the job `thank-guests`, or moves it. */
+/** Schedules the job `thank-guests`, or reschedules it if it is already queued. */
 export function thankAt(tx: Tx, eventId: string, runAt: Date): Promise<void> {
   return enqueueJob(tx, 'thank-guests', { eventId }, { key: `thanks:${eventId}`, runAt })
 }
 
-/** After a board is closed: notes that were published during the event need not wait for its planned end. */
+/** Runs after a board is closed. Sends notes that are already published now, instead of at the event's planned end. */
 export async function thankSooner(eventId: string): Promise<void> {
   const queued = await db().$queryRaw<
     unknown[]

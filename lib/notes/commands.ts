@@ -25,7 +25,9 @@ import type { NotesExtras, NotesStatus } from './view.ts'
 const noNotes = () => fail('not-found', 'no-notes', 'This event has no notes yet.')
 const notPublished = () => fail('conflict', 'not-published', 'These notes aren’t published.')
 
-/** Runs after a board is closed. If someone has saved notes already, their editors hear what the board adds. */
+/**
+ * Drafts the notes after a board is closed. If a saved draft lacks items from the board, emails its editors instead.
+ */
 export async function draftFromBoard(boardId: string): Promise<void> {
   await transaction(async (tx) => {
     const { meeting, board } = await refresh(tx, boardId)
@@ -34,22 +36,25 @@ export async function draftFromBoard(boardId: string): Promise<void> {
   })
 }
 
-/** Runs after a closed board is changed or reopened. Idempotent. */
+/** Regenerates an unedited draft after its closed board is changed or reopened. Idempotent. */
 export async function updateDraft(boardId: string): Promise<void> {
   await transaction((tx) => refresh(tx, boardId))
 }
 
-/** Runs after a member is renamed. Boards read it from their account, so no board changes with it. Idempotent. */
+/**
+ * Regenerates unedited drafts after a member is renamed. Boards read the name from the account, so a rename causes no
+ * board change that would do this. Idempotent.
+ */
 export async function updateDraftsOfPerson(personId: string): Promise<void> {
   const where = { fromBoard: true, event: { board: { participants: { some: { personId } } } } }
   for (const { eventId } of await db().notes.findMany({ where, select: { eventId: true } })) await updateDraft(eventId)
 }
 
-/** The job that rewrites a draft that no one has saved, after a participant's data was deleted. Idempotent. */
+/** The job that regenerates an unedited draft after a participant's data was deleted. Idempotent. */
 export async function redraftFromBoard(boardId: string): Promise<void> {
   await transaction(async (tx) => {
     const { meeting } = await refresh(tx, boardId)
-    // These are earlier drafts, with the same name and words.
+    // Earlier versions of the draft still contain the participant's name and text.
     if (meeting?.notes?.fromBoard) await deleteIdleVersions(tx, versionsOf(boardId))
   })
 }
@@ -57,7 +62,7 @@ export async function redraftFromBoard(boardId: string): Promise<void> {
 async function refresh(tx: Tx, boardId: string): Promise<Refreshed> {
   const refreshed = await keepDraft(tx, boardId, false)
   const { meeting, board, written } = refreshed
-  // Later drafts replace the first without another email.
+  // Only the first draft sends an email. Later drafts replace it silently.
   if (meeting && board && written === 'first' && board.topics.length > 0) await tellEditors(tx, meeting, board, false)
   return refreshed
 }
@@ -69,7 +74,7 @@ async function tellEditors(
   { closedAt }: store.ClosedBoard,
   saved: boolean,
 ): Promise<void> {
-  // The meeting is still to come.
+  // Send nothing if the board was closed before the event started.
   if (closedAt && closedAt < new Date(event.startsAt)) return
   const eventId = event.id
   const where = { eventRoles: { some: { eventId, role: 'note-taker' } } }
@@ -81,11 +86,11 @@ async function tellEditors(
   )
 }
 
-// Tried in turn, because a draft with users’ text can exceed the limits of lib/markdown.
+// Draft styles, tried in order, because a draft with users’ text can exceed the limits of lib/markdown.
 const styles = [fullDraft, ...[36_000, 12_000, 3_000].map((longest) => ({ longest, links: false }))]
 const nothingFits = '*We couldn’t write down what was said here. It’s on the board.*\n'
 
-/** Renders the draft of the notes: with links, otherwise without, otherwise shortened. Never fails. */
+/** Renders the draft of the notes. If it exceeds the limits, retries without links and ever shorter. Never fails. */
 export function draftOf(topics: readonly DraftTopic[], closing: readonly string[] = []): Rendered {
   for (const style of styles) {
     const draft = renderMarkdown(draftMarkdown(topics, style, closing))
@@ -94,7 +99,10 @@ export function draftOf(topics: readonly DraftTopic[], closing: readonly string[
   return mustRender(nothingFits)
 }
 
-/** `meeting` is as it was before, and `board` is null unless it is closed. `written` is `first` if the notes had no text. */
+/**
+ * The result of regenerating a draft. `meeting` is the state before, and `board` is null unless the board is closed.
+ * `written` is `first` if the notes had no text yet, and null if nothing was written.
+ */
 type Refreshed = {
   meeting: store.Meeting | null
   board: store.ClosedBoard | null
@@ -102,9 +110,9 @@ type Refreshed = {
 }
 
 /**
- * Makes the notes the draft of their closed board, unless someone has saved them. While the board is open they are empty, since
- * they would miss what is hidden there.
- * @param byHand - creates them even without a closed board
+ * Regenerates the notes from their closed board, unless someone has saved them. While the board is open the draft is
+ * empty, because it would not reflect what moderators hide there.
+ * @param byHand - creates the notes even without a closed board
  */
 async function keepDraft(tx: Tx, eventId: string, byHand: boolean): Promise<Refreshed> {
   // The board is read after the lock, so that an earlier job cannot replace the draft of a later one.
@@ -124,7 +132,7 @@ async function keepDraft(tx: Tx, eventId: string, byHand: boolean): Promise<Refr
 
 type Begun = store.Meeting & { notes: NonNullable<store.Meeting['notes']> }
 
-/** The event, if the actor may edit its notes. */
+/** Loads an event with its notes, if any. Fails unless the actor may edit the notes. */
 async function openMeeting(tx: Tx, actor: Actor, eventId: string): Promise<Result<store.Meeting>> {
   const meeting = isId(eventId) ? await store.readMeeting(tx, { id: eventId }) : null
   if (!meeting) return noSuchEvent()
@@ -132,7 +140,7 @@ async function openMeeting(tx: Tx, actor: Actor, eventId: string): Promise<Resul
   return allowed.ok ? ok(meeting) : allowed
 }
 
-/** The event with its notes, if they were started and the actor may edit them. */
+/** Loads an event with its notes. Fails unless the notes exist and the actor may edit them. */
 export async function openNotes(tx: Tx, actor: Actor, eventId: string): Promise<Result<Begun>> {
   const meeting = await openMeeting(tx, actor, eventId)
   if (!meeting.ok) return meeting
@@ -155,7 +163,7 @@ export async function startNotes(actor: Actor, eventId: string): Promise<Result<
   })
 }
 
-/** Saves notes, unless someone has saved them since. Only organizers can change published notes. */
+/** Saves notes. Fails if someone has saved a newer revision. Only organizers can change published notes. */
 export async function saveNotes(actor: Actor, eventId: string, input: NotesInput): Promise<Result<null>> {
   return write(actor, eventId, input, 'save')
 }
@@ -171,8 +179,8 @@ export async function publishNotes(actor: Actor, eventId: string, input: NotesIn
 }
 
 /**
- * Saves notes and unpublishes them. Without `input` they are only unpublished, even if they were edited since: that must
- * work if the form’s text cannot be saved.
+ * Saves notes and unpublishes them. Without `input`, it only unpublishes them and skips the revision check, so that
+ * unpublishing works even when the form’s text can't be saved.
  */
 export async function unpublishNotes(actor: Actor, eventId: string, input: NotesInput | null): Promise<Result<null>> {
   if (input) return write(actor, eventId, input, 'unpublish')
@@ -229,7 +237,7 @@ async function write(
     if (!(await reviseNotes(tx, eventId, notes, change, actor.kind === 'member' ? actor.id : null)))
       return editedMeanwhile('saved these notes')
     if (input.board) await keepPrivacy(tx, actor, eventId, input.board)
-    // Also for guests and requesters who haven't got the notes, as after an import.
+    // Schedule on every save, for guests and requesters who haven't received the notes yet, as after an import.
     if (willBePublic) await thankAt(tx, eventId, new Date(meeting.value.event.overAt))
     const act = status === 'published' ? 'notes-published' : status === 'draft' ? 'notes-withdrawn' : 'notes-saved'
     await recordAct(tx, actor, { act, subject: 'notes', subjectId: eventId })
@@ -239,7 +247,7 @@ async function write(
 
 const versionsOf = (notesId: string) => ({ notesId, entryId: null })
 
-/** Changes the notes that were read as `before`, and keeps both texts as versions. Returns false if they have changed since. */
+/** Updates the notes and stores the old and new text as versions. Returns false if `before` is out of date. */
 export async function reviseNotes(
   tx: Tx,
   eventId: string,
@@ -254,7 +262,7 @@ export async function reviseNotes(
   return true
 }
 
-/** Creates or replaces the notes of events, for imports. Those that may not be published become drafts. Emails no one. */
+/** Creates or replaces notes in bulk, for imports. Notes that may not be published become drafts. Emails no one. */
 export async function putManyNotes(tx: Tx, wanted: readonly store.NewNotes[]): Promise<void> {
   if (wanted.length === 0) return
   const events = await store.readConfidential(
@@ -278,7 +286,7 @@ export async function putManyNotes(tx: Tx, wanted: readonly store.NewNotes[]): P
   }
 }
 
-/** The extras that were sent, with the sizes of the photos. */
+/** The photos, links and attendance in the input, with each photo's size. Fails if a photo no longer exists. */
 async function extrasOf(tx: Tx, input: NotesInput): Promise<Result<Partial<NotesExtras>>> {
   const { recordingUrl, slidesUrl, came } = input
   const extras = {

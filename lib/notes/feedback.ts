@@ -15,7 +15,7 @@ import { findSubscribedId } from '../people/subscriptions/store.ts'
 import { fail, ok, type Result } from '../result.ts'
 import { getSite } from '../site/queries.ts'
 
-/** The page of a feedback link. */
+/** The data for the feedback page that a thank-you email links to. */
 export type FeedbackLink = {
   title: string
   slug: string
@@ -23,7 +23,7 @@ export type FeedbackLink = {
   rating: number | null
   comment: string | null
   subscribed: boolean
-  /** The date that the thank-you email names too. */
+  /** The next event, the same one that the thank-you email names. */
   next: { slug: string; when: string } | null
 }
 
@@ -56,7 +56,7 @@ export async function getFeedbackLink(actor: Actor, text: string): Promise<Feedb
   }
 }
 
-/** The ratings of an event, from its board and from emails; null if there are none. Too few are only counted. */
+/** An event's ratings from its board and from emails, or null. If there are too few, only their count is returned. */
 export async function getEventRatings(_actor: Actor, eventId: string): Promise<Ratings | null> {
   return (await readRatings([eventId])).get(eventId) ?? null
 }
@@ -67,8 +67,8 @@ export async function getComments(actor: Actor, eventId: string): Promise<string
 }
 
 /**
- * Rates an event, comments on it, or subscribes to future ones, by the link of a thank-you email. Idempotent.
- * @param cookies - the Cookie header, which says whether this browser was a guest on the event's board
+ * Rates an event, comments on it, or subscribes to future ones, by the link in a thank-you email. Idempotent.
+ * @param cookies - the Cookie header, which shows whether this browser was a guest on the event's board
  */
 export async function actByFeedbackLink(
   text: string,
@@ -90,8 +90,8 @@ export async function actByFeedbackLink(
 }
 
 /**
- * The ratings of those events that have any, given on the board or by the link of the thank-you email. Someone who did both
- * counts once, with the rating by the link.
+ * Ratings by event id, from the board and from the thank-you email's link. Events without ratings are left out. If
+ * someone rated in both places, only the rating from the link counts.
  */
 export async function readRatings(eventIds: readonly string[]): Promise<Map<string, Ratings>> {
   const rows = await db().$queryRaw<{ id: string; given: number[] }[]>`

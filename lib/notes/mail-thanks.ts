@@ -21,7 +21,7 @@ import { wasSentBefore } from './requests/store.ts'
 import { readMeeting } from './store.ts'
 import type { NotesExtras } from './view.ts'
 
-/** In characters. Gmail cuts off emails over 102 KB. */
+/** The most characters of notes in an email. Gmail truncates emails over 102 KB. */
 const longest = 8_000
 
 /** The beginning of the notes, up to the last whole paragraph or list that fits. */
@@ -34,7 +34,7 @@ function beginningOf(tree: Root): Root {
   return fits === -1 ? tree : { ...tree, children: tree.children.slice(0, fits) }
 }
 
-/** The part of an email with the next date and an event's notes. */
+/** The email blocks that show the next event's date and this event's notes. */
 export async function notesBlocks(
   event: Event,
   { tree, extras }: { tree: Root; extras: NotesExtras },
@@ -43,7 +43,7 @@ export async function notesBlocks(
   const { siteUrl } = env()
   const beginning = beginningOf(tree)
   const card = await readEventCard(db(), event.id, { hourCycle })
-  // The link preview of the notes has their first photo, in a format that all mail programs show.
+  // Use the notes' link preview: it shows their first photo in a format that all email programs support.
   const photo = { url: siteUrl + paths.notesPicture(event.slug), alt: '', width: 1200, height: 630 }
   const next = await findNextDate(db(), event.seriesId, event.id)
   return [
@@ -77,7 +77,7 @@ export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
     const { event, thankedAt } = rsvp
     const came = await hasCome(db(), rsvpId)
     const seated = rsvp.status === 'going'
-    // Some come without a seat, such as from the waitlist.
+    // People without a seat, such as those on the waitlist, are thanked only if they came.
     if (!seated && !came) return null
     const notes = (await readMeeting(db(), { id: event.id }))?.notes
     if (notes?.status !== 'published' || event.status !== 'published') {
@@ -88,7 +88,7 @@ export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
     const { siteUrl } = env()
     const scope = feedbackScope({ eventId: event.id, email: to })
     const feedback = siteUrl + paths.feedback(makeToken(rsvpId, feedbackExpiry(event.endsAt), scope))
-    // Someone may have come without being counted, so this claims nothing.
+    // The guest wasn't checked in but may still have come, so the email doesn't assume either.
     const uncounted = !came && (await countAttendance(db(), event.id)) !== null
     const alreadySent = thankedAt !== null && (await wasSentBefore(db(), { eventId: event.id, email: to }, thankedAt))
     const aboutNotes = alreadySent ? 'We’ve already sent you the notes.' : 'The notes are below.'

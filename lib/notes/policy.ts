@@ -3,7 +3,7 @@ import { maySeeEvent } from '../events/policy.ts'
 
 type Moderated = { moderatorIds: readonly string[]; event: { status: string } }
 
-/** Organizers and a published event’s moderators edit the notes. `judgeEditor` adds its note-takers, for the draft. */
+/** Organizers and a published event’s moderators may edit notes. `checkEditor` also lets note-takers edit a draft. */
 export function mayEditNotes(actor: Actor, { event, moderatorIds }: Moderated): boolean {
   if (!maySeeEvent(actor, event)) return false
   return isOrganizer(actor) || (actor.kind === 'member' && moderatorIds.includes(actor.id))
@@ -14,7 +14,7 @@ export function mayPublishNotes(actor: Actor): boolean {
   return isOrganizer(actor)
 }
 
-/** Everyone can read published notes, unless their event is a draft. Other notes are for their editors. */
+/** Everyone can read published notes, unless their event is a draft. Only editors can read other notes. */
 export function mayReadNotes(
   actor: Actor,
   { status, event }: { status: 'draft' | 'published'; event: { status: string; moderatorIds: readonly string[] } },

@@ -19,8 +19,8 @@ export async function takesNotes(actor: Actor, eventId: string): Promise<boolean
 }
 
 /**
- * Whether someone may edit an event's draft as its note-taker. The draft repeats the board's notes, and any member can claim the
- * role. So if those are private, a claim counts only for someone who took part.
+ * Checks that a person may edit an event's draft as its note-taker. The draft contains the board's notes, and any
+ * member can claim the role. So if those notes are private, a self-claimed role counts only for someone who took part.
  */
 export async function judgeNoteTaker(tx: Tx, eventId: string, personId: string): Promise<Result<null>> {
   const role = await findRole(tx, eventId, personId)

@@ -10,7 +10,7 @@ import type { FeedItem, FeedView, SitemapPage } from './view-feed.ts'
 
 const most = 50
 
-/** The latest events and published notes, for news readers. */
+/** The latest events and published notes, for the news feed. */
 export async function getFeed(actor: Actor): Promise<FeedView> {
   const { siteUrl } = env()
   const [site, events, notes] = await Promise.all([getSite(actor), getEventNews(actor, most), listLatestNotes(most)])
@@ -25,13 +25,13 @@ export async function getFeed(actor: Actor): Promise<FeedView> {
       updatedAt,
     })),
   ]
-  // Notes are news when they are published, not when they are imported or edited.
+  // Sort notes by when they were published, not by when they were imported or edited.
   const timeOf = ({ publishedAt, updatedAt }: FeedItem) => (publishedAt ?? updatedAt).getTime()
   const latest = items.toSorted((a, b) => timeOf(b) - timeOf(a)).slice(0, most)
   return { name: outsideName(site), about: site.tagline, home: siteUrl + paths.home(), items: latest }
 }
 
-/** All public pages that search engines should know, the most important first. */
+/** All public pages for the sitemap, the most important first. */
 export async function getSitemap(actor: Actor): Promise<SitemapPage[]> {
   const [events, notes, entries, resources, topics] = await Promise.all([
     getEventPages(actor),

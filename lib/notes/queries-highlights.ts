@@ -6,7 +6,7 @@ import { prepared } from '../db/prepared.ts'
 import type { PictureView } from '../site/pictures/view.ts'
 import { takeawaysOf } from './topics/view.ts'
 
-// What pages about events show of published notes. Drafts never count, whoever asks.
+// Excerpts of published notes for event pages. Drafts are never included, not even for organizers.
 
 /** The first takeaways and the first photo of an event's notes. */
 export type Highlights = {
@@ -37,8 +37,8 @@ export async function getHighlights(_actor: Actor, eventId: string): Promise<Hig
 }
 
 /**
- * The highlights of the last event that was held before this one: of its series, or else of the site. Null unless the notes of
- * that very event are published, since older ones are not "last time".
+ * The highlights of the previous event: the one in the same series, or else the site's latest. Null unless that event's
+ * notes are published, because older notes are not from "last time".
  */
 export async function getLastTime(_actor: Actor, eventId: string): Promise<Highlights | null> {
   const last = (among: Prisma.Sql) => Prisma.sql`(
@@ -53,7 +53,7 @@ export async function getLastTime(_actor: Actor, eventId: string): Promise<Highl
 /** What the card of a past event shows of its notes: the first photo, the first topic, and the number of topics. */
 export type Teaser = { photo: PictureView | null; topic: string | null; topics: number }
 
-/** The teasers of those events whose notes are published, by event id. */
+/** Teasers by event id. Events without published notes are left out. */
 export async function getTeasers(_actor: Actor, events: readonly { id: string }[]): Promise<Map<string, Teaser>> {
   if (events.length === 0) return new Map()
   const rows = await db().$queryRaw<(Teaser & { id: string })[]>`

@@ -31,12 +31,12 @@ export async function getSimilarTopics(actor: Actor, boardId: string, typed: str
     const href = entry === null ? (url ?? paths.resources(kind)) : paths.entry(entry)
     return { kind: 'library' as const, title, when: null, href }
   })
-  // Leaves a place for the library, if it has something similar.
+  // Reserve one slot for a library result, if there is one.
   const talkedOf = meetings.slice(0, read.length > 0 ? shown - 1 : shown)
   return ok({ here, earlier: [...talkedOf, ...read].slice(0, shown) })
 }
 
-/** Topics that come up at many events, without those of this one. */
+/** Topics that were discussed at many events, not counting this one. */
 export async function getFrequentTopics(_actor: Actor, boardId: string): Promise<string[]> {
   return frequentTopics(await store.listTalkedAbout(db(), boardId, remembered), suggested)
 }

@@ -6,20 +6,20 @@ import { isolate, type MailBlock } from '../mail/layout.ts'
 import { paths } from '../paths.ts'
 import { getLastTime, type Highlights } from './queries-highlights.ts'
 
-/** What earlier events leave to an upcoming one, so that it doesn't start cold. All of it is public, and names no author. */
+/** Content from earlier events to show on an upcoming event's page. All of it is public and names no author. */
 export type WarmUp = {
-  /** Topics that we didn't get to, latest event first. People can carry them over on the board. */
+  /** Topics that earlier events didn't get to, latest event first. People can carry them over on the board. */
   waiting: { id: string; title: string }[]
   lastTime: Highlights | null
 }
 
-/** The warm-up of an upcoming event that the actor may see. */
+/** Leftover topics and the previous event's highlights, for an upcoming event that the actor may see. */
 export async function getWarmUp(actor: Actor, eventId: string): Promise<WarmUp> {
   const [waiting, lastTime] = await Promise.all([getWaitingTopics(actor, eventId), getLastTime(actor, eventId)])
   return { waiting, lastTime }
 }
 
-/** For the invitation and the first reminder: three topics and a takeaway of last time, as a visitor sees them. */
+/** Email blocks for the invitation and first reminder: up to three public topics, and a takeaway from last time. */
 export async function mailTeaser({ id }: { id: string }, mayShow: (title: string) => boolean): Promise<MailBlock[]> {
   const [board, { waiting, lastTime }] = await Promise.all([getTopicsOf(visitor, id), getWarmUp(visitor, id)])
   const shown = (topics: { title: string }[] = []) =>

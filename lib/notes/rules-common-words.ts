@@ -1,9 +1,12 @@
 const setOf = (words: string): ReadonlySet<string> => new Set(words.trim().split(/\s+/))
 
-/** Parts of a name that identify no one. */
+/** Name particles and titles, which don't identify a person. */
 export const particles = setOf('and da de del der di do dr el jr la le mr mrs ms of sr the van von')
 
-/** English words that are also names, or that guests type as one. Names that are missing here are pointed out too often. */
+/**
+ * English words that are also names, or that guests type as a name. They are flagged only when used as a name, so a
+ * word missing from this list causes false alarms.
+ */
 export const commonWords = setOf(`
   ace admin alpha amber an angel anonymous apple april archer art ash august autumn baker ball banks bar barber bay bear bell
   berry best bill bird bishop black blue bond book booth branch bridge bridges brook brooks brown buck bud buddy bush butler

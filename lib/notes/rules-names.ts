@@ -1,6 +1,6 @@
 import { commonWords, particles } from './rules-common-words.ts'
 
-/** Scripts in which a name may have no space around it. */
+/** Writing systems that don't put spaces around a name. */
 const unspacedScripts = '\\p{Script=Han}\\p{Script=Hiragana}\\p{Script=Katakana}\\p{Script=Hangul}\\p{Script=Thai}'
 const spacedWord = new RegExp(`(?:(?![${unspacedScripts}])[\\p{L}\\p{M}])+`, 'gu')
 const unspacedWord = new RegExp(`[${unspacedScripts}ー]{2,}`, 'gu')
@@ -8,18 +8,20 @@ const unspacedWord = new RegExp(`[${unspacedScripts}ー]{2,}`, 'gu')
 /** Letters that Unicode does not split into a plain letter and an accent. */
 const plain: Record<string, string> = { ß: 'ss', æ: 'ae', œ: 'oe', ø: 'o', ł: 'l', đ: 'd', ð: 'd', þ: 'th', ı: 'i' }
 
-/** A word without accents and case. */
+/** Lowercases a word and removes its accents. */
 function fold(word: string): string {
   const bare = word.normalize('NFKD').toLowerCase().replace(/\p{M}/gu, '')
   return bare.replace(/[^a-z]/g, (letter) => plain[letter] ?? letter)
 }
 
-/** A range of a text. */
+/** A range of character offsets in a text. */
 export type Place = { from: number; to: number }
 
-/** Each place in a text that has a word of these names, in order. Ignores accents and case, except in a common word. */
+/**
+ * The ranges in a text that match a word of these names, in order. Ignores accents, and case except in common words.
+ */
 export function placesOfNames(text: string, names: readonly string[]): Place[] {
-  // The second normalized finds O'Brien in "OBrien", and Mary-Jane in "maryjane".
+  // Also match names without punctuation or spaces, to find O'Brien in "OBrien" and Mary-Jane in "maryjane".
   const spellings = names.flatMap((name) => [name, name.replace(/[-'’]/g, ''), name.replace(/[\s'’-]/g, '')])
   const words = spellings.flatMap((name) => name.match(spacedWord) ?? []).map(fold)
   const wanted = new Set(words.filter((word) => word.length > 1 && !particles.has(word)))
@@ -39,13 +41,16 @@ const speaks = /^(?:['’]s\b| (?:said|says|asked|asks|thinks|thought|told|menti
 const startsSentence = /(?:^|[\n.!?:#>*\]-])[\s*_"“(]{0,5}$/
 const followsVerb = /^ (?:i|we|you|they|he|she|it|this|that|these|those|there|the|an?|my|our|your|their|anyone)\b/i
 
-/** Tells "Will agreed" and "@will" from "it will scale" and "Will this scale?". */
+/**
+ * Whether a common word is used as a name: true for "Will agreed" and "@will", false for "it will scale" and "Will this
+ * scale?".
+ */
 function isUsedAsName(word: string, before: string, after: string): boolean {
   if (before.endsWith('@') || speaks.test(after)) return true
   return word !== word.toLowerCase() && !(startsSentence.test(before) && followsVerb.test(after))
 }
 
-/** The words of these names that stand in a text, as the text spells them. */
+/** The parts of these names that occur in a text, spelled as in the text. */
 export function namesIn(text: string, names: readonly string[]): string[] {
   return [...new Set(placesOfNames(text, names).map(({ from, to }) => text.slice(from, to).normalize('NFC')))]
 }

@@ -9,20 +9,21 @@ import {
 } from './rules.ts'
 import { normalized } from './rules-quotes.ts'
 
-/** Something of a board that an editor can add to the notes: a topic, one of its entries, or a takeaway of the closing round. */
+/** A board item that the notes lack and an editor can add: a topic, one of its lines, or a closing-round takeaway. */
 export type MissingItem = { topic: DraftTopic; line: DraftLine | null } | { topic: null; line: DraftLine }
 
-/** An offer's own words. */
+/** The text of a missing item: that of its line, or else its topic's title. */
 export const textOfOffer = ({ topic, line }: MissingItem): string => line?.text ?? topic?.title ?? ''
 
-/** A normalized line without the marks of a heading or a list item. */
+/** Normalizes a Markdown line and strips its heading or list marker. */
 const bare = (line: string) => normalized(line.replace(/^\s*(?:(?:#{1,6}|[*+-]|\d+[.)]|\[[ x]\]) +)*/i, ''))
 
 const isWord = (token = '') => /[\p{L}\p{N}]/u.test(token)
 
 /**
- * Returns a test of whether notes have an item. Its words must stand alone, between signs or the ends of a line: "Ship on Fridays"
- * is not in "We don't ship on Fridays". One or two words turn up by chance, so they must also start the line.
+ * Returns a predicate for whether the notes contain an item. Its words must be bounded by punctuation or line ends:
+ * "Ship on Fridays" is not in "We don't ship on Fridays". One or two words can match by chance, so they must also start
+ * the line.
  */
 export function isInNotes(markdown: string): (offer: MissingItem) => boolean {
   const lines = `\n${markdown
@@ -40,7 +41,7 @@ export function isInNotes(markdown: string): (offer: MissingItem) => boolean {
   }
 }
 
-/** What a board has and notes lack, in the order of its draft. */
+/** The board's items that are missing from the notes, in the order of the draft. */
 export function missingFrom(markdown: string, { topics, closing }: BoardNotes): MissingItem[] {
   const offersOf = ({ lines, ...rest }: DraftTopic): MissingItem[] => {
     const topic = { ...rest, lines: [] }
@@ -56,7 +57,7 @@ export function missingFrom(markdown: string, { topics, closing }: BoardNotes): 
   ].filter((offer) => !has(offer))
 }
 
-/** A heading at the line `from`. Its own text ends before `next`, and its subheadings before `to`. */
+/** A section as line indexes: the heading is at `from`, its text ends before `next`, its subsections before `to`. */
 type Section = { title: string; level: number; from: number; next: number; to: number }
 
 function sectionsIn(lines: readonly string[]): Section[] {
@@ -73,7 +74,7 @@ function sectionsIn(lines: readonly string[]): Section[] {
   }))
 }
 
-/** Puts a block after the last text before a line. A list item joins the list that ends there. */
+/** Inserts a block after the last non-empty line before `at`. A list item joins a list that ends there. */
 function inserted(lines: readonly string[], at: number, block: string): string[] {
   const end = lines.slice(0, at).findLastIndex((line) => line.trim() !== '') + 1
   const joins = end === 0 || (/^ *- /.test(block) && /^(?:- | {2})/.test(lines[end - 1] ?? ''))
@@ -87,7 +88,7 @@ const mainSection = (lines: readonly string[], title: string) =>
 const sectionOf = (lines: readonly string[], { title }: DraftTopic) =>
   sectionsIn(lines).find((one) => one.title === normalized(title))
 
-/** The line of a topic in the list of those that were not reached; -1 if it has none. */
+/** The index of a topic's line in the "Not reached" list, or -1 if it is not listed. */
 function itemOf(lines: readonly string[], { title }: DraftTopic): number {
   const { from = 0, to = 0 } = mainSection(lines, carriedOver) ?? {}
   const [plain, withVotes] = [normalized(title), `${normalized(title)}( `]
@@ -124,7 +125,7 @@ function withTakeaway(lines: string[], line: DraftLine): string[] {
   return inserted(lines, mainSection(lines, carriedOver)?.from ?? lines.length, `## Takeaways\n\n${lineMarkdown(line)}`)
 }
 
-/** Adds offers to notes, each where the draft would have it. An entry brings its topic along. Changes no other line. */
+/** Inserts missing items where the draft would have them. Adds a line's topic if needed, and changes nothing else. */
 export function withOffers(markdown: string, offers: readonly MissingItem[]): string {
   let lines = markdown.trim() === '' ? [] : markdown.split('\n')
   for (const { topic, line } of offers) {

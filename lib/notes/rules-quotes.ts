@@ -1,9 +1,9 @@
-/** A word, or a single sign. Scripts without spaces count by character. */
+/** Matches a word or one punctuation character. In writing systems without spaces, each character is a token. */
 const token = /(?:(?![\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}])[\p{L}\p{M}\p{N}])+|\S/gu
 
 /**
- * The words and signs of a text, each between spaces. It's the same for a board's text and for its Markdown: without case, escapes,
- * emphasis and the percent-encoding of the draft's URLs.
+ * A text as tokens with a space around each, for comparing. Drops case, escapes, emphasis and percent-encoding, so that
+ * a board's text and its Markdown in the draft give the same result.
  */
 export function normalized(text: string): string {
   const decoded = text.replace(/%([2-7][0-9a-f])/gi, (_, code: string) =>
@@ -19,7 +19,7 @@ export function normalized(text: string): string {
   ].join(' ')
 }
 
-/** The texts from a board that another text quotes, as whole words. */
+/** Filters `texts` to those that occur in `text` as whole words. */
 export function quotedIn(text: string, texts: readonly string[]): string[] {
   const all = normalized(text)
   return texts.filter((one) => normalized(one).trim() !== '' && all.includes(normalized(one)))

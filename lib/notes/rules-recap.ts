@@ -1,14 +1,14 @@
 import { formatDay, formatUpcomingDay } from '../date-format.ts'
 import type { NotesEvent } from './view.ts'
 
-// LinkedIn takes 3,000 characters in a post.
+// These limits keep a post under LinkedIn's maximum of 3,000 characters.
 const mostTopics = 10
 const longestTopic = 160
 
 const shortened = (title: string) =>
   [...title].length > longestTopic ? `${[...title].slice(0, longestTopic - 1).join('')}…` : title
 
-/** A post about an event whose notes are published. It names no one. `excerpt` stands in if the notes have no topics. */
+/** A social media post about an event with published notes. It names no one. Uses `excerpt` if there are no topics. */
 export function recapOf(
   event: Pick<NotesEvent, 'title' | 'startsAt' | 'timeZone'>,
   notes: { url: string; topics: readonly string[]; excerpt: string; came: number | null },

@@ -14,28 +14,28 @@ export type DraftLine = {
 }
 
 /**
- * A topic for the draft. `votes` is null if they are secret, and `discussedOrder` if it was not discussed. `merged` are the
- * titles of topics merged into it. `questions` are its details and theirs, as Markdown.
+ * A topic for the draft. `votes` is null if votes are secret, and `discussedOrder` is null if it was not discussed.
+ * `merged` has the titles of topics merged into it. `questions` has the details of all these topics, as Markdown.
  */
 export type DraftTopic = {
   title: string
   votes: number | null
   spentMs: number
   discussedOrder: number | null
-  /** Where it was discussed, in a split room. */
+  /** The number of the table that discussed it, if the room was split into tables. */
   table?: number
   lines: readonly DraftLine[]
   merged?: readonly string[]
   questions?: readonly string[]
 }
 
-/** What a board has for its notes: topics in the order in which they were proposed, and the takeaways of its closing round. */
+/** A board's content for the notes: its topics in the order proposed, and the takeaways of its closing round. */
 export type BoardNotes = { topics: readonly DraftTopic[]; closing: readonly string[] }
 
 /** The heading above topics that were not discussed. `topicsOf` recognizes it in published notes, so it must not change. */
 export const carriedOver = 'Not reached'
 
-/** The kinds of entries that have a heading of their own below a topic. */
+/** The kinds of lines that get their own subheading below a topic. */
 export const groups = [
   { kind: 'takeaway', heading: 'Takeaways' },
   { kind: 'decision', heading: 'Decisions' },
@@ -69,7 +69,7 @@ function link(url: string): string {
   return `<${url.replace(/(?<!#:)~|[*_`()[\]<>\\|{}^!"']/g, encoded)}>`
 }
 
-/** URLs with more markup characters, or unbalanced brackets, slow down the Markdown parser. */
+/** The limit for markup characters in a URL. More of them, or unbalanced brackets, slow down the Markdown parser. */
 const mostSigns = 30
 const inPairs = /^[^()]*(?:\([^()]*\)[^()]*)*$/
 
@@ -79,12 +79,10 @@ function linkLine(url: string): string {
   return signs > mostSigns || !inPairs.test(url) ? link(url) : `<${url.replace(/[`[\]<>\\|{}^"]/g, encoded)}>`
 }
 
-/** Escapes users’ text for Markdown. `links` is set if it also makes URLs into links. */
+/** A function that escapes users’ text for Markdown. `links` is set if it also turns URLs into links. */
 type Words = ((text: string) => string) & { links?: true }
 
-/**
- * Escapes text but turns its URLs into links. Meanwhile a NUL marks the place of each URL, since user text contains none.
- */
+/** Wraps an escape function so that URLs become links. NUL is the placeholder for a URL, since user text has none. */
 function linked(asText: (text: string) => string): Words {
   const words = (text: string) => {
     const links: string[] = []
@@ -101,14 +99,14 @@ function linked(asText: (text: string) => string): Words {
   return Object.assign(words, { links: true as const })
 }
 
-/** An indented action has no heading that says what it is, so it gets a box. */
+/** Formats lines as list items. An indented action has no "Actions" heading above it, so it gets a checkbox. */
 const bullets = (lines: readonly DraftLine[], words: Words, indent = '') =>
   lines.map(
     (line) =>
       `${indent}- ${indent && line.kind === 'action' ? '[ ] ' : ''}${lineWords(line, words)}${assigned(line, words)}`,
   )
 
-/** An entry as a list item, as the draft writes it. */
+/** One board line as a Markdown list item, in the draft's format. */
 export const lineMarkdown = (line: DraftLine, indent = ''): string =>
   bullets([line], linked(escapeMarkdown), indent).join('')
 
@@ -116,7 +114,7 @@ function lineWords({ kind, text }: DraftLine, words: Words): string {
   return words.links && kind === 'link' && isWebUrl(text) ? linkLine(text) : words(text)
 }
 
-/** " (Ana, by December 1)". */
+/** Formats an action's owner and due date, such as " (Ana, by December 1)". */
 function assigned({ owner, due }: DraftLine, words: Words): string {
   const parts = [owner && words(owner), due && `by ${formatShortDay(new Date(due), 'UTC')}`].filter(Boolean)
   return parts.length > 0 ? ` (${parts.join(', ')})` : ''
@@ -127,7 +125,10 @@ const together = (topic: DraftTopic, words: Words) =>
 
 const votesOf = ({ votes }: DraftTopic) => (votes === null ? [] : [counted(votes, 'vote')])
 
-/** A question as a quotation, where its headings and boxes are no topics or actions. It keeps its Markdown if that is cheap. */
+/**
+ * Formats a question as a block quote, so that its headings and checkboxes don't become topics or actions. Its Markdown
+ * is escaped if it would be slow to parse.
+ */
 function quotation(question: string, words: Words, indent = ''): string {
   const lines = question.trim().split(/\r\n?|\n/)
   const isCheap = words.links && !costsTooMuch(question)
@@ -163,7 +164,7 @@ function undiscussed(topics: readonly DraftTopic[], words: Words, heading: strin
   return [`## ${heading}`, items.join('\n')]
 }
 
-/** Under this heading, the page of the notes shows takeaways on top, and makes no topic of them. */
+/** The closing round's section. The notes page shows this heading's takeaways at the top, and not as a topic. */
 function closingRound(takeaways: readonly string[], words: Words): string[] {
   return takeaways.length > 0 ? ['## Takeaways', takeaways.map((text) => `- ${words(text)}`).join('\n')] : []
 }
@@ -180,12 +181,12 @@ function fitting(blocks: readonly string[], longest: number): string[] {
 }
 
 /**
- * The limits of a draft: its length, and whether URLs become links. `left` is the heading above topics that were not
- * discussed.
+ * Options for a draft: its maximum length, whether URLs become links, and the heading for topics not discussed
+ * (`left`).
  */
 export type DraftStyle = { longest: number; links: boolean; left?: string }
 
-/** Shorter than the limit of lib/markdown, so that people can add to the draft. */
+/** The default style. It is shorter than the limit of lib/markdown, so that people can add to the draft. */
 export const fullDraft: DraftStyle = { longest: 36_000, links: true }
 
 /**
@@ -209,7 +210,7 @@ export function draftMarkdown(
       ...closingRound(closing, words),
       ...undiscussed(rest, words, style.left ?? carriedOver),
     ]
-    // Questions give way to what was said, first those of topics that were not discussed.
+    // If the draft is too long, drop questions before notes, starting with those of topics that were not discussed.
     const withQuestions = [blocksOf(inOrder, left), blocksOf(inOrder, unasked(left))]
     const blocks =
       withQuestions.find((all) => all.join('\n\n').length + 2 <= style.longest) ??
@@ -217,11 +218,11 @@ export function draftMarkdown(
     return blocks.length > 0 ? `${blocks.join('\n\n')}\n` : ''
   }
   const draft = write(escapeMarkdown)
-  // Even brackets that are no markup slow down the parser. If there are many, all are escaped.
+  // Even brackets that aren't markup slow down the parser. If there are many, escape everything.
   return costsTooMuch(draft) ? write(escapeAllMarkdown) : draft
 }
 
-/** Whether notes can be started by hand. Not while the board is open, since its draft would not replace them. */
+/** Checks that notes can be started by hand. Fails while the board is open, since its draft would not replace them. */
 export function judgeStart(
   meeting: { startsAt: Date; status: string; board: 'before' | 'running' | 'closed' | null },
   now: Date,
@@ -235,12 +236,12 @@ export function judgeStart(
   return ok(null)
 }
 
-/** What people at an event may rely on: the Chatham House Rule, and that its board's notes are only for them. */
+/** An event's confidentiality: whether the Chatham House Rule applies, and whether its board's notes are private. */
 export type Confidential = { chathamHouse: boolean; privateNotes: boolean }
 
 /**
- * Whether notes may be published, in any way.
- * @param unreviewed - for a text that no organizer has sent as these notes, such as an imported one: what applies to its event
+ * Checks that notes may be published. Every way of publishing calls this.
+ * @param unreviewed - the event's confidentiality, if no organizer has reviewed the text, as in an import
  */
 export function judgePublish(markdown: string, unreviewed?: readonly Confidential[]): Result<null> {
   if (markdown.trim() === '')

@@ -4,15 +4,15 @@ import { prose } from '../text.ts'
 
 export const similarQuery = z.object({ q: prose('Your search', longestTyped, 'one').default('') })
 
-/** Topics similar to a new one. `when` is the date of an earlier event; `href` is a path on this site, or a URL. */
+/** Topics similar to a new one: on the same board (`here`), and in earlier notes or the library (`earlier`). */
 export const similarTopics = z.strictObject({
   here: z.array(z.strictObject({ topicId: z.uuid(), title: z.string() })),
   earlier: z.array(
     z.strictObject({
       kind: z.enum(['notes', 'library']),
       title: z.string(),
-      when: z.iso.date().nullable(),
-      href: z.string(),
+      when: z.iso.date().nullable().describe('The date of the earlier event, if there is one.'),
+      href: z.string().describe('A path on this site, or a URL.'),
     }),
   ),
 })

@@ -4,9 +4,10 @@ import { prose, revisionNumber, webAddress } from '../text.ts'
 
 export const mostPhotos = 24
 
-/** An empty form field or null removes the value. Without the field, it stays. */
 const removable = <T extends z.ZodType>(schema: T) =>
-  z.preprocess((value) => (typeof value === 'string' && value.trim() === '' ? null : value), schema.nullish())
+  z
+    .preprocess((value) => (typeof value === 'string' && value.trim() === '' ? null : value), schema.nullish())
+    .describe('Null or an empty string removes the saved value. Omit the field to keep it.')
 
 const photo = z.object({
   url: z.string().regex(storedPictureUrl, 'That isn’t a picture on this site.'),
@@ -22,8 +23,10 @@ export const notesBody = z.object({
   recordingUrl: removable(webAddress),
   slidesUrl: removable(webAddress),
   came: removable(z.coerce.number(wholeNumber).int(wholeNumber).min(1, wholeNumber).max(100_000, wholeNumber)),
-  /** Settings of the event's board. Without them, they stay as they are. */
-  board: z.object({ notesHidden: z.boolean().exactOptional(), chathamHouse: z.boolean().exactOptional() }).optional(),
+  board: z
+    .object({ notesHidden: z.boolean().exactOptional(), chathamHouse: z.boolean().exactOptional() })
+    .optional()
+    .describe('Privacy settings of the event’s board. Omit a setting to keep its value.'),
 })
 
 export type NotesInput = z.output<typeof notesBody>
@@ -31,7 +34,7 @@ export type NotesInput = z.output<typeof notesBody>
 /** The button that submitted the form. */
 export const notesIntent = z.enum(['draft', 'save', 'publish', 'unpublish']).catch('draft')
 
-/** What a program does to the notes of an event. */
+/** The API request that starts, saves, publishes or unpublishes an event's notes. */
 export const notesActionBody = z.discriminatedUnion('action', [
   z.object({ action: z.literal('begin') }),
   z.object({ action: z.enum(['save', 'publish']), ...notesBody.shape }),

@@ -1,7 +1,7 @@
 import type { Root } from 'hast'
 import { db } from '../db/client.ts'
 
-/** Published notes for feeds, latest first. Leaves out events that are drafts again. */
+/** Published notes for feeds, latest first. Leaves out the notes of unpublished events. */
 export async function listLatestNotes(limit: number): Promise<
   {
     eventId: string
@@ -26,7 +26,7 @@ export async function listLatestNotes(limit: number): Promise<
   return rows.map((row) => ({ ...row, tree: row.tree as unknown as Root }))
 }
 
-/** The addresses of all published notes, with their last change. */
+/** The slug and last change of all published notes, for the sitemap. */
 export async function listNotesPages(): Promise<{ slug: string; updatedAt: Date }[]> {
   const rows = await db().notes.findMany({
     where: { status: 'published', event: { status: { not: 'draft' } } },
@@ -37,7 +37,7 @@ export async function listNotesPages(): Promise<{ slug: string; updatedAt: Date 
   return rows.map(({ updatedAt, event }) => ({ slug: event.slug, updatedAt }))
 }
 
-/** The addresses of the topics of published notes, latest first. */
+/** The slugs of the topics in published notes, latest first, for the sitemap. */
 export async function listTopicPages(): Promise<{ eventSlug: string; slug: string }[]> {
   return db().$queryRaw`
     SELECT e."slug" AS "eventSlug", t."slug" FROM "NotesTopic" t JOIN "Event" e ON e."id" = t."eventId"

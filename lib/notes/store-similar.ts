@@ -33,8 +33,8 @@ export async function findOnBoard(
 export type TalkedHit = { title: string; date: string; slug: string }
 
 /**
- * Topics from earlier events: headings of their notes, and topics discussed on their boards. Only from events with published
- * notes, and without topics that a moderator has hidden or whose author has deleted them.
+ * SQL for topics of earlier events: headings in their notes, and topics discussed on their boards. Includes only events
+ * with published notes, and no topics that a moderator has hidden or the author has deleted.
  */
 const talked = (only: Prisma.Sql) => Prisma.sql`
   SELECT t.title, e.id AS "eventId", e.slug, e.date, e."startsAt"

@@ -38,7 +38,7 @@ export type Meeting = {
     tree: Root
     status: NotesStatus
     revision: number
-    /** A draft from the board that no one has saved. */
+    /** True while the notes are a generated draft that no one has saved. */
     fromBoard: boolean
     updatedAt: Date
     publishedAt: Date | null
@@ -95,7 +95,7 @@ type ListedNotes = Pick<NotesExtras, 'photos'> & {
   event: { slug: string; title: string; startsAt: Date; timeZone: string }
 }
 
-/** Published notes, latest event first. Leaves out events that are drafts again. */
+/** Published notes, latest event first. Leaves out the notes of unpublished events. */
 export async function listPublished(tx: Tx, range: { skip: number; take: number }): Promise<ListedNotes[]> {
   const rows = await tx.notes.findMany({
     where: { status: 'published', event: { status: { not: 'draft' } } },
@@ -126,7 +126,7 @@ type DraftRow = Prisma.TopicGetPayload<{ select: typeof draftColumns }>
 
 export type ClosedBoard = BoardNotes & { closedAt: Date | null }
 
-/** What a board has for its notes, whether it is open or closed. Merged topics are part of their target. Null if there is no board. */
+/** A board's content for the notes, whether it is open or closed. Merged topics are combined. Null without a board. */
 export async function readBoardNotes(tx: Tx, boardId: string): Promise<ClosedBoard | null> {
   const select = { closedAt: true, event: { select: { chathamHouse: true } } } as const
   const board = await tx.board.findUnique({ where: { id: boardId }, select })
@@ -140,7 +140,8 @@ export async function readBoardNotes(tx: Tx, boardId: string): Promise<ClosedBoa
   const merged = Map.groupBy(rows, ({ mergedInto }) => mergedInto)
   const topics = (merged.get(null) ?? []).flatMap((row) => {
     const topic = toDraft(row, merged.get(row.id) ?? [], names)
-    // Dropping only says that a topic won't come back, so what was said about it stays.
+    // Dropping a topic only stops it from being carried over, so it stays in the notes if it was discussed or has
+    // lines.
     const isBlank = topic.lines.length === 0 && topic.discussedOrder === null
     return isBlank && (row.dropped || (row.takenBack && !topic.merged)) ? [] : [topic]
   })
@@ -193,8 +194,8 @@ export async function readHidden(tx: Tx, eventId: string): Promise<string[]> {
 }
 
 /**
- * What is confidential at each of these events, which need not exist yet. Without a board, the site's default counts too: no one
- * knows which rule people met under.
+ * The confidentiality of these events, which need not exist yet. For an event without a board, the site's default
+ * applies too, because no one knows which rule people met under.
  */
 export async function readConfidential(
   tx: Tx,
@@ -209,13 +210,13 @@ export async function readConfidential(
 
 const content = (text: Rendered) => ({ markdown: text.markdown, tree: json(text.tree) })
 
-/** Notes to create. Without `publishedAt`, they are a draft. */
+/** Notes to create. They are a draft if `publishedAt` is null. */
 export type NewNotes = { eventId: string; text: Rendered; publishedAt: Date | null; extras?: Partial<NotesExtras> }
 
 /**
- * Creates notes with their topics, and returns the ids of their events. Skips events that have notes. It's one statement, so
- * that the triggers of the notes find the topics and run once.
- * @param saved - the revision of notes that count as saved, and its time; otherwise they are a board's draft
+ * Creates notes with their topics, and returns the ids of their events. Skips events that already have notes. Uses one
+ * statement, so that the triggers on "Notes" see the topics and run once.
+ * @param saved - the revision and time if the notes count as saved; without it, they are a board's generated draft
  */
 export async function createManyNotes(
   tx: Tx,
@@ -265,7 +266,7 @@ export async function isUntouchedDraft(tx: Tx, eventId: string): Promise<boolean
   return (await tx.notes.count({ where: { eventId, status: 'draft', fromBoard: true } })) > 0
 }
 
-/** Without `publishedAt`, the date of publication stays the same. */
+/** An update to notes. Fields that are omitted keep their value. */
 export type NotesChange = {
   text?: Rendered
   extras?: Partial<NotesExtras>

@@ -7,14 +7,14 @@ import { getEventsPage } from '../events/queries-lists.ts'
 import type { EventView } from '../events/view.ts'
 import { readRatings } from './feedback.ts'
 
-/** The numbers of a past event. Who had a seat and who came are `going` and `came` of the event. */
+/** Statistics for a past event. The numbers of seats taken and of attendees are in `event.going` and `event.came`. */
 export type Turnout = {
   event: EventView
-  /** Of those who came: who is known to have come before, and who is new. Null if the records can't tell. */
+  /** How many attendees are known to have come before, and how many are new. Null if the records can't tell. */
   people: { returning: number; first: number } | null
-  /** Topics discussed on the board, or else those in the notes; null without either. */
+  /** The number of topics discussed on the board, or else in the notes. Null if there are neither. */
   topics: number | null
-  /** Null if too few people rated it. */
+  /** The average rating. Null if too few people rated the event. */
   rating: number | null
 }
 
@@ -22,7 +22,7 @@ export type TurnoutPage = { events: Turnout[]; page: number; pages: number }
 
 const perPage = 12
 
-/** A page of the events that were held, latest first, with their numbers. Empty for everyone but organizers. */
+/** One page of past events with their statistics, latest first. Empty for everyone but organizers. */
 export async function getTurnout(actor: Actor, wanted: number): Promise<TurnoutPage> {
   if (!isOrganizer(actor)) return { events: [], page: 1, pages: 1 }
   const where = { status: 'published' as const, overAt: { lte: new Date() } }
@@ -44,7 +44,7 @@ export async function getTurnout(actor: Actor, wanted: number): Promise<TurnoutP
   const events = past.events.map((event) => {
     const { returning = 0, first = 0, topics = null, comparable = false } = counts.get(event.id) ?? {}
     const known = returning + first
-    // A number in the notes replaces the records, and can be lower.
+    // An attendance entered in the notes overrides the records. If it is lower than their count, show no breakdown.
     const people = comparable && known > 0 && known <= (event.came ?? 0) ? { returning, first } : null
     const rated = ratings.get(event.id)
     return { event, people, topics, rating: rated ? averageOf(rated) : null }
@@ -61,9 +61,9 @@ export async function getTopicCount(actor: Actor, eventId: string): Promise<numb
 type Counts = { id: string; returning: number; first: number; topics: number | null; comparable: boolean }
 
 /**
- * A guest returns if they are known to have come to an earlier event. They are new if not, unless they had a seat at an event
- * without check-ins. An event is `comparable` if it is the very first, or an earlier one was counted: otherwise all regulars
- * would look new.
+ * Counts returning and first-time guests. A guest is returning if they are known to have attended an earlier event.
+ * Otherwise they are new, unless they had a seat at an event without check-ins. An event is `comparable` if it is the
+ * very first, or attendance was counted at an earlier one. Otherwise all regulars would look new.
  */
 async function readCounts(ids: readonly string[]): Promise<Map<string, Counts>> {
   const rows = await db().$queryRaw<Counts[]>`

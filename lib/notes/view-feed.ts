@@ -2,28 +2,28 @@ import { escapeHtml } from '../html.ts'
 
 /** An entry of the feed: an event, or the notes of one. */
 export type FeedItem = {
-  /** An IRI that never changes, also if the page moves. */
+  /** An IRI that never changes, even if the page's URL does. */
   id: string
   url: string
   title: string
   text: string
-  /** Unknown for events. */
+  /** Null for events, whose publication time is not recorded. */
   publishedAt: Date | null
   updatedAt: Date
 }
 
 export type FeedView = { name: string; about: string; home: string; items: readonly FeedItem[] }
 
-/** Removes what XML 1.0 forbids, even escaped, then escapes the rest. */
+/** Escapes text for XML, after removing the characters that XML 1.0 forbids even when escaped. */
 const xml = (text: string) =>
   // biome-ignore lint/suspicious/noControlCharactersInRegex: these are the characters to remove
   escapeHtml(text.toWellFormed().replace(/[\u0000-\u0008\u000b\u000c\u000e-\u001f\ufffe\uffff]/g, ''))
 
-/** The time of the latest change, so that the feed stays the same without one. */
+/** The time of the latest item change. Using the current time would make the feed differ on every request. */
 const changedAt = ({ items }: FeedView) =>
   new Date(Math.max(0, ...items.map(({ updatedAt }) => updatedAt.getTime()))).toISOString()
 
-/** The feed as Atom (RFC 4287). `self` is its own address. */
+/** Formats the feed as Atom (RFC 4287). `self` is the feed's own URL. */
 export function toAtom(feed: FeedView, self: string): string {
   const entries = feed.items.map(
     ({ id, url, title, text, publishedAt, updatedAt }) => `  <entry>
@@ -47,7 +47,7 @@ ${entries.join('')}</feed>
 `
 }
 
-/** The feed as JSON Feed 1.1. `self` is its own address. */
+/** Formats the feed as JSON Feed 1.1. `self` is the feed's own URL. */
 export function toJsonFeed(feed: FeedView, self: string): string {
   const items = feed.items.map(({ id, url, title, text, publishedAt, updatedAt }) => ({
     id,
@@ -72,10 +72,10 @@ export function toJsonFeed(feed: FeedView, self: string): string {
 /** A page in the sitemap. */
 export type SitemapPage = { url: string; changedAt: Date | null }
 
-/** The most addresses that a sitemap may have. */
+/** The most URLs that the sitemap protocol allows in one file. */
 const mostPages = 50_000
 
-/** The sitemap, as on sitemaps.org. Of too many pages, it has the first. */
+/** Formats the sitemap as XML (sitemaps.org). Pages beyond the protocol's limit are left out. */
 export function toSitemap(pages: readonly SitemapPage[]): string {
   const entries = pages.slice(0, mostPages).map(({ url, changedAt: at }) => {
     const changed = at ? `<lastmod>${at.toISOString()}</lastmod>` : ''

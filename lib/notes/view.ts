@@ -11,7 +11,7 @@ export { excerptOf } from '../markdown/excerpt.ts'
 
 export type NotesStatus = 'draft' | 'published'
 
-/** An event on the page of its notes. Times are ISO strings in UTC. */
+/** The event fields that the notes page shows. Times are ISO strings in UTC. */
 export type NotesEvent = Pick<
   EventView,
   | 'id'
@@ -43,7 +43,7 @@ export type NotesListItem = {
 
 export type NotesPage = { notes: NotesListItem[]; page: number; hasOlder: boolean }
 
-/** What notes have besides their text. */
+/** The photos, links and attendance that are saved with the notes' text. */
 export type NotesExtras = {
   photos: PictureView[]
   recordingUrl: string | null
@@ -76,23 +76,25 @@ export type DeskNotes = {
   } | null
   /** How many people came, as on the event’s page. */
   came: number | null
-  /** A post for other sites; null unless the notes are public. */
+  /** A recap to post on social media. Null unless the notes are public. */
   recap: string | null
   mayPublish: boolean
-  /** Text in the notes that a moderator has hidden on the board since. Editors are asked to remove it. */
+  /**
+   * Texts that a moderator has hidden on the board, but that are still in the notes. Editors are asked to remove them.
+   */
   hiddenWords: string[]
-  /** What the closed board has and saved notes lack. */
+  /** Items of the closed board that are missing from the saved notes. */
   missing: MissingItem[]
   /** Why notes cannot be started now; null if they can. */
   notYet: string | null
 }
 
-/** The words from the board that appear in the notes. */
+/** Filters texts from the board to those that appear in the notes. */
 export function foundIn(tree: Root, words: readonly string[]): string[] {
   return quotedIn(tree.children.map(textOf).join(' '), words)
 }
 
-/** The titles of the topics of notes. */
+/** The titles of the topics in the notes, in order. */
 export function topicsOf(tree: Root): string[] {
   return sectionsOf(tree).map(({ title }) => title)
 }

@@ -14,7 +14,7 @@ import { moderatesLater } from './store.ts'
 const noSuchAction = () =>
   fail('not-found', 'no-such-action', 'That action is no longer in the notes. Reload the page.')
 
-/** Checks off an action in the notes, or opens it again. Idempotent. */
+/** Marks an action item in the notes as done or as open again. Idempotent. */
 export async function markAction(actor: Actor, { eventId, text, done }: ActionChange): Promise<Result<null>> {
   return transaction(async (tx) => {
     await lockNotes(tx, eventId)

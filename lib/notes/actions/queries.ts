@@ -7,7 +7,8 @@ import { readRecentNotes } from './store.ts'
 
 const mostActions = 50
 
-// Everyone who opens a board asks about the same few texts, and parsing them would cost more than the rest of the page.
+// A cache of open actions by Markdown text. Every board visit reads the same few notes, and parsing them would cost
+// more than the rest of the page.
 const known = new Map<string, string[]>()
 const mostKnown = 200
 
@@ -32,7 +33,7 @@ export async function getOpenActions(actor: Actor): Promise<OpenAction[]> {
   return openBefore(new Date(), isOrganizer(actor))
 }
 
-/** The open actions for an event's board: those in published notes of the year before it. */
+/** The open actions to show on an event's board: those in published notes of the 12 months before the event. */
 export async function getActionsForBoard(_actor: Actor, { startsAt }: { startsAt: string }): Promise<OpenAction[]> {
   return openBefore(new Date(startsAt), false)
 }

@@ -1,12 +1,12 @@
 import type { ListItem, Nodes } from 'mdast'
 import { parseStored } from '../../markdown/render.ts'
 
-// Actions have no table: they are list items of the notes, so the notes always show what is done.
+// Action items have no SQL table. They are list items in the notes' Markdown, so the notes always show what is done.
 
-/** An action in a text. `at` is where its words begin, and `box` where the mark inside its box is, if it has one. */
+/** An action item. `at` is the offset of its text, and `box` that of the character inside its checkbox, if any. */
 type Action = { text: string; done: boolean; at: number; box: number | null }
 
-/** A heading whose list items are actions. It is no topic. */
+/** Matches a heading whose list items are action items. Such a heading is not a topic. */
 export const actionsHeading = /^(?:actions?|action items?|to[- ]?dos?|next steps?):?$/i
 
 function wordsOf(node: Nodes): string {
@@ -16,7 +16,7 @@ function wordsOf(node: Nodes): string {
 
 const plain = (node: Nodes) => wordsOf(node).replace(/\s+/g, ' ').trim()
 
-/** The actions of a text: list items with a box, and the items under a heading such as "Actions". */
+/** The action items in Markdown: list items with a checkbox, and all items under a heading such as "Actions". */
 export function actionsIn(markdown: string): Action[] {
   const found: Action[] = []
   const visit = (node: Nodes, listed: boolean) => {
@@ -43,11 +43,11 @@ function actionOf(item: ListItem, markdown: string): Action[] {
   return [{ text, done: item.checked === true, at, box }]
 }
 
-/** The text with every action of these words checked off, or open again. Null if it has no such action. */
+/** Returns the Markdown with every action of this text marked as done or open. Null if there is no such action. */
 export function withAction(markdown: string, text: string, done: boolean): string | null {
   const same = actionsIn(markdown).filter((action) => action.text === text)
   if (same.length === 0) return null
-  // From the end, so that a new box does not move the others.
+  // Edit from the end, so that an inserted checkbox doesn't shift the remaining offsets.
   return same
     .filter((action) => action.done !== done)
     .reduceRight(

@@ -2,12 +2,12 @@ import type { Root } from 'hast'
 import type { Tx } from '../../db/client.ts'
 import type { OpenAction } from './schema.ts'
 
-/** A year of weekly events. */
+/** Enough for a year of weekly events. */
 const mostNotes = 53
 
 /**
- * The notes of the year before an instant that may have actions, latest first. Trees are large, so only notes that may have
- * comments come with theirs.
+ * The notes from the 12 months before `before` that may contain actions, latest first. Trees are large, so `tree` is
+ * only loaded for notes that may contain hidden comments.
  */
 export async function readRecentNotes(
   tx: Tx,
@@ -22,7 +22,7 @@ export async function readRecentNotes(
     ORDER BY e."startsAt" DESC, e."id" LIMIT ${mostNotes}`
 }
 
-/** Whether this person moderates an event after that one, whose board shows its actions. */
+/** Whether the person moderates a published event after this time. That event's board shows the earlier actions. */
 export async function moderatesLater(tx: Tx, personId: string, after: Date): Promise<boolean> {
   const event = { status: 'published', startsAt: { gt: after } } as const
   return (await tx.eventModerator.count({ where: { personId, event } })) > 0

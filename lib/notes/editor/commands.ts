@@ -15,7 +15,7 @@ import {
 import { getVersion, openText } from './queries.ts'
 import type { AutosaveInput, TextRef } from './schema.ts'
 
-/** Keeps what someone is typing, for them alone. Never changes the saved text. */
+/** Stores the text that the actor is typing, visible only to them. Never changes the saved text. */
 export async function autosaveText(actor: Actor, ref: TextRef, input: AutosaveInput): Promise<Result<null>> {
   return keepTyped(actor, ref, input, false)
 }
@@ -42,8 +42,8 @@ async function keepTyped(actor: Actor, ref: TextRef, input: AutosaveInput, setAs
 }
 
 /**
- * Ends the actor's unsaved copy of a text, after a form was saved or discarded. What that form showed is deleted. What they typed
- * in other tabs stays among the versions. Idempotent.
+ * Clears the actor's autosaves after a form was saved or discarded. That form's autosaves are deleted, and those from
+ * other tabs move to the version history. Idempotent.
  */
 export async function endAutosaves(actor: Actor, ref: TextRef, own: OwnAutosaves): Promise<Result<null>> {
   return transaction(async (tx) => {
@@ -56,7 +56,7 @@ export async function endAutosaves(actor: Actor, ref: TextRef, own: OwnAutosaves
   })
 }
 
-/** Returns the text of a version for the editor. What was typed there stays among the versions. Publishes nothing. */
+/** Returns a version's text for the editor, and adds the editor's current text to the history. Publishes nothing. */
 export async function restoreVersion(
   actor: Actor,
   ref: TextRef,
@@ -67,12 +67,12 @@ export async function restoreVersion(
   if (!found.ok) return found
   const text = await openText(db(), actor, ref)
   const isKept = text.ok && text.value.owner && (await hasVersion(db(), text.value.owner, typed.markdown))
-  // Under an id of its own, because the form's next autosave replaces its last one.
+  // Use a new form id, because the form's next autosave would otherwise replace this one.
   const kept = isKept ? ok(null) : await keepTyped(actor, ref, { ...typed, formId: newId() }, true)
   return kept.ok ? ok(found.value.markdown) : kept
 }
 
-/** Stores a picture for a text, and returns its address. It becomes public with the text. */
+/** Stores a picture for a text and returns its URL. The picture becomes public when the text does. */
 export async function uploadPicture(actor: Actor, ref: TextRef, bytes: Bytes): Promise<Result<string>> {
   const text = await openText(db(), actor, ref)
   if (!text.ok) return text

@@ -27,7 +27,7 @@ import type { TextRef } from './schema.ts'
 /** `owner` is null for a text without versions. `saved` is empty before the first save. */
 type OpenText = { editorId: string; owner: VersionOwner | null; saved: string }
 
-/** The text behind an editor, if the actor may write it. */
+/** Loads the saved text that an editor works on. Fails unless the actor may edit it. */
 export async function openText(tx: Tx, actor: Actor, { textKind, textId }: TextRef): Promise<Result<OpenText>> {
   if (actor.kind !== 'member')
     return fail('unauthenticated', 'sign-in-first', 'You’re signed out. Sign in again in a new tab.')
@@ -46,7 +46,7 @@ export async function openText(tx: Tx, actor: Actor, { textKind, textId }: TextR
   return ok({ editorId, owner: { notesId: null, entryId: entry?.id ?? null }, saved: entry?.markdown ?? '' })
 }
 
-/** Only notes with a board have lines to leave out. */
+/** Builds the filters that remove withdrawn board lines. Texts without a board get filters that change nothing. */
 async function readWithdrawn({ owner, saved }: OpenText): Promise<Withdrawn> {
   const eventId = owner?.notesId
   const board = eventId ? await readBoardNotes(db(), eventId) : null
@@ -55,7 +55,7 @@ async function readWithdrawn({ owner, saved }: OpenText): Promise<Withdrawn> {
   return withdrawnFrom(board, { drafts, hidden, saved })
 }
 
-/** The versions of a text, and what the actor left unsaved. Has none of either unless they may write it. */
+/** The versions of a text, and the actor's unsaved autosave. Both are empty unless the actor may edit the text. */
 export async function getHistory(actor: Actor, ref: TextRef): Promise<TextHistory> {
   const { timeZone } = await getSite(actor)
   const none = { formId: newId(), timeZone, versions: [], resumed: null }
@@ -69,7 +69,7 @@ export async function getHistory(actor: Actor, ref: TextRef): Promise<TextHistor
   return { ...none, versions, resumed }
 }
 
-/** A version with its text. */
+/** A version and its text, without the lines that were withdrawn on the board since. */
 export async function getVersion(
   actor: Actor,
   ref: TextRef,
@@ -84,12 +84,12 @@ export async function getVersion(
 }
 
 /**
- * `changes` are what someone else did. `outcome` is `separate` if the text that both started from is gone: then `markdown` is
- * the typed text, and `changes` lead from it to theirs.
+ * The result of a three-way merge. `changes` are the other person's edits. `outcome` is `separate` if the common base
+ * version is gone: then `markdown` is the typed text, and `changes` is the diff from it to the saved text.
  */
 export type Merge = { markdown: string; changes: DiffBlock[]; outcome: 'merged' | 'overlapping' | 'separate' }
 
-/** Adds what others have saved since `revision` to a typed text. Saves nothing. */
+/** Merges the changes that others have saved since `revision` into a typed text. Saves nothing. */
 export async function mergeWithSaved(
   actor: Actor,
   ref: TextRef,
@@ -102,7 +102,7 @@ export async function mergeWithSaved(
   const { fromTyped, fromVersion } = await readWithdrawn(text.value)
   const mine = fromTyped(typed.markdown)
   if (base === null) return ok({ markdown: mine, changes: compareTexts(mine, saved), outcome: 'separate' })
-  // A draft is empty while its board is open again, which must not cost an editor their text.
+  // A draft is empty while its board is reopened. Merging that would delete the editor's text.
   if (base.fromBoard && saved === '') return ok({ markdown: mine, changes: [], outcome: 'merged' })
   // Typed texts are trimmed, but a board's draft ends with a line break.
   const [before, theirs] = [base.markdown.trim(), saved.trim()]
@@ -120,7 +120,7 @@ export async function previewText(actor: Actor, ref: TextRef, markdown: string):
   return rendered.ok ? ok(await resolveLinks(actor, rendered.value.tree, { source, markBroken: true })) : rendered
 }
 
-/** What a `[[link]]` in a text can lead to, by the letters typed so far. */
+/** Autocomplete suggestions for a `[[link]]`, from the letters typed so far. */
 export async function listLinkOffers(
   actor: Actor,
   ref: TextRef,

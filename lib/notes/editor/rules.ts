@@ -1,31 +1,31 @@
 import { type BoardNotes, carriedOver, draftMarkdown, groups } from '../rules.ts'
 import { quotedIn } from '../rules-quotes.ts'
 
-/** Leaves lines out of the earlier texts of notes. Lines that the saved notes still have always stay. */
+/** Filters that remove withdrawn board lines from earlier texts of the notes. Lines in the saved notes always stay. */
 export type Withdrawn = {
-  /** For what an editor is typing: without the lines of earlier drafts that the board no longer has. */
+  /** Filters the text being typed: removes lines that came from earlier drafts and are no longer on the board. */
   fromTyped: (markdown: string) => string
-  /** For versions: also without any line that quotes what a moderator has hidden. */
+  /** Filters a stored version: like `fromTyped`, and also removes lines that quote what a moderator has hidden. */
   fromVersion: (markdown: string) => string
 }
 
-/** Editors may write below these, so they stay. */
+/** The draft's standard headings. They are never removed, because editors may have written below them. */
 const headings = [carriedOver, ...groups.map(({ heading }) => heading)].flatMap((title) => [
   `## ${title}`,
   `### ${title}`,
 ])
 
-/** A line of a draft without votes and time, which change although its words stay. */
+/** A draft line without its vote count and duration, which can change while its text stays the same. */
 const wordsOf = (line: string) => line.trim().replace(/ \([\d,]+ votes?\)$|^\*[\d,]+ votes?, .*\*$/, '')
 
 const wordsIn = (texts: readonly string[]) => new Set(texts.flatMap((text) => text.split('\n').map(wordsOf)))
 
-/** Finds what was hidden, taken back or renamed on a board since it made its earlier `drafts`. */
+/** Builds filters for the lines that were hidden, withdrawn or renamed on a board since its earlier `drafts`. */
 export function withdrawnFrom(
   { topics, closing }: BoardNotes,
   { drafts, hidden, saved }: { drafts: readonly string[]; hidden: readonly string[]; saved: string },
 ): Withdrawn {
-  // A topic keeps its lines if it is discussed later, or no longer counts as discussed.
+  // Draft each topic both as discussed and as not discussed, so that a change of that status removes no lines.
   const now = [1, null].map((discussedOrder) =>
     draftMarkdown(
       topics.map((topic) => ({ ...topic, discussedOrder })),

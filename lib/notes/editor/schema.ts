@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { id, optional, prose, revisionNumber } from '../../text.ts'
 
-/** The text in an editor. A page has no id before its first save. Other texts of organizers have no versions, and need none. */
+/** Identifies the text in an editor. A page has no id before its first save. `other` texts have no versions or id. */
 export const textRef = z.object({ textKind: z.enum(['notes', 'page', 'other']), textId: optional(id) })
 export type TextRef = z.output<typeof textRef>
 

@@ -12,8 +12,8 @@ import { openNotesLink } from './queries.ts'
 import * as store from './store.ts'
 
 /**
- * Sends an email that asks to confirm a request for an event's notes (rule 4). The rows, email and answer are the same for
- * every address, also past the hourly limit.
+ * Sends an email that asks to confirm a request for an event's notes (rule 4). The rows, email and response are the
+ * same for every email address, even over the hourly limit.
  */
 export async function requestNotes(
   slug: string,
@@ -37,16 +37,16 @@ export async function confirmNotesRequest(token: string): Promise<Result<null>> 
     if (!request) return badSubscriptionLink()
     const { id, eventId, email, subscribe, createdAt: askedAt } = request
     if ((await lockKnownPerson(tx, email))?.removedAt) return removedPerson()
-    // Only the first time, so that an old link does not undo an unsubscribe.
+    // Subscribe only on the first confirmation, so that reopening an old link does not undo an unsubscribe.
     if (!(await store.confirmRequest(tx, id, now))) return ok(null)
     if (subscribe) await subscribeConfirmed(tx, { email, source: 'event', askedAt })
-    // The notes may be published already.
+    // Send the notes now if they are already published.
     await enqueueJob(tx, 'send-requested-notes', { eventId })
     return ok(null)
   })
 }
 
-/** Emails published notes to those who asked for them, once. Idempotent, also with two workers. */
+/** Emails published notes once to everyone who requested them. Idempotent, even with two workers. */
 export async function sendRequestedNotes(eventId: string): Promise<void> {
   await transaction(async (tx) => {
     const due = await store.takeRequests(tx, eventId)

@@ -25,7 +25,7 @@ export type NotesLink = {
   published: boolean
 }
 
-/** Null if the link no longer works. */
+/** The data for the page that confirms a request for notes. Null if the link no longer works. */
 export async function getNotesLink(_actor: Actor, text: string): Promise<NotesLink | null> {
   const request = await openNotesLink(db(), text, new Date())
   if (!request) return null
@@ -40,7 +40,7 @@ export async function getNotesLink(_actor: Actor, text: string): Promise<NotesLi
   }
 }
 
-/** The event to come back to after this one, with its time in words: the next of its series, or else of the site. */
+/** The next event after this one, with its formatted time: the next in its series, or else the site's next. */
 export async function getNextDate(actor: Actor, eventId: string): Promise<{ slug: string; when: string } | null> {
   const next = await findNextDate(db(), await findSeriesId(db(), eventId), eventId)
   if (!next) return null

@@ -15,7 +15,7 @@ export async function createRequest(
 /** A request with its event. */
 export type FoundRequest = NotesRequest & { event: Event }
 
-/** The request with this id. */
+/** A request for notes, with its event. Null if it was deleted. */
 export async function findRequest(tx: Tx, id: string): Promise<FoundRequest | null> {
   return tx.notesRequest.findUnique({ where: { id }, include: { event: true } })
 }
@@ -27,8 +27,8 @@ export async function confirmRequest(tx: Tx, id: string, now: Date): Promise<boo
 }
 
 /**
- * Marks the confirmed requests for published notes as sent, and returns one for each address that needs an email. An address
- * gets the notes once, so that leaves out guests who were thanked, and people who asked before.
+ * Marks the confirmed requests for published notes as sent, and returns one per email address to send to. Each address
+ * gets the notes once, so this skips guests who got the thank-you email and requests that were already served.
  */
 export async function takeRequests(tx: Tx, eventId: string): Promise<{ requestId: string; email: string }[]> {
   return tx.$queryRaw`
@@ -47,12 +47,12 @@ export async function takeRequests(tx: Tx, eventId: string): Promise<{ requestId
      ORDER BY due."email"`
 }
 
-/** Whether an address had asked for an event's notes, and was sent them before this time. */
+/** Whether this email address requested an event's notes and received them before this time. */
 export async function wasSentBefore(tx: Tx, to: Pick<NotesRequest, 'eventId' | 'email'>, time: Date): Promise<boolean> {
   return (await tx.notesRequest.count({ where: { ...to, sentAt: { lt: time } } })) > 0
 }
 
-/** Forgets an email that was not sent because the notes were unpublished. It is sent with the next publication. */
+/** Marks requests as unsent again, because the notes were unpublished. They are sent at the next publication. */
 export async function untakeRequests(
   tx: Tx,
   { eventId, email }: Pick<NotesRequest, 'eventId' | 'email'>,

@@ -8,8 +8,8 @@ import { keepTopics } from '../topics/store.ts'
 import * as store from './store.ts'
 
 /**
- * The job `render-texts`, which a migration enqueues when rendering changes: renders all stored Markdown again, and finds
- * the topics of notes. A text that is over today's limits keeps its tree. Idempotent.
+ * The job `render-texts`, which a migration enqueues when rendering changes. Renders all stored Markdown again, and
+ * extracts the topics of notes. A text that exceeds the current limits keeps its old tree. Idempotent.
  */
 export async function renderStoredTexts(): Promise<void> {
   for (const table of store.textTables)

@@ -2,7 +2,9 @@ import type { Root } from 'hast'
 import { db, type Tx } from '../../db/client.ts'
 import { Prisma } from '../../db/generated/client.ts'
 
-/** The tables that store Markdown with its tree, and their columns. Messages come first, since some are about to be sent. */
+/**
+ * The SQL tables and columns that store Markdown with its tree. Messages come first, since some are about to be sent.
+ */
 export const textTables = [
   { table: 'GuestMessage', key: 'id', markdown: 'markdown', tree: 'tree' },
   { table: 'SiteText', key: 'key', markdown: 'markdown', tree: 'tree' },
@@ -16,7 +18,10 @@ export type StoredText = { markdown: string; tree: Root }
 
 const quoted = (name: string) => Prisma.raw(`"${name}"`)
 
-/** The keys of the rows that have a text. Notes come by date, so that a link finds the first discussion of its topic first. */
+/**
+ * The keys of the rows that have a text. Notes are sorted by date, so that a link to a topic binds to its earliest
+ * discussion.
+ */
 export async function listTextKeys({ table, key, markdown }: TextTable): Promise<string[]> {
   const rows = await db().$queryRaw<{ key: string }[]>`
     SELECT ${quoted(key)} AS "key" FROM ${quoted(table)} WHERE ${quoted(markdown)} <> ''
@@ -24,7 +29,7 @@ export async function listTextKeys({ table, key, markdown }: TextTable): Promise
   return rows.map((row) => row.key)
 }
 
-/** A text, locked until commit; null if it was deleted. */
+/** Reads a text and locks its row until commit. Null if the row was deleted. */
 export async function lockText(tx: Tx, of: TextTable, key: string): Promise<StoredText | null> {
   const rows = await tx.$queryRaw<StoredText[]>`
     SELECT ${quoted(of.markdown)} AS "markdown", ${quoted(of.tree)} AS "tree" FROM ${quoted(of.table)}
@@ -32,7 +37,7 @@ export async function lockText(tx: Tx, of: TextTable, key: string): Promise<Stor
   return rows[0] ?? null
 }
 
-/** Replaces a text's tree. Revisions stay, so that open forms can still be saved. */
+/** Replaces a text's tree without changing its revision, so that open forms can still be saved. */
 export async function saveTree(tx: Tx, of: TextTable, key: string, tree: Root): Promise<void> {
   await tx.$executeRaw`
     UPDATE ${quoted(of.table)} SET ${quoted(of.tree)} = ${JSON.stringify(tree)}::jsonb WHERE ${quoted(of.key)} = ${key}`

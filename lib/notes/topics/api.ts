@@ -4,29 +4,26 @@ import { storedSlug } from '../../slugs.ts'
 import { id, pageNumber } from '../../text.ts'
 
 const pageQuery = z.object({ page: pageNumber.default(1) })
-/** The number of the next page, if there is one. */
-const next = z.int().min(2).optional()
+const next = z.int().min(2).optional().describe('The number of the next page. Missing on the last page.')
+const url = z.string().describe('A path on this site.')
 
-/** Each `url` is a path on this site. */
-const named = z.strictObject({ id: z.uuid(), slug: z.string(), title: z.string(), url: z.string() })
+const named = z.strictObject({ id: z.uuid(), slug: z.string(), title: z.string(), url })
 
 const topic = named.extend({ date: z.iso.date(), event: named })
 
 const topicDetails = topic.extend({
-  /** Its part of the notes, as plain text. */
-  text: z.string(),
+  text: z.string().describe('The topic’s section of the notes, as plain text.'),
   takeaways: z.array(z.string()),
-  /** All web links of its text. */
-  links: z.array(z.strictObject({ label: z.string(), url: z.string() })),
-  /** The resources and pages that it links to. */
-  library: z.array(named.omit({ id: true }).extend({ kind: z.enum(['resource', 'page']) })),
-  /** Up to five other discussions of its subject each, nearest first. */
-  earlier: z.array(topic),
-  later: z.array(topic),
+  links: z.array(z.strictObject({ label: z.string(), url: z.string() })).describe('All web links in the topic’s text.'),
+  library: z
+    .array(named.omit({ id: true }).extend({ kind: z.enum(['resource', 'page']) }))
+    .describe('The resources and pages of the library that the topic links to.'),
+  earlier: z.array(topic).describe('Up to five earlier discussions of the same subject, nearest in time first.'),
+  later: z.array(topic).describe('Up to five later discussions of the same subject, nearest in time first.'),
 })
 
 const notes = z.strictObject({
-  url: z.string(),
+  url,
   date: z.iso.date(),
   event: named,
   publishedAt: z.iso.datetime().nullable(),

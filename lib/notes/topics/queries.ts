@@ -14,7 +14,9 @@ import { type TopicPage, topicText, withAnchors } from './view.ts'
 
 const discussionsShown = 5
 
-/** A topic of published notes, also by former slugs; null if there is none. `page` is that of its backlinks. */
+/**
+ * A topic of published notes, by id or by current or former slugs. Null if not found. `page` paginates its backlinks.
+ */
 export async function getTopic(
   actor: Actor,
   which: { id: string } | { eventSlug: string; slug: string },
@@ -36,14 +38,14 @@ export async function getTopic(
   return covered ? { ...topic, tree, covered, library, earlier, later, backlinks } : null
 }
 
-/** The blocks of a topic. Its links to headings need the whole notes, which few topics have to load. */
+/** A topic's blocks. Loads the whole notes only if the topic has links to headings, which is rare. */
 async function blocksOf({ event, firstBlock, blocks }: store.TopicRow): Promise<RootContent[]> {
   if (!blocks.flatMap(linksIn).some(isInnerLink)) return blocks
   const [tree, headings] = await Promise.all([store.readTree(db(), event.id), store.listHeadings(db(), event.id)])
   return withHeadingLinks(withAnchors(tree, headings, null)).children.slice(firstBlock, firstBlock + blocks.length)
 }
 
-/** Notes as their page shows them: with links resolved, headings that lead to their topics, and backlinks. */
+/** Prepares notes for their page: resolves links, links each topic heading to its page, and loads backlinks. */
 export async function getLinkedNotes(
   actor: Actor,
   { event, status, tree }: NotesView,
@@ -53,7 +55,8 @@ export async function getLinkedNotes(
     store.listHeadings(db(), event.id),
     getBacklinks(actor, { kind: 'notes', id: event.id }, page),
   ])
-  // Ids come first, for the links to headings. Headings become links last, since a broken link in one is plain text.
+  // Add ids first, because links to headings need them. Link the headings last, once a broken link in one has become
+  // text.
   const resolved = await resolveLinks(actor, withAnchors(tree, headings, null), { source: `notes:${event.id}` })
   const isPublic = status === 'published' && event.status !== 'draft'
   return { tree: isPublic ? withAnchors(resolved, headings, event.slug) : resolved, backlinks }

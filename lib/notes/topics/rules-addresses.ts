@@ -4,16 +4,17 @@ import type { Section } from './rules.ts'
 /** A topic as it was saved. Its `formerSlugs` redirect to `slug`. */
 export type SavedTopic = { id: string; slug: string; formerSlugs: string[]; title: string; text: string }
 
-/** A topic to save. It has an id if it was there before. */
+/** A topic to save, with its slug. It has an id if it matches a saved topic. */
 export type AddressedTopic = Section & { id?: string; slug: string; formerSlugs: string[] }
 
 const mostFormerSlugs = 20
-/** Each changed topic is compared with each other one. */
+/** Limits the similarity search, which compares every changed topic with every saved one. */
 const mostCompared = 100
 
 /**
- * Gives the topics of edited notes their addresses. A topic is recognized after it was moved, renamed or rewritten. Its slug
- * follows its title, so that a name that was edited out leaves the address too. The old slug redirects only if it was public.
+ * Assigns ids and slugs to the topics of edited notes. A topic keeps its id when it is moved, renamed or rewritten. Its
+ * slug follows its title, so that a name removed from the title also leaves the URL. The old slug redirects only if it
+ * was public.
  */
 export function addressTopics(
   sections: readonly Section[],
@@ -40,7 +41,7 @@ export function addressTopics(
 
 type Words = Pick<Section, 'title' | 'text'>
 
-/** The saved topic of each section: one that is unchanged, else one with its title, else the most similar. */
+/** Matches each section to a saved topic: an identical one, else one with the same title, else the most similar. */
 function recognize(sections: readonly Section[], saved: readonly SavedTopic[]): Map<Section, SavedTopic> {
   const found = new Map<Section, SavedTopic>()
   const left = new Set(saved)

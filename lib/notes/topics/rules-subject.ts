@@ -1,9 +1,12 @@
-// Two topics have the same subject if one title has all the stems of the other. A single stem says little, so it matches
-// only short titles: "Raft" and "Raft in production", but not "Go" and "Where does all our build time go?".
+// Two topics have the same subject if one title has all the word stems of the other. A single stem matches only short
+// titles: "Raft" matches "Raft in production", but "Go" doesn't match "Where does all our build time go?".
 const longestForOneStem = 3
 const mostStems = 8
 
-/** What matches a subject: the subjects made of its stems, and the most stems that a longer one may have. */
+/**
+ * Criteria for finding the same subject. `parts` are the subsets of its stems, which match exactly. A longer subject
+ * matches if it has all `stems` and at most `longest` stems in total.
+ */
 export function matchesOf(subject: string): { stems: string[]; parts: string[]; longest: number } {
   const stems = subject.split(' ').filter(Boolean)
   const subsets = stems

@@ -3,12 +3,12 @@ import { textOf } from '../../markdown/excerpt.ts'
 import { actionsHeading } from '../actions/rules.ts'
 import { carriedOver } from '../rules.ts'
 
-/** A topic in the text of notes. Its blocks are children of the tree, counted from 0; the first is its heading. */
+/** A topic's section in the notes. `firstBlock` (its heading) and `lastBlock` are indexes into the tree's children. */
 export type Section = { title: string; text: string; firstBlock: number; lastBlock: number }
 
 const squeezed = (text: string) => text.replace(/\s+/g, ' ').trim()
 
-/** Headings that order the notes, but name no subject. */
+/** Headings that structure the notes and are not topics. */
 const noTopic = /^(?:agenda|attendees|decisions|links|notes|resources|summary|takeaways|topics):?$/i
 
 const isFootnotes = (node: RootContent) => node.type === 'element' && 'dataFootnotes' in node.properties
@@ -26,7 +26,7 @@ function headingsOf(tree: Root): Heading[] {
 const namesSubject = ({ title }: Heading) =>
   title !== '' && title !== carriedOver && !noTopic.test(title) && !actionsHeading.test(title)
 
-/** Whether a heading stands above the topics: "Topics", or the only `# Heading`, at the start. */
+/** Whether a heading is a parent of the topics: "Topics" or the like, or a single `# Title` at the start. */
 function isAboveTopics(heading: Heading, at: number, all: readonly Heading[]): boolean {
   const next = all[at + 1]
   if (!next || next.level <= heading.level || !namesSubject(next)) return false
@@ -34,12 +34,12 @@ function isAboveTopics(heading: Heading, at: number, all: readonly Heading[]): b
   return isTitle || /^(?:agenda|notes|topics):?$/i.test(heading.title)
 }
 
-/** The topics of notes: each heading of the highest level that names a subject, with what stands below it. */
+/** Splits notes into topics: each top-level heading that names a subject, with the blocks below it. */
 export function sectionsOf(tree: Root): Section[] {
   const all = headingsOf(tree)
   const end = tree.children.findLastIndex((node) => !isFootnotes(node)) + 1
   const below = all.filter((heading, at) => !isAboveTopics(heading, at, all))
-  // "## Topics", "### Raft", "## Actions": the level is that of Raft. "## Actions", "### Ana": there is no topic.
+  // With "## Topics", "### Raft", "## Actions", topics are at level 3. With "## Actions", "### Ana", there are none.
   const headings = below.length < all.length ? below.filter(namesSubject) : below
   const level = Math.min(...headings.map((heading) => heading.level))
   const starts = all.filter((heading) => heading.level <= level)

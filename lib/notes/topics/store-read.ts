@@ -22,22 +22,22 @@ export async function readTopic(tx: Tx, which: { id: string } | { path: string }
   return row ?? null
 }
 
-/** The tree of the notes of an event that has some. */
+/** The rendered tree of an event's notes. Throws if the event has no notes. */
 export async function readTree(tx: Tx, eventId: string): Promise<Root> {
   return (await tx.notes.findUniqueOrThrow({ where: { eventId }, select: { tree: true } })).tree as unknown as Root
 }
 
-/** Where the topics of notes begin. */
+/** The slug of each topic in an event's notes, with the index of its heading block. */
 export async function listHeadings(tx: Tx, eventId: string): Promise<{ slug: string; firstBlock: number }[]> {
   return tx.notesTopic.findMany({ where: { eventId }, select: { slug: true, firstBlock: true } })
 }
 
-/** Of the longer titles that match a subject, so many are looked at. */
+/** The most rows to examine among the longer titles that match a subject. */
 const mostLonger = 300
 
 /**
- * The nearest discussions of a topic’s subject before it, or after it, at other events. Leaves out what a moderator has
- * hidden on the board, and topics that were taken back.
+ * Earlier or later discussions of a topic’s subject at other events, nearest in time first. Leaves out topics that a
+ * moderator has hidden on the board or that their author has withdrawn.
  */
 export async function listDiscussions(
   tx: Tx,

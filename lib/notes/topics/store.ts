@@ -8,7 +8,7 @@ export async function areTopicsPublic(tx: Tx, eventId: string): Promise<boolean>
   return (await tx.notesTopic.count({ where: { eventId, day: { not: null } } })) > 0
 }
 
-/** The rows for the topics of notes, given those that were saved before. */
+/** Builds the "NotesTopic" rows for notes, reusing the ids and slugs of the topics saved before. */
 export function topicRowsOf(
   eventId: string,
   { tree }: { tree: Root },
@@ -19,11 +19,11 @@ export function topicRowsOf(
 }
 
 /**
- * Saves the topics of notes and, if those are public, their mentions. Call it after each change of the text.
- * @param werePublic - false if the same change has published them
+ * Saves the topics of notes, and their mentions if the notes are public. Call it after every change to the text.
+ * @param werePublic - false if the notes are being published by this same change
  */
 export async function keepTopics(tx: Tx, eventId: string, text: { tree: Root }, werePublic = true): Promise<void> {
-  // First, because deleting topics changes the counts of resources.
+  // Take the lock first, because deleting topics changes the mention counts of resources.
   await tx.$executeRaw`SELECT mentions_lock() WHERE notes_day(${eventId}::uuid) IS NOT NULL`
   const saved = await tx.notesTopic.findMany({ where: { eventId }, orderBy: { position: 'asc' } })
   const data = topicRowsOf(eventId, text, saved, werePublic && saved.some(({ day }) => day !== null))

@@ -6,15 +6,15 @@ import type { LibraryItem } from '../../resources/view-library.ts'
 import { sectionsOf } from './rules.ts'
 import { isElement, isList, kindNamed, type Part, partsOf, runsOf, takeawaysIn, wordsOf } from './view-parts.ts'
 
-/** What the library has, by the `href` of the links that lead to it. */
+/** Library items, keyed by the `href` of the links that point to them. */
 export type KnownLinks = ReadonlyMap<string, LibraryItem>
 
-/** A link to something in the library. `said` is what its line says besides the title. */
+/** A link to a library item. `remark` is any text on the link's line besides the item's title. */
 export type KnownLink = { item: LibraryItem; href: string; said: string }
 
 export type ShownPart = Part | { kind: 'entries'; entries: KnownLink[] }
 
-/** The text of a topic. `facts` are its votes, time and table in words, and may be empty. */
+/** The content of a topic. `facts` is a line with its votes, time and table, and may be empty. */
 export type TopicBody = { votes: number | null; facts: string; parts: ShownPart[] }
 
 /** A topic, or the text between topics. */
@@ -24,12 +24,12 @@ export type Chapter = {
 }
 
 /**
- * Notes as their page shows them. `lead` has the takeaways that they list for the whole event. Without those, `digest`
- * repeats the others, each with the id of its topic's heading.
+ * The structure of the notes page. `lead` has the takeaways listed for the whole event. If there are none, `digest`
+ * collects the topics' takeaways, each with the id of its topic's heading.
  */
 export type Outline = { lead: Element[]; digest: { text: string; anchor: string | null }[]; chapters: Chapter[] }
 
-/** Finds the structure of notes in their text. Keeps every word and id, except for "(0 votes)". */
+/** Derives the page structure from the notes' tree. Keeps every word and id, except for "(0 votes)". */
 export function outlineOf(tree: Root, known: KnownLinks): Outline {
   const lead: Element[] = []
   const chapters: Chapter[] = []
@@ -42,7 +42,7 @@ export function outlineOf(tree: Root, known: KnownLinks): Outline {
   }
   let from = 0
   for (const { title, firstBlock, lastBlock } of sectionsOf(tree)) {
-    // "Key takeaways" has a page like a topic, but belongs on top.
+    // A heading such as "Key takeaways" has its own page like a topic, but is shown at the top instead.
     if (kindNamed(title)) continue
     addLoose(tree.children.slice(from, firstBlock))
     from = lastBlock + 1
@@ -62,7 +62,10 @@ function digestOf({ topic, parts }: Chapter): Outline['digest'] {
 const factsLine =
   /^(?:(\d[\d,]{0,8}) votes?(?:, | · |$))?(?:(?:less than a minute|\d[\d,]{0,8} min(?:utes?)?)(?:(?:, | · )table \d{1,2})?)?$/
 
-/** The blocks below a topic's heading: as in a board's draft, they may start with its votes, time and table, then its question. */
+/**
+ * Parses the blocks below a topic's heading. As in a draft, they may start with votes, time and table, then the
+ * question.
+ */
 export function topicBodyOf(nodes: readonly RootContent[], known: KnownLinks): TopicBody {
   const blocks = nodes.filter(isElement)
   const [first] = blocks
@@ -79,11 +82,14 @@ export function topicBodyOf(nodes: readonly RootContent[], known: KnownLinks): T
   }
 }
 
-/** Whether a node loses nothing but emphasis as plain text. */
+/** Whether a node has only text and emphasis, so that it can be shown as plain text. */
 const isPlain = (node: ElementContent): boolean =>
   !isElement(node) || (/^(?:p|em|strong)$/.test(node.tagName) && node.children.every(isPlain))
 
-/** A known link on a line of its own becomes an entry there. Those in sentences stay, and get an entry at the end. */
+/**
+ * Prepares parts for display. A library link on its own line is replaced by a library entry. A library link inside a
+ * sentence stays, and gets an entry at the end.
+ */
 function shown(parts: readonly Part[], known: KnownLinks): ShownPart[] {
   const all: ShownPart[] = []
   const listed = new Set<string>()
@@ -114,7 +120,7 @@ function shown(parts: readonly Part[], known: KnownLinks): ShownPart[] {
   return all
 }
 
-/** Marks a short line above a list. Notes without headings use such lines instead. */
+/** Styles a short line above a list as a lead-in. Notes without headings use such lines as headings. */
 function withLeadIn(block: Element, next: Element | undefined): Element {
   const leadsIn = block.tagName === 'p' && isList(next) && /^.{0,59}[^.!]$/.test(wordsOf(block))
   return leadsIn ? { ...block, properties: { className: ['notes-lead-in'] } } : block
@@ -122,7 +128,7 @@ function withLeadIn(block: Element, next: Element | undefined): Element {
 
 const contentOf = ({ children }: Element) => children.filter((node) => isElement(node) || textOf(node).trim() !== '')
 
-/** The entry for a line that is a known link, with at most a remark after a dash or colon. */
+/** The library entry for a line that has only a library link, optionally followed by a dash or colon and a remark. */
 function entryOf(line: Element, known: KnownLinks): KnownLink | undefined {
   const [link, ...rest] = contentOf(line)
   if (!link || !isElement(link)) return undefined
@@ -142,7 +148,7 @@ const span = (className: string, value: string): Element => ({
   children: [text(value)],
 })
 
-/** A list in which the texts on the first line of each item are replaced. */
+/** Applies `replace` to the text on the first line of each list item. */
 function withItemTexts(list: Element, replace: (value: string) => ElementContent[]): Element {
   const edit = (parent: Element): Element => {
     const [first] = contentOf(parent)
@@ -155,7 +161,7 @@ function withItemTexts(list: Element, replace: (value: string) => ElementContent
   return isList(list) ? { ...list, children: list.children.map((item) => (isElement(item) ? edit(item) : item)) } : list
 }
 
-/** Sets the votes of unreached topics apart, and leaves out "(0 votes)". */
+/** Wraps the vote counts of unreached topics in a span for styling, and removes "(0 votes)". */
 const withQuietVotes = (block: Element) =>
   withItemTexts(block, (value) => {
     const found = / \(((\d+) votes?)\)(?=\n?$)/.exec(value)
@@ -164,7 +170,7 @@ const withQuietVotes = (block: Element) =>
     return [text(value.slice(0, found.index)), ...votes, text('\n')]
   })
 
-/** Marks the characters that stand for an action's box, so that the page can draw it. */
+/** Wraps an action's ☐ or ☑ character in a span, so that the page can style it as a checkbox. */
 const withBoxes = (block: Element) =>
   withItemTexts(block, (value) =>
     /^[☐☑] /.test(value)

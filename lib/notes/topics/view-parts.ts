@@ -4,7 +4,9 @@ import { isHeading } from '../../markdown/headings.ts'
 import { actionsHeading } from '../actions/rules.ts'
 import { carriedOver } from '../rules.ts'
 
-/** Blocks of notes that are of one kind. With `isTitled`, the first block names that kind. */
+/**
+ * A run of blocks of one kind in the notes. If `isTitled` is set, the first block is its title, such as "Decisions".
+ */
 export type Part = {
   kind: 'text' | 'question' | 'takeaways' | 'decisions' | 'actions' | 'unreached'
   blocks: Element[]
@@ -17,7 +19,7 @@ const labels = [
   ['actions', actionsHeading],
 ] as const
 
-/** The kind that words such as "Key takeaways:" name. */
+/** The kind of part that a label such as "Key takeaways:" introduces, if any. */
 export const kindNamed = (words: string): Part['kind'] | undefined => labels.find(([, label]) => label.test(words))?.[0]
 
 export const isElement = (node: RootContent): node is Element => node.type === 'element'
@@ -29,12 +31,12 @@ function textWithoutFootnotes(node: ElementContent): string {
   return 'dataFootnoteRef' in node.properties ? '' : node.children.map(textWithoutFootnotes).join('')
 }
 
-/** The words of a block, on one line. */
+/** A block's text on one line, without footnote references. */
 export function wordsOf(block: Element): string {
   return textWithoutFootnotes(block).replace(/\s+/g, ' ').trim()
 }
 
-/** Splits blocks at what their writer marked: by a heading or line such as "Decisions", or by "Decision:" before an entry. */
+/** Groups blocks into parts by their labels: a heading or line such as "Decisions", or a prefix such as "Decision:". */
 export function partsOf(nodes: readonly RootContent[]): Part[] {
   const blocks = nodes.filter(isElement)
   const parts: Part[] = []
@@ -61,7 +63,7 @@ function kindTitledBy(block: Element, next: Element | undefined): Part['kind'] |
   return wordsOf(block) === carriedOver ? 'unreached' : kindNamed(wordsOf(block))
 }
 
-/** Where the part under a title ends: after its last list, or else at the next heading of its level. */
+/** The index at which a titled part ends: after its last list, or else at the next heading of the same level. */
 function endOf(blocks: readonly Element[], at: number): number {
   const { tagName: title = 'p' } = blocks[at] ?? {}
   if (title === 'p') return at + 2
@@ -94,7 +96,7 @@ function linesOf(block: Element): Element[] {
 const newline = { type: 'text', value: '\n' } as const
 const lineBreak: Element = { type: 'element', tagName: 'br', properties: {}, children: [] }
 
-/** Cuts a bulleted list or a paragraph into runs of lines that have the same key. */
+/** Splits a bulleted list or a paragraph into runs of consecutive lines that have the same key. */
 export function runsOf<Key>(block: Element, keyOf: (line: Element) => Key | undefined): [Key | undefined, Element][] {
   const runs: [Key | undefined, Element][] = []
   for (const line of linesOf(block)) {

@@ -18,7 +18,7 @@ export type TopicItem = {
   event: { id: string; slug: string; title: string }
 }
 
-/** A topic on its own page. `tree` is its part of the notes. Other discussions of its subject come nearest first. */
+/** The data for a topic's page. `tree` is its section of the notes. `earlier` and `later` are sorted nearest first. */
 export type TopicPage = TopicItem & {
   tree: Root
   covered: CoveredEvent
@@ -31,7 +31,7 @@ export type TopicPage = TopicItem & {
 /** The id of a topic’s heading in the notes. */
 export const anchorOf = (slug: string): string => `s-${slug}`
 
-/** Notes whose headings have ids. With the slug of their event, the heading of each topic links to its page. */
+/** Adds ids to the headings of notes. If `eventSlug` is given, also links each topic's heading to its page. */
 export function withAnchors(
   tree: Root,
   topics: readonly { slug: string; firstBlock: number }[],
@@ -63,8 +63,8 @@ function linked(heading: Element, href: string): Element {
 }
 
 /**
- * The text of a topic, from its blocks of the notes. The heading stays, as a paragraph, only if it has a link. Footnotes are
- * not among the blocks, so references lead to the notes.
+ * Builds a topic's text from its blocks of the notes. The heading is kept, as a paragraph, only if it has a link.
+ * Footnotes are not among the blocks, so footnote references link to the full notes.
  */
 export function topicText([heading, ...blocks]: RootContent[], eventSlug: string): Root {
   const title = heading && isHeading(heading) && linksIn(heading).length > 0 ? [{ ...heading, tagName: 'p' }] : []
@@ -74,7 +74,7 @@ export function topicText([heading, ...blocks]: RootContent[], eventSlug: string
   })
 }
 
-/** The takeaways of notes or of a topic, as plain text: what stands under "Takeaways", or after "Takeaway:". */
+/** The takeaways of notes or of a topic as plain text: the items under "Takeaways" or after "Takeaway:". */
 export function takeawaysOf(tree: Root): string[] {
   return partsOf(tree.children).flatMap(takeawaysIn)
 }
