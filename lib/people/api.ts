@@ -62,7 +62,7 @@ export const startProviderSignIn = operation({
   params: providerParams,
   body: providerBody,
   examples: [{ to: '/events' }],
-  // A form gets a page that leads to the provider: see leavePage.
+  // An HTML form gets a page that forwards the browser to the provider: see leavePage.
   answers: { 200: { files: { 'application/json': z.strictObject({ to: z.url() }), 'text/html': 'text' } } },
   refusals: { 409: ['provider-down'], 429: ['too-many'] },
 })

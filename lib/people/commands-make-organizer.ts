@@ -10,12 +10,12 @@ import { emailAddress } from '../text.ts'
 import { signInMinutes, signInScope } from './rules.ts'
 import * as store from './store.ts'
 
-/** In place of a browser's hash. Matches no browser, so the request can only be used by its link. */
+/** Stored instead of a browser's hash. It matches no browser, so only the link can complete the sign-in. */
 const commandLine = 'the command line'
 
 /**
- * For `npm run organizer`: makes the person with this email address an organizer, creates them if needed, and returns a
- * sign-in link in case email doesn't work. Ends earlier links of this kind.
+ * For `npm run organizer`: makes the person with this email address an organizer, creating them if needed. Returns a
+ * sign-in link in case email doesn't work, and revokes earlier links from this command.
  */
 export async function makeOrganizer(address: string): Promise<Result<{ email: string; link: string }>> {
   const email = parse(emailAddress, address)

@@ -7,8 +7,8 @@ import { lockPerson } from './store.ts'
 import { saveTags } from './store-organizers.ts'
 
 /**
- * Replaces a person’s tags, by which organizers find people and choose who gets a message. Idempotent.
- * @param change.seen - the tags that it replaces, joined by commas. Refuses if they have changed since.
+ * Replaces a person’s tags, which organizers use to find people and to choose recipients. Idempotent.
+ * @param change.seen - the tags that the form showed, joined by commas. Fails if they have changed since.
  */
 export async function setTags(
   actor: Actor,

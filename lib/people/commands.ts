@@ -55,7 +55,7 @@ export async function saveProfile(
   })
 }
 
-/** Lets members find the actor by name in the search, or no longer. */
+/** Sets whether members can find the actor by name in the search. */
 export async function setFindable(actor: Actor, findable: boolean): Promise<Result<null>> {
   if (actor.kind !== 'member') return signInFirst()
   return transaction(async (tx) => {
@@ -64,7 +64,7 @@ export async function setFindable(actor: Actor, findable: boolean): Promise<Resu
   })
 }
 
-/** Changes a person's role. Takes effect at once, also on their open pages. */
+/** Changes a person's role. Takes effect immediately, even on pages that they have open. */
 export async function setRole(
   actor: Actor,
   change: { personId: string; role: 'member' | 'organizer' },
@@ -113,9 +113,9 @@ async function giveRole(tx: Tx, actor: Member, person: Person, role: Person['rol
 }
 
 /**
- * Sends a sign-in email. Known and unknown email addresses get the same rows, email and answer. The link works in any
- * browser, the code only in this one.
- * @param known - whether this browser has signed in with the email address before: that has a limit of its own
+ * Sends a sign-in email. Known and unknown email addresses get the same rows, email and response. The link works in any
+ * browser, and the code only in this one.
+ * @param known - whether this browser has signed in with the email address before, which gives it its own rate limit
  */
 export async function requestSignIn(
   wish: { email: string; to?: string | undefined },
@@ -133,7 +133,7 @@ export async function requestSignIn(
       payload: { requestId: id },
       limit: known ? 'sign-in-known' : 'sign-in',
     })
-    // Past the hourly limit no email is sent, so the last one stays valid and its code is asked for.
+    // Over the hourly limit no email is sent, so the previous request stays valid and the form asks for its code.
     const last = await store.lastSignInRequest(tx, { email, browser, except: id, now })
     const stays = (dropped && last) || id
     await store.endSignInRequests(tx, { email, browser, except: stays, now })
@@ -141,10 +141,10 @@ export async function requestSignIn(
   })
 }
 
-/** A new session, with the email address that was proven and the path to return to. */
+/** A new session, with the verified email address and the path to return to. */
 export type SignedIn = { sessionId: string; email: string; to: string }
 
-/** Signs in by the code of an email, in the browser that asked for it. */
+/** Signs in with the code from an email. Works only in the browser that requested the email. */
 export async function signInByCode(
   attempt: { request: string; code: string; name?: string | undefined },
   browser: string,
@@ -154,7 +154,8 @@ export async function signInByCode(
     const request = await store.lockSignInRequest(tx, attempt.request)
     const now = await clockTimestamp(tx)
     if (!request || request.browser !== browser || !isOpenRequest(request, now)) return endedRequest()
-    // A code that was never sent can only be a guess. Otherwise more requests past the limit would allow more guesses.
+    // Reject even the right code if its email was never sent. Otherwise requests over the limit would allow more
+    // guesses.
     const unsent = await wasDropped(tx, { kind: 'sign-in', to: request.email, payload: { requestId: request.id } })
     if (!isCodeFor(request.id, attempt.code) || unsent) {
       await store.countTry(tx, request.id)
@@ -164,7 +165,7 @@ export async function signInByCode(
   })
 }
 
-/** Signs in by the link of an email, once, after its button was pressed (rule 5). */
+/** Signs in with the link from an email, after the button on its page was pressed (rule 5). A link works once. */
 export async function signInByLink(
   attempt: { token: string; name?: string | undefined },
   userAgent: string,
@@ -233,7 +234,7 @@ async function finishSignIn(
   return begun
 }
 
-/** Starts a session for a person with a proven email address, unless they were removed. */
+/** Starts a session for a person with a verified email address, unless they are blocked. */
 async function beginSession(
   tx: Tx,
   person: Pick<Person, 'id' | 'email' | 'removedAt'>,

@@ -58,7 +58,7 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
   },
   'report-filed': async ({ reportId }) => {
     const report = await findReport(reportId)
-    // Later reports may have sent no email of their own: see fileReport.
+    // Also count later reports, whose own emails the rate limit may have dropped: see fileReport.
     const open = report ? await countOpenReports(report.createdAt) : 0
     if (open === 0) return null
     return layMail(

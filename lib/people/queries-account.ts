@@ -30,7 +30,7 @@ export async function getWaitingAddress(actor: Actor): Promise<WaitingAddress | 
   return { newEmail, oldAgreed: oldConfirmedAt !== null, newAgreed: newConfirmedAt !== null, expiresAt }
 }
 
-/** What the page of an email-change link shows. `oldEmail` is null on the link that the new address got. */
+/** The data for the page of an email-change link. `oldEmail` is null for the link sent to the new address. */
 export type AddressChangeView = {
   side: AddressSide
   state: 'open' | 'waiting' | 'done' | 'ended' | 'taken'
@@ -38,7 +38,7 @@ export type AddressChangeView = {
   oldEmail: string | null
 }
 
-/** Null for a bad link. */
+/** The state of the email change that a link belongs to. Null for an invalid link. */
 export async function getAddressChange(_actor: Actor, token: string): Promise<AddressChangeView | null> {
   const link = await openAddressLink(db(), token)
   if (!link) return null

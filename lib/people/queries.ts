@@ -9,7 +9,7 @@ import { findByRole, findPersonByEmail, findSignInRequest } from './store.ts'
 import { readDeskPerson, searchPeople } from './store-organizers.ts'
 import type { DeskPerson, PeoplePage, PeopleWish } from './view-organizers.ts'
 
-/** Who a sign-in link will sign in; `name` is null for someone new. Null if the link no longer works. */
+/** The person that a sign-in link is for. `name` is null for someone new. Null if the link no longer works. */
 export async function getSignInLink(
   _actor: Actor,
   text: string,
@@ -42,14 +42,14 @@ export async function getPeople(
   return ok(await searchPeople(wish))
 }
 
-/** A person, for organizers. May be removed. */
+/** A person's details, for organizers. Also finds blocked people. */
 export async function getDeskPerson(actor: Actor, id: string): Promise<Result<DeskPerson>> {
   if (!isOrganizer(actor)) return organizersOnly('see this')
   const person = isId(id) ? await readDeskPerson(id) : null
   return person ? ok(person) : noSuchPerson()
 }
 
-/** Who a sign-in link of local mode signs in. Null if there is no one, and in production. */
+/** The sample person that local mode signs in for this role. Null if there is none, and in production. */
 export async function getLocalPerson(role: 'organizer' | 'member'): Promise<{ name: string } | null> {
   if (env().mode !== 'local') return null
   const person = await findByRole(role)

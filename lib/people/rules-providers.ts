@@ -15,13 +15,13 @@ export function providerRefused(provider: string): ReturnType<typeof fail> {
   return fail('conflict', 'provider-refused', `${provider} didn’t sign you in. Try again, or use your email.`)
 }
 
-/** The refusal if the provider's answer does not belong to a pending sign-in of this browser. */
+/** The refusal if the provider's callback doesn't match a pending sign-in of this browser. */
 export function providerExpired(provider: string): ReturnType<typeof fail> {
   const message = `That sign-in with ${provider} expired, or you started another one. Try again, or use your email.`
   return fail('conflict', 'provider-expired', message)
 }
 
-/** The refusal if the provider's answer is unusable. */
+/** The refusal if the provider's response is unusable. */
 export function providerFailed(provider: string): ReturnType<typeof fail> {
   return fail('conflict', 'provider-failed', `Signing in with ${provider} didn’t work. Try again, or use your email.`)
 }
@@ -33,12 +33,12 @@ export function cookiesNeeded(): ReturnType<typeof fail> {
   return fail('conflict', 'cookies-needed', message)
 }
 
-/** Validates a profile. Returns the verified email address, and the name if it is valid here. */
+/** Validates a provider's profile. Returns the verified email address, and the name if it passes our validation. */
 export function judgeProfile(
   profile: ProviderProfile,
   provider: string,
 ): Result<{ email: string; name: string | null }> {
-  // `emailAddress` removes invisible characters. An address that has some is not the one that was verified.
+  // Reject invisible characters first. `emailAddress` would strip them, giving an address that was never verified.
   const isPlain = typeof profile.email === 'string' && /^[\x21-\x7e]+$/.test(profile.email)
   const email = emailAddress.safeParse(isPlain ? profile.email : undefined)
   if (!email.success)

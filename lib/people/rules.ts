@@ -1,13 +1,13 @@
 import type { TokenScope } from '../auth/token.ts'
 import { fail, ok, type Result } from '../result.ts'
 
-/** How long a sign-in email works, and after how many wrong codes it ends. */
+/** How long a sign-in email is valid, and how many wrong codes end the request. */
 export const signInMinutes = 10
 export const signInTries = 5
 
 export type SignInState = { endedAt: Date | null; expiresAt: Date; tries: number }
 
-/** The refusal for a removed person. */
+/** The refusal for a person who is blocked. */
 export function removedPerson(): ReturnType<typeof fail> {
   return fail('forbidden', 'removed', 'This email address has been blocked from this site.')
 }
@@ -17,7 +17,7 @@ export function noSuchPerson(): ReturnType<typeof fail> {
   return fail('not-found', 'no-such-person', 'We can’t find that person.')
 }
 
-/** Whether a request can still sign someone in. */
+/** Whether a sign-in request is still usable: not ended, not expired, and with tries left. */
 export function isOpenRequest(request: SignInState, now: Date): boolean {
   return request.endedAt === null && now < request.expiresAt && request.tries < signInTries
 }

@@ -11,7 +11,7 @@ export const peopleWish = z
   })
   .transform(({ q, ...wish }) => ({ ...wish, search: q }))
 
-/** A person’s tags, in lower case, so that the same tag is always written the same way. `seen`: those that the form showed. */
+/** The form for a person’s tags. Tags are lowercased to avoid duplicates. `seen` has the tags that the form showed. */
 export const tagsBody = z.object({
   personId: id,
   tags: z.string('The tags are missing.').toLowerCase().pipe(tagList),
@@ -20,5 +20,5 @@ export const tagsBody = z.object({
 
 export const removalBody = z.object({ personId: id, to: z.enum(['removed', 'back']) })
 
-/** Who becomes an organizer. `name` only counts if their account has none. */
+/** The form that adds an organizer. `name` is used only if their account has no name yet. */
 export const newOrganizerBody = z.object({ email: emailAddress, name: optional(label('The name', 60)) })

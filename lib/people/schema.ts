@@ -2,40 +2,44 @@ import { z } from 'zod'
 import { timeZone } from '../dates.ts'
 import { emailAddress, id, label, linkToken, optional } from '../text.ts'
 
-/** The name that other people see. */
-export const personName = label('Your name', 60)
+export const personName = label('Your name', 60).describe('The name that other people see.')
 
 /**
- * A path of this site to return to. Anything else is dropped, so that no link of ours leads to another site: no `//`,
- * no backslash, no segment that starts with a dot (browsers turn `/..//x` into `//x`). ASCII only, for the Location
- * header.
+ * Rejects anything but a local path, to prevent open redirects: no `//`, no backslash, and no segment that starts with
+ * a dot (browsers turn `/..//x` into `//x`). Allows only ASCII, for the Location header.
  */
 export const returnPath = optional(
   z
     .string()
     .max(200)
     .regex(/^(?!.*\/(?:[/.]|%2e))\/[\x21-\x5b\x5d-\x7e]*$/i),
-).catch(undefined)
+)
+  .catch(undefined)
+  .describe('A path on this site to return to afterwards. Any other value is ignored.')
 
 export const signInBody = z.object({ email: emailAddress, to: returnPath })
 
-/** The code of a sign-in email, and a name if the person is new. */
+const newPersonName = optional(personName).describe(
+  'The name that other people see. Only needed if the person has no account yet.',
+)
+
 export const signInCodeBody = z.object({
-  request: id,
+  request: id.describe('The id that was returned when the sign-in email was requested.'),
   code: z
     .string('The code is missing.')
     .transform((text) => text.replace(/\s/g, ''))
-    .pipe(z.string().regex(/^\d{6}$/, 'The code has 6 digits.')),
-  name: optional(personName),
+    .pipe(z.string().regex(/^\d{6}$/, 'The code has 6 digits.'))
+    .describe('The six-digit code from the sign-in email. Spaces are ignored.'),
+  name: newPersonName,
 })
 
 /** The form on the page of a sign-in link. */
-export const signInLinkBody = z.object({ token: linkToken, name: optional(personName) })
+export const signInLinkBody = z.object({ token: linkToken, name: newPersonName })
 
 /** The sign-in provider in a URL. */
 export const providerParams = z.object({ provider: z.enum(['github', 'google', 'oidc']) })
 
-/** The button of a sign-in provider. */
+/** The form behind a sign-in provider's button. */
 export const providerBody = z.object({ to: returnPath })
 
 const answered = z.string().max(4_000).optional().catch(undefined)
@@ -49,7 +53,7 @@ export const providerQuery = z.object({
   error_description: answered,
 })
 
-/** Without a time zone, times are shown in that of the device. */
+/** The profile form. Without a time zone, times are shown in the device's time zone. */
 export const profileBody = z.object({
   name: personName,
   timeZone: optional(timeZone),

@@ -16,7 +16,7 @@ const columns = {
   tags: true,
 } as const
 
-/** Everyone with an account, and subscribers without one. */
+/** SQL subquery for everyone with an account, plus subscribers without one. */
 const listed = Prisma.sql`(
   SELECT p."id", p."name", p."email", p."role"::text, p."createdAt", p."nameHidden", p."removedAt", p."tags",
          EXISTS (SELECT 1 FROM "Subscription" s WHERE s."email" = p."email" AND s."endedAt" IS NULL) AS "subscribed"
@@ -40,8 +40,8 @@ async function count(condition: Prisma.Sql): Promise<number> {
 }
 
 /**
- * A page of people whose name, email address or tags have the typed words: organizers first, then by name. If there are none,
- * people with similar names. Past the end: the last page.
+ * A page of people whose name, email address or tags contain the search words: organizers first, then by name. If no
+ * one matches, returns people with similar names. A page number beyond the end returns the last page.
  */
 export async function searchPeople({ search, show, page: wanted }: PeopleWish): Promise<PeoplePage> {
   const named = Prisma.sql`${among[show]} AND ${isPersonNamed(Prisma.sql`p`, search, Prisma.sql`array_to_string(p."tags", ' ')`)}`
@@ -65,7 +65,7 @@ export async function searchPeople({ search, show, page: wanted }: PeopleWish): 
   return { people, page, pages, found, similar: isSimilar && found > 0, counts }
 }
 
-/** A person, who may be removed. */
+/** A person's details for organizers. Also finds blocked people. */
 export async function readDeskPerson(id: string): Promise<DeskPerson | null> {
   return db().person.findUnique({ where: { id }, select: columns })
 }

@@ -12,7 +12,7 @@ export async function lockPersonByEmail(tx: Tx, email: string, name: string): Pr
   return (await lockPeopleByEmail(tx, [{ email, name }]))[0] as Locked
 }
 
-/** As `lockPersonByEmail`, for several different addresses. Each comes back with its person. */
+/** Like `lockPersonByEmail`, for several distinct email addresses. Returns each input with its person. */
 export async function lockPeopleByEmail<T extends { email: string; name: string }>(
   tx: Tx,
   wanted: readonly T[],
@@ -22,7 +22,7 @@ export async function lockPeopleByEmail<T extends { email: string; name: string 
     .map(({ email, name }) => ({ id: newId(), email, name }))
     .sort((a, b) => (a.email < b.email ? -1 : 1))
   const emails = data.map(({ email }) => email)
-  // Tries again if someone is deleted between the two queries.
+  // Retry if a person is deleted between the insert and the select.
   for (let attempt = 0; attempt < 3; attempt++) {
     // A new row needs no lock: no one else sees it before the commit.
     let people = await tx.person.createManyAndReturn({ data, skipDuplicates: true })
@@ -38,7 +38,7 @@ export async function lockPeopleByEmail<T extends { email: string; name: string 
   throw new Error('A person vanished under its lock.')
 }
 
-/** The person with this email address, locked until commit. */
+/** The person with this email address, locked until commit. Null if there is none. */
 export async function lockKnownPerson(tx: Tx, email: string): Promise<Person | null> {
   const [locked] = await tx.$queryRaw<
     { id: string }[]
@@ -52,17 +52,17 @@ export async function lockPerson(tx: Tx, personId: string): Promise<Person | nul
   return tx.person.findUnique({ where: { id: personId } })
 }
 
-/** The person. */
+/** Reads a person by id without locking. Also finds blocked people. */
 export async function findPerson(tx: Tx, personId: string): Promise<Person | null> {
   return tx.person.findUnique({ where: { id: personId } })
 }
 
-/** The person with this email address. */
+/** Reads a person by email address without locking. Also finds blocked people. */
 export async function findPersonByEmail(tx: Tx, email: string): Promise<Person | null> {
   return tx.person.findUnique({ where: { email } })
 }
 
-/** Saves a name and time zone. Their open boards show a new name at once, and drafts of notes follow. */
+/** Saves a name and time zone. A new name shows on open boards immediately, and a job updates drafts of notes. */
 export async function savePerson(
   tx: Tx,
   personId: string,
@@ -81,7 +81,7 @@ export async function isFindable(tx: Tx, personId: string): Promise<boolean> {
   return person?.findable === true
 }
 
-/** Lets members find this person in the search, or no longer. */
+/** Sets whether members can find this person in the search. */
 export async function setFindable(tx: Tx, personId: string, findable: boolean): Promise<void> {
   await tx.person.updateMany({ where: { id: personId }, data: { findable } })
 }
@@ -141,7 +141,7 @@ export async function createSignInRequest(
 
 type Asked = { email: string; browser: string; now: Date }
 
-/** This browser's newest open request for the email address, apart from `except`. */
+/** The id of this browser's newest open sign-in request for the email address, other than `except`. */
 export async function lastSignInRequest(
   tx: Tx,
   { email, browser, now, except }: Asked & { except: string },
@@ -166,12 +166,12 @@ export async function lockSignInRequest(tx: Tx, id: string): Promise<SignInReque
   return tx.signInRequest.findUnique({ where: { id } })
 }
 
-/** The sign-in request. */
+/** Reads a sign-in request without locking it, whether or not it is still open. */
 export async function findSignInRequest(id: string): Promise<SignInRequest | null> {
   return db().signInRequest.findUnique({ where: { id } })
 }
 
-/** Counts a wrong code. */
+/** Increments a sign-in request's count of wrong codes. */
 export async function countTry(tx: Tx, id: string): Promise<void> {
   await tx.signInRequest.update({ where: { id }, data: { tries: { increment: 1 } } })
 }
@@ -181,7 +181,7 @@ export async function endSignInRequest(tx: Tx, id: string, now: Date): Promise<v
   await tx.signInRequest.update({ where: { id }, data: { endedAt: now } })
 }
 
-/** Removes a person, or reinstates them. Either way they are no organizer afterward. */
+/** Blocks a person, or unblocks them if `removedAt` is null. Either way, their role becomes `member`. */
 export async function setRemoved(tx: Tx, personId: string, removedAt: Date | null): Promise<void> {
   await tx.person.update({ where: { id: personId }, data: { removedAt, role: 'member' } })
 }
@@ -198,13 +198,13 @@ export async function lockFirstOrganizer(tx: Tx): Promise<void> {
   await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtext('first-organizer'))`
 }
 
-/** Sets a role. */
+/** Sets a person's role. A new organizer loses the sessions that were started by an RSVP link. */
 export async function setPersonRole(tx: Tx, personId: string, role: 'member' | 'organizer'): Promise<void> {
   await tx.person.update({ where: { id: personId }, data: { role } })
   if (role === 'organizer') await deleteLinkSessions(tx, personId)
 }
 
-/** The link of an RSVP may have been forwarded, so a session that it began must not become an organizer's. */
+/** Ends sessions started by an RSVP link. The link may have been forwarded, so they must not get organizer rights. */
 async function deleteLinkSessions(tx: Tx, personId: string): Promise<void> {
   await tx.session.deleteMany({ where: { personId, bySignIn: false } })
 }
@@ -214,7 +214,7 @@ export async function setNameHidden(tx: Tx, personId: string, nameHidden: boolea
   await tx.person.update({ where: { id: personId }, data: { nameHidden } })
 }
 
-/** Makes a person an organizer, even if they were removed. */
+/** Makes a person an organizer, and unblocks them if needed. */
 export async function reinstateOrganizer(tx: Tx, personId: string): Promise<void> {
   await tx.person.update({ where: { id: personId }, data: { role: 'organizer', removedAt: null } })
   await deleteLinkSessions(tx, personId)

@@ -13,13 +13,13 @@ export type DeskPerson = {
   tags: string[]
 }
 
-/** A row of People. For a subscriber without an account, `id` is that of the subscription. */
+/** A row in the organizers' list of people. For a subscriber without an account, `id` is the subscription's id. */
 export type ListedPerson = Omit<DeskPerson, 'role' | 'removedAt'> & {
   role: DeskPerson['role'] | 'subscriber'
   subscribed: boolean
 }
 
-/** `search` has words of a name, email address or tag. */
+/** The filters for the list of people. `search` matches words of a name, email address or tag. */
 export type PeopleWish = { search: string; show: PeopleShown; page: number }
 
 export type PeoplePage = {
@@ -28,7 +28,7 @@ export type PeoplePage = {
   pages: number
   /** The number of search results. */
   found: number
-  /** Whether no one matches the search, so that the list has people with similar names instead. */
+  /** True if no one matched the search exactly, so the list shows people with similar names. */
   similar: boolean
   counts: Record<PeopleShown, number>
 }

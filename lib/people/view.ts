@@ -28,7 +28,7 @@ export function deviceOf(userAgent: string): string {
   return program ?? (system ? `A program on ${system}` : 'Unknown program')
 }
 
-/** `current` is the session of this request. */
+/** A session in the account settings. `current` is true for the session that made this request. */
 export type SessionView = { id: string; device: string; createdAt: Date; seenAt: Date; current: boolean }
 
 /** An email change that is not confirmed yet. */

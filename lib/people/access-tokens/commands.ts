@@ -7,7 +7,7 @@ import { lockPerson } from '../store.ts'
 import * as store from './store.ts'
 import { mostTokens } from './view.ts'
 
-/** Makes an access token for the actor. Returns it in plain text, for the only time. */
+/** Creates an access token for the actor. This is the only time that the token is available in plain text. */
 export async function makeAccessToken(actor: Actor, name: string): Promise<Result<{ token: string }>> {
   if (!isOrganizer(actor)) return organizersOnly('manage access tokens')
   return transaction(async (tx) => {
@@ -21,7 +21,7 @@ export async function makeAccessToken(actor: Actor, name: string): Promise<Resul
   })
 }
 
-/** Revokes an access token, also that of another organizer. Takes effect with the next request. Idempotent. */
+/** Revokes an access token, even another organizer's. Takes effect with the next request. Idempotent. */
 export async function revokeAccessToken(actor: Actor, id: string): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly('manage access tokens')
   return transaction(async (tx) => {

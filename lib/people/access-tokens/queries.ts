@@ -3,7 +3,7 @@ import { ok, organizersOnly, type Result } from '../../result.ts'
 import { listTokens } from './store.ts'
 import type { TokenView } from './view.ts'
 
-/** All access tokens, also those of other organizers. For organizers. */
+/** The access tokens of all organizers. Only organizers may list them. */
 export async function getTokens(actor: Actor): Promise<Result<TokenView[]>> {
   if (!isOrganizer(actor)) return organizersOnly('see this')
   return ok(await listTokens())

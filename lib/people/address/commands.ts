@@ -19,8 +19,9 @@ import {
 import * as store from './store.ts'
 
 /**
- * Asks the actor's old and new email address to confirm a change. Nothing changes before both have. The rows, emails
- * and answer are the same if the new address is taken: no one learns who has an account. Ends an earlier request.
+ * Emails the actor's old and new address to confirm a change, and cancels any earlier request. Nothing changes until
+ * both have confirmed. The rows, emails and response are the same if the new address is taken, so that no one learns
+ * who has an account.
  */
 export async function requestAddressChange(actor: Actor, wish: { email: string }): Promise<Result<null>> {
   if (actor.kind !== 'member') return signInFirst()
@@ -76,7 +77,7 @@ export async function answerAddressChange(act: { token: string; action: 'confirm
   try {
     return await transaction(work)
   } catch (error) {
-    // Someone took the address in the meantime. The second run finds that and refuses.
+    // Someone took the address in the meantime. The retry detects that and returns an error.
     if (isDuplicate(error)) return transaction(work)
     throw error
   }
@@ -98,7 +99,7 @@ async function answer(
     return ok(null)
   }
   if (await store.isTaken(tx, change.newEmail)) {
-    // Only the owner of the new address may learn that it is taken, and the actor once that owner has confirmed.
+    // Reveal that the new address is taken only to its owner, or to the actor after that owner has confirmed.
     if (link.side === 'new' || change.newConfirmedAt) return takenAddress()
   }
   const agreed = await store.confirmSide(tx, change.id, link.side, now)

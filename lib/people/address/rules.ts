@@ -1,7 +1,7 @@
 import type { TokenScope } from '../../auth/token.ts'
 import { fail } from '../../result.ts'
 
-/** How long both email addresses have to confirm. */
+/** How many hours the old and the new email address have to confirm a change. */
 export const addressHours = 24
 
 /** Which of the two email addresses a link was sent to. */
@@ -26,19 +26,19 @@ export function isAgreed(change: Pick<AddressChangeState, 'oldConfirmedAt' | 'ne
   return change.oldConfirmedAt !== null && change.newConfirmedAt !== null
 }
 
-/** The scope of the token that one of the two email addresses gets. It can't confirm for the other. */
+/** The token scope for the old or the new email address. One address's token can't confirm for the other. */
 export function changeScope(change: Pick<AddressChangeState, 'oldEmail' | 'newEmail'>, side: AddressSide): TokenScope {
   return side === 'old'
     ? { purpose: 'address-from', subject: change.oldEmail, generation: 0 }
     : { purpose: 'address-to', subject: change.newEmail, generation: 0 }
 }
 
-/** The refusal for a change that was refused or canceled, or has expired. */
+/** The error for a change that was refused or canceled, or has expired. */
 export function endedChange(): ReturnType<typeof fail> {
   return fail('conflict', 'address-change-ended', 'This link no longer works. You can start over in Settings.')
 }
 
-/** Only for the owner of the new email address: no one else may learn who has an account. */
+/** The error for an email address that has an account. Show it only to its owner, so that no one else learns this. */
 export function takenAddress(): ReturnType<typeof fail> {
   return fail('conflict', 'address-taken', 'This email address already has an account. Sign in with it instead.')
 }

@@ -21,12 +21,12 @@ export async function endChanges(tx: Tx, personId: string, now: Date): Promise<n
   return ended.count
 }
 
-/** The email change. Lock the person first if you rely on its state. */
+/** Reads an email change without locking. Lock the person first if you rely on its state. */
 export async function findChange(tx: Tx, id: string): Promise<AddressChange | null> {
   return tx.addressChange.findUnique({ where: { id } })
 }
 
-/** A person's open email change. */
+/** A person's latest email change that has neither ended nor expired, or null. */
 export async function findOpenChange(personId: string): Promise<AddressChange | null> {
   return db().addressChange.findFirst({
     where: { personId, endedAt: null, expiresAt: { gt: new Date() } },
@@ -45,7 +45,7 @@ export async function isTaken(tx: Tx, email: string): Promise<boolean> {
   return (await tx.person.count({ where: { email } })) > 0
 }
 
-/** Emails that prove or concern the address that they go to. */
+/** Kinds of email that verify or concern one specific address, and so are never redirected to a new one. */
 const forOneAddress: MailKind[] = [
   'sign-in',
   'rsvp-request',
@@ -58,9 +58,8 @@ const forOneAddress: MailKind[] = [
 ]
 
 /**
- * Gives a person their new email address, everywhere that the old one is saved: RSVP requests (their links are signed
- * with it), emails that have not been sent yet, offers, requests for notes, contacts of reports, the subscription, and
- * invitations to moderate.
+ * Replaces a person's email address everywhere that it is stored: RSVP requests (their links are signed with it),
+ * unsent emails, offers, requests for notes, contacts of reports, the subscription, and invitations to moderate.
  */
 export async function moveAddress(tx: Tx, change: AddressChange): Promise<void> {
   const { personId, oldEmail, newEmail } = change
@@ -85,7 +84,7 @@ export async function moveAddress(tx: Tx, change: AddressChange): Promise<void> 
   await moveInvitations(tx, change)
 }
 
-/** Invitations to moderate follow their person. An event that invited both addresses keeps one. */
+/** Moves moderator invitations to the new email address. If an event invited both addresses, one invitation remains. */
 async function moveInvitations(tx: Tx, { oldEmail, newEmail }: AddressChange): Promise<void> {
   await tx.$executeRaw`
     UPDATE "ModeratorInvitation" i SET "email" = ${newEmail} WHERE i."email" = ${oldEmail} AND NOT EXISTS
@@ -93,7 +92,7 @@ async function moveInvitations(tx: Tx, { oldEmail, newEmail }: AddressChange): P
   await tx.moderatorInvitation.deleteMany({ where: { email: oldEmail } })
 }
 
-/** Whether an address has an RSVP's current invitation or waitlist email, or is about to get it. */
+/** Whether an RSVP's current invitation or waitlist email was sent to this address, or is queued for it. */
 export async function wasInvited(
   tx: Tx,
   email: string,

@@ -3,7 +3,7 @@ import { transaction } from '../../db/client.ts'
 import { ok, type Result, signInFirst } from '../../result.ts'
 import { raiseCalendarGeneration } from './store.ts'
 
-/** Gives the actor's own calendar a new address. The old one stops working. */
+/** Gives the actor's personal calendar feed a new secret URL. The old one stops working. */
 export async function replaceCalendarAddress(actor: Actor): Promise<Result<null>> {
   if (actor.kind !== 'member') return signInFirst()
   return transaction(async (tx) => {

@@ -3,14 +3,14 @@ import { checkToken, makeToken, readToken, type TokenScope } from '../../auth/to
 import { db, type Tx } from '../../db/client.ts'
 import { readCalendarGeneration } from './store.ts'
 
-/** The token in the secret address of the actor's own calendar; null for visitors. */
+/** The token in the secret URL of the actor's personal calendar feed. Null for visitors. */
 export async function getCalendarToken(actor: Actor): Promise<string | null> {
   const generation = actor.kind === 'member' ? await readCalendarGeneration(db(), actor.id) : null
   if (actor.kind !== 'member' || generation === null) return null
   return makeToken(actor.id, calendarExpiry, calendarScope(actor.id, generation))
 }
 
-/** The person whose calendar has this token in its address; null if it no longer works. */
+/** The id of the person whose calendar feed has this token. Null if the token is invalid or revoked. */
 export async function findCalendarOwner(tx: Tx, text: string): Promise<string | null> {
   const token = readToken(text)
   const generation = token && (await readCalendarGeneration(tx, token.id))
@@ -18,10 +18,12 @@ export async function findCalendarOwner(tx: Tx, text: string): Promise<string | 
   return checkToken(token, calendarScope(token.id, generation), new Date()) === 'good' ? token.id : null
 }
 
-/** The address of a person's own calendar works until they replace it. Tokens need an end, so it has a distant one. */
+/**
+ * A personal calendar URL works until it is replaced. Every token needs an expiry, so this one is far in the future.
+ */
 const calendarExpiry = new Date('2200-01-01T00:00:00Z')
 
-/** What the token in the address of a person's own calendar is signed for. */
+/** The scope of the token in a personal calendar URL. */
 function calendarScope(personId: string, generation: number): TokenScope {
   return { purpose: 'calendar', subject: personId, generation }
 }

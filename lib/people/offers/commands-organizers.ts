@@ -25,7 +25,7 @@ async function withOffer(
 
 /**
  * Emails the person who made an offer. Replies go to the site's contact address. Idempotent.
- * @param given.seen - how many emails about it the organizer has read
+ * @param given.seen - how many of the offer's earlier emails the organizer has read
  */
 export async function answerOffer(
   actor: Actor,
@@ -41,7 +41,7 @@ export async function answerOffer(
   })
 }
 
-/** Saves an email and enqueues it. A new offer is then one that organizers talk about. */
+/** Saves and enqueues an email to the person who made an offer. Moves a `new` offer to `talking`. */
 async function emailOffer(tx: Tx, offer: Offer, text: string, by: string): Promise<void> {
   const now = await clockTimestamp(tx)
   const offerId = offer.id
@@ -56,8 +56,8 @@ async function emailOffer(tx: Tx, offer: Offer, text: string, by: string): Promi
 }
 
 /**
- * Publishes what someone wants to learn, or a planned talk on its event's page, or hides it again. Idempotent.
- * @param wish.seen - the published text that the organizer's page showed; empty for none
+ * Publishes or unpublishes a topic: one that someone wants to learn, or a planned talk on its event's page. Idempotent.
+ * @param input.seen - the published topic that the organizer's page showed, or empty for none
  */
 export async function publishTopic(
   actor: Actor,
@@ -91,7 +91,7 @@ export async function noteOffer(actor: Actor, { id, text }: { id: string; text: 
   })
 }
 
-/** Deletes a note, whoever wrote it. Idempotent. */
+/** Deletes a note on an offer. Any organizer may delete any note. Idempotent. */
 export async function deleteOfferNote(
   actor: Actor,
   { id, noteId }: { id: string; noteId: string },
@@ -103,7 +103,7 @@ export async function deleteOfferNote(
   })
 }
 
-/** Writes to someone who wants to learn and to someone who can explain, without naming either. Idempotent. */
+/** Emails someone who wants to learn a topic and someone who can explain it, without naming either. Idempotent. */
 export async function matchOffers(
   actor: Actor,
   { learnId, explainId }: { learnId: string; explainId: string },
@@ -124,5 +124,5 @@ export async function matchOffers(
   })
 }
 
-/** The topic of a talk, as it was published, if it was: organizers may have taken a name out. */
+/** A talk's topic. Prefers the published wording, because organizers may have removed a name from it. */
 const topicOf = ({ answers, publicTopic }: Offer) => publicTopic ?? (answers as Record<string, string>).topic ?? ''

@@ -19,8 +19,8 @@ function answersOf(input: OfferInput): Record<string, string> {
 }
 
 /**
- * Takes an offer to help, speak or host. Organizers see a member's offer at once. Anyone else first confirms their
- * email address (rule 4); the answer is the same for every address, also past the hourly limit.
+ * Submits an offer to help, speak or host. Organizers see a member's offer immediately. Anyone else first confirms
+ * their email address (rule 4). The response is the same for every address, even over the hourly limit.
  */
 export async function sendOffer(actor: Actor, input: OfferInput): Promise<Result<{ confirmed: boolean }>> {
   const { kind, name, email } = input

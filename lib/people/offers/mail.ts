@@ -32,7 +32,7 @@ export const offerMails: Pick<MailTemplates, 'offer-request' | 'offer-arrived' |
   },
   'offer-arrived': async ({ offerId }) => {
     const offer = await findOffer(offerId)
-    // Later offers may have sent no email of their own: see tellOrganizers.
+    // Also count later offers, whose own emails the rate limit may have dropped: see `notifyOrganizers`.
     const waiting = offer?.confirmedAt ? await countNewOffers(offer.confirmedAt) : 0
     if (!offer || waiting === 0) return null
     const site = await getSite(visitor)

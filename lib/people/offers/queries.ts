@@ -15,7 +15,7 @@ export async function getOffers(actor: Actor, wish: ListWish): Promise<Result<Of
   return isOrganizer(actor) ? ok(await listOffers(wish)) : organizersOnly('see offers')
 }
 
-/** The offers planned for an event. None for anyone but organizers. */
+/** The offers planned for an event. Empty unless the actor is an organizer. */
 export async function getPlannedOffers(actor: Actor, eventId: string): Promise<ListedOffer[]> {
   return isOrganizer(actor) ? store.listPlanned(eventId) : []
 }
@@ -28,14 +28,14 @@ export async function getOffer(actor: Actor, id: string): Promise<Result<OfferVi
 }
 
 /**
- * People who want to learn, with those who can explain. With an offer's id, all its matches; else those that organizers have
- * not written to. None for anyone but organizers.
+ * Matches between people who want to learn a topic and people who can explain it. With `offerId`, returns that offer's
+ * matches, and otherwise those not yet introduced. Empty unless the actor is an organizer.
  */
 export async function getMatches(actor: Actor, offerId: string | null = null): Promise<TalkMatch[]> {
   return isOrganizer(actor) ? listMatches({ offerId, limit: 10 }) : []
 }
 
-/** Topics that people want to learn about, for everyone. Organizers chose to publish them. */
+/** The topics that people want to learn about and that organizers have published. Visible to everyone. */
 export async function getWantedTopics(_actor: Actor): Promise<string[]> {
   return listWantedTopics()
 }

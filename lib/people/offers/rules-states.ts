@@ -1,9 +1,9 @@
 import { type OfferState, offerStates } from './view.ts'
 
-/** The columns that hold an offer's state. Earlier releases know `state` alone, and read and write it too. */
+/** The columns that hold an offer's state. Earlier releases know only `state`, and still read and write it. */
 export type StoredState = { state: 'new' | 'answered' | 'closed'; planned: boolean; declined: boolean }
 
-/** How each state is stored. Columns that are missing do not matter. */
+/** The column values for each state. A column that is not listed can have any value. */
 export const storedStates: Readonly<Record<OfferState, Partial<StoredState> & Pick<StoredState, 'state'>>> = {
   new: { state: 'new' },
   talking: { state: 'answered', planned: false },
@@ -12,7 +12,7 @@ export const storedStates: Readonly<Record<OfferState, Partial<StoredState> & Pi
   declined: { state: 'closed', declined: true },
 }
 
-/** The state of a stored offer. */
+/** Derives an offer's state from its stored columns. */
 export function stateOf(offer: StoredState): OfferState {
   const isIn = (state: OfferState) => {
     const { planned = offer.planned, declined = offer.declined, state: stored } = storedStates[state]
@@ -21,7 +21,7 @@ export function stateOf(offer: StoredState): OfferState {
   return offerStates.find(isIn) ?? 'new'
 }
 
-/** A state in the words of an earlier release, which bookmarks and open pages may still use. */
+/** Maps a state name from an earlier release to the current one. Bookmarks and open pages may still use old names. */
 export function currentState(word: unknown): unknown {
   if (word === 'answered') return 'talking'
   return word === 'closed' ? 'done' : word

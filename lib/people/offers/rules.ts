@@ -6,7 +6,7 @@ import { asksForTalk } from './view-forms.ts'
 /** Unconfirmed offers are deleted after this many days. */
 export const offerDays = 7
 
-/** Per member. */
+/** The most offers that one member can send per hour. */
 export const offersAnHour = 3
 
 /** The scope of the token in a confirmation link. */
@@ -31,8 +31,8 @@ export function noSuchOfferEvent(): ReturnType<typeof fail> {
 }
 
 /**
- * Whether an organizer may send an email, who has read the first `seen` of those sent so far. `again`: this email was sent
- * already.
+ * Checks that an organizer has read all emails `sent` so far before sending another. `seen` is how many they have read.
+ * Returns `again` if this same text was already sent.
  */
 export function judgeEmail(
   sent: readonly string[],
@@ -52,12 +52,12 @@ type Talk = StoredState & { kind: string; answers: unknown; confirmedAt: Date | 
 
 const isOpen = (talk: Talk) => talk.confirmedAt !== null && ['new', 'talking'].includes(stateOf(talk))
 
-/** Whether a stored offer asks for a talk. */
+/** Whether a stored offer is a request for a talk. */
 export function learns({ kind, answers }: { kind: string; answers: unknown }): boolean {
   return asksForTalk(kind, answers as { side?: unknown })
 }
 
-/** Whether organizers can write to both sides of a match. */
+/** Checks that two offers are a talk request and a talk offer, and that both are still open. */
 export function judgeMatch(learn: Talk | null, explain: Talk | null): Result<null> {
   const fits = learn && explain && learns(learn) && explain.kind === 'speaker' && !learns(explain)
   if (!fits) return fail('not-found', 'no-such-match', 'We can’t find both offers. Reload the page.')
@@ -65,7 +65,7 @@ export function judgeMatch(learn: Talk | null, explain: Talk | null): Result<nul
   return fail('conflict', 'match-closed', 'One of them is planned or closed now. Move it back to Talking first.')
 }
 
-/** What both sides of a match are sent. Neither learns the other's name or email address. */
+/** The email texts for both sides of a match. Neither side learns the other's name or email address. */
 export function matchTexts(
   learnTopic: string,
   explainTopic: string,
@@ -78,19 +78,19 @@ export function matchTexts(
   }
 }
 
-/** Whether an offer is to give a talk. */
+/** Whether a stored offer is an offer to give a talk, as opposed to a request for one. */
 export function explains(offer: { kind: string; answers: unknown }): boolean {
   return offer.kind === 'speaker' && !learns(offer)
 }
 
-/** The event at which the person of an offer gives their talk, or gave it; null if there is none. */
+/** The id of the event at which an offered talk is planned or was given. Null if there is none. */
 export function speaksAt(
   offer: StoredState & { kind: string; answers: unknown; eventId: string | null },
 ): string | null {
   return explains(offer) && ['planned', 'done'].includes(stateOf(offer)) ? offer.eventId : null
 }
 
-/** The refusal for a form that was opened before another organizer did this. */
+/** The error for a concurrent edit. `did` says what the other organizer did, such as "unpublished this". */
 export function offerChanged(did: string): ReturnType<typeof fail> {
   return editedMeanwhile(did, 'Check their change, then try again.')
 }

@@ -9,11 +9,11 @@ const who = { name: personName, email: emailAddress }
 const words = (what: string, max: number) => prose(what, max).refine((text) => text !== '', `${what} is missing.`)
 const line = (what: string, max: number) => prose(what, max, 'one').refine((text) => text !== '', `${what} is missing.`)
 
-/** A number of people. Stays text, like the other fields. */
 const capacity = z
   .string('The number is missing.')
   .trim()
   .regex(/^[1-9]\d{0,5}$/, 'Enter the number of people as a whole number.')
+  .describe('How many people fit in the room. A whole number, sent as a string like the other fields.')
 
 const day = z.iso.date('Enter the date like 2027-03-31.')
 
@@ -63,18 +63,18 @@ export type OfferInput = z.output<typeof offerBody>
 
 export const offerParams = z.object({ token: linkToken })
 
-/** An email from the desk. `seen` is how many earlier ones its author has read. */
+/** An organizer's email about an offer. `seen` is how many earlier emails the organizer has read. */
 export const offerAnswer = z.object({
   id,
   text: words('The email', 4000),
   seen: z.coerce.number().int().min(0).max(10_000).default(0),
 })
 
-/** What the organizer's page showed, so that a save does not undo someone else's. */
+/** The value that the organizer's page showed, used to detect a concurrent edit. */
 const seen = z.string().max(300).optional()
 const seenState = z.enum(offerStates).optional()
 
-/** A page that was opened before an upgrade may still send `open`, `closed` or `answered`. */
+/** A change of an offer's state. A page opened before an upgrade may still send `open`, `closed` or `answered`. */
 export const offerChange = z.object({
   id,
   seenState,
@@ -99,7 +99,7 @@ export const offerWish = z.object({
   state: z.preprocess(currentState, z.enum(offerStates).catch('new')),
   page: pageNumber,
   kind: z.enum(offerFilters).catch('all'),
-  /** Only for rooms: how many people come, in which month (YYYY-MM), and whether someone needs a way without steps. */
+  /** Filters for rooms only: the number of people, the month (YYYY-MM), and step-free access. */
   people: z.coerce.number().int().min(1).max(999_999).nullable().catch(null),
   month: z
     .string()

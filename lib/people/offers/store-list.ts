@@ -7,12 +7,12 @@ import type { ListedOffer, OfferPage } from './view.ts'
 
 const pageSize = 50
 
-/** A part of the list. Without a filter: all kinds. */
+/** Which offers to list: a state, a page and optional filters. Without `kind`, all kinds are listed. */
 export type ListWish = Pick<OfferWish, 'state' | 'page'> & Partial<OfferFilter>
 
 type Row = Omit<ListedOffer, 'state'> & StoredState
 
-/** A page of confirmed offers, newest first. Past the end: the last page. */
+/** A page of confirmed offers, newest first. A page number beyond the end returns the last page. */
 export async function listOffers({ state, page: wanted, ...filter }: ListWish): Promise<OfferPage> {
   const where = Prisma.sql`"confirmedAt" IS NOT NULL AND ${isOfKind(filter)}`
   const rows = await db().$queryRaw<(StoredState & { count: number })[]>`
@@ -41,7 +41,7 @@ function isOfKind({ kind = 'all', ...space }: Partial<OfferFilter>): Prisma.Sql 
   return Prisma.sql`"kind" = 'speaker' AND ${learns} = ${kind === 'learn'}`
 }
 
-/** SQL condition: a room fits. What its form does not say excludes no room. */
+/** SQL condition for rooms that match the filters. A room without a capacity or dates is not excluded for that. */
 function isRoomFor({ people = null, month = null, stepFree = false }: Partial<OfferFilter>): Prisma.Sql {
   const holds = Prisma.sql`CASE WHEN "answers" ->> 'capacity' ~ '^[0-9]{1,6}$' THEN ("answers" ->> 'capacity')::int END`
   return Prisma.join(

@@ -3,16 +3,16 @@ import { Prisma } from '../../db/generated/client.ts'
 import { tellingWords, typosIn } from '../../search/store.ts'
 import type { TalkMatch } from './view.ts'
 
-/** How many of the latest talks of each side are compared. */
+/** How many of the latest talk offers, and of the latest talk requests, are compared. */
 const compared = 50
 
-/** How much of a description is compared, in characters. Building a search index of more takes long. */
+/** How many characters of a description are compared. Indexing more would be slow. */
 const described = 500
 
-/** The share of the words of one title that the other talk must have. */
+/** Two talks match if one contains at least this share of the words in the other's title. */
 const sharedFrom = 0.5
 
-/** SQL condition: someone wants to learn. Talks of earlier releases have no side, and are offers to explain. */
+/** SQL condition for talk requests. Rows from earlier releases have no `side`, and count as offers to explain. */
 export const learns: Prisma.Sql = Prisma.sql`("answers" ->> 'side' IS NOT DISTINCT FROM 'learn')`
 
 type Row = {
@@ -25,7 +25,7 @@ type Row = {
   introducedAt: Date | null
 }
 
-/** SQL for the talks that are compared, in CTEs: those that are new or being talked about, and the words of their titles. */
+/** SQL CTEs for the talks to compare (those in the state `new` or `talking`) and for the words in their titles. */
 const talks = (offerId: string | null) => Prisma.sql`
   "latest" AS (
     SELECT "id", "name", "email", "answers" ->> 'topic' AS "topic", left("answers" ->> 'about', ${described}) AS "about", ${learns} AS "learns",
@@ -39,7 +39,7 @@ const talks = (offerId: string | null) => Prisma.sql`
       FROM "recent" t, LATERAL ${tellingWords(Prisma.sql`t."topic"`)} w
   )`
 
-/** Typos that keep two titles from matching, with the other title's word. */
+/** Pairs of words in request and offer titles that differ only by a typo, in both directions. */
 async function readTypos(offerId: string | null): Promise<{ typo: string; word: string }[]> {
   const rows = await db().$queryRaw<{ word: string; learns: boolean }[]>`
     WITH ${talks(offerId)} SELECT DISTINCT "word", "learns" FROM "asked"`
@@ -51,9 +51,9 @@ async function readTypos(offerId: string | null): Promise<{ typo: string; word: 
 }
 
 /**
- * Talks that someone can explain and someone else wants to learn about, best match first: one has at least half of the words
- * in the other's title.
- * @param wish.offerId - only matches of this offer, including those that were introduced; else only the others
+ * Pairs of a talk offer and a talk request, best match first. They match if one has at least half of the words in the
+ * other's title.
+ * @param options.offerId - returns all matches of this offer; if null, returns all matches not yet introduced
  */
 export async function listMatches(wish: { offerId: string | null; limit: number }): Promise<TalkMatch[]> {
   const { offerId, limit } = wish
@@ -90,7 +90,7 @@ export async function listMatches(wish: { offerId: string | null; limit: number 
   }))
 }
 
-/** Saves that two people were introduced. Returns false if they were before. */
+/** Records that two people were introduced. Returns false if they already had been. */
 export async function addMatch(tx: Tx, match: { learnId: string; explainId: string }, now: Date): Promise<boolean> {
   const data = [{ ...match, createdAt: now }]
   return (await tx.offerMatch.createMany({ data, skipDuplicates: true })).count > 0

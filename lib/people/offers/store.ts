@@ -21,7 +21,7 @@ export async function lockOffer(tx: Tx, id: string): Promise<Offer | null> {
   return tx.offer.findUnique({ where: { id } })
 }
 
-/** The offer. */
+/** Reads an offer without locking it, whether or not it is confirmed. */
 export async function findOffer(id: string): Promise<Offer | null> {
   return db().offer.findUnique({ where: { id } })
 }
@@ -36,7 +36,7 @@ export async function countOffers(tx: Tx, email: string, now: Date): Promise<num
   return tx.offer.count({ where: { email, confirmedAt: { gt: new Date(now.getTime() - 3_600_000) } } })
 }
 
-/** The number of unanswered offers that were confirmed since then. */
+/** The number of unanswered offers that were confirmed at or after `since`. */
 export async function countNewOffers(since: Date): Promise<number> {
   return db().offer.count({ where: { state: 'new', confirmedAt: { gte: since } } })
 }
@@ -56,7 +56,7 @@ export async function setOfferEvent(tx: Tx, id: string, eventId: string | null):
   await tx.offer.update({ where: { id }, data: { eventId } })
 }
 
-/** Saves a later email or a note, and returns its id. */
+/** Saves a note or a follow-up email on an offer, and returns its id. The first email is stored in the offer's row. */
 export async function addMessage(
   tx: Tx,
   message: { offerId: string; kind: 'email' | 'note'; text: string; authorId: string },
@@ -68,7 +68,7 @@ export async function addMessage(
   return id
 }
 
-/** A later email, with its offer. */
+/** A follow-up email, with its offer. */
 export async function findMessage(id: string): Promise<(OfferMessageRow & { offer: Offer }) | null> {
   return db().offerMessage.findUnique({ where: { id }, include: { offer: true } })
 }
@@ -97,7 +97,7 @@ function listed(offer: Offer): ListedOffer | null {
   return { ...who, answers: answers as Record<string, string> }
 }
 
-/** The offers planned for an event, also after it is over. */
+/** The offers planned for an event, including those that are done. */
 export async function listPlanned(eventId: string): Promise<ListedOffer[]> {
   const rows = await db().offer.findMany({ where: { eventId }, orderBy: [{ confirmedAt: 'asc' }, { id: 'asc' }] })
   return rows.flatMap((row) => listed(row) ?? []).filter(({ state }) => state === 'planned' || state === 'done')
@@ -132,7 +132,7 @@ export async function readOffer(id: string): Promise<OfferView | null> {
 type PlannedEvent = { id: string; title: string; startsAt: Date; timeZone: string; status: string }
 const toEvent = ({ status, ...event }: PlannedEvent) => ({ ...event, canceled: status === 'cancelled' })
 
-/** The first email is part of the offer's row, as in earlier releases. */
+/** The offer's first email, if any. It is stored in the offer's own row, where earlier releases expect it. */
 async function firstEmail({ id, answer, answeredAt, answeredById }: Offer): Promise<OfferMessage[]> {
   if (answer === null || !answeredAt) return []
   const by = answeredById && (await db().person.findUnique({ where: { id: answeredById }, select: { name: true } }))

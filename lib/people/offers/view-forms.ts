@@ -20,14 +20,14 @@ export type OfferField = {
   max?: number
 }
 
-/** The text and fields of a form, and what emails and the desk call what it sends. */
+/** The texts and fields of an offer's form, and the words that emails and the organizers' pages use for it. */
 export type OfferForm = {
   title: string
   lead: string
   button: string
-  /** As in "your offer to speak". */
+  /** A noun phrase that follows "your", such as "offer to speak". */
   noun: string
-  /** As in "someone offered to speak". */
+  /** A verb phrase that follows "someone", such as "offered to speak". */
   verb: string
   fields: readonly OfferField[]
 }
@@ -116,7 +116,7 @@ const offerForms: Record<OfferKind, OfferForm> = {
   },
 }
 
-/** The other side of a talk: someone who would like to hear one. */
+/** The form for requesting a talk instead of offering one. */
 const talkWish: OfferForm = {
   title: 'Ask for a talk',
   lead: 'Tell us what you’d like to learn. We’ll look for someone who can explain it.',
@@ -135,10 +135,10 @@ const talkWish: OfferForm = {
   ],
 }
 
-/** The kinds in the desk's list. `speaker` are those who can explain, `learn` those who ask for a talk. */
+/** The kind filters in the organizers' list. `speaker` shows talk offers, and `learn` shows talk requests. */
 export const offerFilters = ['all', 'volunteer', 'speaker', 'learn', 'host'] as const
 
-/** The two sides of a talk: "I can explain" and "I want to learn". Talks without one are of the first. */
+/** The two sides of a talk: "I can explain" and "I want to learn". A talk without a side counts as `explain`. */
 export const talkSides = ['explain', 'learn'] as const
 
 /** Whether someone asks for a talk, instead of offering one. */
@@ -146,7 +146,7 @@ export function asksForTalk(kind: string, answers: { side?: unknown }): boolean 
   return kind === 'speaker' && answers.side === 'learn'
 }
 
-/** The form for a kind of offer, and for the side of a talk that the answers name. */
+/** The form for a kind of offer. For a talk, `answers.side` chooses between the offer form and the request form. */
 export function formFor(kind: OfferKind, answers: { side?: unknown } = {}): OfferForm {
   return asksForTalk(kind, answers) ? talkWish : offerForms[kind]
 }
@@ -156,7 +156,7 @@ export function isOfferKind(text: unknown): text is OfferKind {
   return offerKinds.some((kind) => kind === text)
 }
 
-/** The filled-in fields, in the order of the form. */
+/** The labels and values of the filled-in fields, in the order of the form. */
 export function saidIn(kind: OfferKind, answers: Record<string, string>): { label: string; value: string }[] {
   return formFor(kind, answers).fields.flatMap(({ name, label, day, tick }) => {
     const value = answers[name]
@@ -166,16 +166,16 @@ export function saidIn(kind: OfferKind, answers: Record<string, string>): { labe
   })
 }
 
-/** "Wednesday, March 31, 2027"; other text stays as it is. */
+/** Formats a YYYY-MM-DD date, by default as "Wednesday, March 31, 2027". Returns other text unchanged. */
 function dayOf(value: string, write = formatDay): string {
   const at = new Date(`${value}T12:00:00Z`)
   return Number.isNaN(at.getTime()) ? value : write(at, 'UTC')
 }
 
-/** "March 31". */
+/** Formats a YYYY-MM-DD date as "March 31". */
 const shortDay = (value: string): string => dayOf(value, formatShortDay)
 
-/** An offer in one line, for the list. Rooms say how many people they hold, where they are, and when they are free. */
+/** A one-line summary of an offer, for the list. For a room, it has the place, capacity and availability. */
 export function inShort(kind: OfferKind, answers: Record<string, string>): string {
   const [first] = saidIn(kind, answers)
   if (kind !== 'host') return first?.value ?? ''

@@ -33,17 +33,17 @@ export type ListedOffer = {
 export type OfferView = ListedOffer & {
   /** The event that it is planned for. */
   event: { id: string; title: string; startsAt: Date; timeZone: string; canceled: boolean } | null
-  /** What the person wants to learn, or their planned talk, as published; null if it is not. */
+  /** The published topic of a talk request or of a planned talk. Null if it is not published. */
   publicTopic: string | null
-  /** Both oldest first. */
+  /** Emails and notes are both sorted oldest first. */
   emails: OfferMessage[]
   notes: OfferMessage[]
 }
 
-/** A talk of someone, for a match. */
+/** One side of a match: the offer's id, the person's name and the topic. */
 export type MatchedTalk = { id: string; name: string; topic: string }
 
-/** Someone who wants to learn, and someone who can explain. `introducedAt`: when organizers wrote to both. */
+/** A talk request matched with a talk offer. `introducedAt` is when organizers emailed both people. */
 export type TalkMatch = { learn: MatchedTalk; explain: MatchedTalk; introducedAt: Date | null }
 
 export type OfferPage = {

@@ -7,8 +7,8 @@ import type { ReportAnswer, ReportBody } from './schema.ts'
 import * as store from './store.ts'
 
 /**
- * Takes a report under the code of conduct. Anonymous: the actor is not saved. Organizers get an email without its
- * text. Past the hourly limit, one delayed email covers the rest.
+ * Files a report under the code of conduct. It is anonymous: the actor is not saved. Organizers get an email without
+ * its text. Over the hourly limit, one delayed email covers all further reports.
  */
 export async function fileReport(_actor: Actor, report: ReportBody): Promise<Result<null>> {
   const { what, place = null, contact = null } = report

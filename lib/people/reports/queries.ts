@@ -28,7 +28,7 @@ export async function getReport(actor: Actor, id: string): Promise<ReportView | 
   return isOrganizer(actor) ? findReport(id) : null
 }
 
-/** How many organizers will read a report. The form says so. */
+/** The number of organizers who can read a report. The report form shows it. */
 export async function countReaders(_actor: Actor): Promise<number> {
   return (await organizerAddresses(db())).length
 }

@@ -23,14 +23,14 @@ export async function saveReport(tx: Tx, id: string, data: { note: string; close
   await tx.report.update({ where: { id }, data: { ...data, revision: { increment: 1 } } })
 }
 
-/** The report. */
+/** Reads a report without locking it. */
 export async function findReport(id: string): Promise<Report | null> {
   return db().report.findUnique({ where: { id } })
 }
 
 const pageSize = 50
 
-/** A page of reports: open ones first, then newest first. Past the end: the last page. */
+/** A page of reports: open ones first, then newest first. A page number beyond the end returns the last page. */
 export async function listReports(wanted: number): Promise<{ reports: Report[]; page: number; pages: number }> {
   const pages = Math.max(1, Math.ceil((await db().report.count()) / pageSize))
   const page = Math.min(wanted, pages)
@@ -42,7 +42,7 @@ export async function listReports(wanted: number): Promise<{ reports: Report[]; 
   return { reports, page, pages }
 }
 
-/** The number of open reports since then. */
+/** The number of open reports that were filed at or after `since`. */
 export async function countOpenReports(since: Date): Promise<number> {
   return db().report.count({ where: { closedAt: null, createdAt: { gte: since } } })
 }

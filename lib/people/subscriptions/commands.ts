@@ -13,8 +13,8 @@ import * as store from './store.ts'
 import type { FormSource, SubscriptionSource } from './view.ts'
 
 /**
- * Sends an email that asks to confirm a subscription to future events (rule 4). The rows, email and answer are the same
- * for every address, also past the hourly limit.
+ * Sends an email that asks to confirm a subscription to future events (rule 4). The rows, email and response are the
+ * same for every email address, even over the hourly limit.
  */
 export async function requestSubscription(wish: {
   email: string
@@ -29,8 +29,8 @@ export async function requestSubscription(wish: {
 }
 
 /**
- * Subscribes someone, in the transaction of their confirmation.
- * @param confirmedFrom - their IP address, as proof of consent; by default that of the current request
+ * Subscribes someone who has just confirmed, in the same transaction.
+ * @param confirmedFrom - their IP address, as proof of consent; defaults to that of the current request
  */
 export async function subscribeConfirmed(
   tx: Tx,
@@ -40,13 +40,13 @@ export async function subscribeConfirmed(
   await store.keepSubscription(tx, { ...agreement, confirmedAt: await clockTimestamp(tx), confirmedFrom })
 }
 
-/** Confirms, ends or restores a subscription by the link of an email. Idempotent. */
+/** Confirms, ends or restores a subscription with the token from an email's link. Idempotent. */
 export async function actBySubscriptionLink(text: string, action: SubscriptionAction): Promise<Result<null>> {
   if (action === 'confirm') return confirmSubscription(text)
   return action === 'undo' ? undoUnsubscribe(text) : unsubscribe(text)
 }
 
-/** Signs no one in and creates no account. */
+/** Confirms a subscription request. Signs no one in and creates no account. */
 async function confirmSubscription(text: string): Promise<Result<null>> {
   const token = readToken(text)
   if (!token) return badSubscriptionLink()
@@ -55,7 +55,7 @@ async function confirmSubscription(text: string): Promise<Result<null>> {
     if (!asked || checkToken(token, requestScope(asked), await clockTimestamp(tx)) !== 'good')
       return badSubscriptionLink()
     if ((await lockKnownPerson(tx, asked.email))?.removedAt) return removedPerson()
-    // Under the lock again: the request may have been deleted together with everything about this address.
+    // Check again under the lock, because this address's data may have been deleted in the meantime.
     if (!(await store.findSubscriptionRequest(tx, asked.id))) return badSubscriptionLink()
     const { email, source, createdAt: askedAt, importedFrom, name } = asked
     await subscribeConfirmed(tx, { email, source: source as SubscriptionSource, askedAt, importedFrom, name })
@@ -64,15 +64,15 @@ async function confirmSubscription(text: string): Promise<Result<null>> {
 }
 
 /**
- * The id in an unsubscribe token; null for a bad one. It is that of a subscription, which may have been deleted, or of a
- * guest of an earlier event, who gets emails without one.
+ * The id in an unsubscribe token, or null if the token is invalid. It identifies a subscription, which may have been
+ * deleted, or a past guest, who gets emails without a subscription.
  */
 function subscriptionIdOf(text: string): string | null {
   const token = readToken(text)
   return token && checkToken(token, subscriptionScope(token.id), new Date()) === 'good' ? token.id : null
 }
 
-/** Ends a subscription. Idempotent, also if it has been deleted. */
+/** Ends a subscription by its unsubscribe token. Idempotent, and succeeds even if the subscription was deleted. */
 export async function unsubscribe(text: string): Promise<Result<null>> {
   const id = subscriptionIdOf(text)
   if (id === null) return badSubscriptionLink()

@@ -12,14 +12,14 @@ export async function getSubscribed(actor: Actor): Promise<boolean | null> {
   return actor.kind === 'member' ? (await store.findSubscribedId(db(), actor.email)) !== null : null
 }
 
-/** The token for unsubscribe links: of a subscription, or of a person who gets emails as a guest of an earlier event. */
+/** The token for an unsubscribe link. `id` is a subscription's id, or the person id of a past guest who gets emails. */
 export function unsubscribeToken(id: string): string {
   return makeToken(id, subscriptionExpiry, subscriptionScope(id))
 }
 
 /**
- * What the page of a confirmation link shows; `unsubscribe` is a token, once subscribed. Null if the link no longer
- * works.
+ * The data for the page that confirms a subscription. `unsubscribe` is an unsubscribe token if the address is
+ * subscribed. Null if the link no longer works.
  */
 export async function getSubscribeLink(
   _actor: Actor,
@@ -38,7 +38,7 @@ export type UnsubscribeLink =
   | { state: 'ended'; email: string; undo: boolean }
   | { state: 'gone' }
 
-/** Null for a bad link. */
+/** The data for the page of an unsubscribe link. Null for an invalid link. */
 export async function getUnsubscribeLink(_actor: Actor, text: string): Promise<UnsubscribeLink | null> {
   const token = readToken(text)
   const now = new Date()
@@ -52,7 +52,7 @@ export async function getUnsubscribeLink(_actor: Actor, text: string): Promise<U
       ? { state: 'ended', email, undo: false }
       : { state: 'subscribed', email }
   }
-  // A subscription that a bounce has paused can come back, so it can still be ended.
+  // A subscription paused by a bounce can resume, so show it as subscribed and let the person end it.
   const { email, endedAt, undeliverable } = found
   return endedAt === null || undeliverable
     ? { state: 'subscribed', email }
@@ -69,12 +69,12 @@ export async function getAllSubscribers(actor: Actor): Promise<Result<Subscriber
   return isOrganizer(actor) ? ok(await store.listSubscribers()) : organizersOnly('see subscribers')
 }
 
-/** Imported people who have not confirmed yet. Only organizers get any. */
+/** Imported people who were asked to subscribe and have not confirmed. Empty unless the actor is an organizer. */
 export async function getAsked(actor: Actor, search: string): Promise<Asked> {
   return isOrganizer(actor) ? store.listAsked(search) : { count: 0, emails: [] }
 }
 
-/** Why a subscriber gets an email. */
+/** The footer sentence that tells a subscriber why they got an email. */
 export async function whySubscribed(subscriptionId: string): Promise<string> {
   const source = await store.findImportSource(subscriptionId)
   return source ? becauseImported(source) : 'You got this email because you asked to hear about future events.'

@@ -4,10 +4,13 @@ import { fail } from '../../result.ts'
 /** Unconfirmed requests are deleted after this many days. */
 export const requestDays = 7
 
-/** The same for an organizer's request to imported people, who don't expect it. No one is asked again in that time. */
+/**
+ * How many days a request to imported people lasts. It is longer because they don't expect it. No one is asked twice in
+ * that time.
+ */
 export const askedDays = 90
 
-/** For this many days, the unsubscribe link can also undo. */
+/** For this many days after unsubscribing, the same link can undo it. */
 export const undoDays = 7
 
 const dayMs = 86_400_000
@@ -44,7 +47,7 @@ export function badSubscriptionLink(): ReturnType<typeof fail> {
   return fail('not-found', 'bad-link', 'This link no longer works, or part of it is missing.')
 }
 
-/** Why someone on an imported list gets an email. */
+/** The footer sentence that tells someone on an imported list why they got an email. */
 export function becauseImported(source: string): string {
   return `You got this email because our organizers have your email address from “${source}”.`
 }

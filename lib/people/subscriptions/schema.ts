@@ -2,8 +2,15 @@ import { z } from 'zod'
 import { emailAddress, id, linkToken, pageNumber, searchText } from '../../text.ts'
 import { formSources, subscribersShown } from './view.ts'
 
-/** A request for emails about future events. Programs omit `source`. */
-export const subscribeBody = z.object({ email: emailAddress, source: z.enum(formSources).optional().catch(undefined) })
+/** A request for emails about future events. */
+export const subscribeBody = z.object({
+  email: emailAddress,
+  source: z
+    .enum(formSources)
+    .optional()
+    .catch(undefined)
+    .describe('Which of the site’s forms sent the request. API clients omit it.'),
+})
 
 export const subscriptionActionBody = z.object({
   action: z.enum(['confirm', 'unsubscribe', 'undo'], 'Use one of the buttons.'),
@@ -16,7 +23,7 @@ export const subscriptionSwitch = z.object({ to: z.enum(['on', 'off']) })
 
 export const subscriberChoice = z.object({ id })
 
-/** What an organizer does to the list of subscribers. */
+/** An organizer's request to remove a subscriber. */
 export const subscriberActionBody = z.object({ action: z.literal('remove'), id })
 
 /** The query string of the list of subscribers. Invalid values are ignored. */

@@ -21,7 +21,7 @@ export async function createSubscriptionRequest(
   return id
 }
 
-/** The subscription request. */
+/** Reads a subscription request. Null if it was deleted. */
 export async function findSubscriptionRequest(tx: Tx, id: string): Promise<SubscriptionRequest | null> {
   return tx.subscriptionRequest.findUnique({ where: { id } })
 }
@@ -37,7 +37,10 @@ export type Agreement = {
   name?: string | null
 }
 
-/** Subscribes an email address. An active subscription keeps its first proof of consent, unless that is an organizer's word. */
+/**
+ * Subscribes an email address. An active subscription keeps its first proof of consent, unless that was only an
+ * organizer's statement in an import.
+ */
 export async function keepSubscription(tx: Tx, agreement: Agreement): Promise<void> {
   await tx.subscription.createMany({ data: [{ id: newId(), ...agreement }], skipDuplicates: true })
   const formerIds = (await takeOptOuts(tx, [agreement.email])).flatMap((optOut) => optOut.formerIds)
@@ -79,7 +82,7 @@ export async function restoreSubscription(tx: Tx, id: string): Promise<void> {
   await tx.subscription.update({ where: { id }, data: { endedAt: null } })
 }
 
-/** Ends the subscription of an email address for good, also one that a bounce has paused. Idempotent. */
+/** Ends an email address's subscription, even one that a bounce has paused, so that it can't resume. Idempotent. */
 export async function endSubscriptionOf(tx: Tx, email: string, now: Date): Promise<void> {
   await tx.subscription.updateMany({
     where: { email, OR: [{ endedAt: null }, { undeliverable: true }] },
@@ -87,7 +90,7 @@ export async function endSubscriptionOf(tx: Tx, email: string, now: Date): Promi
   })
 }
 
-/** Remembers that an email address wants no emails about future events, whether it has subscribed or not. Idempotent. */
+/** Records that an email address wants no emails about future events, whether or not it has subscribed. Idempotent. */
 export async function declineEmails(tx: Tx, email: string, now: Date): Promise<void> {
   const declined = { id: newId(), email, source: 'event', askedAt: now, confirmedAt: now, endedAt: now }
   await tx.subscription.createMany({ data: [declined], skipDuplicates: true })
@@ -123,11 +126,11 @@ export async function deleteSubscriptionsOf(tx: Tx, emails: readonly string[]): 
   await tx.subscription.deleteMany({ where })
 }
 
-/** Moves a subscription or an unsubscribe to a new email address. If the two addresses disagree, the later choice counts. */
+/** Moves a subscription or opt-out to a new email address. If both addresses have one, the later choice wins. */
 export async function moveSubscription(tx: Tx, change: { oldEmail: string; newEmail: string }): Promise<void> {
   const { oldEmail, newEmail } = change
   const emails = [oldEmail, newEmail]
-  // Both are deleted, so that the trigger turns every unsubscribe into an opt-out. One is then saved again.
+  // Delete both rows, so that the trigger turns ended subscriptions into opt-outs. One row is recreated below.
   const rows = await tx.$queryRaw<Subscription[]>`DELETE FROM "Subscription" WHERE "email" = ANY(${emails}) RETURNING *`
   const optOuts = await takeOptOuts(tx, emails)
   const formerIds = [
@@ -141,13 +144,13 @@ export async function moveSubscription(tx: Tx, change: { oldEmail: string; newEm
     return
   }
   const endedAt = optOut && optOut.endedAt >= latest.confirmedAt ? optOut.endedAt : null
-  // A bounce no longer counts: the new address has just received its link.
+  // Clear any bounce, because the new address has just received its confirmation link.
   await tx.subscription.create({ data: { ...latest, email: newEmail, endedAt, undeliverable: false, formerIds } })
 }
 
 const pageSize = 50
 
-/** All subscriptions. The name from an imported list counts only until their person has one. */
+/** SQL subquery for all subscriptions. The account's name takes precedence over the name from an imported list. */
 const subscribers = Prisma.sql`(
   SELECT s."id", s."email", s."source", s."importedFrom", coalesce(nullif(p."name", ''), s."name") AS "name", s."askedAt",
          s."confirmedAt", s."confirmedFrom", s."endedAt", s."undeliverable"
@@ -165,7 +168,10 @@ async function count(where: Prisma.Sql): Promise<number> {
   return row?.count ?? 0
 }
 
-/** A page of subscribers whose email address or name contains the text, newest first. Past the end: the last page. */
+/**
+ * A page of subscribers whose email address or name contains the search text, newest first. A page number beyond the
+ * end returns the last page.
+ */
 export async function searchSubscribers({ search, show, page: wanted }: SubscribersWish): Promise<SubscribersPage> {
   const like = `%${search.replace(/[\\%_]/g, '\\$&')}%`
   const where = search ? Prisma.sql`${among[show]} AND ("email" ILIKE ${like} OR "name" ILIKE ${like})` : among[show]
@@ -197,7 +203,9 @@ export async function listSubscribers(): Promise<Subscriber[]> {
   return db().$queryRaw`SELECT * FROM ${subscribers} ORDER BY "confirmedAt" DESC, "id"`
 }
 
-/** Imported people who were asked and have not confirmed: how many contain the text, and the first 500. */
+/**
+ * Searches the imported people who were asked and have not confirmed. Returns the count and the first 500 addresses.
+ */
 export async function listAsked(search: string): Promise<Asked> {
   const rows = await db().$queryRaw<{ email: string; count: number }[]>`
     SELECT r."email", count(*) OVER ()::int AS count FROM "SubscriptionRequest" r

@@ -1,4 +1,4 @@
-/** The forms that offer emails about future events; `api` is a program. */
+/** The places on the site that have a form to subscribe to emails about future events. */
 export const formSources = ['home', 'footer', 'event', 'page'] as const
 export type FormSource = (typeof formSources)[number]
 
@@ -14,23 +14,23 @@ export type Subscriber = {
   id: string
   email: string
   source: SubscriptionSource
-  /** Where an imported list is from. */
+  /** The name of the source that the subscriber was imported from. */
   importedFrom: string | null
-  /** That of their account, or else the one in that list. */
+  /** The name in the subscriber's account, or else the name from the imported list. */
   name: string | null
   askedAt: Date
   confirmedAt: Date
-  /** An IP address. */
+  /** The IP address from which the subscription was confirmed. */
   confirmedFrom: string | null
   endedAt: Date | null
-  /** Their mail server says that there is no such mailbox. */
+  /** True after a bounce: their mail server reported that the mailbox doesn't exist. */
   undeliverable: boolean
 }
 
-/** Imported people who were asked to confirm. `emails` are the first of them. */
+/** Imported people who were asked to confirm and have not. `emails` has only the first 500. */
 export type Asked = { count: number; emails: string[] }
 
-/** `search` is part of an email address, or of the name in an imported list. */
+/** The filters for the list of subscribers. `search` matches part of an email address or name. */
 export type SubscribersWish = { search: string; show: SubscribersShown; page: number }
 
 export type SubscribersPage = {
@@ -56,7 +56,7 @@ const words: Record<SubscriptionSource, string> = {
   'import-confirmed': 'Import, confirmed by email',
 }
 
-/** Where someone subscribed, in words. */
+/** The label for where someone subscribed. An unknown source is returned unchanged. */
 export function sourceLabel(source: string): string {
   return Object.hasOwn(words, source) ? words[source as SubscriptionSource] : source
 }
