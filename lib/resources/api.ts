@@ -29,7 +29,7 @@ const resource = z.strictObject({
 
 const orNull = <T extends z.ZodType>(schema: T) => schema.nullish().transform((value) => value ?? undefined)
 
-/** The form's fields as programs read them, so that they can send back what they read. */
+/** The form's fields in the format that the API returns, so that clients can send back what they read. */
 const written = resourceBody.extend({
   otherNames: otherNames.exactOptional(),
   url: orNull(url),

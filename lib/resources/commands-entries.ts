@@ -26,7 +26,7 @@ const acts = {
 /** How many former titles an entry keeps. Links by a former title still work. */
 const mostFormerTitles = 20
 
-/** What the button did: save, publish or unpublish. `draft` saves only a draft, so that nothing becomes public. */
+/** Which button was pressed: save, publish or unpublish. `draft` saves only if the entry is still unpublished. */
 export type EntryAct = keyof typeof acts
 
 const statusAfter: Record<EntryAct, EntryStatus | null> = {
@@ -55,10 +55,10 @@ export async function createEntry(
   })
 }
 
-/** `slug` is a wish, which gets a number if it is taken. Without `publishedAt`, the entry is a draft. */
+/** A complete entry to store. `slug` gets a number if it is taken. The entry is a draft if `publishedAt` is null. */
 type WholeEntry = store.EntryText & { id: string; slug?: string; formerTitles?: string[]; publishedAt: Date | null }
 
-/** Creates or replaces an entry, for imports. One that was published keeps its slug. */
+/** Creates or replaces an entry, for imports. An entry that was ever published keeps its slug. */
 export async function putEntry(tx: Tx, entry: WholeEntry): Promise<{ slug: string }> {
   const { id, slug: _wish, publishedAt, ...text } = entry
   await store.lockEntry(tx, id)
@@ -77,7 +77,7 @@ export async function putEntry(tx: Tx, entry: WholeEntry): Promise<{ slug: strin
 const authorOf = (actor: Actor) => (actor.kind === 'member' ? actor.id : null)
 const versionsOf = (entryId: string) => ({ notesId: null, entryId })
 
-/** Adds an entry under the first free slug, and returns that. */
+/** Inserts an entry with the first free slug, stores its first version, and returns the slug. */
 async function add(tx: Tx, entry: WholeEntry, authorId: string | null): Promise<string> {
   const wanted = entry.slug ?? librarySlugOf(entry.title)
   let slug = wanted
@@ -88,7 +88,9 @@ async function add(tx: Tx, entry: WholeEntry, authorId: string | null): Promise<
   return slug
 }
 
-/** Changes an entry that was read as `before`, and keeps both texts as versions. Returns its slug; null if it has changed since. */
+/**
+ * Updates an entry and stores the old and new text as versions. Returns its slug, or null if `before` is out of date.
+ */
 async function revise(
   tx: Tx,
   before: DeskEntry & { updatedAt: Date },
@@ -103,7 +105,9 @@ async function revise(
   return names.slug ?? before.slug
 }
 
-/** What a new title changes. Readers must never learn a title that only a draft had, from the slug or as a former title. */
+/**
+ * The slug and former titles after a title change. A draft's earlier titles must never become public through either.
+ */
 async function namesAfter(
   tx: Tx,
   before: DeskEntry,
@@ -114,14 +118,14 @@ async function namesAfter(
     return isRenamed
       ? { formerTitles: [...new Set([...before.formerTitles, before.title])].slice(-mostFormerTitles) }
       : {}
-  // Earlier releases kept a draft's first slug, and its former titles.
+  // Also clean up unrenamed drafts from earlier releases, which kept their first slug and former titles.
   if ((!isRenamed && before.formerTitles.length === 0) || (await store.wasPublished(tx, before.id))) return {}
   return { slug: await store.freeEntrySlug(tx, before.id, librarySlugOf(title)), formerTitles: [] }
 }
 
 /**
- * Saves an entry, and publishes or unpublishes it. The date of the first publication is kept. Without `input` it is only
- * unpublished, which must work if the form’s text cannot be saved.
+ * Saves an entry, and publishes or unpublishes it. The date of the first publication is kept. Without `input`, it only
+ * unpublishes the entry, so that unpublishing works even when the form’s text can't be saved.
  */
 export async function saveEntry(
   actor: Actor,

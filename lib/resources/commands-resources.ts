@@ -14,7 +14,7 @@ import type { ResourceFields, SavedResource } from './view.ts'
 
 export const noSuchResource = () => fail('not-found', 'no-such-resource', 'We can’t find that in the library.')
 
-/** The columns for what a form says. */
+/** Converts a resource's form input to its database columns. */
 export const resourceRow = ({ url, author, year, ...rest }: ResourceInput) => ({
   ...rest,
   url: url ?? null,
@@ -22,7 +22,7 @@ export const resourceRow = ({ url, author, year, ...rest }: ResourceInput) => ({
   year: year ?? null,
 })
 
-/** Locks the library until commit, so that no one else adds the URL. Refuses if it leads to a resource other than `ownId`. */
+/** Checks that no resource other than `ownId` has this URL. Locks the library until commit, so that no one adds it. */
 export async function claimAddress(tx: Tx, url: string, ownId?: string): Promise<Result<null>> {
   await store.lockLibrary(tx)
   const found = await findResourceByUrl(tx, url)
@@ -31,7 +31,7 @@ export async function claimAddress(tx: Tx, url: string, ownId?: string): Promise
   return fail('conflict', 'already-in-library', message, { fields: { url: [message] } })
 }
 
-/** Adds a resource, unless its URL is in the library. That settles a member's suggestion of the same URL. */
+/** Adds a resource, unless its URL is already in the library. Deletes any pending suggestion of the same URL. */
 export async function addResource(actor: Actor, input: ResourceInput): Promise<Result<{ id: string; slug: string }>> {
   if (!mayEditLibrary(actor)) return notYours()
   return transaction(async (tx) => {
@@ -51,7 +51,7 @@ export async function addResource(actor: Actor, input: ResourceInput): Promise<R
   })
 }
 
-/** Changes a resource, unless it was changed since `revision`, or its new URL is that of another one. */
+/** Updates a resource. Fails if it has changed since `revision`, or if another resource has the new URL. */
 export async function editResource(
   actor: Actor,
   id: string,
@@ -63,7 +63,7 @@ export async function editResource(
   return transaction(async (tx) => {
     const before = await store.readResource(tx, id)
     if (!before) return noSuchResource()
-    // Earlier releases allowed the same URL twice, and such resources stay editable.
+    // Check only a changed URL. Earlier releases allowed duplicate URLs, and those resources must stay editable.
     const [key, keyBefore] = await urlKeys(tx, [input.url ?? '', before.url ?? ''])
     const claimed = input.url && key !== keyBefore ? await claimAddress(tx, input.url, id) : ok(null)
     if (!claimed.ok) return claimed
@@ -74,7 +74,7 @@ export async function editResource(
   })
 }
 
-/** Makes one resource of two. The page, URLs and mentions of `id` lead to `intoId` from then on. */
+/** Merges the resource `id` into `intoId` and deletes it. Its page, URLs and mentions then point to `intoId`. */
 export async function mergeResource(actor: Actor, id: string, intoId: string): Promise<Result<null>> {
   if (!mayEditLibrary(actor)) return notYours()
   if (!isId(id) || !isId(intoId)) return noSuchResource()
@@ -91,7 +91,7 @@ export async function mergeResource(actor: Actor, id: string, intoId: string): P
   })
 }
 
-/** Dismisses a suggested URL. Boards and notes don't suggest it again. Idempotent. */
+/** Dismisses a suggested URL, so that links on boards and in notes don't suggest it again. Idempotent. */
 export async function declineAddress(actor: Actor, url: string): Promise<Result<null>> {
   if (!mayEditLibrary(actor)) return notYours()
   return transaction(async (tx) => {
@@ -114,7 +114,7 @@ export async function removeResource(actor: Actor, id: string): Promise<Result<n
 
 const mostTags = 10
 
-/** The first list, and then what is new in the second, up to `most` in all. Case doesn't matter. */
+/** Appends the items of `more` that `own` lacks, ignoring case, up to `most` items in total. */
 function joined(own: readonly string[], more: readonly string[], most: number): string[] {
   const known = new Set(own.map((word) => word.toLowerCase()))
   const added = more.filter((word) => !known.has(word.toLowerCase()) && known.add(word.toLowerCase()))

@@ -36,7 +36,7 @@ export async function getLibrary(actor: Actor, wish: LibraryWish = {}, ids?: Rea
   const kinds = libraryKindOrder.map((each) => ({ kind: each, count: counts.get(each) ?? 0 }))
   const found = sumOf(counts, kind ? [kind] : libraryKindOrder)
   const pages = Math.max(1, Math.ceil(found / perPage))
-  // A shared address may name a page that the list no longer has.
+  // A shared URL may have a page number that is now past the end.
   const page = Math.min(wish.page ?? 1, pages)
   const items = asked.length === 0 && found > 0 ? await read(page) : asked
   return { items, found, kinds: kinds.filter(({ count }) => count > 0), page, pages }
@@ -45,7 +45,7 @@ export async function getLibrary(actor: Actor, wish: LibraryWish = {}, ids?: Rea
 const sumOf = (counts: ReadonlyMap<string, number>, kinds: readonly LibraryKind[]) =>
   kinds.reduce((sum, kind) => sum + (counts.get(kind) ?? 0), 0)
 
-/** The most used tags, and all years. */
+/** The options for the library's filters: the most used tags, and all years. */
 export async function getLibraryChoices(_actor: Actor): Promise<LibraryChoices> {
   const [tags, years] = await Promise.all([listCommonTags(db(), tagsOffered), store.listYears(db())])
   return { tags, years }
@@ -55,7 +55,7 @@ type Listed = Omit<LibraryItem, 'page'>
 
 const withoutPage = ({ page: _page, ...resource }: LibraryItem): Listed => resource
 
-/** A page of resources for programs, without our own pages. */
+/** One page of resources for the API, without the community's own pages. */
 export async function getResources(
   _actor: Actor,
   {
@@ -78,25 +78,27 @@ export async function getResources(
   return { resources: items.map(withoutPage), total: sumOf(counts, which.kinds) }
 }
 
-/** A resource for programs. */
+/** A resource in the API's format. */
 export async function getResourceById(_actor: Actor, id: string): Promise<Result<Listed>> {
   if (!isId(id)) return noSuchResource()
   const [item] = await store.listItems(db(), { ids: [id], kinds: kindOrder }, 'title', { offset: 0, limit: 1 })
   return item ? ok(withoutPage(item)) : noSuchResource()
 }
 
-/** The resource that a URL leads to, in any spelling; null if there is none. */
+/** The resource with this URL or a variant of it. Null if there is none. */
 export async function getResourceAt(_actor: Actor, url: string): Promise<{ slug: string; title: string } | null> {
   return findResourceByUrl(db(), url)
 }
 
-/** The resources that this one could be merged into. For organizers. */
+/** Possible duplicates of a resource, which it could be merged into. Only for organizers. */
 export async function getLookalikes(actor: Actor, id: string, words: string): Promise<Result<DeskResource[]>> {
   if (!mayEditLibrary(actor)) return notYours()
   return isId(id) ? ok(await transaction((tx) => listLookalikes(tx, id, words, lookalikesShown))) : noSuchResource()
 }
 
-/** Those of the URLs that organizers have neither decided on nor been offered elsewhere. For organizers. */
+/**
+ * Filters URLs to those that are not in the library, declined, suggested or in published notes. Only for organizers.
+ */
 export async function getNewAddresses(actor: Actor, urls: readonly string[]): Promise<Result<string[]>> {
   return mayEditLibrary(actor) ? ok(await listNewAddresses(db(), urls)) : notYours()
 }

@@ -1,6 +1,6 @@
 import type { ResourceKind } from './view.ts'
 
-/** What a title or a description can call a thing, at the end of its first words: "A short course on queues". */
+/** Nouns that reveal a resource's kind when they end its opening phrase, as in "A short course on queues". */
 const nouns: readonly [RegExp, ResourceKind][] = [
   [/(?:^|\s)(?:(?:reading|curated) list|curated (?:selection|collection)|bibliography|books|papers)$|^list$/, 'list'],
   [
@@ -15,10 +15,10 @@ const nouns: readonly [RegExp, ResourceKind][] = [
   [/^ask hn$/, 'discussion'],
 ]
 
-/** In a title, these are more often what an article is about. */
+/** Nouns for tools. They count only in a description, because in a title they are usually an article's subject. */
 const toolNouns = /(?:^|\s)(?:tool|toolkit|library|framework)$/
 
-/** The words that name a thing, before those that say what it's about. Empty if they are a clause: "Writing a book". */
+/** The opening noun phrase of a text, up to the first preposition. Empty if it is a clause, like "Writing a book". */
 function headOf(text: string): string {
   const [head = ''] = text
     .slice(0, 200)
@@ -28,7 +28,7 @@ function headOf(text: string): string {
   return /\s(?:an?|the|my|your|our|this|is|are)\s|^(?:of|how|why|what)\s/.test(head) ? '' : head.trim()
 }
 
-/** Patterns for a URL's host, without "www.", and its path. The first match counts. */
+/** Patterns that reveal a resource's kind from its host (without "www.") and path. The first match wins. */
 const signs: readonly [RegExp, ResourceKind][] = [
   [/^(?!github\.com|gitlab\.com)[^/]+\/(?:.+\/)?books?\/./, 'book'],
   [/^(?!github\.com|gitlab\.com)[^/]+\/(?:.+\/)?courses?\/./, 'course'],
@@ -43,7 +43,7 @@ const signs: readonly [RegExp, ResourceKind][] = [
   [/^[^/]+\/(?:about\/?|index\.html?)?$/, 'site'],
 ]
 
-/** The kind that a resource most likely is. Its own words count before its URL. */
+/** Guesses a resource's kind from its title and description, or else from its URL. */
 export function guessKind(url: string, title = '', description = ''): ResourceKind {
   const heads = [title, description].map(headOf)
   const named = heads.map((head) => nouns.find(([noun]) => noun.test(head))?.[1]).find(Boolean)

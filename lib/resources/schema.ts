@@ -38,7 +38,7 @@ const isDay = (text: string) => {
   return !Number.isNaN(at.getTime()) && at.toISOString().startsWith(text)
 }
 
-/** The form of an entry. */
+/** The form that creates or edits an entry (a library page). */
 export const entryBody = z.object({
   kind: z.enum(Object.keys(entryKinds) as [EntryKind], 'Choose a type.'),
   title: label('The title', 120),
@@ -60,13 +60,13 @@ export const entryIntent = z.enum(['draft', 'save', 'publish', 'withdraw']).catc
 
 export const mostOtherNames = 10
 
-/** What else people call a resource. A name can be as long as a title. */
 export const otherNames = z
   .array(label('A name', 200))
   .max(mostOtherNames, `You can add up to ${mostOtherNames} other names.`)
   .transform((names) => [...new Set(names)])
+  .describe('Other names that people use for the resource. A name can be as long as a title.')
 
-/** The form of a resource. Without `otherNames`, an edit keeps the saved ones. */
+/** The form that creates or edits a resource. If `otherNames` is omitted, an edit keeps the saved names. */
 export const resourceBody = z.object({
   title: label('The title', 200),
   otherNames: prose('The other names', 4000).transform(linesOf).pipe(otherNames).exactOptional(),
@@ -85,11 +85,11 @@ export const resourceBody = z.object({
 })
 export type ResourceInput = z.output<typeof resourceBody>
 
-/** A URL that is suggested or declined. Lines on boards are limited to the same length. */
+/** A URL to suggest or decline. It has the same length limit as a line on a board. */
 export const addressBody = z.object({
   url: z.preprocess(cleaned, webAddress.max(500, 'That web address is too long.')),
 })
 
-/** The form of a member's suggestion. */
+/** The form with which a member suggests a resource. */
 export const suggestionBody = resourceBody.omit({ otherNames: true }).extend(addressBody.shape)
 export type SuggestionInput = z.output<typeof suggestionBody>

@@ -7,7 +7,7 @@ import { formerRank } from './mentions/rules.ts'
 import { lockLibrary } from './store.ts'
 import type { ResourceKind } from './view.ts'
 
-/** A resource to add. `slug` is a wish; without one, it is made from the title. */
+/** A resource to add. `slug` defaults to one made from the title, and gets a number if it is taken. */
 export type NewResource = {
   title: string
   url: string | null
@@ -21,7 +21,7 @@ export type NewResource = {
 
 type Known = { id: string; slug: string }
 
-/** For each item: what makes two of them the same, and the resource that it already is. */
+/** For each item, a key that is equal for duplicates (`same`), and the existing resource that it matches, if any. */
 async function identify(tx: Tx, items: readonly NewResource[]): Promise<{ same: string; known: Known | null }[]> {
   const given = JSON.stringify(items.map(({ title, url, kind }, at) => ({ title, url, kind, at })))
   const rows = await tx.$queryRaw<{ same: string; id: string | null; slug: string }[]>`
@@ -37,12 +37,15 @@ async function identify(tx: Tx, items: readonly NewResource[]): Promise<{ same: 
   return rows.map(({ same, id, slug }) => ({ same, known: id === null ? null : { id, slug } }))
 }
 
-/** For each item, the resource at its URL or, if it has none, of its kind and title. Null for a new one. */
+/** The existing resource for each item, matched by URL, or by kind and title if it has no URL. Null for a new item. */
 export async function findResources(tx: Tx, items: readonly NewResource[]): Promise<(Known | null)[]> {
   return (await identify(tx, items)).map(({ known }) => known)
 }
 
-/** Adds the items that `findResources` doesn't find, each once. Changes nothing that exists. Answers in their order. */
+/**
+ * Adds the items that `findResources` doesn't find, each once, and changes no existing ones. Results are in input
+ * order.
+ */
 export async function addManyResources(tx: Tx, items: readonly NewResource[]): Promise<(Known & { added: boolean })[]> {
   await lockLibrary(tx)
   const found = await identify(tx, items)
@@ -66,9 +69,9 @@ export async function addManyResources(tx: Tx, items: readonly NewResource[]): P
   return answers
 }
 
-/** A function that hands out free slugs: the wanted one, or the same with a number. */
+/** Returns a function that allocates free slugs: the requested one, or the same with a number. */
 async function slugMaker(tx: Tx): Promise<(wanted: string) => string> {
-  // The keys also have the addresses of resources that were merged into others.
+  // "LibraryKey" also has the paths of merged resources, whose slugs must not be reused.
   const keys = await tx.libraryKey.findMany({
     where: { key: { startsWith: paths.resource('') } },
     select: { key: true },

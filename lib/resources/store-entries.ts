@@ -94,7 +94,7 @@ export async function wasPublished(tx: Tx, id: string): Promise<boolean> {
   return (await tx.entry.count({ where: { id, publishedAt: { not: null } } })) === 1
 }
 
-/** The wanted slug, with a number if another entry has it. No one else can take it until commit. */
+/** The requested slug, with a number if another entry has it. Locks the library, so that it stays free until commit. */
 export async function freeEntrySlug(tx: Tx, id: string, wanted: string): Promise<string> {
   await lockLibrary(tx)
   for (let attempt = 1; ; attempt++) {

@@ -10,7 +10,7 @@ export type Selection = Pick<LibraryWish, 'tag' | 'year' | 'discussed'> & {
   drafts?: boolean
 }
 
-/** SQL condition for both tables. */
+/** The SQL condition for a selection. It works on both "Resource" and "Entry". */
 function selected({ tag, discussed, ids }: Selection): Prisma.Sql {
   return Prisma.sql`true
     ${tag ? Prisma.sql`AND "tagKeys" @> ARRAY[tag_key(${tag})]` : Prisma.empty}
@@ -39,8 +39,9 @@ const common = Prisma.sql`"id", "slug", "title", "author", "tags", "revision", "
 type Row = Omit<LibraryItem, 'kind' | 'page'> & { kind: string; words: number | null; draft: boolean }
 
 /**
- * A part of the list. A page counts as mentioned on its own date, so that a new one is near the top.
- * @param kinds - undefined for all
+ * A range of resources and pages, sorted together. A page counts as mentioned on its own date, so that a new one is
+ * near the top.
+ * @param kinds - undefined for all kinds
  */
 export async function listItems(
   tx: Tx,
@@ -77,7 +78,9 @@ export async function countKinds(tx: Tx, which: Selection): Promise<ReadonlyMap<
   return new Map(rows.map(({ kind, count }) => [kind, count]))
 }
 
-/** The years in which something was published, latest first. Asks the index once per year, instead of reading all rows. */
+/**
+ * The years in which items were published, latest first. Does one index lookup per year instead of reading all rows.
+ */
 export async function listYears(tx: Tx): Promise<number[]> {
   const rows = await tx.$queryRaw<{ year: number }[]>`
     WITH RECURSIVE years("year") AS (

@@ -23,18 +23,18 @@ export async function readResource(tx: Tx, id: string): Promise<SavedResource | 
   return row && { ...row, kind: kindOf(row.kind) }
 }
 
-/** Makes all other changes to resources wait until commit. It is the lock that their triggers take. */
+/** Blocks all other changes to resources until commit, by taking the same lock as their triggers. */
 export async function lockLibrary(tx: Tx): Promise<void> {
   await tx.$executeRaw`SELECT mentions_lock()`
 }
 
-/** Adds a resource. Returns false if its slug is taken, also by a resource that was merged into another. */
+/** Adds a resource. Returns false if its slug is taken, even by a resource that was merged into another. */
 export async function addResource(tx: Tx, resource: DeskResource): Promise<boolean> {
   if (await tx.libraryKey.count({ where: { key: paths.resource(resource.slug) } })) return false
   return (await tx.resource.createMany({ data: [resource], skipDuplicates: true })).count === 1
 }
 
-/** Changes a resource. Returns false if it was deleted, or changed to something else since `revision`. */
+/** Updates a resource. Returns false if it was deleted, or was saved with different values since `revision`. */
 export async function updateResource(tx: Tx, id: string, revision: number, data: ResourceFields): Promise<boolean> {
   const { tags, otherNames, ...plain } = data
   const isSame = { ...plain, tags: { equals: tags }, ...(otherNames && { otherNames: { equals: otherNames } }) }
@@ -53,8 +53,8 @@ export async function declineAddress(tx: Tx, url: string): Promise<boolean> {
 }
 
 /**
- * Those of the URLs that are new to organizers: not in the library, not declined, not suggested and not in published notes.
- * Of several spellings, the first.
+ * Filters URLs to those that are not in the library, declined, suggested or in published notes. Of several variants of
+ * one URL, it returns the first.
  */
 export async function listNewAddresses(tx: Tx, urls: readonly string[]): Promise<string[]> {
   const rows = await tx.$queryRaw<{ url: string }[]>`
@@ -69,8 +69,8 @@ export async function listNewAddresses(tx: Tx, urls: readonly string[]): Promise
 }
 
 /**
- * Other resources that may be the same as this one: those at the same URL, then those with a title like `words`. Needs a
- * transaction of its own, because it changes planner settings.
+ * Possible duplicates of a resource: those with the same URL, then those with a title similar to `words`. Needs its own
+ * transaction, because it changes planner settings.
  */
 export async function listLookalikes(tx: Tx, id: string, words: string, limit: number): Promise<DeskResource[]> {
   const title = Prisma.sql`r."title"`

@@ -50,7 +50,7 @@ export type DeskEntry = EntryItem & {
   revision: number
 }
 
-/** Narrows the type. */
+/** Whether a text is one of the keys of `entryKinds`. */
 export function isEntryKind(text: string): text is EntryKind {
   return Object.hasOwn(entryKinds, text)
 }
@@ -75,7 +75,7 @@ export function minutesToRead(words: number): number {
 /** Headings for the table of contents. `parts` are the third-level headings below a second-level one. */
 export type Contents = { id: string; text: string; parts: { id: string; text: string }[] }[]
 
-/** The table of contents: headings of the second and third level with an id. */
+/** Builds the table of contents from the h2 and h3 headings that have an id. */
 export function contentsOf(tree: Root): Contents {
   const contents: Contents = []
   for (const node of tree.children) {

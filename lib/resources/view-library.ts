@@ -2,7 +2,7 @@ import { paths } from '../paths.ts'
 import { type ResourceKind, resourceKinds } from './view.ts'
 import { type EntryKind, entryKinds } from './view-entry.ts'
 
-/** What the library lists: pages, which an import can also bring from other authors, and each kind of resource. */
+/** The kinds of item in the library: pages (our own, or imported from other authors), and each kind of resource. */
 export const libraryKinds = { page: { one: 'Page', many: 'Pages' }, ...resourceKinds } as const
 export type LibraryKind = keyof typeof libraryKinds
 export const libraryKindOrder = Object.keys(libraryKinds) as LibraryKind[]
@@ -15,19 +15,21 @@ export const librarySorts = {
 } as const
 export type LibrarySort = keyof typeof librarySorts
 
-/** What someone asks the library for. All filters apply together. `year` is that of publication. */
+/** The filters, order and page of the library's list. All filters apply together. `year` is the publication year. */
 export type LibraryWish = {
   kind?: LibraryKind | undefined
   tag?: string | undefined
   year?: number | undefined
-  /** Only what the notes of an event link to. */
+  /** If true, lists only items that an event's notes link to. */
   discussed?: boolean | undefined
   sort?: LibrarySort | undefined
   q?: string | undefined
   page?: number | undefined
 }
 
-/** A resource or page in a list. `meetingCount` counts the notes that link to it, and `mentionCount` also the pages. */
+/**
+ * A resource or page in a list. `meetingCount` counts the notes that link to it, and `mentionCount` notes and pages.
+ */
 export type LibraryItem = {
   id: string
   slug: string
@@ -44,7 +46,9 @@ export type LibraryItem = {
   lastMentionDay: string | null
 } & ({ kind: ResourceKind; page: null } | { kind: 'page'; page: { kind: EntryKind; words: number; draft: boolean } })
 
-/** One page of a list. `kinds` counts what the other filters leave of each kind, and `found` what all filters leave. */
+/**
+ * One page of the library. `found` counts all matches. `kinds` counts the matches per kind, ignoring the kind filter.
+ */
 export type Library = {
   items: LibraryItem[]
   found: number
@@ -53,20 +57,20 @@ export type Library = {
   pages: number
 }
 
-/** What the filters offer. */
+/** The options for the library's tag and year filters. */
 export type LibraryChoices = { tags: { key: string; name: string; uses: number }[]; years: number[] }
 
-/** The public page of an item. */
+/** The path of an item's public page. */
 export function itemPath({ kind, slug }: LibraryItem): string {
   return kind === 'page' ? paths.entry(slug) : paths.resource(slug)
 }
 
-/** Such as "Paper" or "Study notes". */
+/** The label of an item's kind, such as "Paper" or "Study notes". */
 export function itemKindName(item: LibraryItem): string {
   return item.page ? entryKinds[item.page.kind] : resourceKinds[item.kind].one
 }
 
-/** Whether a wish leaves anything out. */
+/** Whether any filter or search text is set. */
 export function isFiltered({ kind, tag, year, discussed, q }: LibraryWish): boolean {
   return Boolean(kind || tag || year || discussed || q)
 }

@@ -18,17 +18,19 @@ export type ResourceKind = keyof typeof resourceKinds
 
 export const kindOrder = Object.keys(resourceKinds) as ResourceKind[]
 
-/** Narrows the type. */
+/** Whether a text is one of the keys of `resourceKinds`. */
 export function isResourceKind(text: string): text is ResourceKind {
   return Object.hasOwn(resourceKinds, text)
 }
 
-/** The kind of a stored resource. One that only a later release knows counts as a site. */
+/** Parses a stored resource kind. An unknown kind, as written by a later release, counts as `site`. */
 export function kindOf(text: string): ResourceKind {
   return isResourceKind(text) ? text : 'site'
 }
 
-/** A book, video, tool or the like. `url` is null if none is known, and `line` may be empty. */
+/**
+ * A book, video, tool or the like. `url` is null if unknown. `line` is a one-sentence description, and may be empty.
+ */
 export type ResourceView = {
   slug: string
   title: string
@@ -44,5 +46,5 @@ export type DeskResource = ResourceView & { id: string; tags: string[] }
 
 export type SavedResource = DeskResource & { otherNames: string[]; revision: number }
 
-/** What an organizer can change. Without `otherNames`, the saved ones stay. */
+/** The fields of a resource that an organizer can edit. If `otherNames` is omitted, the saved names are kept. */
 export type ResourceFields = Omit<DeskResource, 'id' | 'slug'> & { otherNames?: string[] }

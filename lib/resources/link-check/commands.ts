@@ -9,16 +9,16 @@ import { mayEditLibrary } from '../policy.ts'
 import * as store from './store.ts'
 import { problemOf } from './view.ts'
 
-/** Links per job. They are checked side by side, so that emails don't wait behind the job. */
+/** How many links one job checks. They are checked in parallel, so that the job doesn't hold up queued emails. */
 const atOnce = 8
 
-/** In ms: the pause before failed links get their second try, and the time that each has then. */
+/** The retry of failed links, in ms: the pause before it starts, and the timeout for each request. */
 const secondTry = { pauseMs: 30_000, patienceMs: 15_000 }
 
 const enqueueCheck = (tx: Tx, runAt?: Date) =>
   enqueueJob(tx, 'check-links', {}, { key: 'check-links', ...(runAt && { runAt }) })
 
-/** Starts to check the URLs of all resources in the background. */
+/** Starts a background check of the URLs of all resources. */
 export async function startLinkCheck(actor: Actor): Promise<Result<null>> {
   if (!mayEditLibrary(actor)) return notYours()
   return transaction(async (tx) => {
@@ -29,7 +29,7 @@ export async function startLinkCheck(actor: Actor): Promise<Result<null>> {
   })
 }
 
-/** Stops the check, and keeps what it has found. Idempotent. */
+/** Stops the link check and keeps the results so far. Idempotent. */
 export async function stopLinkCheck(actor: Actor): Promise<Result<null>> {
   if (!mayEditLibrary(actor)) return notYours()
   return transaction(async (tx) => {

@@ -8,7 +8,7 @@ import type { LinkReport } from './view.ts'
 
 const perPage = 50
 
-/** What the latest check for dead links has found. For organizers. */
+/** One page of the results of the latest check for dead links. Only for organizers. */
 export async function getLinkReport(actor: Actor, asked = 1): Promise<Result<LinkReport>> {
   if (!mayEditLibrary(actor)) return notYours()
   const counts = await store.countChecks(db())

@@ -14,17 +14,19 @@ export async function dropUnchecked(tx: Tx): Promise<boolean> {
   return (await tx.linkCheck.deleteMany({ where: { checkedAt: null } })).count > 0
 }
 
-/** A URL to check. `again` if its first try failed. */
+/** A URL to check. `again` is true if this is a retry. */
 export type Unchecked = { resourceId: string; url: string; again: boolean }
 
-/** Some URLs that are not checked yet, second tries last. Ids are random, so those of one site are spread out. */
+/** The next URLs to check, retries last. They are sorted by random ids, which spreads out the requests to one site. */
 export async function listUnchecked(tx: Tx, limit: number): Promise<Unchecked[]> {
   return tx.$queryRaw<Unchecked[]>`
     SELECT "resourceId", "url", "problem" IS NOT NULL AS "again" FROM "LinkCheck" WHERE "checkedAt" IS NULL
     ORDER BY "again", "resourceId" LIMIT ${limit}`
 }
 
-/** Saves the result for a URL, unless the check was stopped in the meantime. Unless it is `final`, the URL stays unchecked. */
+/**
+ * Saves the result for a URL, unless the check was stopped. A result that isn't `final` leaves the URL to be retried.
+ */
 export async function saveCheck(
   tx: Tx,
   { resourceId, url }: Unchecked,
@@ -37,7 +39,7 @@ export async function saveCheck(
 
 type Counts = Pick<LinkReport, 'total' | 'checked' | 'dead' | 'unknown' | 'lastAt'>
 
-/** How far the check is. A link that was corrected since doesn't count as dead. */
+/** The progress and totals of the link check. A URL that was edited since its check doesn't count as dead. */
 export async function countChecks(tx: Tx): Promise<Counts> {
   const [counts] = await tx.$queryRaw<[Counts]>`
     SELECT count(*)::int AS "total", count(c."checkedAt")::int AS "checked", max(c."checkedAt") AS "lastAt",

@@ -14,7 +14,7 @@ export const linkProblems = {
 
 export type LinkProblem = keyof typeof linkProblems
 
-/** The problems that prove a link dead. With the others, it may work for people, or work again tomorrow. */
+/** The problems that prove that a link is dead. A link with another problem may work in a browser, or work later. */
 export const deadProblems: readonly LinkProblem[] = ['gone', 'no-site']
 
 const errorCodes: [RegExp, LinkProblem][] = [
@@ -27,17 +27,19 @@ const errorCodes: [RegExp, LinkProblem][] = [
   [/^BAD_REDIRECT$/, 'redirects'],
 ]
 
-/** What an HTTP status or an error's code says about a link; null if it works. */
+/** Classifies an HTTP status or a network error code as a link problem. Null if the link works. */
 export function problemOf(outcome: number | string): LinkProblem | null {
   if (typeof outcome === 'string') return errorCodes.find(([codes]) => codes.test(outcome))?.[1] ?? 'silent'
   if (outcome === 404 || outcome === 410) return 'gone'
-  // Many sites turn programs away with 401, 403, 429 or a status of their own, and work for people.
+  // Many sites reject bots with 401, 403, 429 or a custom status but work in a browser, so those count as working.
   return outcome >= 500 && outcome < 600 ? 'failing' : null
 }
 
 export type DeadLink = { id: string; title: string; url: string; problem: LinkProblem }
 
-/** The latest check. `total` is 0 if there was none, and it is running while `checked` is less. */
+/**
+ * The results of the latest link check. `total` is 0 if none has run. It is still running while `checked` < `total`.
+ */
 export type LinkReport = {
   total: number
   checked: number
@@ -45,7 +47,7 @@ export type LinkReport = {
   dead: number
   /** How many links we couldn't check. */
   unknown: number
-  /** One page of both, the dead ones first. */
+  /** One page of the dead links and the links that we couldn't check, dead ones first. */
   links: DeadLink[]
   page: number
   pages: number

@@ -29,12 +29,12 @@ import { bareUrlOf, withTitles } from './view-links.ts'
 
 const shown = { backlinks: 10, related: 6, linked: 30, broken: 200 }
 
-/** PostgreSQL takes no NUL. */
+/** Makes typed text safe for PostgreSQL, which rejects NUL, and limits it to 200 characters. */
 const storable = (typed: string) => typed.replaceAll('\0', ' ').slice(0, 200).toWellFormed().trim()
 
 /**
- * A tree whose `[[links]]` lead straight to what they are bound to in the text `source`, and whose links to headings work.
- * Broken ones become plain text, or with `markBroken` are marked. Only what is public is a target, whoever asks.
+ * Points each `[[link]]` at the target that it is bound to in the text `source`, and fixes links to headings. Broken
+ * links become plain text, or are marked with `markBroken`. Only public items are targets, even for organizers.
  */
 export async function resolveLinks(
   _actor: Actor,
@@ -42,7 +42,7 @@ export async function resolveLinks(
   { source, markBroken = false }: { source?: LinkSource | undefined; markBroken?: boolean } = {},
 ): Promise<Root> {
   const shown = await store.resolveTree(db(), tree, source, markBroken)
-  // Notes get their links from boards, where people paste an address without its title.
+  // Notes get bare URLs that people pasted on the board, so show the library's title for them.
   const urls = source?.startsWith('notes:') ? linksIn(shown).flatMap((link) => bareUrlOf(link) ?? []) : []
   return urls.length === 0 ? shown : withTitles(shown, await store.findTitles(db(), [...new Set(urls)]))
 }
@@ -58,14 +58,14 @@ export async function getKnownLinks(_actor: Actor, tree: Root): Promise<Map<stri
   return new Map(linked.flatMap(({ href, id }) => (items.get(id) ?? []).map((item) => [href, item] as const)))
 }
 
-/** The address that `[[name]]` leads to, by name or in an event's description; null if there is none. */
+/** The path that `[[name]]` points to, or null. With `eventId`, the bindings of that event's description apply. */
 export async function getNamedPath(_actor: Actor, name: string, eventId = ''): Promise<string | null> {
   const source = isId(eventId) ? (`event:${eventId}` as const) : undefined
   const [target] = (await store.findTargets(db(), [storable(name)], source)).values()
   return target ? pathOf(target) : null
 }
 
-/** Up to ten targets for what someone has typed after `[[`. */
+/** Up to ten autocomplete suggestions for the text typed after `[[`. */
 export async function completeLink(_actor: Actor, typed: string): Promise<LinkSuggestion[]> {
   const words = storable(typed).split(/\s+/).slice(0, 8)
   return (await store.findByWords(db(), words, 10)).map(suggestionFor)
@@ -81,7 +81,7 @@ export async function getLinkedSiteTexts(actor: Actor): Promise<SiteTexts> {
   return Object.fromEntries(await Promise.all(linked)) as SiteTexts
 }
 
-/** A page of the public texts that link to something. */
+/** One page of the public texts that link to a resource, page, notes or topic. */
 export async function getBacklinks(_actor: Actor, to: Linked, page = 1): Promise<Backlinks> {
   const rows = await listBacklinks(db(), to, { skip: (page - 1) * shown.backlinks, take: shown.backlinks + 1 })
   return { items: rows.slice(0, shown.backlinks), page, hasOlder: rows.length > shown.backlinks }
@@ -92,7 +92,7 @@ export async function getLinkedByTopic(_actor: Actor, topicId: string): Promise<
   return listLinkedBy(db(), topicId, shown.linked)
 }
 
-/** A resource by its slug, or by that of one merged into it; null if there is none. `page` is that of its mentions. */
+/** A resource by its slug, or by the slug of one merged into it. Null if not found. `page` paginates its mentions. */
 export async function getResourcePage(actor: Actor, slug: string, page = 1): Promise<ResourcePage | null> {
   const [target] = (await store.findTargets(db(), [paths.resource(storable(slug))])).values()
   const resource = target?.kind === 'resource' ? await readResource(db(), target.id) : null
@@ -104,19 +104,19 @@ export async function getResourcePage(actor: Actor, slug: string, page = 1): Pro
   return { ...resource, mentions, related, mayEdit: mayEditLibrary(actor) }
 }
 
-/** The `[[links]]` in public texts that lead nowhere, and whether there are more. For organizers. */
+/** The `[[links]]` in public texts that have no target, and whether there are more. Only for organizers. */
 export async function getBrokenLinks(actor: Actor): Promise<Result<{ links: BrokenLink[]; hasMore: boolean }>> {
   if (!mayEditLibrary(actor)) return organizersOnly('see broken links')
   const links = await listBrokenLinks(db(), shown.broken + 1)
   return ok({ links: links.slice(0, shown.broken), hasMore: links.length > shown.broken })
 }
 
-/** Where a topic can be proposed now; null if no upcoming event takes topics. */
+/** The next event at which a topic can be proposed. Null if no upcoming event accepts topics. */
 export async function getNextBoard(_actor: Actor): Promise<NextBoard | null> {
   return readNextBoard(db())
 }
 
-/** The next event whose board takes topics and has not begun to discuss them; null if there is none. */
+/** The next event whose board accepts topics and has not started the discussion. Null if there is none. */
 async function readNextBoard(tx: Tx): Promise<NextBoard | null> {
   const [next] = await tx.$queryRaw<NextBoard[]>`
     SELECT e."slug", e."startsAt", e."timeZone" FROM "Event" e LEFT JOIN "Board" b ON b."id" = e."id"

@@ -1,5 +1,5 @@
-/** The rank in the table LibraryKey of a title or URL that a resource once had. Another resource can take it. */
+/** The "LibraryKey" rank of a resource's former title or URL. Another resource can take over such a key. */
 export const formerRank = 4
 
-/** The rank of the title and URL of a resource that was merged into another. */
+/** The "LibraryKey" rank of the title and URL of a resource that was merged into another. */
 export const mergedRank = 5

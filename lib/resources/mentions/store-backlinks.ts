@@ -2,7 +2,7 @@ import type { Tx } from '../../db/client.ts'
 import { Prisma } from '../../db/generated/client.ts'
 import type { Backlink, BrokenLink } from './view.ts'
 
-/** What is linked to. */
+/** The item whose backlinks are listed. */
 export type Linked = { kind: 'resource' | 'page' | 'notes' | 'topic'; id: string }
 
 function mentionsOf({ kind, id }: Linked): Prisma.Sql {
@@ -13,7 +13,7 @@ function mentionsOf({ kind, id }: Linked): Prisma.Sql {
     AND (${id}::uuid IN (m."eventId", m."topicId")) IS NOT TRUE`
 }
 
-/** The topics, notes, pages and event descriptions that link to something, each once, latest first. */
+/** The topics, notes, pages and event descriptions that link to an item, each once, latest first. */
 export async function listBacklinks(tx: Tx, to: Linked, range: { skip: number; take: number }): Promise<Backlink[]> {
   const most = range.skip + range.take
   return tx.$queryRaw<Backlink[]>`
@@ -38,7 +38,7 @@ export async function listBacklinks(tx: Tx, to: Linked, range: { skip: number; t
     ORDER BY "day" DESC, "id" OFFSET ${range.skip} LIMIT ${range.take}`
 }
 
-/** The `[[links]]` and paths in public texts that lead nowhere: those of the site’s own texts first, then the latest. */
+/** The `[[links]]` and paths in public texts that have no target. The site’s own texts come first, then the latest. */
 export async function listBrokenLinks(tx: Tx, limit: number): Promise<BrokenLink[]> {
   return tx.$queryRaw<BrokenLink[]>`
     WITH links AS MATERIALIZED (

@@ -2,14 +2,17 @@ import type { Tx } from '../../db/client.ts'
 import { Prisma } from '../../db/generated/client.ts'
 import type { LibraryLink } from './view.ts'
 
-// These keep the cost of a page the same in a large library.
+// These limits keep the query's cost constant as the library grows.
 const most = { topics: 10, tags: 6, perTag: 40 }
 
 const columns = Prisma.sql`
   CASE WHEN r."id" IS NULL THEN 'page' ELSE 'resource' END AS "kind", coalesce(r."slug", p."slug") AS "slug",
   coalesce(r."title", p."title") AS "title", coalesce(r."kind", p."kind") AS "type", coalesce(r."author", p."author") AS "author"`
 
-/** What came up in the same topics as a resource, then what shares its tags. A rare tag counts more, and a very common one not at all. */
+/**
+ * Items related to a resource: first those mentioned in the same topics, then those that share its tags. A rare tag
+ * counts more, and a very common one not at all.
+ */
 export async function listRelated(tx: Tx, of: { id: string; tags: string[] }, limit: number): Promise<LibraryLink[]> {
   const tagged = of.tags.slice(0, most.tags).map(
     (tag) => Prisma.sql`UNION ALL SELECT "id", 1.0 / count(*) OVER () FROM (

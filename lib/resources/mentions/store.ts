@@ -7,14 +7,14 @@ import { formerRank, mergedRank } from './rules.ts'
 import type { LinkSource, LinkTarget, LooseLink } from './view.ts'
 import { withTargets } from './view-links.ts'
 
-/** The key of each URL, in the same order; null for what is no web address. URLs of the same thing share a key. */
+/** The normalized key of each URL, in the same order, or null if it isn't a web URL. Variants of a URL share a key. */
 export async function urlKeys(tx: Tx, urls: readonly string[]): Promise<(string | null)[]> {
   const rows = await tx.$queryRaw<{ key: string | null }[]>`
     SELECT url_key(url) AS "key" FROM unnest(${urls}::text[]) WITH ORDINALITY AS given(url, nth) ORDER BY nth`
   return rows.map(({ key }) => key)
 }
 
-/** The resource that has this URL in any spelling, or that one with it was merged into; null if there is none. */
+/** The resource with this URL or a variant of it, including the URLs of merged resources. Null if there is none. */
 export async function findResourceByUrl(
   tx: Tx,
   url: string,
@@ -25,7 +25,7 @@ export async function findResourceByUrl(
   return found ?? null
 }
 
-/** Makes all that leads to one resource lead to another, before the first is deleted. */
+/** Moves a resource's bindings and keys to another resource. Call it before deleting the first one. */
 export async function mergeMentions(tx: Tx, fromId: string, intoId: string): Promise<void> {
   await tx.$executeRaw`SELECT mentions_lock()`
   await tx.linkBinding.updateMany({ where: { targetId: fromId }, data: { targetId: intoId } })
@@ -50,7 +50,7 @@ export async function listLooseLinks(tx: Tx, limit: number): Promise<LooseLink[]
      ORDER BY m."day" DESC, m."eventId", m."position" LIMIT ${limit}`
 }
 
-/** What each of these names or paths leads to in the text `source`, or else by name. Leaves out those that lead nowhere. */
+/** Resolves names or paths to targets: by the bindings of the text `source`, or else by name. Omits unresolved ones. */
 export async function findTargets(
   tx: Tx,
   names: readonly string[],
@@ -61,14 +61,14 @@ export async function findTargets(
   return new Map(rows.map(({ name, ...target }) => [name, target]))
 }
 
-/** A tree whose `[[links]]` lead straight to their targets, and whose links to headings work. */
+/** Points a tree's `[[links]]` directly at their targets, and its `#fragment` links at their headings. */
 export async function resolveTree(tx: Tx, tree: Root, source?: LinkSource, markBroken = false): Promise<Root> {
   const names = new Set(linksIn(tree).flatMap((link) => wikiNameOf(link) ?? []))
   const linked = withHeadingLinks(tree)
   return names.size === 0 ? linked : withTargets(linked, await findTargets(tx, [...names], source), markBroken)
 }
 
-/** The title of the resource at each of these URLs. Leaves out those that the library lacks. */
+/** The title of the resource at each of these URLs. Omits URLs that are not in the library. */
 export async function findTitles(tx: Tx, urls: readonly string[]): Promise<Map<string, string>> {
   const rows = await tx.$queryRaw<{ given: string; title: string }[]>`
     SELECT given, r."title" FROM unnest(${urls}::text[]) given JOIN "Resource" r ON r."urlKey" = url_key(given)
@@ -76,7 +76,7 @@ export async function findTitles(tx: Tx, urls: readonly string[]): Promise<Map<s
   return new Map(rows.map(({ given, title }) => [given, title]))
 }
 
-/** The id of the resource or published page that each URL or path leads to. Leaves out those that the library lacks. */
+/** The id of the resource or published page that each URL or path points to. Omits those not in the library. */
 export async function findLinked(tx: Tx, hrefs: readonly string[]): Promise<{ href: string; id: string }[]> {
   return tx.$queryRaw`
     SELECT href, coalesce("resourceId", "entryId") AS "id" FROM unnest(${hrefs}::text[]) href,
@@ -84,7 +84,7 @@ export async function findLinked(tx: Tx, hrefs: readonly string[]): Promise<{ hr
      WHERE coalesce("resourceId", "entryId") IS NOT NULL`
 }
 
-/** Binds the links of texts as an export has them, by their keys. */
+/** Saves the link bindings from an export. `boundLinks` maps each link's key to its target's id. */
 export async function putBindings(
   tx: Tx,
   texts: readonly { source: LinkSource; boundLinks: Record<string, string> }[],
@@ -99,9 +99,9 @@ export async function putBindings(
 }
 
 /**
- * Public targets whose title contains each of these words: those that begin with the first word, then pages, resources, notes
- * and topics, the latest first. `byTitle` tells whether the title is sure to lead to this one, in any text: no text has bound it
- * to something else, and no other event has it.
+ * Public link targets whose title contains all these words. Titles that begin with the first word come first, then
+ * pages, resources, notes and topics, latest first. `byTitle` is true if the title alone resolves to this target in any
+ * text: no text has bound it to something else, and no other event has it.
  */
 export async function findByWords(
   tx: Tx,

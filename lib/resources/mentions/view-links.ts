@@ -5,7 +5,7 @@ import { wikiNameOf, withLinks } from '../../markdown/wiki.ts'
 import { topicSlugOf } from '../../slugs.ts'
 import { type LinkTarget, pathOf } from './view.ts'
 
-/** A tree whose `[[links]]` lead straight to their targets. Broken ones become plain text, or are marked. */
+/** Points a tree's `[[links]]` at their targets. A broken link becomes plain text, or is marked with `markBroken`. */
 export function withTargets(tree: Root, targets: ReadonlyMap<string, LinkTarget>, markBroken: boolean): Root {
   return withLinks(tree, (link: Element): ElementContent[] => {
     const name = wikiNameOf(link)
@@ -24,13 +24,13 @@ function fragmentOf({ properties: { dataHeading: heading } }: Element, { kind }:
   return `#s-${kind === 'page' ? slug(heading) : topicSlugOf(heading)}`
 }
 
-/** The URL of a link that shows nothing but its address; null for other links. */
+/** A link's URL if its text is just that URL. Otherwise null. */
 export function bareUrlOf(link: Element): string | null {
   const [href, words] = [String(link.properties.href), textOf(link)]
   return /^https?:/.test(href) && [words, `http://${words}`, `https://${words}`].includes(href) ? href : null
 }
 
-/** A tree in which bare addresses show these titles. */
+/** Replaces the text of bare URL links with the title given for that URL. */
 export function withTitles(tree: Root, titles: ReadonlyMap<string, string>): Root {
   return withLinks(tree, (link) => {
     const value = titles.get(bareUrlOf(link) ?? '')

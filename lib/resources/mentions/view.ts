@@ -1,7 +1,7 @@
 import { paths } from '../../paths.ts'
 import type { SavedResource } from '../view.ts'
 
-/** What a link within the site can lead to. A topic has the `slug` of its event, and its own as `topic`. */
+/** The target of a link within the site. For a topic, `slug` is its event's slug and `topic` is its own. */
 export type LinkTarget = {
   kind: 'page' | 'resource' | 'notes' | 'event' | 'topic'
   id: string
@@ -10,7 +10,7 @@ export type LinkTarget = {
   topic: string | null
 }
 
-/** A text whose links are bound: the notes or description of an event, a page, or a text of the site by its key. */
+/** Identifies a text that has link bindings: an event's notes or description, a page, or a site text by its key. */
 export type LinkSource = `${'notes' | 'event' | 'page' | 'site'}:${string}`
 
 /** A suggestion for a half-typed `[[link]]`. `insert` goes between the brackets. */
@@ -26,23 +26,23 @@ export type LooseLink = {
   day: string
 }
 
-/** The address of a target. */
+/** The path of a link target's page. */
 export function pathOf({ kind, slug, topic }: Pick<LinkTarget, 'kind' | 'slug'> & { topic?: string | null }): string {
   if (kind === 'topic') return topic ? paths.topic(slug, topic) : paths.notes(slug)
   return { page: paths.entry, resource: paths.resource, notes: paths.notes, event: paths.event }[kind](slug)
 }
 
-/** Links by title where that leads to the target, and otherwise by its address. */
+/** Builds an autocomplete suggestion. It inserts the title if that identifies the target, and otherwise the path. */
 export function suggestionFor(target: LinkTarget & { byTitle: boolean }): LinkSuggestion {
   const { kind, title, byTitle } = target
-  // Markup would split the name, and a | would end it.
+  // Remove markup characters, which would split the name, and `|`, which would end it.
   const words = title.replace(/[[\]|*_`~\\]|:\/\//g, ' ').replace(/\s+/g, ' ')
   const isPlain = words === title && title.length <= 200 && !/#\p{L}/u.test(title)
   const insert = byTitle && isPlain ? title : `${pathOf(target)}|${words.trim().slice(0, 200)}`
   return { kind, title, insert }
 }
 
-/** A topic, notes, a page or an event that links to something. `event` is the title of a topic’s event. */
+/** A topic, notes, page or event that links to an item. For a topic, `event` is its event's title. */
 export type Backlink = Pick<LinkTarget, 'id' | 'title' | 'slug' | 'topic'> & {
   kind: Exclude<LinkTarget['kind'], 'resource'>
   event: string | null
@@ -66,10 +66,10 @@ export type LibraryLink = {
 /** A resource on its own page. */
 export type ResourcePage = SavedResource & { mentions: Backlinks; related: LibraryLink[]; mayEdit: boolean }
 
-/** A `[[link]]` that leads nowhere, and the text that has it. The `id` of a site text is its key. */
+/** A `[[link]]` without a target, and the text that contains it. The `id` of a site text is its key. */
 export type BrokenLink = { name: string; kind: 'notes' | 'page' | 'event' | 'site'; id: string; title: string }
 
-/** A title to propose as a topic, within the length that boards allow. */
+/** Truncates a title to the 140 characters that a board allows for a topic. */
 export function asTopic(title: string): string {
   return title.length <= 140 ? title : `${title.slice(0, 139).replace(/\s\S*$|[\ud800-\udbff]$/, '')}…`
 }

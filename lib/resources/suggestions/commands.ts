@@ -9,7 +9,7 @@ import { mayEditLibrary } from '../policy.ts'
 import type { SuggestionInput } from '../schema.ts'
 import * as store from './store.ts'
 
-/** How many suggestions of one member can wait at a time. */
+/** The most pending suggestions that one member can have. */
 export const mostWaiting = 20
 
 /** Suggests a resource. Only organizers and the member see it until it is approved. Repeating it changes nothing. */
@@ -28,7 +28,7 @@ export async function suggestResource(actor: Actor, input: SuggestionInput): Pro
   })
 }
 
-/** Adds a suggestion to the library as it is. The resource doesn't say who suggested it. */
+/** Adds a suggestion to the library unchanged. The resource doesn't record who suggested it. */
 export async function approveSuggestion(actor: Actor, id: string): Promise<Result<null>> {
   if (!mayEditLibrary(actor)) return notYours()
   const [suggestion] = isId(id) ? await store.listSuggestions(db(), { id }, 1) : []
@@ -36,7 +36,7 @@ export async function approveSuggestion(actor: Actor, id: string): Promise<Resul
   const { title, url, kind, author, year, line, tags } = suggestion
   const said = { title, url, kind, line, tags, author: author ?? undefined, year: year ?? undefined }
   const added = await addResource(actor, said)
-  // An import or an edit has brought the same URL in the meantime.
+  // An import or edit has added the same URL in the meantime, so the suggestion is no longer needed.
   if (!added.ok) await store.deleteSuggestionsAt(db(), url)
   return ok(null)
 }

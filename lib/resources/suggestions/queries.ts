@@ -18,7 +18,10 @@ const shown = 30
 const byMembers = { personId: { not: null } }
 const byImports = { personId: null }
 
-/** Finds a URL in the library or among suggestions, or else reads its page. If that fails, the form starts empty. */
+/**
+ * Looks up a URL in the library and in suggestions, or else fetches its page to prefill the form. If the fetch fails,
+ * the form starts empty.
+ */
 export async function lookUpAddress(actor: Actor, typed: string, reach?: Partial<Reach>): Promise<Result<LookUp>> {
   if (actor.kind !== 'member') return signInFirst()
   const said = addressBody.safeParse({ url: typed })
@@ -39,23 +42,26 @@ export async function lookUpAddress(actor: Actor, typed: string, reach?: Partial
 
 const nothing: PageFacts = { title: '', author: '', year: '' }
 
-/** All failures look the same, so that no one learns what is on the server's own network. */
+/** Fetches a page's metadata. All failures give the same result, so that no one can probe the server's own network. */
 async function readPage(url: string, reach?: Partial<Reach>): Promise<PageFacts> {
   const page = await getOutside(url, reach).catch(() => null)
   return page?.status === 200 ? readPageFacts(page.body, page.contentType) : nothing
 }
 
-/** The actor's own waiting suggestions. */
+/** The actor's own pending suggestions, oldest first. */
 export async function getOwnSuggestions(actor: Actor): Promise<Suggestion[]> {
   return actor.kind === 'member' ? store.listSuggestions(db(), { personId: actor.id }, mostWaiting) : []
 }
 
-/** How many suggestions wait for the actor's decision. */
+/** The number of pending suggestions. Zero unless the actor is an organizer. */
 export async function countWaitingSuggestions(actor: Actor): Promise<number> {
   return mayEditLibrary(actor) ? store.countSuggestions(db()) : 0
 }
 
-/** The oldest suggestions of members and of imports, and the latest links in published notes. For organizers. */
+/**
+ * The oldest suggestions from members and from imports, and the latest new links in published notes. Only for
+ * organizers.
+ */
 export async function getSuggestions(
   actor: Actor,
 ): Promise<

@@ -1,14 +1,14 @@
 import { Parser } from 'htmlparser2'
 import { label, prose } from '../../text.ts'
 
-/** What a web page says about itself. Empty for what it doesn't say. */
+/** A web page's metadata. Missing values are empty strings. */
 export type PageFacts = { title: string; author: string; year: string }
 
 /** Reads title, author and year from the start of an HTML page. */
 export function readPageFacts(bytes: Uint8Array, contentType: string): PageFacts {
   const { title, meta } = readHead(decode(bytes, contentType))
   const first = (...names: string[]) => names.flatMap((name) => meta.get(name) ?? [])[0]
-  // Papers name each author in a tag of their own. `article:author` is often the address of a profile.
+  // Papers have one tag per author. `article:author` is often a profile's URL, so URLs are skipped.
   const authors = ['citation_author', 'author', 'dc.creator', 'article:author']
     .map((name) => [...new Set(meta.get(name))].filter((author) => !/^https?:/i.test(author)))
     .find((names) => names.length > 0)
@@ -31,7 +31,7 @@ function decode(bytes: Uint8Array, contentType: string): string {
   }
 }
 
-/** The parser's time grows faster than the number of open tags, and a head has far fewer. */
+/** A limit on parsed tags, because the parser's time is superlinear in open tags. A real head has far fewer. */
 const mostTags = 2_000
 
 function readHead(html: string): { title: string; meta: Map<string, string[]> } {
@@ -41,7 +41,7 @@ function readHead(html: string): { title: string; meta: Map<string, string[]> } 
   let tags = 0
   const parser = new Parser({
     onopentag(tag, { name, property, content }) {
-      // Pictures in the body have titles too.
+      // Stop at an SVG, because it can have its own <title>.
       if (tag === 'svg' || ++tags > mostTags) return parser.pause()
       isInTitle = tag === 'title' && title === ''
       const key = (property ?? name)?.toLowerCase()
@@ -58,13 +58,13 @@ function readHead(html: string): { title: string; meta: Map<string, string[]> } 
   return { title, meta }
 }
 
-/** Names may be written as "Lamport, Leslie", so semicolons separate them. */
+/** Joins authors on one line. Uses semicolons if a name has a comma, as in "Lamport, Leslie". */
 function inOneLine(authors: readonly string[]): string {
   if (authors.length > 3) return `${authors[0]} et al.`
   return authors.join(authors.some((author) => author.includes(',')) ? '; ' : ', ')
 }
 
-/** A text as a field of this length accepts it. */
+/** Cleans and truncates a text, so that a one-line form field of this length accepts it. */
 function fitted(text: string, most: number): string {
   const line = text.replace(/[\s\p{Cc}]+/gu, ' ').trim()
   const short = line.length > most ? `${line.slice(0, most - 1).replace(/[\uD800-\uDBFF]$/, '')}…` : line

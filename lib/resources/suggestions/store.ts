@@ -27,14 +27,14 @@ export async function countSuggestions(tx: Tx, where: Prisma.SuggestionWhereInpu
   return tx.suggestion.count({ where })
 }
 
-/** The suggestion of a URL in any spelling; null if there is none. */
+/** The suggestion with this URL or a variant of it. Null if there is none. */
 export async function findSuggestionAt(tx: Tx, url: string): Promise<Suggestion | null> {
   const [found] = await tx.$queryRaw<{ id: string }[]>`
     SELECT "id" FROM "Suggestion" WHERE url_key("url") = url_key(${url}) LIMIT 1`
   return (found && (await listSuggestions(tx, found, 1))[0]) ?? null
 }
 
-/** Adds a suggestion. */
+/** Adds a member's suggestion. The caller checks for duplicates. */
 export async function addSuggestion(tx: Tx, personId: string, said: Omit<Suggestion, 'id' | 'by'>): Promise<void> {
   await tx.suggestion.create({ data: { ...said, id: newId(), personId } })
 }
@@ -50,13 +50,13 @@ export async function addManySuggestions(tx: Tx, items: readonly NewResource[]):
        SELECT coalesce(url_key("url"), '') FROM (SELECT "url" FROM "DeclinedAddress" UNION SELECT "url" FROM "Suggestion") known)`
 }
 
-/** Deletes the suggestions of imports whose URL the library has. */
+/** Deletes imported suggestions whose URL is now in the library. */
 export async function deleteSettledSuggestions(tx: Tx): Promise<void> {
   await tx.$executeRaw`
     DELETE FROM "Suggestion" s WHERE "personId" IS NULL AND EXISTS (SELECT FROM "Resource" WHERE "urlKey" = url_key(s."url"))`
 }
 
-/** Deletes the suggestion of a URL in any spelling. Returns false if there is none. */
+/** Deletes the suggestions with this URL or a variant of it. Returns false if there are none. */
 export async function deleteSuggestionsAt(tx: Tx, url: string): Promise<boolean> {
   return (await tx.$executeRaw`DELETE FROM "Suggestion" WHERE url_key("url") = url_key(${url})`) > 0
 }

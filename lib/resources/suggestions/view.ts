@@ -3,7 +3,7 @@ import type { DeskResource, ResourceKind } from '../view.ts'
 /** A suggestion that waits for an organizer. `by` is the member's name, or null for an import. */
 export type Suggestion = Omit<DeskResource, 'slug' | 'url'> & { url: string; by: string | null }
 
-/** The text fields with which the form for a URL starts. */
+/** The initial values of the form that adds or suggests a URL. */
 export type Prefilled = {
   url: string
   kind: ResourceKind
@@ -14,7 +14,7 @@ export type Prefilled = {
   tags?: string
 }
 
-/** What we know about a URL. `read` says whether its page told us a title. */
+/** The result of looking up a URL. `read` is true if a title was found for it. */
 export type LookUp =
   | { is: 'in-library'; slug: string; title: string }
   | { is: 'suggested' }

@@ -8,7 +8,7 @@ import { mayEditLibrary } from '../policy.ts'
 import type { TagInput } from './schema.ts'
 import * as store from './store.ts'
 
-/** Saves a tag's definition and its place on the curve, unless it was changed since `revision`. */
+/** Saves a tag's definition and its stage on the adoption curve. Fails if the tag has changed since `revision`. */
 export async function saveTag(actor: Actor, name: string, input: TagInput): Promise<Result<null>> {
   if (!mayEditLibrary(actor)) return notYours()
   const { definition, source = null, stage = null, revision } = input

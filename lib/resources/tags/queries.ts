@@ -22,12 +22,12 @@ export async function getTag(_actor: Actor, name: string): Promise<TagView | nul
   return store.readTag(db(), searchText.parse(name))
 }
 
-/** The most used tags, by name. */
+/** The most used tags, sorted by name. */
 export async function getCommonTags(_actor: Actor, limit: number): Promise<{ name: string }[]> {
   return store.listCommonTags(db(), limit)
 }
 
-/** What a tag's page gathers. */
+/** The content of a tag's page: related discussions, and library items grouped by kind. */
 export async function getTagPage(_actor: Actor, tag: TagView): Promise<TagPage> {
   const shelfOf = async ({ kinds, ...section }: (typeof sections)[number]) => {
     const items = await listItems(db(), { tag: tag.key, kinds }, 'recent', { offset: 0, limit: itemsShown + 1 })
@@ -40,7 +40,7 @@ export async function getTagPage(_actor: Actor, tag: TagView): Promise<TagPage> 
   return { tag, discussions, shelves: shelves.filter(({ items }) => items.length > 0) }
 }
 
-/** All tags on the curve, and a page of all tags. */
+/** All tags that have a stage on the adoption curve, and one page of all tags. */
 export async function getTags(
   _actor: Actor,
   asked = 1,

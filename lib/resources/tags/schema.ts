@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { optional, prose, revisionNumber, webAddress } from '../../text.ts'
 import { type CurveStage, stageOrder } from './view.ts'
 
-/** The form of a tag. */
+/** The form that edits a tag's definition and its stage on the adoption curve. */
 export const tagBody = z.object({
   definition: prose('The definition', 4000).default(''),
   source: optional(webAddress),

@@ -13,14 +13,14 @@ export async function readTag(tx: Tx, name: string): Promise<TagView | null> {
   return row ? withStage(row) : null
 }
 
-/** The most used tags, by name. */
+/** The most used tags, sorted by name. */
 export async function listCommonTags(tx: Tx, limit: number): Promise<Omit<TagItem, 'stage'>[]> {
   return tx.$queryRaw`
     SELECT * FROM (SELECT "key", "name", "uses" FROM "Tag" WHERE "uses" > 0 ORDER BY "uses" DESC, "key" LIMIT ${limit}) common
     ORDER BY "key"`
 }
 
-/** A part of all tags, by name. */
+/** One page of all tags, sorted by name. */
 export async function listTags(tx: Tx, skip: number, take: number): Promise<TagItem[]> {
   return (await tx.tag.findMany({ select: itemColumns, orderBy: { key: 'asc' }, skip, take })).map(withStage)
 }
@@ -30,7 +30,7 @@ export async function countTags(tx: Tx): Promise<number> {
   return tx.tag.count()
 }
 
-/** The tags that have a place on the curve, by name. */
+/** The tags that have a stage on the adoption curve, sorted by name. */
 export async function listPlacedTags(tx: Tx): Promise<TagItem[]> {
   const where = { stage: { not: null } }
   return (await tx.tag.findMany({ where, select: itemColumns, orderBy: { key: 'asc' } })).map(withStage)
@@ -38,13 +38,13 @@ export async function listPlacedTags(tx: Tx): Promise<TagItem[]> {
 
 type Said = { definition: string; source: string | null; stage: CurveStage | null }
 
-/** Changes a tag. Returns false if it was deleted, or changed to something else since `revision`. */
+/** Updates a tag. Returns false if it was deleted, or was saved with different values since `revision`. */
 export async function updateTag(tx: Tx, key: string, revision: number, said: Said): Promise<boolean> {
   const where = { key, OR: [{ revision }, said] }
   return (await tx.tag.updateMany({ where, data: { ...said, revision: { increment: 1 } } })).count === 1
 }
 
-/** Gives tags a definition with its source, and a place, where they have none yet. Creates those that don't exist. */
+/** Fills in the definition (with its source) and the stage of tags that lack them. Creates tags that don't exist. */
 export async function describeTags(tx: Tx, tags: readonly ({ name: string } & Partial<Said>)[]): Promise<void> {
   await tx.$executeRaw`
     INSERT INTO "Tag" AS t ("key", "name", "definition", "source", "stage")
@@ -59,11 +59,11 @@ export async function describeTags(tx: Tx, tags: readonly ({ name: string } & Pa
 }
 
 /**
- * The latest topics of published notes that have the tag in their title, or link to something that has it. In a title, a tag
- * as short as "Go" is more often another word.
+ * The latest topics of published notes that have the tag in their title, or link to an item with the tag. Titles are
+ * not searched for a tag as short as "Go", which is more often an ordinary word.
  */
 export async function listDiscussions(tx: Tx, { key, name }: TagItem, limit: number): Promise<Discussion[]> {
-  // Looks only at the items that were mentioned last, so that a big tag costs no more than a small one.
+  // Look only at the most recently mentioned items, so that a common tag costs no more than a rare one.
   const mentionsOf = (table: string, column: string) => Prisma.sql`
     SELECT m."eventId", m."topicId", m."day"
     FROM (SELECT "id" FROM ${Prisma.raw(table)} WHERE "tagKeys" @> ARRAY[${key}::text] AND "meetingCount" > 0

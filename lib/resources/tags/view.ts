@@ -1,6 +1,6 @@
 import type { LibraryItem, LibraryKind } from '../view-library.ts'
 
-/** The places on the adoption curve, from its start: the adopter categories of Everett Rogers. */
+/** The stages of the adoption curve, in order: the adopter categories of Everett Rogers. */
 export const curveStages = {
   innovators: { name: 'Innovators', who: 'A few people experiment with it.' },
   'early-adopters': { name: 'Early adopters', who: 'The first teams use it in production.' },
@@ -13,7 +13,7 @@ export type CurveStage = keyof typeof curveStages
 
 export const stageOrder = Object.keys(curveStages) as CurveStage[]
 
-/** The stage with this name; null for an unknown place. */
+/** Parses a stored stage. Null if it is missing or unknown. */
 export function stageOf(text: string | null): CurveStage | null {
   return stageOrder.find((stage) => stage === text) ?? null
 }
@@ -31,7 +31,7 @@ export type Discussion = {
   day: string
 }
 
-/** The first items of some kinds that have a tag. `kind` is the filter that lists all of them. */
+/** A section of a tag's page, with the first items of some kinds. `kind` is the library filter that lists them all. */
 export type TagShelf = { title: string; kind: LibraryKind | undefined; items: LibraryItem[]; hasMore: boolean }
 
 export type TagPage = { tag: TagView; discussions: Discussion[]; shelves: TagShelf[] }
