@@ -1,7 +1,7 @@
-/** A web address in a text: where it begins, how it was typed, and where it leads. */
+/** A web address found in a text: its offset, the text as typed, and the full URL. */
 export type Address = { at: number; typed: string; url: string }
 
-// Without a scheme, the ending must tell an address from a name such as "Node.js", "ASP.NET" or "main.rs".
+// Without a scheme, only the top-level domain tells a URL from a name such as "Node.js", "ASP.NET" or "main.rs".
 const sureEnding = 'com|org|net|edu|gov|io|dev'
 const pathEnding = `${sureEnding}|app|info|blog|tech|xyz|news|social|wiki|site|(?!js|ts|md|py|rb|cs|go)[a-z]{2}`
 const rest = '[^\\s<>"]'
@@ -12,7 +12,7 @@ const pattern = new RegExp(
   'gu',
 )
 
-/** Each address has one of these, for a query that looks for addresses. */
+/** Every web address contains one of these strings, so a database query can use them as a prefilter. */
 export const addressSigns = ['/', 'www.', ...sureEnding.split('|').map((ending) => `.${ending}`)]
 
 /** The web addresses in a text, with or without `https://`. Their URLs have no tracking parameters. */
@@ -35,7 +35,7 @@ export function isWebUrl(text: string): boolean {
   }
 }
 
-/** The URL that a text means if it is one web address and nothing else; otherwise null. */
+/** Converts a text to a URL if it is exactly one web address, with or without a scheme. Otherwise null. */
 export function asAddress(text: string): string | null {
   if (isWebUrl(text)) return withoutTracking(text)
   const [first] = findAddresses(text)
@@ -50,10 +50,10 @@ function trimmed(address: string): string {
   return address.slice(0, end)
 }
 
-// `url_key` in prisma/sql/links.sql ignores the same ones.
+// Tracking parameters. `url_key` in prisma/sql/links.sql ignores the same ones.
 const tracking =
   /^(?:utm_[^=]*|(?:fb|g|d|ms|tw|tt|y)cli?k?id|[gw]braid|mc_[ce]id|_hs(?:enc|mi)|_g[al]|igsh(?:id)?|mkt_tok|ref_src|li_fat_id)(?:=|$)/i
-/** Other sites may need parameters with these names. */
+/** Tracking parameters that are removed only for these sites, because other sites may need the same names. */
 const ownTracking = {
   sites: /[/.](?:youtube\.com|youtu\.be|spotify\.com|linkedin\.com)\//i,
   names: /^(?:si|trk|trackingid)=/i,
@@ -68,7 +68,7 @@ export function withoutTracking(url: string): string {
   return page + (kept.length > 0 ? `?${kept.join('&')}` : '') + fragment
 }
 
-/** A text whose web addresses have no tracking parameters. */
+/** Removes the tracking parameters from every web address in a text. */
 export function withCleanAddresses(text: string): string {
   return findAddresses(text).reduceRight(
     (before, { at, typed, url }) => before.slice(0, at) + shownAs(typed, url) + before.slice(at + typed.length),

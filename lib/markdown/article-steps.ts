@@ -3,8 +3,8 @@ import type { Element, Root, RootContent } from 'hast'
 import { clipped } from '../text.ts'
 import { textOf } from './excerpt.ts'
 
-// In characters. The highlighter runs several regular expressions at every character, so longer blocks are not highlighted,
-// nor those after the total.
+// The most characters to highlight, per code block and per text. Code beyond these limits stays plain, because the
+// highlighter runs several regular expressions at every character.
 const mostCode = { block: 4_000, all: 12_000 }
 const coloured = /^language-(?:bash|go|golang|js|javascript|json|py|python|rs|rust|sh|sql|ts|typescript|yaml|yml)$/
 

@@ -23,14 +23,14 @@ const processor = unified()
   .freeze()
 
 /**
- * Parses long-form Markdown into a sanitized tree, when it is saved. As `renderMarkdown`, plus: headings start below the
- * page's own and have ids, code is highlighted (up to a limit), and footnotes have a heading.
+ * Parses long-form Markdown into a sanitized tree, when it is saved. Unlike `renderMarkdown`, it starts headings at h2
+ * and gives them ids, highlights code (up to a limit), and puts a heading above the footnotes.
  */
 export function renderArticle(markdown: string): Result<Rendered> {
   return renderBy(processor, markdown, 'article')
 }
 
-/** As `renderArticle`, for text of our own. Throws on a refusal, which would be a bug. */
+/** Like `renderArticle`, for the site's built-in texts. Throws if the text is rejected, which would be a bug. */
 export function mustRenderArticle(markdown: string): Rendered {
   const rendered = renderArticle(markdown)
   if (!rendered.ok) throw new Error(rendered.failure.message)

@@ -2,8 +2,8 @@ import type * as Md from 'mdast'
 import { storedPictureUrl, urlOf } from './links.ts'
 
 /**
- * Text is typed into a form, and each of its lines stays a line. An article is often pasted from a file with wrapped lines,
- * and can link to other articles by their slug.
+ * A `text` is typed into a form, so its line breaks are preserved. An `article` is often pasted from a file with
+ * wrapped lines, so they are not. An article can also link to other articles by their slug.
  */
 export type TextKind = 'text' | 'article'
 
@@ -39,7 +39,7 @@ function replacementOf(node: Md.RootContent, context: Context): Md.RootContent |
       return asLink(node, context)
     case 'definition':
     case 'footnoteDefinition':
-      // Nothing refers to a line such as "[Ana]: agreed".
+      // An unused definition, such as "[Ana]: agreed", is shown as text. Markdown would drop it.
       if (context.definitions.get(keyOf(node)) === node) return node
       return { type: 'paragraph', children: [text(sourceOf(node, context))] }
     case 'footnoteReference':
@@ -58,7 +58,7 @@ function replacementOf(node: Md.RootContent, context: Context): Md.RootContent |
       return { ...node, align: Array.from({ length }, (_, at) => node.align?.[at] ?? null) }
     }
     case 'code':
-      // Only a single word above some code is the name of a language.
+      // The text after the opening fence is a language only if it is one word and code follows. Otherwise it is code.
       if (!node.meta && node.value.trim()) return node
       return { ...node, value: `${[node.lang, node.meta].filter(Boolean).join(' ')}\n${node.value}`.trim() }
     default:
@@ -66,7 +66,7 @@ function replacementOf(node: Md.RootContent, context: Context): Md.RootContent |
   }
 }
 
-/** Joins the cells that the `|` of a `[[name|words]]` has split. */
+/** Joins table cells that were split at the `|` of a `[[name|words]]` link. */
 function withWholeLinks(cells: readonly Md.TableCell[]): Md.TableCell[] {
   const whole: Md.TableCell[] = []
   for (const cell of cells) {
@@ -86,7 +86,7 @@ function withLineBreaks(node: Md.RootContent): Md.RootContent[] {
   return node.value.split(/(\n)/).map((part) => (part === '\n' ? { type: 'break' } : text(part)))
 }
 
-/** The definitions that readers can reach from the text. Of two with the same name, the first counts. */
+/** The link and footnote definitions that the text uses. If two have the same name, the first wins. */
 function usedDefinitions(tree: Md.Root, kind: TextKind): Map<string, Definition> {
   const all = new Map<string, Definition>()
   const collect = (node: Md.Nodes): void => {
@@ -111,8 +111,8 @@ function usedDefinitions(tree: Md.Root, kind: TextKind): Map<string, Definition>
 }
 
 /**
- * Pictures that we have not stored become links, because pages load nothing from other sites. What leads nowhere, such as
- * `handlers[i](event)`, stays text.
+ * Turns external pictures into links, because pages load nothing from other sites. Link syntax without a valid URL,
+ * such as `handlers[i](event)`, stays text.
  */
 function asLink(node: Link, context: Context): Md.RootContent[] {
   const target = 'url' in node ? node : context.definitions.get(keyOf(node))
@@ -121,7 +121,7 @@ function asLink(node: Link, context: Context): Md.RootContent[] {
   if (url === null) return [text(sourceOf(node, context))]
   const label = 'children' in node ? node.children : [text(node.alt || 'Picture')]
   const children = label.length > 0 ? label : [text(target.url)]
-  // Phones and emails show no tooltips. A definition's title is shown once, however often it is used.
+  // A link's title is added as text, because phones and emails have no tooltips. A definition's title is added once.
   const title = target.title ? [text(` (${target.title})`)] : []
   if (target !== node) target.title = null
   if (!('children' in node) && storedPictureUrl.test(url))
@@ -129,7 +129,7 @@ function asLink(node: Link, context: Context): Md.RootContent[] {
   return context.inLink ? [...children, ...title] : [{ type: 'link', url, children }, ...title]
 }
 
-/** The stars in `2*3*4`, `a*b + c*d` and `2**8 or 2**16` are operators. */
+/** Keeps the stars in `2*3*4`, `a*b + c*d` and `2**8 or 2**16` as operators, instead of parsing them as emphasis. */
 function withOperators(node: Md.Emphasis | Md.Strong, context: Context): Md.RootContent[] {
   const around = context.markdown.substring(startOf(node) - 1, startOf(node) + 3)
   const [operator, pattern] = node.type === 'strong' ? ['**', /^[a-z\d]\*\*\d/i] : ['*', /^[a-z\d]\*[a-z\d]/i]
@@ -137,7 +137,7 @@ function withOperators(node: Md.Emphasis | Md.Strong, context: Context): Md.Root
   return [text(operator), ...node.children.flatMap((child) => replacementOf(child, context)), text(operator)]
 }
 
-/** Each item keeps its number, unless all have a 1, which is how people ask Markdown to count. */
+/** Keeps the typed number of each list item, unless all are 1, which is Markdown's idiom for automatic numbering. */
 function withTypedNumbers(list: Md.List, context: Context): Md.List {
   const numbers = list.children.map((item) => Number.parseInt(sourceOf(item, context), 10))
   if (numbers.every((number) => number === 1)) return list
@@ -149,7 +149,7 @@ function withTypedNumbers(list: Md.List, context: Context): Md.List {
   return { ...list, children }
 }
 
-/** The box is a character, because emails and excerpts cannot show a checkbox. */
+/** Shows a task's checkbox as a character (☐ or ☑), because emails and excerpts can't show an input. */
 function withTaskBox(item: Md.ListItem): Md.ListItem {
   if (typeof item.checked !== 'boolean') return item
   item.children.find((child) => child.type === 'paragraph')?.children.unshift(text(item.checked ? '☑ ' : '☐ '))

@@ -12,7 +12,7 @@ export function escapeAllMarkdown(text: string): string {
 export function escapeMarkdown(text: string): string {
   const line = text.replace(/\s+/g, ' ')
   const words = line.trim()
-  // A line of = would make the text before it a heading; and in a spreadsheet the text would be a formula.
+  // A leading = is escaped, because it could turn the previous line into a heading, or be a spreadsheet formula.
   if (words.startsWith('=')) return escapeAllMarkdown(line)
   const start = line.length - line.trimStart().length + startMarkup(words)
   const nested = !isBalanced(line)
@@ -63,7 +63,7 @@ function isInline(line: string, at: number): boolean {
     case '_':
       return !isAlone && !isWithinWord(line, at)
     case '~':
-      // In “~5 minutes” it could only open a strikethrough that nothing closes.
+      // A leading tilde, as in “~5 minutes”, needs no escape: it could only open a strikethrough that never closes.
       return !((before === '' || before === ' ') && /[\p{L}\p{N}]/u.test(after))
     case '\\':
       return after === '' || punctuation.test(after)
@@ -78,7 +78,7 @@ function isInline(line: string, at: number): boolean {
   }
 }
 
-/** As in `snake_case`, where underscores are not emphasis. */
+/** Whether the underscore at this index is inside a word, as in `snake_case`, where it is not emphasis. */
 function isWithinWord(line: string, at: number): boolean {
   let [from, to] = [at, at]
   while (line[from - 1] === '_') from -= 1

@@ -14,7 +14,7 @@ export function excerptOf(tree: Root, length = 180): string {
   return cutAtWord(parts.join(' ').replace(/\s+/g, ' ').trim(), length)
 }
 
-/** Shortens a text to whole words, and marks the cut. */
+/** Truncates a text at a word boundary and adds an ellipsis. */
 export function cutAtWord(text: string, length: number): string {
   return text.length <= length
     ? text

@@ -6,18 +6,18 @@ import { linksIn, withLinks } from './wiki.ts'
 export const isHeading = (node: RootContent): node is Element =>
   node.type === 'element' && /^h[1-6]$/.test(node.tagName)
 
-/** Whether a link leads to a place in its own text. */
+/** Whether a link points to a `#fragment` of the same text. */
 export const isInnerLink = ({ properties }: Element): boolean => String(properties.href).startsWith('#')
 
-/** The slug of what follows the `#`, which is a heading's words or its slug. */
+/** The slug of the heading that a `#fragment` link points to. The fragment can be the heading's text or its slug. */
 function wantedBy(link: Element): string {
   const fragment = String(link.properties.href).slice(1)
   return slug(new URLSearchParams(`=${fragment.replace(/[&+]/g, '')}`).get('') ?? '')
 }
 
 /**
- * A tree in which links such as `#finding-a-room`, written as on GitHub, lead to their headings. Our ids have a prefix, so
- * that they can't clash with those of the page. A heading that lacks an id gets one.
+ * Makes GitHub-style links such as `#finding-a-room` point to their headings. Our heading ids have a prefix, so that
+ * they can't clash with the page's ids. A linked heading without an id gets one.
  */
 export function withHeadingLinks(tree: Root): Root {
   const wanted = new Set(linksIn(tree).filter(isInnerLink).map(wantedBy))

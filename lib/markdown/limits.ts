@@ -2,8 +2,8 @@ import type { Nodes as TreeNodes } from 'hast'
 import type { Nodes as SourceNodes } from 'mdast'
 
 const deepest = 24
-// Limit for the parser's backward searches, estimated as punctuation characters times search starts. 4 million take up to
-// 0.4 s.
+// The limit for the parser's backward searches, estimated as punctuation characters times searches started. 4 million
+// steps take up to 0.4 s.
 const mostSteps = 4_000_000
 const mostBrackets = 4_000
 const mostCells = 3_000
@@ -14,7 +14,7 @@ const mostNodes = 20_000
 
 const countOf = (text: string, pattern: RegExp): number => text.match(pattern)?.length ?? 0
 const sign = /[!-/:-@[-`{-~\n]/g
-// Each of these starts a search through its whole block: link ends, emphasis, runs of backticks.
+// Markup that makes the parser search its whole block: brackets, emphasis and runs of backticks.
 const search = /[[\]]|([*_~`])\1*/g
 // An empty line ends a block. So does a bullet that is not indented, because it can interrupt any other block.
 const between = /\n[ \t]*\n|\n(?= {0,3}[*+-][ \t]+\S)/
@@ -43,26 +43,35 @@ function blockSteps(block: string): number {
   return countOf(block, search) * countOf(block, sign) + urlSteps(block) + lazySteps(block)
 }
 
-/** While a bracket is open, each word that could begin with "http" or "www" starts a slow search back to it. */
+/**
+ * Estimates the parser's steps for URLs. After an unclosed bracket, each word that could begin with "http" or "www"
+ * starts a slow search back to that bracket.
+ */
 function urlSteps(block: string): number {
   if (!/\[(?![^[\]`<]{0,200}\])/.test(block)) return 0
   const words = countOf(block, /(?<![a-z])[hw]/gi)
   return 3 * words * (words + countOf(block, sign))
 }
 
-/** Each line that continues a quotation, list item or footnote can start a search through the lines before it. */
+/**
+ * Estimates the parser's steps for lazy continuation lines. Each line that continues a quotation, list item or footnote
+ * can start a search through the lines before it.
+ */
 function lazySteps(block: string): number {
   if (!/^(?:[ \t>]|\[\^|(?:[*+-]|\d{1,9}[.)])[ \t])/m.test(block)) return 0
   return countOf(block, /\n/g) ** 2
 }
 
-/** After a URL, the parser checks for each punctuation character whether the URL continues behind it. */
+/** Whether the text has a long run of punctuation. After a URL, the parser looks ahead from each such character. */
 function hasLongTrail(markdown: string): boolean {
   const trails = markdown.match(/(?:&[A-Za-z]+;?|[!"'()*,.:;<?_~\]])+/g) ?? []
   return trails.some((trail) => trail.length > longestTrail)
 }
 
-/** Each underlined heading copies all text before it in its block. A rule of dashes is counted too, as it may be one. */
+/**
+ * Estimates the parser's steps for underlined (setext) headings, each of which copies all earlier text in its block.
+ * Horizontal rules of dashes count too, because they may be underlines.
+ */
 function underlineSteps(markdown: string): number {
   return countOf(markdown, /^[ \t>]*(?:=+|-+)[ \t]*$/gm) * countOf(markdown, sign)
 }
@@ -81,8 +90,8 @@ function bracketDepth(bare: string): number {
 }
 
 /**
- * Whether quotations and lists nest too deeply at the start of a line ("1. 1. 1." is quadratic), or have too many levels in
- * all. Two columns of indentation can be one level. Rules of dashes do not count.
+ * Whether quotations and lists nest too deeply on one line (parsing "1. 1. 1." is quadratic), or have too many levels
+ * in total. Two columns of indentation count as one level. Horizontal rules of dashes do not count.
  */
 function hasManyMarkers(markdown: string): boolean {
   let all = 0
@@ -97,8 +106,9 @@ function hasManyMarkers(markdown: string): boolean {
 }
 
 /**
- * Whether a tree has more nodes than any ordinary text produces; the last check before it is stored. Each table row counts
- * as wide as the first one, because missing cells are added. URLs count by their length, because references repeat them.
+ * Whether a tree has more nodes than any ordinary text produces. This is the last check before it is stored. Every
+ * table row counts with the header's width, because missing cells are filled in. URLs count by their length, because
+ * references repeat them.
  */
 export function isTooLarge(tree: TreeNodes | SourceNodes): boolean {
   let nodes = 0

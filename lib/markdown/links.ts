@@ -5,16 +5,16 @@ const host = /^(?:[\p{L}\p{N}-]+\.)+\p{L}{2,}(?::\d+)?(?:[/?#]|$)/u
 const fileName = /^[^./]+\.(?:md|html?|pdf|txt|png|jpe?g|gif|svg|webp|docx?|pptx?|xlsx?)(?:[?#]|$)/i
 
 /**
- * The URL that someone means by a link's target, which often lacks its scheme; null if it leads nowhere.
- * @param siblings - whether a bare word names a page in the same folder
+ * Completes a link's target to a URL, since people often omit the scheme. Null if it is not a usable target.
+ * @param allowsSlug - whether a bare word is a relative link to a page in the same folder
  */
 export function urlOf(target: string, siblings: boolean): string | null {
   if (target.startsWith('//')) return `https:${target}`
   if (/^(?:[/#?]|\.\.?\/)/.test(target)) return target
-  // References can repeat a long target thousands of times.
+  // Check only the start, because references can repeat a long target thousands of times.
   const start = target.slice(0, 300)
   if (host.test(start) && !fileName.test(start)) return `https://${target}`
-  // Phone keyboards write "Https:".
+  // Lowercase the scheme, because phone keyboards capitalize it ("Https:").
   const scheme = /^([^:/?#]*):/.exec(start)?.[1]?.toLowerCase()
   if (scheme !== undefined) return linkSchemes.includes(scheme) ? scheme + target.slice(scheme.length) : null
   if (/^[^@/]+@[^@/]+$/.test(start)) return `mailto:${target}`
@@ -22,25 +22,25 @@ export function urlOf(target: string, siblings: boolean): string | null {
   return siblings && target !== '' ? target : null
 }
 
-/** A link's URL for readers outside the site; null for a link within the text. */
+/** Makes a link's URL absolute, for use outside the site. Null for a `#fragment` link or an invalid URL. */
 export function absoluteUrl(href: unknown, siteUrl: string): string | null {
   if (typeof href !== 'string' || href.startsWith('#')) return null
   if (linkSchemes.some((scheme) => href.startsWith(`${scheme}:`))) return href
   return URL.canParse(href, siteUrl) ? new URL(href, siteUrl).href : null
 }
 
-/** The address of a stored picture. Texts show these, and no others, since pages load nothing from other sites. */
+/** Matches the URL of a stored picture. Texts can embed only these, because pages load nothing from other sites. */
 export const storedPictureUrl = /^\/pictures\/[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/
 
-/** The id in the address of a stored picture. */
+/** Extracts the id from the URL of a stored picture. */
 export const pictureIdOf = (url: string): string => url.slice(url.lastIndexOf('/') + 1)
 
-/** A picture in Markdown. */
+/** The Markdown that embeds a picture, with its alt text escaped. */
 export function pictureMarkdown({ url, alt }: { url: string; alt: string }): string {
   return `![${alt.replace(/\s/g, ' ').replace(/[\\[\]`*_<&~]/g, '\\$&')}](${url})`
 }
 
-/** The stored pictures that a text has as `![alt](url)`, in order. */
+/** The stored pictures that a text embeds as `![alt](url)`, in order. */
 export function picturesIn(markdown: string): { url: string; alt: string }[] {
   return [...markdown.matchAll(/!\[((?:[^\\[\]\n]|\\.){0,1000})\]\((\/pictures\/[\w-]{36})\)/g)]
     .map(([, alt = '', url = '']) => ({ url, alt: alt.replace(/\\(.)/g, '$1') }))

@@ -6,7 +6,7 @@ const mono = "font-family:ui-monospace,Menlo,Consolas,'Courier New',monospace"
 const heading = (size: number) => `margin:8px 0;font-size:${size}px;line-height:${size + 8}px;font-weight:700`
 const cell = 'padding:4px 12px 4px 0;text-align:left;vertical-align:top'
 
-/** The allowed elements with their styles, inline because many email programs drop stylesheets. */
+/** The allowed elements and their styles. Styles are inline, because many email programs drop stylesheets. */
 const styles: Readonly<Record<string, string>> = {
   p: 'margin:0 0 16px',
   h1: heading(20),
@@ -34,9 +34,7 @@ const styles: Readonly<Record<string, string>> = {
   sub: '',
 }
 
-/**
- * Sanitized Markdown as HTML for emails. Elements and attributes that are not listed here are left out, and text is escaped.
- */
+/** Converts sanitized Markdown to HTML for emails. Escapes text, and drops tags and attributes that aren't allowed. */
 export function toMailHtml(tree: Root, siteUrl: string, linkColor = '#1b47bb'): string {
   return tree.children.map((node) => htmlOf(node, siteUrl, linkColor)).join('')
 }

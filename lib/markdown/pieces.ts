@@ -1,16 +1,16 @@
 import { paths } from '../paths.ts'
 import { findAddresses, shownAs } from './addresses.ts'
 
-/** A run of plain text, or a link. A `[[link]]` has the `name` that it gives, and may name a `heading` there. */
+/** A segment of text: plain text or a link. A `[[name#heading]]` link also has its `name` and optional `heading`. */
 export type Piece = { text: string; href?: string; name?: string; heading?: string }
 
-// Not `rows[[1]]` or `[[ -f file ]]`, which people type without backticks.
+// Matches `[[links]]`, but not code that people type without backticks, such as `rows[[1]]` or `[[ -f file ]]`.
 const strictName = /(?<![\w\])])\[\[(?!\s)([^[\]|\n]{1,200})(?:\|([^[\]|\n]{1,200}))?\]\]/g
 const anyName = /\[\[(?!\s*[|\]])([^[\]|\n]{1,200})(?:\|([^[\]|\n]{1,200}))?\]\]/g
 
 /**
- * Splits plain text at its `[[links]]` and web addresses. A `[[link]]` leads to a page that looks the name up, so it works
- * in emails and on boards too. `strict` leaves out what looks like code.
+ * Splits plain text into text, `[[links]]` and web addresses. A `[[link]]` points to a page that looks up the name, so
+ * it also works in emails and on boards. With `strict`, brackets that look like code are not links.
  */
 export function piecesOf(text: string, { strict = true } = {}): Piece[] {
   const pieces: Piece[] = []
@@ -23,7 +23,7 @@ export function piecesOf(text: string, { strict = true } = {}): Piece[] {
 }
 
 function named(typed: string, words: string): Piece {
-  // Not the # of "C#", "Chat #52" or "Issue#5".
+  // Split `name#heading`, but not at the # of "C#", "Chat #52" or "Issue#5".
   const [, name = typed, heading] = /^(|[^#]+[^#\s])#(\p{L}.*)$/u.exec(typed) ?? []
   if (heading === undefined) return { text: words || name, href: paths.named(name), name }
   if (name === '') return { text: words || heading, href: `#${encodeURIComponent(heading.toWellFormed())}` }

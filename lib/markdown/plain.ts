@@ -4,12 +4,12 @@ import { absoluteUrl } from './links.ts'
 
 const inline = /^(?:a|img|strong|em|del|code|sup|sub|span|br|b|i|s|q|kbd|samp|var|ins|tt)$/
 
-/** Sanitized Markdown as plain text, for emails and for sites that know no Markdown. Links keep their address. */
+/** Converts sanitized Markdown to plain text, for emails and sites without Markdown. A link's URL follows its text. */
 export function toPlainText(tree: Root, siteUrl: string): string {
   return blocksOf(tree.children, siteUrl).join('\n\n')
 }
 
-/** The beginning of a text, with its lines and the markers of its lists. Links are only their words. */
+/** The beginning of a text as plain text. Keeps line breaks and list markers, and drops the URLs of links. */
 export function openingOf(tree: Root, length: number): string {
   const lines = blocksOf(tree.children.flatMap(wordsOnly), '').join('\n')
   return cutAtWord(lines.replace(/\n+/g, '\n').replace(/^( *)- /gm, '$1•\u00a0'), length)
@@ -72,7 +72,7 @@ function inlineText(node: RootContent | ElementContent, siteUrl: string): string
   if (node.tagName === 'br') return '\n'
   if (node.tagName === 'img') return `${node.properties.alt} (${absoluteUrl(node.properties.src, siteUrl)})`
   const text = node.children.map((child) => inlineText(child, siteUrl)).join('')
-  // Unmarked, a time that was struck out would read as valid, and a footnote's number as part of the word.
+  // Mark these, or a struck-out time would look valid, and a footnote's number would look like part of the word.
   if (node.tagName === 'del') return `~~${text}~~`
   if (node.tagName === 'sup') return `[${text}]`
   const address = absoluteUrl(node.properties.href, siteUrl)?.replace(/^(?:mailto|tel|sms):/, '')

@@ -29,8 +29,8 @@ export const schema: Schema = {
   protocols: { ...defaultSchema.protocols, href: linkSchemes },
 }
 
-// Without HTML, `List<String>` is text. Without single tildes, so is `3~5 or 7~9`. The check for email addresses is
-// quadratic after an open bracket, and remark-gfm links them in a later pass anyway.
+// HTML is off, so that `List<String>` stays text. Single-tilde strikethrough is off, so that `3~5 or 7~9` does too.
+// Email autolinks are off, because they are quadratic after an open bracket, and remark-gfm adds them later anyway.
 const parser = unified()
   .data('micromarkExtensions', [{ disable: { null: ['htmlFlow', 'htmlText', 'emailAutolink'] } }])
   .use(remarkParse)
@@ -52,12 +52,12 @@ export function renderMarkdown(markdown: string, kind: TextKind = 'text'): Resul
   return renderBy(processor, markdown, kind)
 }
 
-/** The syntax tree of a stored text, with the position of each node. Stored texts have passed the limits. */
+/** Parses a stored text into a syntax tree with positions. Skips the limits, which were checked when it was saved. */
 export function parseStored(markdown: string): Source {
   return parser.parse(markdown)
 }
 
-/** As `renderMarkdown`, with additional steps after sanitizing. The same limits apply before and after. */
+/** Like `renderMarkdown`, but with a custom processor. The same limits apply before and after processing. */
 export function renderBy(
   processor: Processor<undefined, Source, Root, undefined, undefined>,
   markdown: string,
@@ -74,7 +74,7 @@ export function renderBy(
   const source = parser.parse(text)
   if (isTooLarge(source)) return tooNested()
   keepAsTyped(source, text, kind)
-  // Again, since tables are wider now, and references have their URLs.
+  // Check again, because `keepAsTyped` has widened tables and replaced references with their URLs.
   if (isTooLarge(source)) return tooNested()
   const tree = processor.runSync(source)
   return isTooLarge(tree) ? tooNested() : ok({ markdown: text, tree: dropPositions(tree) })
@@ -92,7 +92,7 @@ function dropPositions(tree: Root): Root {
   return JSON.parse(JSON.stringify(tree, (key, value) => (key === 'position' ? undefined : value))) as Root
 }
 
-/** As `renderMarkdown`, for text of our own, such as seeds. Throws on a refusal, which would be a bug. */
+/** Like `renderMarkdown`, for built-in texts such as seeds. Throws if the text is rejected, which would be a bug. */
 export function mustRender(markdown: string, kind: TextKind = 'text'): Rendered {
   const rendered = renderMarkdown(markdown, kind)
   if (!rendered.ok) throw new Error(rendered.failure.message)

@@ -4,8 +4,8 @@ import { shownAs, withoutTracking } from './addresses.ts'
 import { type Piece, piecesOf } from './pieces.ts'
 
 /**
- * Makes links of `[[name]]`, `[[name|words]]` and web addresses, except in code and in other links, and drops tracking
- * parameters. `strict` leaves out what looks like code.
+ * A rehype plugin that turns `[[name]]`, `[[name|words]]` and web addresses into links, except in code and in other
+ * links. Also removes tracking parameters. With `strict`, brackets that look like code are not links.
  */
 export function makeLinks({ strict }: { strict: boolean }): (tree: Root) => void {
   return (tree) => {
@@ -39,18 +39,18 @@ function dropTracking({ properties, children: [words] }: Element): void {
   words.value = shownAs(words.value, withoutTracking(words.value.replace(/^www/i, 'http://$&')))
 }
 
-/** The name that a `[[link]]` gives; null for other elements. */
+/** The name inside a `[[link]]`, or null if the element is not such a link. */
 export function wikiNameOf({ properties }: Element): string | null {
   return typeof properties.dataWiki === 'string' ? properties.dataWiki : null
 }
 
-/** The links of a tree, in the order of the text. */
+/** All link elements of a tree, in document order. */
 export function linksIn(node: Root | RootContent): Element[] {
   if (node.type === 'element' && node.tagName === 'a') return [node]
   return 'children' in node ? node.children.flatMap(linksIn) : []
 }
 
-/** A copy of a tree in which each link is replaced. */
+/** Copies a tree, replacing each link with the result of the callback. */
 export function withLinks<T extends Root | Element>(node: T, replace: (link: Element) => ElementContent[]): T {
   const children = node.children.flatMap((child): RootContent[] => {
     if (child.type !== 'element') return [child]
@@ -59,7 +59,7 @@ export function withLinks<T extends Root | Element>(node: T, replace: (link: Ele
   return { ...node, children }
 }
 
-/** An event's description whose `[[links]]` name that event, so that they follow its bindings when someone opens them. */
+/** Adds the event's id to each `[[link]]` in its description, so that the links resolve by that event's bindings. */
 export function withEventLinks(tree: Root, eventId: string): Root {
   return withLinks(tree, (link) => {
     const name = wikiNameOf(link)
