@@ -5,7 +5,7 @@ import type { Actor } from './actor.ts'
 /** The beginning of every access token, so that people and secret scanners recognize one. */
 const prefix = 'quorum_'
 
-/** How often the last use is saved at most. */
+/** The minimum interval between updates of a token's `usedAt`. */
 const usedMs = 60_000
 
 /** Makes a new access token. Only its hash is stored. */
@@ -14,17 +14,17 @@ export function newAccessToken(): { token: string; hash: string } {
   return { token, hash: hashOf(token) }
 }
 
-/** Without a salt: a token is random and too long to guess. */
+/** The hash needs no salt, because a token is random and too long to guess. */
 const hashOf = (token: string) => createHash('sha256').update(token).digest('base64url')
 
-/** The access token in an Authorization header; null if it has none. Other credentials are not ours to judge. */
+/** The access token in an Authorization header, or null. Other kinds of credentials are ignored. */
 export function bearerToken(header: string | null): string | null {
   return /^bearer +(quorum_\S*) *$/i.exec(header ?? '')?.[1] ?? null
 }
 
 /**
- * The person who made a token, as the actor of a request, with the role that they have now. Null if the token was revoked or
- * never existed, or the person was blocked. The session id is the token's, which is no session.
+ * The actor for an access token: the person who created it, with their current role. Null if the token is revoked or
+ * unknown, or the person is blocked. `sessionId` holds the token's id, since there is no session.
  */
 export async function actorOfToken(token: string): Promise<Actor | null> {
   const found = await db().accessToken.findFirst({

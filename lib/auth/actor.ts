@@ -14,15 +14,15 @@ export type Actor = { kind: 'visitor' } | Member
 
 export const visitor: Actor = { kind: 'visitor' }
 
-/** The time zone in the actor's settings; null means that of their device. */
+/** The time zone in the actor's settings. Null means that the device's time zone is used. */
 export function readerZone(actor: Actor): string | null {
   return actor.kind === 'member' ? actor.timeZone : null
 }
 
-/** Whether the actor is an organizer. */
+/** Whether the actor is signed in and has the organizer role. Narrows the type. */
 export function isOrganizer(actor: Actor): actor is Member & { role: 'organizer' } {
   return actor.kind === 'member' && actor.role === 'organizer'
 }
 
-/** No one needs an email about their own action. */
+/** Whether this is the actor's own email address. Used to avoid emailing people about their own actions. */
 export const isSelf = (actor: Actor, email: string): boolean => actor.kind === 'member' && actor.email === email

@@ -3,7 +3,7 @@ import { json } from '../db/json.ts'
 import { newId } from '../ids.ts'
 import type { Actor } from './actor.ts'
 
-/** The entries of the audit log: each act with the kind of its subject and the details that are kept. */
+/** Every action that the audit log records, with the kind of its subject and the details that are stored. */
 export type AuditActs = {
   'event-created': { subject: 'event' }
   'event-edited': { subject: 'event'; detail: { moved: boolean } }
@@ -41,7 +41,7 @@ export type AuditActs = {
   'guest-removed': { subject: 'event'; detail: { personId: string } }
   'role-changed': { subject: 'person'; detail: { role: 'member' | 'organizer' } }
   'offer-answered': { subject: 'offer' }
-  /** Until offers had five states. */
+  /** Only in older entries, written before offers had five states. */
   'offer-closed': { subject: 'offer' }
   'offer-reopened': { subject: 'offer' }
   'offer-moved': { subject: 'offer'; detail: { to: string } }
@@ -58,7 +58,7 @@ export type AuditActs = {
   'person-tagged': { subject: 'person' }
   'person-removed': { subject: 'person' }
   'person-reinstated': { subject: 'person' }
-  /** `agreed` is the organizer's statement. Otherwise the people were asked. */
+  /** `agreed` is true if the organizer stated that the people had consented. Otherwise they were asked to confirm. */
   'people-imported': { subject: 'site' | 'event'; detail: { count: number; agreed: boolean } }
   'files-imported': { subject: 'site'; detail: { count: number } }
   'subscriber-removed': { subject: 'person' }
@@ -105,7 +105,7 @@ export type AuditAct = keyof AuditActs
 type Detail<A extends AuditAct> = AuditActs[A] extends { detail: infer D } ? { detail: D } : { detail?: never }
 
 /**
- * Adds an entry to the audit log, in the transaction of the act itself. Keeps ids and codes only, never an email
+ * Adds an entry to the audit log, in the same transaction as the action. Stores only ids and codes, never an email
  * address, a name or text that someone wrote.
  * @param actor - null for the command line
  */

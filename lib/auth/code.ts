@@ -5,7 +5,7 @@ export function codeFor(requestId: string): string {
   return String(sign('code', requestId).readUInt32BE(0) % 1_000_000).padStart(6, '0')
 }
 
-/** Whether this is the request's code. Ignores spaces. */
+/** Whether the typed text is the code of this sign-in request. Ignores spaces. */
 export function isCodeFor(requestId: string, typed: string): boolean {
   return sameBytes(Buffer.from(codeFor(requestId)), Buffer.from(typed.replace(/\s/g, '')))
 }

@@ -16,12 +16,12 @@ export const currentActor: () => Promise<Actor> = cache(async () => {
   return actorOf(header)
 })
 
-/** The hash of this request's browser cookie; null without one. */
+/** The hash of the cookie that identifies this request's browser, or null if there is no such cookie. */
 export async function currentBrowser(): Promise<string | null> {
   return knownBrowser((await headers()).get('cookie'))
 }
 
-/** The input and errors of a refused form, for the page that shows it again. Works without cookies, too. */
+/** The input and errors of a rejected form, so that the page can show the form again. Also works without cookies. */
 export async function currentDraft(form: string, id: string | string[] | undefined): Promise<Draft | null> {
   if (id === undefined) return null
   const header = (await headers()).get('cookie')

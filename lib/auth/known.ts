@@ -6,14 +6,14 @@ const year = 365 * 86_400
 const markOf = (email: string) => sign('known-browser', email).toString('base64url')
 
 /**
- * A Set-Cookie line that marks a browser as having signed in with this email address. Its sign-in emails have a limit
- * of their own. Otherwise a stranger could lock someone out by using up the limit.
+ * A Set-Cookie line that marks a browser as having signed in with this email address. Such a browser has its own rate
+ * limit for sign-in emails. Otherwise a stranger could lock someone out by using up the limit.
  */
 export function knownCookie(email: string): string {
   return setCookie(name, markOf(email), year)
 }
 
-/** Whether this Cookie header has the mark of `knownCookie` for this email address. */
+/** Whether the Cookie header shows that this browser has signed in with this email address before. */
 export function isKnownHere(header: string | null, email: string): boolean {
   const mark = readCookie(header, name)
   return mark !== null && sameBytes(Buffer.from(mark), Buffer.from(markOf(email)))

@@ -5,10 +5,10 @@ import { readCookie, setCookie } from '../http/cookies.ts'
 import { log } from '../log.ts'
 import { type Profile, providerConfig } from './providers.ts'
 
-/** In seconds. As long as next-auth accepts its own signed cookies. */
+/** How long a pending sign-in lasts. Matches the lifetime of next-auth's own signed cookies. */
 const pendingSeconds = 15 * 60
 
-/** A sign-in that has started. Kept in a cookie while the user is at the provider. */
+/** A sign-in that has started but not finished. Stored in a cookie while the user is on the provider's site. */
 export type PendingSignIn = {
   /** Identifies this attempt. The provider sends it back. */
   state: string
@@ -99,7 +99,7 @@ async function callNextAuth(
   { action, query, ...request }: NextAuthCall,
   callbacks: NextAuthOptions['callbacks'] = {},
 ): Promise<{ location: string | null; cookies: Record<string, string> }> {
-  // Next-auth reads the site's URL only from here.
+  // Next-auth reads the site's URL only from this environment variable.
   process.env.NEXTAUTH_URL = env().siteUrl
   const headers = new Map<string, unknown>()
   const response = {

@@ -38,7 +38,7 @@ async function readOpenIdProfile({ client, tokens }: Call): Promise<Profile> {
   const set = tokens as TokenSet
   const { xms_edov: domainVerified, ...others } = set.claims()
   const claims: Profile = others
-  // Microsoft Entra has no `email_verified`. It says whether the owner of the address's domain is verified.
+  // Microsoft Entra has no `email_verified`. Its `xms_edov` claim says whether the email domain's owner is verified.
   if (domainVerified !== undefined) claims.email_verified ??= ['true', '1'].includes(String(domainVerified))
   const isComplete = claims.email !== undefined && claims.email_verified !== undefined
   return isComplete || !client.issuer.metadata.userinfo_endpoint ? claims : client.userinfo<Profile>(set)

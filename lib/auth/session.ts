@@ -10,7 +10,7 @@ import { sessionSeconds } from './session-length.ts'
 /** `seenAt` is updated at most this often. */
 const seenMs = 3_600_000
 
-/** The latest valid cookies, with the end of each in ms: decrypting one takes 0.4 ms of CPU time. */
+/** A cache of recent valid session cookies, with their expiry in ms. Decrypting one takes 0.4 ms of CPU time. */
 const known = new Map<string, { sessionId: string; until: number }>()
 const mostKnown = 1_000
 

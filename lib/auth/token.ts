@@ -2,8 +2,8 @@ import { isId } from '../ids.ts'
 import { sameBytes, sign } from './key.ts'
 
 /**
- * The purpose of a mailed link. Each token has one (rule 5): `rsvp` links manage one RSVP, the others do one thing
- * each.
+ * The purpose of an emailed link. Each token has exactly one (rule 5). An `rsvp` link manages one RSVP, and every other
+ * link performs a single action.
  */
 export type TokenPurpose =
   | 'rsvp'
@@ -30,8 +30,8 @@ const macOf = (id: string, expiry: number, scope: TokenScope) =>
   sign(`token:${scope.purpose}`, id, scope.subject, String(scope.generation), String(expiry)).subarray(0, 24)
 
 /**
- * Email programs leave a trailing "-" or "_" out of a link, so a token ends in a letter. Base64 decoding ignores it.
- * Older tokens don't have it.
+ * A suffix that makes every token end in a letter, because email programs leave a trailing "-" or "_" out of a link.
+ * Base64 decoding ignores the suffix. Older tokens don't have it.
  */
 const ending = 'A'
 
