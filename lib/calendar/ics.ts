@@ -7,7 +7,7 @@ import ical, {
 } from 'ical-generator'
 
 export type CalendarEvent = {
-  /** Must never change, or an update becomes a second entry. */
+  /** Must never change, or calendars show an update as a second entry. */
   uid: string
   sequence: number
   title: string
@@ -18,7 +18,7 @@ export type CalendarEvent = {
   endsAt: Date
   cancelled: boolean
   stampedAt: Date
-  /** "YYYY-MM-DD" if no time was recorded; else null. */
+  /** The date ("YYYY-MM-DD") of an event without a recorded time, which is shown as all-day. Otherwise null. */
   day: string | null
 }
 
@@ -32,7 +32,7 @@ export type CalendarMessage =
   | { method: 'PUBLISH' }
   | { method: 'REQUEST' | 'CANCEL'; attendee: CalendarPerson; replies?: boolean }
 
-/** The event's status. Without one, CANCEL applies only to its attendee (RFC 5546, 3.2.5). */
+/** The event's STATUS. Null when only one attendee is removed, as RFC 5546, 3.2.5 requires for CANCEL. */
 function statusOf({ method }: CalendarMessage, { cancelled }: CalendarEvent): ICalEventStatus | null {
   if (cancelled) return ICalEventStatus.CANCELLED
   return method === 'CANCEL' ? null : ICalEventStatus.CONFIRMED
@@ -43,7 +43,7 @@ const prodId = { company: 'Quorum', product: 'Quorum', language: 'EN' }
 /** Every line, including the last, ends in CRLF (RFC 5545, 3.4). */
 const ended = (text: string) => `${text.trimEnd()}\r\n`
 
-/** The fields of an event in any calendar. Times are UTC, so no VTIMEZONE is needed. */
+/** The fields that invitations and feeds have in common. Times are UTC, so no VTIMEZONE is needed. */
 function fieldsOf(event: Omit<FeedEvent, 'tentative'>): ICalEventData {
   return {
     id: event.uid,
@@ -74,15 +74,15 @@ export function toCalendar(message: CalendarMessage, event: CalendarEvent, organ
   return ended(calendar.toString())
 }
 
-/** An event in a calendar that people subscribe to. `tentative` if it is not certain yet that they can come. */
+/** An event in a calendar feed. `tentative` is true if the subscriber's seat is not certain yet. */
 export type FeedEvent = Omit<CalendarEvent, 'url'> & { url: string | null; tentative: boolean }
 
-/** How often calendars should look for changes, in seconds. Many look less often. */
+/** How often calendar apps should poll the feed, in seconds. Many poll less often. */
 const refreshSeconds = 3_600
 
 /**
- * A calendar to subscribe to. It depends on the events alone, so that it stays the same until one of them changes.
- * @param name - what calendars call it
+ * A calendar feed as iCalendar text. The output has no current time in it, so it only changes when an event does.
+ * @param name - the name that calendar apps show for the feed
  */
 export function toFeed(name: string, events: readonly FeedEvent[], organizer: CalendarPerson | null): string {
   const calendar = ical({ prodId, name, method: ICalCalendarMethod.PUBLISH, ttl: refreshSeconds })

@@ -1,11 +1,11 @@
 import type { CalendarEvent } from './ics.ts'
 
-/** The same link for personal accounts (Outlook.com), and for those of work or school (Microsoft 365). */
+/** A link in two versions: for personal accounts (Outlook.com), and for work or school accounts (Microsoft 365). */
 export type OutlookLinks = { outlook: string; microsoft365: string }
 
 /** Links to a page of Outlook's calendar. */
 export function outlookLinks(page: string, query: Record<string, string>): OutlookLinks {
-  // Outlook shows a "+" as it is. A plus sign in the text itself is "%2B" here.
+  // Outlook doesn't decode "+" as a space, so use "%20". A real plus sign is already encoded as "%2B".
   const path = `/calendar/0/${page}?${new URLSearchParams(query).toString().replaceAll('+', '%20')}`
   return { outlook: `https://outlook.live.com${path}`, microsoft365: `https://outlook.office.com${path}` }
 }

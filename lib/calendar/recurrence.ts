@@ -1,9 +1,9 @@
 import ical from 'ical.js'
 
 /**
- * The days ("YYYY-MM-DD") of a recurrence rule (RFC 5545) in order, endless unless the rule has an end. They are days and not
- * instants, so that 6 PM stays 6 PM when clocks change.
- * @param first - the day from which the rule counts
+ * Yields the dates ("YYYY-MM-DD") of a recurrence rule (RFC 5545) in order, without end unless the rule has one. They
+ * are dates and not instants, so that 6 PM stays 6 PM when clocks change.
+ * @param first - the rule's start date
  */
 export function* daysOf(rule: string, first: string): Generator<string, undefined> {
   const days = ical.Recur.fromString(rule).iterator(ical.Time.fromDateString(first))

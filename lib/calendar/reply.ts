@@ -1,13 +1,13 @@
 import ICAL from 'ical.js'
 
-/** What a guest answered to an invitation in their calendar. */
+/** A guest's reply to an invitation, sent by their calendar app. */
 export type CalendarReply = {
   uid: string
   email: string
   answer: 'accepted' | 'declined' | 'tentative'
-  /** SEQUENCE of the invitation that they answered. */
+  /** The SEQUENCE number of the invitation that the guest replied to. */
   sequence: number
-  /** When they answered. */
+  /** When the guest replied. */
   at: Date
 }
 
@@ -17,12 +17,12 @@ const answers: Readonly<Record<string, CalendarReply['answer']>> = {
   TENTATIVE: 'tentative',
 }
 
-/** In characters. A reply has a few thousand, and anyone can send us one. */
+/** The size limit of a reply, in characters. Real replies have a few thousand, but anyone can send us one. */
 const longestReply = 65_536
 
 /**
- * A property's value as it was written. For a typed time, ical.js would compute the sender's own time zone, whose rule can
- * repeat every second.
+ * A property's raw value. Parsing it as a time would make ical.js evaluate the time zone that the sender defined, and a
+ * malicious one can have a rule that repeats every second.
  */
 function textOf(component: ICAL.Component, name: string): string {
   return String(component.getFirstProperty(name)?.toJSON()[3] ?? '').trim()
@@ -49,7 +49,7 @@ export function readReply(text: string): CalendarReply | null {
     const sequence = Number(textOf(entry, 'sequence'))
     return { uid, email, answer, sequence: Number.isInteger(sequence) ? sequence : 0, at }
   } catch {
-    // Not a calendar.
+    // The text is not valid iCalendar.
     return null
   }
 }

@@ -2,14 +2,14 @@ import { type OutlookLinks, outlookLinks } from './outlook.ts'
 
 /** The ways to subscribe to a calendar. */
 export type CalendarLinks = OutlookLinks & {
-  /** The calendar's own address, to copy. */
+  /** The feed's URL, for copying. */
   address: string
-  /** Opens the calendar program of the device. */
+  /** A `webcal:` link, which opens the device's calendar app. */
   program: string
   google: string
 }
 
-/** Links that subscribe to the calendar at this address. */
+/** Links that subscribe to the calendar feed at this URL. */
 export function calendarLinks(address: string, name: string): CalendarLinks {
   const program = address.replace(/^https?:/, 'webcal:')
   return {
