@@ -8,12 +8,13 @@ import { isKnown } from '../http/feed.ts'
 /** The size that other sites expect of a link preview. */
 export const pictureSize = { width: 1200, height: 630 }
 
-/** The size that LinkedIn shows of a picture in a post. */
+/** The size at which LinkedIn shows a picture in a post. */
 export const postSize = { width: 1200, height: 627 }
 
 type Face = { name: string; data: ArrayBuffer; weight: 400 | 700 }
 
-// The renderer reads woff, not woff2, and one file per font name: "Heading latin-ext" is a name of its own.
+// The renderer reads woff, not woff2, and only one file per font name. So each subset gets its own name, such as
+// "Heading latin-ext".
 const files: [name: string, family: string, weight: 400 | 700, parts: string[]][] = [
   ['Heading', 'bricolage-grotesque', 700, ['latin', 'latin-ext', 'vietnamese']],
   ['Text', 'hanken-grotesk', 400, ['latin', 'latin-ext', 'vietnamese']],
@@ -34,7 +35,7 @@ async function readFaces(): Promise<Face[]> {
 
 type Draw = () => ReactElement | Promise<ReactElement>
 
-/** Rendered pictures, least recently used first. Each takes about 120 KB. */
+/** An LRU cache of rendered pictures, least recently used first. Each takes about 120 KB. */
 const drawn = new Map<string, Promise<ArrayBuffer>>()
 const kept = 200
 /** How many requests may wait for the renderer. */
@@ -70,9 +71,9 @@ export async function drawPicture(element: ReactElement, size = pictureSize): Pr
 }
 
 /**
- * Answers with a picture of these facts. Caches keep it for five minutes and then revalidate it by ETag, because its
- * content changes. When too many are requested at once, it answers 503, because rendering blocks the event loop.
- * @param facts - everything that the picture shows
+ * Responds with a rendered PNG. Caches keep it for five minutes and then revalidate it by ETag, because its content
+ * changes. Responds with 503 when too many are requested at once, because rendering blocks the event loop.
+ * @param facts - everything that the picture shows; the cache key and ETag are derived from it
  */
 export async function answerWithPicture(
   request: Request,
@@ -98,7 +99,7 @@ function busy(): Response {
   })
 }
 
-/** The answer if there is no picture, or none that is public. */
+/** The 404 response for a picture that doesn't exist or isn't public. */
 export function noPicture(): Response {
   return new Response('We can’t find that picture.\n', { status: 404, headers: { 'cache-control': 'no-store' } })
 }

@@ -1,11 +1,11 @@
 import { encode } from 'uqr'
 
-/** In pixels, for a module of the code. */
+/** The width in pixels of one module (square) of the QR code. */
 const scale = 6
 
-/** A URL as a QR code in a PNG file, for emails, which show no SVG. */
+/** Renders a URL as a QR code in PNG format, because emails can't show SVG. */
 export async function qrPng(text: string): Promise<Buffer> {
-  // Loaded only when needed, to keep the start short.
+  // Imported only when needed, to keep the server's startup fast.
   const { default: sharp } = await import('sharp')
   const { data, size } = encode(text, { ecc: 'L', border: 3 })
   const pixels = Uint8Array.from(data.flat(), (dark) => (dark ? 0 : 255))
