@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { KindIcon, type ShownKind } from '#components/search/kind-icon.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 
-/** An item of a `ul.entry-rows`: an icon, a title, one line of facts, and at most a short text. */
+/** An item of a `ul.entry-rows` list: an icon, a title, one line of details and an optional short text. */
 export function EntryRow({
   kind,
   title,

@@ -25,10 +25,10 @@ import type { ResourceKind } from '#lib/resources/view'
 import type { ItemKind } from '#lib/search/rules-kinds'
 import { cx } from '../ui/cx.ts'
 
-/** A kind of resource, or anything else that a list or the search can show. */
+/** The kinds of item that have an icon: resource kinds, other search result kinds and tags. */
 export type ShownKind = ResourceKind | Exclude<ItemKind, 'resource'> | 'tag'
 
-/** Kinds that are used in the same way share a color. */
+/** Background colors, one for each group of related kinds. `ours` is for the site's own content. */
 const [ours, study, read, watch, browse, use] = [
   'bg-(--pale-0)',
   'bg-(--pale-1)',
@@ -59,7 +59,7 @@ const looks: Readonly<Record<ShownKind, readonly [IconNode, string]>> = {
   person: [User, use],
 }
 
-/** The icon of a kind, on its color. Screen readers skip it, so name the kind beside it. */
+/** The icon of an item kind on a colored background. Screen readers skip it, so name the kind in text beside it. */
 export function KindIcon({ kind, large = false }: { kind: ShownKind; large?: boolean }): ReactNode {
   const [icon, color] = looks[kind]
   return (

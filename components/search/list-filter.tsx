@@ -7,10 +7,10 @@ import type { Filter } from '#lib/search/queries'
 import { longestQuery } from '#lib/search/rules'
 
 /**
- * The search box above a list: a plain form, so that it works without JavaScript.
- * @param kept - other filters of the list, which stay
- * @param all - the list without this search
- * @param longest - the most characters
+ * The search box above a list. It is a plain form, so that it works without JavaScript.
+ * @param otherFilters - the list's other query parameters, which a search preserves
+ * @param unfilteredHref - the URL of the list without this search
+ * @param maxLength - the maximum length of the search text
  */
 export function ListFilter({
   label,

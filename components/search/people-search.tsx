@@ -18,7 +18,7 @@ export function PeopleSearch({
   counts,
 }: {
   wish: PeopleWish
-  /** The list shows people with similar names. */
+  /** True if nothing matched exactly, so the list shows people with similar names. */
   similar: boolean
   counts: Record<PeopleShown, number>
 }): ReactNode {

@@ -5,7 +5,7 @@ import { opensSearch } from './search-key.ts'
 
 type Dialog = typeof import('#components/search/search-dialog.tsx')['SearchDialog']
 
-/** Opens the search with Ctrl+K, on every page. The dialog is loaded with the first press. */
+/** Opens the search dialog on Ctrl+K, on every page. The dialog's code is loaded on the first key press. */
 export function QuickSearch(): ReactNode {
   const [Dialog, setDialog] = useState<Dialog | null>(null)
   const [open, setOpen] = useState(false)
@@ -13,7 +13,7 @@ export function QuickSearch(): ReactNode {
     const hear = (event: KeyboardEvent): void => {
       if (!opensSearch(event, navigator.platform)) return
       event.preventDefault()
-      // If it cannot be loaded, the next press tries again.
+      // If loading the dialog fails, the next key press retries.
       import('#components/search/search-dialog.tsx').then(
         ({ SearchDialog }) => {
           setDialog(() => SearchDialog)

@@ -10,8 +10,8 @@ import { counted } from '#lib/wording'
 import { type Suggestion, useSuggestions } from './use-suggestions.ts'
 
 /**
- * The search over any page, with suggestions. The focus stays in the field: arrow keys choose a suggestion, and Enter opens
- * it, or all results if none is chosen.
+ * A search dialog with suggestions. The focus stays in the field, and arrow keys select a suggestion. Enter opens the
+ * selected suggestion, or the results page if none is selected.
  */
 export function SearchDialog({ onClose }: { onClose: () => void }): ReactNode {
   const element = useRef<HTMLDialogElement>(null)
@@ -26,12 +26,12 @@ export function SearchDialog({ onClose }: { onClose: () => void }): ReactNode {
   }, [chosen, id])
   const count = found?.length ?? 0
   const press = (event: KeyboardEvent): void => {
-    // While an input method composes a character, the keys are its own.
+    // Leave the keys to the input method (IME) while it composes a character.
     if (event.nativeEvent.isComposing) return
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key]
     if (step && count > 0) {
       event.preventDefault()
-      // The field itself is one place in the round.
+      // The selection wraps around, and includes the text field itself (index -1).
       choose(((chosen + 1 + step + count + 1) % (count + 1)) - 1)
     } else if (event.key === 'Enter' && chosen >= 0) {
       event.preventDefault()

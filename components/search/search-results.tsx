@@ -15,7 +15,7 @@ const labels: Readonly<Record<string, string>> = {
   topic: 'Topic page',
 }
 
-/** The search results: title, facts, and the text around the match. */
+/** The list of search results, each with its title, details and the text around the match. */
 export function SearchResults({ results }: { results: readonly SearchResult[] }): ReactNode {
   return (
     <ul className="card entry-rows">
@@ -41,13 +41,13 @@ export function SearchResults({ results }: { results: readonly SearchResult[] })
   )
 }
 
-/** The kind whose icon a result has. */
+/** Chooses which icon a search result gets. */
 export function shownKindOf({ kind, label }: SearchResult): ShownKind {
   if (kind === 'resource') return kindOf(label ?? '')
   return label === 'tag' ? 'tag' : kind
 }
 
-/** The facts of a result: its kind, event and date, and when a resource came up. */
+/** The line of details under a result: its kind, event and date, and the months in which it was mentioned. */
 export function factsOf({ kind, label, event, date, mentioned }: SearchResult): string {
   const what = label === null || label === 'member' ? kinds[kind].name : (labels[label] ?? capital(label))
   const day = date && (kind === 'resource' ? date.slice(0, 4) : formatDay(startOf(date), 'UTC'))
@@ -66,7 +66,7 @@ const capital = (word: string) => word.charAt(0).toUpperCase() + word.slice(1)
 
 function Marked({ parts }: { parts: Excerpt }): ReactNode {
   return parts.map(({ text, match }, at) => {
-    // The parts keep their order, so that their position identifies them.
+    // The parts are never reordered, so the index is a stable key.
     const key = `${at} ${text}`
     return match ? (
       <mark key={key} className="bg-rim-soft font-semibold text-ink">

@@ -7,7 +7,7 @@ import { paths } from '#lib/paths'
 import { asTopic } from '#lib/resources/mentions/view'
 import { withoutLimits } from '#lib/search/rules-query'
 
-/** What a search without results offers: a wider search, the words as a topic, and common tags. */
+/** Shown when a search has no results. Suggests removing the filters, proposing a topic, or browsing by tag. */
 export function ThingsToTry({
   typed,
   wider,
@@ -15,9 +15,9 @@ export function ThingsToTry({
   tags,
 }: {
   typed: string
-  /** A search without the filters that has results. */
+  /** The same search without its filters, if that has results. */
   wider: string | null
-  /** The slug of the next event that takes topics. */
+  /** The slug of the next event that accepts topic proposals. */
   board: string | null
   tags: readonly { name: string }[]
 }): ReactNode {

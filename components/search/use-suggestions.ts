@@ -8,15 +8,15 @@ import type { SearchAnswer, SearchResult } from '#lib/search/schema'
 const pauseMs = 200
 const most = 8
 
-/** A result that can be opened. */
+/** A search result that has a link. */
 export type Suggestion = SearchResult & { href: string }
 
-/** `found` is null until there is an answer. `similar`: none of them is an exact match. */
+/** `found` is null until the server has responded. `similar` is true if no suggestion is an exact match. */
 type Suggestions = { found: Suggestion[] | null; similar: boolean }
 
 const none: Suggestions = { found: null, similar: false }
 
-/** What matches a typed text, after a pause. Fails silently: the search page says why. */
+/** Fetches suggestions for the typed text, debounced. Errors are ignored here, since the search page shows them. */
 export function useSuggestions(typed: string): Suggestions {
   const [found, setFound] = useState(none)
   const text = typed.trim()
