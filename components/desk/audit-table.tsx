@@ -8,7 +8,7 @@ import { paths } from '#lib/paths'
 import { auditWhat, auditWho } from './audit-words.ts'
 import { mailKindLabel } from './mail-kinds.ts'
 
-/** The audit log, newest first. `of` selects one kind of subject. */
+/** The audit log, newest first. `of` is the kind of subject that the rows are filtered by, or null for all. */
 export function AuditTable({
   rows,
   of,

@@ -116,7 +116,7 @@ export function auditWho({ by }: AuditRow): string {
   return by.kind === 'command-line' ? 'the command line' : 'A deleted account'
 }
 
-/** What was done. An act from a newer version of the site has no text here, so its name is shown. */
+/** Describes the logged action. An action from a newer version of the site has no label, so its code is shown. */
 export function auditWhat({ act, detail, whom }: AuditRow): string {
   if (act === 'event-edited' && detail.moved === true) return 'edited, with a new time or place,'
   if (act === 'role-changed') return detail.role === 'organizer' ? 'made an organizer' : 'made a member again'

@@ -6,7 +6,7 @@ import { cx } from '../ui/cx.ts'
 
 const watchNothing = () => () => undefined
 
-/** Text to copy: selected on focus, with a button if the browser allows access to the clipboard. */
+/** A read-only box that selects its text on focus. Has a Copy button if the browser offers the clipboard API. */
 export function CopyBox({
   label,
   text,

@@ -74,8 +74,8 @@ const words = {
 export type Done = keyof typeof words
 
 /**
- * Confirms the last action, which the URL names (`?done=`). Hidden once the next action fails, if the page has the class
- * `group/desk`.
+ * The success message for the action that the URL names (`?done=`). CSS hides it once a later action fails, if the page
+ * has the class `group/desk`.
  */
 export function DoneNotice({ done }: { done: string | string[] | undefined }): ReactNode {
   if (typeof done !== 'string' || !Object.hasOwn(words, done)) return null

@@ -3,7 +3,7 @@ import type { Failure } from '#lib/result'
 
 export type FormValues = Record<string, string>
 
-/** The state of a form: untouched, refused, or waiting for a change to be confirmed, with its values. */
+/** What a form's action returns: the field values, with the failure or a change that needs confirmation, if any. */
 export type FormState = { failure: Failure | null; values: FormValues; confirmation?: Confirmation }
 
 /** The server action of a form. Returns an error, or redirects after success. */
@@ -11,7 +11,9 @@ export type FormAction = (before: FormState, form: FormData) => Promise<FormStat
 
 export const untouched: FormState = { failure: null, values: {} }
 
-/** The text fields of a form. Empty if the argument is no form, since clients can send anything to a server action. */
+/**
+ * A form's text fields. Empty if the argument is not a FormData, since clients can send anything to a server action.
+ */
 export function formValues(form: unknown): FormValues {
   if (!(form instanceof FormData)) return {}
   const texts = [...form].flatMap(([name, value]) =>

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { ButtonLink } from '#components/ui/button.tsx'
 
-/** Links to the previous and next page. Nothing if there is only one. */
+/** Links to the previous and next page. Renders nothing if there is only one page. */
 export function Pager({
   page,
   pages,
@@ -11,7 +11,7 @@ export function Pager({
   page: number
   pages: number
   href: (page: number) => string
-  /** Tells two pagers of one page apart. */
+  /** The accessible name, which distinguishes two pagers on the same page. */
   label?: string
 }): ReactNode {
   if (pages <= 1) return null

@@ -8,7 +8,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import type { ListedPerson } from '#lib/people/view-organizers'
 
-/** Members and subscribers. A subscriber without an account leads to their entry in the mailing list. */
+/** The table of members and subscribers. A subscriber without an account links to their entry in the mailing list. */
 export function PeopleTable({
   people,
   caption,

@@ -17,7 +17,7 @@ export function TagsForm({
   changeTags: FormAction
 }): ReactNode {
   const { failure, submit, field, typed } = useForm(changeTags, { scope: 'tags' })
-  // The page's other forms refresh `tags`, but not what is typed here.
+  // Remembers the tags as first rendered: the page's other forms refresh `tags`, but not the text in this field.
   const [opened] = useState(tags)
   return (
     <form action={submit} className="grid max-w-[34rem] gap-4">

@@ -11,13 +11,13 @@ export function PictureField({
   onChoose,
   ...field
 }: FieldProps & { required?: boolean; thumbnail?: string | null; onChoose?: (chosen: boolean) => void }): ReactNode {
-  // Checked before the upload, which would take long on a phone, only to be refused.
+  // The size is checked in the browser, so that a phone doesn't spend long on an upload that the server rejects.
   const [tooLarge, setTooLarge] = useState(false)
   return (
     <DropZone
       what={field.thumbnail ? 'another picture' : 'a picture'}
       hint="PNG, JPEG, or WebP, up to 25 MB and 100 megapixels. A photo from your phone is fine. We’ll resize it."
-      // Without HEIC, so that iPhones convert their photos to JPEG.
+      // HEIC is left out, so that iPhones convert their photos to JPEG.
       accept="image/png,image/jpeg,image/webp,image/gif,image/avif"
       {...field}
       errors={tooLarge ? [pictureTooLarge] : errors}

@@ -1,14 +1,14 @@
 import type { FormValues } from './form-state.ts'
 
-/** A form after someone else saved first: a sentence for each field that both changed, and the values for its next save. */
+/** An edit conflict: an error message for each field that both editors changed, and the values for the next save. */
 export type Conflict = { fields: Record<string, string[]>; values: FormValues }
 
-/** The hidden field `opened`: the saved values that a form starts from, to tell later who changed which. */
+/** Serializes a form's initial values for its hidden field `opened`, which later shows who changed which field. */
 export function openedWith({ markdown: _hasVersions, ...saved }: FormValues): string {
   return JSON.stringify(saved)
 }
 
-/** The values in a form's field `opened`; null if it is missing or broken. */
+/** Parses a form's hidden field `opened`. Returns null if it is missing or invalid. */
 export function openedValues({ opened = '' }: FormValues): FormValues | null {
   try {
     const values: unknown = JSON.parse(opened)
@@ -22,10 +22,11 @@ export function openedValues({ opened = '' }: FormValues): FormValues | null {
 const plain = (text = '') => text.replace(/\r\n?/g, '\n').trim()
 
 /**
- * Joins a form with what someone else saved in the meantime. A field that only they changed gets their value. One that both
- * changed keeps the typed value, and names theirs. Without `opened`, every difference is named.
- * @param words - the name of each field within a sentence
- * @param inWords - the label of a value, such as an option of a select; null to show the value itself
+ * Merges submitted values with what another editor saved in the meantime. A field that only the other editor changed
+ * gets their value. A field that both changed keeps the submitted value and gets an error that quotes the saved one.
+ * Without `opened`, every difference is an error.
+ * @param fieldLabels - each field's name, as used within a sentence
+ * @param valueLabel - returns the label of a value, such as an option of a select, or null to show the value itself
  */
 export function conflictIn(
   words: Readonly<Record<string, string>>,

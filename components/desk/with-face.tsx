@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { Face } from '#components/ui/face.tsx'
 
-/** A person in a list: their face, and beside it `children` with the name. */
+/** A person in a list: their avatar, followed by `children`, which contain the name. */
 export function WithFace({ name, children }: { name: string; children: ReactNode }): ReactNode {
   return (
     <span className="flex min-w-0 items-center gap-3">
