@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { paths } from '#lib/paths'
 
-/** What the label of the link depends on. Null until someone has opened the board. */
+/** The board data that decides the link's label. Null until someone has opened the board. */
 export type BoardState = {
   stage: 'before' | 'running' | 'closed'
   proposing: boolean
@@ -10,7 +10,7 @@ export type BoardState = {
   topics: readonly unknown[]
 } | null
 
-/** The label of all links to a board outside Organize: what people can do there now. */
+/** The label of every link to a board outside Organize. It says what people can do there now. */
 export function boardAct(board: BoardState): string {
   if (board === null) return 'Propose a topic'
   if (board.stage === 'running') return 'Join the board'

@@ -4,12 +4,13 @@ import { tableColors } from '#lib/events/pictures/view-colors'
 import { type PictureView, sourcesOf } from '#lib/site/pictures/view'
 import { cx } from '../ui/cx.ts'
 
-// Every event has a picture: its uploaded cover, or else a generated café table. `EventView` is a `CoveredEvent`.
-// Emails get the same picture from `mailCover` in lib/events/pictures/mail.ts, as the absolute address of a JPEG or PNG file.
+// Every event has a picture: its uploaded cover, or else a generated one. `EventView` satisfies `CoveredEvent`.
+// Emails get the same picture, as the absolute URL of a JPEG or PNG, from `mailCover` in lib/events/pictures/mail.ts.
 
 /**
- * An event's picture, in a box of a fixed shape that is as wide as its parent. An uploaded cover is never cropped: it lies on a
- * blurred copy of itself. The corners are round; a class or the property `--cover-radius` changes them.
+ * An event's picture, in a box with a fixed aspect ratio that is as wide as its parent. An uploaded cover is never
+ * cropped: a blurred copy fills the rest of the box. A class or the property `--cover-radius` changes the rounded
+ * corners.
  */
 export function EventCover({
   event,
@@ -20,11 +21,11 @@ export function EventCover({
   className,
 }: {
   event: CoveredEvent
-  /** A square, or 4:3. */
+  /** The box's shape. A card is 4:3. */
   shape: 'square' | 'card'
   /** A photo of a past event, to show instead. It is cropped to fill the box. */
   photo?: PictureView | null | undefined
-  /** For pictures below the first screen. */
+  /** Loads the picture lazily. Use it for pictures below the fold. */
   lazy?: boolean
   /** Hides an upload's description from screen readers, as on cards, where the title says enough. */
   decorative?: boolean
@@ -66,8 +67,8 @@ export function EventCover({
 }
 
 /**
- * Tints the top of the page in the colors of the event's cover, behind the site's header, and fades into the ground. Put it
- * anywhere on the page outside positioned elements. It takes no room.
+ * Tints the top of the page, behind the site's header, in the colors of the event's cover, fading into the background.
+ * Put it anywhere on the page outside positioned elements. It takes no space.
  */
 export function CoverTint({ event }: { event: CoveredEvent }): ReactNode {
   const background = event.cover ? `url("${event.cover.url}?size=small") center / 100% 100%` : topOf(event)

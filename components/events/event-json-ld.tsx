@@ -10,14 +10,17 @@ const modes = {
   hybrid: 'https://schema.org/MixedEventAttendanceMode',
 } as const
 
-/** Splits "Corner Café, 12 Main Street". A first part with a number may be the street, so the address keeps it. */
+/**
+ * Splits "Corner Café, 12 Main Street" into name and address. A first part with a digit may be the street, so the
+ * address keeps it.
+ */
 function partsOf(place: string): { name: string; address?: string } {
   const [name = place, ...rest] = place.split(',')
   const address = /\d/.test(name) ? place : rest.join(',').trim()
   return { name, ...(address && { address }) }
 }
 
-/** The event for search engines (schema.org Event). */
+/** Structured data about the event for search engines (schema.org Event). */
 export function EventJsonLd({
   event,
   url,

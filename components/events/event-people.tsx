@@ -41,7 +41,7 @@ export function EventPeople({
   )
 }
 
-/** If no one counted who came to a past event, its RSVPs stand in. Never “0 going”, which puts people off. */
+/** "12 came", "12 RSVPs" if attendance wasn't counted, or "12 going". Never "0 going", which puts people off. */
 function countOf({ came, going }: EventView, past: boolean): string {
   if (past && came !== null) return `${people(came)} came`
   if (going === 0) return ''

@@ -13,18 +13,18 @@ type Pictured = Pick<
 
 type PicturedSite = Pick<SiteView, 'name' | 'hourCycle' | 'accent' | 'logoVersion'>
 
-/** The logo’s version is among the facts, so that a new logo makes a new picture. */
+/** The site's colors and logo version. The version is included so that a new logo invalidates the cached picture. */
 const brandOf = ({ accent, logoVersion }: PicturedSite) => {
   const { fill, rim } = accentShades(accent).light
   return { accent: fill, rim, logoVersion }
 }
 
-/** The numbers for the dots. Without a seat limit, there are no empty dots. */
+/** The attendance text, and how many dots to draw and fill. Without a seat limit, dots are padded only up to 7. */
 function dotsOf(event: Pictured, past: boolean): Pick<PictureFacts, 'count' | 'total' | 'filled'> {
   const { going, came, capacity } = event
   if (past && came !== null) return { count: `${people(came)} came`, total: Math.max(came, 7), filled: came }
   if (past) return { count: going > 0 ? rsvps(going) : '', total: Math.max(going, 7), filled: going }
-  // Other sites keep a preview for good, while seats open up again.
+  // Don't say "full": other sites cache a preview forever, but seats can open up again.
   const count = isFull(event) ? '' : seatsNote(event)
   if (capacity === null) return { count, total: Math.max(going, 7), filled: going }
   return { count, total: capacity, filled: Math.min(going, capacity) }

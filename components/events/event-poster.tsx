@@ -3,12 +3,12 @@ import { CoverTint, EventCover } from '#components/events/event-cover.tsx'
 import { cx } from '#components/ui/cx.ts'
 import type { EventView } from '#lib/events/view'
 
-/** Titles above this length are set smaller, so that the first screen keeps room for the rest. */
+/** Longer titles get a smaller font, so that more of the page fits above the fold. */
 const longTitle = 44
 
 /**
- * The layout of an event's page and its invitation. On a laptop, cover, people and `aside` stand beside the rest. A phone shows
- * them in the order of these props.
+ * The layout of an event's page and its invitation. On wide screens, the cover, `people` and `aside` form a side
+ * column. Phones show everything in the order of these props.
  */
 export function EventPoster({
   event,
@@ -29,9 +29,9 @@ export function EventPoster({
   aside: ReactNode
 }): ReactNode {
   const { cover, title, status } = event
-  // The box takes the shape of an upload, within limits. That leaves no bars beside the common shapes.
+  // The box takes an upload's aspect ratio, within limits, so common ratios are not letterboxed.
   const ratio = cover ? Math.min(2.5, Math.max(2 / 3, cover.width / cover.height)) : 1
-  // Above the title, a phone would have to show a square or tall upload very small, with gaps on both sides.
+  // On phones, a square or tall upload goes beside the title. Above it, it would be tiny, with gaps on both sides.
   const beside = compact || (cover !== null && ratio < 1.3)
   return (
     <div className={cx('poster', beside && 'poster-compact')} style={{ '--ratio': ratio.toFixed(3) } as CSSProperties}>

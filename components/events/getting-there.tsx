@@ -6,7 +6,7 @@ import type { EventMode } from '#lib/events/schema'
 import { type EventAccess, mapUrl, splitWhere } from '#lib/events/venue/view'
 import type { PictureView } from '#lib/site/pictures/view'
 
-/** The place of an event beside an icon. `words` start with the place. `map` adds a link to a map. */
+/** An event's location beside an icon. `words` is the text, which starts with the place. `map` adds a map link. */
 export function WhereRow({
   event: { mode, place },
   words,
@@ -52,7 +52,7 @@ export function Directions({ text, photo }: { text: string; photo: PictureView |
   )
 }
 
-/** What else people need to join online. */
+/** Extra details for joining online, such as a passcode. */
 export function JoinDetails({ text }: { text: string }): ReactNode {
   return (
     <p dir="auto" className="whitespace-pre-line wrap-anywhere">

@@ -20,7 +20,7 @@ export function HomeActions({
   form,
 }: {
   next: EventPageView
-  /** That of the viewer’s RSVP. */
+  /** The state of the viewer’s RSVP. */
   state: RsvpState | undefined
   later: readonly EventView[]
   /** Whether this page has the RSVP form. */

@@ -12,7 +12,7 @@ import { paths } from '#lib/paths'
 import type { Failure } from '#lib/result'
 import { LookAgain } from './look-again.tsx'
 
-/** The way into the online meeting, or why there is none now. A plain form, which works without JavaScript. */
+/** The button to join the online meeting, or the reason why the guest can't join now. Works without JavaScript. */
 export function JoinCard({
   token,
   link,
@@ -25,7 +25,7 @@ export function JoinCard({
   failure: Failure | undefined
 }): ReactNode {
   const { barrier, name, details, overAt } = link
-  // Some meetings have only a number to dial; others get their link late.
+  // Some meetings have only a dial-in number, and others get their link late. So show the details and keep polling.
   if (barrier === 'no-address' && details)
     return (
       <Card as="section" className="grid gap-5">
@@ -63,7 +63,7 @@ export function JoinCard({
   )
 }
 
-/** What someone can do who cannot join now. */
+/** The next step for a guest who cannot join now. */
 function Next({ token, link, now }: { token: string; link: JoinView; now: Date }): ReactNode {
   const { barrier, slug, opensAt, timeZone, readerZone, hasAddress, hasNotes } = link
   if (barrier === 'early')

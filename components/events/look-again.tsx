@@ -7,8 +7,9 @@ import { ButtonLink } from '#components/ui/button.tsx'
 const everyMs = 15_000
 
 /**
- * Loads a page again once its time has come, and until it changes. Without JavaScript, by a link.
- * @param wait - how long until then, in ms: the device's clock may be wrong
+ * Refreshes the page every 15 seconds once `wait` has passed. Also renders a reload link, which works without
+ * JavaScript.
+ * @param wait - a delay in ms rather than a time, since the device's clock may be wrong
  */
 export function LookAgain({ href, wait }: { href: string; wait: number }): ReactNode {
   const router = useRouter()

@@ -12,7 +12,10 @@ import { seatsNote } from '#lib/events/seats/view'
 import { type EventView, placeInWords } from '#lib/events/view'
 import { paths } from '#lib/paths'
 
-/** The next event, as it leads the home page and Events. `children` are its buttons. The cover is on top in a narrow place. */
+/**
+ * The card for the next event, at the top of the home and Events pages. `children` are its buttons. In a narrow
+ * container, the cover is above the text.
+ */
 export function NextEvent({
   event,
   gathering: { board, names, faces },
@@ -50,7 +53,7 @@ export function NextEvent({
   )
 }
 
-/** Stands in for the next event while there is none. `children` offer invitations. */
+/** Replaces the next event's card while none is scheduled. `children` let visitors subscribe to invitations. */
 export function NoNextEvent({ children }: { children: ReactNode }): ReactNode {
   return (
     <Card as="section" size="roomy" className="grid justify-items-center gap-4">

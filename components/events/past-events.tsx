@@ -15,7 +15,7 @@ export function PastEvents({
   teasers,
 }: {
   events: readonly EventView[]
-  /** By event id. */
+  /** Each event's photo, first topic and number of topics, by event id. */
   teasers: ReadonlyMap<string, Teaser>
 }): ReactNode {
   return (

@@ -5,13 +5,13 @@ import { isFull, seatRule, seatsLeft, seatsTaken } from '#lib/events/seats/view'
 import { modeNames, type Pools, type PoolView } from '#lib/events/view'
 
 /**
- * The seats left, as dots and in words, and the length of the waitlist; one line each for in person and online. Nothing if seats
- * are unlimited. For a row that wraps, in which the rule of the waitlist takes a line of its own.
+ * The seats left, as dots and text, and the length of the waitlist, with one line each for in person and online.
+ * Renders nothing if seats are unlimited. Put it in a wrapping flex row: the waitlist's explanation takes a full line.
  */
 export function Seats({ event }: { event: PoolView & { pools: Pools | null } }): ReactNode {
   const { pools } = event
   if (!pools && event.capacity === null) return null
-  // While there are free seats, how the waitlist moves is of no interest.
+  // Explain the waitlist only if seats are full or someone is waiting.
   const waits = (pools ? Object.values(pools) : [event]).some((seats) => isFull(seats) || seats.waiting > 0)
   return (
     <>

@@ -3,12 +3,12 @@ import { Pips } from '#components/ui/pips.tsx'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { counted } from '#lib/wording'
 
-/** `votes` is missing while they are secret. `mine`: the viewer voted for it. */
+/** A topic to display. `votes` is missing while votes are secret. `mine` is true if the viewer voted for it. */
 export type TopicLine = { id: string; title: string; votes?: number; mine: boolean }
 
 /**
- * Topics as sticky notes, with a dot for each vote, then those that earlier events didn't get to. They show no authors, like the
- * public view of a board.
+ * Topics as sticky notes, with a dot for each vote, followed by topics left over from earlier events. Like the public
+ * view of a board, it shows no authors.
  */
 export function TopicNotes({
   topics,

@@ -15,8 +15,8 @@ export type TopicsView = {
 }
 
 /**
- * The board’s topics, with a link to the board. While the board is running, that link is at the top of the page instead.
- * Topics of earlier events fill the places that are left, as long as the board takes them.
+ * The board’s topics, with a link to the board. While the board is running, that link is at the top of the page
+ * instead. Topics left over from earlier events fill up the list, as long as the board accepts new topics.
  */
 export function TopicsSoFar({
   board,

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { type PictureView, sourcesOf } from '#lib/site/pictures/view'
 import { cx } from '../ui/cx.ts'
 
-/** An uploaded picture, whole. The page keeps its place free while it loads. */
+/** An uploaded picture, uncropped. Its space is reserved while it loads. */
 export function UploadedPicture({
   picture,
   tallest = 26,
@@ -10,9 +10,9 @@ export function UploadedPicture({
   className,
 }: {
   picture: PictureView
-  /** The largest height, in rem. */
+  /** The maximum height, in rem. */
   tallest?: number
-  /** For pictures further down the page. */
+  /** Loads the picture lazily. Use it for pictures below the fold. */
   lazy?: boolean
   className?: string
 }): ReactNode {

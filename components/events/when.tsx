@@ -45,7 +45,10 @@ export function When({
   )
 }
 
-/** The same in lines beside a date tile: the day, the time, and the reader’s time. `children` follow the time. */
+/**
+ * Like `When`, but beside a date tile, with a line each for day, time and the reader’s time. `children` follow the
+ * time.
+ */
 export function WhenRow({
   event,
   past = false,

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import type { AddLinks } from '#lib/events/calendar/queries'
 
-/** The ways to add an event to the guest's own calendar. */
+/** Links that add an event to the guest's own calendar. */
 export function AddToCalendar({ links }: { links: AddLinks }): ReactNode {
   return (
     <>
@@ -11,7 +11,7 @@ export function AddToCalendar({ links }: { links: AddLinks }): ReactNode {
   )
 }
 
-/** A plain link, since these lead to other sites and to a file. */
+/** A plain `<a>`, since the links lead to other sites or to a file. */
 function Out({ to, children }: { to: string; children: string }): ReactNode {
   return (
     <a href={to} className="text-link">

@@ -3,7 +3,7 @@ import { CopyBox } from '#components/desk/copy-box.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import type { CalendarLinks } from '#lib/calendar/subscribe'
 
-/** The ways to subscribe to a calendar, below a sentence that says what is in it. */
+/** Buttons and a URL for subscribing to a calendar feed. `children` is a sentence that describes the feed. */
 export function CalendarSubscription({ links, children }: { links: CalendarLinks; children: ReactNode }): ReactNode {
   return (
     <div className="max-w-[36rem]">

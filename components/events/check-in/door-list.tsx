@@ -14,10 +14,10 @@ import { counted } from '#lib/wording'
 import { useDoor } from './use-door.ts'
 import { type DoorTime, WalkInForm } from './walk-in-form.tsx'
 
-/** More are found by typing. */
+/** The list shows at most this many guests. The search field finds the others. */
 const mostShown = 200
 
-/** The guest list at the door. Ticks show at once, and are sent again until they are saved. */
+/** The guest list for check-in. A check-in shows at once, and its request is retried until it is saved. */
 export function DoorList({
   eventId,
   guests,

@@ -20,7 +20,7 @@ const standing: Record<RsvpState, string> = {
   blocked: 'An organizer blocked them.',
 }
 
-/** The guest whose QR code was scanned, with a button to check them in. Null if the code is for another event. */
+/** The guest whose QR code was scanned, with a check-in button. `guest` is null if the code is for another event. */
 export function ScannedGuest({
   action,
   eventId,

@@ -3,7 +3,7 @@ import { type Arrival, addTick, afterSaving, type DoorGuest, type Tick, withTick
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
 
-/** How often to ask what other hosts have ticked, and to send again what is not saved. */
+/** How often to poll for other hosts' check-ins, and to retry unsaved ones. */
 const everyMs = 5_000
 
 function restore(key: string): Tick[] {
@@ -26,7 +26,7 @@ function keep(key: string, ticks: readonly Tick[]): void {
 
 type Problem = { code?: string; detail?: string }
 
-/** Sends a tick. Returns the id that the site gave someone new, or null. */
+/** Posts a check-in. `personId` is the id that the server gave a walk-in guest, or else null. */
 async function send(eventId: string, tick: Tick): Promise<{ answer: Response; personId: string | null }> {
   const answer = await fetch('personId' in tick ? paths.api.checkIn(eventId) : paths.api.walkIns(eventId), {
     method: 'POST',
@@ -40,11 +40,11 @@ async function send(eventId: string, tick: Tick): Promise<{ answer: Response; pe
 
 type Door = {
   shown: DoorGuest[]
-  /** How many ticks are not saved yet. */
+  /** How many check-ins are not saved yet. */
   waiting: number
   /** Whether the host has to sign in before anything can be saved. */
   signedOut: boolean
-  /** Why the site refused the last tick; null if it did not. */
+  /** Why the server rejected the last check-in, or null if it accepted it. */
   refused: string | null
   tick: (tick: { personId: string; came: boolean }) => void
   /** Adds someone who came without an RSVP. Returns the id for `tick`. */
@@ -52,8 +52,8 @@ type Door = {
 }
 
 /**
- * The guests at the door. Ticks are kept in the browser until the site has them, so they survive a lost connection, and a
- * session that ended.
+ * The guest list for check-in. Check-ins are queued in localStorage until the server has saved them, so they survive a
+ * lost connection or an expired session.
  */
 export function useDoor(eventId: string, first: readonly DoorGuest[]): Door {
   const key = `door ${eventId}`
@@ -63,7 +63,7 @@ export function useDoor(eventId: string, first: readonly DoorGuest[]): Door {
   const [refused, setRefused] = useState<string | null>(null)
   const pending = useRef<readonly Tick[]>([])
   const busy = useRef(false)
-  /** The ids that the site gave people whom this page added. */
+  /** Maps the temporary ids of walk-in guests added on this page to the ids that the server gave them. */
   const named = useRef(new Map<string, string>())
 
   const set = useCallback(
@@ -88,7 +88,7 @@ export function useDoor(eventId: string, first: readonly DoorGuest[]): Door {
         if (!answer.ok) {
           const { code, detail = 'That check-in wasn’t saved.' } = (await answer.json()) as Problem
           setRefused('name' in tick ? `${tick.name}: ${detail}` : detail)
-          // Someone else may have signed in here, who can't save them.
+          // Keep the queue: someone without permission to save check-ins may have signed in on this device.
           if (code === 'organizers-only') return
         } else if ('personId' in tick) setGuests((all) => withTicks(all, [tick]))
         else if (personId) {
@@ -104,7 +104,7 @@ export function useDoor(eventId: string, first: readonly DoorGuest[]): Door {
       setSignedOut(answer.status === 401)
       if (answer.ok) setGuests(((await answer.json()) as { guests: DoorGuest[] }).guests)
     } catch {
-      // Offline. The next round tries again.
+      // The browser is offline. The next sync retries.
     } finally {
       busy.current = false
     }

@@ -4,7 +4,9 @@ import { TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import type { Arrival } from '#lib/events/check-in/view'
 
-/** When hosts can add people. `now` is the answer when the page was made, so that server and browser agree on it. */
+/**
+ * Hosts can add walk-in guests from `at` on. `now` is whether that time had come on the server, so hydration matches.
+ */
 export type DoorTime = { at: string; now: boolean }
 
 /** Adds someone who came without an RSVP. */
@@ -15,9 +17,9 @@ export function WalkInForm({
   undo,
 }: {
   opens: DoorTime
-  /** The name that the host looked for and did not find. */
+  /** The name that the host searched for without a match. It prefills the form. */
   missing: string
-  /** Returns the id for `undo`. */
+  /** Adds the guest, and returns the id to pass to `undo`. */
   add: (who: Omit<Arrival, 'id'>) => string
   undo: (id: string) => void
 }): ReactNode {
@@ -95,7 +97,7 @@ export function WalkInForm({
   )
 }
 
-/** Whether the time has come, also on a page that has been open since before. */
+/** Whether hosts can add walk-in guests yet. Turns true without a reload when the time comes. */
 function useDoorTime({ at, now }: DoorTime): boolean {
   const [isOpen, setOpen] = useState(now)
   useEffect(() => {

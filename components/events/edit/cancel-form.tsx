@@ -19,7 +19,7 @@ export function CancelForm({
   eventId,
   confirmation,
 }: {
-  /** The id of the signed-in person, for the draft. */
+  /** The signed-in person's id, under which the unsaved draft is stored. */
   who: string
   action: FormAction
   eventId: string

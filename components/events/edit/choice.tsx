@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { Select } from '#components/ui/field.tsx'
 import type { Fields } from './form-fields.ts'
 
-/** A select with pairs of value and label. */
+/** A select whose options are given as [value, label] pairs. */
 export function Choice({
   options,
   ...field

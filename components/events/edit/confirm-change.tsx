@@ -7,7 +7,7 @@ import type { Confirmation } from '#lib/events/changes/view'
 import { people } from '#lib/events/seats/view'
 import type { FormState, FormValues } from '../../desk/form-state.ts'
 
-/** What follows from a change, and the organizer's choices about it. Part of the form that saves the change. */
+/** Lists a change's consequences, and asks the organizer whom to email. Goes inside the form that saves the change. */
 export function ConfirmChange({
   confirmation: { changes, effects, readers, invited, place },
   state: { values, failure },
@@ -17,7 +17,7 @@ export function ConfirmChange({
   confirmation: Confirmation
   state: FormState
   scope: string
-  /** Whether the form asks for a reason, which takes the place of the note. */
+  /** Whether the form has its own field for a reason, which replaces the note field. */
   hasReason?: boolean
 }): ReactNode {
   const lines = [...changes, ...effects]
@@ -93,7 +93,7 @@ export function ConfirmChange({
   )
 }
 
-/** A box that is checked unless the organizer unchecked it. */
+/** A checkbox that is checked unless the organizer unchecked it before the last submit. */
 function EmailChoice({
   values,
   ...box
@@ -106,7 +106,7 @@ function EmailChoice({
 }): ReactNode {
   return (
     <>
-      {/* Browsers send nothing for a box that is not checked. Of two values, the last one counts. */}
+      {/* Browsers send nothing for an unchecked box, so this sends "no". If both are sent, the last value wins. */}
       <input type="hidden" name={box.name} value="no" />
       <Checkbox {...box} value="yes" defaultChecked={values[box.name] !== 'no'} />
     </>
@@ -133,8 +133,9 @@ function InvitedNames({ count, names }: NonNullable<Confirmation['invited']>): R
 }
 
 /**
- * Shows what a form is about to do, in place of saving. Takes the focus, since Enter submits from a field that may be a screen away.
- * @param seen - names what is shown. The action saves once it gets that back, and it is still true.
+ * Previews what a form will do before it saves. Takes the focus, since Enter submits from a field that may be a screen
+ * away.
+ * @param seen - identifies the preview. The action saves only if the form sends this back and it is still current.
  */
 export function CheckFirst({ title, seen, children }: { title: string; seen: string; children: ReactNode }): ReactNode {
   const box = useRef<HTMLDivElement>(null)

@@ -21,7 +21,7 @@ import type { SeriesAction } from '../series/series-values.ts'
 import { isRepeating, patternFrom, seriesDefaults } from '../series/series-values.ts'
 import { eventFormValues } from './form-fields.ts'
 
-/** The form for a new event, which can repeat, or an edit. Keeps its values when it is refused. */
+/** The form to create an event, optionally repeating, or to edit one. Keeps its values after an error. */
 export function EventForm({
   who,
   action,
@@ -32,7 +32,7 @@ export function EventForm({
   button,
   hint,
 }: {
-  /** The id of the signed-in person, for the draft. */
+  /** The signed-in person's id, under which the unsaved draft is stored. */
   who: string
   action: SeriesAction
   values: FormValues
@@ -41,7 +41,7 @@ export function EventForm({
   /** Suggested time zones. Others can be typed. */
   zones: readonly Suggestion[]
   button: string
-  /** What happens on saving. */
+  /** The text beside the button, which says what saving does. */
   hint: string
 }): ReactNode {
   const fields = useForm(action, {

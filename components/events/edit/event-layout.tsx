@@ -19,7 +19,7 @@ const hidden =
     ' ',
   )
 
-/** The form of an event or a series: what every event needs, and beside it the cover and the folded rest. */
+/** The layout of the event and series forms: the main fields, and a sidebar with the cover and collapsed options. */
 export function EventLayout({
   fields,
   extras,
@@ -30,10 +30,10 @@ export function EventLayout({
 }: {
   fields: Fields
   extras: SavedExtras
-  /** Whose unsaved changes are kept, and under which name. */
+  /** The person and the name under which the unsaved draft is stored. */
   draft: { who: string; name: string }
   when: ReactNode
-  /** More folds. Like `children`, the end of the form, it gets the values as they are typed. */
+  /** Renders more collapsible sections. `children` renders the end of the form. Both get the current field values. */
   options: (live: FormValues) => ReactNode
   children: (live: FormValues) => ReactNode
 }): ReactNode {

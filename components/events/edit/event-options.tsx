@@ -12,15 +12,15 @@ import { counted } from '#lib/wording'
 import type { FormValues } from '../../desk/form-state.ts'
 import type { Fields } from './form-fields.ts'
 
-/** The parts that are set, as a summary. */
+/** Joins the non-empty parts with commas, and capitalizes the result. */
 function summaryOf(parts: readonly (string | false | undefined)[], none = 'None'): string {
   const text = parts.filter(Boolean).join(', ') || none
   return text.charAt(0).toUpperCase() + text.slice(1)
 }
 
 /**
- * What most events don't need, folded. Its form is a `group/event`.
- * @param live - the form's values as they are typed, for the summaries
+ * The collapsed sections with options that most events don't need. The form must have the class `group/event`.
+ * @param live - the form's current values, for the sections' summaries
  */
 export function EventOptions({
   fields,
@@ -151,7 +151,7 @@ export function EventOptions({
 
 const deadlines = ['end', '0', '2', '12', '24', '48', '72', '168']
 
-/** The usual deadlines, and the saved one if a program chose another. */
+/** The standard RSVP deadlines, plus the saved one if an API client set a different value. */
 const deadlinesWith = (saved = 'end') => (deadlines.includes(saved) ? deadlines : [...deadlines, saved])
 
 function deadlineWords(hours: string): string {

@@ -3,9 +3,7 @@ import { type FieldProps, TextInput } from '#components/ui/field.tsx'
 import { SuggestInput, type Suggestion } from '#components/ui/suggest-input.tsx'
 import { formatShortDay } from '#lib/date-format'
 
-/**
- * Date, times and time zone. Changing the zone keeps the local times. A past event needs no time.
- */
+/** Fields for date, times and time zone. Changing the zone keeps the local times. A past event needs no time. */
 export function EventTimeFields({
   field,
   zones,

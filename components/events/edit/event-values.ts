@@ -34,7 +34,9 @@ function fieldValue(value: string | number | boolean | null | undefined): string
   return String(value ?? '')
 }
 
-/** An event of another format starts with separate seats when it becomes hybrid. */
+/**
+ * The value of `separateSeats`. "yes" for an event that isn't hybrid, so it gets separate seats if it becomes hybrid.
+ */
 const seatsChoice = (mode: string | undefined, separate: boolean) => (separate || mode !== 'hybrid' ? 'yes' : 'no')
 
 /** The form’s values for an event. `links` has one link per line: a label, then its URL. */
@@ -44,8 +46,8 @@ export function eventValues(event: DeskEvent): FormValues {
 }
 
 /**
- * The form’s values for a copy of an event, without its date and links. `copyOf` also brings its cover picture and privacy. A past event
- * may have no time.
+ * The form’s values for a copy of an event, without its date and links. `copyOf` makes the server copy the cover and
+ * privacy settings too. Times get defaults, since a past event may have none.
  */
 export function copyValues(event: DeskEvent): FormValues {
   const { id: copyOf = '', revision: _revision, ...values } = sharedValues(event)
@@ -73,7 +75,7 @@ export function newValues(timeZone: string, last: EventView | null): FormValues 
   }
 }
 
-/** The names of the form’s fields within a sentence. */
+/** Each field's name as used within a sentence, for messages about edit conflicts. */
 export const fieldWords: Readonly<Record<string, string>> = {
   title: 'title',
   summary: 'summary',
@@ -88,15 +90,15 @@ export const fieldWords: Readonly<Record<string, string>> = {
 
 const inWords = (name: string, value: string) => (name === 'mode' ? modeLabel(value as EventMode) : null)
 
-/** A form after a stale save: it has the other editor's changes too, and names the fields that both changed. */
+/** The form's state after an edit conflict: merges in the other editor's changes, and marks the fields both changed. */
 export function afterStaleSave(failure: Failure, typed: FormValues, saved: FormValues, words = fieldWords): FormState {
   const extras = { directions: 'text of the directions', doorCode: 'door code', coverAlt: 'description of the cover' }
-  // Of these, only what this editor changed is saved.
+  // These fields are saved only if this editor changed them, so only then can they conflict.
   const edited = Object.entries(extras).filter(([name]) => typed[name] !== typed[`${name}Was`])
   const { seen: _seen, ...mine } = typed
   const { fields, values } = conflictIn({ ...words, ...Object.fromEntries(edited) }, mine, saved, inWords)
   for (const name of ['coverSeen', 'placeSeen', 'placeRevision']) values[name] = saved[name] ?? ''
-  // The form shows the questions as rows.
+  // The form shows the questions as rows, so rebuild the rows if the merge changed the questions.
   if (values.questions !== typed.questions) {
     for (const name of Object.keys(questionRows(typed.questions ?? ''))) values[name] = ''
     Object.assign(values, questionRows(values.questions ?? ''))

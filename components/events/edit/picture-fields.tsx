@@ -7,7 +7,7 @@ import { paths } from '#lib/paths'
 import type { PictureView } from '#lib/site/pictures/view'
 import type { Fields } from './form-fields.ts'
 
-/** The cover, or the photo of a place. Its description is asked for once there is a picture. */
+/** Fields to upload or remove a cover or a place's photo. The alt text field appears once there is a picture. */
 export function PictureFields({
   fields: { field, typed },
   name,

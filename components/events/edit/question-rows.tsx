@@ -4,7 +4,7 @@ import { Checkbox, TextArea, TextInput } from '#components/ui/field.tsx'
 import { questionSlots } from '#lib/events/rules-questions'
 import type { Fields } from './form-fields.ts'
 
-/** The questions for guests, from this row on. Blank rows unfold one by one, also without JavaScript. */
+/** Fields for the RSVP questions, from number `slot` on. Blank rows expand one by one, also without JavaScript. */
 export function QuestionRows({ fields, slot = 1 }: { fields: Fields; slot?: number }): ReactNode {
   if (slot > questionSlots.length) return null
   const { field, typed } = fields

@@ -8,7 +8,7 @@ import type { Confirmation } from '#lib/events/changes/view'
 import type { FormAction } from '../../desk/form-state.ts'
 import { useForm } from '../../desk/use-form.ts'
 
-/** Restores a canceled event. Says first what follows from that. */
+/** The form that restores a canceled event. It lists the consequences above its button. */
 export function RestoreForm({
   action,
   eventId,

@@ -7,7 +7,10 @@ import { useHydrated } from '#components/ui/use-hydrated.ts'
 import { shuffled, type Table, tableSize, tableUrl } from '#lib/events/pictures/view'
 import type { Fields } from './form-fields.ts'
 
-/** An event's generated cover. Shuffle shows another, which is saved with the form. Without JavaScript, it is a checkbox. */
+/**
+ * An event's generated cover, with a button that picks a new seed for the form to save. Without JavaScript, the button
+ * is a checkbox.
+ */
 export function ShuffleCover({ table, fields: { field, typed } }: { table: Table; fields: Fields }): ReactNode {
   const [seed, setSeed] = useState(Number(typed.coverSeed) || null)
   const hydrated = useHydrated()

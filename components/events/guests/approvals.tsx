@@ -11,7 +11,7 @@ import { modeLabel } from '#lib/events/view'
 import { paths } from '#lib/paths'
 import type { FormAction } from '../../desk/form-state.ts'
 
-/** The RSVPs that an organizer still has to approve, oldest first. Read-only without the action. */
+/** The RSVPs that an organizer still has to approve, oldest first. Read-only if `approve` is null. */
 export function Approvals({
   event,
   guests,
@@ -20,7 +20,7 @@ export function Approvals({
 }: {
   event: Pick<DeskEvent, 'id'>
   guests: readonly DeskGuest[]
-  /** How many there are, with those that the list has no room for. */
+  /** How many RSVPs await approval, including those not in `guests`. */
   total: number
   approve: FormAction | null
 }): ReactNode {

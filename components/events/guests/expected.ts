@@ -2,7 +2,7 @@ import type { RsvpState } from '#lib/events/guests/rules'
 import { people } from '#lib/events/seats/view'
 import { withAnd } from '#lib/wording'
 
-/** The people who get an email if the event is moved or canceled. */
+/** Counts of the guests who get an email if the event is moved or canceled. */
 export type Expected = { going: number; waiting: number; toApprove: number }
 
 type Party = { state: RsvpState; rsvps: number; people: number }
@@ -13,14 +13,14 @@ export function expectedOf(parties: readonly Party[]): Expected {
   return { going: count('going'), waiting: count('waitlisted') + count('offered'), toApprove: count('to-approve') }
 }
 
-/** How many people have a seat, with those whom guests bring along. */
+/** How many people have a seat, including plus-ones. */
 export function seatedPeople(parties: readonly Party[]): number {
   return parties.filter(({ state }) => state === 'going').reduce((sum, { people }) => sum + people, 0)
 }
 
 /**
- * "12 people going and 3 on the waitlist"; null if there are none. Must not be followed by a verb, which would have to
- * agree.
+ * "12 people going and 3 on the waitlist", or null for no guests. Don't put a verb after it: it may be singular or
+ * plural.
  */
 export function expectedWords({ going, waiting, toApprove }: Expected): string | null {
   const groups = Object.entries({ going, 'on the waitlist': waiting, 'to approve': toApprove }).filter(

@@ -9,7 +9,7 @@ import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import type { FormAction } from '../../desk/form-state.ts'
 import { useForm } from '../../desk/use-form.ts'
 
-/** Adds a guest by hand. */
+/** The form with which an organizer adds a guest. */
 export function AddGuestForm({
   action,
   eventId,
@@ -56,14 +56,14 @@ export function RemoveGuestForm({
   declines,
   back,
 }: {
-  /** The id of the signed-in person, for the draft. */
+  /** The signed-in person's id, under which the unsaved draft is stored. */
   who: string
   action: FormAction
   eventId: string
   guest: { id: string; email: string | null }
-  /** Whether the guest waits for approval. */
+  /** Whether the RSVP awaits approval, so that it is declined rather than removed. */
   declines: boolean
-  /** The list without this form. */
+  /** The URL of the guest list, for the link that closes this form. */
   back: string
 }): ReactNode {
   const { state, failure, submit, field } = useForm(action, { scope: 'remove' })

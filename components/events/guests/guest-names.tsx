@@ -1,7 +1,7 @@
 import { createElement, type ReactNode } from 'react'
 import { counted } from '#lib/wording'
 
-/** How many names are shown before the rest is folded away. */
+/** How many names the summary shows. The rest are collapsed. */
 const mostShown = 2
 
 const list = new Intl.ListFormat('en-US')
@@ -9,7 +9,7 @@ const list = new Intl.ListFormat('en-US')
 /** The guests who chose to show their names, and how many others are going: "Ana, Bo, and 12 others are going." */
 export function GuestNames({ names, going }: { names: readonly string[]; going: number }): ReactNode {
   const shown = names.slice(0, mostShown)
-  // A guest may have canceled between the two queries. People whom guests bring along are among the others.
+  // `going` may be below the number of names if a guest canceled between the two queries. Plus-ones count as others.
   const others = Math.max(going, names.length) - shown.length
   const rest = others === 0 ? [] : [counted(others, 'other')]
   const sentence = (
@@ -28,7 +28,10 @@ export function GuestNames({ names, going }: { names: readonly string[]; going: 
   )
 }
 
-/** Each name apart, so that its direction does not affect the text around it. As children without keys, since names repeat. */
+/**
+ * Joins names as a list, each in a `<bdi>` to isolate its text direction. The children are spread to avoid keys, since
+ * names can repeat.
+ */
 function inLine(names: readonly string[]): ReactNode {
   const parts = list.formatToParts(names)
   return createElement(

@@ -15,7 +15,7 @@ import { paths } from '#lib/paths'
 import { counted } from '#lib/wording'
 import type { FormAction } from '../../desk/form-state.ts'
 
-/** A page of an event's guests. */
+/** One page of an event's guest list, as a table. */
 export function GuestTable({
   eventId,
   found,
@@ -30,7 +30,7 @@ export function GuestTable({
   wish: GuestsWish
   zone: string
   past: boolean
-  /** Gives someone on the waitlist a free seat; null if the viewer may not change the list. */
+  /** The action that gives a waitlisted guest a seat. Null if the viewer may not change the list. */
   seat: FormAction | null
   /** Whether the viewer sees email addresses. */
   addresses: boolean

@@ -19,11 +19,11 @@ export function AnnounceCard({
   late,
   action,
 }: {
-  /** The id of the signed-in person, for the draft. */
+  /** The signed-in person's id, under which the unsaved draft is stored. */
   who: string
   values: FormValues
   recipients: number
-  /** Whether earlier subscribers already have it. */
+  /** Whether the invitation was already sent, so that only newer subscribers get it now. */
   late: boolean
   action: FormAction
 }): ReactNode {
@@ -46,7 +46,7 @@ export function AnnounceCard({
         optional
       />
       <div className="flex flex-wrap gap-3">
-        {/* First, so that Enter in a field sends nothing. */}
+        {/* This button comes first, so that pressing Enter in a field saves instead of sending. */}
         <SubmitButton name="intent" value="save" variant="secondary">
           Save and preview
         </SubmitButton>

@@ -6,7 +6,7 @@ import type { AnnouncementState } from '#lib/events/announcements/queries'
 import { paths } from '#lib/paths'
 import { subscribersWords } from './announce-words.ts'
 
-/** Offers to invite subscribers to a published event. After that, shows the next step and how many were emailed. */
+/** Prompts to invite subscribers to a published event. Afterward, shows `children` and how many were emailed. */
 export function AnnounceOffer({
   eventId,
   timeZone,
@@ -15,7 +15,7 @@ export function AnnounceOffer({
 }: {
   eventId: string
   timeZone: string
-  /** Null for people who cannot edit events. */
+  /** The status of the invitation to subscribers. Null for people who cannot edit events. */
   standing: AnnouncementState | null
   children: ReactNode
 }): ReactNode {

@@ -7,7 +7,7 @@ export function subscribersWords(count: number, which?: 'new'): string {
   return counted(count, which ? `${which} subscriber` : 'subscriber')
 }
 
-/** Where an event's invitation stands. */
+/** A sentence about the status of an event's invitation to subscribers. */
 export function announcementWords(standing: AnnouncementState, timeZone: string): string {
   if (standing.state === 'closed') return standing.reason
   if (standing.state === 'sent')

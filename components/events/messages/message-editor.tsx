@@ -12,7 +12,7 @@ import { zoneName } from '#lib/date-format'
 import type { MessageView } from '#lib/events/messages/queries'
 import type { FormAction, FormValues } from '../../desk/form-state.ts'
 
-/** A message: its form while it is a draft, then who got it. */
+/** A message's page: the form while it is a draft, and its recipients once it is sent. */
 export function MessageEditor({
   id,
   message,
@@ -22,7 +22,7 @@ export function MessageEditor({
 }: {
   id: string
   message: MessageView
-  /** The id of the signed-in organizer, for unsaved text. */
+  /** The signed-in organizer's id, under which the unsaved draft is stored. */
   who: string
   write: FormAction
   stop: FormAction

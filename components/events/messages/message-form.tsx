@@ -12,7 +12,9 @@ import { audienceWords } from './message-words.ts'
 
 const scope = 'message'
 
-/** The form of a message to guests. Keeps its values when it is refused, and in this tab until it is saved. */
+/**
+ * The form for a message to guests. Keeps its values after an error, and stores a draft in this tab until it is saved.
+ */
 export function MessageForm({
   who,
   action,
@@ -23,17 +25,17 @@ export function MessageForm({
   hasPools,
   zone,
 }: {
-  /** The id of the signed-in organizer, for the draft. */
+  /** The signed-in organizer's id, under which the unsaved draft is stored. */
   who: string
   action: FormAction
   values: FormValues
   /** How many people are in each audience. */
   counts: Record<Audience, number>
-  /** The tags that people have, with how many would get the message. */
+  /** Each tag in use, with the number of recipients who have it. */
   tags: readonly { tag: string; count: number }[]
   /** Whether the message was never saved. */
   isNew: boolean
-  /** Whether guests in person and online can be told apart. */
+  /** Whether the message can be limited to in-person or online guests. */
   hasPools: boolean
   /** The name of the event’s time zone. */
   zone: string

@@ -9,7 +9,7 @@ import type { ListedMessage } from '#lib/events/messages/queries'
 import { paths } from '#lib/paths'
 import { stateWords } from './message-words.ts'
 
-/** The messages about an event, or about none, and the link to write one. */
+/** An event's messages, or general ones if `eventId` is null, and a link to write one. */
 export function MessageList({
   eventId,
   timeZone,
@@ -19,7 +19,7 @@ export function MessageList({
   eventId: string | null
   timeZone: string
   messages: readonly ListedMessage[]
-  /** The id of the next message. */
+  /** The id that a new message will get. */
   nextId: string
 }): ReactNode {
   return (

@@ -14,7 +14,7 @@ const words = {
   dropped: 'Not needed anymore',
 } as const
 
-/** What happened to a message’s emails: the numbers, then each recipient with the reason of a failure. */
+/** The delivery status of a message’s emails: totals, then each recipient with the reason for any failure. */
 export function MessageOutcome({
   eventId,
   id,

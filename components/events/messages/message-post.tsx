@@ -3,7 +3,7 @@ import { CopyBox } from '#components/desk/copy-box.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { paths } from '#lib/paths'
 
-/** A post for LinkedIn, with a picture in the size that it shows. By default, that of the event. */
+/** Text to copy into a LinkedIn post, and a picture in LinkedIn's size: by default, the event's preview picture. */
 export function MessagePost({
   text,
   slug,

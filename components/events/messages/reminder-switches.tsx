@@ -20,7 +20,7 @@ const words = {
 }
 const order = Object.keys(words)
 
-/** The reminders with a button each to switch them: for one event, or without one for all. */
+/** Lists the reminders, each with an on/off button. The buttons apply to `event`, or without it to all events. */
 export function ReminderSwitches({
   reminders,
   event,

@@ -5,7 +5,7 @@ import { EventNav, type EventRoom } from '#components/layout/desk-nav.tsx'
 import { Page } from '#components/layout/page.tsx'
 import type { DeskEvent } from '#lib/events/queries'
 
-/** The frame of an event’s pages for organizers: navigation, title and status. The overview brings its own title. */
+/** The layout of an event’s pages in Organize: navigation, title and status. The overview renders its own title. */
 export function EventFrame({
   event,
   room,
@@ -22,7 +22,7 @@ export function EventFrame({
   now: Date
   /** The `done` parameter of the URL. */
   done: string | string[] | undefined
-  /** Whether the viewer sees no other page of the event. */
+  /** Hides the navigation, for a viewer who has access to no other page of the event. */
   alone?: boolean
   children: ReactNode
 }): ReactNode {

@@ -15,7 +15,7 @@ const taken = ({ going, capacity }: { going: number; capacity: number | null }) 
   </>
 )
 
-/** An event in numbers: invited, going, waitlist and topics. Afterward: who had a seat, who came, and the rating. */
+/** An event's statistics: invited, going, waitlist and topics. For a past event: seats, attendance and rating. */
 export function EventNumbers({
   event,
   past,

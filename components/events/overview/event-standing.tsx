@@ -12,7 +12,7 @@ import type { Result } from '#lib/result'
 import type { FormAction } from '../../desk/form-state.ts'
 import { expectedOf, expectedWords } from '../guests/expected.ts'
 
-/** Whether guests of an upcoming event wait for a link to join that it does not have yet. */
+/** Whether an upcoming online or hybrid event has no link to join yet. */
 export function lacksLink(event: Pick<DeskEvent, 'mode' | 'joinUrl'>, past: boolean): boolean {
   return event.mode !== 'in-person' && !event.joinUrl && !past
 }
@@ -74,7 +74,7 @@ export function EventState({
   )
 }
 
-/** Guests of an online event have a personal link, which needs this one. */
+/** Warns that the guests' personal links won't work until the event has a link to join. */
 function NoLinkYet({ event }: { event: DeskEvent }): ReactNode {
   return (
     <Notice tone="warning" title="There’s no link to join yet." className="mb-5">
@@ -88,7 +88,7 @@ function NoLinkYet({ event }: { event: DeskEvent }): ReactNode {
   )
 }
 
-/** Cancels a published event or, if no one has RSVP’d or was invited, makes it a draft again. Deletes a draft. */
+/** Controls to cancel a published event, to unpublish it if no one has RSVP’d or was invited, or to delete a draft. */
 export function CallOff({
   event,
   past,
@@ -98,7 +98,7 @@ export function CallOff({
 }: {
   event: DeskEvent
   past: boolean
-  /** What unpublishing or deleting it would do, or why it has to stay. */
+  /** The consequences of unpublishing or deleting the event, or the reason why that isn't allowed. */
   removing: Result<Confirmation>
   withdraw: FormAction
   remove: FormAction

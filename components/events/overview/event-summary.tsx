@@ -26,7 +26,7 @@ export function EventSummary({
   past: boolean
   edits: boolean
   url: string
-  /** The last few guests who got a seat. */
+  /** The names of the last few guests who got a seat. */
   names: readonly string[]
   unconfirmed: number
 }): ReactNode {

@@ -10,7 +10,7 @@ import { seats } from '#lib/events/seats/view'
 import { type EventView, modeLabel } from '#lib/events/view'
 import { paths } from '#lib/paths'
 
-/** Events for organizers. Each has a link to the page that they most likely need. */
+/** The table of events in Organize. Each row links to the page that organizers most likely need. */
 export function EventTable({
   caption,
   events,
@@ -21,9 +21,9 @@ export function EventTable({
 }: {
   caption: string
   events: readonly EventView[]
-  /** How many RSVPs wait for approval, by the id of their event. */
+  /** The number of RSVPs that await approval, by event id. */
   toApprove?: ReadonlyMap<string, number>
-  /** The events that subscribers were invited to. */
+  /** The ids of the events that subscribers were invited to. */
   announced?: ReadonlySet<string>
   now: Date
   empty: ReactNode
@@ -117,7 +117,9 @@ function Coming({
   )
 }
 
-/** The page that organizers most likely need now. The title links to the others. */
+/**
+ * A link to the page that organizers most likely need now: Edit, Board or Notes. The title leads to the other pages.
+ */
 function WayOn({ event, now }: { event: EventView; now: Date }): ReactNode {
   const { id, slug, status, overAt, title } = event
   if (status === 'cancelled') return null

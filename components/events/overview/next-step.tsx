@@ -4,7 +4,7 @@ import type { DeskEvent } from '#lib/events/queries'
 import { paths } from '#lib/paths'
 import { expectedOf } from '../guests/expected.ts'
 
-/** What to do once subscribers are invited, and after the event. */
+/** Suggests the organizer's next step, from when subscribers are invited until after the event. */
 export function NextStep({ event, edits, now }: { event: DeskEvent; edits: boolean; now: Date }): ReactNode {
   const { toApprove } = expectedOf(event.parties)
   const isSoon = +event.startsAt - +now < 2 * 3_600_000

@@ -8,7 +8,7 @@ import { paths } from '#lib/paths'
 import type { FormAction } from '../../desk/form-state.ts'
 import { lacksLink } from './event-standing.tsx'
 
-/** Marks the page of a draft as a preview, and stays in view. */
+/** A sticky notice that marks a draft's page as a preview. */
 export function PreviewNotice({
   event,
   past,

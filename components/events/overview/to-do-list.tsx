@@ -20,7 +20,7 @@ const links: Record<ToDo['kind'], (count: number, eventId: string) => [words: st
   'failed-mails': (count) => [`Check ${counted(count, 'failed email')}`, paths.organizeMail()],
 }
 
-/** What waits for an organizer. `children` are the open actions of earlier events. */
+/** The organizers' to-do list. `children` are the open actions of earlier events. */
 export function ToDoList({
   problems,
   toDos,
@@ -29,7 +29,7 @@ export function ToDoList({
 }: {
   problems: readonly Problem[]
   toDos: readonly ToDo[]
-  /** How many links wait for the library. */
+  /** How many suggestions for the library await review. */
   suggestions: number
   children: ReactNode
 }): ReactNode {

@@ -19,7 +19,7 @@ const none = (
   </span>
 )
 
-/** The numbers of past events. It names no person. `children` is the pager. */
+/** Attendance statistics of past events, without any names. `children` is the pager. */
 export function TurnoutTable({ events, children }: { events: readonly Turnout[]; children?: ReactNode }): ReactNode {
   if (events.length === 0) return null
   const most = Math.max(1, ...events.map(({ event }) => event.came ?? 0))

@@ -9,7 +9,7 @@ import { type HolderView, neededWords, roleNames, roleWords } from '#lib/events/
 import { paths } from '#lib/paths'
 import type { FormAction } from '../../desk/form-state.ts'
 
-/** Who does what at an event, and whom it still needs. Read-only without actions. */
+/** Who has which role at an event, and which roles are still open. Read-only if `actions` is null. */
 export function EventRoles({
   eventId,
   people,
@@ -127,7 +127,7 @@ function Remove({
   fields: Record<string, string>
   name: string
   duty: HolderView['role']
-  /** Whether they only claimed it. */
+  /** Whether the person claimed the role and still awaits approval. */
   waits?: boolean
 }): ReactNode {
   const { one } = roleNames[duty]

@@ -3,7 +3,7 @@ import { type FieldProps, TextInput } from '#components/ui/field.tsx'
 import { eventRoles, wantedFields } from '#lib/events/roles/rules'
 import { roleNames } from '#lib/events/roles/view'
 
-/** How many people an event or a series needs for each role. */
+/** Fields for how many people an event or a series needs in each role. */
 export function RoleFields({
   field,
 }: {

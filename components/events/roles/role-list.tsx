@@ -7,10 +7,10 @@ import { type RoleView, roleNames, roleWords } from '#lib/events/roles/view'
 import { paths } from '#lib/paths'
 import type { FormAction } from '../../desk/form-state.ts'
 
-/** The server actions for a role: claim it, give it back, and choose whether the page names the viewer. */
+/** The server actions for a role: claim it, give it back, and show or hide the viewer's name. */
 export type RoleActs = { claim: FormAction; giveBack: FormAction; showName: FormAction }
 
-/** Who does what at an event, and the roles that it still needs people for. */
+/** The public list of an event's roles: who has them, and which are still open. */
 export function RoleList({
   event,
   roles,
@@ -69,7 +69,7 @@ const fieldsOf = (event: { id: string; slug: string }, { role }: RoleView) => ({
   role,
 })
 
-/** The names of those who do it, or what it means if the event still needs someone. */
+/** The names of the role's holders. If there are none to show, a description of the role. */
 function about({ role, names, open, mine }: RoleView): ReactNode {
   const more = open > 0 ? `${open} more needed.` : ''
   if (names.length > 0)
@@ -96,7 +96,7 @@ function Mine({
   over: boolean
 }): ReactNode {
   const fields = fieldsOf(event, view)
-  // Hosts help without an organizer's answer. They need it to see the guests.
+  // A host can help without an organizer's approval, and needs it only to see the guest list.
   const hosts = view.role === 'host'
   const unaccepted = mine.waits && !hosts
   return (

@@ -5,7 +5,7 @@ import { formatUpcomingDay } from '#lib/date-format'
 import type { WantingView } from '#lib/events/roles/view'
 import { paths } from '#lib/paths'
 
-/** Upcoming events that need people, with links to claim a role. Nothing if there are none. */
+/** Upcoming events with open roles, and links to claim one. Renders nothing if there are none. */
 export function WantedRoles({ events }: { events: readonly WantingView[] }): ReactNode {
   if (events.length === 0) return null
   return (

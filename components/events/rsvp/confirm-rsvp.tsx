@@ -15,7 +15,7 @@ import { freeOf, isFull, seats } from '#lib/events/seats/view'
 import { type EventPageView, modeNames } from '#lib/events/view'
 import type { Draft } from '#lib/http/handler/drafts'
 
-/** What Confirm leads to, with the choices from the RSVP form. */
+/** The text that says what Confirm will do, given the choices from the RSVP form. */
 function confirmWords(event: EventPageView, mode: string | null, plusOnes: number): string {
   if (event.approves) return 'Confirm to finish. We’ll email you once an organizer has approved your RSVP.'
   if (isFull(event))
@@ -52,14 +52,16 @@ function summaryOf({
   ].filter((parts) => parts.every(Boolean))
 }
 
-/** Whether the request has all that the event asks. It may be imported, or the event was edited since. */
+/**
+ * Whether the request has every answer that the event requires. An import or a later edit of the event can leave gaps.
+ */
 function isComplete({ event, name, mode, plusOnes, answers }: RsvpLinkView): boolean {
   const { questions } = event
   if (!name || (event.pools && !mode) || plusOnes > event.plusOnes) return false
   return answers ? judgeAnswers(questions, answerFields(questions, answers)).ok : questions.length === 0
 }
 
-/** Whether the address has an RSVP to which the event allows one more person. */
+/** Whether this email address already has an RSVP that may add another plus-one. */
 function canBringMore({ known, event }: RsvpLinkView): boolean {
   return !event.rsvpsClosed && (known?.rsvp?.plusOnes ?? Number.POSITIVE_INFINITY) < event.plusOnes
 }
@@ -99,9 +101,9 @@ export function ConfirmRsvp(props: Props): ReactNode {
   )
 }
 
-/** A summary of the RSVP form, and Confirm. Its fields are folded unless one needs attention. */
+/** A summary of the RSVP form, with the Confirm button. The fields are collapsed unless one needs attention. */
 function ConfirmForm({ token, link, draft, board, signedInAs }: Props): ReactNode {
-  // Confirm leaves the seats of an existing RSVP as they are.
+  // Confirming doesn't change the seats of an existing RSVP.
   const isNew = !link.known?.rsvp
   const full = isNew && isFull(link.event)
   const losesTopic = Boolean(link.topic) && board?.stage === 'closed'

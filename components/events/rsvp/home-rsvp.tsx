@@ -8,7 +8,7 @@ import { isFull, seatsInvite, seatsTaken } from '#lib/events/seats/view'
 import type { EventPageView } from '#lib/events/view'
 import { openingOf } from '#lib/markdown/plain'
 
-/** The RSVP form on the home page, beside a cup with a dot for each seat. The event’s page shows the answer. */
+/** The RSVP form on the home page, beside a cup with a dot for each seat. Submitting leads to the event’s page. */
 export function HomeRsvp({ event, board }: { event: EventPageView; board: BoardState }): ReactNode {
   return (
     <Card

@@ -15,7 +15,7 @@ import type { InvitationView } from '#lib/events/announcements/view'
 import type { Draft } from '#lib/http/handler/drafts'
 import { paths } from '#lib/paths'
 
-/** Whose invitation this is, and its button. Plain forms, which work without JavaScript. */
+/** Says whom an invitation is for, and shows its RSVP form or status. Works without JavaScript. */
 export function InvitationCard({
   token,
   invitation: { event, forwarded, name, email, state, closed },

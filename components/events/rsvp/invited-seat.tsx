@@ -13,7 +13,7 @@ const words = {
   },
 }
 
-/** Where an RSVP stands, for someone who has only its invitation. */
+/** The status of an RSVP, for a guest who is identified only by their invitation link. */
 export function InvitedSeat({ state }: { state: NonNullable<InvitationView['state']> }): ReactNode {
   return (
     <Notice tone={state === 'going' ? 'success' : 'info'} title={words[state].title}>
@@ -22,7 +22,7 @@ export function InvitedSeat({ state }: { state: NonNullable<InvitationView['stat
   )
 }
 
-/** Makes this browser forget whose seat it saved, and leads to the RSVP form. Works without JavaScript. */
+/** A button that makes this browser forget the saved RSVP, and leads to the RSVP form. Works without JavaScript. */
 export function NotYou({ slug }: { slug: string }): ReactNode {
   return (
     <form method="post" action={paths.api.forgetSeat(slug)} className="inline">

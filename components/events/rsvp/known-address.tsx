@@ -5,9 +5,9 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { RsvpLinkView } from '#lib/events/queries'
 import { paths } from '#lib/paths'
 
-// For someone who filled in the RSVP form with an address that already has a seat, or another name.
+// Components for a guest whose email address already has an RSVP, or is known under a different name.
 
-/** Says whose email address it is, before Confirm. */
+/** A notice above Confirm that says which person the email address belongs to. */
 export function KnownAddress({
   name,
   otherName,
@@ -36,7 +36,7 @@ export function KnownAddress({
   )
 }
 
-/** The RSVP form for a second person. The event's page has none for a browser that is signed in. */
+/** The RSVP form for a second person. It is needed here because the event's page hides its form once signed in. */
 export function OtherAddress({
   link: { known, event, topic },
   open,

@@ -24,8 +24,8 @@ const request = {
 }
 
 /**
- * Cancels an RSVP. Asks first, because the seat goes to the next person at once.
- * @param props.roles - the roles at the event that they give back with it
+ * The button that cancels an RSVP. Asks for confirmation, because the seat goes to the next person at once.
+ * @param props.roles - the event roles that the guest also gives up
  */
 export function LeaveButton({ state, roles }: { state: GuestState; roles: readonly EventRole[] }): ReactNode {
   const { question, text, yes, no } = state === 'going' ? seat : state === 'to-approve' ? request : waitlist

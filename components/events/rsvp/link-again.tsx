@@ -5,7 +5,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { Draft } from '#lib/http/handler/drafts'
 import { paths } from '#lib/paths'
 
-/** For guests who can't find the email with their link. A plain form, which works without JavaScript. */
+/** A form that emails guests their RSVP link again. Works without JavaScript. */
 export function LinkAgain({
   slug,
   draft,
@@ -13,7 +13,7 @@ export function LinkAgain({
 }: {
   slug: string
   draft: Draft | null
-  /** Whether the page already shows their RSVP. */
+  /** Whether the page already shows the guest's RSVP. */
   known: boolean
 }): ReactNode {
   const scope = 'again'

@@ -7,7 +7,7 @@ import type { RsvpLinkView } from '#lib/events/queries'
 import type { Draft } from '#lib/http/handler/drafts'
 import { paths } from '#lib/paths'
 
-/** A form that acts by an RSVP link. */
+/** A form that posts `action` for the RSVP that the link's `token` identifies. */
 export function Action({ token, action, children }: { token: string; action: string; children: ReactNode }): ReactNode {
   return (
     <form method="post" action={paths.api.rsvp(token)} className="grid gap-5">
@@ -60,7 +60,7 @@ export function NameAndTopic({
   )
 }
 
-/** Name and topic as text. People with an account must sign in to change them, since emails get forwarded. */
+/** Shows name and topic read-only. People with an account must sign in to change them, since emails get forwarded. */
 export function SignInToEdit({ link }: { link: RsvpLinkView }): ReactNode {
   const signIn = paths.signIn(paths.board(link.event.slug))
   return (

@@ -3,7 +3,7 @@ import { seatModes } from '#lib/events/schema'
 import { isFull, seatsLeft } from '#lib/events/seats/view'
 import { modeNames, type Pools } from '#lib/events/view'
 
-/** Asks a guest of an event with separate seats how they’ll join. Nothing is chosen at first. */
+/** Radio buttons for in person or online, at an event with separate seats. Neither is preselected. */
 export function ModeChoice({
   pools,
   scope,
@@ -20,7 +20,7 @@ export function ModeChoice({
       <legend className="field-label">How will you join?</legend>
       <div className="mt-2 grid gap-3 @md:grid-cols-2">
         {seatModes.map((mode, at) => {
-          // Errors at the top of the form link to the first one.
+          // The first button gets the plain id, which the error summary links to.
           const id = at === 0 ? `${scope}-mode` : `${scope}-mode-${mode}`
           return (
             <div key={mode} className="checkbox">

@@ -4,7 +4,7 @@ import { freeOf } from '#lib/events/seats/view'
 import type { EventView } from '#lib/events/view'
 import { counted } from '#lib/wording'
 
-/** Asks a guest whom they bring along, if the event allows that. */
+/** Asks a guest how many plus-ones they bring. Renders nothing if the event allows none. */
 export function PartyField({
   most,
   seats,
@@ -12,9 +12,9 @@ export function PartyField({
   chosen,
   errors,
 }: {
-  /** How many people they can bring. */
+  /** The maximum number of plus-ones. */
   most: number
-  /** For a new RSVP: the seats, to say which parties don't fit. */
+  /** For a new RSVP: the event's seats, to mark the group sizes that would go on the waitlist. */
   seats?: Pick<EventView, 'going' | 'capacity' | 'offered' | 'pools'>
   scope?: string
   chosen?: number | string | undefined

@@ -52,7 +52,7 @@ function QuestionField({
   draft: Draft | null
 }): ReactNode {
   const { text, choices, required = false } = question
-  // The refused form may have had this question in another place.
+  // The rejected submission may have had this question at a different position.
   const sentIn = questionSlots.find((each) => hasWording(question, draft?.values[`question${each}`]))
   const field = {
     ...{ scope, name: `answer${slot}`, label: <bdi>{text}</bdi>, optional: !required, required },
@@ -60,7 +60,7 @@ function QuestionField({
     defaultValue: (sentIn && draft?.values[`answer${sentIn}`]) ?? saved?.answer ?? '',
     errors: sentIn && draft?.failure.fields?.[`answer${sentIn}`],
   }
-  // Their answer stays a choice for them, or saving the form would lose it.
+  // Keep the guest's saved answer as an option even if it was removed, or saving the form would lose it.
   const options = saved && !choices.includes(saved.answer) ? [...choices, saved.answer] : choices
   return (
     <>

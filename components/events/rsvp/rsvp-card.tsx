@@ -38,19 +38,19 @@ export type RsvpCardProps = {
     name: string
     acts: MemberActs
     subscribed: boolean
-    /** Leads to the member’s RSVP, if they have one. */
+    /** The URL of the member’s RSVP, if they have one. */
     link: string | null
-    /** The roles that they give back if they cancel it. */
+    /** The roles that the member gives up by canceling the RSVP. */
     roles: readonly EventRole[]
-    /** What they get back if they canceled it. */
+    /** What Undo would restore, if the member canceled their RSVP. */
     undo: UndoView | null
   } | null
   /** The RSVP that a visitor made in this browser, with an invitation. */
   remembered: RememberedSeat | null
   draft: Draft | null
-  /** The draft of the form that emails the link again. */
+  /** The rejected input of the form that resends the RSVP link. */
   againDraft: Draft | null
-  /** The email that was just sent: to confirm, with the link of an RSVP, or to someone for whom a member asked. */
+  /** Which email was just sent: a request to confirm, an RSVP's link, or a request to someone the member signed up. */
   sent: 'request' | 'link' | 'other' | null
   /** Whether the member reached the hourly limit. */
   later: boolean
@@ -58,9 +58,9 @@ export type RsvpCardProps = {
   mailbox: string | null
 }
 
-/** What the card offers this viewer now, and its heading. `isNew` is true if that is a new RSVP. */
+/** The card's heading, and flags for what this viewer can do now. `isNew` is true if they can make a new RSVP. */
 export function rsvpStanding({ event, past, member, remembered }: RsvpCardProps) {
-  // An organizer decides before the waitlist matters.
+  // With approval, being full doesn't matter yet: an organizer decides before anyone goes on the waitlist.
   const full = isFull(event) && !event.approves
   const state = event.mine?.state ?? remembered?.state
   const answered = isExpected(state)
@@ -84,7 +84,7 @@ export function rsvpStanding({ event, past, member, remembered }: RsvpCardProps)
   return { full, undo, upcoming, open, title: title(), isNew: open && !answered && !undo && !event.moderates }
 }
 
-/** The card of an event’s page: its seats, and a way to RSVP or the viewer’s RSVP. */
+/** The RSVP card on an event’s page: the seats, and either the RSVP form or the viewer’s RSVP. */
 export function RsvpCard(props: RsvpCardProps): ReactNode {
   const { event, past } = props
   const { full, undo, upcoming, open, title } = rsvpStanding(props)
@@ -146,7 +146,7 @@ function Answer({
         <InvitedSeat state={remembered.state} />
       </div>
     )
-  // A member's draft has an email address only if they asked for someone else.
+  // A member's rejected input has an email address only if they made the RSVP for someone else.
   if (!member || draft?.values.email) return <RsvpForm event={event} board={board} draft={draft} />
   return (
     <div className="grid gap-4">
@@ -247,7 +247,7 @@ function MemberAnswer({
   )
 }
 
-/** Offers members who canceled what they had, instead of a new RSVP at the end of the waitlist. */
+/** Lets a member who canceled restore their RSVP, instead of making a new one at the end of the waitlist. */
 function Undo({ event, undo, act }: { event: EventPageView; undo: UndoView; act: MemberActs['undo'] }): ReactNode {
   const { text, button } = undoWords(undo)
   return (

@@ -8,7 +8,7 @@ import type { EventPageView } from '#lib/events/view'
 import type { Draft } from '#lib/http/handler/drafts'
 import { paths } from '#lib/paths'
 
-/** RSVP by email. A plain form, which works without JavaScript. */
+/** The RSVP form for visitors, who confirm by email. Works without JavaScript. */
 export function RsvpForm({
   event,
   board,

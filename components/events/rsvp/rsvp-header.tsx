@@ -5,8 +5,8 @@ import type { EventView } from '#lib/events/view'
 import { paths } from '#lib/paths'
 
 /**
- * The event on a guest's own page, small enough that a phone's first screen has room for what the guest came to do. `children`
- * are its date and place.
+ * A compact event header for a guest's personal pages, so that the main action fits on a phone's first screen.
+ * `children` are the event's date and place.
  */
 export function RsvpHeader({
   kicker,

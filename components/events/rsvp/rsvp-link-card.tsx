@@ -31,9 +31,9 @@ export type RsvpLinkCardProps = {
   token: string
   link: RsvpLinkView
   draft: Draft | null
-  /** Tells whether the board still takes topics. */
+  /** Used to check whether the board still accepts topics. */
   board: BoardState
-  /** The last action; null if there was none. */
+  /** The action that the guest just completed, or null. */
   done: string | null
   changing: boolean
   /** The id of the next change, which makes repeated submits idempotent. */
@@ -44,9 +44,9 @@ export type RsvpLinkCardProps = {
   past: boolean
   /** Whether the event is about to start, or running. */
   soon: boolean
-  /** Their personal link to the meeting, once it is about to start. */
+  /** The guest's personal link to the meeting, once it is about to start. */
   joinUrl: string | null
-  /** What their QR code holds, if they have a seat in person. */
+  /** The content of the guest's check-in QR code, if they have an in-person seat. */
   ticket: string | null
 }
 
@@ -90,14 +90,15 @@ function Manage(props: RsvpLinkCardProps): ReactNode {
         <TextLink href={paths.rsvp(token)}>Cancel</TextLink>
       </Action>
     )
-  // Someone who just confirmed or changed something, or is about to arrive, need not be asked.
+  // Don't ask "Still coming?" right after the guest confirmed or changed something, or shortly before the start.
   const asksStillComing = link.asksStillComing && done === null && !props.soon
   const leave = (
     <Action token={token} action="cancel">
       <LeaveButton state={link.state} roles={link.roles} />
     </Action>
   )
-  // The email about an offer asks to accept or decline. Someone who only wants to switch can stay where they are instead.
+  // A waitlisted guest with a seat offer gets the decline button beside Accept, as the email says. A guest who only
+  // wants to switch seats doesn't, since they can keep their current seat.
   const declines = link.state === 'offered'
   const pool = link.event.pools?.[link.event.mine?.mode ?? 'in-person'] ?? link.event
   const isSaved = done !== null && ['save', 'change', 'party', 'answer', 'plus-one'].includes(done)
@@ -142,7 +143,7 @@ function Manage(props: RsvpLinkCardProps): ReactNode {
           slug={link.event.slug}
           board={props.board}
           wide
-          // The button above comes first.
+          // A button above is the primary one.
           {...((asksStillComing || joinUrl || link.event.mine?.offeredUntil) && { variant: 'secondary' })}
         />
       )}
@@ -169,7 +170,7 @@ function Manage(props: RsvpLinkCardProps): ReactNode {
   )
 }
 
-/** A seat that is held for someone on the waitlist, until the deadline. */
+/** The form to accept a seat that is held for a waitlisted guest until a deadline. */
 function Offer({
   token,
   event: { mine, timeZone },
@@ -192,11 +193,11 @@ function Offer({
   )
 }
 
-/** What guests can change about their RSVP, in one form, so that no choice is lost when another is saved. */
+/** All editable RSVP details in one form, so that saving one doesn't discard changes to another. */
 function Choices({ token, link, draft }: RsvpLinkCardProps): ReactNode {
   const { plusOnes, questions, mine } = link.event
   const along = mine?.plusOnes ?? 0
-  // They keep the guests that they have, even if the organizer lowers the limit.
+  // A guest keeps their plus-ones, even if the organizer lowers the limit.
   const most = Math.max(plusOnes, along)
   if (most === 0 && questions.length === 0 && !link.speaks) return null
   const named = draft?.values.named
@@ -229,7 +230,7 @@ function Undo({ token, link: { undo, state } }: RsvpLinkCardProps): ReactNode {
   )
 }
 
-/** The code that a host scans at the door with any phone camera. */
+/** The QR code that a host scans at the door with any phone camera. */
 function DoorCode({ address }: { address: string }): ReactNode {
   return (
     <section aria-labelledby="door-code" className="ticket-stub grid justify-items-center gap-2 text-center">

@@ -11,7 +11,7 @@ export function seatAct(event: EventPageView): string {
   return event.approves ? 'Ask for a seat' : isFull(event) ? 'Join the waitlist' : 'Save my seat'
 }
 
-/** What an event asks of each new guest. Often that is nothing. */
+/** The fields that an event adds to a new RSVP: in person or online, plus-ones, and questions. Often there are none. */
 export function SeatFields({ event, draft }: { event: EventPageView; draft: Draft | null }): ReactNode {
   const errors = draft?.failure.fields
   return (

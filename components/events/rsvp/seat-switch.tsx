@@ -6,8 +6,8 @@ import { type EventPageView, modeLabel } from '#lib/events/view'
 import { paths } from '#lib/paths'
 
 /**
- * How a guest joins an event with separate seats, and a button to switch. If the other seats are taken, it leads to their
- * waitlist instead, and the guest keeps what they have.
+ * Says whether a guest joins in person or online, with a button to switch. If the other kind of seat is full, the
+ * button joins its waitlist instead, and a seated guest keeps their seat meanwhile.
  */
 export function SeatSwitch({ token, event }: { token: string; event: EventPageView }): ReactNode {
   const { mine, pools } = event

@@ -5,7 +5,9 @@ import type { EventRole } from '#lib/events/roles/rules'
 import { doingWords } from '#lib/events/roles/view'
 import { paths } from '#lib/paths'
 
-/** Asks a guest the day before the event. Nothing happens without a press of a button, since email programs open links. */
+/**
+ * Asks "Still coming?" the day before the event. Answering takes a button press, since email clients prefetch links.
+ */
 export function StillComing({
   token,
   roles,

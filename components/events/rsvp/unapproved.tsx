@@ -7,7 +7,7 @@ export function Unapproved(): ReactNode {
   return <Notice title="We got your RSVP.">An organizer still has to approve it. We’ll email you.</Notice>
 }
 
-/** Tells a guest that an organizer ended their RSVP. */
+/** Tells a guest that an organizer declined or canceled their RSVP. */
 export function TurnedAway({ state }: { state: GuestState }): ReactNode {
   return <Notice title={`An organizer ${state === 'declined' ? 'declined' : 'canceled'} your RSVP.`} />
 }

@@ -10,9 +10,9 @@ const fillZone = `addEventListener('submit', ({ target }) => {
   if (field) field.value = Intl.DateTimeFormat().resolvedOptions().timeZone
 }, true)`
 
-/** Inline, so that it also works for a guest who is faster than the page’s scripts. */
+/** Fills in `ZoneField` on submit. It is inline, so it also works before the page’s other scripts have loaded. */
 export function ZoneScript({ nonce }: { nonce: string }): ReactNode {
-  // Browsers hide the nonce from hydration.
+  // Browsers hide the nonce attribute, which would cause a hydration warning.
   return (
     <script nonce={nonce} suppressHydrationWarning>
       {fillZone}

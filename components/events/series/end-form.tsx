@@ -11,7 +11,7 @@ import { useForm } from '../../desk/use-form.ts'
 
 const scope = 'end'
 
-/** Ends a series. Its button first shows which events that cancels, and who gets an email. */
+/** The form that ends a series. The first submit previews which events are canceled, and who gets an email. */
 export function EndForm({ who, action, seriesId }: { who: string; action: FormAction; seriesId: string }): ReactNode {
   const { state, failure, submit, field } = useForm(action, { scope })
   const { confirmation } = state

@@ -6,7 +6,7 @@ import type { SeriesDate } from '#lib/events/series/view'
 import { counted } from '#lib/wording'
 import type { FormAction } from '../../desk/form-state.ts'
 
-/** Publishes the drafts of a series at once. Nothing if there are none. */
+/** A notice with a button that publishes all drafts of a series. Renders nothing if there are none. */
 export function SeriesDrafts({
   seriesId,
   dates,

@@ -18,7 +18,7 @@ import { useForm } from '../../desk/use-form.ts'
 import { eventFormValues } from '../edit/form-fields.ts'
 import type { SeriesAction } from './series-values.ts'
 
-/** The form of a series. Its button first shows the dates and what else saving does, and saves once they have been seen. */
+/** The form for a series. The first submit previews the dates and other effects, and the second saves. */
 export function SeriesForm({
   who,
   action,
@@ -27,7 +27,7 @@ export function SeriesForm({
   zones,
   button,
 }: {
-  /** The id of the signed-in person, whose unsaved changes are kept. */
+  /** The signed-in person's id, under which the unsaved draft is stored. */
   who: string
   action: SeriesAction
   values: FormValues

@@ -5,10 +5,10 @@ import { mostAhead } from '#lib/events/series/rules'
 import type { FormValues } from '../../desk/form-state.ts'
 import type { Fields } from '../edit/form-fields.ts'
 
-/** The names of the fields below. */
+/** The names of the fields in `SeriesOptions`. */
 export const seriesOptionNames = ['inviteDays', 'until', 'ahead', 'publishes']
 
-/** How a series adds and announces its events. */
+/** Fields for how a series creates and announces its events. */
 export function SeriesOptions({ fields: { field } }: { fields: Fields }): ReactNode {
   return (
     <>
@@ -40,7 +40,7 @@ export function SeriesOptions({ fields: { field } }: { fields: Fields }): ReactN
   )
 }
 
-/** What a series does about invitations, for a summary. */
+/** A short summary of when the series invites subscribers. */
 export function inviteWords({ inviteDays }: FormValues): string {
   return inviteDays?.trim()
     ? `Invites subscribers ${inviteDays} ${inviteDays === '1' ? 'day' : 'days'} before`

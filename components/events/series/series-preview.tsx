@@ -6,14 +6,14 @@ import { settingWords } from '#lib/events/series/rules-settings'
 import { planMark, type SeriesPlan } from '#lib/events/series/view'
 import { withAnd } from '#lib/wording'
 
-/** What saving a series will do: its next dates, and what changes for events that are there already. */
+/** Previews what saving a series will do: its next dates, and the changes to its existing events. */
 export function SeriesPreview({
   plan,
   again,
   children,
 }: {
   plan: SeriesPlan
-  /** Whether an earlier preview no longer fits what was typed. */
+  /** Whether this replaces an earlier preview that is out of date. */
   again: boolean
   children?: ReactNode
 }): ReactNode {
@@ -67,12 +67,12 @@ export function SeriesPreview({
 
 const spelledOut = (count: number, one: string, more: string) => (count === 1 ? one : `${count} ${more}`)
 
-/** What happens to events that are there already, a sentence for each effect. */
+/** One sentence for each effect on the existing events. */
 function effects({ changed, removed, kept, emails, confirmation }: SeriesPlan): string[] {
   const sent =
     emails > 0 ? ` We’ll send ${spelledOut(emails, 'one email', 'emails')} about it.` : ' No one gets an email.'
   return [
-    // With invited people, the number of emails depends on the choices below.
+    // If people were invited, the number of emails depends on the form's checkboxes, so it is left out.
     changed > 0 && `${spelledOut(changed, 'One event changes', 'events change')}.${confirmation.invited ? '' : sent}`,
     removed > 0 && `${spelledOut(removed, 'One event without RSVPs goes', 'events without RSVPs go')} away.`,
     kept > 0 &&

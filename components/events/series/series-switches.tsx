@@ -4,7 +4,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { RegularView } from '#lib/events/queries'
 import type { FormAction } from '../../desk/form-state.ts'
 
-/** The series of the community, each with a button that counts the member in for all its events, or no longer. */
+/** Lists the community's series, each with a button that turns the member's automatic RSVPs on or off. */
 export function SeriesSwitches({ series, action }: { series: readonly RegularView[]; action: FormAction }): ReactNode {
   return (
     <ul className="grid gap-8">

@@ -8,25 +8,24 @@ import type { EventView } from '#lib/events/view'
 import type { FormState, FormValues } from '../../desk/form-state.ts'
 import { copyValues, fieldWords, newValues, sharedValues } from '../edit/event-values.ts'
 
-/** What a series’ form shows: as other forms, or what saving would do, to confirm it. */
+/** The state of the series form. `plan` previews what saving would do, for the organizer to confirm. */
 export type SeriesState = FormState & { plan?: SeriesPlan | null }
 
-/** The action behind a series’ form. */
 export type SeriesAction = (before: SeriesState, form: FormData) => Promise<SeriesState>
 
-/** How a new series adds and announces its events. */
+/** Defaults for how a new series creates and announces its events. */
 export const seriesDefaults: FormValues = { ahead: '3', publishes: 'true', inviteDays: '14' }
 
-/** Whether the form of a new event asks for a series. */
+/** Whether the new-event form is set to repeat, which creates a series. */
 export const isRepeating = ({ repeats: chosen = 'never' }: FormValues): boolean => chosen !== 'never'
 
-/** The pattern in such a form. Its date gives the weekday, and the week of the month. */
+/** The repeat pattern chosen in the new-event form. Its date determines the weekday and the week of the month. */
 export function patternFrom({ repeats: chosen, date = '' }: FormValues): Pick<Pattern, 'repeat' | 'weekday'> {
   const monthly = patternAt(date)
   return { ...monthly, repeat: repeats.find((one) => one === chosen) ?? monthly.repeat }
 }
 
-/** The first values of a series’ form: the series as it is saved. */
+/** The initial form values for a saved series. */
 export function seriesValues(series: DeskSeries): FormValues {
   const { repeat, weekday, until } = patternOf(series.rule)
   return {
@@ -42,8 +41,7 @@ export function seriesValues(series: DeskSeries): FormValues {
 }
 
 /**
- * The first values of a new series’ form: those of the event that it repeats, or what is often the same as at the latest
- * event.
+ * The initial form values for a new series: copied from the `repeated` event, or else defaults from the latest event.
  */
 export function newSeriesValues(
   given: { timeZone: string; today: string; last: EventView | null },
@@ -61,7 +59,7 @@ export function newSeriesValues(
   }
 }
 
-/** The names of the form’s fields within a sentence. */
+/** Each field's name as used within a sentence, for messages about edit conflicts. */
 export const seriesWords = {
   ...fieldWords,
   repeat: 'rhythm',
