@@ -31,10 +31,13 @@ function summaryOf(offers: readonly MissingItem[]): string {
   return withAnd(counts.filter(([count]) => count > 0).map(([count, kind]) => counted(count, kind)))
 }
 
-/** A longer list starts folded, since editors may have left it out on purpose. */
+/** A longer list starts collapsed, since editors may have left its items out on purpose. */
 const mostUnfolded = 4
 
-/** What the board has and the saved notes lack. A press types it into the editor. Rows stay, so that nothing moves or loses focus. */
+/**
+ * Lists the board's items that the saved notes lack, with buttons that insert them into the editor. Added rows stay, so
+ * that nothing moves or loses focus.
+ */
 export function BoardOffers({ offers, typed }: { offers: readonly MissingItem[]; typed: FormValues }): ReactNode {
   const [markdown, setMarkdown] = useState(typed.markdown ?? '')
   const place = useFormData<HTMLDivElement>(typed, (data) => setMarkdown(String(data.get('markdown'))))
@@ -108,7 +111,7 @@ function AddButton({
   ...rest
 }: {
   label: string
-  /** For screen readers. */
+  /** The item's text, which screen readers get after the label. */
   of?: string
   isAdded: boolean
   variant: 'secondary' | 'quiet'

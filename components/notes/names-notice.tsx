@@ -8,7 +8,7 @@ import { withAnd } from '#lib/wording'
 import type { FormValues } from '../desk/form-state.ts'
 import { useFormData } from './use-form-data.ts'
 
-/** Under the Chatham House Rule, lists the names in the notes and in the descriptions of their photos. */
+/** Under the Chatham House Rule, warns about participants' names in the notes and in the photos' alt texts. */
 export function NamesNotice({
   record,
   typed,
@@ -16,7 +16,7 @@ export function NamesNotice({
 }: {
   record: BoardRecord
   typed: FormValues
-  /** Called with whether the form has the rule checked. */
+  /** Called with whether the Chatham House Rule checkbox is checked. */
   onRule: (applies: boolean) => void
 }): ReactNode {
   const applies = typed.chathamHouseWas === undefined ? record.chathamHouse : typed.chathamHouse === 'on'

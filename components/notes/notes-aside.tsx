@@ -31,7 +31,7 @@ function NextTime({ next: { slug, startsAt, timeZone } }: { next: NextBoard }): 
   )
 }
 
-/** Beside the notes: their event, where its hour went, and the next event. */
+/** The sidebar of the notes: event details, the time spent on each topic, and the next event. */
 export function NotesAside({
   event,
   extras,

@@ -14,7 +14,7 @@ import type { TextHistory } from '#lib/site/versions/view'
 import type { FormAction } from '../desk/form-state.ts'
 import type { TextFormAction } from '../editor/text-state.ts'
 
-/** The notes of an event for editing. */
+/** The editor for an event's notes, or a notice if they aren't started yet or can't be edited. */
 export function NotesDesk({
   who,
   desk,
@@ -25,7 +25,7 @@ export function NotesDesk({
   thanks = null,
   isOver = true,
 }: {
-  /** The id of the signed-in person, for the draft. */
+  /** The signed-in person's id, under which the unsaved draft is stored. */
   who: string
   desk: DeskNotes
   history: TextHistory
@@ -33,7 +33,7 @@ export function NotesDesk({
   write: TextFormAction
   begin: FormAction
   thanks?: ThanksDue | null
-  /** Whether the event has ended. The email waits for that. */
+  /** Whether the event has ended. The notes are not emailed before that. */
   isOver?: boolean
 }): ReactNode {
   const { event, notes, board, missing, mayPublish } = desk
@@ -53,7 +53,7 @@ export function NotesDesk({
   )
 }
 
-/** For editors who can no longer save. They can still copy what they had typed. */
+/** The notice for editors who can't save because the notes are published. They can still copy their unsaved text. */
 function Published({ unsaved }: { unsaved: string | undefined }): ReactNode {
   return (
     <div className="grid gap-6">

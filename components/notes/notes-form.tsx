@@ -27,7 +27,10 @@ function cameHint({ extras }: NonNullable<DeskNotes['notes']>, came: number | nu
   return came !== null && extras.came === null ? `If it’s empty, we use our own count: ${came}.` : undefined
 }
 
-/** The form of the notes. Do not use the revision as its `key`: without JavaScript, React could not match the server’s answer to it. */
+/**
+ * The form for an event's notes. Don't use the revision as its `key`: without JavaScript, React could not match the
+ * action's result to the form.
+ */
 export function NotesForm({
   who,
   action,
@@ -41,7 +44,7 @@ export function NotesForm({
   mayPublish,
   children,
 }: {
-  /** The id of the signed-in person, for the draft. */
+  /** The signed-in person's id, under which the unsaved draft is stored. */
   who: string
   action: TextFormAction
   eventId: string
@@ -49,11 +52,11 @@ export function NotesForm({
   board: DeskNotes['board']
   missing: DeskNotes['missing']
   history: TextHistory
-  /** How many people came, as far as we know. */
+  /** The attendance that the site counted, or null. */
   came: number | null
   record: BoardRecord | null
   mayPublish: boolean
-  /** What publishing does, below the buttons. */
+  /** Text below the buttons that says what publishing does. */
   children?: ReactNode
 }): ReactNode {
   const { state, submit, field, typed } = useForm(action, {

@@ -18,10 +18,10 @@ export function NotesRequestForm({
   mailbox,
 }: {
   slug: string
-  /** A member's own address. */
+  /** The signed-in member's email address, to prefill the field. */
   email: string | undefined
   draft: Draft | null
-  /** The form was just sent. */
+  /** Whether the form was just submitted. */
   sent: boolean
   /** The URL of the local mailbox; null in production. */
   mailbox: string | null

@@ -26,7 +26,7 @@ type Text = { tree: Root; known: KnownLinks }
 
 const rootOf = (children: Element[]): Root => ({ type: 'root', children })
 
-/** The shift that makes a text's highest headings h2. */
+/** How many levels to shift a text's headings so that the top level becomes h2. */
 const shiftOf = (tree: Root) => 2 - topHeading(tree)
 
 /** The text of notes: takeaways first, then a card for each topic. With `next`, topics from a board can be proposed again. */
@@ -148,7 +148,8 @@ function Entries({ entries }: { entries: readonly KnownLink[] }): ReactNode {
   return (
     <ul aria-label="In our library" className="notes-entries">
       {entries.map(({ item, href, said }, at) => {
-        // The link as it was typed may lead to a part of the item. The month of a single mention is that of these notes.
+        // Keep an internal link as typed, since it may point to a section of the item. The date of the last mention is
+        // hidden: for a single mention, it is the date of these notes.
         const isOurs = href.startsWith('/')
         return (
           <EntryRow

@@ -17,7 +17,7 @@ export function notesValues({ markdown, revision, extras }: NonNullable<DeskNote
 
 const words = { recordingUrl: 'link to the recording', slidesUrl: 'link to the slides', came: 'number who came' }
 
-/** Joins the form of notes with what someone else has saved. */
+/** Merges the submitted notes form with what another editor saved in the meantime. */
 export function notesConflict(typed: FormValues, saved: FormValues): Conflict {
   return conflictIn(words, typed, saved)
 }

@@ -10,10 +10,10 @@ import { paths } from '#lib/paths'
 import type { FormAction } from '../desk/form-state.ts'
 import { useForm } from '../desk/use-form.ts'
 
-/** A longer list starts folded. */
+/** A list with more actions than this starts collapsed. */
 const fewActions = 3
 
-/** Open actions from earlier events. With `checkOff`, each has a button. */
+/** Open action items from earlier events. If `checkOff` is given, each has a Done button. */
 export function OpenActions({
   actions,
   checkOff,
@@ -42,7 +42,8 @@ export function OpenActions({
 
 function ActionForm({ action, checkOff }: { action: OpenAction; checkOff: FormAction }): ReactNode {
   const { failure, submit, typed } = useForm(checkOff)
-  // Without JavaScript the list renders anew, and React may give this form the result of another row. So compare the text.
+  // Without JavaScript, the list is rendered again and React may give this form another row's result, so compare the
+  // text.
   const done = typed.done === 'true' && typed.text === action.text
   const label = done ? 'Undo' : 'Done'
   return (

@@ -11,7 +11,7 @@ import { pictureTypes, useUpload } from '../editor/use-upload.ts'
 
 type Photo = { url: string; alt: string }
 
-/** The photos of an event. The form submits them as Markdown, which people without JavaScript edit themselves. */
+/** The field for an event's photos. It submits them as Markdown, which people without JavaScript edit directly. */
 export function PhotosField({
   text,
   scope,

@@ -7,7 +7,10 @@ import type { FormValues } from '../desk/form-state.ts'
 import { chathamHouseBox, notesHiddenBox } from '../site/board-boxes.ts'
 import { useFormData } from './use-form-data.ts'
 
-/** The event's privacy: who reads the board's own notes, and the Chatham House Rule. `typed` has the form's values. */
+/**
+ * Checkboxes for the board's privacy: who can read its notes, and the Chatham House Rule. `typed` has the form's
+ * values.
+ */
 export function RecordFields({
   scope,
   record,

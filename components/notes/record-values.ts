@@ -2,8 +2,9 @@ import type { Privacy } from '#lib/board/model/state'
 import type { FormValues } from '../desk/form-state.ts'
 
 /**
- * The settings of the board that this save changes. Only those that differ from what the form was opened with, since a moderator
- * may have changed the others meanwhile. A draft leaves the board's notes as they are, because that choice is preselected.
+ * The board's privacy settings that this save changes: only those that differ from the form's initial values, since a
+ * moderator may have changed the others meanwhile. Saving a draft never changes `notesHidden`, because that checkbox is
+ * preselected.
  */
 export function privacyChanged(values: FormValues, isPublic: boolean): Partial<Privacy> {
   const names = isPublic ? (['notesHidden', 'chathamHouse'] as const) : (['chathamHouse'] as const)

@@ -1,7 +1,7 @@
 import { type RefObject, useEffect, useEffectEvent, useRef } from 'react'
 import type { FormValues } from '../desk/form-state.ts'
 
-/** Calls `take` with the data of the form around the returned element, at first and after each change. */
+/** Returns a ref for an element inside a form. Calls `onChange` with the form's data on mount and after each change. */
 export function useFormData<E extends Element>(typed: FormValues, take: (data: FormData) => void): RefObject<E | null> {
   const inside = useRef<E>(null)
   const read = useEffectEvent((form: HTMLFormElement) => take(new FormData(form)))
@@ -9,7 +9,7 @@ export function useFormData<E extends Element>(typed: FormValues, take: (data: F
     const form = inside.current?.closest('form')
     if (!form) return
     const onInput = () => read(form)
-    // An answer of the server can replace the values without an input event.
+    // A server response can replace the values without an input event.
     if (typed) onInput()
     form.addEventListener('input', onInput)
     return () => form.removeEventListener('input', onInput)
