@@ -3,7 +3,7 @@ import { ActionForm } from '#components/desk/action-form.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { FormAction } from '../desk/form-state.ts'
 
-/** Lets other members find this person by name in the search, or no longer. */
+/** A button that toggles whether other members can find this person by name in the search. */
 export function FindableSwitch({ findable, action }: { findable: boolean; action: FormAction }): ReactNode {
   return (
     <ActionForm

@@ -2,7 +2,9 @@ import type { ReactNode } from 'react'
 import { Notice } from '#components/ui/notice.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 
-/** Says that a link was sent. `children` says what it does. Must be the same for every email address. */
+/**
+ * Says that a link was emailed. `children` says what the link does. The text must be the same for every email address.
+ */
 export function MailSent({
   mailbox,
   again,

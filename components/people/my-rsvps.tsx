@@ -21,7 +21,7 @@ type Rsvp = {
 const ownNames = { ...stateNames, going: 'You’re going', 'to-approve': 'Waiting for approval' }
 const toneOf = (state: RsvpState) => (state === 'going' ? 'yes' : 'quiet')
 
-/** A person’s RSVPs to upcoming events: their `own` in the settings, or as seen by organizers. */
+/** A person’s RSVPs to upcoming events. `own` is true in their own settings, and false on the organizers' page. */
 export function MyRsvps({ rsvps, own }: { rsvps: readonly Rsvp[]; own: boolean }): ReactNode {
   if (rsvps.length === 0) return <NothingYet own={own} />
   return (

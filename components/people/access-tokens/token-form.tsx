@@ -8,7 +8,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { type FormState, untouched } from '../../desk/form-state.ts'
 import { useForm } from '../../desk/use-form.ts'
 
-/** `token` is the new access token, which is shown this once. */
+/** `token` is the new access token, which is shown only once. */
 export type TokenState = FormState & { token: string | null }
 
 /** Makes an access token and shows it. */

@@ -11,7 +11,7 @@ type Link = {
   oldEmail: string | null
 }
 
-/** The page that the old or the new email address gets a link to, to confirm a change. */
+/** The page that confirms a change of email address. Both the old and the new address get a link to it. */
 export function AddressLink({ link, token }: { link: Link; token: string }): ReactNode {
   const { title, lead } = wordsOf(link)
   return (

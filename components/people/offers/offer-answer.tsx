@@ -8,7 +8,7 @@ import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import type { FormAction } from '../../desk/form-state.ts'
 import { useForm } from '../../desk/use-form.ts'
 
-/** Emails the person who made an offer. */
+/** The form that emails an answer to the person who made an offer. */
 export function OfferAnswer({
   who,
   action,
@@ -16,7 +16,7 @@ export function OfferAnswer({
   seen,
   replyTo,
 }: {
-  /** The id of the signed-in organizer, for the draft. */
+  /** The signed-in organizer's id, under which the unsaved draft is stored. */
   who: string
   action: FormAction
   id: string

@@ -8,7 +8,7 @@ import type { OfferState } from '#lib/people/offers/view'
 import type { FormAction } from '../../desk/form-state.ts'
 import { useForm } from '../../desk/use-form.ts'
 
-/** Names the event that an offer is planned for. */
+/** The form that selects the event that an offer is planned for. */
 export function OfferEventForm({
   id,
   state,
@@ -21,7 +21,7 @@ export function OfferEventForm({
   state: OfferState
   /** Whether the offer is to give a talk. */
   speaks: boolean
-  /** The id of the event; empty for none. */
+  /** The id of the selected event, or an empty string for none. */
   chosen: string
   events: readonly { id: string; label: string }[]
   action: FormAction
@@ -30,7 +30,7 @@ export function OfferEventForm({
     scope: 'plan',
     defaults: ({ values }) => ({ eventId: chosen, ...values }),
   })
-  // After a refusal it stays, also if someone else has moved the offer.
+  // After an error, the form stays to show it, even if someone else has changed the offer's state.
   if (state !== 'planned' && !failure) return null
   return (
     <form action={submit} className="mt-6 grid max-w-[28rem] gap-4">

@@ -48,7 +48,7 @@ export function OfferFilter({
   )
 }
 
-/** Finds rooms by what an event needs. */
+/** Filters offered rooms by size, month and step-free access. */
 function RoomFilter({ wish: { state, people, month, stepFree }, now }: { wish: OfferWish; now: Date }): ReactNode {
   return (
     <search>

@@ -8,7 +8,7 @@ import type { Draft } from '#lib/http/handler/drafts'
 import { paths } from '#lib/paths'
 import { formFor, type OfferField, type OfferKind } from '#lib/people/offers/view-forms'
 
-/** The form for an offer. A plain form, which works without JavaScript. */
+/** The form to offer help, a talk or a room. Works without JavaScript. */
 export function OfferForm({
   kind,
   side,
@@ -17,16 +17,16 @@ export function OfferForm({
   own,
 }: {
   kind: OfferKind
-  /** For someone who asks for a talk. */
+  /** "learn" if the person asks for a talk instead of offering one. */
   side: 'learn' | undefined
-  /** Fills in the topic of a talk. */
+  /** Prefills the topic of a talk. */
   topic: string | undefined
   draft: Draft | null
   /** The signed-in member, whose email address needs no confirmation. */
   own: { name: string; email: string } | null
 }): ReactNode {
   const { fields, button } = formFor(kind, { side })
-  // The draft may be from another kind of offer.
+  // Ignore rejected input that came from the form for another kind of offer.
   const kept = draft?.values.kind === kind ? draft : null
   const tie = (name: string) => ({
     scope: 'offer',

@@ -2,7 +2,9 @@ import type { ReactNode } from 'react'
 import { DeskTime } from '#components/desk/desk-time.tsx'
 import type { OfferMessage } from '#lib/people/offers/view'
 
-/** Emails or notes about an offer, each with its author. `children` adds something to each, such as a button. */
+/**
+ * Emails or notes about an offer, each with its author. `children` renders extra content for each, such as a button.
+ */
 export function OfferMessages({
   messages,
   zone,

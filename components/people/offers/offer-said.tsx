@@ -17,7 +17,7 @@ export function OfferSaid({ kind, answers }: { kind: OfferKind; answers: Record<
   )
 }
 
-/** What someone offers or asks for: "Offer to speak". */
+/** The label for a kind of offer, such as "Offer to speak". */
 export function OfferNoun({ kind, answers }: { kind: OfferKind; answers: Record<string, string> }): ReactNode {
   return <span className="block first-letter:uppercase">{formFor(kind, answers).noun}</span>
 }

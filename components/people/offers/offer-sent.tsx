@@ -4,7 +4,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import { paths } from '#lib/paths'
 import type { OfferKind } from '#lib/people/offers/view-forms'
 
-/** Shown after a visitor’s offer, whose email address must be confirmed. Must be the same for every email address. */
+/** Asks a visitor to confirm their offer by email. The text must be the same for every email address. */
 export function OfferSent({
   kind,
   side,
@@ -21,7 +21,7 @@ export function OfferSent({
   )
 }
 
-/** Shown after a member’s offer, which organizers already see. */
+/** Thanks a member for their offer. It needs no confirmation, so organizers already see it. */
 export function OfferKept(): ReactNode {
   return (
     <Notice tone="success" title="Thank you. The organizers have it.">

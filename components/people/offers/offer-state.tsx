@@ -31,7 +31,9 @@ export function OfferStates({ id, state, action }: { id: string; state: OfferSta
 
 const next: Partial<Record<OfferState, OfferState>> = { new: 'talking', talking: 'planned', planned: 'done' }
 
-/** Moves an offer in the list to its next state. `shown` are the filters of the list, which stay. */
+/**
+ * A button that moves a listed offer to its next state. `shown` holds the list's filters, which the action preserves.
+ */
 export function NextState({
   offer: { id, name, state },
   shown,

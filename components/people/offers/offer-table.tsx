@@ -17,7 +17,7 @@ export function OfferTable({
   caption: string
   offers: readonly ListedOffer[]
   zone: string
-  /** The button that moves an offer on. */
+  /** Renders the button that moves an offer to its next state. */
   next: (offer: ListedOffer) => ReactNode
 }): ReactNode {
   return (

@@ -7,7 +7,7 @@ import { paths } from '#lib/paths'
 import type { MatchedTalk, TalkMatch } from '#lib/people/offers/view'
 import type { FormAction } from '../../desk/form-state.ts'
 
-/** People who want to learn, next to those who can explain. One click writes to both. */
+/** Pairs of a person who wants to learn a topic and one who can explain it, each with a button that emails both. */
 export function TalkMatches({
   matches,
   fields,
@@ -15,7 +15,7 @@ export function TalkMatches({
   action,
 }: {
   matches: readonly TalkMatch[]
-  /** What the page adds to the form. */
+  /** Extra hidden fields for each form. */
   fields: Record<string, string>
   zone: string
   action: FormAction

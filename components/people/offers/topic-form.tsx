@@ -21,7 +21,7 @@ const places = {
   },
 }
 
-/** Publishes a topic that someone wants to learn about, or a planned talk, or withdraws it. */
+/** The form to publish or unpublish a requested topic or a planned talk. */
 export function TopicForm({
   id,
   kind,
@@ -32,10 +32,10 @@ export function TopicForm({
 }: {
   id: string
   kind: keyof typeof places
-  /** Whether it can be published now. After a refusal, the form stays anyway. */
+  /** Whether the topic can be published now. If not, the form shows only after an error. */
   isOpen: boolean
   topic: string
-  /** The topic as published; null if it is not. */
+  /** The published text of the topic, or null if it is unpublished. */
   published: string | null
   action: FormAction
 }): ReactNode {

@@ -4,7 +4,7 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 
-/** Topics that people would like to hear about, without names, and the way to add one. */
+/** Topics that people would like to hear about, without names, and a link to request one. */
 export function WantedTalks({ topics }: { topics: readonly string[] }): ReactNode {
   return (
     <Section title="Talks people want">

@@ -13,14 +13,14 @@ import type { FormAction } from '../../desk/form-state.ts'
 import { useForm } from '../../desk/use-form.ts'
 import { mailtoLink } from '../../ui/mail-halves.ts'
 
-/** A report with the organizers’ note. */
+/** A code of conduct report, with a form for the organizers’ note. */
 export function ReportCard({
   who,
   report,
   zone,
   save,
 }: {
-  /** The id of the signed-in organizer, for the draft. */
+  /** The signed-in organizer's id, under which the unsaved draft is stored. */
   who: string
   report: ReportView
   zone: string

@@ -7,7 +7,7 @@ import type { Failure } from '#lib/result'
 
 type Draft = { values: Record<string, string>; failure: Failure } | null
 
-/** Reports an incident to the organizers. Name and email address are optional. Works without JavaScript. */
+/** The form to report an incident to the organizers. It can be sent anonymously. Works without JavaScript. */
 export function ReportForm({ draft }: { draft: Draft }): ReactNode {
   const field = (name: string) => ({
     scope: 'report',
