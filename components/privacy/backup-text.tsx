@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { keptBackups } from '#lib/privacy/rules-retention'
 
-/** What the privacy page says about backups. `daily` if the site makes one every day. */
+/** The privacy page's text about backups. `daily` is true if the site makes one every day. */
 export function BackupText({ daily }: { daily: boolean }): ReactNode {
   return (
     <>

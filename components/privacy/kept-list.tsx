@@ -3,7 +3,7 @@ import { Table } from '#components/ui/table.tsx'
 import { inWords, type Kept } from '#lib/privacy/rules-retention'
 import type { KnownCookie } from '#lib/privacy/view'
 
-/** What is deleted automatically, and when. Uses the same table as the deletion itself. */
+/** The table of what is deleted automatically, and when. Its rows are the same rules that the deletion uses. */
 export function KeptList({ kept }: { kept: readonly Kept[] }): ReactNode {
   return (
     <Table
@@ -25,7 +25,7 @@ export function KeptList({ kept }: { kept: readonly Kept[] }): ReactNode {
   )
 }
 
-/** All cookies by name. */
+/** The table of the site's cookies, with purpose and lifetime. */
 export function CookieList({ cookies }: { cookies: readonly KnownCookie[] }): ReactNode {
   return (
     <Table

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 
-/** Running text, in the same style as the site's own texts. */
+/** Styles its children as body text, like the site's Markdown texts. */
 export function Prose({ children }: { children: ReactNode }): ReactNode {
   return <div className="prose-quorum">{children}</div>
 }
