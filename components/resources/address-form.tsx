@@ -41,7 +41,7 @@ export function AddressForm({
   )
 }
 
-/** What came of looking up a URL. Nothing if its page was read. */
+/** The result of looking up a URL. Renders nothing if the URL is new and its page could be read. */
 export function LookUpNotice({ found }: { found: LookUp }): ReactNode {
   if (found.is === 'in-library')
     return (

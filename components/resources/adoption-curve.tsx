@@ -6,7 +6,10 @@ import { paths } from '#lib/paths'
 import { type CurveStage, curveStages, stageOrder, type TagItem } from '#lib/resources/tags/view'
 import { cx } from '../ui/cx.ts'
 
-/** The bell over one stage, in a box of 100 by 100. A stage is one standard deviation wide, and the third ends at the top. */
+/**
+ * SVG points for one stage's part of the bell curve, in a 100 by 100 box. A stage is one standard deviation wide, and
+ * the third ends at the peak.
+ */
 function bellOver(stage: number): string {
   const points = Array.from({ length: 11 }, (_, step) => {
     const deviations = stage - 3 + step / 10
@@ -15,7 +18,7 @@ function bellOver(stage: number): string {
   return points.join(' ')
 }
 
-/** One stage's part of the bell, stretched to its box. `upright` turns it, so that the curve runs down the page. */
+/** One stage's part of the bell curve, stretched to its box. `upright` rotates it, so that it runs down the page. */
 function Slice({ at, upright = false, className }: { at: number; upright?: boolean; className: string }): ReactNode {
   const line = bellOver(at)
   return (
@@ -28,7 +31,7 @@ function Slice({ at, upright = false, className }: { at: number; upright?: boole
   )
 }
 
-/** The curve with all placed tags as links, and the same as a table. */
+/** The adoption curve with a link for each tag that has a stage, and the same data as a table. */
 export function AdoptionCurve({ tags }: { tags: readonly TagItem[] }): ReactNode {
   const placed = stageOrder.map((stage) => ({ stage, here: tags.filter((tag) => tag.stage === stage) }))
   return (
@@ -74,7 +77,7 @@ export function AdoptionCurve({ tags }: { tags: readonly TagItem[] }): ReactNode
   )
 }
 
-/** A small curve with one stage filled in, and its name. */
+/** A small adoption curve that highlights and names one stage. */
 export function CurvePlace({ stage }: { stage: CurveStage | null }): ReactNode {
   if (!stage) return <p className="text-muted">Unknown. We haven’t placed it yet.</p>
   return (

@@ -10,7 +10,7 @@ const kindNames = { topic: 'Topic', notes: 'Notes', page: 'Page', event: 'Event'
 /** A date such as `2026-04-09`, in words. */
 export const dayInWords = (day: string): string => formatDay(new Date(`${day}T12:00:00Z`), 'UTC')
 
-/** The places that link to the page at `path`, with links to older and newer ones. Nothing if there are none. */
+/** The backlinks to the page at `path`, with links to older and newer ones. Renders nothing if there are none. */
 export function BacklinkSection({
   title = 'Linked from',
   backlinks: { items, page, hasOlder },
@@ -35,7 +35,7 @@ export function BacklinkSection({
   )
 }
 
-/** Topics, notes, pages and events, each with its date and what was said there. */
+/** Lists linking topics, notes, pages and events, each with its date and an excerpt. */
 export function PlaceList({ places }: { places: readonly Backlink[] }): ReactNode {
   return (
     <ul className="card entry-rows max-w-[43.5rem]">

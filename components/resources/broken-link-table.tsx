@@ -12,7 +12,7 @@ const places = {
   site: { name: 'Site text', editor: paths.organizeSettings },
 }
 
-/** Links that lead nowhere, each with a link to the editor of its text. */
+/** Broken links, each with a link to edit the text that contains it. */
 export function BrokenLinkTable({ links }: { links: readonly BrokenLink[] }): ReactNode {
   const rows = links.map(({ name, kind, id, title }) => ({
     key: `${kind} ${id} ${name}`,

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import type { Contents } from '#lib/resources/view-entry'
 
-/** The table of contents: next to the text on wide screens, otherwise folded above it. Works without JavaScript. */
+/** The table of contents: beside the text on wide screens, otherwise collapsed above it. Works without JavaScript. */
 export function EntryContents({ contents }: { contents: Contents }): ReactNode {
   if (contents.length < 2) return null
   return (

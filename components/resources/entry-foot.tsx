@@ -4,7 +4,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import type { EntrySource, EntryView } from '#lib/resources/view-entry'
 
-/** The sources of an entry. */
+/** The "Based on" line that cites a library entry's sources. */
 export function EntrySources({ sources }: { sources: readonly EntrySource[] }): ReactNode {
   if (sources.length === 0) return null
   return (

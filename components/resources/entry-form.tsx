@@ -17,7 +17,7 @@ import { type TextFormAction, textValues } from '../editor/text-state.ts'
 
 const scope = 'entry'
 
-/** The form for a new entry or an edit. Keeps its values after an error or a preview. */
+/** The form to create or edit a library entry. Keeps its values after an error or a preview. */
 export function EntryForm({
   who,
   action,
@@ -25,7 +25,7 @@ export function EntryForm({
   history,
   status,
 }: {
-  /** The id of the signed-in organizer, for the draft. */
+  /** The signed-in organizer's id, under which the unsaved draft is stored. */
   who: string
   action: TextFormAction
   values: FormValues

@@ -4,7 +4,7 @@ import { Markdown } from '#components/ui/markdown.tsx'
 
 type Heading = 'h2' | 'h3' | 'h4'
 
-/** A heading with a link to itself. */
+/** Creates a heading component that has an anchor link to itself. */
 function anchored(Tag: Heading) {
   return function AnchoredHeading({ id, children }: ComponentProps<Heading>): ReactNode {
     if (!id?.startsWith('s-')) return <Tag id={id}>{children}</Tag>

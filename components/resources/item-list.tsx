@@ -5,10 +5,10 @@ import { formatMonth } from '#lib/date-format'
 import { minutesToRead } from '#lib/resources/view-entry'
 import { itemKindName, itemPath, type LibraryItem } from '#lib/resources/view-library'
 
-/** The name of the site that a URL leads to. */
+/** A URL's hostname without "www.". Undefined if the URL is invalid. */
 export const siteOf = (url: string): string | undefined => URL.parse(url)?.hostname.replace(/^www\./, '')
 
-/** Resources and pages. A title leads to the item's page here, and the name of its site leads straight there. */
+/** A list of resources and pages. Each title links to the item's library page, and its hostname to the external URL. */
 export function ItemList({ items }: { items: readonly LibraryItem[] }): ReactNode {
   return (
     <ul className="card entry-rows">
@@ -28,10 +28,10 @@ export function ItemList({ items }: { items: readonly LibraryItem[] }): ReactNod
   )
 }
 
-/** An item's line of facts. `url` replaces its own, for a link to one of its parts. */
+/** An item's metadata line: type, author, year and so on. `url` overrides the item's URL, to link to a part of it. */
 export function ItemFacts({ item, url = item.url }: { item: LibraryItem; url?: string | null }): ReactNode {
   const length = item.page && `${minutesToRead(item.page.words)} min`
-  // The marks keep a right-to-left name from reordering its neighbors.
+  // Unicode isolates keep a right-to-left name from reordering the text around it.
   const author = item.author && `\u2068${item.author}\u2069`
   return (
     <>

@@ -16,7 +16,7 @@ import type { Filter } from '#lib/search/queries'
 
 type Props = {
   wish: LibraryWish
-  /** The order if the wish names none. */
+  /** The sort order if the URL specifies none. */
   usualSort: LibrarySort
   choices: LibraryChoices
   href: (wish: LibraryWish) => string
@@ -25,8 +25,8 @@ type Props = {
 const discussedLabel = 'Discussed at our events'
 
 /**
- * The search, the types and the other filters of a library list. Links and a plain form, each of which keeps the others.
- * Inside of `.library`, the other filters stand beside the list on wide screens; otherwise they are folded.
+ * The search field and filters of a library list. Changing one preserves the others. Inside `.library`, the extra
+ * filters are a sidebar on wide screens; otherwise they are collapsed.
  */
 export function LibraryFilter({
   library,
@@ -40,7 +40,7 @@ export function LibraryFilter({
   const unsearched = href({ ...wish, q: undefined })
   return (
     <>
-      {/* A new address resets the field, which is uncontrolled. */}
+      {/* The key resets the uncontrolled search field when the URL changes. */}
       <div key={href(wish)} className="min-w-0">
         <ListFilter
           label="Search the library"
@@ -93,7 +93,7 @@ function ActiveFilters({ wish, choices, href }: Props): ReactNode {
 function MoreFilters({ wish, usualSort, choices, href }: Props): ReactNode {
   const { sort = usualSort } = wish
   const tag = wish.tag && tagSlug(wish.tag)
-  // A tag's count is that of the whole library.
+  // Tag counts cover the whole library, so hide them while another filter is active.
   const showsCounts = !isFiltered({ ...wish, tag: undefined })
   /** A chip that sets a filter, or removes it if it is set. */
   const toggle = (name: keyof LibraryWish, value: unknown, current: boolean, label: string, count?: number) => (

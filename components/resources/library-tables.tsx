@@ -6,7 +6,7 @@ import { paths } from '#lib/paths'
 import { type DeadLink, linkProblems } from '#lib/resources/link-check/view'
 import { itemKindName, type LibraryItem } from '#lib/resources/view-library'
 
-/** Resources and pages, including drafts. A title leads to the editor. */
+/** The organizers' table of resources and pages, including drafts. Each title links to the editor. */
 export function ItemTable({ items }: { items: readonly LibraryItem[] }): ReactNode {
   return (
     <Table

@@ -47,7 +47,7 @@ const words = {
   sources: 'list of sources',
 }
 
-/** Joins the form of a resource or entry with what someone else has saved. */
+/** Merges a submitted resource or entry form with what another editor saved in the meantime. */
 export function libraryConflict(typed: FormValues, saved: FormValues): Conflict {
   return conflictIn(words, typed, saved)
 }

@@ -6,7 +6,7 @@ import { paths } from '#lib/paths'
 import { type DeskResource, resourceKinds } from '#lib/resources/view'
 import type { FormAction } from '../desk/form-state.ts'
 
-/** The resources that the one with `id` can be merged into. */
+/** Lists the resources that resource `id` can be merged into, each with a Merge button. */
 export function MergeChoices({
   id,
   others,

@@ -5,7 +5,7 @@ import { formatUpcomingDay } from '#lib/date-format'
 import { paths } from '#lib/paths'
 import { asTopic, type NextBoard } from '#lib/resources/mentions/view'
 
-/** Leads to the board of the next event, with a topic filled in. Without such an event, offers to hear of the next one. */
+/** Links to the next event's board, with the topic prefilled. If there is no next event, links to the mailing list. */
 export function ProposeLink({
   title,
   next,

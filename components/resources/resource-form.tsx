@@ -14,7 +14,9 @@ import { useForm } from '../desk/use-form.ts'
 
 const scope = 'resource'
 
-/** The form for a new resource, a suggestion or an edit. An answer with `existing` links to the resource with that slug. */
+/**
+ * The form to add, suggest or edit a resource. If the action returns a slug as `existing`, it links to that resource.
+ */
 export function ResourceForm({
   who,
   action,
@@ -22,7 +24,7 @@ export function ResourceForm({
   button,
   isSuggestion = false,
 }: {
-  /** The id of the signed-in person, for the draft. */
+  /** The signed-in person's id, under which the unsaved draft is stored. */
   who: string
   action: FormAction
   values: FormValues
@@ -33,7 +35,7 @@ export function ResourceForm({
     scope,
     defaults: (result) => ({ ...values, ...result.values }),
   })
-  // The unsaved text for one link must not show up in the form for another.
+  // Drafts of new resources are stored by URL, so that one link's draft doesn't show up in the form for another.
   const subject = (values.id === 'new' && values.url) || values.id
   return (
     <form action={submit} className="grid max-w-[46rem] gap-6">

@@ -64,7 +64,7 @@ export function OwnSuggestions({ suggestions }: { suggestions: readonly Suggesti
   )
 }
 
-/** Suggestions of members or imports, with all that approving them would publish. */
+/** Suggestions from members or imports, each showing everything that approving it would publish. */
 export function SuggestionList({
   suggestions,
   approve,

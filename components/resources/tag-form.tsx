@@ -12,7 +12,7 @@ import { useForm } from '../desk/use-form.ts'
 
 const scope = 'tag'
 
-/** The form for a tag's definition and its place on the curve. `who` is the organizer's id, for the draft. */
+/** The form for a tag's definition and adoption stage. The unsaved draft is stored under `who`, the organizer's id. */
 export function TagForm({ who, action, values }: { who: string; action: FormAction; values: FormValues }): ReactNode {
   const { state, failure, submit, field, typed } = useForm(action, {
     scope,

@@ -6,7 +6,7 @@ export function tagValues({ key, definition, source, stage, revision }: TagView)
   return { tag: key, definition, source: source ?? '', stage: stage ?? '', revision: String(revision) }
 }
 
-/** Joins the form of a tag with what someone else has saved. */
+/** Merges a submitted tag form with what another editor saved in the meantime. */
 export function tagConflict(typed: FormValues, saved: FormValues): Conflict {
   return conflictIn({ definition: 'definition', source: 'source', stage: 'place' }, typed, saved, (name, value) => {
     if (name !== 'stage') return null
