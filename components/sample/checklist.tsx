@@ -25,7 +25,7 @@ const steps = [
   { key: 'email', title: 'Send a test email', hint: 'Make sure invitations will arrive.', href: paths.organizeMail() },
 ] as const
 
-/** The first steps of a new community. */
+/** The setup checklist for a new community. */
 export function Checklist({ done, hide }: { done: FirstSteps; hide: FormAction }): ReactNode {
   return (
     <Card as="section" aria-labelledby="first-steps" className="mb-10">

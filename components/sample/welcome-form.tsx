@@ -17,7 +17,7 @@ const scope = 'welcome'
 const watchNothing = () => () => undefined
 const browserZone = () => currentZoneName(Intl.DateTimeFormat().resolvedOptions().timeZone)
 
-/** What a new community needs. With a `backupFolder`, it replaces the sample. */
+/** The setup form for a new community. With a `backupFolder`, it warns that the sample community will be replaced. */
 export function WelcomeForm({
   action,
   name,
@@ -36,7 +36,8 @@ export function WelcomeForm({
     scope,
     defaults: ({ values }) => ({ name, timeZone, ...values }),
   })
-  // React resets a form after its action, which would drop the chosen logo if another field is refused.
+  // Submits manually: React resets a form after its action, which would drop the chosen logo if another field is
+  // invalid.
   const submitAndKeep = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault()
     const form = new FormData(event.currentTarget)
