@@ -17,7 +17,7 @@ const swatches = {
   Purple: '#7e22ce',
 }
 
-/** The community's color: swatches, the browser's picker for any other, and a preview. */
+/** The field for the community's accent color: preset swatches, the browser's color picker, and a preview. */
 export function AccentField({
   defaultValue = defaultAccent,
   ...field
@@ -55,7 +55,7 @@ export function AccentField({
               className="input h-10 min-h-0 w-14 cursor-pointer p-1"
             />
           </div>
-          {/* Any `data-theme` makes tokens.css work out the colors anew. */}
+          {/* Any `data-theme` attribute makes tokens.css recompute the colors for this element. */}
           <div
             aria-hidden="true"
             data-theme="inherit"

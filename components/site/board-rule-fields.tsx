@@ -12,7 +12,7 @@ export const admissionWords: Record<Admission, string> = {
   rsvps: 'Only people with an RSVP',
 }
 
-/** The settings of a board. Most moderators need only the first three. `values` are strings, as in form data. */
+/** Fields for a board's settings. Most moderators need only the first three. `values` are strings, as in form data. */
 export function BoardRuleFields({
   field,
   values,

@@ -5,7 +5,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import type { SiteView } from '#lib/site/view'
 
-/** Who is behind an event: the names from the site’s settings with their faces, or else the community with its logo. */
+/** The "Hosted by" line: the hosts from the site’s settings with their avatars, or else the community with its logo. */
 export function HostedBy({ site, faces }: { site: SiteView; faces: boolean }): ReactNode {
   const names = faces ? site.hosts.split(/,? and |[,&]/).filter((name) => name.trim()) : []
   return (

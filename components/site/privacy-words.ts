@@ -1,6 +1,6 @@
 import type { Privacy } from '#lib/board/model/state'
 
-/** What an event's page, its board and its published notes say about its privacy. Empty if nothing is private. */
+/** The privacy rows shown on an event's page, board and published notes. Empty if nothing is private. */
 export function privacyFacts({ chathamHouse, notesHidden }: Privacy): { label: string; value: string }[] {
   return [
     ...(chathamHouse ? [{ label: 'Rule', value: 'Chatham House: share what was said, but not who said it.' }] : []),
@@ -8,7 +8,7 @@ export function privacyFacts({ chathamHouse, notesHidden }: Privacy): { label: s
   ]
 }
 
-/** What the form of a copy says about the privacy that it keeps. Null if nothing is private. */
+/** A sentence that says which privacy settings a copied event inherits. Null if nothing is private. */
 export function keptPrivacy({ chathamHouse, notesHidden }: Privacy): string | null {
   const kept = [chathamHouse && 'the Chatham House Rule', notesHidden && 'private notes on the board'].filter(Boolean)
   return kept.length > 0 ? `The copy keeps ${kept.join(' and ')}. You can change that in its board’s settings.` : null

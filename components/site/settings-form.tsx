@@ -45,14 +45,14 @@ const policyTexts: Text[] = [
   { name: 'imprint', label: 'Imprint', hint: 'Name and postal address, if your country requires them.' },
 ]
 
-/** The site’s settings, without the logo. Keeps its values when it is refused. */
+/** The form for the site’s settings, except the logo. Keeps its values after an error. */
 export function SettingsForm({
   who,
   action,
   values,
   zones,
 }: {
-  /** The id of the signed-in organizer, for the draft. */
+  /** The signed-in organizer's id, under which the unsaved draft is stored. */
   who: string
   action: FormAction
   values: FormValues

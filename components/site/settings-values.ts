@@ -40,7 +40,7 @@ const words: Record<string, string> = {
   ...Object.fromEntries(boardBoxes.map(({ name, label }) => [name, `choice “${label}”`])),
 }
 
-/** Joins the form with what someone else has saved. */
+/** Merges the submitted settings form with what another organizer saved in the meantime. */
 export function settingsConflict(typed: FormValues, saved: FormValues): Conflict {
   return conflictIn(words, typed, saved, (name, value) => {
     if (name === 'hourCycle') return hourCycleWords[value as HourCycle]
