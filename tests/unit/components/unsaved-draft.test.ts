@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 
-it('stands in every form of Organize that takes running text, so that a link or a reload loses none', () => {
+it('is in every form with a server action and a text area, so that navigating or reloading loses no text', () => {
   const files = globSync('components/**/*.tsx').filter((file) => {
     const source = readFileSync(file, 'utf8')
     return source.includes('useForm(') && source.includes('<TextArea')
