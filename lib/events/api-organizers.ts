@@ -118,20 +118,17 @@ export const listEventGuests = operation({
         z.strictObject({
           personId: z.uuid(),
           name: z.string(),
-          /** Null for the event's moderators: only organizers see it. */
-          email: z.string().nullable(),
+          email: z.string().nullable().describe('Null unless you are an organizer.'),
           status: z.enum(['going', 'waitlisted', 'cancelled']),
           state: z.enum(rsvpStates),
-          /** How they join, if the event has separate seats. */
-          mode: z.enum(seatModes).nullable(),
-          /** The other of these, if they have a seat and wait to switch. */
-          wanted: z.enum(seatModes).nullable(),
+          mode: z.enum(seatModes).nullable().describe('How the guest attends, if the event has separate seats.'),
+          wanted: z.enum(seatModes).nullable().describe('The mode that a guest with a seat is waiting to switch to.'),
           plusOnes: count,
           answers: z.array(z.strictObject({ question: z.string(), answer: z.string() })),
-          /** Whether an organizer still has to approve them. Their status is `waitlisted` until then. */
-          awaitsApproval: z.boolean(),
-          /** Until when they can accept the seat that they wait for. */
-          offeredUntil: z.iso.datetime().nullable(),
+          awaitsApproval: z
+            .boolean()
+            .describe('Whether an organizer still has to approve the guest. Until then, the status is `waitlisted`.'),
+          offeredUntil: z.iso.datetime().nullable().describe('The deadline for accepting an offered seat.'),
         }),
       ),
     }),

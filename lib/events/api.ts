@@ -4,7 +4,8 @@ import { slugParams } from '../slugs.ts'
 import { linkToken } from '../text.ts'
 import { feedbackBody } from './feedback/schema.ts'
 import { eventListQuery, eventModes, linkAgainBody, rsvpActionBody, rsvpBody } from './schema.ts'
-import { eachSetting, pick, publicSettings, settingGroups } from './schema-settings.ts'
+import { eachSetting, settingGroups } from './schema-settings.ts'
+import { eventView } from './schema-view.ts'
 import { repeats, weekdays } from './series/rules.ts'
 import { ownSettingNames } from './series/rules-settings.ts'
 import {
@@ -15,46 +16,8 @@ import {
   seriesPreviewBody,
   seriesStatusBody,
 } from './series/schema.ts'
-import type { EventView } from './view.ts'
 
 const count = z.int().min(0)
-
-const pool = z.strictObject({ capacity: count.nullable(), going: count, waiting: count, offered: count })
-
-const event = z.strictObject({
-  id: z.uuid(),
-  slug: z.string(),
-  title: z.string(),
-  status: z.enum(['draft', 'published', 'cancelled']),
-  mode: z.enum(eventModes),
-  startsAt: z.iso.datetime(),
-  endsAt: z.iso.datetime(),
-  /** When it is over: at `endsAt`, or when its board was closed, if that was between start and end. */
-  overAt: z.iso.datetime(),
-  timeZone: z.string(),
-  hasTime: z.boolean(),
-  place: z.string().nullable(),
-  /** All seats. */
-  capacity: count.nullable(),
-  going: count,
-  waiting: count,
-  /** Seats that are held for people on the waitlist, who can accept them. */
-  offered: count,
-  /** The same for guests in person and online, if the event separates them. */
-  pools: z.strictObject({ 'in-person': pool, online: pool }).nullable(),
-  /** How many people came to a past event, if they were counted. */
-  came: count.nullable(),
-  ...pick(eachSetting('answer'), publicSettings),
-  /** When RSVPs close; null if they stay open until the end. */
-  rsvpsUntil: z.iso.datetime().nullable(),
-  hasNotes: z.boolean(),
-  sequence: count,
-  links: z.array(z.strictObject({ label: z.string(), url: z.string() })),
-  /** The cover picture. `url` is a path on this site, `alt` says what the picture shows. */
-  cover: z.strictObject({ url: z.string(), alt: z.string(), width: count, height: count }).nullable(),
-  /** What the cover is drawn from if none was uploaded. `/covers/{id}` is a published event’s cover of either kind. */
-  generatedCover: z.strictObject({ accent: z.string().nullable(), seed: count }),
-}) satisfies z.ZodType<EventView>
 
 export const listEvents = operation({
   method: 'GET',
@@ -64,7 +27,7 @@ export const listEvents = operation({
   summary:
     'Lists published events, latest first, up to 1,000 per request. Organizers also get drafts. For the next page, pass `next` as `cursor`.',
   query: eventListQuery,
-  answers: { 200: z.strictObject({ events: z.array(event), next: z.string().optional() }) },
+  answers: { 200: z.strictObject({ events: z.array(eventView), next: z.string().optional() }) },
 })
 
 export const readEvent = operation({
@@ -74,7 +37,7 @@ export const readEvent = operation({
   byToken: true,
   summary: 'Returns one event, with the same fields as in the list.',
   params: slugParams,
-  answers: { 200: event },
+  answers: { 200: eventView },
   refusals: { 404: ['no-such-event'] },
 })
 
@@ -181,7 +144,6 @@ const seriesDate = z.strictObject({
   date: z.string(),
   startsAt: time,
   timeZone: z.string(),
-  /** Null if the date is skipped. */
   event: z
     .strictObject({
       id: z.uuid(),
@@ -195,9 +157,12 @@ const seriesDate = z.strictObject({
       unannounced: z.boolean(),
       invitesAt: time.nullable(),
     })
-    .nullable(),
-  /** The event that a skipped date keeps until it is restored. */
-  skippedEvent: z.strictObject({ id: z.uuid(), title: z.string() }).nullable(),
+    .nullable()
+    .describe('Null if the date is skipped.'),
+  skippedEvent: z
+    .strictObject({ id: z.uuid(), title: z.string() })
+    .nullable()
+    .describe('The hidden event of a skipped date, which returns when the date is restored.'),
 })
 
 const writtenSeries = z.strictObject({
@@ -233,8 +198,10 @@ const seriesPlan = z.strictObject({
     changes: z.array(z.string()),
     effects: z.array(z.string()),
     readers: z.string().nullable(),
-    /** People who were invited and haven’t answered, with the first 100 names. `emails` leaves them out. */
-    invited: z.strictObject({ count, names: z.array(z.string()) }).nullable(),
+    invited: z
+      .strictObject({ count, names: z.array(z.string()) })
+      .nullable()
+      .describe('Invited people who haven’t answered, with the first 100 names. `emails` doesn’t count them.'),
     place: z.strictObject({ from: z.string(), to: z.string() }).nullable(),
   }),
   newStarts: z.array(z.strictObject({ startsAt: z.array(time), forGuests: z.string() })),

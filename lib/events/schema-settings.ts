@@ -152,7 +152,6 @@ export type AnsweredSettings = { [Name in SettingName]: z.output<Definitions[Nam
 type PublicName = {
   [Name in SettingName]: Definitions[Name]['visibility'] extends 'public' ? Name : never
 }[SettingName]
-export type PublicSettings = Pick<EventSettings, PublicName>
 export const publicSettings = settingNames.filter((name) => eventSettings[name].visibility === 'public') as PublicName[]
 
 /** An object with a value for each setting. */

@@ -41,10 +41,8 @@ export const answers = {
 
 /** How someone wants to join. */
 export const seatWish = {
-  /** Only counts if the event has separate seats. Without it, in person. */
-  mode: optional(seatMode),
-  /** How many people come along, up to the event's limit. */
-  plusOnes: optional(plusOnes),
+  mode: optional(seatMode).describe('Ignored unless the event has separate seats. Defaults to in person.'),
+  plusOnes: optional(plusOnes).describe('How many people the guest brings, up to the event’s limit.'),
 }
 
 /** An RSVP with an email address, from a form or as JSON. */
@@ -54,8 +52,7 @@ export const rsvpBody = z.object({
   topic: optional(label('The topic', 140)),
   ...seatWish,
   ...answers,
-  /** Whether they want emails about future events, from when the RSVP is confirmed. */
-  subscribe: choice,
+  subscribe: choice.describe('Whether to subscribe to future events once the RSVP is confirmed.'),
 })
 
 /** A request for the link of an RSVP. */
@@ -65,55 +62,49 @@ export const linkAgainBody = z.object({ email: emailAddress })
 export const rsvpActionBody = z.discriminatedUnion('action', [
   z.object({
     action: z.literal('confirm'),
-    /** Only counts if the address has no name yet. */
-    name: label('Your name', 60).optional(),
-    /** If the address already has an RSVP, adds one person to it. */
-    asPlusOne: choice,
+    name: label('Your name', 60).optional().describe('Ignored if the email address already has a name.'),
+    asPlusOne: choice.describe('If the email address already has an RSVP, adds a plus-one to it.'),
     topic: optional(label('The topic', 140)),
-    /** Without it, the choice from the RSVP form counts, as for `subscribe`. */
-    mode: optional(seatMode),
+    mode: optional(seatMode).describe('Defaults to the choice in the RSVP form.'),
     plusOnes: optional(plusOnes),
     ...answers,
-    /** Without it, the choice from the RSVP form counts. */
-    subscribe: choice,
-    /** Whether the event's page may show the guest's name. */
-    named: choice,
-    /** The browser’s time zone, for times in emails. */
-    timeZone: optional(timeZone).catch(undefined),
+    subscribe: choice.describe('Whether to subscribe to future events. Defaults to the choice in the RSVP form.'),
+    named: choice.describe('Whether the event’s page may show the guest’s name.'),
+    timeZone: optional(timeZone).catch(undefined).describe('The guest’s time zone, for times in emails.'),
   }),
   z.object({
     action: z.literal('change'),
-    /** Made with the form, so that a topic that is sent twice is created once. */
-    id: optional(id),
+    id: optional(id).describe('An id for the topic, made by the client, so that a retry creates no duplicate.'),
     name: label('Your name', 60).optional(),
     topic: optional(label('The topic', 140)),
     named: choice,
   }),
   z.object({ action: z.literal('cancel') }),
-  /** Answers "Still coming?" with yes. */
-  z.object({ action: z.literal('keep') }),
+  z.object({ action: z.literal('keep') }).describe('Answers “Still coming?” with yes.'),
   z.object({ action: z.literal('undo') }),
-  /** Replaces their answers to the event's questions. */
-  z.object({ action: z.literal('answer'), ...answers }),
-  /** Accepts the seats that are offered to someone on the waitlist. */
-  z.object({ action: z.literal('accept') }),
-  /** Changes how many people come along. */
-  z.object({ action: z.literal('party'), plusOnes }),
-  /** Saves the choices of the RSVP page at once: all answers, and the rest if it’s there. */
-  z.object({ action: z.literal('save'), plusOnes: optional(plusOnes), ...answers, named: choice }),
-  /**
-   * Moves to a seat in person or online, or stays there. With `wait`, joins the waitlist if there is none; the guest keeps
-   * their seat until then.
-   */
-  z.object({
-    action: z.literal('switch'),
-    mode: seatMode,
-    wait: z.union([z.boolean(), z.stringbool()]).default(false),
-  }),
-  /** Carries a topic of their own over from an earlier board. `id` as in `change`. */
-  z.object({ action: z.literal('bring'), id: optional(id), boardId: id, topicId: id }),
-  /** Drops such a topic. */
-  z.object({ action: z.literal('let-go'), boardId: id, topicId: id }),
+  z
+    .object({ action: z.literal('answer'), ...answers })
+    .describe('Replaces the guest’s answers to the event’s questions.'),
+  z.object({ action: z.literal('accept') }).describe('Accepts the seats offered to a guest on the waitlist.'),
+  z.object({ action: z.literal('party'), plusOnes }).describe('Changes the number of plus-ones.'),
+  z
+    .object({ action: z.literal('save'), plusOnes: optional(plusOnes), ...answers, named: choice })
+    .describe('Replaces all answers, and saves `plusOnes` and `named` if they are sent.'),
+  z
+    .object({
+      action: z.literal('switch'),
+      mode: seatMode,
+      wait: z.union([z.boolean(), z.stringbool()]).default(false),
+    })
+    .describe(
+      'Switches to a seat in person or online, or stays there. If none is free, `wait` joins that waitlist, and the guest keeps their current seat meanwhile.',
+    ),
+  z
+    .object({ action: z.literal('bring'), id: optional(id), boardId: id, topicId: id })
+    .describe('Carries over one of the guest’s topics from an earlier board. `id` works as in `change`.'),
+  z
+    .object({ action: z.literal('let-go'), boardId: id, topicId: id })
+    .describe('Drops one of the guest’s topics from an earlier board, instead of carrying it over.'),
 ])
 export type RsvpAction = z.output<typeof rsvpActionBody>
 

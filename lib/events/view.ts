@@ -1,53 +1,17 @@
 import type { Root } from 'hast'
+import type { z } from 'zod'
 import { excerptOf } from '../markdown/excerpt.ts'
-import type { PictureView } from '../site/pictures/view.ts'
 import type { RsvpState } from './guests/rules.ts'
-import type { GeneratedCover } from './pictures/view.ts'
 import type { Answer, Question } from './rules-questions.ts'
 import type { EventMode, SeatMode } from './schema.ts'
-import type { PublicSettings } from './schema-settings.ts'
-
-/**
- * Seats in person or online, how many are taken, how many people are on their waitlist, and how many seats are held for some of
- * these.
- */
-export type PoolView = { capacity: number | null; going: number; waiting: number; offered: number }
-export type Pools = Readonly<Record<SeatMode, PoolView>>
+import type { eventView } from './schema-view.ts'
 
 /** An event as the API and pages show it. Times are ISO strings in UTC. Plus-ones count in all numbers. */
-export type EventView = PublicSettings & {
-  id: string
-  slug: string
-  title: string
-  status: 'draft' | 'published' | 'cancelled'
-  mode: EventMode
-  startsAt: string
-  /** The planned end. */
-  endsAt: string
-  /** When it is over: at its end, or when its board was closed, if that was between start and end. */
-  overAt: string
-  timeZone: string
-  /** False for a past event whose time is unknown. */
-  hasTime: boolean
-  place: string | null
-  capacity: number | null
-  going: number
-  waiting: number
-  /** Seats that are offered to people on the waitlist, and held for them. */
-  offered: number
-  /** The same for guests in person and online; null if the event does not separate them. */
-  pools: Pools | null
-  /** How many people came to a past event; null if no one counted them. */
-  came: number | null
-  /** When RSVPs close; null if they stay open until the end. */
-  rsvpsUntil: string | null
-  hasNotes: boolean
-  sequence: number
-  links: { label: string; url: string }[]
-  /** The uploaded cover. Without one, the event shows its generated cover. */
-  cover: PictureView | null
-  generatedCover: GeneratedCover
-}
+export type EventView = z.output<typeof eventView>
+
+/** The seat counts of an event that has separate seats in person and online. */
+export type Pools = NonNullable<EventView['pools']>
+export type PoolView = Pools[SeatMode]
 
 export const eventsPerPage = 20
 

@@ -20,17 +20,19 @@ export const readAnnouncement = operation({
   answers: {
     200: z.discriminatedUnion('state', [
       z.strictObject({ state: z.literal('open'), recipients: count, sendsAt: z.iso.datetime().optional(), ...preview }),
-      /** `mailed` grows until `finished`. */
-      z.strictObject({
-        state: z.literal('sent'),
-        at: z.iso.datetime(),
-        mailed: count,
-        finished: z.boolean(),
-        late: count,
-        ...preview,
-      }),
-      /** It can't be sent, because the event is a draft, canceled or over. */
-      z.strictObject({ state: z.literal('closed'), reason: z.string(), ...preview }),
+      z
+        .strictObject({
+          state: z.literal('sent'),
+          at: z.iso.datetime(),
+          mailed: count,
+          finished: z.boolean(),
+          late: count,
+          ...preview,
+        })
+        .describe('The announcement was sent. `mailed` keeps growing until `finished` is true.'),
+      z
+        .strictObject({ state: z.literal('closed'), reason: z.string(), ...preview })
+        .describe('The announcement can’t be sent, because the event is a draft, canceled or over.'),
     ]),
   },
   refusals: { 403: ['organizers-only'], 404: ['no-such-event'] },

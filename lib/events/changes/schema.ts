@@ -3,19 +3,21 @@ import { choice, optional, prose } from '../../text.ts'
 
 /** Who an organizer tells of a change. */
 export const emailChoices = {
-  /** True unless set. People who get or lose a seat are emailed in any case. */
-  emailGuests: choice,
-  /** Whether people who were invited and have not answered hear of a new time or place, or a cancellation. False unless set. */
-  emailInvited: choice,
+  emailGuests: choice.describe(
+    'Whether to email the guests. Defaults to true. People who get or lose a seat are always emailed.',
+  ),
+  emailInvited: choice.describe(
+    'Whether to email invited people who haven’t answered about a new time or place, or a cancellation. Defaults to false.',
+  ),
 }
 
 /** What an organizer decides when they confirm a change. */
 export const choiceFields = {
   ...emailChoices,
-  /** Goes into the emails, except those to people who were only invited. */
-  note: optional(prose('The note', 1000)),
-  /** Whether a new `place` only renames the old one, so that it keeps directions, door code and photo. False unless set. */
-  samePlace: choice,
+  note: optional(prose('The note', 1000)).describe('A note for the emails. People who were only invited don’t get it.'),
+  samePlace: choice.describe(
+    'Whether a new `place` only renames the old one, which keeps its directions, door code and photo. Defaults to false.',
+  ),
 }
 
 export const choicesBody = z.object(choiceFields)

@@ -19,18 +19,16 @@ export const readDoor = operation({
         z.strictObject({
           personId: z.uuid(),
           name: z.string(),
-          /** Null for everyone but organizers. */
-          email: z.string().nullable(),
+          email: z.string().nullable().describe('Null unless you are an organizer.'),
           status: z.enum(['going', 'waitlisted', 'cancelled']),
           state: z.enum(rsvpStates),
           plusOnes: z.int().min(0),
           came: z.boolean(),
-          /** Whether they joined the online meeting by their personal link. */
-          online: z.boolean(),
-          /** Whether their seat is online, at an event with separate seats in person and online. */
-          seatOnline: z.boolean(),
-          /** Whether they came without an RSVP. Taking back their check-in removes them. */
-          walkIn: z.boolean(),
+          online: z.boolean().describe('Whether the guest joined the online meeting by their personal link.'),
+          seatOnline: z.boolean().describe('Whether the guest has an online seat, at an event with separate seats.'),
+          walkIn: z
+            .boolean()
+            .describe('Whether the guest came without an RSVP. Undoing the check-in removes such a guest.'),
         }),
       ),
     }),

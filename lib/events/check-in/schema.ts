@@ -10,5 +10,9 @@ export const checkInBody = z.object({
 /** The same from a form. `id` is the event's. */
 export const checkInForm = checkInBody.extend({ id })
 
-/** Someone who came without an RSVP. `id` is made by the sender, so that sending it again adds no one else. */
-export const walkInBody = z.object({ id, name: label('The name', 60), email: optional(emailAddress) })
+/** A guest who came without an RSVP. */
+export const walkInBody = z.object({
+  id: id.describe('An id made by the client, so that a retry adds no second guest.'),
+  name: label('The name', 60),
+  email: optional(emailAddress),
+})

@@ -7,7 +7,8 @@ const wrong = 'Choose a number from 1 to 5.'
 export const feedbackBody = z.discriminatedUnion('action', [
   z.object({ action: z.literal('rate'), value: z.coerce.number(wrong).int(wrong).min(1, wrong).max(5, wrong) }),
   z.object({ action: z.literal('comment'), comment: prose('The comment', 1000) }),
-  /** Asks for emails about future events. The link proves the address, so it needs no further confirmation. */
-  z.object({ action: z.literal('subscribe') }),
+  z
+    .object({ action: z.literal('subscribe') })
+    .describe('Subscribes to future events. The link proves the email address, so no confirmation is needed.'),
 ])
 export type Feedback = z.output<typeof feedbackBody>

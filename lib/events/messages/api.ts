@@ -23,10 +23,8 @@ export const listMessages = operation({
           id: z.uuid(),
           subject: z.string(),
           state,
-          /** When it was or will be sent; for a draft, when it was saved. */
-          at: z.iso.datetime(),
-          /** How many emails were written so far. */
-          mailed: count,
+          at: z.iso.datetime().describe('When the message was or will be sent; for a draft, when it was saved.'),
+          mailed: count.describe('How many emails have been queued so far.'),
         }),
       ),
       recipients: z.strictObject(counts),
@@ -70,8 +68,9 @@ export const readMessage = operation({
           recipients: z.array(
             z.strictObject({
               email: z.string(),
-              /** `dropped` if the email was no longer needed, for example because the guest canceled. */
-              state: z.enum(['waiting', 'retrying', 'sent', 'failed', 'dropped']),
+              state: z
+                .enum(['waiting', 'retrying', 'sent', 'failed', 'dropped'])
+                .describe('`dropped` if the email was no longer needed, for example because the guest canceled.'),
               error: z.string().nullable(),
             }),
           ),

@@ -7,12 +7,11 @@ const text = {
   revision: revisionNumber.default(0),
   subject: label('The subject', 150),
   markdown: prose('The message', 20_000).refine(hasWords, 'Write the message first.'),
-  /** Also everyone with this tag. */
-  tag: optional(label('The tag', 40).toLowerCase()),
-  /** Of guests and the waitlist, only those in person or online. */
-  pool: seatWish.mode,
-  /** When to send it, in the event’s time zone. Blank for now. */
-  date: optional(z.string().refine(isDate, 'Enter the date as 2026-12-10.')),
+  tag: optional(label('The tag', 40).toLowerCase()).describe('Also sends the message to everyone with this tag.'),
+  pool: seatWish.mode.describe('Limits guests and the waitlist to those in person or those online.'),
+  date: optional(z.string().refine(isDate, 'Enter the date as 2026-12-10.')).describe(
+    'The day to send the message, in the event’s time zone. Blank sends it now.',
+  ),
   time: optional(hour),
 }
 

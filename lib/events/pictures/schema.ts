@@ -4,8 +4,7 @@ import { id, label } from '../../text.ts'
 /** What has a cover picture. Events of a series start with that of the series. */
 export type CoverOwner = { of: 'event' | 'series'; id: string }
 
-/** What a picture shows, for people who cannot see it. */
-export const altText = label('The description', 300)
+export const altText = label('The description', 300).describe('What the picture shows, for people who can’t see it.')
 
 /** The event that a new one copies. */
 export const copiedFrom = z.object({ copyOf: id.optional().catch(undefined) })

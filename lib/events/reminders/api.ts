@@ -19,14 +19,13 @@ export const listReminders = operation({
       reminders: z.array(
         z.strictObject({
           reminder: z.enum(switchedMails),
-          /** Whether it is on for this event. */
-          on: z.boolean(),
-          /** Whether it is off for all events. Then it isn't sent, even if it is on here. */
-          offForSite: z.boolean(),
-          /** When it goes out; null for the thank-you, which waits for the notes. */
-          at: z.iso.datetime().nullable(),
-          /** Whether it is too late to send it. */
-          over: z.boolean(),
+          on: z.boolean().describe('Whether the email is turned on for this event.'),
+          offForSite: z.boolean().describe('Whether the email is turned off for all events, which overrides `on`.'),
+          at: z.iso
+            .datetime()
+            .nullable()
+            .describe('When the email is sent; null for the thank-you, which waits for the notes.'),
+          over: z.boolean().describe('Whether it is too late to send the email.'),
           sent: count,
         }),
       ),

@@ -16,22 +16,24 @@ export const listEventRoles = operation({
   params: eventParams,
   answers: {
     200: z.strictObject({
-      /** How many more people the event needs for each role. */
-      open: z.strictObject({ moderator: count, 'note-taker': count, host: count, speaker: count }),
+      open: z
+        .strictObject({ moderator: count, 'note-taker': count, host: count, speaker: count })
+        .describe('How many more people the event needs for each role.'),
       people: z.array(
         z.strictObject({
           role: eventRole,
           personId: z.uuid(),
           name: z.string(),
-          /** Null for the event's moderators: only organizers see it. */
-          email: z.string().nullable(),
-          /** Whether they claimed to moderate or host, and no organizer has accepted them yet. */
-          waits: z.boolean(),
+          email: z.string().nullable().describe('Null unless you are an organizer.'),
+          waits: z
+            .boolean()
+            .describe('Whether the person volunteered to moderate or host, and no organizer has accepted yet.'),
           hasSeat: z.boolean(),
         }),
       ),
-      /** The addresses of invited moderators who have not signed in yet. Only for organizers. */
-      invited: z.array(z.string()),
+      invited: z
+        .array(z.string())
+        .describe('The email addresses of invited moderators who haven’t signed in yet. Only for organizers.'),
     }),
   },
   refusals: { 401: ['sign-in-first'], 403: ['organizers-only'], 404: ['no-such-event'] },
@@ -66,14 +68,14 @@ export const readRoles = operation({
       roles: z.array(
         z.strictObject({
           role: eventRole,
-          /** How many more people it needs. */
-          open: count,
+          open: count.describe('How many more people the role needs.'),
           names: z.array(z.string()),
-          /**
-           * Whether you have the role: `agreed` if the event's page may name you, `waits` until an organizer accepts you as a
-           * moderator.
-           */
-          mine: z.strictObject({ agreed: z.boolean(), waits: z.boolean() }).nullable(),
+          mine: z
+            .strictObject({ agreed: z.boolean(), waits: z.boolean() })
+            .nullable()
+            .describe(
+              'Null unless you have the role. `agreed` is true if the event’s page may name you, and `waits` until an organizer accepts you.',
+            ),
         }),
       ),
     }),

@@ -20,7 +20,8 @@ export type RoleAction = z.output<typeof roleActionBody>
 /** What a member does to a role of their own, in the API. */
 export const ownRoleBody = z.discriminatedUnion('action', [
   z.object({ action: z.enum(['claim', 'return']), role: eventRole }),
-  /** Whether the event's page may show their name. */
-  z.object({ action: z.literal('name'), role: eventRole, named: z.boolean('Choose true or false.') }),
+  z
+    .object({ action: z.literal('name'), role: eventRole, named: z.boolean('Choose true or false.') })
+    .describe('Sets whether the event’s page may show your name.'),
 ])
 export type OwnRoleAction = z.output<typeof ownRoleBody>

@@ -5,13 +5,14 @@ import { altText, pictureFile } from '../pictures/schema.ts'
 /** How to get into the place of an event. `id` is the event's. */
 export const venueBody = z.object({
   id,
-  /** The place and the revision that the editor read. With them, a stale save is refused. */
-  place: z.string().nullish(),
+  place: z
+    .string()
+    .nullish()
+    .describe('The place as you last read it. With `revision`, it lets the site refuse a stale save.'),
   revision: revisionNumber.optional(),
   directions: optional(prose('The directions', 1000)),
   doorCode: optional(label('The door code', 60)),
-  /** What the photo shows. Needed if there is one. */
-  alt: optional(altText),
+  alt: optional(altText).describe('The photo’s alt text. Required if there is a photo.'),
   removePhoto: checkbox.optional(),
 })
 export type VenueInput = z.output<typeof venueBody>

@@ -1,0 +1,45 @@
+import { z } from 'zod'
+import { eventModes } from './schema.ts'
+import { eachSetting, pick, publicSettings } from './schema-settings.ts'
+
+const count = z.int().min(0)
+
+const pool = z.strictObject({ capacity: count.nullable(), going: count, waiting: count, offered: count })
+
+/** The source of the type `EventView`. Browser code imports only its type, so that it loads no Zod. */
+export const eventView = z.strictObject({
+  id: z.uuid(),
+  slug: z.string(),
+  title: z.string(),
+  status: z.enum(['draft', 'published', 'cancelled']),
+  mode: z.enum(eventModes),
+  startsAt: z.iso.datetime(),
+  endsAt: z.iso.datetime().describe('The planned end.'),
+  overAt: z.iso.datetime().describe('`endsAt`, or when the board was closed, if that was during the event.'),
+  timeZone: z.string(),
+  hasTime: z.boolean().describe('False for a past event whose time is unknown.'),
+  place: z.string().nullable(),
+  capacity: count.nullable().describe('The total number of seats; null for no limit.'),
+  going: count,
+  waiting: count,
+  offered: count.describe('Seats that are held for people on the waitlist until they accept.'),
+  pools: z
+    .strictObject({ 'in-person': pool, online: pool })
+    .nullable()
+    .describe('The seat counts in person and online; null unless the event separates them.'),
+  came: count.nullable().describe('The attendance of a past event; null if no one counted it.'),
+  ...pick(eachSetting('answer'), publicSettings),
+  rsvpsUntil: z.iso.datetime().nullable().describe('When RSVPs close; null if they stay open until the end.'),
+  hasNotes: z.boolean(),
+  sequence: count,
+  links: z.array(z.strictObject({ label: z.string(), url: z.string() })),
+  cover: z
+    .strictObject({ url: z.string(), alt: z.string(), width: count, height: count })
+    .nullable()
+    .describe('The uploaded cover, if any. `url` is a path on this site, and `alt` is its alt text.'),
+  generatedCover: z
+    .strictObject({ accent: z.string().nullable(), seed: count })
+    .describe(
+      'The color and random seed of the cover that is shown if none was uploaded. `/covers/{id}` serves a published event’s cover of either kind.',
+    ),
+})
