@@ -2,6 +2,8 @@
 // any, under whatever Node version the machine has. lib/env.ts turns the checked settings into values.
 import { isIP } from 'node:net'
 
+/** @typedef {(text: string) => string | null} Rule */
+
 /** Settings that production requires, with a description. */
 const needed = {
   NEXTAUTH_SECRET: 'the key that signs links and sessions; `openssl rand -base64 32` makes one',
@@ -10,7 +12,10 @@ const needed = {
   ORGANIZER_EMAIL: 'the address of the first organizer',
 }
 
-/** What switches a sign-in provider on: all of these. */
+/**
+ * What switches a sign-in provider on: all of these.
+ * @type {Record<string, [string, ...string[]]>}
+ */
 const providers = {
   GitHub: ['GITHUB_CLIENT_ID', 'GITHUB_CLIENT_SECRET'],
   Google: ['GOOGLE_CLIENT_ID', 'GOOGLE_CLIENT_SECRET'],
@@ -22,7 +27,10 @@ const logLevels = ['fatal', 'error', 'warn', 'info', 'debug', 'trace', 'silent']
 /** A single ASCII email address, in its common form. */
 const address = /^(?!\.)(?!.*\.\.)[\w'+.-]*[\w+-]@(?:[a-z0-9][a-z0-9-]*\.)+[a-z]{2,}$/i
 
-/** A check for each setting. It returns the problem, or null. */
+/**
+ * A check for each setting. It returns the problem, or null.
+ * @type {Record<string, Rule>}
+ */
 const rules = {
   SITE_URL: (text) => {
     const url = /^https?:\/\//i.test(text) ? parsed(text) : null
@@ -80,10 +88,13 @@ const rules = {
 /** Every environment variable that the site reads. docs/operating.md documents each. */
 export const environmentNames = Object.keys(rules)
 
-/** All invalid and missing settings, one sentence each with what to do. An empty value counts as missing. */
+/**
+ * All invalid and missing settings, one sentence each with what to do. An empty value counts as missing.
+ * @type {(source: Record<string, string | undefined>) => string[]}
+ */
 export function problemsOf(source) {
   const wrong = environmentNames.flatMap((name) => {
-    const problem = source[name] ? rules[name](source[name]) : null
+    const problem = source[name] ? rules[name]?.(source[name]) : null
     return problem ? [`${name} ${problem}.`] : []
   })
   const missing = source.SITE_URL ? Object.entries(needed).filter(([name]) => !source[name]) : []
@@ -96,36 +107,45 @@ export function problemsOf(source) {
     const [prefix] = names[0].split('_')
     const given = environmentNames.filter((name) => name.startsWith(`${prefix}_`) && source[name])
     const absent = given.length > 0 ? names.filter((name) => !source[name]) : []
-    missing.push(...absent.map((name) => [name, `sign-in with ${provider} needs it besides ${given.join(' and ')}`]))
+    for (const name of absent) missing.push([name, `sign-in with ${provider} needs it besides ${given.join(' and ')}`])
   }
   return [...wrong, ...missing.map(([name, what]) => `${name} is missing: ${what}.`)]
 }
 
-/** A host with an optional port, spelled as in a parsed URL; null if it is none. */
+/**
+ * A host with an optional port, spelled as in a parsed URL; null if it is none.
+ * @type {(text: string) => string | null}
+ */
 export function readHost(text) {
   const [whole, port] = /^(?:[\w.-]+|\[[\da-f:.]+\])(?::(\d+))?$/i.exec(text.trim()) ?? []
   const url = whole ? parsed(`http://${whole}`) : null
   return url && url.hostname + (port ? `:${Number(port)}` : '')
 }
 
+/** @type {Rule} */
 function judgeMailServer(text) {
   if (!/^smtps?:\/\/./i.test(text)) return 'must be an SMTP address, such as smtps://user:password@mail.example.org'
   return judgeAccess(text) ?? (new URL(text).hostname === '' ? 'must name the mail server' : null)
 }
 
+/** @type {Rule} */
 function judgeToken(text) {
   return /^[\w.~+/=-]{16,200}$/.test(text)
     ? null
     : 'must have at least 16 letters and digits; `openssl rand -hex 24` makes one'
 }
 
+/** @type {Rule} */
 function judgeCredential(text) {
   return /^[\x21-\x7e](?:[\x20-\x7e]*[\x21-\x7e])?$/.test(text)
     ? null
     : 'must be copied exactly, without spaces around it'
 }
 
-/** Only a provider on this machine may go without HTTPS. */
+/**
+ * Only a provider on this machine may go without HTTPS.
+ * @type {Rule}
+ */
 function judgeIssuer(text) {
   const usage = 'must be an address such as https://login.example.org'
   const url = parsed(text)
@@ -134,6 +154,7 @@ function judgeIssuer(text) {
   return url.protocol === 'https:' || (url.protocol === 'http:' && here) ? null : usage
 }
 
+/** @type {Rule} */
 function judgeDatabase(text) {
   const usage = 'must start with postgresql:// and name a host and a database'
   if (!/^postgres(?:ql)?:\/\/./.test(text)) return usage
@@ -147,6 +168,7 @@ function judgeDatabase(text) {
 /**
  * Checks a URL that may contain a user name and password. An unescaped "/", "?" or "#" in the password ends the host early:
  * either the URL cannot be parsed, or the "@" is in a later part.
+ * @type {Rule}
  */
 function judgeAccess(text) {
   const encode = 'cannot be read: percent-encode the password (such as %2F for / and %23 for #)'
@@ -162,7 +184,10 @@ function judgeAccess(text) {
   }
 }
 
-/** Null if it is not a URL. URL.canParse is missing in the oldest Node version that may run this. */
+/**
+ * Null if it is not a URL. URL.canParse is missing in the oldest Node version that may run this.
+ * @type {(text: string) => URL | null}
+ */
 function parsed(text) {
   try {
     return new URL(text)
@@ -171,6 +196,7 @@ function parsed(text) {
   }
 }
 
+/** @type {(text: string) => boolean} */
 function isNetwork(text) {
   const [host = '', bits, more] = text.trim().split('/')
   const most = isIP(host) === 6 ? 128 : 32
@@ -180,6 +206,7 @@ function isNetwork(text) {
 }
 
 // Sample keys from documentation are public, and repetitive ones are easy to guess.
+/** @type {(key: string) => boolean} */
 function isSample(key) {
   return (
     /change.?(?:me|this)|your.?(?:secret|key)|placeholder|replace|example|sample/i.test(key) ||

@@ -16,7 +16,7 @@ process.env.QUORUM_STARTED_AT = String(Date.now())
 process.env.QUORUM_PROGRAMS ||= join(home, '.data', 'programs')
 
 try {
-  const [command, ...given] = process.argv.slice(2)
+  const [command = 'help', ...given] = process.argv.slice(2)
   const help = helpFor(command, given, { call: 'npx quorum', commands: operatorCommands })
   if (help) console.log(help)
   else await run(command, settle(command, given, process.env, { home, call: 'npx quorum' }))
@@ -25,9 +25,10 @@ try {
   giveUp(error.message)
 }
 
+/** @type {(command: string, settled: ReturnType<typeof settle>) => Promise<void>} */
 async function run(command, { args, env }) {
   // npm chooses where it installs the packages for this system: inside ours or next to it.
-  const places = createRequire(new URL('../../../../package.json', import.meta.url)).resolve.paths('quorum')
+  const places = createRequire(new URL('../../../../package.json', import.meta.url)).resolve.paths('quorum') ?? []
   const script = fileURLToPath(new URL('run-packed.js', import.meta.url))
   keep(await ensureNode(), ['--disable-warning=ExperimentalWarning', script, command, ...args], {
     cwd: home,

@@ -38,14 +38,17 @@ const COMMANDS = [
   'pictures',
   'pack',
 ]
-/** How long each tier of tests takes on two cores, installation included. */
+/**
+ * How long each tier of tests takes on two cores, installation included.
+ * @type {Record<string, number>}
+ */
 const TEST_MINUTES = { test: 8, 'test-slow': 10 }
 const root = fileURLToPath(new URL('../..', import.meta.url))
 
 process.env.QUORUM_STARTED_AT = String(Date.now())
 process.env.QUORUM_PROGRAMS ||= join(root, '.data', 'programs')
 
-const [command, ...given] = process.argv.slice(2)
+const [command = 'help', ...given] = process.argv.slice(2)
 const { args, env } = settleOrGiveUp()
 if (command in TEST_MINUTES) say(`these tests take about ${TEST_MINUTES[command]} minutes on two cores`)
 const installing = ensureNode()
@@ -76,11 +79,14 @@ function needsPostgres() {
   return command in TEST_MINUTES || (['start', 'dev'].includes(command) && !env.DATABASE_URL)
 }
 
-/** Runs the command with this Node, and exits with it. */
+/**
+ * Runs the command with this Node, and exits with it.
+ * @type {(node: string) => void}
+ */
 function handOver(node) {
   const path = join(root, 'node_modules', '.bin') + delimiter + (process.env.PATH ?? '')
   const inLib = join(root, 'lib', 'cli', `${command}.ts`)
   const script = existsSync(inLib) ? inLib : join(root, 'tests', 'commands', `${command}.ts`)
-  const options = { cwd: root, stdio: 'inherit', env: { ...env, PATH: path } }
-  keep(node, ['--disable-warning=ExperimentalWarning', script, ...args], options)
+  const nodeArgs = ['--disable-warning=ExperimentalWarning', script, ...args]
+  keep(node, nodeArgs, { cwd: root, stdio: 'inherit', env: { ...env, PATH: path } })
 }

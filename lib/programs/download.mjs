@@ -11,8 +11,12 @@ import { connect } from 'node:tls'
 const SILENCE_MS = 20_000
 const MAX_REDIRECTS = 5
 
-/** The proxy settings of the environment, or else of npm, under the names that micromamba reads. */
+/**
+ * The proxy settings of the environment, or else of npm, under the names that micromamba reads.
+ * @type {() => { https_proxy?: string, no_proxy?: string }}
+ */
 export function proxySettings() {
+  /** @type {(...names: string[]) => string} */
   const first = (...names) => names.map((name) => process.env[name]).find(Boolean) ?? ''
   const usual = first('https_proxy', 'HTTPS_PROXY', 'npm_config_https_proxy', 'npm_config_proxy')
   const proxy = usual || first('http_proxy', 'HTTP_PROXY', 'all_proxy', 'ALL_PROXY')
@@ -23,7 +27,10 @@ export function proxySettings() {
   }
 }
 
-/** Returns the file's content. Follows redirects. */
+/**
+ * Returns the file's content. Follows redirects.
+ * @type {(address: string) => Promise<Buffer>}
+ */
 export async function download(address) {
   let proxy = null
   try {
@@ -40,14 +47,17 @@ export async function download(address) {
     }
     throw new Error('too many redirects')
   } catch (error) {
+    const { message, code } = /** @type {NodeJS.ErrnoException} */ (error)
     const route = proxy ? ` through the proxy ${proxy.host}` : ''
-    throw new Error(`${address} could not be downloaded${route}: ${error.message || error.code}`)
+    throw new Error(`${address} could not be downloaded${route}: ${message || code}`)
   }
 }
 
+/** @type {(url: URL) => URL | null} */
 function proxyFor({ hostname, port }) {
-  const { https_proxy: proxy, no_proxy: exceptions } = proxySettings()
+  const { https_proxy: proxy, no_proxy: exceptions = '' } = proxySettings()
   if (!proxy) return null
+  /** @type {(entry: string) => boolean} */
   const matches = (entry) =>
     entry === '*' ||
     [`.${hostname}`, `.${hostname}:${port || 443}`].some((name) => name.endsWith(entry.replace(/^\*?\.?/, '.')))
@@ -59,7 +69,10 @@ function proxyFor({ hostname, port }) {
   }
 }
 
-/** Opens a TLS connection to the URL's host through the proxy. */
+/**
+ * Opens a TLS connection to the URL's host through the proxy.
+ * @type {(proxy: URL, url: URL) => Promise<import('node:tls').TLSSocket>}
+ */
 async function tunnel(proxy, { hostname, port }) {
   const client = { 'http:': http, 'https:': https }[proxy.protocol]
   if (!client) throw new Error('only HTTP and HTTPS proxies are supported')
@@ -73,9 +86,13 @@ async function tunnel(proxy, { hostname, port }) {
   throw new Error(`status ${response.statusCode} ${response.statusMessage}`)
 }
 
-/** TLS does not allow an IP address as the server name. */
+/**
+ * TLS does not allow an IP address as the server name.
+ * @type {(hostname: string) => string}
+ */
 const serverName = (hostname) => (isIP(hostname) ? '' : hostname)
 
+/** @type {(request: http.ClientRequest, event: string) => ReturnType<typeof once>} */
 function send(request, event) {
   request.setTimeout(SILENCE_MS, () => request.destroy(new Error('no answer')))
   // An error during the body also reaches the response.

@@ -11,6 +11,7 @@ import { say } from './say.mjs'
 
 /** A program that could not be installed, with the reason for the site's operator. */
 export class ProgramError extends Error {
+  /** @override */
   name = 'ProgramError'
 }
 
@@ -32,8 +33,13 @@ const programs = {
   geckodriver: { title: 'geckodriver', since: '0.37', before: '1', file: 'bin/geckodriver' },
 }
 
+/** @typedef {keyof typeof programs} Program */
+
 /** The oldest Node that the site uses without installing its own. */
 export const wantedNode = programs.nodejs.since
+
+/** The major version of Node that is installed with the site, and that the tests run on. */
+export const nodeMajor = Number.parseInt(wantedNode, 10)
 
 /** The major version of the PostgreSQL that is installed with the site. */
 export const postgresMajor = Number.parseInt(programs.postgresql.since, 10)
@@ -41,7 +47,10 @@ export const postgresMajor = Number.parseInt(programs.postgresql.since, 10)
 /** The folder for all programs. The bootstrap passes it on to other processes. */
 const folder = () => resolve(process.env.QUORUM_PROGRAMS || join('.data', 'programs'))
 
-/** The folder in which a program is installed, or will be. */
+/**
+ * The folder in which a program is installed, or will be.
+ * @type {(name: Program) => string}
+ */
 function placeOf(name) {
   return join(folder(), `${name}-${programs[name].since}`)
 }
@@ -49,6 +58,7 @@ function placeOf(name) {
 /**
  * The path of an installed program; null if it has not been installed yet, or was moved since: PostgreSQL contains the path
  * of its files.
+ * @type {(name: Program) => string | null}
  */
 export function findProgram(name) {
   const place = placeOf(name)
@@ -57,20 +67,29 @@ export function findProgram(name) {
   return madeIn === '' || madeIn === realpathSync(place) ? join(place, programs[name].file) : null
 }
 
-/** The file with the folder's path, written when the installation has finished. Empty in older installations. */
+/**
+ * The file with the folder's path, written when the installation has finished. Empty in older installations.
+ * @type {(place: string) => string}
+ */
 const noteIn = (place) => join(place, 'installed')
 
+/** @type {Map<string, Promise<string>>} */
 const installing = new Map()
 
-/** Returns the path of a program, which is installed the first time. */
+/**
+ * Returns the path of a program, which is installed the first time.
+ * @type {(name: Program) => Promise<string>}
+ */
 export async function ensureProgram(name) {
   const found = findProgram(name)
   if (found) return found
   const place = placeOf(name)
-  if (!installing.has(place)) installing.set(place, install(name))
-  return installing.get(place)
+  const installation = installing.get(place) ?? install(name)
+  installing.set(place, installation)
+  return installation
 }
 
+/** @type {(name: Program) => Promise<string>} */
 async function install(name) {
   const place = placeOf(name)
   const { title, since, before, file } = programs[name]
@@ -94,13 +113,16 @@ async function install(name) {
   return join(place, file)
 }
 
+/** @type {(title: string, reason: string) => never} */
 function fail(title, reason) {
   throw new ProgramError(`${title} could not be installed from conda-forge:\n${reason}`)
 }
 
+/** @type {(file: string, args: string[], env: NodeJS.ProcessEnv) => Promise<{ code: number, output: string }>} */
 function run(file, args, env) {
   return new Promise((done) => {
     const child = spawn(file, args, { env, stdio: ['ignore', 'pipe', 'pipe'] })
+    /** @type {Buffer[]} */
     const parts = []
     for (const stream of [child.stdout, child.stderr]) stream.on('data', (part) => parts.push(part))
     child.on('error', (error) => done({ code: 1, output: error.message }))

@@ -8,7 +8,10 @@ import { download } from './download.mjs'
 
 const VERSION = '2.9.0-0'
 
-/** Each system's file in that release, and the SHA-256 that is published beside it. */
+/**
+ * Each system's file in that release, and the SHA-256 that is published beside it.
+ * @type {Record<string, [name: string, sha256: string]>}
+ */
 const files = {
   'linux-x64': ['linux-64', '366cd9cd8be14df1ab8ed50352a82111082a36686b2d389fdb79a92c3fafb3e3'],
   'linux-arm64': ['linux-aarch64', '9f93b974adcb4d166996af969b6cd371287d1a3e52733704727884d9b74cb7a7'],
@@ -17,17 +20,26 @@ const files = {
   'win32-x64': ['win-64', 'a6d804394b2418991c4e29562853eaace2f2ce9d9da661a98e74e02e8dbb44b0'],
 }
 
+/** Whether this Node runs on glibc. False with musl, and on other systems than Linux. */
+export function hasGlibc() {
+  const report = /** @type {{ header: { glibcVersionRuntime?: string } } | undefined} */ (process.report?.getReport())
+  return Boolean(report?.header.glibcVersionRuntime)
+}
+
 /** The micromamba for this system. Throws if conda-forge's programs do not run here. */
 export function releaseHere() {
-  if (process.platform === 'linux' && !process.report.getReport().header.glibcVersionRuntime)
+  if (process.platform === 'linux' && !hasGlibc())
     throw new Error('Its programs need glibc, and this system has musl, as Alpine does.')
   const [name, sha256] = files[`${process.platform}-${process.arch}`] ?? []
-  if (!name) throw new Error(`There are no programs for this system (${process.platform} ${process.arch}).`)
+  if (!name || !sha256) throw new Error(`There are no programs for this system (${process.platform} ${process.arch}).`)
   const url = `https://github.com/mamba-org/micromamba-releases/releases/download/${VERSION}/micromamba-${name}`
   return { url, sha256 }
 }
 
-/** Returns this machine's micromamba, or one in `folder`, which is downloaded the first time. */
+/**
+ * Returns this machine's micromamba, or one in `folder`, which is downloaded the first time.
+ * @type {(folder: string, release?: ReturnType<typeof releaseHere>) => Promise<string>}
+ */
 export async function findInstaller(folder, { url, sha256 } = releaseHere()) {
   if (spawnSync('micromamba', ['--version']).status === 0) return 'micromamba'
   const file = join(folder, process.platform === 'win32' ? 'micromamba.exe' : 'micromamba')

@@ -7,7 +7,10 @@ import { say } from './say.mjs'
 const BEAT_MS = 1_000
 const STALE_MS = 15_000
 
-/** Runs `work` while holding the lock file. Takes over the lock of a dead or unresponsive process. */
+/**
+ * Runs `work` while holding the lock file. Takes over the lock of a dead or unresponsive process.
+ * @type {(file: string, work: () => Promise<void>) => Promise<void>}
+ */
 export async function withInstallLock(file, work) {
   let waiting = false
   while (!take(file)) {
@@ -29,7 +32,10 @@ export async function withInstallLock(file, work) {
   }
 }
 
-/** One command installs several programs, from its bootstrap and from that one's children. */
+/**
+ * One command installs several programs, from its bootstrap and from that one's children.
+ * @type {(file: string) => boolean}
+ */
 function isHeldByOthers(file) {
   try {
     return !['', String(process.pid), process.env.QUORUM_KEEPER].includes(readFileSync(file, 'utf8'))
@@ -38,18 +44,22 @@ function isHeldByOthers(file) {
   }
 }
 
+/** @type {(file: string) => boolean} */
 function take(file) {
   try {
     writeFileSync(file, String(process.pid), { flag: 'wx' })
     return true
   } catch (error) {
-    if (error.code !== 'EEXIST') throw error
+    if (/** @type {NodeJS.ErrnoException} */ (error).code !== 'EEXIST') throw error
   }
   removeStale(file)
   return false
 }
 
-/** Renames before deleting: if two processes find the same stale lock, neither deletes the other's new one. */
+/**
+ * Renames before deleting: if two processes find the same stale lock, neither deletes the other's new one.
+ * @type {(file: string) => void}
+ */
 function removeStale(file) {
   try {
     const holder = readFileSync(file, 'utf8')
@@ -63,12 +73,13 @@ function removeStale(file) {
   }
 }
 
+/** @type {(pid: number) => boolean} */
 function alive(pid) {
   if (!pid) return true // not written yet: decide by the file's age
   try {
     process.kill(pid, 0)
     return true
   } catch (error) {
-    return error.code === 'EPERM'
+    return /** @type {NodeJS.ErrnoException} */ (error).code === 'EPERM'
   }
 }

@@ -1,7 +1,10 @@
 // Output of the bootstrap. lib/cli/steps.ts continues with the same format and start time.
 import process from 'node:process'
 
-/** Prints a step with the seconds since the command started. */
+/**
+ * Prints a step with the seconds since the command started.
+ * @type {(text: string) => void}
+ */
 export function say(text) {
   const seconds = (Date.now() - Number(process.env.QUORUM_STARTED_AT ?? Date.now())) / 1000
   // With --json, standard output holds only the result.
@@ -9,7 +12,10 @@ export function say(text) {
   output.write(`${seconds.toFixed(1).padStart(6)} s  ${text}\n`)
 }
 
-/** Prints a message and exits with code 1. */
+/**
+ * Prints a message and exits with code 1.
+ * @type {(message: string) => never}
+ */
 export function giveUp(message) {
   process.stderr.write(`\n${message}\n`)
   process.exit(1)

@@ -78,7 +78,7 @@ export const sharedByRooms = /^lib\/board\/(?:identity|server-time)\.ts$/
 
 /** Files and folders of lib/ that belong to the kernel. */
 export const kernel =
-  /^lib\/(?:env-rules\.mjs|programs\/\w+\.(?:mjs|d\.mts)|(?:result|ids|dates|date-format|zone-places|paths|env|html|wording|log|text|excel|slugs|(?:db|http|images|auth|jobs|metrics|realtime|markdown|calendar)\/.+)\.ts)$/
+  /^lib\/(?:env-rules\.mjs|programs\/\w+\.mjs|(?:result|ids|dates|date-format|zone-places|paths|env|html|wording|log|text|excel|slugs|(?:db|http|images|auth|jobs|metrics|realtime|markdown|calendar)\/.+)\.ts)$/
 
 /** The part of the kernel that also runs in browsers: no clock, no IO. */
 export const browserKernel =

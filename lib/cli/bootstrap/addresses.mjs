@@ -7,26 +7,31 @@ import { npm } from './npm.mjs'
 
 /** npm up to 11 prefers a file of this name to the package-lock.json. npm 12 ignores it. */
 const COPY = 'npm-shrinkwrap.json'
+/** @type {NodeJS.Signals[]} */
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP']
 
 /**
  * Runs `npm ci` with a copy of the lockfile that has the addresses. They follow the pattern of npm's own registry. If a
  * registry has its packages elsewhere, runs `npm ci` again without them.
+ * @type {(node: string, root: string, flags: string[]) => ReturnType<typeof npm>}
  */
 export async function ciWithAddresses(node, root, flags) {
   const run = await withCopy(root, await registryOf(node, root), () => npm(node, root, ['ci', ...flags]))
   return /code (?:E4\d\d|EINTEGRITY)/.test(run.output) ? npm(node, root, ['ci', ...flags]) : run
 }
 
+/** @type {(node: string, root: string) => Promise<string | undefined>} */
 async function registryOf(node, root) {
   const { output } = await npm(node, root, ['config', 'get', 'registry'])
   return output.match(/^https?:\S+$/m)?.[0].replace(/\/?$/, '/')
 }
 
+/** @type {<T>(root: string, registry: string | undefined, work: () => Promise<T>) => Promise<T>} */
 async function withCopy(root, registry, work) {
   if (!registry) return work()
   const file = join(root, COPY)
   const remove = () => rmSync(file, { force: true })
+  /** @type {(signal: NodeJS.Signals) => void} */
   const stop = (signal) => {
     remove()
     process.kill(process.pid, signal)
@@ -41,6 +46,7 @@ async function withCopy(root, registry, work) {
   }
 }
 
+/** @type {(lockfile: string, registry: string) => string} */
 function addressed(lockfile, registry) {
   const lock = JSON.parse(lockfile)
   for (const [path, entry] of Object.entries(lock.packages)) {

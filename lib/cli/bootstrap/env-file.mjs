@@ -1,6 +1,9 @@
 // The format of systemd's EnvironmentFile= (systemd.exec). It is not a shell script, so `$` has no special meaning.
 import { nearest } from './nearest.mjs'
 
+/** @typedef {{ line: number, name: string, value: string, commented: boolean }} Assignment */
+/** @typedef {Assignment | { line: number, name: string, value: null }} Entry */
+
 /** Includes the byte order mark. */
 const space = /\s/
 const newline = /[\n\r]/
@@ -9,19 +12,28 @@ const newline = /[\n\r]/
  * Parses such a file. Values may be quoted and span several lines. A backslash escapes the next character; in double quotes
  * only `"`, `\`, `` ` `` and `$`. Lines that begin with # or ; and those without = are comments. The last value of a name
  * wins.
+ * @type {(text: string) => Record<string, string>}
  */
 export function readEnvironmentText(text) {
-  const entries = readEntries(text).filter(({ name, value }) => value !== null && /^[A-Za-z_]\w*$/.test(name))
-  return Object.fromEntries(entries.map(({ name, value }) => [name, value]))
+  const assignments = readEntries(text).filter((entry) => entry.value !== null)
+  return Object.fromEntries(
+    assignments.filter(({ name }) => /^[A-Za-z_]\w*$/.test(name)).map(({ name, value }) => [name, value]),
+  )
 }
 
-/** A file's text. Windows PowerShell and Notepad's "Unicode" write UTF-16, with a byte order mark. */
+/**
+ * A file's text. Windows PowerShell and Notepad's "Unicode" write UTF-16, with a byte order mark.
+ * @type {(bytes: Buffer) => string}
+ */
 export function decode(bytes) {
   const encoding = { fffe: 'utf-16le', feff: 'utf-16be' }[bytes.toString('hex', 0, 2)] ?? 'utf-8'
   return new TextDecoder(encoding).decode(bytes)
 }
 
-/** Lines that probably do not do what their author meant. Never quotes a value, which may be a secret. */
+/**
+ * Lines that probably do not do what their author meant. Never quotes a value, which may be a secret.
+ * @type {(text: string, settings: readonly string[]) => string[]}
+ */
 export function warningsOf(text, settings) {
   return readEntries(text).flatMap((entry) => {
     const warning =
@@ -30,11 +42,15 @@ export function warningsOf(text, settings) {
   })
 }
 
-/** The warning for a value that is followed by a comment. */
+/**
+ * The warning for a value that is followed by a comment.
+ * @type {(name: string) => string}
+ */
 export function commentWarning(name) {
   return `the # and the text after it are part of ${name}, as in systemd. Put comments on their own lines.`
 }
 
+/** @type {(entry: Assignment) => string | null} */
 function aboutValue({ name, value, commented }) {
   if (newline.test(value)) return `${name} continues on the next line. Is a closing quote missing?`
   if (commented) return commentWarning(name)
@@ -43,7 +59,10 @@ function aboutValue({ name, value, commented }) {
   return null
 }
 
-/** Other programs' variables are fine. Warns only about what looks like one of our settings. */
+/**
+ * Other programs' variables are fine. Warns only about what looks like one of our settings.
+ * @type {(entry: Entry, settings: readonly string[]) => string | null}
+ */
 function aboutName({ name, value }, settings) {
   const words = name.toUpperCase().split(/\W+/)
   const meant = words.find((word) => settings.includes(word))
@@ -54,17 +73,21 @@ function aboutName({ name, value }, settings) {
   return near ? `there is no setting ${name}. Did you mean ${near}?` : null
 }
 
-/** Every line that is not blank or a comment, with its number. `value` is null if it has no `=`. */
+/**
+ * Every line that is not blank or a comment, with its number. `value` is null if it has no `=`.
+ * @type {(text: string) => Entry[]}
+ */
 function readEntries(text) {
   const entries = []
   let at = 0
   let line = 1
+  /** @type {(stop: RegExp) => void} */
   const skipTo = (stop) => {
-    while (at < text.length && !stop.test(text[at])) at += 1
+    while (at < text.length && !stop.test(text.charAt(at))) at += 1
   }
   while (at < text.length) {
     const start = at
-    if (space.test(text[at])) skipTo(/\S/)
+    if (space.test(text.charAt(at))) skipTo(/\S/)
     else if (text[at] === '#' || text[at] === ';') skipTo(newline)
     else {
       skipTo(/[=\n\r]/)
@@ -81,6 +104,7 @@ function readEntries(text) {
 /**
  * Parses a value from after its `=` to the end of the line. Quotes have a meaning only at the start, and directly after
  * other quotes.
+ * @type {(characters: string, from: number) => { value: string, commented: boolean, end: number }}
  */
 function readValue(characters, from) {
   let value = ''
@@ -90,7 +114,7 @@ function readValue(characters, from) {
   let commented = false
   let at = from
   for (; at < characters.length; at += 1) {
-    const character = characters[at]
+    const character = characters.charAt(at)
     if (newline.test(character)) break
     if (!plain && (character === "'" || character === '"')) {
       const quoted = readQuoted(characters, at + 1, character)
@@ -103,7 +127,7 @@ function readValue(characters, from) {
       if (at < characters.length && characters[at] !== '\n') value += characters[at]
       kept = value.length
     } else if (plain || !space.test(character)) {
-      if (character === '#' && (space.test(characters[at - 1]) || (!plain && at > from))) commented = true
+      if (character === '#' && (space.test(characters.charAt(at - 1)) || (!plain && at > from))) commented = true
       plain = true
       value += character
       if (!space.test(character)) kept = value.length
@@ -112,6 +136,7 @@ function readValue(characters, from) {
   return { value: value.slice(0, kept), commented, end: at }
 }
 
+/** @type {(characters: string, from: number, quote: string) => { text: string, end: number }} */
 function readQuoted(characters, from, quote) {
   let text = ''
   let at = from
@@ -119,7 +144,7 @@ function readQuoted(characters, from, quote) {
     if (quote === '"' && characters[at] === '\\' && at + 1 < characters.length) {
       at += 1
       if (characters[at] === '\n') continue
-      text += /["\\`$]/.test(characters[at]) ? characters[at] : `\\${characters[at]}`
+      text += /["\\`$]/.test(characters.charAt(at)) ? characters[at] : `\\${characters[at]}`
     } else text += characters[at]
   }
   return { text, end: at }

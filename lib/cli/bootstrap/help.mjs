@@ -2,9 +2,16 @@
 import { nearest } from './nearest.mjs'
 import { SettingsError } from './settings.mjs'
 
+/** @typedef {[usage: string, description: string]} Option */
+/** @typedef {{ does: string, takes: string, options: Option[] }} Help */
+
+/** @type {Option} */
 const envFile = ['--env-file=FILE', 'read settings from a file with NAME=value lines']
 
-/** The commands for operators, with their arguments and options. */
+/**
+ * The commands for operators, with their arguments and options.
+ * @type {Record<string, Help>}
+ */
 const operator = {
   start: {
     does: 'Start the site. Next to a site that runs, upgrade it.',
@@ -68,8 +75,11 @@ export const operatorCommands = Object.keys(operator)
 
 /**
  * The requested help text; null if the command can run.
- * @param call - how to run a command, such as `npx quorum`; `npm run` needs `--` before options
- * @param commands - all available commands
+ * @param {string | undefined} command
+ * @param {readonly string[]} args
+ * @param {object} context
+ * @param {string} context.call - how to run a command, such as `npx quorum`; `npm run` needs `--` before options
+ * @param {readonly string[]} context.commands - all available commands
  * @throws SettingsError for an unknown command or option, with the closest match
  */
 export function helpFor(command, args, { call, commands }) {
@@ -83,9 +93,9 @@ export function helpFor(command, args, { call, commands }) {
   const known = operator[command]
   if (!known) return null
   if (args.includes('--help') || args.includes('-h')) return details(call, command, known)
-  const names = known.options.map(([usage]) => usage.split(/[ =]/)[0])
+  const names = known.options.map(([usage]) => usage.replace(/[ =].*/, ''))
   for (const arg of args) {
-    const name = arg.split('=')[0]
+    const [name = ''] = arg.split('=')
     if (!name.startsWith('--') || name === '--' || names.includes(name)) continue
     const near = nearest(name, names)
     throw new SettingsError(
@@ -95,12 +105,14 @@ export function helpFor(command, args, { call, commands }) {
   return null
 }
 
+/** @type {(call: string) => string} */
 function overview(call) {
   const width = Math.max(...operatorCommands.map((name) => name.length))
   const rows = Object.entries(operator).map(([name, { does }]) => `  ${name.padEnd(width)}  ${does}`)
   return [`Usage: ${call} COMMAND`, '', ...rows, '', `${call} COMMAND --help says more.`].join('\n')
 }
 
+/** @type {(call: string, command: string, help: Help) => string} */
 function details(call, command, { does, takes, options }) {
   const width = Math.max(...options.map(([usage]) => usage.length))
   const rows = options.map(([usage, what]) => `  ${usage.padEnd(width)}  ${what}`)

@@ -7,9 +7,13 @@ import { join } from 'node:path'
 import process from 'node:process'
 import { giveUp } from '../../programs/say.mjs'
 
+/** @type {NodeJS.Signals[]} */
 const stopSignals = ['SIGINT', 'SIGTERM', 'SIGHUP']
 
-/** The kernel sends SIGKILL when memory runs out, and Node aborts when its heap is full. */
+/**
+ * The kernel sends SIGKILL when memory runs out, and Node aborts when its heap is full.
+ * @type {(signal: NodeJS.Signals, pid: number | undefined) => string}
+ */
 function killedBy(signal, pid) {
   const cause = ['SIGKILL', 'SIGABRT'].includes(signal)
     ? ' The likely cause is lack of memory: look for "Out of memory" in this log and in `journalctl -k`.'
@@ -17,8 +21,12 @@ function killedBy(signal, pid) {
   return `${new Date().toISOString()} Quorum (process ${pid}) was killed by ${signal}.${cause}`
 }
 
-/** Starts the command and its successors. After the first upgrade, a file in `.data` lists the live children. */
+/**
+ * Starts the command and its successors. After the first upgrade, a file in `.data` lists the live children.
+ * @type {(node: string, args: string[], options: { cwd: string, stdio: 'inherit', env: Partial<NodeJS.ProcessEnv> }) => void}
+ */
 export function keep(node, args, options) {
+  /** @type {import('node:child_process').ChildProcess[]} */
   const children = []
   let successors = 0
   const data = join(options.env.QUORUM_HOME ?? options.cwd, '.data')
@@ -30,8 +38,11 @@ export function keep(node, args, options) {
     renameSync(`${note}.new`, note)
   }
   process.on('exit', () => rmSync(note, { force: true }))
+  /** @type {(env: Record<string, string>) => void} */
   const start = (env) => {
-    const child = spawn(node, args, { ...options, env: { ...options.env, ...env } })
+    // Next's types claim that every environment has NODE_ENV.
+    const childEnv = /** @type {NodeJS.ProcessEnv} */ ({ ...options.env, ...env })
+    const child = spawn(node, args, { ...options, env: childEnv })
     children.push(child)
     tell()
     child.on('error', (error) => giveUp(`Node could not be started (${node}): ${error.message}`))
@@ -39,11 +50,12 @@ export function keep(node, args, options) {
       if (signal && !stopSignals.includes(signal)) process.stderr.write(`${killedBy(signal, child.pid)}\n`)
       children.splice(children.indexOf(child), 1)
       tell()
-      if (children.length === 0) process.exit(code ?? 128 + (constants.signals[signal] ?? 1))
+      if (children.length === 0) process.exit(code ?? 128 + ((signal && constants.signals[signal]) ?? 1))
     })
   }
   start({ QUORUM_KEEPER: String(process.pid) })
 
+  /** @type {(signal: NodeJS.Signals) => void} */
   const pass = (signal) => {
     for (const child of children) child.kill(signal)
   }
@@ -55,6 +67,7 @@ export function keep(node, args, options) {
   // npm sends signals to the shell between us, which exits without forwarding them. So we stop when our parent changes.
   const parent = process.ppid
   // One signal only: a second one would end the child before it has stopped the database.
+  /** @type {() => unknown} */
   const watch = () => (process.ppid === parent ? setTimeout(watch, 250).unref() : pass('SIGTERM'))
   if (process.env.npm_lifecycle_event) watch()
 
@@ -63,6 +76,6 @@ export function keep(node, args, options) {
     if (children.length > 1) return
     successors++
     const env = { QUORUM_KEEPER: String(process.pid), QUORUM_STARTED_AT: String(Date.now()) }
-    start({ ...env, QUORUM_SUCCEEDS: String(children[0].pid) })
+    start({ ...env, QUORUM_SUCCEEDS: String(children[0]?.pid) })
   })
 }

@@ -1,20 +1,27 @@
 // For "Did you mean …?" after a mistyped command, option or setting.
 
-/** The known word with the smallest edit distance, if it is close enough. */
+/**
+ * The known word with the smallest edit distance, if it is close enough.
+ * @type {(word: string, known: readonly string[]) => string | null}
+ */
 export function nearest(word, known) {
-  const ranked = known.map((other) => [distance(word, other), other]).sort(([left], [right]) => left - right)
-  const [least, name] = ranked[0] ?? [Number.POSITIVE_INFINITY, '']
-  return least <= Math.max(2, Math.floor(word.length / 3)) ? name : null
+  const ranked = known.map((name) => ({ name, edits: distance(word, name) })).sort((a, b) => a.edits - b.edits)
+  return ranked.find(({ edits }) => edits <= Math.max(2, Math.floor(word.length / 3)))?.name ?? null
 }
 
-/** The edit distance (Levenshtein). */
+/**
+ * The edit distance (Levenshtein).
+ * @type {(one: string, other: string) => number}
+ */
 function distance(one, other) {
   let row = [...Array(other.length + 1).keys()]
   for (let at = 1; at <= one.length; at += 1) {
     const next = [at]
-    for (let to = 1; to <= other.length; to += 1)
-      next[to] = Math.min(next[to - 1] + 1, row[to] + 1, row[to - 1] + (one[at - 1] === other[to - 1] ? 0 : 1))
+    for (let to = 1; to <= other.length; to += 1) {
+      const [left = 0, above = 0, diagonal = 0] = [next[to - 1], row[to], row[to - 1]]
+      next[to] = Math.min(left + 1, above + 1, diagonal + (one[at - 1] === other[to - 1] ? 0 : 1))
+    }
     row = next
   }
-  return row[other.length]
+  return row[other.length] ?? 0
 }

@@ -8,6 +8,7 @@ import { giveUp, say } from '../../programs/say.mjs'
 /** The oldest that loads TypeScript; used if the wanted one cannot be installed. */
 const oldest = '22.18'
 
+/** @type {(version: string) => boolean} */
 const isSince = (version) => process.versions.node.localeCompare(version, 'en', { numeric: true }) >= 0
 
 /** Some releases of Node 22 to 25 decode Windows-1252 as Latin-1. */
@@ -32,7 +33,7 @@ export async function ensureNode() {
       return process.execPath
     }
     return giveUp(
-      `${error.message}\n\nTo start without this download, install Node ${wantedNode} or newer (this machine has ` +
+      `${/** @type {Error} */ (error).message}\n\nTo start without this download, install Node ${wantedNode} or newer (this machine has ` +
         `${process.versions.node}). Also install PostgreSQL 13 or newer, or set DATABASE_URL.`,
     )
   }
@@ -41,6 +42,7 @@ export async function ensureNode() {
 /**
  * Links Node from where npm puts programs, which is first in PATH, so that scripts which start with `env node` run with it
  * too; and from the npm package that brought it in release 0.1.0, whose running sites start their successor with that path.
+ * @type {(root: string, node: string) => void}
  */
 export function linkNode(root, node) {
   if (process.platform === 'win32') return

@@ -8,11 +8,14 @@ import process from 'node:process'
  * an old Node, these include the native parts of Tailwind, Rolldown and others. They require 20.19, or 22.12 and newer.
  */
 export function isFitForNpm() {
-  const [major, minor] = process.versions.node.split('.').map(Number)
+  const [major = 0, minor = 0] = process.versions.node.split('.').map(Number)
   return (major === 20 && minor >= 19) || (major === 22 && minor >= 12) || major > 22
 }
 
-/** Runs npm in a folder with this Node. Returns exit code and output. */
+/**
+ * Runs npm in a folder with this Node. Returns exit code and output.
+ * @type {(node: string, cwd: string, args: string[]) => Promise<{ code: number, output: string }>}
+ */
 export function npm(node, cwd, args) {
   const script = process.env.npm_execpath
   const [file, first] = script?.endsWith('.js') ? [node, [script]] : ['npm', []]
@@ -22,6 +25,7 @@ export function npm(node, cwd, args) {
     // Otherwise it inherits `npm start --silent`, and hides the errors that we read and print.
     const all = [...first, ...args, '--no-audit', '--no-fund', '--loglevel=warn']
     const child = spawn(file, all, { cwd, shell, env, stdio: ['ignore', 'pipe', 'pipe'] })
+    /** @type {Buffer[]} */
     const parts = []
     child.stdout.on('data', (part) => parts.push(part))
     child.stderr.on('data', (part) => parts.push(part))

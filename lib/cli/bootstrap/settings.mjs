@@ -6,6 +6,16 @@ import process from 'node:process'
 import { environmentNames, problemsOf } from '../../env-rules.mjs'
 import { commentWarning, decode, readEnvironmentText, warningsOf } from './env-file.mjs'
 
+/** @typedef {Record<string, string | undefined>} Env */
+/** @typedef {(message: string) => void} Warn */
+/**
+ * @typedef {object} Place
+ * @property {string} home - the folder with `.data`: the clone, or where an installed package was started
+ * @property {string} [call] - how commands are run there, such as `npx quorum`
+ * @property {string} [units] - the folder with systemd's units
+ * @property {Warn} [warn] - prints a warning
+ */
+
 /** A problem that the user must fix first. */
 export class SettingsError extends Error {}
 
@@ -16,11 +26,8 @@ const namesSite = ['SITE_URL', 'DATABASE_URL', 'QUORUM_DATA']
 
 /**
  * Returns the arguments without `--env-file`, and the environment with the site's settings.
- * @param place.home - the folder with `.data`: the clone, or where an installed package was started
- * @param place.call - how commands are run there, such as `npx quorum`
- * @param place.units - the folder with systemd's units
- * @param place.warn - prints a warning
  * @throws SettingsError with what to do
+ * @type {(command: string, args: string[], env: Env, place: Place) => { args: string[], env: Env }}
  */
 export function settle(command, args, env, place) {
   const { warn = console.warn } = place
@@ -49,10 +56,16 @@ export function settle(command, args, env, place) {
   return { args: rest, env: settled }
 }
 
-/** The command as people type it here. npx accepts `--` too. */
+/**
+ * The command as people type it here. npx accepts `--` too.
+ * @type {(command: string, place: Place) => string}
+ */
 const callOf = (command, { call = 'npm run' }) => `${call} ${command}`
 
-/** Refuses to run as root if the site has an account of its own, which could not read files created by root. */
+/**
+ * Refuses to run as root if the site has an account of its own, which could not read files created by root.
+ * @type {(call: string, env: Env, home: string) => void}
+ */
 function insistOnOwner(call, { QUORUM_DATA: data }, home) {
   const made = data ? statSync(join(resolve(home, data), 'id'), { throwIfNoEntry: false }) : undefined
   if (process.getuid?.() !== 0 || !made || made.uid === 0) return
@@ -62,24 +75,33 @@ function insistOnOwner(call, { QUORUM_DATA: data }, home) {
   )
 }
 
+/** @type {(env: Env) => Env} */
 const withoutBlanks = (env) =>
   Object.fromEntries(Object.entries(env).filter(([name, value]) => value !== '' || !environmentNames.includes(name)))
 
+/** @type {(args: string[]) => { file: string | null, rest: string[] }} */
 function takeFile(args) {
   const at = args.findIndex((arg) => arg === '--env-file' || arg.startsWith('--env-file='))
-  if (at < 0) return { file: null, rest: args }
-  const joined = args[at].startsWith('--env-file=')
-  const file = joined ? args[at].slice('--env-file='.length) : args[at + 1]
+  const option = args[at]
+  if (!option) return { file: null, rest: args }
+  const joined = option.startsWith('--env-file=')
+  const file = joined ? option.slice('--env-file='.length) : args[at + 1]
   if (!file) throw new SettingsError('Name the file with the settings: --env-file=/etc/quorum.env')
   return { file, rest: [...args.slice(0, at), ...args.slice(at + (joined ? 1 : 2))] }
 }
 
-/** Reads a settings file. Keeps only the site's settings, so that a PATH in it does not affect child processes. */
+/**
+ * Reads a settings file. Keeps only the site's settings, so that a PATH in it does not affect child processes.
+ * @type {(file: string) => Env}
+ */
 function readSettings(file) {
   return only(readEnvironmentText(readText(file)))
 }
 
-/** Reads the file of `--env-file`. Refuses one without a single usable line, which would start a site in local mode. */
+/**
+ * Reads the file of `--env-file`. Refuses one without a single usable line, which would start a site in local mode.
+ * @type {(file: string, warn: Warn) => Env}
+ */
 function readGiven(file, warn) {
   const text = readText(file)
   if (text.includes('\0') || text.startsWith('{\\rtf')) throw new SettingsError(`Save ${file} as plain text in UTF-8.`)
@@ -91,7 +113,10 @@ function readGiven(file, warn) {
   return settings
 }
 
-/** Next.js projects usually read these files by themselves. Here, a stray one must not change which site starts. */
+/**
+ * Next.js projects usually read these files by themselves. Here, a stray one must not change which site starts.
+ * @type {(command: string, settled: Env, place: Place, warn: Warn) => void}
+ */
 function pointOutDotEnv(command, settled, { home, call }, warn) {
   const start = call
     ? `${call} ${command}`
@@ -101,7 +126,10 @@ function pointOutDotEnv(command, settled, { home, call }, warn) {
       warn(`The file ${name} is not read automatically. To use it: ${start} --env-file=${name}`)
 }
 
-/** Whether the file's settings arrived some other way, such as from systemd or the running site. */
+/**
+ * Whether the file's settings arrived some other way, such as from systemd or the running site.
+ * @type {(file: string, settled: Env) => boolean}
+ */
 function isInUse(file, settled) {
   try {
     const settings = Object.entries(readSettings(file))
@@ -111,23 +139,27 @@ function isInUse(file, settled) {
   }
 }
 
+/** @type {(file: string) => string} */
 function readText(file) {
   try {
     return decode(readFileSync(file))
   } catch (error) {
-    if (error.code === 'EACCES')
+    const { code, message } = /** @type {NodeJS.ErrnoException} */ (error)
+    if (code === 'EACCES')
       throw new SettingsError(
         `This account may not read ${file}. Let its group read it: sudo chgrp ${accountOf(process.getuid?.())} ${file} && ` +
           `sudo chmod 640 ${file}`,
       )
-    if (error.code === 'ENOENT') throw new SettingsError(`There is no file ${file}.`)
-    throw new SettingsError(`${file} cannot be read: ${error.message}`)
+    if (code === 'ENOENT') throw new SettingsError(`There is no file ${file}.`)
+    throw new SettingsError(`${file} cannot be read: ${message}`)
   }
 }
 
+/** @type {(values: Env) => Env} */
 const only = (values) =>
   Object.fromEntries(Object.entries(values).filter(([name, value]) => environmentNames.includes(name) && value !== ''))
 
+/** @type {(call: string, env: Env, place: Place) => Env} */
 function findSite(call, env, { home, units = '/etc/systemd/system' }) {
   if (env.SITE_URL || env.DATABASE_URL) return {}
   const sites = readNotes(home).filter(
@@ -142,7 +174,7 @@ function findSite(call, env, { home, units = '/etc/systemd/system' }) {
         .join('\n')}`,
     )
   const [site = sites[0]] = running
-  const own = running.length > 0 ? environmentOf(site.signature) : null
+  const own = running[0] ? environmentOf(running[0].signature) : null
   if (own) return own
   if (site && !site.settings.some((name) => namesSite.includes(name))) return {}
   const unit = env.QUORUM_DATA ? null : readUnit(home, units)
@@ -154,7 +186,10 @@ function findSite(call, env, { home, units = '/etc/systemd/system' }) {
   )
 }
 
-/** The sites that were started from this folder, latest first, as recorded by lib/cli/serve/running.ts. */
+/**
+ * The sites that were started from this folder, latest first, as recorded by lib/cli/serve/running.ts.
+ * @type {(home: string) => { data: string, port: number, signature: string, settings: string[] }[]}
+ */
 function readNotes(home) {
   const folder = join(home, '.data', 'sites')
   if (!existsSync(folder)) return []
@@ -165,13 +200,16 @@ function readNotes(home) {
     .map((file) => JSON.parse(readFileSync(file, 'utf8')))
 }
 
-/** As in lib/db/embedded/processes.ts: a process id and, where available, its start time. */
+/**
+ * As in lib/db/embedded/processes.ts: a process id and, where available, its start time.
+ * @type {(signature: string) => boolean}
+ */
 function livesAs(signature) {
   const [pid, startedAt] = signature.split('-')
   try {
     process.kill(Number(pid), 0)
   } catch (error) {
-    if (error.code !== 'EPERM') return false
+    if (/** @type {NodeJS.ErrnoException} */ (error).code !== 'EPERM') return false
   }
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, 'utf8')
@@ -181,7 +219,10 @@ function livesAs(signature) {
   }
 }
 
-/** The site's settings in the environment of a running process; null if this account cannot read it. */
+/**
+ * The site's settings in the environment of a running process; null if this account cannot read it.
+ * @type {(signature: string) => Env | null}
+ */
 function environmentOf(signature) {
   try {
     const text = readFileSync(`/proc/${signature.split('-')[0]}/environ`, 'utf8')
@@ -192,12 +233,16 @@ function environmentOf(signature) {
   }
 }
 
-/** The settings in the systemd unit that starts this folder's site; null if there is none. */
+/**
+ * The settings in the systemd unit that starts this folder's site; null if there is none.
+ * @type {(home: string, folder: string) => Env | null}
+ */
 function readUnit(home, folder) {
   const names = existsSync(folder) ? readdirSync(folder).filter((name) => name.endsWith('.service')) : []
   for (const name of names) {
     const text = readFileSync(join(folder, name), 'utf8')
-    const all = (key) => [...text.matchAll(new RegExp(`^${key}=(.*)$`, 'gm'))].map((match) => match[1].trim())
+    /** @type {(key: string) => string[]} */
+    const all = (key) => [...text.matchAll(new RegExp(`^${key}=(.*)$`, 'gm'))].map(([, value = '']) => value.trim())
     const starts = all('ExecStart').some((line) => / start\b/.test(line))
     if (!starts || !all('WorkingDirectory').some((path) => resolve(path) === resolve(home))) continue
     const own = all('Environment').map((line) => readEnvironmentText(line.replace(/^"(.*)"$/, '$1')))
@@ -207,11 +252,12 @@ function readUnit(home, folder) {
   return null
 }
 
+/** @type {(uid: number | undefined) => string} */
 function accountOf(uid) {
   const line = existsSync('/etc/passwd')
     ? readFileSync('/etc/passwd', 'utf8')
         .split('\n')
         .find((entry) => entry.split(':')[2] === String(uid))
     : undefined
-  return line ? line.split(':')[0] : String(uid)
+  return line?.split(':')[0] ?? String(uid)
 }

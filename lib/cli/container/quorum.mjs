@@ -9,7 +9,7 @@ import { SettingsError, settle } from '../bootstrap/settings.mjs'
 
 const call = 'quorum'
 const home = process.cwd()
-const [command, ...given] = process.argv.slice(2)
+const [command = 'help', ...given] = process.argv.slice(2)
 
 try {
   const help = helpFor(command, given, { call, commands: operatorCommands })
@@ -31,8 +31,8 @@ async function run() {
 /** Some platforms open their console as root, whose files the site could not read. */
 function leaveRoot() {
   const owner = statSync(process.env.QUORUM_DATA ?? '', { throwIfNoEntry: false })
-  if (process.getuid() !== 0 || !owner) return
-  process.setgroups([])
-  process.setgid(owner.gid)
-  process.setuid(owner.uid)
+  if (process.getuid?.() !== 0 || !owner) return
+  process.setgroups?.([])
+  process.setgid?.(owner.gid)
+  process.setuid?.(owner.uid)
 }

@@ -18,7 +18,7 @@ beforeEach(() => {
 
 const warn = (message: string) => void warnings.push(message)
 
-function startWith(content: string | Uint8Array): Record<string, string> {
+function startWith(content: string | Uint8Array) {
   writeFileSync(join(home, '.env'), content)
   return settle('start', [`--env-file=${join(home, '.env')}`], {}, { home, warn }).env
 }
