@@ -1,5 +1,6 @@
 import { setFlagsFromString } from 'node:v8'
 import { openStreams } from '#lib/realtime/streams'
+import { nodeMajor } from '../../programs/install.mjs'
 
 /** How much the heap may grow between two full garbage collections, in percent. */
 const growth = 30
@@ -17,7 +18,8 @@ function hasHeapLimit(): boolean {
  * the live data. This sets no limit, so large imports and exports still get the memory that they need.
  */
 export function keepHeapSmall(): void {
-  if (hasHeapLimit()) return
+  // Node warns that changing a V8 flag after the start can crash, so this runs only on the version that is tested.
+  if (Number.parseInt(process.versions.node, 10) !== nodeMajor || hasHeapLimit()) return
   let percent = 0
   setInterval(() => {
     // With 0, V8 decides.

@@ -2,14 +2,21 @@ import { setFlagsFromString } from 'node:v8'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { keepHeapSmall } from '#lib/cli/serve/heap'
 import { trackStream } from '#lib/realtime/streams'
+import { wantedNode } from '../../../lib/programs/install.mjs'
 
 vi.mock('node:v8', () => ({ setFlagsFromString: vi.fn() }))
 
+const ownVersion = process.versions.node
+const setVersion = (value: string) => Object.defineProperty(process.versions, 'node', { value })
+
 beforeEach(() => {
+  setVersion(wantedNode)
+  vi.stubEnv('NODE_OPTIONS', '')
   vi.useFakeTimers()
   vi.mocked(setFlagsFromString).mockClear()
 })
 afterEach(() => {
+  setVersion(ownVersion)
   vi.useRealTimers()
   vi.unstubAllEnvs()
 })
@@ -20,7 +27,6 @@ function flagsAfterASecond() {
 }
 
 it('collects garbage early, except while a large room reads a board', () => {
-  vi.stubEnv('NODE_OPTIONS', '')
   const [early, late] = ['--heap-growing-percent=30', '--heap-growing-percent=0']
   keepHeapSmall()
   const ends = Array.from({ length: 49 }, () => trackStream(() => undefined))
@@ -33,6 +39,12 @@ it('collects garbage early, except while a large room reads a board', () => {
 
 it('leaves the heap alone if the operator has set a limit', () => {
   vi.stubEnv('NODE_OPTIONS', '--max-old-space-size=256')
+  keepHeapSmall()
+  expect(flagsAfterASecond()).toEqual([])
+})
+
+it.each([-2, 1])('leaves the heap alone if Node is %i major versions from the tested one', (distance) => {
+  setVersion(`${Number.parseInt(wantedNode, 10) + distance}.18.0`)
   keepHeapSmall()
   expect(flagsAfterASecond()).toEqual([])
 })
