@@ -25,6 +25,17 @@ const asBuilt: Plugin = {
  */
 const sites = { ...shared, maxWorkers: 1, sequence: { groupOrder: 1 }, testTimeout: 900_000, hookTimeout: 600_000 }
 
+/** Gives each worker a database of its own. */
+const withDatabase = {
+  globalSetup: ['tests/support/database-server.ts'],
+  setupFiles: ['tests/support/strict-output.ts', 'tests/support/seeded-properties.ts', 'tests/support/database.ts'],
+  env: { TZ: 'Australia/Lord_Howe', LOG_LEVEL: 'silent' },
+  ...shared,
+  // Room for tests with thousands of people on a busy machine with a slow disk.
+  testTimeout: 120_000,
+  hookTimeout: 60_000,
+}
+
 export default defineConfig({
   test: {
     projects: [
@@ -44,21 +55,12 @@ export default defineConfig({
       },
       {
         plugins: [asBuilt],
-        test: {
-          name: 'integration',
-          include: ['tests/integration/**/*.test.{ts,tsx}'],
-          globalSetup: ['tests/support/database-server.ts'],
-          setupFiles: [
-            'tests/support/strict-output.ts',
-            'tests/support/seeded-properties.ts',
-            'tests/support/database.ts',
-          ],
-          env: { TZ: 'Australia/Lord_Howe', LOG_LEVEL: 'silent' },
-          ...shared,
-          // Room for tests with thousands of people on a busy machine with a slow disk.
-          testTimeout: 120_000,
-          hookTimeout: 60_000,
-        },
+        test: { name: 'integration', include: ['tests/integration/**/*.test.{ts,tsx}'], ...withDatabase },
+      },
+      {
+        // Imports of other communities' real files, for `npm run test:slow`.
+        plugins: [asBuilt],
+        test: { name: 'samples', include: ['tests/samples/**/*.test.ts'], ...withDatabase },
       },
       {
         // The production build over HTTP, without a browser. Files run one by one, because some compare the whole database.

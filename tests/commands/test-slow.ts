@@ -1,4 +1,5 @@
 import { ensureClient } from '#lib/cli/serve/build'
+import { step } from '#lib/cli/steps'
 import { runTier } from '#tests/commands/testing/tier'
 
 // npm run test:slow: the tests that npm test leaves out.
@@ -10,4 +11,7 @@ await runTier('slow', async ({ tally, project, browser }) => {
     tally.run('with sites of their own', project('own-sites')),
     tally.run('over HTTP', project('site')),
   ])
+  // A suite that skips all its tests would count as failed.
+  if (process.env.SAMPLES_DIR) await tally.run('imports of real files', project('samples'))
+  else step('imports of real files: skipped, because SAMPLES_DIR is not set')
 })

@@ -1,4 +1,3 @@
-import { join } from 'node:path'
 import { strToU8, zipSync } from 'fflate'
 import { openUpload } from '#lib/import/files/open'
 import type { Item, ItemKind, Source } from '#lib/import/model'
@@ -6,10 +5,6 @@ import { readPlan } from '#lib/import/plan'
 import { reportOf } from '#lib/import/report'
 import type { ImportOptions } from '#lib/import/schema'
 import type { Result } from '#lib/result'
-
-/** Real files of other communities, which are not in the repository. Tests that need them are skipped without it. */
-export const samplesDir = process.env.SAMPLES_DIR ?? ''
-export const seedsDir = join(samplesDir, '..', 'seeds')
 
 export type Files = Record<string, string | Uint8Array>
 

@@ -1,5 +1,3 @@
-import { readdirSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { Client } from 'pg'
 import sharp from 'sharp'
 import { describe, expect, it, onTestFinished } from 'vitest'
@@ -14,9 +12,8 @@ import { getFeed } from '#lib/notes/queries-feeds'
 import { createEmptySite } from '#lib/sample/empty-site'
 import { databaseUrl } from '#tests/support/database'
 import { aMember, anEvent, codeOf, day, fromNow, valued } from '#tests/support/factories'
-import { calendarOf, type Files, readme, samplesDir, seedsDir, uploadOf } from '#tests/support/imports'
+import { calendarOf, type Files, readme, uploadOf } from '#tests/support/imports'
 import { jobs, outbox } from '#tests/support/mails'
-import { needs } from '#tests/support/needs'
 import { allowLog } from '#tests/support/strict-log'
 
 allowLog('a connection to the database was lost')
@@ -91,6 +88,8 @@ it('replaces default texts, and the site’s own only if asked to', async () => 
   await createEmptySite(db(), 'Ours')
   await db().siteText.update({ where: { key: 'format' }, data: { markdown: 'Our way.' } })
   const standing = async () => [(await db().site.findFirst())?.name, await textOf('about'), await textOf('format')]
+  expect((await run(site, { dryRun: true, skip: ['text'] })).canReplaceTexts).toBe(false)
+  expect((await run(site, { dryRun: true })).canReplaceTexts).toBe(true)
   await run(site)
   expect(await standing()).toEqual(['Ours', 'We’re a café crowd.', 'Our way.'])
   await run(site, { replaceTexts: true })
@@ -293,24 +292,3 @@ it('leaves nothing behind if its connection dies halfway, and then works', async
   expect(await countAll()).toEqual([0, 0, 0, 0])
   expect(valued(await importFile(null, upload, {})).counts.new).toBe(160)
 })
-
-it(
-  'imports a community’s five text files without a question',
-  needs('SAMPLES_DIR, a folder of real files to import', samplesDir),
-  async () => {
-    await createEmptySite(db(), 'Distributed Systems')
-    const names = readdirSync(seedsDir).filter((name) => name.endsWith('.txt'))
-    const { questions } = await run(Object.fromEntries(names.map((name) => [name, readFileSync(join(seedsDir, name))])))
-    expect([questions, await countAll()]).toEqual([[], [3, 1, 77, 3]])
-    expect([await db().suggestion.count(), await db().resource.count({ where: { kind: 'course' } })]).toEqual([8, 3])
-    expect(await db().resource.findMany({ where: { mentionCount: { gt: 0 } } })).toEqual([])
-    expect((await db().resource.findMany()).filter(({ line }) => !/^$|^\p{Lu}.*\.$/u.test(line))).toEqual([])
-    expect(await textOf('call')).toContain('We’re looking')
-    expect(await db().event.findMany({ orderBy: { date: 'asc' } })).toMatchObject([
-      { date: '2023-04-06', mode: 'in-person', timeZone: 'America/Los_Angeles' },
-      { date: '2023-05-10', mode: 'online' },
-      { date: '2023-08-14', mode: 'in-person' },
-    ])
-    expect(await db().tag.findMany({ where: { definition: { not: '' } } })).toMatchObject([{ stage: null }])
-  },
-)

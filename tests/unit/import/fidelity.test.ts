@@ -1,17 +1,9 @@
-import { globSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { decodeText } from '#lib/import/formats/text'
-import { outsideCode } from '#lib/import/markdown/dialects'
-import { parseDocument } from '#lib/import/markdown/document'
-import { tidy } from '#lib/import/markdown/tidy'
-import type { Reading } from '#lib/import/model'
 import { mustRenderArticle } from '#lib/markdown/article'
 import { mustRender } from '#lib/markdown/render'
 import { faultsOf, seenIn, seenInHtml, seenInMarkdown } from '#tests/support/fidelity'
-import { calendarOf, readFiles, samplesDir } from '#tests/support/imports'
-import { needs } from '#tests/support/needs'
+import { calendarOf, readFiles } from '#tests/support/imports'
 
 const some = <T>(one: fc.Arbitrary<T>, most: number) => fc.array(one, { minLength: 1, maxLength: most })
 const name = fc.stringMatching(/^[a-z]{3}[éßя語]?$/).map((letters) => `q${letters}`)
@@ -112,39 +104,4 @@ describe('every word and address arrives, and no mark is new,', () => {
     })
     await fc.assert(property, { numRuns: 40 })
   })
-})
-
-describe('real texts in SAMPLES_DIR', needs('SAMPLES_DIR, a folder of real files to import', samplesDir), () => {
-  const files = samplesDir ? globSync('**/*.{md,markdown,txt,html}', { cwd: samplesDir }) : []
-
-  it.each(['text', 'article', 'lines'] as const)(
-    'arrive whole in the style %s',
-    { timeout: 120_000 },
-    async (style) => {
-      const faults: string[] = []
-      for (const file of files) {
-        const remarks: string[] = []
-        const reading: Reading = {
-          ...{ file, root: '', inVault: false, now: new Date(0), dayFirst: null, timeZone: 'UTC' },
-          ...{ find: () => null, warn: (_line, message) => void remarks.push(message), ask() {}, markPrivate() {} },
-        }
-        const text = decodeText(readFileSync(join(samplesDir, file))) ?? ''
-        const document = await parseDocument(text, reading)
-        const markdown = tidy(document.blocks, document, style)
-        if (markdown.length > 40_000) continue
-        const { tree } = style === 'text' ? mustRender(markdown) : mustRenderArticle(markdown)
-        // The body lacks front matter, comments and definitions. A `[[link]]` shows its words, and `List<String>` has no tag.
-        const whole = [document.body, ...(text.match(/^\[[^\]^]+\]: http.*/gm) ?? [])].join('\n\n')
-        const shown = outsideCode(whole, (part) =>
-          part
-            .replace(/!\[\[.*?\]\]/g, '')
-            .replace(/\[\[(?:[^[\]|\n]*\|)?([^[\]#\n]*)[^[\]\n]*\]\]/g, '$1')
-            .replace(/(?<=List)</g, '&lt;'),
-        )
-        const source = file.endsWith('.html') ? seenInHtml(shown) : seenInMarkdown(shown)
-        faults.push(...faultsOf(source, seenIn(tree), remarks.join(' ')).map((fault) => `${file}: ${fault}`))
-      }
-      expect(faults).toEqual([])
-    },
-  )
 })

@@ -1,14 +1,15 @@
-import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { openPath } from '#lib/import/files/open'
-import { readSource, samplesDir } from '#tests/support/imports'
-import { needs } from '#tests/support/needs'
+import { readSource } from '#tests/support/imports'
+import { sampleFolder } from '#tests/support/samples'
 
-const read = async (path: string) => readSource(await openPath(join(samplesDir, path)), {}, new Date('2026-12-01'))
+const [first, second] = [sampleFolder(), sampleFolder('../samples-more')]
+const read = async (path: string, { folder } = first) =>
+  readSource(await openPath(join(folder, path)), {}, new Date('2026-12-01'))
 const nothing = { people: 0, events: 0, notes: 0, resources: 0, entries: 0, topics: 0 }
 
-describe('real files in SAMPLES_DIR', needs('SAMPLES_DIR, a folder of real files to import', samplesDir), () => {
+describe('the first set of real files', first.options, () => {
   it.each([
     ['site/thessrb', { events: 8, notes: 8 }],
     ['site/indiewebclub-topics.md', { events: 16, notes: 16 }],
@@ -84,10 +85,9 @@ describe('real files in SAMPLES_DIR', needs('SAMPLES_DIR, a folder of real files
   })
 })
 
-const more = (path: string) => read(join('..', 'samples-more', path))
-const hasMore = samplesDir && existsSync(join(samplesDir, '..', 'samples-more'))
+const more = (path: string) => read(path, second)
 
-describe('real files beside SAMPLES_DIR', needs('samples-more, a second folder beside SAMPLES_DIR', hasMore), () => {
+describe('the second set of real files', second.options, () => {
   it.each([
     ['site/toronto-delphi', { events: 8, notes: 8 }],
     ['links/awesome-boardgames-fr.md', { resources: 93 }],

@@ -1,0 +1,43 @@
+import { globSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { decodeText } from '#lib/import/formats/text'
+import { outsideCode } from '#lib/import/markdown/dialects'
+import { parseDocument } from '#lib/import/markdown/document'
+import { tidy } from '#lib/import/markdown/tidy'
+import type { Reading } from '#lib/import/model'
+import { mustRenderArticle } from '#lib/markdown/article'
+import { mustRender } from '#lib/markdown/render'
+import { faultsOf, seenIn, seenInHtml, seenInMarkdown } from '#tests/support/fidelity'
+import { sampleFolder } from '#tests/support/samples'
+
+const { folder, options } = sampleFolder()
+
+describe('real texts', options, () => {
+  it.each(['text', 'article', 'lines'] as const)('arrive whole in the style %s', async (style) => {
+    const faults: string[] = []
+    for (const file of globSync('**/*.{md,markdown,txt,html}', { cwd: folder })) {
+      const remarks: string[] = []
+      const reading: Reading = {
+        ...{ file, root: '', inVault: false, now: new Date(0), dayFirst: null, timeZone: 'UTC' },
+        ...{ find: () => null, warn: (_line, message) => void remarks.push(message), ask() {}, markPrivate() {} },
+      }
+      const text = decodeText(readFileSync(join(folder, file))) ?? ''
+      const document = await parseDocument(text, reading)
+      const markdown = tidy(document.blocks, document, style)
+      if (markdown.length > 40_000) continue
+      const { tree } = style === 'text' ? mustRender(markdown) : mustRenderArticle(markdown)
+      // The body lacks front matter, comments and definitions. A `[[link]]` shows its words, and `List<String>` has no tag.
+      const whole = [document.body, ...(text.match(/^\[[^\]^]+\]: http.*/gm) ?? [])].join('\n\n')
+      const shown = outsideCode(whole, (part) =>
+        part
+          .replace(/!\[\[.*?\]\]/g, '')
+          .replace(/\[\[(?:[^[\]|\n]*\|)?([^[\]#\n]*)[^[\]\n]*\]\]/g, '$1')
+          .replace(/(?<=List)</g, '&lt;'),
+      )
+      const source = file.endsWith('.html') ? seenInHtml(shown) : seenInMarkdown(shown)
+      faults.push(...faultsOf(source, seenIn(tree), remarks.join(' ')).map((fault) => `${file}: ${fault}`))
+    }
+    expect(faults).toEqual([])
+  })
+})
