@@ -9,22 +9,22 @@ import type { LoggedCommand } from '../rules/rules.ts'
 import type { SystemCommand } from './people.ts'
 import { evolveSealed as evolve } from './seal.ts'
 
-/** Prepends the entry for the moderator log to the events of an act, with the data for undo. */
+/** Prepends the event that adds a moderator's action to the log, with the data for undoing it. */
 export function acted(board: Board, command: Logged, by: Id, events: BoardEvent[], at: Instant): BoardEvent[] {
   if (events.length === 0) return events
   const kind = kindOf(command, board, events.reduce(evolve, board))
   const act = { kind, by: by || null, target: targetOf(command) }
-  // People choose their seats after a split, so it's reversed by setting the number again, not by undo.
+  // People choose their tables after a split, so a split has no undo. Setting the count again reverses it.
   if (command.type === 'set-tables') return [{ type: 'acted', actId: command.id, ...act, undo: null, at }, ...events]
-  // Closing finishes topics at their tables, but is an act on the whole board.
+  // Closing the board finishes the topics at all tables, but is logged for the whole board.
   const [first] = events
   const table = command.type !== 'set-phase' && first && 'table' in first ? { table: first.table } : {}
   return kept(board, { id: command.id, ...act, ...table }, events, at)
 }
 
 /**
- * Logs an act with the data for undo. Undo does not reopen a Roman vote, since everyone has seen the result. Its
- * outcome no longer takes effect automatically: the moderator decides.
+ * Prepends a log entry with the data for undo. Undo does not reopen a Roman vote, since everyone has seen the result.
+ * After the undo, the vote's outcome no longer takes effect automatically: the moderator decides.
  */
 export function kept(board: Board, act: Kept, events: BoardEvent[], at: Instant): BoardEvent[] {
   const undo = rewindOf(board, events.reduce(evolve, board))
@@ -38,7 +38,7 @@ type Kept = { id: Id; kind: ActKind; by: Id | null; target: Id | null; table?: n
 
 /**
  * Ends a deputy's role because a moderator is back, also on a closed board. Refused if there is another deputy by now.
- * This log entry cannot be undone, so it does not block the undo of earlier acts.
+ * This log entry cannot be undone, and does not prevent undoing earlier entries.
  */
 export function moderatorBack(
   board: Board,
@@ -54,14 +54,14 @@ export function moderatorBack(
   ])
 }
 
-/** Refuses undo if the values that the act changed have changed again. */
+/** Refuses an undo if the values that the action changed have changed again since. */
 export function toLastState(board: Board, command: BoardCommand): RefusalCode | null {
   if (command.type !== 'undo') return null
   const last = board.acts.get(command.actId)
   return last && mayUndo(board, last) ? null : 'changed-since'
 }
 
-/** Undoes an act. If this reveals hidden votes, the log says so, as it does when the settings reveal them. */
+/** The events that undo an action. If the undo reveals hidden votes, a `show-votes` entry is logged too. */
 export function undoing(board: Board, command: UndoCommand, by: Id, at: Instant): BoardEvent[] {
   const { actId } = command
   const last = board.acts.get(actId)
@@ -90,7 +90,7 @@ export type ActKind =
   | `vote-${'continued' | 'moved-on'}`
   | 'moderator-back'
 
-/** Most kinds are the command's type. Some depend on its fields. */
+/** The kind of log entry for a command: usually the command's type, sometimes refined by its fields. */
 function kindOf(command: Logged, before: Board, after: Board): ActKind {
   switch (command.type) {
     case 'set-phase':

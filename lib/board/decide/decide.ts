@@ -44,8 +44,9 @@ import { waitingAgain } from './votes.ts'
 
 /**
  * The sender of a command: a participant, with their role as read under the lock, or the site itself. The optional
- * fields are read from the database only if the command needs them. `office`: the participants who are organizers or
- * moderate the event. `appointed`: the sender is one of them. `started`: the event's start has passed.
+ * fields are read from the database only if the command needs them.
+ * `office`: the ids of the participants who are organizers or moderators of the event.
+ * `appointed`: the sender is one of those. `started`: the event's start time has passed.
  */
 export type BoardActor = Acting | { system: true }
 type Acting = {
@@ -85,7 +86,9 @@ export function decide(
   return ok(removesOthers ? acted(board, command, by.id, events, at) : events)
 }
 
-/** Why an acting moderator may not make this change, or null. The result is compared, so that undo is no way around it. */
+/**
+ * Why a deputy may not make this change, or null. Compares the resulting state, so that undo can't bypass the check.
+ */
 function toDeputy(before: Board, after: Board, command: BoardCommand, deputyId: Id): RefusalCode | null {
   if (isLooser(before.settings, after.settings)) return 'stays-private'
   if (command.type === 'undo' && before.acts.get(command.actId)?.by === deputyId) return null
@@ -96,7 +99,7 @@ function toDeputy(before: Board, after: Board, command: BoardCommand, deputyId: 
   return (before.locked && !after.locked) || [...before.participants.values()].some(isBack) ? 'stays-private' : null
 }
 
-/** The rules that need more from the database than the board. */
+/** Checks the rules that need data from the database in addition to the board. */
 function toStored(
   board: Board,
   command: BoardCommand,
@@ -108,7 +111,7 @@ function toStored(
       return toStandIn(standIn ?? { going: false, awayMs: null }, board, id, at)
     case 'remove-participant':
       return isDeputy(board, id) && office?.has(command.participantId) ? 'not-for-deputies' : null
-    // The notes editor warns of the hidden name, and could not if it changed.
+    // The notes editor warns if notes contain a hidden name. After a rename it could no longer find that name.
     case 'change-name':
       return id !== null && board.participants.get(id)?.hidden ? 'name-hidden' : null
     case 'carry-in':
@@ -299,14 +302,17 @@ function eventsOf(board: Board, command: BoardCommand, by: Acting, at: Instant):
   }
 }
 
-/** Goes back to the discussion if there was one. The board of an event that is still to come collects topics again. */
+/**
+ * The event that reopens a board: in the discussion phase if a topic was discussed and the meeting has started, else in
+ * the collecting phase.
+ */
 function reopened(board: Board, started: boolean, at: Instant): BoardEvent {
   const goesOn = started && [...board.topics.values()].some(({ discussedOrder }) => discussedOrder !== null)
   const phase = goesOn ? 'discussing' : 'collecting'
   return { type: 'phase-set', phase, ...switchesOf(phase, 'before', board.settings), at }
 }
 
-/** Reduces an instant to the column's range. Any number works, as long as no one can choose it. */
+/** Turns a timestamp into a tie-break seed that fits the int column. Any number works if no one can choose it. */
 const lotAt = (at: Instant) => at % 2_147_483_647
 
 /**

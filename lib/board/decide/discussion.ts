@@ -34,7 +34,7 @@ function ofTimebox(
     case 'extend-timebox':
       return [{ type: 'timebox-extended', byMs: command.seconds * 1000, at }]
     case 'end-timebox': {
-      // Sets the time left to 0. The clock then opens the Roman vote, as at the end of any timebox.
+      // Sets the time left to 0. The timer then opens the Roman vote, as at the end of any timebox.
       const resumed: BoardEvent[] = timebox.endsAt === null ? [{ type: 'timebox-resumed', endsAt: at + left, at }] : []
       return [...resumed, { type: 'timebox-extended', byMs: -left, at }]
     }
@@ -54,9 +54,9 @@ function ofTimebox(
 type Due = Extract<SystemCommand, { type: 'time-up' | 'round-up' | 'outcome-due' }>
 
 /**
- * The steps of the clock: the Roman vote opens when a timebox ends, closes when its own time is up, and its outcome
- * takes effect some seconds later. Several processes may send the same step, so each is idempotent. No step is early,
- * and none overrides a moderator's decision.
+ * Decides the commands that timers send: the Roman vote opens when a timebox ends, closes when its own time is up, and
+ * its outcome takes effect some seconds later. Several processes may send the same command, so each is idempotent. A
+ * command is refused if it comes early or would override a moderator's decision.
  */
 export function whenDue(board: Board, command: Due, at: Instant): Result<BoardEvent[]> {
   // A Roman vote has the id of its timebox.
@@ -104,14 +104,14 @@ function outcome(board: Board, current: Running, round: Round, id: Id, at: Insta
   )
 }
 
-/** Gives the topic the next timebox of the ladder. */
+/** Starts the topic's next timebox, with the length from the board's settings. */
 function continueCurrent(board: Board, { topicId, timebox }: Running, id: Id, at: Instant): BoardEvent[] {
   const number = timebox.number + 1
   const next = newTimebox(id, number, rungSeconds(board.settings.ladder, number), at)
   return [{ type: 'topic-continued', topicId, timebox: next, at }]
 }
 
-/** Finishes these topics, each at its table. */
+/** The events that finish these running topics, each at its own table. */
 export function finish(board: Board, running: readonly Running[], at: Instant): BoardEvent[] {
   let last = 0
   for (const topic of board.topics.values()) last = Math.max(last, topic.discussedOrder ?? 0)

@@ -21,13 +21,13 @@ export function setTakeaway(
   return [{ type: 'line-added', lineId: id, topicId: null, authorId, position: afterLast(board.lines), ...said }]
 }
 
-/** Takes back a participant's takeaway. */
+/** Removes a participant's takeaway. Returns no events if they have none. */
 export function removeTakeaway(board: Board, authorId: Id, at: Instant): BoardEvent[] {
   const own = takeawayBy(board, authorId)
   return own ? [{ type: 'line-removed', lineId: own.id, at }] : []
 }
 
-/** Drops one or all remaining topics, or carries them over to the next meeting. */
+/** Marks one undiscussed topic, or all if `topicId` is null, as dropped or as carried over to the next meeting. */
 export function dropOrCarry(board: Board, topicId: Id | null, drop: boolean, at: Instant): BoardEvent[] {
   const type = drop ? 'topic-dropped' : 'topic-carried'
   return [...board.topics.values()]
@@ -35,7 +35,7 @@ export function dropOrCarry(board: Board, topicId: Id | null, drop: boolean, at:
     .map(({ id }): BoardEvent => ({ type, topicId: id, at }))
 }
 
-/** An author drops a remaining topic of theirs. Idempotent. */
+/** Drops an undiscussed topic of a closed board at its author's request. Idempotent. */
 export function letGo(
   board: Board,
   { topicId, participantId }: Extract<SystemCommand, { type: 'let-go' }>,

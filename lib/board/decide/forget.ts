@@ -2,13 +2,13 @@ import type { BoardEvent } from '../model/events.ts'
 import { mergedWith } from '../model/order.ts'
 import { type Board, type Id, type Instant, topicIn } from '../model/state.ts'
 
-/** Replaces the title of a topic whose author deleted their texts. */
+/** The placeholder title of a topic whose author deleted their texts. */
 export const takenBackTitle = 'Taken back by its author'
 
 /**
- * Removes person and name from participants who left the community. With `words`, also deletes their lines and the
- * texts of their topics. `copies` are topics of theirs that others carried over to this board. Anonymous topics keep
- * their texts, since deleting them would reveal the author.
+ * Anonymizes participants who left the community. With `deleteTexts`, also deletes their lines and the texts of their
+ * topics, including the `copies` that others carried over to this board. Anonymous topics keep their texts, since
+ * deleting them would reveal the author.
  */
 export function forget(
   board: Board,
@@ -32,7 +32,9 @@ export function forget(
   ]
 }
 
-/** Removes a topic with its lines. Topics that were merged into it are separated again, except those in `goesToo`. */
+/**
+ * Removes a topic with its lines. Topics that were merged into it are separated again, except those in `alsoRemoved`.
+ */
 export function removeTopic(
   board: Board,
   topicId: Id,
@@ -49,8 +51,9 @@ export function removeTopic(
 }
 
 /**
- * Removes a participant and their votes; with `words`, also their lines and topics, except those under discussion. Anonymous
- * topics stay, and all texts under the Chatham House Rule, since removing them would reveal the author.
+ * Removes a participant and their votes. With `deleteTexts`, also removes their lines and topics, except topics under
+ * discussion. Anonymous topics, and all texts under the Chatham House Rule, stay: removing them would reveal the
+ * author.
  */
 export function remove(board: Board, participantId: Id, words: boolean, at: Instant): BoardEvent[] {
   const removed: BoardEvent = { type: 'participant-removed', participantId, at }

@@ -6,7 +6,7 @@ import type { Board, Instant } from '../model/state.ts'
 import { overfull, shownOn } from '../rules/caps.ts'
 import type { SystemCommand } from './people.ts'
 
-/** Adds a topic from another tool. It has no author here, and its votes there count as earlier votes. */
+/** Adds a topic imported from another tool, without an author. Its old votes become its `interest`. */
 export function importTopic(
   board: Board,
   { id, title, details, interest }: Extract<SystemCommand, { type: 'import-topic' }>,

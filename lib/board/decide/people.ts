@@ -47,7 +47,7 @@ export const SYSTEM_COMMANDS = {
   ...{ forget: true, 'let-go': true, 'import-topic': true, 'set-privacy': true, 'clear-attendance': true },
 } as const satisfies Record<SystemCommand['type'], true>
 
-/** `welcome`: the facts that decide about admission to a restricted board. */
+/** `welcome` has the facts that decide whether the person may join a restricted board. */
 type Joining = {
   type: 'join'
   id: Id
@@ -55,7 +55,7 @@ type Joining = {
   personId: Id | null
   name: string
   hidden?: boolean
-  /** They haven't opened the board, as far as others may know. */
+  /** The participant is not shown as having opened the board (see `Participant.listed`). */
   unlisted?: boolean
   welcome?: Welcome
 }
@@ -89,7 +89,7 @@ export function join(
   return ok(command.hidden ? [joined, { type: 'hidden', what: 'person', targetId: participantId, at }] : [joined])
 }
 
-/** Records that a participant is at the meeting. The caller knows that it is on. Idempotent. */
+/** Records that a participant attends the meeting. The caller has checked that it is in progress. Idempotent. */
 export function attend(board: Board, participantId: Id, at: Instant): BoardEvent[] {
   const known = board.participants.get(participantId)
   const isNew = known?.removedAt === null && !known.attended && board.stage !== 'closed'
@@ -101,7 +101,10 @@ export function list(board: Board, participantId: Id, at: Instant): BoardEvent[]
   return board.participants.get(participantId)?.listed === false ? [{ type: 'listed', participantId, at }] : []
 }
 
-/** Why a new participant may not join, or null. Moderators always may, and people who were checked in may for the closing round. */
+/**
+ * Why a new participant may not join, or null. Moderators may always join. People who were checked in may join a closed
+ * board, for the closing round.
+ */
 export function toNewcomer(
   board: Pick<Board, 'stage' | 'locked'> & { settings: Pick<Settings, 'admission'> },
   guest: boolean,
@@ -124,8 +127,8 @@ export function toNewcomer(
 }
 
 /**
- * A signed-in person's former guest on this board, unless the two are merged already. A removed guest counts only if
- * the person has not joined as a member: then the member is removed, too.
+ * The guest participant that a signed-in person can take over, or undefined if that has already happened. A removed
+ * guest is returned only if the person has not joined as a member; the member is then removed, too.
  */
 export function claimable(board: Board, guestId: Id | null, personId: Id): Participant | undefined {
   const guest = guestId === null ? undefined : board.participants.get(guestId)
@@ -154,18 +157,18 @@ export function claimGuest(
   return ok([{ type: 'guest-claimed', participantId: guestId, personId, name, at }, ...veiled])
 }
 
-/** How long no moderator must be connected before a member with a confirmed RSVP may stand in, in ms. */
+/** How long all moderators must be disconnected before a member with a confirmed RSVP may become deputy, in ms. */
 export const AWAY_MS = 60_000
-/** The same for every participant, including guests, so that no board is stuck without a moderator. */
+/** After this time in ms, any participant may become deputy, even a guest, so that no board is stuck. */
 export const LONG_AWAY_MS = 180_000
 
 /**
- * The conditions for standing in: a confirmed RSVP, and the time in ms since a moderator was connected; null before the
- * meeting starts.
+ * The facts that decide who may become deputy: a confirmed RSVP, and the time in ms since a moderator was last
+ * connected (null before the meeting starts).
  */
 export type StandIn = { going: boolean; awayMs: number | null }
 
-/** Why this participant may not stand in for the moderator, or null. */
+/** Why this participant may not become deputy, or null. */
 export function toStandIn(
   { going, awayMs }: StandIn,
   { deputy, participants }: Board,

@@ -3,9 +3,10 @@ import { withFields } from '../model/entries.ts'
 import type { BoardEvent } from '../model/events.ts'
 import { type Board, type Instant, votesAreHidden, votingHasEnded } from '../model/state.ts'
 
-// The first hidden vote seals the board until voting ends. No other phase change, reset or undo breaks the seal.
+// The first hidden vote sets `sealed`, which keeps vote counts hidden until voting ends. No other phase change, reset
+// or undo clears it.
 
-/** Applies an event like `evolve`, and updates the seal. */
+/** Applies an event like `evolve`, and also updates `sealed`. */
 export function evolveSealed(board: Board, event: BoardEvent): Board {
   const next = happened(board, event)
   switch (event.type) {
@@ -24,12 +25,12 @@ export function evolveSealed(board: Board, event: BoardEvent): Board {
   }
 }
 
-/** Whether people vote in the open on a board that hides vote counts. They may only before the meeting. */
+/** Whether early votes are still public on a board that hides vote counts. That is allowed only before the meeting. */
 export function awaitsSeal({ stage, voting, sealed, settings }: Board): boolean {
   return settings.votesHidden && stage === 'before' && voting && !sealed
 }
 
-/** Hides the counts of early votes. For a board whose meeting has started, whatever its phase says. */
+/** Hides the counts of early votes. Call it once the meeting's start time has passed, in any phase. */
 export function sealEarlyVotes(board: Board, at: Instant): BoardEvent[] {
   return awaitsSeal(board) ? [{ type: 'votes-sealed', at }] : []
 }
@@ -37,7 +38,7 @@ export function sealEarlyVotes(board: Board, at: Instant): BoardEvent[] {
 const hasPaperVotes = ({ topics }: Board) => [...topics.values()].some(({ paperVotes }) => paperVotes > 0)
 const hasVotes = (board: Board) => board.ballots.size > 0 || hasPaperVotes(board)
 
-/** Reveals hidden votes from before a reset, once voting has ended. */
+/** Reveals the votes that were hidden when the votes were reset. Call it once voting has ended. */
 function unsealed(topics: Board['topics']): Board['topics'] {
   if (![...topics.values()].some(({ sealedInterest }) => sealedInterest)) return topics
   return new Map([...topics].map(([id, row]) => [id, row.sealedInterest ? { ...row, sealedInterest: 0 } : row]))

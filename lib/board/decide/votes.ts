@@ -4,8 +4,8 @@ import type { Board, Id } from '../model/state.ts'
 import { evolveSealed as evolve } from './seal.ts'
 
 /**
- * Reopens a topic. If the moderator's order applies during the discussion, the topic goes before the first one with
- * fewer votes.
+ * Returns a topic to the queue. If the moderator has ordered the queue during the discussion, the topic goes before the
+ * first one with fewer votes.
  */
 export function waitingAgain(board: Board, event: BoardEvent & { topicId: Id }): BoardEvent[] {
   const after = evolve(board, event)
