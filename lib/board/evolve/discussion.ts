@@ -87,7 +87,7 @@ export function discuss(board: Board, event: DiscussionEvent): Board {
 
 const OPEN = { closedAt: null, outcome: null, actsAt: null } as const
 
-/** The most time after the end of a timebox that counts as discussion, in ms, in case a board is left open. */
+/** At most this much time after a timebox ends counts as discussion, in ms, because a board may be left open. */
 const OVERTIME_MS = 30 * 60 * 1000
 
 /** Adds the running timebox's time to the topic, and closes the Roman vote. */
@@ -106,7 +106,7 @@ function spend(board: Board, current: Omit<Current, 'roundId'>, at: Instant): Bo
   return withTopic(board, topicId, { spentMs: topic.spentMs + Math.max(0, until - clockStartedAt) })
 }
 
-/** Sets a table's topic. Lowers its hands and clears its speaker, since they were about the last topic. */
+/** Sets a table's topic. Also lowers its raised hands and clears its speaker, which belonged to the previous topic. */
 function turnedTo(board: Board, table: number, current: Current | null): Board {
   const up = [...board.participants.values()].filter((one) => one.handAt !== null && seatOf(one) === table)
   const participants = up.reduce((rows, { id }) => withFields(rows, id, { handAt: null }), board.participants)

@@ -19,7 +19,7 @@ import {
   withVotes,
 } from './votes.ts'
 
-/** Applies one event. Never refuses. `apply` sets version and `lastAt`. */
+/** Applies one event, without validating it. `applyEvents` sets `version` and `lastAt`. */
 export function evolve(board: Board, event: BoardEvent): Board {
   switch (event.type) {
     case 'acted':
@@ -60,7 +60,8 @@ export function evolve(board: Board, event: BoardEvent): Board {
       const said = { id, position, authorId, anonymous, title, details, carried, proposedAt: at }
       const topic: Topic = { ...UNTOUCHED, ...said, interest: event.interest ?? 0 }
       const next = { ...board, topics: withEntry(board.topics, id, topic) }
-      // The topic's id stands for no author: it was imported, or is anonymous and its author was forgotten (store/forget.ts).
+      // An `authorId` equal to the topic's id means no author: the topic was imported, or it is anonymous and its
+      // author was deleted (store/forget.ts).
       return authorId === id ? withoutAuthor(next, topic) : next
     }
     case 'topic-edited': {
@@ -192,7 +193,7 @@ export function evolve(board: Board, event: BoardEvent): Board {
   }
 }
 
-/** Undoing a pause ends it now: the time before the pause still counts, the pause itself does not. */
+/** Undoes an action. Undoing a pause resumes the timebox now, so the paused time does not count. */
 function undoAct(board: Board, event: Extract<BoardEvent, { type: 'undone' }>): Board {
   const { actId, by = null, endsAt, at, whole = false } = event
   if (endsAt === undefined) return undone(board, actId, whole, by)
@@ -220,9 +221,8 @@ const UNTOUCHED = {
 } as const
 
 /**
- * Gives an anonymous topic a nameless author of its own, with the topic's id. A shared author for all topics of a
- * deleted person would link the anonymous ones to the signed ones. Shared times would, too, so the times are the
- * topic's.
+ * Gives an anonymous topic its own nameless author, with the topic's id. One shared author for all topics of a deleted
+ * person would link the anonymous topics to the named ones. So would shared timestamps, so the topic's are used.
  */
 function withoutAuthor(board: Board, { id, proposedAt }: Topic): Board {
   const nobody: Participant = {
@@ -271,9 +271,9 @@ function withHidden(board: Board, what: Hideable, id: Id, hidden: boolean): Boar
 }
 
 /**
- * Moves the guest's topics, lines and actions to the member, and removes the guest. One ballot per person: the member
- * gets the guest's only if they have joined and have none. The same holds for the rating. They stay at the guest's table.
- * A closed board loses no vote, since its result is final: if both have a ballot, the guest's stays behind.
+ * Moves the guest's topics, lines and actions to the member, and removes the guest. Each person has one ballot: the
+ * member gets the guest's ballot only if they have joined and have none, and likewise the rating. The member takes the
+ * guest's table. The result of a closed board is final, so if both have a ballot there, both ballots stay.
  */
 function mergeGuest(board: Board, guestId: Id, memberId: Id, at: number): Board {
   const memberIsHere = board.participants.get(memberId)?.removedAt === null
@@ -297,7 +297,7 @@ function mergeGuest(board: Board, guestId: Id, memberId: Id, at: number): Board 
   return isFinal ? one : { ...one, ballots: withoutOwn(one, memberId) }
 }
 
-/** Replaces a participant in these fields of all rows. */
+/** Replaces one participant id with another in these fields of all rows. */
 function renamed<T>(rows: ReadonlyMap<Id, T>, fields: readonly (keyof T)[], from: Id, to: Id): ReadonlyMap<Id, T> {
   return mapped(rows, (row) => {
     const theirs = fields.filter((field) => row[field] === from)

@@ -27,8 +27,8 @@ export function merge(
 }
 
 /**
- * Separates a merged topic and returns its votes, as far as they are still on the other topic. With `whole`,
- * participants who are still on the board also get back the votes that were released, within their limit.
+ * Separates a merged topic and moves its votes back, as far as they are still on the target topic. With `whole`,
+ * participants who are still on the board also regain the votes that the merge released, within their limit.
  */
 export function unmerge(board: Board, topicId: Id, whole: boolean): Board {
   const intoId = board.topics.get(topicId)?.mergedInto ?? ''
@@ -58,7 +58,7 @@ export function unmerge(board: Board, topicId: Id, whole: boolean): Board {
   return { ...board, ballots, topics: withFields(topics, topicId, back), merged: withoutEntry(board.merged, topicId) }
 }
 
-/** How many of a topic's paper votes move along when it is merged. */
+/** How many of a topic's paper votes move to the target topic in a merge. */
 export function paperMoved(board: Board, topicId: Id, intoId: Id): number {
   const votes = paperVotesOf(board, topicId)
   const room = board.settings.stacking ? votes : board.paperVoters - paperVotesOf(board, intoId)
@@ -79,7 +79,7 @@ export function withBallot(ballots: Board['ballots'], participantId: Id, ballot:
 /** How many more votes this participant may have on a topic. */
 function roomFor({ settings, topics, ballots }: Board, participantId: Id, topicId: Id): number {
   const topic = topics.get(topicId)
-  // Giving back a vote for an anonymous topic would reveal its author.
+  // Anonymous topics are exempt, since releasing a vote for one would reveal its author.
   if (!settings.selfVotes && topic?.authorId === participantId && !topic.anonymous) return 0
   if (settings.stacking) return Number.POSITIVE_INFINITY
   return ballots.get(participantId)?.has(topicId) ? 0 : 1

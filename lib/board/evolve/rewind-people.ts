@@ -2,7 +2,7 @@ import type { Act, Deputy, Id, Rewind } from '../model/state.ts'
 
 /**
  * Reassigns a guest's votes in the undo data to the member, after the guest has signed in. Drops them if the member did
- * not take over the guest's ballot, or has votes in the same act: one ballot per person.
+ * not take over the guest's ballot, or has votes in the same log entry, since each person has one ballot.
  */
 export function keptOfGuest(acts: ReadonlyMap<Id, Act>, guestId: Id, memberId: Id | null): ReadonlyMap<Id, Act> {
   const about = ({ path: [key, id], from, to }: Place) =>
@@ -19,7 +19,7 @@ export function keptOfDeparted(acts: ReadonlyMap<Id, Act>, id: Id): ReadonlyMap<
   })
 }
 
-/** Removes the hand and the floor of someone who has left their table from the undo data. */
+/** Removes a participant's raised hand and speaker role from the undo data, after they have left their table. */
 export function keptOfMoved(acts: ReadonlyMap<Id, Act>, id: Id): ReadonlyMap<Id, Act> {
   return keptExcept(acts, ({ path, from }) =>
     path.at(-1) === 'speakerId' ? from === id : path[1] === id && path[2] === 'handAt',

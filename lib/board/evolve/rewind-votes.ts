@@ -4,11 +4,12 @@ import { type Ballot, type Board, type Id, type Moved, topicIn, type votesSpent 
 import { merge, unmerge } from './merge.ts'
 import { GONE, withoutSay } from './votes.ts'
 
-// How undo restores votes: those that have not changed since return as they were; the others follow the rules.
+// How undo restores votes. Ballots that have not changed since the action get their old values. The others are adjusted
+// by the normal rules for merging and removing.
 
 /**
- * Merges or separates topics again, as undoing the act requires, so that votes cast since then move along. Returns what
- * is still to be restored after that.
+ * Reverses the merges and separations of an undone action, so that votes cast since then move with their topics.
+ * Returns the new board and the changes that still have to be reverted.
  */
 export function regrouped(board: Board, undo: Rewind, asLeft: Rewind): { board: Board; places: Rewind } {
   let next = board
@@ -35,7 +36,10 @@ export function regrouped(board: Board, undo: Rewind, asLeft: Rewind): { board: 
 const votersIn = (places: Rewind) =>
   new Set(places.flatMap(({ path: [key, id = ''] }) => (key === 'ballots' ? id : [])))
 
-/** Separates topics that are merged into removed ones, and deletes the votes of participants who are removed again. */
+/**
+ * Cleans up after an undo: separates topics that are merged into removed ones, and deletes the votes of participants
+ * who are removed again.
+ */
 export function settled(board: Board, undo: Rewind): Board {
   let next = board
   for (const { id, status, mergedInto } of board.topics.values())
@@ -49,9 +53,9 @@ export function settled(board: Board, undo: Rewind): Board {
 }
 
 /**
- * Moves votes on merged topics to the other topic. Votes that were given back when a topic was removed, and spent
- * elsewhere since, do not return with the topic.
- * @param spentBy - counts a participant's votes; in older logs, including those on discussed topics
+ * Makes ballots valid after an undo. Votes on merged topics move to the target topic. A restored topic does not regain
+ * votes that were given back at its removal and spent elsewhere since.
+ * @param spentBy - counts a participant's votes; for older logs, including those on discussed topics
  */
 export function withinLimits(board: Board, returned: readonly Id[], spentBy: typeof votesSpent): Board {
   let { ballots } = board

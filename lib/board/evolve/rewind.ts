@@ -4,18 +4,18 @@ import { type Act, type Board, type Id, type Rewind, votesSpent } from '../model
 import { standAgainst, votesCast } from '../rules/votes.ts'
 import { regrouped, settled, withinLimits } from './rewind-votes.ts'
 
-// An act is undone by restoring the fields that it changed. This works for every act, and shows whether something has
-// changed since.
+// A moderator's action is undone by restoring the fields that it changed. This works for every kind of action, and also
+// detects whether those fields have changed since.
 
-/** How many acts can be undone: of the whole board, and of each table. */
+/** How many log entries keep their undo data, for the whole board and for each table. */
 const UNDOABLE = 20
-/** How many acts the log keeps. */
+/** How many entries the moderator log keeps. */
 const KEPT = 300
 
-/** Compared field by field. Names and texts are never undone. */
+/** The maps whose rows are compared field by field. Names and texts are never undone. */
 const ROWS = ['topics', 'lines', 'participants', 'rounds', 'otherTables'] as const
 const WORDS: ReadonlySet<string> = new Set(['title', 'details', 'text', 'name'])
-/** Compared entry by entry: a participant's ballot, or a merged topic. */
+/** The maps whose entries are compared as a whole: a participant's ballot, or the votes of a merged topic. */
 const WHOLES = ['ballots', 'merged'] as const
 type NotUndone = 'version' | 'lastAt' | 'acts' | 'tableCount'
 /** All other fields, each compared as a whole. */
@@ -27,7 +27,7 @@ const SCALARS = Object.keys({
 
 type Places = Record<string, unknown>
 
-/** The changes that lead from `after` back to `before`, without texts and the log. */
+/** The fields that differ between two states, with their old and new values. Leaves out texts and the log. */
 export function rewindOf(before: Board, after: Board): Rewind {
   const places: { path: string[]; from: unknown; to: unknown }[] = []
   const note = (path: string[], from: unknown, to: unknown) => {
@@ -56,7 +56,7 @@ function noteRow(
   before: object | undefined,
   after: object,
 ): void {
-  // No act creates a row.
+  // Skips new rows, since no undoable action creates one.
   if (!before || before === after) return
   const was = before as Places
   const is = after as Places
@@ -65,9 +65,9 @@ function noteRow(
 }
 
 /**
- * Whether an act can be undone: the values that it changed are still the same, no one would exceed their votes, and the
- * voting rules still fit the votes. Votes that have changed do not prevent it, since a refusal would reveal them;
- * except when votes were reset.
+ * Whether an action can be undone: the values that it changed are still the same, no one would exceed their vote limit,
+ * and the votes still fit the voting rules. Votes that have changed since do not prevent an undo, because a refusal
+ * would reveal them. The exception is undoing a reset of the votes.
  */
 export function mayUndo(board: Board, act: Act): boolean {
   if (!act.undo) return false
@@ -83,12 +83,12 @@ const isVotes = ({ path: [key = ''] }: Place) => (WHOLES as readonly string[]).i
 const isAsLeft = (board: Board, { path, to }: Place) => inOrder(at(board, path)) === inOrder(to)
 
 /**
- * A value as text, regardless of the order of fields and entries: votes are read from the database in any order, and
- * jsonb sorts fields in its own way.
+ * Serializes a value with its fields and entries sorted, for comparison. Votes are read from the database in any order,
+ * and jsonb reorders fields.
  */
 function inOrder(value: unknown): string {
   if (typeof value !== 'object' || value === null) return JSON.stringify(value)
-  // Lists of pairs come from maps (see `plain`).
+  // Lists of pairs come from maps (see `toJsonValue`), so their order does not matter.
   if (Array.isArray(value)) {
     const items = value.map(inOrder)
     return `[${(value.every(Array.isArray) ? items.toSorted() : items).join()}]`
@@ -105,7 +105,7 @@ function at(board: Board, [key = '', id, field]: readonly string[]): unknown {
   return plain(row) ?? null
 }
 
-/** Restores the values from before the act. */
+/** Restores the values from before an action. */
 function rewind(board: Board, undo: Rewind): Board {
   const next = { ...board } as unknown as Record<string, ReadonlyMap<Id, unknown>>
   for (const { path, from } of undo) {
@@ -128,7 +128,7 @@ function plain(value: unknown): unknown {
 
 const mapped = (field: string, value: unknown) => (field === 'thumbs' ? new Map(value as []) : value)
 
-/** Adds an act to the log, and drops what exceeds the log's limits. */
+/** Appends an entry to the moderator log, and drops the entries and undo data that exceed its limits. */
 export function keepAct(board: Board, event: Extract<BoardEvent, { type: 'acted' }>): Board {
   const { actId: id, kind, by, target, table = null, undo, at: when } = event
   const position = ([...board.acts.values()].at(-1)?.position ?? 0) + 1
@@ -152,7 +152,7 @@ export function keepAct(board: Board, event: Extract<BoardEvent, { type: 'acted'
 }
 
 /**
- * The board as if the act had not happened; the log marks it as undone. Participants who have voted since keep their
+ * The board as if the action had not happened; the log marks it as undone. Participants who have voted since keep their
  * votes. With `whole`, these votes follow the rules for merged topics and removed participants.
  */
 export function undone(board: Board, actId: Id, whole: boolean, by: Id | null = null): Board {
@@ -167,18 +167,20 @@ export function undone(board: Board, actId: Id, whole: boolean, by: Id | null = 
   return markUndone(withinLimits(back, returned, whole ? votesSpent : votesCast), actId, by)
 }
 
-/** Marks an act as undone in the log. */
+/** Marks a log entry as undone, and drops its undo data. */
 export function markUndone(board: Board, actId: Id, undoneBy: Id | null): Board {
   return { ...board, acts: withFields(board.acts, actId, { undone: true, undoneBy, undo: null }) }
 }
 
-/** Entries that only report something. They are never undone, and don't keep earlier acts from it. */
+/**
+ * The kinds of log entries that are only informational. They are never undone, and don't block undoing earlier ones.
+ */
 const REPORTS: ReadonlySet<string> = new Set(['moderator-back', 'show-votes'])
 
 /**
- * The act that can be undone now. Acts are undone in reverse order, but tables don't wait for each other. Standing in for
- * a moderator cannot be undone once it is over.
- * @param table - asks for this table's own last act, instead of the last one of all
+ * The log entry that can be undone now. Entries are undone in reverse order, separately for each table. A take-over
+ * cannot be undone once that deputy's role has ended.
+ * @param table - returns this table's own last entry, instead of the last one of the whole board
  */
 export function lastAct({ acts, deputy }: Pick<Board, 'acts' | 'deputy'>, table?: number): Act | undefined {
   const isPassed = ({ kind, at: since, undo, undone: isUndone }: Act) =>
@@ -188,7 +190,7 @@ export function lastAct({ acts, deputy }: Pick<Board, 'acts' | 'deputy'>, table?
   return last?.undo && (table === undefined || last.table === table) ? last : undefined
 }
 
-/** The id of the act that can be undone now, if any. */
+/** The id of the log entry that can be undone now, or null. */
 export function undoableAct(board: Board, table?: number): Id | null {
   return lastAct(board, table)?.id ?? null
 }

@@ -3,7 +3,7 @@ import type { Board, Id } from '../model/state.ts'
 import { roundAt, seatOf, tableOf, withTable } from '../model/tables.ts'
 import { keptOfMoved } from './rewind-people.ts'
 
-/** Sets the number of tables. A running topic goes on at table 1. People at a removed table choose again. */
+/** Sets the number of tables. A running topic continues at table 1. People at a removed table must choose again. */
 export function setTables(board: Board, tableCount: number): Board {
   const unseated = [...board.participants.values()].filter(
     ({ table }) => table !== null && (tableCount === 1 || table > tableCount),
@@ -12,14 +12,17 @@ export function setTables(board: Board, tableCount: number): Board {
   return { ...left, tableCount, topics: withFields(board.topics, board.current?.topicId ?? '', { table: 1 }) }
 }
 
-/** Seats a participant. Their hand, the floor and an open thumb don't move with them, and undo doesn't return them. */
+/**
+ * Moves a participant to a table. They lose their raised hand, speaker role and thumb in an open vote, even after an
+ * undo.
+ */
 export function sit(board: Board, id: Id, table: number | null): Board {
   const moves = seatOf(board.participants.get(id)) !== seatOf({ table })
   const left = moves ? { ...withoutThumb(withoutFloor(board, id), id), acts: keptOfMoved(board.acts, id) } : board
   return { ...left, participants: withFields(left.participants, id, moves ? { table, handAt: null } : { table }) }
 }
 
-/** Takes the floor from a participant, if they have it. */
+/** Clears the speaker of a participant's table, if they are the speaker. */
 export function withoutFloor(board: Board, id: Id): Board {
   const table = seatOf(board.participants.get(id))
   return tableOf(board, table).speakerId === id ? withTable(board, table, { speakerId: null }) : board

@@ -7,15 +7,15 @@ import { withoutFloor, withoutThumb } from './tables.ts'
 /** The parts of a board that hold votes. */
 export type Ballots = Pick<Board, 'ballots' | 'merged'>
 
-/** What changes for every participant who leaves. */
+/** The fields that are reset when a participant leaves or is removed. */
 export const GONE = { handAt: null, moderates: false } as const
 
-/** Takes the floor and the deputy's role from a participant who leaves. */
+/** Takes the speaker and deputy roles from a participant who leaves. */
 export function withoutPart(board: Board, participantId: Id): Board {
   return { ...withoutFloor(board, participantId), deputy: board.deputy?.id === participantId ? null : board.deputy }
 }
 
-/** Removes the votes of a participant who leaves, and their thumb from an open Roman vote. */
+/** Removes a leaving participant's roles, their votes, and their thumb in an open Roman vote. */
 export function withoutSay(board: Board, participantId: Id): Board {
   const ballots = withoutEntry(board.ballots, participantId)
   return withoutThumb({ ...withoutPart(board, participantId), ballots }, participantId)
@@ -58,14 +58,14 @@ export function withVotes(board: Board, participantId: Id, topicId: Id, by: numb
   return { ...board, ballots: withBallot(board.ballots, participantId, ballot) }
 }
 
-/** Resets all votes. What was voted so far becomes the topics' `interest`, which stays hidden if the votes were. */
+/** Resets all votes. Each topic's count is added to its `interest`, and stays hidden there if the votes were hidden. */
 export function renewed(board: Board): Board {
   const hidden = votesAreHidden(board)
   const counts = new Map<Id, number>()
   for (const ballot of board.ballots.values())
     for (const [topicId, votes] of ballot) counts.set(topicId, (counts.get(topicId) ?? 0) + votes)
   const topics = [...board.topics].map(([id, topic]) => {
-    // Paper votes of a merged topic already count for the other one.
+    // Paper votes of a merged topic already count for the target topic.
     const votes = (counts.get(id) ?? 0) + (topic.mergedInto ? 0 : topic.paperVotes)
     const untouched = votes === 0 && topic.paperVotes === 0 && topic.paperReleased === 0 && topic.rank === null
     if (untouched) return [id, topic] as const
