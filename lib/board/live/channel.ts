@@ -4,15 +4,15 @@ import { diff, LISTS, type ViewPatch } from '../view/patch.ts'
 import { type BoardView, view } from '../view/view.ts'
 import { placedFrame } from './frames.ts'
 
-/** `about`: the ids of what the patch adds or changes. */
+/** A serialized patch. `about` has the ids of the items that it adds or changes. */
 type Patch = { from: number; about: ReadonlySet<Id>; bytes: Uint8Array }
 
-/** How many patches are kept for clients that reconnect. */
+/** How many patches are buffered for clients that reconnect. */
 const ringSize = 256
 
 /**
- * The stream for one kind of view, shared by all its readers: the view is computed once per change, and each patch is
- * serialized once. The kept patches have no gaps, and contain nothing that the view no longer shows.
+ * The stream for one kind of view, shared by all its readers. The view is computed once per change, and each patch is
+ * serialized once. The buffered patches have no gaps, and contain nothing that the view no longer shows.
  */
 export class Channel {
   readonly kind: ViewKind
@@ -47,7 +47,8 @@ export class Channel {
   }
 
   /**
-   * Drops the patches up to the last one about any of these ids. Clients that reconnect from before get the whole view.
+   * Drops the buffered patches up to the last one that touches any of these ids. Clients that would need them get a
+   * snapshot instead.
    */
   #forget(ids: readonly Id[]): void {
     const last = this.#ring.findLastIndex(({ about }) => ids.some((id) => about.has(id)))
@@ -76,7 +77,7 @@ function aboutOf(patch: ViewPatch): ReadonlySet<Id> {
 }
 
 const words = ['title', 'details', 'text', 'name']
-/** Fields that may disappear from the view, but need not be removed from earlier patches. */
+/** Fields that are not confidential: earlier patches may keep them after they disappear from the view. */
 const passing = ['hand', 'moderates', 'placed']
 
 /** The ids of items that the later view hides or shows with less detail, for example without votes. */

@@ -10,12 +10,12 @@ import type { BoardView, Me } from '../view/view.ts'
 export type ByeReason = 'restart' | 'signed-out' | 'removed' | 'changed' | 'gone'
 
 /**
- * The frames of a stream by event name. A stream starts with `beat`, a `snapshot` or the missed patches, `me` and
- * `presence`. After that, `me` is sent when the reader's own part changes.
- * Clients can resume after a `snapshot` or `patch` by its id. Times are the database's, in ms since 1970. `away`: no
- * moderator has been connected for a minute; `longAway`: for three minutes.
- * While people meet, a `pulse` follows the opening frames and promises the next one in `nextMs`; null ends the promise.
- * A client that misses it waits a random part of `spreadMs` before it reconnects, and all of it between attempts.
+ * The frames of a stream, by event name. A stream starts with `beat`, a `snapshot` or the missed patches, `me` and
+ * `presence`. After that, `me` is sent when the reader's private view changes. Clients can resume after a `snapshot` or
+ * `patch` by its id. Times are the database's, in ms since 1970.
+ * `away`: no moderator has been connected for a minute. `longAway`: for three minutes.
+ * During a meeting, a `pulse` follows the opening frames and announces the next pulse in `nextMs` (null: none follows).
+ * A client that misses a pulse waits a random part of `spreadMs` before it reconnects, and all of it between attempts.
  */
 export type Frames = {
   snapshot: { kind: ViewKind; view: BoardView }
@@ -27,15 +27,16 @@ export type Frames = {
   bye: { reason: ByeReason }
 }
 
-/** How often every reader gets a frame, in ms, even if nothing happens. */
+/** The interval of the heartbeat that every reader gets, in ms. */
 export const beatMs = 15_000
 
-/** How often readers get a `pulse` while people meet, in ms. */
+/** The interval of the faster heartbeat (`pulse`) during a meeting, in ms. */
 export const pulseMs = 2_000
 
 /**
- * How long further changes are collected after a patch with this many changes, in ms. It grows with the number of
- * readers: sending each vote to every voter would take n² frames. In a smaller room it grows with the load, up to 50 ms.
+ * How long to batch further changes after a patch with this many changes, in ms. The delay grows with the number of
+ * readers, since sending each vote to every voter would take n² frames. With few readers it grows with the load, up to
+ * 50 ms.
  */
 export function gatherMs(readers: number, changes: number): number {
   const least = Math.min(200, Math.max(10, readers / 10))
@@ -49,7 +50,7 @@ export function frame<N extends keyof Frames>(name: N, data: Frames[N]): Uint8Ar
   return encode(name, JSON.stringify(data), null)
 }
 
-/** A frame after which a client can resume. */
+/** Formats a frame with an id, from which a client can resume. */
 export function placedFrame<N extends 'snapshot' | 'patch'>(
   name: N,
   data: Frames[N],

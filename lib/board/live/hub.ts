@@ -16,7 +16,7 @@ const sessionsMs = 60_000
 /** How long a room without readers is kept, in ms, so that clients can resume. */
 const keepMs = 60_000
 
-/** All boards that are read in this process. Listens for changes by other processes. */
+/** Holds a `Room` for each board that is streamed by this process, and listens for changes by other processes. */
 export class Hub {
   readonly streamLimits = new StreamLimits()
   readonly #rooms = new Map<Id, Room>()
@@ -52,7 +52,7 @@ export class Hub {
 
   /** The room of a board, created if needed. It gets every change from now on. */
   room(boardId: Id): Room {
-    // A reader is about to enter, so the room must be kept.
+    // A reader is about to enter, so the room must not be closed as idle.
     this.#idleSince.delete(boardId)
     const known = this.#rooms.get(boardId)
     if (known) return known
@@ -62,8 +62,8 @@ export class Hub {
   }
 
   /**
-   * Runs the work that admits a reader. Until it is done, changes of sessions and roles do not reach the new reader, so
-   * `heard` collects the ids of the people affected. Null means that it may be anyone.
+   * Runs the callback that opens a stream. Until it returns, changes of sessions and roles can't reach the new reader,
+   * so `changedPeople` collects the ids of the people affected. A null in it means that anyone may be affected.
    */
   async letIn<T>(work: (heard: ReadonlySet<Id | null>) => Promise<T>): Promise<T> {
     const heard = new Set<Id | null>()
@@ -75,7 +75,7 @@ export class Hub {
     }
   }
 
-  /** Removes a board that does not exist. */
+  /** Removes the room of a board that turned out not to exist, unless it has readers. */
   forget(boardId: Id): void {
     const room = this.#rooms.get(boardId)
     if (!room || room.readers.size > 0) return
@@ -95,7 +95,7 @@ export class Hub {
     this.#rooms.get(boardId)?.hear(Number(version) || null)
   }
 
-  /** A person's sessions, role or name may have changed. */
+  /** Handles the notification that a person's sessions, role or name may have changed. */
   #onPerson(personId: Id): void {
     this.#recheck(personId)
     renameOnBoards(personId).catch((error: unknown) => log().warn({ err: error }, 'could not update a name on boards'))

@@ -33,7 +33,7 @@ export class LiveBoard {
     this.#onMeeting = onMeeting
   }
 
-  /** Whether there is, or may be, a later state. */
+  /** Whether the database has, or may have, a newer state. */
   get behind(): boolean {
     return this.#stale || this.board === null || this.board.version < this.#wanted
   }
@@ -44,7 +44,7 @@ export class LiveBoard {
     else this.#wanted = Math.max(this.#wanted, version)
   }
 
-  /** Takes a committed state, unless it is not later. */
+  /** Stores a committed state, unless the known state is at least as new. */
   accept(board: Board): void {
     if (this.board && board.version <= this.board.version) return
     this.board = board
@@ -54,7 +54,7 @@ export class LiveBoard {
   /**
    * Reads the board if the known state may be outdated. Null if there is no such board. Rejects if the database is
    * unreachable.
-   * @param seen - the version that a client has from another process, whose notification may still be on its way
+   * @param seen - the version that a client got from another process, whose notification may not have arrived yet
    */
   async ready(seen = 0): Promise<Board | null> {
     const misses = () => this.behind || (this.board?.version ?? 0) < seen

@@ -22,7 +22,7 @@ export type ViewerAccess = { kind: ViewKind; moderator: boolean; participant: Pa
 const mostBacklog = 64 * 1024
 
 /**
- * Finds a viewer's access. A guest's cookie counts until the guest has signed in; then the session does.
+ * What a viewer may see and do. A guest is identified by their cookie until they sign in, then by the session.
  * @param over - as in `meetingHasEnded`
  */
 export function accessOf(board: Board, viewer: Viewer, over: boolean): ViewerAccess {
@@ -75,7 +75,7 @@ export class Reader {
     this.#sink = sink
   }
 
-  /** Sends the first frames, however long they are. */
+  /** Sends one of the opening frames, which do not count against the backlog limit. */
   begin(bytes: Uint8Array): void {
     this.#allowance += bytes.byteLength
     this.#sink.write(bytes)
@@ -98,7 +98,8 @@ export class Reader {
   }
 
   /**
-   * The reader's own part as a frame, or null if it has not changed. Returns quickly if nothing relevant has changed.
+   * A `me` frame with the reader's private view, or null if it has not changed. Compares the view's inputs first, to
+   * avoid computing it.
    */
   news(boardId: Id, board: Board): Uint8Array | null {
     const id = this.access.participant?.id
@@ -115,8 +116,8 @@ export class Reader {
           takeawayBy(board, id),
         ]
       : []
-    // Only the reader's own topics and removed ones matter here, so that a new topic does not cost time for every
-    // reader.
+    // Compares only the reader's own topics and the number of removed ones, so that a new topic does not recompute
+    // every reader's private view.
     const removed = removedCount(board.topics)
     const sources = [
       this.access.participant,

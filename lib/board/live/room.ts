@@ -13,11 +13,11 @@ import { type ByeReason, type Frames, frame, gatherMs, pulseMs } from './frames.
 import { LiveBoard } from './live-board.ts'
 import { accessOf, isModerator, Reader, type Sink, type Viewer } from './reader.ts'
 
-/** How long to wait after a NOTIFY, in ms. This process's own commits arrive directly, before that. */
+/** How long to wait after a NOTIFY before reading, in ms. This process's own commits arrive sooner and need no read. */
 const echoMs = 5
 const retryMs = 1_000
 const presenceMs = 1_000
-/** If this process stands still, all its readers miss the pulse. This many of them may reconnect each second. */
+/** If this process stalls, all its readers miss the pulse. Their reconnects are spread to this many per second. */
 const reconnectsPerSecond = 200
 
 type Timer = 'flush' | 'read' | 'count'
@@ -33,7 +33,7 @@ export class Room {
   #flushedVersion = 0
   #pulsing = false
   #wasOver = false
-  /** The state of the last flush. Null if a reader's access or own part may be from another one. */
+  /** The state sent in the last flush. Null if a reader's access or private view may be based on another state. */
   #told: Board | null = null
   #disarm: () => void = () => undefined
   #present = 0
@@ -51,7 +51,7 @@ export class Room {
   }
 
   /**
-   * Adds a reader. Sends the changes since `place` or the whole view, and then every further change. The board must
+   * Adds a reader. Sends the changes since `position` or the whole view, and then every further change. The board must
    * have been read before.
    */
   enter(viewer: Viewer, sink: Sink, place: Place | null): Reader {
@@ -59,7 +59,7 @@ export class Room {
     if (!board) throw new Error('The board must be read before a reader can enter.')
     const reader = new Reader(viewer, accessOf(board, viewer, this.#hasEnded()), sink)
     const told = this.#channels.get(reader.access.kind)?.version ?? board.version
-    // A client must not get an older state than it saw at another process, so collected changes are sent now.
+    // A client must not get an older state than it saw at another process, so pending changes are sent now.
     if (place && place.version > told && this.#timers.has('flush')) this.#flush()
     const channel = this.#channel(reader.access.kind, board)
     reader.begin(frame('beat', { now: serverNow() }))
@@ -156,13 +156,16 @@ export class Room {
     for (const reader of [...this.readers.keys()]) if (!reader.send(bytes)) this.leave(reader)
   }
 
-  /** Sends a pulse while people meet, so that they soon notice a stalled stream. The last one says that none follows. */
+  /**
+   * Sends a pulse during a meeting, so that clients soon notice a stalled stream. The last pulse says that none
+   * follows.
+   */
   pulse(): void {
     const meets = this.#meets()
     if (meets || this.#pulsing) this.broadcast(this.#pulseFrame(meets))
   }
 
-  /** Updates the readers' access if the meeting has ended since the last call, or is on again. */
+  /** Updates the readers' access if the meeting has ended since the last call, or has resumed. */
   noticeEnd(): void {
     const over = this.#hasEnded()
     if (over !== this.#wasOver) this.refreshAccess()
@@ -177,12 +180,15 @@ export class Room {
     this.#presence.forget(this.live.boardId)
   }
 
-  /** Until the event is known, the stricter answer holds. */
+  /** Whether the meeting has ended. True while the event is unknown, since that gives the stricter access. */
   #hasEnded(): boolean {
     return this.live.meeting === null || meetingHasEnded(this.live.meeting, serverNow())
   }
 
-  /** Whether the board is open, and either discusses or is within its event's hours. */
+  /**
+   * Whether the meeting is in progress: the board is open, and it is in the discussion phase or within the event's
+   * hours.
+   */
   #meets(): boolean {
     const { board, meeting, status } = this.live
     if (!board || board.stage === 'closed' || status === 'cancelled') return false
@@ -197,7 +203,7 @@ export class Room {
     return frame('pulse', { nextMs: continues ? pulseMs : null, spreadMs })
   }
 
-  /** Ends the deputy's role and the notice of a missing moderator, because a moderator is connected. */
+  /** If this reader is a moderator, ends the deputy's role and clears the notice that no moderator is connected. */
   #welcomeBack(reader: Reader, board: Board): void {
     if (!isModerator(reader)) return
     this.hearAway(0)
@@ -213,8 +219,8 @@ export class Room {
   }
 
   /**
-   * Handles a new status of the event. A canceled event's board looks different at the same version, so all readers
-   * start over. Only organizers may read drafts.
+   * Handles a new status of the event. A canceled event's board looks different at the same version, so all readers get
+   * a new snapshot. Only organizers may read drafts.
    */
   #onStatus(status: EventStatus): void {
     this.#channels.clear()
@@ -250,13 +256,16 @@ export class Room {
       },
       (error: unknown) => {
         log().warn({ err: error, boardId: this.live.boardId }, 'could not read a board, trying again')
-        // The next reader reads the board anyway, and the room may be closed by now.
+        // Without readers there is no retry: the next reader loads the board anyway, and the room may be closed by now.
         if (this.readers.size > 0) this.#after('read', retryMs, () => this.#catchUp())
       },
     )
   }
 
-  /** A change is sent at once, after its sender got the answer. Those that follow closely are collected (`gatherMs`). */
+  /**
+   * Schedules a flush. The first change goes out right after its sender's answer; later ones are batched
+   * (`patchDelayMs`).
+   */
   #flushSoon(): void {
     this.#after('flush', Math.max(0, this.#nextFlushAt - performance.now()), () => this.#flush())
   }
@@ -345,8 +354,8 @@ export class Room {
 }
 
 /**
- * The participants whose votes differ between two states, or null if anything else does. Votes change no one's access,
- * and no one else's own part.
+ * The participants whose votes differ between two states, or null if anything else differs too. A vote changes no one's
+ * access, and only the voter's private view.
  */
 function votersBetween(before: Board, after: Board): ReadonlySet<Id> | null {
   const voted: Board = { ...before, version: after.version, lastAt: after.lastAt, ballots: after.ballots }

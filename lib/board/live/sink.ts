@@ -24,8 +24,8 @@ export function sinkOf(
   }
   const held = () => highWaterMark - (controller.desiredSize ?? highWaterMark)
   const isIdle = () => connection?.isOpen() === true && connection.backlog() === 0 && held() === 0
-  // Bytes reach the connection one turn after they leave the stream. If both are idle for two turns in a row, no frame
-  // can overtake another.
+  // Bytes reach the connection one event loop turn after they leave the stream. If both are idle for two turns in a
+  // row, direct writes can't overtake an earlier frame.
   const look = () => {
     if (isIdle()) setImmediate(() => (direct ||= isIdle()))
   }

@@ -3,8 +3,8 @@ import { fail, ok, type Result } from '../../result.ts'
 import type { Viewer } from './reader.ts'
 
 /**
- * The most open streams: per person, per IP address for unknown viewers, and for all guests of an address. A whole café
- * may share one address, and one person can join as many guests.
+ * The limits on open streams: per person, per IP address for unknown viewers, and for all guests of an address. A whole
+ * café may share one address, and one person can join under many guest names.
  */
 const most = { person: 20, address: 1_500, guests: 3_000 }
 

@@ -6,9 +6,7 @@ type Identify = (boardId: Id, sessionId: Id | null) => Promise<Identity | null>
 type Read = (boardId: Id, sessionIds: readonly Id[]) => Promise<ReadonlyMap<Id, Identity>>
 type Asked = Map<Id, PromiseWithResolvers<Identity | null>>
 
-/**
- * How long session look-ups are collected, in ms: `least`, plus `each` for every other recent session, up to `most`.
- */
+/** How long session look-ups are batched, in ms: `least`, plus `each` for every other recent session, up to `most`. */
 const gatherMs = { least: 3, each: 8, most: 500 }
 const secondMs = 1_000
 
@@ -18,14 +16,14 @@ const secondMs = 1_000
  */
 export function gatherIdentities(read: Read): Identify {
   const gathering = new Map<Id, Asked>()
-  /** When each session last asked, oldest first. */
+  /** The time of each session's last look-up, oldest first. */
   const askedAt = new Map<Id, number>()
   let lately = 0
   let lastAt = 0
 
   /**
-   * How many other sessions have asked recently; older ones count less. Repeated requests of a session count once, so
-   * that a single client never waits for itself. Requests of the same turn count as one.
+   * How many other sessions were looked up recently; older ones count less. Repeated requests of a session count once,
+   * so that a single client never delays itself. Requests within the same millisecond count as one.
    */
   function countOthers(sessionId: Id): number {
     const now = performance.now()
