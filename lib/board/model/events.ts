@@ -36,7 +36,7 @@ type Happening =
   | { type: 'topic-dropped' | 'topic-carried'; topicId: Id }
   | { type: 'rated'; participantId: Id; value: number }
   | { type: 'topic-moved'; topicId: Id; beforeId: Id | null }
-  /** `paperReleased`: paper votes that have no room on the other topic. */
+  /** `paperReleased`: the paper votes that exceed the limit of the target topic. */
   | { type: 'topics-merged'; topicId: Id; intoId: Id; paperReleased?: number }
   /** `whole`: released votes are given back, too. Missing in older logs. */
   | { type: 'topic-unmerged'; topicId: Id; whole?: true }
@@ -48,7 +48,9 @@ type Happening =
   | { type: 'paper-votes-set'; topicId: Id; votes: number }
   | { type: 'clock-started'; clock: PhaseClock }
   | { type: 'clock-stopped' }
-  /** `lot` breaks ties from now on. `byVotes` discards the moderator's order. Both are missing in older logs. */
+  /**
+   * `lot` is the new seed for breaking ties. `byVotes` discards the moderator's order. Both are missing in older logs.
+   */
   | { type: 'phase-set'; phase: Phase; stage: Stage; proposing: boolean; voting: boolean; lot?: number; byVotes?: true }
   | { type: 'tables-set'; count: number }
   | { type: 'sat'; participantId: Id; table: number }
@@ -61,7 +63,7 @@ type Happening =
   | { type: 'hidden'; what: Hideable; targetId: Id }
   | { type: 'restored'; what: Hideable; targetId: Id }
 
-/** What happens at one table. Without `table`, that is table 1. */
+/** The events of one table. A missing `table` means table 1. */
 type TableHappening = { table?: number } & (
   | { type: 'topic-started'; topicId: Id; timebox: Timebox }
   | { type: 'timebox-paused'; leftMs: number }
@@ -91,9 +93,9 @@ type TopicProposed = {
 type LineWords = { kind: LineKind; text: string; ownerId?: Id | null; due?: string | null }
 
 /**
- * `acted` precedes the events of a moderator's act. `undone` reverts an act; for a pause, `endsAt` is the new end of
- * the timebox.
- * With `whole`, votes cast since then follow the rules: they move with topics that are separated again, and
+ * `acted` precedes the events of a moderator's action and logs it. `undone` reverts an action; for a pause, `endsAt` is
+ * the new end of the timebox.
+ * With `whole`, votes cast since the action are adjusted too: they move with topics that are separated again, and
  * participants who are removed again lose theirs. `whole` and `by` are missing in older logs.
  */
 type Acted =
@@ -106,7 +108,7 @@ export type BoardEvent = (Happening | Acted) & { at: Instant }
 type Words = 'name' | 'title' | 'details' | 'text'
 type WithoutWords<E> = E extends unknown ? Omit<E, Words> : never
 
-/** An event as it is logged: ids and numbers only, so that a person can be forgotten. */
+/** An event as it is stored in the log: without names and texts, so that a person's data can be deleted. */
 export type LoggedEvent = WithoutWords<BoardEvent>
 
 /** Removes names and texts from an event. */

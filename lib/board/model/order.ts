@@ -13,7 +13,8 @@ export function countVotes(board: Pick<Board, 'ballots' | 'participants' | 'topi
   for (const { id, paperVotes } of board.topics.values())
     if (paperVotes > 0) counts.set(id, { all: paperVotes, guests: 0, voters: [] })
   for (const { id: voter, personId, removedAt } of board.participants.values()) {
-    // Forgotten members have no person either, but are removed. So are guests who signed in after the close.
+    // Deleted members have no `personId` either, but they are marked as removed. So are guests who signed in after the
+    // board closed.
     const isGuest = personId === null && removedAt === null
     for (const [topicId, votes] of board.ballots.get(voter) ?? []) {
       const count = counts.get(topicId) ?? { all: 0, guests: 0, voters: [] }
@@ -29,7 +30,7 @@ export function countVotes(board: Pick<Board, 'ballots' | 'participants' | 'topi
 /**
  * Sorts topics as they are shown: open ones, parked ones, then discussed ones in the order of discussion.
  * Open topics follow the moderator's order, then votes, if the discussion has begun and votes may be seen. Ties go to
- * authors who have not had a topic discussed, then by lot. Without votes, the order of proposal counts.
+ * authors who have not had a topic discussed, then by a random draw. Without votes, the order of proposal counts.
  */
 export function inOrder(
   topics: readonly Topic[],
@@ -72,8 +73,8 @@ function authorsHeard({ topics }: Pick<Board, 'topics'>): ReadonlySet<Id> {
 }
 
 /**
- * Draws a number for a topic (FNV-1a, 32 bits). `lot` comes from the time at which the discussion began, which no one
- * can choose, so a crafted topic id gives no advantage.
+ * A pseudo-random number that breaks ties between topics (FNV-1a, 32 bits). The seed `lot` comes from the time at which
+ * the discussion began, which no one can choose, so a crafted topic id gives no advantage.
  */
 function lotOf(lot: number, topicId: Id): number {
   let hash = 0x811c9dc5
@@ -99,7 +100,8 @@ export function mergedWith(board: Pick<Board, 'topics'>, topicId: Id): Id[] {
 }
 
 /**
- * The participant who introduces a topic: the first one here who offered it for this topic, or for one merged into it.
+ * The participant who introduces a topic: the first one, not removed, who offered to introduce it or a topic merged
+ * into it.
  */
 export function introducerOf(
   { participants }: Pick<Board, 'participants'>,

@@ -18,7 +18,7 @@ const lineKind = z.enum(['note', 'takeaway', 'decision', 'action', 'link'], 'Cho
 function linkIsAddress(line: { kind: string; text: string }): boolean {
   return line.kind !== 'link' || findAddresses(line.text).length > 0
 }
-/** Whether only actions have an owner or a due date. */
+/** False if a line that is not an action has an owner or a due date. */
 function onlyActionsAreDone(line: { kind: string; ownerId?: string | null; due?: string | null }): boolean {
   return line.kind === 'action' || (!line.ownerId && !line.due)
 }

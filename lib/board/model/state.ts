@@ -28,18 +28,18 @@ export type TableState = { current: Current | null; speakerId: Id | null }
 /** The most tables that a board can be split into. */
 export const MOST_TABLES = 12
 
-/** Tables 2 to 12 with nothing going on. They always exist, because undo can't restore a row that an act created. */
+/** The initial state of tables 2 to 12. They always exist, because undo can't handle a row that an action created. */
 export const IDLE_TABLES: ReadonlyMap<Id, TableState> = new Map(
   Array.from({ length: MOST_TABLES - 1 }, (_, at) => [String(at + 2), { current: null, speakerId: null }]),
 )
 
-/** A countdown for proposing or voting. Nothing happens at its end; the moderator moves on. */
+/** A countdown for proposing or voting. Nothing happens automatically at its end. */
 export type PhaseClock = { id: Id; lengthMs: number; endsAt: Instant }
 
-/** The settings that the event stores. They can still change once its board is closed. */
+/** The privacy settings, which are stored with the event. They can still change after its board has closed. */
 export type Privacy = Pick<Settings, 'notesHidden' | 'chathamHouse'>
 
-/** The topic of an earlier board that this topic was copied from. `own`: its author brought it. */
+/** The topic of an earlier board that this topic was copied from. `own`: its author carried it over. */
 export type Carried = { boardId: Id; topicId: Id; own: boolean }
 
 export type Topic = {
@@ -66,13 +66,13 @@ export type Topic = {
   mergedInto: Id | null
   /** Its place in the moderator's order; null if votes decide. */
   rank: number | null
-  /** Votes from before they were reset. */
+  /** The votes that the topic had before the votes were reset. */
   interest: number
   /** The part of `interest` that comes from hidden votes; secret until voting has ended. */
   sealedInterest?: number
-  /** Votes entered by hand. On a merged topic: those that count for the other one. */
+  /** Votes that a moderator entered. On a merged topic: those that now count for the target topic. */
   paperVotes: number
-  /** On a merged topic: votes entered by hand that had no room on the other one. */
+  /** On a merged topic: the paper votes that exceeded the limit of the target topic. */
   paperReleased: number
   /** Not carried over to the next meeting. */
   dropped: boolean
@@ -94,7 +94,7 @@ export type Round = {
   headCount: number
   closedAt: Instant | null
   outcome: Outcome | null
-  /** When the outcome takes effect. Null once it has, or if a moderator holds it. */
+  /** When the outcome takes effect. Null once it has, or if a moderator has stopped the countdown. */
   actsAt: Instant | null
   thumbs: ReadonlyMap<Id, ThumbValue>
 }
@@ -115,7 +115,7 @@ export type Line = {
   due: string | null
 }
 
-/** Stands for the topic of a line that has none. */
+/** The title shown instead of a topic's for a takeaway of the closing round. */
 export const closingRound = 'Closing round'
 
 export type Participant = {
@@ -131,13 +131,16 @@ export type Participant = {
   moderates: boolean
   /** Joined or acted during the meeting. See `tookPart`. */
   attended: boolean
-  /** Has opened the board. Under the Chatham House Rule only these are shown, since others came by proposing a topic. */
+  /**
+   * Has opened the board. The Chatham House Rule hides all others, since being listed would reveal that they proposed a
+   * topic.
+   */
   listed: boolean
   /** Has said that they are done voting. */
   done: boolean
   /** When they raised their hand; null if it is down. */
   handAt: Instant | null
-  /** How often they had the floor. */
+  /** How often they were the speaker. */
   spoke: number
   /** Their rating of the meeting, from 1 to 5. */
   rating: number | null
@@ -147,7 +150,7 @@ export type Participant = {
 
 /** One participant's votes by topic. Entries are never 0. */
 export type Ballot = ReadonlyMap<Id, number>
-/** One participant's votes on a merged topic: `moved` count for the other topic, `released` were given back. */
+/** One participant's votes on a merged topic: `moved` count for the target topic, `released` were given back. */
 export type Moved = { moved: number; released: number }
 
 /** A participant who moderates because no moderator is connected, and since when. */
@@ -176,8 +179,8 @@ export function meetingHasEnded({ endsAt, hasNotes }: Pick<Meeting, 'endsAt' | '
 export type Hideable = 'topic' | 'line' | 'person'
 
 /**
- * An entry of the moderator log, which everyone can read. `target` is the topic, participant or line. `by` is null if
- * a vote or the clock did it. `undo` is kept for the latest acts only.
+ * An entry of the moderator log, which everyone can read. `target` is the topic, participant or line. `by` is null if a
+ * vote or a timer did it. Only the latest entries keep their `undo` data.
  */
 export type Act = {
   id: Id
@@ -187,20 +190,20 @@ export type Act = {
   by: Id | null
   at: Instant
   target: Id | null
-  /** Null for an act on the whole board. */
+  /** The table that it affected; null if it affected the whole board. */
   table: number | null
   undone: boolean
-  /** Null if unknown. */
+  /** The participant who undid it; null if unknown. */
   undoneBy: Id | null
   undo: Rewind | null
 }
 
-/** The fields that an act changed, with their values before and after. Ids and numbers only, no texts. */
+/** The data for undo: the fields that an action changed, with their old and new values. Contains no texts. */
 export type Rewind = readonly { path: readonly string[]; from: unknown; to: unknown }[]
 
 /**
- * A board as the database holds it. Immutable: unchanged parts keep their reference, so `changed` finds the rows to
- * write. Topics, lines and acts are in order of position.
+ * A board as the database holds it. Immutable: unchanged parts keep their reference, so `diffMaps` finds the rows to
+ * write. Topics, lines and log entries are in order of position.
  */
 export type Board = {
   version: number
@@ -208,7 +211,7 @@ export type Board = {
   phase: Phase
   proposing: boolean
   voting: boolean
-  /** Hidden votes were cast, or the meeting started while early votes were open, and voting has not ended since. */
+  /** Vote counts stay hidden until voting ends. Set by a hidden vote, or by the meeting's start during early voting. */
   sealed: boolean
   settings: Settings
   /** Closed to new participants. */
@@ -216,7 +219,7 @@ export type Board = {
   lastAt: Instant
   closedAt: Instant | null
   clock: PhaseClock | null
-  /** Breaks ties. */
+  /** The random seed that breaks ties between topics. */
   lot: number
   /** The admission code is derived from this number. */
   codeNumber: number
@@ -228,12 +231,12 @@ export type Board = {
   /** `current` and `speakerId` are those of table 1. `tableOf` reads any table. */
   current: Current | null
   speakerId: Id | null
-  /** By number, from 2. */
+  /** The tables from 2 on, by their number. */
   otherTables: ReadonlyMap<Id, TableState>
   topics: ReadonlyMap<Id, Topic>
-  /** By participant. Votes on removed topics remain, but do not count. */
+  /** The ballots by participant id. Votes on removed topics remain, but do not count. */
   ballots: ReadonlyMap<Id, Ballot>
-  /** By merged topic and participant: where the votes went. */
+  /** What happened to the votes of merged topics, by topic id and participant id. */
   merged: ReadonlyMap<Id, ReadonlyMap<Id, Moved>>
   rounds: ReadonlyMap<Id, Round>
   lines: ReadonlyMap<Id, Line>
@@ -272,7 +275,10 @@ export function newBoard(settings: Settings, createdAt: Instant): Board {
   }
 }
 
-/** The switches that come with a phase. Collecting keeps the stage, and allows voting only before the meeting. */
+/**
+ * The stage of a phase, and whether it allows proposing and voting. Collecting keeps the current stage, and allows
+ * voting only before the meeting.
+ */
 export function switchesOf(
   phase: Phase,
   stage: Stage,
@@ -305,8 +311,8 @@ export function votesAreHidden(board: Pick<Board, 'stage' | 'phase' | 'voting' |
 }
 
 /**
- * Whether only its author and moderators may read this topic now: before the first vote, if the board hides topics
- * while people write. Topics of earlier boards are known already.
+ * Whether only its author and moderators may read this topic now: before the meeting's first vote, if the board hides
+ * topics until then. Carried-over topics are never secret, since they are already known.
  */
 export function isSecret(
   { stage, settings }: { stage: Stage; settings: Pick<Settings, 'topicsHidden'> },
@@ -333,7 +339,7 @@ export function votesSpent(board: Pick<Board, 'ballots' | 'topics'>, participant
   return spent
 }
 
-/** The length of a topic's timebox with this number. The last rung of the ladder repeats. */
+/** The length in seconds of a topic's timebox with this number, from 1. The last length in `ladder` repeats. */
 export function rungSeconds(ladder: readonly number[], number: number): number {
   return ladder[Math.min(number, ladder.length) - 1] ?? 300
 }
@@ -350,7 +356,7 @@ export function lineIn(board: Pick<Board, 'topics' | 'lines'>, lineId: Id): Line
   return line && !line.removed && (line.topicId === null || topicIn(board, line.topicId)) ? line : undefined
 }
 
-// Cached per state, since every reader asks.
+// Cached per board state, since it is looked up for every connected client.
 const takeaways = new WeakMap<Board['lines'], ReadonlyMap<Id, Line>>()
 
 /** A participant's takeaway of the closing round. The later one, if they also added one as a guest. */

@@ -22,7 +22,7 @@ export function tableNumbers({ tableCount }: Pick<Board, 'tableCount'>): number[
   return Array.from({ length: tableCount }, (_, at) => at + 1)
 }
 
-/** The table at which a participant counts, or a topic was discussed. */
+/** The table number of a participant, topic or log entry; 1 if it has none. */
 export function seatOf(row: { table?: number | null } | undefined): number {
   return row?.table ?? 1
 }
@@ -43,7 +43,7 @@ export function roundAt(board: Tables & Pick<Board, 'rounds'>, table: number): R
   return board.rounds.get(tableOf(board, table).current?.roundId ?? '')
 }
 
-/** The field that names a table in an event. Boards that aren't split log what they always did. */
+/** The `table` field for an event. Empty unless the room is split, so that those events keep their old format. */
 export function onTable({ tableCount }: Pick<Board, 'tableCount'>, table: number): { table?: number } {
   return tableCount > 1 ? { table } : {}
 }
