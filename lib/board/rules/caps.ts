@@ -3,24 +3,24 @@ import { lineIn, topicIn } from '../model/state.ts'
 
 type Amount = { topics: number; lines: number }
 
-/** What a board shows: how many topics and lines, and the length of all texts in UTF-16 units. */
+/** The size of a board: how many topics and lines it shows, and the length of all texts in UTF-16 units. */
 export type Shown = Amount & { text: number }
 
-/** The most that a board shows, so that it stays readable and fast. */
+/** The limits for a whole board, so that it stays readable and fast. */
 export const BOARD_HOLDS: Amount = { topics: 1_000, lines: 5_000 }
 
-/** The most guests on a board at once: every page lists all participants. */
+/** The limit is needed because every board page lists all participants. */
 const MOST_GUESTS = 2_000
 
-/** Guests cannot add to a board that holds this much, so a flood of fake guests still leaves room for members. */
+/** Guests cannot add to a board of this size, so a flood of fake guests still leaves room for members. */
 const GUESTS_FILL: Shown = { topics: 500, lines: 2_500, text: 200_000 }
 
-/** The most that one participant may add. Withdrawn topics count, removed lines do not. */
+/** The limits for one member. Withdrawn topics count, removed lines do not. */
 const EACH: Amount = { topics: 30, lines: 300 }
 const EACH_GUEST: Amount = { topics: 10, lines: 100 }
 const EACH_MODERATOR: Amount = { topics: 300, lines: 1_200 }
 
-/** The most that this participant may add: more for moderators, who often write for others, and less for guests. */
+/** The limits for this participant: higher for moderators, who often write for others, and lower for guests. */
 export function mostOf({ moderator, guest }: { moderator: boolean; guest: boolean }): Amount {
   if (moderator) return EACH_MODERATOR
   return guest ? EACH_GUEST : EACH
@@ -63,7 +63,7 @@ function isGuest({ participants }: Pick<Board, 'participants'>, id: Id): boolean
   return participants.get(id)?.personId === null
 }
 
-/** What the board shows, including hidden texts. */
+/** Measures the size of a board. Hidden texts count, removed ones do not. */
 export function shownOn(board: Pick<Board, 'topics' | 'lines'>): Shown {
   const shown = { topics: 0, lines: 0, text: 0 }
   for (const { id, title, details } of board.topics.values()) {
@@ -81,7 +81,7 @@ export function shownOn(board: Pick<Board, 'topics' | 'lines'>): Shown {
 
 const removals = new WeakMap<Board['topics'], number>()
 
-/** How many topics were withdrawn or removed. Cached per state, since every reader asks. */
+/** How many topics were withdrawn or removed. Cached per board state, since it is needed for every connected client. */
 export function removedCount(topics: Board['topics']): number {
   const known = removals.get(topics)
   if (known !== undefined) return known
@@ -93,7 +93,7 @@ export function removedCount(topics: Board['topics']): number {
 
 type Rows = ReadonlyMap<Id, { authorId: Id }>
 
-// Cached per state, since every reader asks.
+// Cached per board state, since it is looked up for every connected client.
 const counted = new WeakMap<Rows, ReadonlyMap<Id, number>>()
 
 function countOf(rows: Rows, authorId: Id): number {

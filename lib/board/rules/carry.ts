@@ -1,12 +1,14 @@
 import type { RefusalCode } from '../model/refusals.ts'
 import type { Board, Id } from '../model/state.ts'
 
-/** The most topics from earlier meetings that a board offers, newest first, and the oldest meeting in months. */
+/**
+ * Limits on the topics that a board offers from earlier meetings: how many (newest first), and how many months back.
+ */
 export const EARLIER = { topics: 20, months: 12 } as const
 
 /**
- * A topic of an earlier board. `personId` is its author, null for guests. `stays`: it may be carried over. `taken`:
- * another board has it.
+ * A topic of an earlier board. `personId` is its author, null for guests. `stays`: it may be carried over. `taken`: it
+ * was already carried over to another board.
  */
 export type Source = {
   title: string
@@ -37,7 +39,7 @@ export function toCarryIn(
   return source.stays ? null : 'no-such-earlier-topic'
 }
 
-/** Why an act may not be undone, or null: it would restore a topic that was carried over again since. */
+/** Refuses an undo that would restore a carried-over topic which has been carried over again since. */
 export function toReturn(
   before: Pick<Board, 'topics'>,
   after: Pick<Board, 'topics'>,

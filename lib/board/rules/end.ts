@@ -3,7 +3,7 @@ import type { Id, Instant, TopicStatus } from '../model/state.ts'
 import { overfull, overlong } from './caps.ts'
 import type { Situation } from './situation.ts'
 
-/** How long after closing a meeting can be rated, in ms. */
+/** How long a meeting can be rated after its board closed, in ms. */
 export const RATING_MS = 7 * 86_400_000
 
 /** How long after closing people can add or change a takeaway, in ms. */
@@ -25,7 +25,7 @@ type Closing = Pick<Situation, 'stage' | 'closedAt'>
 
 function toClosedWithin({ stage, closedAt }: Closing, now: Instant, ms: number, late: RefusalCode): RefusalCode | null {
   if (stage !== 'closed') return 'not-closed'
-  // The board of a canceled meeting looks closed, but never was.
+  // The view of a canceled meeting's board has the stage `closed`, but no closing time.
   if (closedAt === null) return 'board-closed'
   return now - closedAt > ms ? late : null
 }
@@ -49,7 +49,10 @@ export function toSetTakeaway(situation: Situation, now: Instant): RefusalCode |
   return me.linesLeft > 0 ? overfull('lines', shown, me.guest) : 'too-many-lines'
 }
 
-/** Why the sender may not touch their takeaway, or null. A hidden one stays, or its author could add it again. */
+/**
+ * Why the sender may not change or remove their takeaway, or null. A hidden one can't be removed, since its author
+ * could then add it again.
+ */
 export function toOwnTakeaway({ me, line }: Situation): RefusalCode | null {
   if (!me?.takeaway) return 'no-such-line'
   return line(me.takeaway.id)?.hidden ? 'hidden-by-moderator' : null

@@ -9,7 +9,7 @@ export function toOfferIntro(situation: Situation, topicId: Id): RefusalCode | n
   const closed = toOpen(situation, topicId)
   if (closed) return closed
   const topic = situation.topic(topicId)
-  // Only its author can know what to introduce, so an offer would name them.
+  // Only its author can read a secret topic, so an offer to introduce it would reveal the author.
   if (topic?.secret) return 'not-readable-yet'
   return topic?.introducerId ? 'introduced-already' : toShown(topic)
 }

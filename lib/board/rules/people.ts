@@ -6,7 +6,7 @@ import { tableWith, toOver, toRun } from './tables.ts'
 
 type CommandOf<T extends BoardCommand['type']> = Extract<BoardCommand, { type: T }>
 
-/** Why this participant may not be given the floor, or null. If `participantId` is null, the floor is cleared. */
+/** Why this participant may not be made the speaker, or null. A null `participantId` clears the speaker. */
 export function toCallOn(situation: Situation, { topicId, participantId }: CommandOf<'call-on'>): RefusalCode | null {
   const table = tableWith(situation, topicId)
   if (!table) return toOver(situation)
@@ -42,7 +42,10 @@ export function toEndModerator(situation: Situation, id: Id): RefusalCode | null
   return person.moderates ? null : 'does-not-moderate'
 }
 
-/** Participants raise and lower their own hand. Whoever runs the table may do it for others, such as people without a device. */
+/**
+ * Why a hand may not be raised or lowered, or null. Participants control their own hand. Those who control the table
+ * may also do it for others, such as people without a device.
+ */
 export function toHand(
   situation: Situation,
   { type, topicId, participantId }: CommandOf<'raise-hand' | 'lower-hand'>,

@@ -6,7 +6,9 @@ export type ViewKind = 'public' | 'onlooker' | 'participant' | 'moderator'
 /** What is known of someone at a meeting: their check-in, and their participant on its board. */
 export type Attendee = { checkedIn: boolean; participant: { removedAt: number | null; attended: boolean } | null }
 
-/** Whether someone took part in a meeting: they were checked in, or they joined or acted on its board while it was on. */
+/**
+ * Whether someone took part in a meeting: they were checked in, or they joined or used its board during the meeting.
+ */
 export function tookPart({ checkedIn, participant }: Attendee): boolean {
   return checkedIn || participant?.attended === true
 }
@@ -16,10 +18,10 @@ export function isPrivate({ notesHidden, chathamHouse }: Privacy): boolean {
   return notesHidden || chathamHouse
 }
 
-/** Whether new settings let more people read what a private meeting keeps to itself. */
+/** Whether new settings let more people read a private meeting's notes or names. */
 export function isLooser(before: Settings, after: Settings): boolean {
   if ((before.chathamHouse && !after.chathamHouse) || (before.notesHidden && !after.notesHidden)) return true
-  // Only these changes of admission let no one new in.
+  // These are the only changes of `admission` that can't let more people join.
   const admitsNoMore =
     before.admission === after.admission || before.admission === 'guests' || after.admission === 'rsvps'
   return isPrivate(before) && !admitsNoMore
@@ -45,7 +47,7 @@ export function viewKind(
 /** The kinds of view that the API names. */
 export type ApiKind = Exclude<ViewKind, 'onlooker'>
 
-/** In the API an onlooker is a participant, whose view says `notesWithheld`. */
+/** The kind of view that the API reports. An onlooker appears as a participant whose view has `notesWithheld`. */
 export function apiKind(kind: ViewKind): ApiKind {
   return kind === 'onlooker' ? 'participant' : kind
 }
@@ -69,7 +71,7 @@ export function moderatesHere(
   return participant.moderates || board.deputy?.id === participant.id
 }
 
-/** Whether a participant only stands in for an absent moderator. */
+/** Whether a participant is the deputy, and not also a moderator of this board. */
 export function isDeputy(
   board: { deputy: { id: string } | null; participants: ReadonlyMap<string, { moderates: boolean }> },
   id: string,

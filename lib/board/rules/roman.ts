@@ -22,7 +22,7 @@ export function tallyOf(round: Pick<Round, 'thumbs'>): Tally {
 
 /**
  * The outcome of a Roman vote. It needs a quorum of more than half of those present; otherwise the moderator decides.
- * Sideways and missing thumbs are neutral, and a tie moves on. After the last rung of the ladder, one thumb down is
+ * Sideways and missing thumbs are neutral, and a tie moves on. From the last configured timebox on, one thumb down is
  * enough to move on.
  */
 export function outcomeOf(round: Pick<Round, 'thumbs' | 'headCount'>, pastLadder: boolean): Outcome {

@@ -17,17 +17,17 @@ type CommandType = BoardCommand['type']
 type Access = {
   /** `table`: moderators, and in a split room also the people at the table. */
   by: 'participants' | 'table' | 'moderators'
-  /** The moderator log keeps it, and it can be undone. */
+  /** The command is recorded in the moderator log, and can be undone. */
   logged?: true
-  /** Also on a closed board. */
+  /** The command also works on a closed board. */
   closed?: true
   /** Moderators may send it at any time, also without joining the board. */
   care?: true
 }
 
 /**
- * Giving the floor is not logged: it happens often, and would be the first thing to undo. `undo` works on a closed
- * board, since closing can be undone.
+ * The access rule of each command. `call-on` is not logged: it happens often, and would always be the first entry to
+ * undo. `undo` works on a closed board, since closing can be undone.
  */
 const ACCESS = {
   propose: { by: 'participants' },
@@ -101,7 +101,7 @@ export type LoggedCommand = Extract<
   { type: { [T in CommandType]: (typeof ACCESS)[T] extends { logged: true } ? T : never }[CommandType] }
 >
 
-/** Whether the moderator log keeps this command. */
+/** Whether this command is recorded in the moderator log. */
 export function isLogged(command: BoardCommand): command is LoggedCommand {
   return accessTo(command.type).logged === true
 }
@@ -132,7 +132,7 @@ function toAccess(situation: Situation, type: CommandType): RefusalCode | null {
   return by === 'moderators' ? 'not-moderator' : null
 }
 
-/** The rule for each command, for a sender who may send it: why it is refused, or null. */
+/** Checks the command's own rule, after access was checked. Returns why it is refused, or null. */
 function toCommand(situation: Situation, command: BoardCommand, now: Instant): RefusalCode | null {
   if ('timeboxId' in command) return toTimebox(situation, command, now)
   switch (command.type) {

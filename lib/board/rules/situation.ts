@@ -2,8 +2,8 @@ import type { Current, Id, Instant, Phase, Stage, TopicStatus } from '../model/s
 import type { Shown } from './caps.ts'
 
 /**
- * The facts about a board that the rules need. The server takes them from the board, the browser from its view. Removed
- * topics, lines and participants are not found.
+ * The facts about a board that the rules need. The server takes them from the board, the browser from its view. The
+ * look-up methods return undefined for removed topics, lines and participants.
  */
 export type Situation = {
   stage: Stage
@@ -18,14 +18,14 @@ export type Situation = {
   closedAt: Instant | null
   /** How many topics remained when the board closed, by whether they are carried over or dropped. */
   stayed: { carried: number; dropped: number }
-  /** From table 1 on. There is one, unless the room is split. */
+  /** The tables in order. There is only one, unless the room is split. */
   tables: readonly TableFacts[]
   shown: Shown
   moderator: boolean
   me: Standing | null
-  /** The last act of all, if it can be undone. */
+  /** The last entry of the moderator log, if it can be undone. */
   lastAct: Id | null
-  /** `others`: another topic is merged into it. */
+  /** Looks up a topic. `others` is true if other topics are merged into it. */
   topic(id: Id):
     | {
         status: TopicStatus
@@ -38,7 +38,7 @@ export type Situation = {
         secret: boolean
       }
     | undefined
-  /** `closing`: a takeaway of the closing round. */
+  /** Looks up a line. `closing` is true for a takeaway of the closing round. */
   line(id: Id): { mine: boolean; hidden: boolean; closing?: boolean } | undefined
   person(
     id: Id,
@@ -48,7 +48,10 @@ export type Situation = {
   votesFor(topicId: Id): number
 }
 
-/** The facts about one table. `round` is the Roman vote on its current timebox, `undoable` its own last act. */
+/**
+ * The facts about one table. `round` is the Roman vote on its current timebox. `undoable` is its last log entry, if
+ * that can be undone.
+ */
 export type TableFacts = {
   current: Pick<Current, 'topicId' | 'timebox' | 'roundId'> | null
   round: { open: boolean; actsAt: Instant | null } | null
@@ -58,7 +61,7 @@ export type TableFacts = {
 /** The facts about the sender that the rules need. */
 export type Standing = {
   moderator: boolean
-  /** Only stands in for an absent moderator. */
+  /** The sender moderates only as a deputy. */
   deputy: boolean
   guest: boolean
   removed: boolean

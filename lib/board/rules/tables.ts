@@ -7,7 +7,10 @@ export function tableWith({ tables }: Situation, topicId: Id): number {
   return tables.findIndex(({ current }) => current?.topicId === topicId) + 1
 }
 
-/** Why the sender may not run this table, or null. Moderators run every table; others the one that they chose. */
+/**
+ * Why the sender may not control this table's discussion, or null. Moderators control every table; in a split room,
+ * others control the one that they chose.
+ */
 export function toRun({ me, tables }: Situation, table: number): RefusalCode | null {
   if (me?.moderator) return null
   if (tables.length === 1) return 'not-moderator'
@@ -25,7 +28,7 @@ export function toSit({ tables }: Situation, table: number): RefusalCode | null 
   return tables.length > 1 && table <= tables.length ? null : 'no-such-table'
 }
 
-/** Why a command about a timebox or topic that no table has is refused. */
+/** The refusal for a command about a timebox or topic that is no longer running at any table. */
 export function toOver({ tables, me }: Situation): 'moved-on' | 'no-current-topic' {
   return tables[(me?.table ?? 1) - 1]?.current ? 'moved-on' : 'no-current-topic'
 }

@@ -23,7 +23,7 @@ export function toTimebox(situation: Situation, command: TimeboxCommand, now: In
   return refused ?? toCurrent(facts, facts.current, command, now)
 }
 
-/** Refuses what a moderator has hidden. */
+/** Refuses a command about a topic or line that a moderator has hidden. */
 export function toShown(there: { hidden: boolean } | undefined): RefusalCode | null {
   return there?.hidden ? 'hidden-by-moderator' : null
 }

@@ -4,7 +4,10 @@ import { type Board, type Id, type Settings, topicIn, votesSpent } from '../mode
 import type { Situation } from './situation.ts'
 import { toShown } from './timebox.ts'
 
-/** Server only: refuses a change that conflicts with hidden votes. Reveals that there are votes, never whose. */
+/**
+ * Refuses a change that conflicts with existing votes. Server only, since the votes may be hidden. The refusal reveals
+ * that there are votes, but not whose.
+ */
 export function toHiddenVotes(board: Board, command: BoardCommand): RefusalCode | null {
   switch (command.type) {
     case 'change-settings':
@@ -28,8 +31,8 @@ function toSettings(board: Board, change: Partial<Settings>): RefusalCode | null
 }
 
 /**
- * Paper votes by topic, as they count against the limit. Those on merged topics count for the other topic; those on
- * discussed topics no longer count.
+ * The paper votes that count against the limit, by topic. Those of a merged topic count for the target topic, and those
+ * of discussed topics no longer count.
  */
 export function paperVotesOf({ topics }: Pick<Board, 'topics'>): Map<Id, number> {
   const over = ['removed', 'merged', 'discussed']
