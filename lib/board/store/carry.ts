@@ -13,7 +13,10 @@ export type Ref = { boardId: Id; topicId: Id }
 /** SQL for `authorsAreHidden` (model/state.ts). */
 const authorsAreHidden = Prisma.sql`(b."authorsHidden" AND b."phase" IN ('collecting', 'voting'))`
 
-/** SQL: topic `t` of event `e` has no known author. One from under the Chatham House Rule stays that way on later boards. */
+/**
+ * SQL: whether topic `t` of event `e` is anonymous. A topic proposed under the Chatham House Rule stays anonymous on
+ * later boards.
+ */
 const anonymous = Prisma.sql`(t."anonymous" OR e."chathamHouse") AS "anonymous"`
 
 /** SQL: topic `t` of board `b` and event `e` can be carried over to event `here`. */
@@ -21,7 +24,7 @@ const waits = Prisma.sql`(b."stage" = 'closed' AND e."status" = 'published' AND 
   AND e."startsAt" > here."startsAt" - make_interval(months => ${EARLIER.months}::int)
   AND t."status" IN ('open', 'parked') AND NOT t."dropped" AND NOT t."hidden" AND NOT t."takenBack")`
 
-/** SQL: the boards that topic `t` was carried over to, except those of canceled events. */
+/** SQL: the copies of topic `t` on later boards, except removed ones and those of canceled events. */
 const copies = Prisma.sql`FROM "Topic" c JOIN "Event" ce ON ce."id" = c."boardId"
   WHERE c."carriedBoardId" = t."boardId" AND c."carriedTopicId" = t."id"
     AND c."status" <> 'removed' AND ce."status" <> 'cancelled'`
@@ -51,7 +54,7 @@ export async function lockSources(tx: Tx, boardId: Id, refs: readonly Ref[]): Pr
   await tx.$queryRaw`
     SELECT 1 FROM "Topic" t JOIN ${columns(refs)} AS r(board, topic) ON t."boardId" = r.board AND t."id" = r.topic
     ORDER BY t."boardId", t."id" FOR NO KEY UPDATE OF t`
-  // A separate statement, because only one that begins after the lock sees what the last holder committed.
+  // A separate statement, because only one that begins after the lock sees what the lock's last holder committed.
   const rows = await tx.$queryRaw<SourceRow[]>`
     SELECT t."boardId", t."id" AS "topicId", t."title", t."details", ${anonymous}, p."personId",
       ${waits} AS "stays", EXISTS (SELECT 1 ${copies} AND c."boardId" <> ${boardId}::uuid) AS "taken"
@@ -67,8 +70,8 @@ export async function lockSources(tx: Tx, boardId: Id, refs: readonly Ref[]): Pr
 export type WaitingRow = Ref & { title: string; details: string; personId: Id | null; anonymous: boolean }
 
 /**
- * The topics of earlier boards that can be carried over to this one, most votes first. If there are too many, those
- * of the latest meetings are kept. `of` limits them to one author.
+ * The topics of earlier boards that can be carried over to this one, most votes first. If there are too many, those of
+ * the latest meetings are returned. `authorId` limits them to one person's topics.
  */
 export async function readWaiting(tx: Tx, boardId: Id, of?: Id): Promise<WaitingRow[]> {
   const whose = of === undefined ? Prisma.empty : Prisma.sql`AND p."personId" = ${of}::uuid`
@@ -153,7 +156,7 @@ export async function readSteps(
     ORDER BY c."step" DESC`
 }
 
-/** Copies of this person's signed topics on other boards, if their title has not been edited. */
+/** The copies of this person's non-anonymous topics on other boards, if their title has not been edited. */
 export async function copiesOf(tx: Tx, personId: Id): Promise<Ref[]> {
   return tx.$queryRaw<Ref[]>`
     WITH RECURSIVE copy AS (

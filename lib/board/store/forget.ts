@@ -37,8 +37,8 @@ export async function unlinkAnonymous(tx: Tx, boardId: Id, participantIds: reado
 }
 
 /**
- * Removes a person's id from the log, since it links what they did on several boards. Also replaces the hashes of their
- * commands, by which deleted texts could be guessed.
+ * Removes a person's id from the command log, since it links what they did on several boards. Also replaces the hashes
+ * of the commands of `textsDeletedFor`, from which their deleted texts could be guessed.
  */
 export async function forgetInLog(tx: Tx, boardId: Id, personId: Id, wordsOf: readonly Id[]): Promise<void> {
   await tx.$executeRaw`

@@ -12,11 +12,11 @@ export type Found = {
   now: Instant
   /** The event's start has passed. */
   started: boolean
-  /** As in `meetingHasEnded`. */
+  /** The meeting has ended (see `meetingHasEnded`). */
   over: boolean
   joinCode: string | null
   meeting: Meeting
-  /** Of the event. Changes with every edit, for example of the title or time. */
+  /** The event's revision. It changes with every edit, for example of the title or time. */
   revision: number
 }
 /** A signed-in person. `moderator` is true for organizers and for moderators of this event. */
@@ -34,12 +34,12 @@ export type Identity = {
   nameHidden: boolean
 }
 
-/** What is needed to repeat the answer to an accepted command. */
+/** The stored record of an accepted command, from which a retry gets the same answer. */
 export type Remembered = { participantId: Id | null; bodyHash: string; answer: Answer; at: Instant }
 
 /**
- * The answer to an accepted command. `participantId` is the sender, null for the site itself. `joined` is only sent
- * with the command that made them join, not with repeats.
+ * The answer to an accepted command. `participantId` is the sender, null for the site itself. `joined` is set only in
+ * the first answer to a request to join, not for retries.
  */
 export type Answer = { version: number; participantId: Id | null; guest: boolean; joined?: true }
 
@@ -49,7 +49,10 @@ export async function lockBoard(tx: Tx, boardId: Id): Promise<boolean> {
   return rows.length === 1
 }
 
-/** Locks a board's event, which comes before the board (rule 1). For commands that may change its privacy or its end. */
+/**
+ * Locks a board's event, which must be locked before the board (rule 1). For commands that may change the event's
+ * privacy or end time.
+ */
 export async function lockEvent(tx: Tx, boardId: Id): Promise<void> {
   await tx.$queryRaw`SELECT 1 FROM "Event" WHERE "id" = ${boardId}::uuid FOR NO KEY UPDATE`
 }
@@ -72,9 +75,9 @@ export async function findByJoinCode(tx: Tx, joinCode: string): Promise<{ slug: 
 type Versioned = Pick<Found, 'status' | 'now' | 'started' | 'over'> & { version: number; repeats: boolean }
 
 /**
- * Locks a board unless that would mean waiting, and reads its version, the event's state, the database's time, and whether
- * any of these commands was accepted before. Null if the board is locked or missing. Trust the other fields only if
- * the version is the expected one: they may miss a commit that came during this statement.
+ * Locks a board without waiting, and reads its version, the event's state, the database's time, and whether any of
+ * these commands was accepted before. Null if the board is locked or missing. Trust the other fields only if the
+ * version is the expected one: they may miss a commit that happened during this statement.
  */
 export async function lockIfFree(tx: Tx, boardId: Id, commandIds: readonly Id[]): Promise<Versioned | null> {
   const rows = await tx.$queryRaw<Versioned[]>`
@@ -200,8 +203,8 @@ export async function boardsWithOldName(tx: Tx, personId: Id): Promise<{ boardId
 }
 
 /**
- * The participants who are connected: seen by any process in the last 20 seconds, or in `here`. In id order, because the
- * order of the table would tell who did something last.
+ * The participants who are connected: seen by any process in the last 20 seconds, or in `here`. Sorted by id, because
+ * the physical row order would reveal who acted last.
  */
 export async function readHere(tx: Tx, boardId: Id, here: readonly Id[]): Promise<Id[]> {
   const rows = await tx.$queryRaw<{ id: Id }[]>`
@@ -211,8 +214,9 @@ export async function readHere(tx: Tx, boardId: Id, here: readonly Id[]): Promis
 }
 
 /**
- * The participants who count for the quorum of a vote. Most phones in a room are locked, so that is everyone who had the
- * board open since half an hour before the meeting, or is in `here`. People who only voted days ago don't count.
+ * The participants who count for the quorum of a Roman vote. Most phones in a room are locked, so this is everyone who
+ * had the board open since half an hour before the meeting, or is in `here`. People who only voted days ago don't
+ * count.
  */
 export async function readRoom(tx: Tx, boardId: Id, here: readonly Id[]): Promise<Id[]> {
   const rows = await tx.$queryRaw<{ id: Id }[]>`
@@ -222,7 +226,7 @@ export async function readRoom(tx: Tx, boardId: Id, here: readonly Id[]): Promis
   return rows.map(({ id }) => id)
 }
 
-/** SQL: moderates as an organizer (q) or as a moderator of the event (m). */
+/** SQL: whether the person is an organizer (q) or a moderator of the event (m). */
 const byOffice = Prisma.sql`(m."personId" IS NOT NULL OR q."role" = 'organizer')`
 
 /** SQL: how long no moderator has been connected, in ms, counted from the start of the meeting at the earliest. */

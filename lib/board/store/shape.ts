@@ -29,7 +29,7 @@ export type Parts = CurrentParts & {
   clockId: Id | null
   clockLengthMs: number | null
   clockEndsAt: Instant | null
-  /** The tables from 2 on that aren't idle, by number. */
+  /** The tables from 2 on that have a topic or a speaker, by number. */
   otherTables: Record<Id, CurrentParts & { speakerId: Id | null }> | null
 }
 

@@ -19,24 +19,27 @@ import { type OwnFields, type Parts, partsOf } from './shape.ts'
 
 /** SQL types by column. */
 type SqlTypes = Readonly<Record<string, string>>
-/** The columns for the fields of a type, except those `Elsewhere`, which are in other columns or tables. */
+/** The SQL type for each field of `V`. Fields named in `Elsewhere` are stored in other columns or SQL tables. */
 type Columns<V, Column extends string, Elsewhere extends keyof V = never> = {
   readonly [Field in Exclude<keyof V, Elsewhere>]: Field extends Column
     ? string
     : 'missing in prisma/schema/board.prisma'
 }
 
-/** A table. Instants are `timestamptz` columns. `row` is needed if a row differs from its value otherwise. */
+/**
+ * Describes an SQL table. Instants are `timestamptz` columns. `row` converts a value whose fields differ from the
+ * columns.
+ */
 export type Table<V> = {
   name: string
   columns: SqlTypes
   key: string[]
   row?: (value: V) => object
-  /** Rows with a higher turn are written later, for unique keys that are checked row by row. */
+  /** Rows with a higher number are written later, because unique keys are checked row by row. */
   turn?: (value: V) => number
 }
 
-/** An instant as SQL reads it. */
+/** Formats an instant as an ISO string for SQL. */
 export const time = (at: Instant | null) => (at === null ? null : new Date(at).toISOString())
 
 export const participants: Table<Participant> = {
@@ -97,8 +100,8 @@ export const topics: Table<Topic> = {
     carriedTopicId: carried?.topicId ?? null,
     carriedOwn: carried?.own === true,
   }),
-  // One batch may finish a topic and start the next, or remove a carried topic and carry it over again. The unique keys
-  // allow neither two topics at a table nor two copies.
+  // One batch may finish a topic and start the next, or remove a carried topic and carry it over again. Unique keys
+  // forbid two running topics at a table, and two copies of a topic, so the old row must be written first.
   turn: ({ status, carried }) => (status === 'discussing' ? 2 : carried && status !== 'removed' ? 1 : 0),
 }
 
@@ -218,7 +221,7 @@ export const boardColumns = {
   } satisfies Columns<Parts, Prisma.BoardScalarFieldEnum>,
 }
 
-// Names of columns and tables only come from the tables above. User input is always passed as a parameter.
+// Column and table names come only from the definitions above. User input is always passed as a parameter.
 
 const quoted = (name: string) => `"${name}"`
 
@@ -228,7 +231,7 @@ function jsonRow(columns: SqlTypes, value: object): object {
   return Object.fromEntries(entries.map(([name, at]) => [name, columns[name] === 'timestamptz' ? time(at) : at]))
 }
 
-/** SQL: the column definitions for reading `jsonRow`. */
+/** SQL: the column definitions with which `jsonb_to_record` reads a `jsonRow`. */
 const recordOf = (columns: SqlTypes) =>
   Prisma.raw(
     Object.entries(columns)
@@ -238,8 +241,8 @@ const recordOf = (columns: SqlTypes) =>
 
 /**
  * SQL: a row as a JSON object, with instants in milliseconds since 1970.
- * @param others - SQL for fields that are not simply their column
- * @param from - the alias of the table, if the statement has several
+ * @param others - SQL expressions for the fields that are not plain columns
+ * @param from - the alias of the SQL table, if the statement has several
  */
 export function jsonOf(columns: SqlTypes, others: Record<string, string> = {}, from?: string): Prisma.Sql {
   const own = Object.entries(columns).map(([name, type]) => {
@@ -253,7 +256,7 @@ export function jsonOf(columns: SqlTypes, others: Record<string, string> = {}, f
 /** SQL: an instant in milliseconds since 1970. */
 export const ms = (column: string): string => `(extract(epoch FROM ${column}) * 1000)::bigint`
 
-/** Inserts or replaces rows of one table in one statement. */
+/** Inserts or updates rows of one SQL table in one statement. */
 export async function putRows<V extends object>(
   tx: Tx,
   table: Table<V>,

@@ -21,7 +21,7 @@ function changedCells<V>(before: Nested<V>, after: Nested<V>): { put: [Id, Id, V
 
 /**
  * Deletes the votes that were taken back between two states of a board. Returns the SQL that writes the other changed
- * ones, for the caller's last statement: most batches write nothing else.
+ * votes, so that the caller can include it in its last statement: most batches write nothing else.
  */
 export async function saveVotes(tx: Tx, boardId: Id, before: Board, after: Board): Promise<Prisma.Sql | null> {
   const { put, gone } = changedCells(before.ballots, after.ballots)

@@ -36,7 +36,7 @@ export type Entry = {
 
 /**
  * Creates the event's board with the site's defaults, unless it exists. Does nothing if there is no such event, or if
- * it is a draft and no organizer asks. The columns' defaults match `newBoard`.
+ * it is a draft and `byOrganizer` is false. The columns' defaults match `newBoard`.
  */
 export async function ensureBoard(tx: Tx, eventId: Id, byOrganizer: boolean): Promise<void> {
   // Tries another join code if this one is taken, which is rare.
@@ -65,9 +65,9 @@ async function makeBoard(tx: Tx, eventId: Id, byOrganizer: boolean): Promise<boo
 }
 
 /**
- * Writes what differs between two states of a locked board in a few statements, however many commands lie between. Then
- * writes the log and the board's row, and notifies other processes. Unchanged parts keep their reference and cost
- * nothing.
+ * Saves the differences between two states of a locked board in a few statements, regardless of the number of commands.
+ * Then writes the command log and the board's row, and notifies other processes. Unchanged parts keep their reference
+ * and are skipped.
  */
 export async function saveBoard(
   tx: Tx,
@@ -76,7 +76,7 @@ export async function saveBoard(
   after: Board,
   entries: readonly Entry[],
 ): Promise<void> {
-  // Parents go before children. Rows are sorted, so that two writers cannot deadlock.
+  // Parent rows are written before their children. Rows are sorted, so that two writers cannot deadlock.
   await putRows(tx, participants, boardId, changed(before.participants, after.participants).put)
   await saveTopics(tx, boardId, before, after)
   const rounds = changed(before.rounds, after.rounds)
@@ -96,7 +96,8 @@ export async function saveBoard(
 
 async function saveTopics(tx: Tx, boardId: Id, before: Board, after: Board): Promise<void> {
   const { put } = changed(before.topics, after.topics)
-  // Two tables may swap topics in one batch, and their unique key is checked row by row. So such topics leave first.
+  // Two tables may swap topics in one batch, but the unique key is checked row by row. So such topics are first saved
+  // as open.
   const leaving = put.flatMap(([id, { status, table }]): [Id, Topic][] => {
     const was = before.topics.get(id)
     return was?.status === 'discussing' && status === was.status && table !== was.table
@@ -129,7 +130,10 @@ async function saveThumbs(tx: Tx, boardId: Id, before: Board, rounds: readonly [
   }
 }
 
-/** One statement, because every batch ends with it under the board's lock. */
+/**
+ * Writes the votes, the command log and the board's row, and notifies other processes. This is one statement, because
+ * every batch runs it while holding the board's lock.
+ */
 async function saveRow(
   tx: Tx,
   boardId: Id,
