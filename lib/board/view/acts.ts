@@ -8,9 +8,9 @@ const aboutPeople = (kind: string) =>
   kind.endsWith('participant') || kind.endsWith('moderator') || kind.endsWith('person')
 
 /**
- * The moderator log for one kind of viewer. Everyone reads what was done; only participants read to whom. While votes
- * are hidden, so are the topics that paper votes went to. Once the meeting is over, no one reads who ran a table: it
- * would tell where they sat.
+ * The moderator log for one kind of viewer. Everyone sees what was done; only participants see to whom. While votes are
+ * hidden, the topics that got paper votes are hidden too. After the meeting, no one sees who controlled a table, since
+ * that would reveal where they sat.
  */
 export function viewActs(board: Board, kind: ViewKind, over: boolean): ActView[] {
   const named = ({ table }: Act) => kind !== 'public' && !(over && table !== null)

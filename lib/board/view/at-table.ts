@@ -1,6 +1,6 @@
 import type { BoardView, TopicView } from './view.ts'
 
-// Pages are written for one table. These functions give them a split room as one table sees it.
+// The board's components assume a single table. These functions present a split room as one of its tables sees it.
 
 /** The view with this table's topic, timer, thumb vote, speaker and hands. The same view if there is no such table. */
 export function atTable(view: BoardView, number: number): BoardView {
@@ -17,8 +17,9 @@ export function atTable(view: BoardView, number: number): BoardView {
 }
 
 /**
- * Puts the open topics of other tables after this table's own, and marks them. A topic goes with whoever introduces it, or
- * else with its author. This uses only names that the view shows, so it reveals no one; other topics are every table's.
+ * Marks the open topics that belong to other tables, and sorts them after this table's own. A topic belongs to the
+ * table of its introducer, or else of its author. Only names that the view shows are used, so this reveals no one;
+ * topics without a name belong to every table.
  */
 export function withTableQueue(view: BoardView, number: number): BoardView {
   if (!view.tables) return view

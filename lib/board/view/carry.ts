@@ -19,14 +19,14 @@ export type Step = {
   date: string
   notes: boolean
   settings: Privacy
-  /** What the viewer was at that meeting. */
+  /** The viewer's attendance and role at that meeting. */
   viewer: Attendee & { moderator: boolean }
 }
 
 /**
- * A topic's origin, for one kind of viewer of this board. It names the author only to viewers who see names both here and on
- * the board where it was proposed, and never for anonymous topics or people who left. What is hidden there stays hidden here, since moderators
- * of this board may not moderate that one.
+ * A topic's origin, for one kind of viewer of this board. The author is named only to viewers who see names both on
+ * this board and on the original one, and never if the topic is anonymous or the author has left. Anything hidden on
+ * the original board stays hidden, since this board's moderators may not moderate that one.
  */
 export function originOf(steps: readonly Step[], kind: ViewKind): Origin | null {
   const [first] = steps

@@ -2,24 +2,25 @@ import type { Board, Current, Id, Instant } from '../model/state.ts'
 import { runningOf, type Tables } from '../model/tables.ts'
 
 /**
- * The next step of the clock, and when it is due: the end of the timebox, the end of the Roman vote, or its outcome.
+ * A table's next timer and when it fires: the end of the timebox, the end of the Roman vote, or its outcome taking
+ * effect.
  */
 export type NextDue =
   | { type: 'time-up'; at: Instant; timeboxId: Id }
   | { type: 'round-up'; at: Instant; roundId: Id }
   | { type: 'outcome-due'; at: Instant; roundId: Id }
 
-/** The parts of a board that its clock needs. */
+/** The parts of a board that its timers depend on. */
 export type Timed = Tables & Pick<Board, 'rounds'>
 
-/** The next step of each table's clock, earliest first. */
+/** The next timer of each table, earliest first. */
 export function nextDues(board: Timed): NextDue[] {
   return runningOf(board)
     .flatMap((current) => dueAt(current, board) ?? [])
     .toSorted((a, b) => a.at - b.at)
 }
 
-/** The next step of this board's clock, or null. */
+/** The board's earliest timer, or null. */
 export function nextDue(board: Timed): NextDue | null {
   return nextDues(board)[0] ?? null
 }

@@ -7,14 +7,14 @@ import type { TopicView } from './view.ts'
  */
 export type FinishLine = { fits: Id[]; waiting: number; perTopicMs: number }
 
-/** The parts of a board that this needs. */
+/** The parts of a board's view that the estimate needs. */
 export type Queue = {
   topics: readonly Pick<TopicView, 'id' | 'status' | 'hidden' | 'elsewhere' | 'spentMs'>[]
   current: Current | null
   settings: { ladder: readonly number[] }
 }
 
-/** There is no finish line this long before or after the meeting, in ms. */
+/** No estimate is made if the meeting's end is more than this far away, in ms. */
 const NEAR_MS = 12 * 60 * 60 * 1000
 
 /**

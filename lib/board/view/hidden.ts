@@ -1,14 +1,14 @@
 import type { Board, Id, Line, Topic } from '../model/state.ts'
 import type { OwnHidden } from './shape.ts'
 
-/** Replaces texts and names that a moderator has hidden. */
+/** The placeholders for texts and names that a moderator has hidden. */
 export const HIDDEN_TEXT = 'Hidden by a moderator'
 export const HIDDEN_NAME = 'Someone'
 
 type Words = 'title' | 'details' | 'text' | 'name'
 const SHOWN = { title: HIDDEN_TEXT, details: '', text: HIDDEN_TEXT, name: HIDDEN_NAME } as const
 
-/** Replaces the texts of an item that is hidden. Moderators still see them, marked as hidden. */
+/** Replaces the texts of a hidden item with placeholders. Moderators still get the texts, marked as hidden. */
 export function veiled<T extends object>(item: T, hidden: boolean, moderator: boolean): T & { hidden?: true } {
   if (!hidden) return item
   if (moderator) return { ...item, hidden: true }
@@ -29,8 +29,8 @@ export function ownHidden(board: Pick<Board, 'topics' | 'lines'>, participantId:
 }
 
 /**
- * A short text that changes whenever a participant's hidden texts may have changed, so that readers need not compare
- * them.
+ * A cache key that changes whenever a participant's hidden texts may have changed. It is cheaper to compare than the
+ * texts.
  */
 export function hiddenMark(board: Pick<Board, 'topics' | 'lines'>, participantId: Id): string {
   const { topics, lines } = hiddenBy(board)
@@ -40,7 +40,7 @@ export function hiddenMark(board: Pick<Board, 'topics' | 'lines'>, participantId
 
 type Authored = { id: Id; authorId: Id; hidden: boolean }
 
-// Cached per state, since every reader asks.
+// Cached per board state, since it is looked up for every connected client.
 const known = new WeakMap<ReadonlyMap<Id, Authored>, ReadonlyMap<Id, Authored[]>>()
 
 function hiddenBy({ topics, lines }: Pick<Board, 'topics' | 'lines'>): {

@@ -4,7 +4,9 @@ import { veiled } from './hidden.ts'
 import { SECRET_TEXT } from './secret.ts'
 import type { LineView, TakeawayView } from './shape.ts'
 
-/** The lines as one kind of viewer sees them. Lines of a merged topic appear under the other topic. */
+/**
+ * The lines as one kind of viewer sees them. Lines of a merged topic appear under the topic that it was merged into.
+ */
 export function viewLines(board: Board, kind: ViewKind): LineView[] {
   if (!seesNotes(board, kind)) return []
   const named = seesNames(board, kind)
@@ -23,7 +25,7 @@ export function viewLines(board: Board, kind: ViewKind): LineView[] {
   return shown
 }
 
-/** The takeaways of the closing round, oldest first. They have the same readers as the other lines. */
+/** The takeaways of the closing round, oldest first. Only viewers who may read the notes get them. */
 export function viewClosing(board: Board, kind: ViewKind): TakeawayView[] {
   if (!seesNotes(board, kind)) return []
   const named = seesNames(board, kind)

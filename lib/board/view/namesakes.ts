@@ -1,9 +1,9 @@
 type Named = { name: string; guest?: boolean | undefined; hidden?: true }
 
-// Cached per list, since every card asks.
+// Cached per list of people, since every topic card looks it up.
 const known = new WeakMap<readonly Named[], ReadonlySet<string>>()
 
-/** A name as readers tell it apart: without case, and without the number of a second "Ana (2)". */
+/** Normalizes a name for comparison: without case, spaces, and a number as in "Ana (2)". */
 function plain(name: string): string {
   return name
     .normalize('NFKC')

@@ -8,7 +8,7 @@ import { withClosing } from './patch.ts'
 import { SECRET_TEXT } from './secret.ts'
 import type { BoardView, LineView, Me, RoundView, TopicView } from './view.ts'
 
-/** What a browser holds: the view for its kind of viewer, and its own part (null before joining). */
+/** A browser's state: the view for its kind of viewer, and its private view (null before joining). */
 export type Seen = { view: BoardView; me: Me | null }
 
 /**
@@ -133,7 +133,7 @@ function shownWith(seen: Seen, command: BoardCommand): Seen {
         ...(!me.moderator && isSecret(view) && { secrets: [...(me.secrets ?? []), { id, title, details }] }),
       }
       if (!view.topics.some((topic) => topic.id === id)) return { me: next, view: withTopic(view, me, command) }
-      // The view with a new secret topic may arrive before the participant's own part, which has its words.
+      // A new secret topic may arrive in the shared view before `me`, which has its text.
       return next.secrets && !me.topics.includes(id) ? { me: next, view } : seen
     }
     case 'edit-topic': {
@@ -188,7 +188,7 @@ function shownWith(seen: Seen, command: BoardCommand): Seen {
   }
 }
 
-/** The results of these show when the server answers. Those of participants show at once, also offline. */
+/** The commands without an optimistic update. Those of participants otherwise show at once, also offline. */
 type Awaited = LoggedCommand['type'] | 'carry-in' | 'undo' | 'call-on' | 'change-name'
 const unchanged = (seen: Seen, _command: { type: Awaited }): Seen => seen
 
@@ -203,7 +203,7 @@ function withTakeaway(view: BoardView, me: Me, command: { id: Id; text: string }
   return { me: next, view: withClosing(view, closing.toSpliced(at < 0 ? closing.length : at, 1, shown)) }
 }
 
-/** A raised hand is shown last until the server sends its place. */
+/** Raises or lowers a hand. A raised hand is shown last in the queue until the server sends its place. */
 function withHand(view: BoardView, id: Id, up: boolean): BoardView {
   const last = view.people.reduce((most, { hand = 0 }) => Math.max(most, hand), 0)
   const people: BoardView['people'] = view.people.map((person) => {
@@ -214,7 +214,7 @@ function withHand(view: BoardView, id: Id, up: boolean): BoardView {
   return { ...view, people, counts: { ...view.counts, hands: people.filter(({ hand }) => hand).length } }
 }
 
-/** Moderators still see the text, marked as hidden. */
+/** Marks a topic, line or person as hidden or not. The text stays, since the sender is a moderator. */
 function withVeil(view: BoardView, what: Hideable, id: Id, hidden: boolean): BoardView {
   const turn = <T extends { id: Id; hidden?: true }>(list: T[]): T[] =>
     list.map((item) => {
@@ -234,7 +234,7 @@ function assigned(
   return { ...(ownerId && !settings.chathamHouse && { ownerId }), ...(due && { due }) }
 }
 
-/** A new topic goes after the open ones, before those that were discussed. */
+/** Adds a proposed topic after the open ones, and before the parked and discussed ones. */
 function withTopic(view: BoardView, me: Me, command: Extract<BoardCommand, { type: 'propose' }>): BoardView {
   const secret = !me.moderator && isSecret(view)
   const unnamed = command.anonymous || secret || view.settings.chathamHouse
@@ -259,7 +259,7 @@ function withTopic(view: BoardView, me: Me, command: Extract<BoardCommand, { typ
   return { ...view, topics: view.topics.toSpliced(place, 0, topic) }
 }
 
-/** From now on, the open topics keep the moderator's order. */
+/** Moves a topic. From now on, all open topics keep the moderator's order. */
 function withPlace(view: BoardView, topicId: Id, beforeId: Id | null): BoardView {
   const isOpen = ({ status }: TopicView) => status === 'open'
   const open = view.topics.filter((topic) => isOpen(topic) && topic.id !== topicId)
@@ -291,8 +291,8 @@ function withdrawn(view: BoardView, me: Me, topicId: Id): Seen {
 }
 
 /**
- * The text of a line as the view shows it: notes on a secret topic are secret too. A topic that everyone knows from an earlier
- * board may have been merged into a secret one.
+ * The text of a line as the view shows it: notes on a secret topic are secret too. Merged topics are checked one by
+ * one, since a carried-over topic, which is public, may have been merged into a secret one.
  */
 function lineTextOn(view: BoardView, topicId: Id, text: string): string {
   const secret = view.topics.some(({ id, merged, ...topic }) =>
@@ -306,7 +306,7 @@ function withoutSecret({ secrets, ...me }: Me, topicId: Id): Me {
   return left.length > 0 ? { ...me, secrets: left } : me
 }
 
-/** Removed texts are no longer listed as hidden. */
+/** Removes deleted items from the viewer's own hidden texts. */
 function withoutHidden({ hidden, ...me }: Me, ids: readonly Id[]): Me {
   const left = hidden?.filter(({ id }) => !ids.includes(id)) ?? []
   return left.length > 0 ? { ...me, hidden: left } : me
@@ -354,7 +354,9 @@ function withThumb(view: BoardView, me: Me, value: ThumbValue | null): Seen {
   return { me: { ...me, thumb: value }, view: shown }
 }
 
-/** Someone who changes tables leaves their hand and thumb behind. The tables' counts wait for the server. */
+/**
+ * Moves the viewer to a table, which lowers their hand and removes their thumb. The tables' counts wait for the server.
+ */
 function seated(view: BoardView, me: Me, table: number): Seen {
   const moves = (tableChosen({ view, me }) ?? 1) !== table
   const left = moves ? withThumb(withHand(view, me.id, false), me, null) : { view, me }

@@ -1,7 +1,8 @@
 import type { BoardView, Me } from './view.ts'
 
 /**
- * Adds the texts of the viewer's own secret topics, which the shared view leaves out. Other topics keep their identity.
+ * Adds the texts of the viewer's own secret topics, which the shared view leaves out. Other topics keep their object
+ * reference.
  */
 export function withOwnTopics<V extends Pick<BoardView, 'topics'>>(view: V, me: Pick<Me, 'secrets'> | null): V {
   if (!me?.secrets) return view

@@ -16,7 +16,7 @@ export const LISTS = ['topics', 'lines', 'people', 'acts', 'removed', 'closing',
 
 /**
  * The changes to a list: `put` adds or replaces whole items, `edit` changes some fields, `gone` removes items. `order`
- * lists all ids if the rest does not lead to the new order.
+ * lists all ids, but only if applying the other changes would give a different order.
  */
 export type ListPatch<T extends { id: Id }> = {
   put?: T[]
@@ -25,7 +25,7 @@ export type ListPatch<T extends { id: Id }> = {
   order?: Id[]
 }
 
-/** The changes from one version of a view to another. `set` holds whole values. */
+/** The changes from one version of a view to another. `set` has the new values of changed fields other than lists. */
 export type ViewPatch = {
   from: number
   to: number

@@ -11,10 +11,10 @@ type People = {
   done: number
 }
 
-// Cached per state, since most commands change no participant. Patches skip a list that is the same as before.
+// Cached per board state, since most commands change no participant. Patches skip a list with the same reference.
 const known = new WeakMap<Board['participants'], Partial<Record<`${ViewKind} ${boolean} ${boolean}`, People>>>()
 
-/** The participants as one kind of viewer sees them. `seated`: with their tables. */
+/** The participants as one kind of viewer sees them. With `seated`, each has their table. */
 export function viewPeople({ participants, settings }: Board, kind: ViewKind, seated: boolean): People {
   const views = known.get(participants) ?? {}
   known.set(participants, views)
@@ -23,7 +23,10 @@ export function viewPeople({ participants, settings }: Board, kind: ViewKind, se
   return views[key]
 }
 
-/** Leaves out people who never opened the board, and the order of joining: both would tell who proposed which topic. */
+/**
+ * The participants under the Chatham House Rule. Leaves out people who never opened the board, and sorts by name
+ * instead of joining time: both would reveal who proposed which topic.
+ */
 function peopleUnderRule(participants: readonly Participant[], kind: ViewKind, seated: boolean): People {
   const shown = participants.filter(({ listed, moderates, handAt, spoke }) => listed || moderates || handAt || spoke)
   const { people, removed, ...counts } = peopleOf(shown, kind, seated)

@@ -14,7 +14,7 @@ export function viewRatings({ participants }: Pick<Board, 'participants'>): Rati
   return shownRatings(values)
 }
 
-/** Ratings as everyone sees them, from how often each value from 1 to 5 was given. */
+/** Builds the ratings from how often each value from 1 to 5 was given. `values` is null if too few people rated. */
 export function shownRatings(values: number[]): Ratings {
   const count = values.reduce((sum, often) => sum + often, 0)
   return { count, values: count < FEWEST_RATINGS ? null : values }

@@ -18,7 +18,7 @@ type WithoutId<C> = C extends unknown ? Omit<C, 'id'> : never
 /** A command of a simulated participant, before it has an id. */
 export type SimulatedAct = WithoutId<BoardCommand>
 
-/** The moderator of a rehearsal. */
+/** The participant id of the person who moderates the practice board. */
 export const rehearsingId: Id = idOf(0)
 
 const names = ['Ada', 'Ben', 'Chidi', 'Dora', 'Emre', 'Fatima', 'Goran', 'Hanna', 'Iris', 'Jun', 'Kofi', 'Lena']
@@ -59,7 +59,7 @@ const lines: readonly [LineKind, string][] = [
   ['note', 'The second half of the talk is about this.'],
 ]
 
-/** The closing round of the first few simulated participants. */
+/** The takeaways that the first few simulated participants add in the closing round. */
 const takeaways = [
   'I’ll restore one of our backups this week.',
   'We aren’t the only team with this problem.',
@@ -68,7 +68,7 @@ const takeaways = [
   'A retry is more load at the worst moment.',
 ]
 
-/** UUIDs that are the same in each rehearsal (version 8 of RFC 9562). */
+/** A UUID that is the same on every practice board (version 8 of RFC 9562). */
 function idOf(number: number): Id {
   return `00000000-0000-8000-8000-${String(number).padStart(12, '0')}`
 }
@@ -130,7 +130,7 @@ function whileVoting(board: Board, id: Id, random: () => number): SimulatedAct |
   const given = board.ballots.get(id)
   const open = [...board.topics.values()].filter(({ status }) => status === 'open')
   const left = open.filter((topic) => board.settings.stacking || !given?.has(topic.id))
-  // Prefers the first topics, so that votes lead to an order.
+  // Prefers the first topics, so that the vote counts differ.
   const topic = pick(left, () => random() * random())
   return topic ? { type: 'vote', topicId: topic.id } : null
 }
@@ -141,7 +141,7 @@ function emptiestTable(board: Board): number {
   return tableNumbers(board).toSorted((a, b) => peopleAt(board, a).length - peopleAt(board, b).length)[0] ?? 1
 }
 
-/** Simulated people run their own table, unless the moderator is there. */
+/** The next command that controls a table of simulated people. Null for the moderator's table. */
 function runTable(board: Board, table: number): SimulatedAct | null {
   if (table === seatOf(board.participants.get(rehearsingId))) return null
   const { current } = tableOf(board, table)

@@ -1,7 +1,7 @@
 import { type Board, type Id, isSecret, type Topic } from '../model/state.ts'
 import type { OwnSecret } from './shape.ts'
 
-/** Replaces the texts that only their author and moderators may read yet. */
+/** The placeholder for texts that so far only their author and moderators may read. */
 export const SECRET_TEXT = 'Hidden until voting starts'
 
 /** A participant's own topics that others may not read yet, or null if there are none. */
@@ -10,12 +10,12 @@ export function ownSecrets(board: Pick<Board, 'stage' | 'settings' | 'topics'>, 
   return own?.map(({ id, title, details }) => ({ id, title, details })) ?? null
 }
 
-/** A short text that changes whenever a participant's own secret topics do. */
+/** A cache key that changes whenever a participant's own secret topics do. */
 export function secretMark(board: Pick<Board, 'stage' | 'settings' | 'topics'>, authorId: Id): string {
   return JSON.stringify(ownSecrets(board, authorId))
 }
 
-// Cached per state, since every reader asks.
+// Cached per board state, since it is looked up for every connected client.
 const known = new WeakMap<Board['topics'], ReadonlyMap<Id, Topic[]>>()
 
 function byAuthor(topics: Board['topics']): ReadonlyMap<Id, Topic[]> {

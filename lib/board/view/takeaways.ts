@@ -2,7 +2,9 @@ import type { Id, Instant } from '../model/state.ts'
 import { toClosingRound } from '../rules/end.ts'
 import type { BoardView, LineView, TakeawayView } from './view.ts'
 
-/** What a meeting takes away: from its closing round, oldest first, and from its topics, in the order of discussion. */
+/**
+ * A meeting's takeaways: those of the closing round, oldest first, and those of its topics, in the order of discussion.
+ */
 export type Takeaways = { closing: TakeawayView[]; topics: { topicId: Id; title: string; lines: LineView[] }[] }
 
 /** The takeaways and decisions in a view, without hidden ones and those of hidden topics. */

@@ -60,7 +60,7 @@ function wordsOf({ title, details }: Topic, secret: boolean): Pick<TopicView, 't
   return secret ? { title: SECRET_TEXT, details: '' } : { title, details }
 }
 
-/** Votes from before they were reset, except those that are still secret. */
+/** The topic's votes from before a reset, except those that are still hidden. */
 function shownInterest({ interest, sealedInterest = 0 }: Topic, votesShown: boolean): number {
   return votesShown ? interest : interest - sealedInterest
 }

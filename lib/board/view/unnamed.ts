@@ -1,15 +1,19 @@
 import type { Board, Id } from '../model/state.ts'
 import type { LineView, TopicView } from './shape.ts'
 
-// Under the Chatham House Rule the shared views name no one. People still need to know what is theirs, to edit it.
+// Under the Chatham House Rule the shared views name no one. People still need to know which items are theirs, so that
+// they can edit them.
 
-/** A participant's lines, and the topics that they offered to introduce. Empty unless the rule applies. */
+/**
+ * The ids of a participant's lines, and of the topics that they offered to introduce. Empty unless the Chatham House
+ * Rule applies.
+ */
 export function ownUnnamed({ settings, lines, topics }: Board, participantId: Id): Id[] {
   if (!settings.chathamHouse) return []
   return [...idsOf(lines, 'authorId', participantId), ...idsOf(topics, 'introducerId', participantId)]
 }
 
-// Cached per state, since every reader asks.
+// Cached per board state, since it is looked up for every connected client.
 const known = new WeakMap<object, ReadonlyMap<unknown, { id: Id }[]>>()
 
 function idsOf<T extends { id: Id }>(rows: ReadonlyMap<Id, T>, field: keyof T, participantId: Id): Id[] {
@@ -18,7 +22,10 @@ function idsOf<T extends { id: Id }>(rows: ReadonlyMap<Id, T>, field: keyof T, p
   return groups.get(participantId)?.map(({ id }) => id) ?? []
 }
 
-/** Marks what is the viewer's own in a view without names. For their browser only, never for exports. */
+/**
+ * Adds the viewer's id to their own lines and introductions in a view without names. For their browser only, never for
+ * exports.
+ */
 export function withOwnNames<View extends { lines: LineView[]; topics: TopicView[] }>(
   view: View,
   me: { id: Id; unnamed?: Id[] } | null,

@@ -19,8 +19,8 @@ export type { Tally } from '../rules/roman.ts'
 export type { BoardView, LineView, Me, PersonView, RoundView, TableView, TakeawayView, TopicView } from './shape.ts'
 
 /**
- * The board for one kind of viewer. While votes are hidden, only the version depends on them, also for moderators: it
- * counts every command, so readers can tell that there was one. The board of a canceled event looks closed.
+ * The board for one kind of viewer. Hidden votes affect nothing in the view, even for moderators, except `version`: it
+ * counts every command, so viewers can tell that one was sent. The board of a canceled event looks closed.
  */
 export function view(board: Board, kind: ViewKind, cancelled = false): BoardView {
   const over = cancelled || board.stage === 'closed'
