@@ -24,11 +24,11 @@ import { type Intake, idOf, mayChangeEvent, sourcesOf } from './intake.ts'
 import { Ledger, type Locked } from './ledger.ts'
 import { localPeople } from './presence.ts'
 
-/** The result of a batch: an answer for each intake, and the board after the commit. */
+/** The result of a batch: an answer for each request, and the board after the commit. */
 export type Settled = { answers: Result<Answer>[]; board: Board | null }
 
 /**
- * Decides several intakes of one board in the caller's transaction: locks the board, reads the senders and earlier
+ * Decides several requests for one board in the caller's transaction: locks the board, reads the senders and earlier
  * answers, decides in memory, and writes once.
  * @param cached - the last state that this process knows; used if the version in the database is the same
  */
@@ -42,7 +42,8 @@ export async function settleBatch(
   const ids = [...new Set(intakes.flatMap((intake) => idOf(intake) ?? []))]
   const asks = (type: string) => intakes.some((intake) => intake.type === 'command' && intake.command.type === type)
   if (intakes.some(mayChangeEvent)) await lockEvent(tx, boardId)
-  // Senders are read under the lock, but a board must exist before it can be locked.
+  // Senders are normally read under the lock. But a missing board must be created first, which for a draft needs an
+  // organizer.
   const organizerAsks = async () =>
     [...(await readIdentities(tx, boardId, [...new Set(sessions)])).values()].some(({ organizer }) => organizer)
   const found = await lockAndRead(tx, boardId, cached, ids, organizerAsks)
@@ -65,8 +66,8 @@ export async function settleBatch(
 }
 
 /**
- * For callers with a transaction of their own, which has already locked person and event (rule 1). Locks and reads the
- * board, lets `work` decide on a ledger, and saves the result. Null if there is no board.
+ * Runs commands in the caller's transaction, which has already locked person and event (rule 1). Locks and reads the
+ * board, passes a command batch to `work`, and saves the result. Null if there is no board.
  * @param ids - ids of the commands that `work` may send, so that a repeated one gets its first answer
  */
 export async function runOnBoard<T>(
@@ -83,7 +84,7 @@ export async function runOnBoard<T>(
   return done
 }
 
-/** `known` has the commands among `ids` that were accepted before. */
+/** Locks and reads a board, or creates it. `known` has the commands among `ids` that were accepted before. */
 async function lockAndRead(
   tx: Tx,
   boardId: Id,
@@ -98,8 +99,8 @@ async function lockAndRead(
     await ensureBoard(tx, boardId, await organizerAsks())
     if (!(await lockBoard(tx, boardId))) return null
   }
-  // A separate statement, because only one that begins after the lock sees what the last holder committed, and its
-  // time.
+  // A separate statement, because only one that begins after the lock sees what the lock's last holder committed, and
+  // gets a later time.
   const found = await readBoard(tx, boardId)
   return found && { ...found, known: await readCommands(tx, boardId, ids) }
 }
@@ -117,7 +118,7 @@ async function saveLedger(tx: Tx, boardId: Id, { before, board, entries, care }:
   if (task) await enqueueJob(tx, task, { boardId }, { key: `${task}:${boardId}` })
 }
 
-/** The job that keeps the draft of the notes up to date. An open board has no draft, and ratings are in none. */
+/** The job that updates the draft of the notes, or null. An open board has no draft, and ratings don't affect it. */
 function draftTask(before: Board, after: Board): 'board-closed' | 'board-changed' | null {
   if (before.stage !== 'closed') return after.stage === 'closed' ? 'board-closed' : null
   const parts = ['stage', 'settings', 'topics', 'lines', 'ballots'] as const

@@ -8,9 +8,9 @@ import { headsAt } from '../rules/roman.ts'
 import type { Identity } from '../store/read.ts'
 import { isAdmissionCode } from './admission.ts'
 
-/** A request to change a board: a command, joining, the sign-in of a guest, or a step of the clock. */
+/** A request to change a board: a command, joining, the sign-in of a guest, or a timer that is due. */
 export type Intake =
-  /** `from` is the sender's IP address, by which guests are limited. */
+  /** `from` is the sender's IP address, for the rate limit on guests. */
   | { type: 'command'; claim: Claim; command: BoardCommand; from?: string | undefined }
   | {
       type: 'join'
@@ -25,15 +25,15 @@ export type Intake =
   | { type: 'claim'; claim: Claim }
   | { type: 'due'; command: DueCommand }
 
-/** The steps of the clock. The head count is added under the lock. */
+/** The commands that timers send. The head count for `time-up` is added later, under the lock. */
 export type DueCommand =
   | Omit<Extract<SystemCommand, { type: 'time-up' }>, 'headCount'>
   | Extract<SystemCommand, { type: 'round-up' | 'outcome-due' | 'moderator-back' | 'meeting-started' }>
 
-/** A moderator's act on what other people wrote, for the audit log. */
+/** An audit log entry for a moderator who hid, restored or removed someone else's content. */
 export type Care = { personId: Id; act: 'words-hidden' | 'words-restored' | 'words-removed'; what: Hideable }
 
-/** The entry for the audit log that a moderator's command needs, or null. Acts on their own texts need none. */
+/** The audit log entry for a moderator's command, or null. Removing their own topic or line needs none. */
 export function careIn(
   command: BoardCommand,
   { topics, lines }: Pick<Board, 'topics' | 'lines'>,
@@ -97,19 +97,19 @@ export function isUnsigned(command: BoardCommand, who: Identity | null, sources:
   return source?.anonymous === true && who !== null && source.personId === who.personId
 }
 
-/** The id by which a repeat is recognized, or null if it does not matter. */
+/** The id by which a retry is recognized. Null for a guest's sign-in, which needs none. */
 export function idOf(intake: Intake): Id | null {
   if (intake.type === 'claim') return null
   return intake.type === 'join' ? intake.id : intake.command.id
 }
 
-/** A hash of a command's body, regardless of the order of its fields. A repeat has the same one. */
+/** A hash of a command's body, regardless of the order of its fields. A retry has the same hash. */
 export function hashOf(body: object): string {
   const sorted = JSON.stringify(Object.entries(body).toSorted(([a], [b]) => (a < b ? -1 : 1)))
   return createHash('sha256').update(sorted).digest('base64url')
 }
 
-/** A name that an organizer has hidden is hidden on every board. */
+/** The `hidden` field for a command, if an organizer has hidden this person's name on all boards. */
 export function hiddenName(who: Identity | null): { hidden?: true } {
   return who?.nameHidden ? { hidden: true } : {}
 }
@@ -119,7 +119,7 @@ export function withHeads(command: DueCommand, board: Board, room: readonly Id[]
   return command.type === 'time-up' ? { ...command, headCount: headsAt(board, command.timeboxId, room) } : command
 }
 
-/** The topics of earlier boards that these intakes may carry over, or bring back by undo. */
+/** The topics of earlier boards that these requests may carry over, or restore by undo. */
 export function sourcesOf(
   intakes: readonly Intake[],
   { topics }: Pick<Board, 'topics'>,
@@ -134,7 +134,7 @@ export function sourcesOf(
   return [...live]
 }
 
-/** Whether an intake may change the event's own row: its privacy, or when it is over. */
+/** Whether a request may change the event's own row: its privacy, or its end time. */
 export function mayChangeEvent(intake: Intake): boolean {
   if (intake.type !== 'command') return false
   const { command } = intake

@@ -27,8 +27,8 @@ import {
 } from './intake.ts'
 
 /**
- * How long no moderator has been connected, in ms (null before the meeting), who moderates as an organizer or for the
- * event, and who is in the room.
+ * Facts that only some commands need. `awayMs`: how long no moderator has been connected (null before the meeting).
+ * `office`: the organizers and the event's moderators. `room`: the participants who count for a quorum.
  */
 type Asked = { awayMs?: number | null; office?: ReadonlySet<Id>; room?: readonly Id[] }
 
@@ -36,7 +36,7 @@ type Asked = { awayMs?: number | null; office?: ReadonlySet<Id>; room?: readonly
 export type Locked = Pick<Found, 'board' | 'status' | 'now'> & Partial<Pick<Found, 'started' | 'over'>>
 
 /**
- * Decides commands on a locked board, one after another, each on the state that the last one left. Does no IO:
+ * Decides commands on a locked board in memory, one after another, each on the result of the previous one. Does no IO:
  * store/write.ts saves `before`, `board` and `entries`.
  */
 export class Ledger {
@@ -54,8 +54,8 @@ export class Ledger {
   #sources: Sources = new Map()
 
   /**
-   * @param known - accepted commands by id
-   * @param asked - read from the database only if a command needs it
+   * @param known - the commands that were accepted before, by id
+   * @param extraFacts - read from the database only if a command needs them
    */
   constructor(
     boardId: Id,
@@ -79,12 +79,12 @@ export class Ledger {
     return this.#board
   }
 
-  /** Adds topics of earlier boards, which are locked until commit. */
+  /** Sets the topics of earlier boards that commands may carry over. The caller has locked them until commit. */
   learn(sources: Sources): void {
     this.#sources = sources
   }
 
-  /** Decides one intake. `who` is the member behind its session. */
+  /** Decides one request. `who` is the member of the request's session. */
   take(intake: Intake, who: Identity | null): Result<Answer> {
     switch (intake.type) {
       case 'command':
@@ -122,22 +122,25 @@ export class Ledger {
     const standIn = { going: who?.going === true, awayMs: this.#asked.awayMs ?? null }
     const roles = { moderator, appointed: who?.moderator === true, office: this.#asked.office ?? new Set<Id>() }
     const mayDo = { ...roles, standIn, started: this.#started, sources: this.#sources }
-    // Moderators can hide and remove texts without joining the board.
     const unsigned = isUnsigned(command, who, this.#sources)
-    // An early voter's page says that they are done by itself, and opening a page is not taking part.
-    // Nor is a topic that comes with an RSVP, which has neither session nor cookie.
+    // `set-done` doesn't count as taking part, because an early voter's page sends it automatically when it opens. Nor
+    // does a topic that comes with an RSVP, which has neither session nor cookie.
     const isOwnAct = command.type !== 'set-done' && (claim.sessionId ?? claim.guest) !== null
     const by = (id: Id | null) =>
       unsigned && !this.before.participants.has(id ?? '')
         ? refuse('join-first')
         : this.#decide(command, { ...mayDo, id: id ?? '' }, hash, id, isOwnAct)
+    // Moderators can hide and remove texts without joining the board.
     const done = me || care ? by(me?.id ?? null) : this.#joinedFirst(who as Identity, by)
     const noted = done.ok && who && moderator ? careIn(command, before, me?.id ?? null) : null
     if (noted && who) this.care.push({ personId: who.personId, ...noted })
     return done
   }
 
-  /** Whether a command is only for people who took part. A deputy would read the private notes of a board that no one closed. */
+  /**
+   * Whether only people who took part may send this command. That includes `take-over` after a private meeting, since a
+   * deputy could read the notes of a board that no one closed.
+   */
   #needsTakingPart({ type }: BoardCommand): boolean {
     const { stage, settings } = this.#board
     if (type === 'take-over') return this.#over && isPrivate(settings)
@@ -166,7 +169,8 @@ export class Ledger {
     if (who) this.#claimGuest(who, claim)
     const here = who ? this.#participant(who) : this.#guest(claim.guest)
     const { name, code, watching = false } = intake
-    // Before the meeting, a member's page joins only because they start to write a topic.
+    // Before the meeting, a member's page joins only when they start to write a topic, so listing them would reveal
+    // that.
     const listed = !watching || this.#isOn() || who?.moderator === true
     if (here) return this.#joinAgain(here, { listed, attends: !watching && this.#isOn() })
     const command = joinOf(this.#boardId, this.#board, who, { id, participantId: id, name, code, listed })
@@ -174,7 +178,7 @@ export class Ledger {
     return joined.ok ? ok({ ...joined.value, joined: true }) : joined
   }
 
-  /** Someone who joined before the meeting, or only watched, takes part by joining during it. */
+  /** Handles a join by an existing participant. Joining during the meeting marks them as taking part. */
   #joinAgain(here: Participant, { listed, attends }: { listed: boolean; attends: boolean }): Result<Answer> {
     if (here.removedAt !== null) return refuse('removed-from-board')
     const mark = (type: 'list' | 'attend') => {
@@ -186,7 +190,7 @@ export class Ledger {
     return ok(this.#answer(here.id))
   }
 
-  /** Whether the meeting is on. A moderator may start it early. */
+  /** Whether the meeting is in progress. A moderator may start it early. */
   #isOn(): boolean {
     const { stage } = this.#board
     return !this.#over && (stage === 'running' || (stage === 'before' && this.#started))
@@ -200,7 +204,10 @@ export class Ledger {
     return closedTo(this.#status, null) ?? this.system(counted, hash, null)
   }
 
-  /** Joins, then runs the work. If the work is refused, joining is undone. */
+  /**
+   * Adds the member to the board, then runs the callback. If the callback's command is refused, the join is rolled
+   * back.
+   */
   #joinedFirst(who: Identity, work: (participantId: Id) => Result<Answer>): Result<Answer> {
     const board = this.#board
     const length = this.entries.length
@@ -239,7 +246,7 @@ export class Ledger {
     return participantOf(this.#board, who.personId)
   }
 
-  /** A guest's cookie counts until the guest has signed in; then the session does. */
+  /** The guest with this id. Undefined once they have signed in, since the session then identifies them. */
   #guest(guestId: Id | null): Participant | undefined {
     const guest = guestId === null ? undefined : this.#board.participants.get(guestId)
     return guest?.personId === null ? guest : undefined
@@ -263,7 +270,10 @@ export class Ledger {
     return fail('conflict', 'id-reused', 'This id already stands for something else. Reload the page and try again.')
   }
 
-  /** @param isOwnAct - the participant did this themselves, so it counts as taking part while the meeting is on */
+  /**
+   * Decides a command, applies its events and adds it to the log.
+   * @param isOwnAct - the participant sent it themselves, so during the meeting it counts as taking part
+   */
   #decide(
     command: BoardCommand | SystemCommand,
     by: BoardActor,
@@ -275,10 +285,10 @@ export class Ledger {
     if (!decided.ok) return decided
     const at = decided.value[0]?.at ?? Math.max(this.#now, this.#board.lastAt)
     const next = apply(this.#board, decided.value, at)
-    // In the same change, so that no vote from after the start is ever shown.
+    // Early votes are hidden in the same change, so that no vote from after the start is ever shown.
     const seal = this.#started && !('system' in by) ? sealEarlyVotes(next, at) : []
     const attended = isOwnAct && participantId && this.#isOn() ? attend(next, participantId, at) : []
-    // A vote shows that someone is there, and not what they wrote.
+    // A vote lists the participant, since it shows that they are present without revealing what they wrote.
     const listed = command.type === 'vote' && participantId && this.#isOn() ? list(next, participantId, at) : []
     const events = [...decided.value, ...seal, ...attended, ...listed]
     this.#board = events.length > decided.value.length ? apply(this.#board, events, at) : next
@@ -295,7 +305,9 @@ export class Ledger {
     return { version: this.#board.version, participantId, guest: participant?.personId === null }
   }
 
-  /** Two people never join at the same instant, so that their order can be read back from the database. */
+  /**
+   * The time for a command. Each join gets a distinct time, so that the order of joining can be read from the database.
+   */
   #momentOf(command: BoardCommand | SystemCommand): Instant {
     return command.type === 'join' ? Math.max(this.#now, this.#board.lastAt + 1) : this.#now
   }

@@ -4,21 +4,19 @@ import { fail, ok, type Result } from '../../result.ts'
 import type { Id } from '../model/state.ts'
 import type { Intake } from './intake.ts'
 
-/** The most commands of one participant within some seconds. No one clicks that fast. */
+/** The short-term limit for one participant. No one clicks that fast. */
 const burst = { points: 500, duration: 5 }
-/** The most commands of one participant within an hour, since each accepted one is stored permanently. */
+/** The hourly limit for one participant, since each accepted command is stored permanently. */
 const hour = { points: 2_000, duration: 3_600 }
 /**
- * The most commands of all guests on a board, since one person can join as many guests. 500 voting guests stay far
- * below.
+ * The limit for all guests of a board together, since one person can join under many guest names. 500 voting guests
+ * stay far below it.
  */
 const guests = { points: 20_000, duration: 600 }
-/** The most of these from one IP address, so that it cannot use up the limit for the others. */
+/** The limit for the guests of one IP address, so that they cannot use up the limit of all guests. */
 const neighbours = { points: 10_000, duration: 600 }
 
-/**
- * Limits how fast participants may send commands in this process. They are counted by signed session or guest cookie.
- */
+/** Limits how fast participants may send commands to this process. Counts by signed session or guest cookie. */
 export class Pace {
   readonly #burst = new RateLimiterMemory(burst)
   readonly #hour = new RateLimiterMemory(hour)
@@ -26,8 +24,8 @@ export class Pace {
   readonly #neighbours = new RateLimiterMemory(neighbours)
 
   /**
-   * Counts an intake. Repeats of accepted commands (`again`) are counted separately, so that a client over its limit
-   * still gets its answers. Joining is limited by IP address (lib/http/limits.ts).
+   * Counts a request, or refuses it. Retries of accepted commands (`isRetry`) are counted separately, so that a client
+   * over its limit still gets its answers. Joining is limited by IP address (lib/http/limits.ts).
    */
   async admit(boardId: Id, intake: Intake, again: boolean): Promise<Result<null>> {
     if (intake.type === 'due' || intake.type === 'claim') return ok(null)

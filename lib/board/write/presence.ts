@@ -5,7 +5,10 @@ import { type Sighting, touchPeople } from '../store/read.ts'
 /** How long a participant counts as connected after they were last seen, in ms. The same as in store/read.ts. */
 const presentMs = 20_000
 
-/** The participants of one board: their open streams in this process, and until when others count as connected. */
+/**
+ * The participants of one board. `here` counts their open streams in this process. `seenUntil` says until when the
+ * others count as connected.
+ */
 type Room = { here: Map<Id, number>; seenUntil: Map<Id, number> }
 
 /**

@@ -12,13 +12,13 @@ import { Pace } from './pace.ts'
 /** The most commands in one transaction, and the most that may wait for one board. */
 const batchSize = 64
 const mostWaiting = 2_000
-/** How many ids of accepted commands each board remembers, without asking the database. */
+/** How many ids of accepted commands each queue caches, to recognize retries without a query. */
 const mostKnown = 4_096
 /** How long the last state of an idle board is cached, in ms. */
 const keepMs = 60_000
 
 /**
- * The queue of one board in this process. Waiting intakes are decided in batches, each in one transaction under the
+ * The queue of one board in this process. Waiting requests are decided in batches, each in one transaction under the
  * board's lock.
  */
 class BoardQueue {
@@ -59,7 +59,7 @@ class BoardQueue {
 
   async #commit(intakes: Intake[]): Promise<Result<Answer>[]> {
     const cached = this.#cached
-    // Unknown if the transaction fails.
+    // Clears the cache first, since the board's state is unknown if the transaction fails.
     this.#cached = null
     const { answers, board } = await transaction<Settled>(
       (tx) => settleBatch(tx, this.#boardId, intakes, cached),
@@ -91,7 +91,7 @@ export class BoardQueues {
   }
 
   /**
-   * Adds an intake to its board's queue. Resolves after the commit with the answer or a refusal. Rejects if it could
+   * Adds a request to its board's queue. Resolves after the commit with the answer or a refusal. Rejects if it could
    * not be decided; the client may then send the same command again. Clients that send too fast are refused.
    */
   async push(boardId: Id, intake: Intake): Promise<Result<Answer>> {

@@ -8,17 +8,17 @@ import { type NextDue, nextDue, nextDues, type Timed } from '../view/due.ts'
 import type { DueCommand } from './intake.ts'
 import { boardQueues } from './queue.ts'
 
-/** How long to wait after the instant, so that the database's clock has passed it too, and before a retry. In ms. */
+/** How long after its due time a timer fires, in ms, so that the database's clock has passed that time too. */
 const slackMs = 5
 const retryMs = 1_000
 const longestWaitMs = 2 ** 31 - 1
 
-/** The next step of a board's clock, and when it is due. */
+/** The command that a timer sends, and when it is due. */
 export type Due = { at: Instant; command: DueCommand }
 
 /**
- * The next step of the clock, as a command. Its id is a hash, so that it happens once even if several processes send
- * it. The hash includes the site key, so that no client can use the id before.
+ * The board's next timer command. Its id is a hash, so that it runs once even if several processes send it. The hash
+ * includes the site key, so that no client can use the id first.
  */
 export function dueOf(boardId: Id, board: Timed): Due | null {
   const due = nextDue(board)
@@ -44,21 +44,21 @@ function identity(type: string, boardId: Id, about: Id, at: Instant): Id {
   return `${hash.slice(0, 8)}-${hash.slice(8, 12)}-8${hash.slice(13, 16)}-a${hash.slice(17, 20)}-${hash.slice(20, 32)}`
 }
 
-/** Sends the steps of all tables that are due at `now` together, so that they share a batch. */
+/** Sends the timer commands of all tables that are due at `now` together, so that they share a batch. */
 function sendDue(boardId: Id, board: Board, now: Instant): Promise<Result<unknown>[]> {
   const dues = nextDues(board).filter(({ at }) => at <= now)
   const push = (due: NextDue) => boardQueues().push(boardId, { type: 'due', command: asCommand(boardId, due).command })
   return Promise.all(dues.map(push))
 }
 
-/** Sends the steps that are due at `now`, the database's time. Returns whether there were any. */
+/** Sends the timer commands that are due at `now`, the database's time. Returns whether there were any. */
 export async function settleTimeOf(boardId: Id, board: Board, now: Instant): Promise<boolean> {
   return (await sendDue(boardId, board, now)).length > 0
 }
 
 /**
- * Hides the counts of early votes while the meeting is on, without waiting for someone to act. A board that no one opens
- * during its meeting keeps them. Returns whether that was due.
+ * Hides the counts of early votes during the meeting, without waiting for a participant's command. They stay public if
+ * no one opens the board during its meeting. Returns whether it sent the command.
  */
 export async function settleStartOf(boardId: Id, board: Board, { startsAt, endsAt }: Meeting): Promise<boolean> {
   const now = serverNow()
@@ -69,8 +69,8 @@ export async function settleStartOf(boardId: Id, board: Board, { startsAt, endsA
 }
 
 /**
- * Sends the next command when it is due, and retries until the database's clock agrees. Returns a function that cancels
- * it; call this again for each new state.
+ * Sets a timer that sends the next timer command, and retries until the database's clock has reached its time. Returns
+ * a function that cancels the timer. Call this again for each new state of the board.
  */
 export function armDue(boardId: Id, board: Board): () => void {
   const due = nextDue(board)
@@ -81,7 +81,7 @@ export function armDue(boardId: Id, board: Board): () => void {
     timer = setTimeout(() => void say(), Math.min(Math.max(0, ms), longestWaitMs))
   }
   const say = async () => {
-    // Whatever becomes of the later steps, the answer to the first one decides: a new state arms them again.
+    // Only the first command's result decides about a retry. If it succeeds, the new state schedules the others again.
     const [said] = await sendDue(boardId, board, Math.max(due.at, serverNow())).catch((error: unknown) => {
       log().warn({ err: error, boardId }, 'could not run what is due on a board, trying again')
       return []
