@@ -5,7 +5,7 @@ import { lockEvent } from './store/read.ts'
 import { runOnBoard } from './write/batch.ts'
 import { hashOf } from './write/intake.ts'
 
-/** Runs after an event is put off: forgets who took part on its board, and their ratings. Idempotent. */
+/** Clears the attendance and ratings on a board after its event was postponed. Idempotent. */
 export async function clearBoardAttendance(tx: Tx, boardId: Id): Promise<void> {
   if (!(await tx.board.findUnique({ where: { id: boardId }, select: { id: true } }))) return
   await lockEvent(tx, boardId)

@@ -38,7 +38,7 @@ export async function bringForMember(
   return done ?? noSuchBoard()
 }
 
-/** Drops a person's topic that remained on an earlier board, unless someone has carried it over. Idempotent. */
+/** Drops a person's undiscussed topic on an earlier board, unless someone has carried it over. Idempotent. */
 export async function letGoForMember(
   tx: Tx,
   { eventId, personId, from }: { eventId: Id; personId: Id; from: Ref },
@@ -59,5 +59,5 @@ export async function letGoForMember(
   return done ?? refuse('no-such-earlier-topic')
 }
 
-/** The board's part of an RSVP. */
+/** The callbacks with which an RSVP proposes, carries over or drops a topic. */
 export const guestTopics: GuestTopics = { propose: proposeForMember, bring: bringForMember, letGo: letGoForMember }

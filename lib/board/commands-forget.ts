@@ -6,10 +6,10 @@ import { runOnBoard } from './write/batch.ts'
 import { hashOf } from './write/intake.ts'
 
 /**
- * Forgets a person on a board, in the caller's transaction. The caller has already locked person and event, in that
- * order (rule 1). Topics, lines and votes stay without the person's name; their texts are deleted on request.
- * Idempotent.
- * @param copies - topics of theirs from earlier boards that were carried over to this one
+ * Anonymizes a person on a board, in the caller's transaction. The caller has already locked person and event, in that
+ * order (rule 1). Topics, lines and votes stay without the person's name. Idempotent.
+ * @param deleteTexts - also deletes the texts of their topics and lines
+ * @param copies - their topics from earlier boards that were carried over to this one
  */
 export async function forgetOnBoard(
   tx: Tx,

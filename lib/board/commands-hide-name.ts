@@ -27,7 +27,7 @@ export async function hideName(actor: Actor, change: { personId: string; hidden:
   const type = hidden ? 'hide-name' : 'restore-name'
   for (const { boardId, participantId } of await boardsOf(db(), personId, !hidden))
     await transaction(async (tx) => {
-      // Another organizer may have changed this in the meantime, so the person's row decides.
+      // Another organizer may have changed this in the meantime, so check the current value again.
       if ((await lockPerson(tx, personId))?.nameHidden !== hidden) return
       await runOnBoard(tx, boardId, [], (ledger) =>
         ledger.system({ type, id: newId(), participantId }, hashOf({ type, participantId }), null),

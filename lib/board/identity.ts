@@ -5,8 +5,8 @@ import { isId } from '../ids.ts'
 import type { Id } from './model/state.ts'
 
 /**
- * The identity in a request's signed cookies: a session, and a guest of this board. Both are checked under the lock,
- * since either may have ended.
+ * Who a request claims to be, by its signed cookies: a session, a guest of this board, or both. Both are checked again
+ * under the board's lock, since either may have ended.
  */
 export type Claim = { sessionId: Id | null; guest: Id | null }
 
@@ -27,7 +27,7 @@ export function endGuestCookie(boardId: Id): string {
   return setCookie(cookieOf(boardId), '', 0)
 }
 
-/** Reads the claim from a Cookie header. */
+/** Reads the session and this board's guest from a Cookie header. Each is null unless its signature is valid. */
 export async function claimOf(header: string | null, boardId: Id): Promise<Claim> {
   return { sessionId: await claimedSession(header), guest: claimedGuest(header, boardId) }
 }

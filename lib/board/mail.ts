@@ -6,8 +6,8 @@ import { readWaiting } from './store/carry.ts'
 const named = 3
 
 /**
- * "Still interested?": a guest's topics from earlier meetings that can be carried over, with a link to answer. Empty if
- * there are none. Anonymous topics are not named, since emails get forwarded.
+ * The "Still interested?" part of an email: a guest's topics from earlier meetings that can be carried over, with a
+ * link to answer. Empty if there are none. Anonymous topics are not named, since emails get forwarded.
  */
 export async function stillInterested(
   { personId, eventId }: { personId: string; eventId: string },

@@ -7,7 +7,7 @@ import { ensureBoard } from './store/write.ts'
 import { runOnBoard } from './write/batch.ts'
 import { hashOf } from './write/intake.ts'
 
-/** An event's privacy. The strictest, if the event was just deleted. */
+/** An event's privacy settings. Returns the strictest ones if the event was just deleted. */
 export async function readPrivacy(tx: Tx, id: Id): Promise<Privacy> {
   const strictest = { notesHidden: true, chathamHouse: true } as const
   return (await tx.event.findUnique({ where: { id }, select: strictest })) ?? strictest
@@ -19,8 +19,8 @@ export function getPrivacy(_actor: Actor, eventId: Id): Promise<Privacy> {
 }
 
 /**
- * Changes an event's privacy, also after its board has closed. Returns whether anything differed. The caller checks who may.
- * The change is a command on the board, so that its readers get it at once.
+ * Changes an event's privacy, also after its board has closed. Returns whether anything changed. The caller checks
+ * permissions. The change runs as a board command, so that connected clients get it at once.
  */
 export async function setPrivacy(tx: Tx, eventId: Id, settings: Partial<Privacy>): Promise<boolean> {
   const before = await readPrivacy(tx, eventId)

@@ -26,8 +26,8 @@ export async function getEarlier(claim: Claim, boardId: string): Promise<Result<
 }
 
 /**
- * The same for a viewer whose board is already known. Not part of the live view, since names and votes are read from
- * the earlier boards.
+ * Like `getEarlierTopics`, for a caller that has already read the board. This is not part of the live view, since names
+ * and votes are read from the earlier boards.
  */
 export async function getEarlierOf(
   claim: Claim,
@@ -54,7 +54,7 @@ export async function getEarlierOf(
     carried: here.flatMap(({ boardId: from, topicId, hidden }) => {
       const was = origin({ boardId: from, topicId })
       if (!was) return []
-      // A title that is hidden here must not be readable under its earlier wording.
+      // If the title is hidden on this board, its original title must be left out too.
       const { title: _title, ...unnamed } = was
       return [{ ...(hidden ? unnamed : was), boardId: from, topicId }]
     }),
@@ -63,18 +63,16 @@ export async function getEarlierOf(
 
 const stepKey = ({ fromBoardId, fromTopicId }: StepRow) => sourceKey({ boardId: fromBoardId, topicId: fromTopicId })
 
-/**
- * The questions on the page of a guest's RSVP link: their topics that can be carried over, and those that already were.
- */
+/** What the page of a guest's RSVP link shows: their topics that can be carried over, and those that already were. */
 export type CarryQuestions = {
   /** How many topics there are. None are named if the link does not prove who the person is. */
   count: number
-  /** `tells`: carrying it over now would reveal them as the author of an anonymous topic. */
+  /** `revealsAuthor`: carrying the topic over now would reveal them as the author of an anonymous topic. */
   waiting: { boardId: string; topicId: string; title: string; details: string; anonymous: boolean; tells: boolean }[]
   brought: { id: string; title: string; own: boolean; by: string | null }[]
 }
 
-/** "Still interested?", for the person of an RSVP link. The caller has checked the link. */
+/** The topics for the "Still interested?" question on the page of an RSVP link. The caller has checked the link. */
 export async function getCarryQuestions(
   _actor: Actor,
   { eventId, personId, speaks }: { eventId: string; personId: string; speaks: boolean },
@@ -99,7 +97,10 @@ export async function getCarryQuestions(
   }
 }
 
-/** The titles of topics that can be carried over to an event, as its board shows them to everyone. The caller may see the event. */
+/**
+ * The titles of topics that can be carried over to an event, as its board shows them to everyone. The caller has
+ * checked that the actor may see the event.
+ */
 export async function getWaitingTopics(_actor: Actor, eventId: string): Promise<{ id: string; title: string }[]> {
   return (await readWaiting(db(), eventId)).map(({ topicId, title }) => ({ id: topicId, title }))
 }

@@ -11,11 +11,11 @@ export type Gathering = {
   privacy: Privacy
   /** The guests who chose to be named. None once the event is over. */
   names: string[]
-  /** Whether names come with faces. Under the Chatham House Rule, they don't. */
+  /** Whether names are shown with avatars. False under the Chatham House Rule. */
   faces: boolean
 }
 
-/** The topics and people of an event that the actor may see. */
+/** The topics and guest names of an event. The caller has checked that the actor may see the event. */
 export async function getGathering(actor: Actor, eventId: string): Promise<Gathering> {
   const [board, privacy, names] = await Promise.all([
     getTopicsOf(actor, eventId),

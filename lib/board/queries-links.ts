@@ -11,7 +11,7 @@ export type PastedAddress = { url: string; text: string; topic: string; event: {
 const linesRead = 200
 const shown = 30
 
-/** The latest web addresses in lines of notes that are new to the library. For organizers. */
+/** The latest URLs in boards' notes that are not in the library yet. For organizers. */
 export async function getPastedAddresses(actor: Actor): Promise<Result<PastedAddress[]>> {
   const lines = await readLinesWithAddresses(db(), linesRead)
   const pasted = lines.flatMap(({ kind, ...line }) => addressesOf({ kind, ...line }).map((url) => ({ url, ...line })))

@@ -21,8 +21,8 @@ import { settleStartOf, settleTimeOf } from './write/timers.ts'
 export type { BoardPage } from './view/shape.ts'
 
 /**
- * The board for this viewer, from the database. Creates it if the event has none yet, runs the steps of the clock that
- * are due, and merges a guest who has signed in with the member.
+ * Reads the board as this viewer sees it. Also creates it if the event has none yet, runs timer commands that are due,
+ * and merges a guest who has signed in with the member.
  */
 export async function getBoard(claim: Claim, boardId: Id): Promise<Result<BoardPage>> {
   const [there, who, here] = await Promise.all([
@@ -62,7 +62,7 @@ export async function getSlugOfCode(actor: Actor, typed: string): Promise<string
   return event && (event.status !== 'draft' || isOrganizer(actor)) ? event.slug : null
 }
 
-/** The topics of a board for other pages. `mine`: this member has voted for the topic. */
+/** A board's topics, for pages other than the board. `mine`: this member has voted for the topic. */
 export type OpenTopics = {
   stage: Stage
   proposing: boolean
@@ -108,7 +108,7 @@ async function makeBoard(boardId: Id, byOrganizer: boolean): Promise<Found | nul
 /** A discussed topic of a closed board, with the time that it took. */
 export type DiscussedTopic = { title: string; spentMs: number; continued: number }
 
-/** The discussed topics of a closed board, for the picture of the meeting. Null if there are none. */
+/** The discussed topics of a closed board, for the chart of how the time was spent. Null if there are none. */
 export async function getHourOf(actor: Actor, eventId: Id): Promise<DiscussedTopic[] | null> {
   const found = await readBoard(db(), eventId)
   if (!found || (found.status === 'draft' && !isOrganizer(actor))) return null

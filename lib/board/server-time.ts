@@ -15,7 +15,7 @@ export function serverNow(): number {
   return Date.now() + clock.leadMs
 }
 
-/** Measures the difference if the last time was over a minute ago. Waits for it only the first time. */
+/** Measures the offset to the database's clock, at most once a minute. Only the first call waits for the result. */
 export async function keepTime(): Promise<void> {
   if (performance.now() - clock.measuredAt < freshMs && clock.measuredAt > 0) return
   clock.measuring ??= measure().finally(() => {
@@ -25,7 +25,7 @@ export async function keepTime(): Promise<void> {
   else clock.measuring.catch(() => undefined)
 }
 
-/** Uses the fastest of a few queries, which is off by at most half of its round trip. */
+/** Measures the offset with the fastest of a few queries. The error is at most half of that query's round trip. */
 async function measure(): Promise<void> {
   let best = Number.POSITIVE_INFINITY
   for (let sample = 0; sample < samples; sample++) {

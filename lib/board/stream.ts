@@ -27,8 +27,8 @@ export type Opening = {
 
 /**
  * Opens a live view of a board as Server-Sent Events (live/frames.ts). Subscribes first, then sends the whole view or
- * the changes since `place`, so that no change is lost. Ends with the request. If the viewer's session or role changes
- * meanwhile, it starts again.
+ * the changes since the client's position, so that no change is lost. The stream ends with the request. Retries if the
+ * viewer's session or role changes while it opens.
  */
 export async function openBoardStream(
   opening: Opening,
@@ -40,7 +40,7 @@ export async function openBoardStream(
   }
 }
 
-/** Null if the viewer's session or role has changed meanwhile. */
+/** Opens the stream. Returns null if the viewer's session or role has changed meanwhile. */
 async function tryToOpen(
   opening: Opening,
   central: Hub,
@@ -94,7 +94,7 @@ function streamOf(
         }
         signal.addEventListener('abort', finish)
       },
-      // Next only signals the end by aborting; others cancel the stream.
+      // Next signals the end only by aborting the request; other consumers cancel the stream.
       cancel: () => finish(),
     },
     { highWaterMark, size: (bytes) => bytes.byteLength },
