@@ -31,7 +31,7 @@ function needsMore(query: Query, found: number): boolean {
   return found < 5 && query.isSentence && query.terms.length > 2 && query.phrases === ''
 }
 
-/** Finds items that match a typed search and that the actor may see. If there are none, finds those that come closest. */
+/** Finds items that match a search and that the actor may see. If there are none, finds the closest partial matches. */
 export async function findEverywhere(
   actor: Actor,
   text: string,
@@ -61,7 +61,7 @@ export async function findEverywhere(
   })
 }
 
-/** For a search without results: the same without its filters, if that finds something. Otherwise null. */
+/** For a search without results: the same search without its filters, if that finds something. Otherwise null. */
 export async function findWiderSearch(actor: Actor, text: string): Promise<string | null> {
   const wider = withoutLimits(text)
   if (wider === text.trim()) return null
@@ -73,8 +73,8 @@ export async function findWiderSearch(actor: Actor, text: string): Promise<strin
 export type Filter = { ids: ReadonlySet<string>; similar: boolean; problem: string | null }
 
 /**
- * Filters a list by a search. Returns the ids of matching items of these kinds that the actor may see. If there are
- * none, returns those that come closest. Null for an empty search, which shows everything.
+ * Filters a list by a search. Returns the ids of matching items of these kinds that the actor may see, or of the
+ * closest partial matches if there are none. Null for an empty search, which shows everything.
  */
 export async function filterList(actor: Actor, text: string, kinds: readonly ItemKind[]): Promise<Filter | null> {
   if (text.trim() === '') return null
@@ -85,7 +85,7 @@ export async function filterList(actor: Actor, text: string, kinds: readonly Ite
   const exact = await store.listIds(db(), query.value, asked, who)
   if (exact.length > 0 || !hasWords(query.value)) return { ids: new Set(exact), similar: false, problem: null }
   const { items } = await transaction((tx) => findClosest(tx, query.value, asked, who, mostSimilar))
-  // A list has an order of its own, in which weaker matches would bury the best.
+  // Returns only the best partial matches, because the list is not sorted by relevance.
   const fewest = Math.min(...items.map(({ missing }) => missing.length))
   const ids = items.filter(({ missing }) => missing.length === fewest).map(({ id }) => id)
   return { ids: new Set(ids), similar: ids.length > 0, problem: null }

@@ -1,4 +1,4 @@
-// What people say around the thing that they look for: “that paper somebody mentioned”.
+// Filler words, which people type around what they are looking for: “that paper somebody mentioned”.
 
 import { isCommonWord } from './rules.ts'
 import { indexedAs, itemKinds, kinds } from './rules-kinds.ts'
@@ -12,7 +12,7 @@ const fillers = new Set(
 
 const speaker = '(?:somebody|someone|we|they|he|she|i|you|people|who|guy|person)'
 
-/** Words that count on their own, as in “shared cache”, but not in these phrases. */
+/** Filler phrases. Their words still count elsewhere, such as “shared” in “shared cache”. */
 const phrases = new RegExp(
   `(?<=^| )(?:${[
     `${speaker} (?:had |has |have |once )?(?:shared|linked|posted|showed|suggested|quoted|brought|saw|read|watched|heard|spoke|covered|say|talk|go)`,
@@ -24,17 +24,17 @@ const phrases = new RegExp(
     'show me',
     'to talk',
     'a while (?:ago|back)',
-    // The verb. Elsewhere it is the language, as in “from go to rust”.
+    // “Go” as a verb. Elsewhere it is the programming language, as in “from go to rust”.
     'go(?= (?:wrong|back|down|away|through|up)\\b)',
     '(?<=(?:^| )(?:it|things|should|can|could|will|would|do|does|did|not|let|lets|how to|where to) )go',
   ].join('|')})(?= |$)`,
   'g',
 )
 
-/** Common words that are also a language and a kind of resource. */
+/** Stop words that are still searched for: Go is a programming language, and a talk is a kind of resource. */
 const alsoNames = new Set(['go', 'talk'])
 
-/** The folded words that say what a search is about. */
+/** The keywords of a folded text: its words without filler and stop words. */
 export function withoutFiller(text: string): string[] {
   const words = text.replace(phrases, '').split(' ')
   return words.filter((word) => word !== '' && !fillers.has(word) && (alsoNames.has(word) || !isCommonWord(word)))

@@ -3,15 +3,15 @@ export const itemKinds = ['event', 'topic', 'notes', 'page', 'resource', 'person
 export type ItemKind = (typeof itemKinds)[number]
 
 type Kind = {
-  /** The name on a result, and on its filter if it has one. */
+  /** The label on a result. `filter` is the label of the kind's filter, if it has one. */
   name: string
   filter: string | null
-  /** The words by which people ask for it. */
+  /** The words in a search that suggest this kind. */
   words: readonly string[]
   seenBy: 'everyone' | 'members'
-  /** Whose date it has. */
+  /** Where an item's date comes from: its event, or the item itself. */
   date: 'event' | 'own' | null
-  /** There are thousands, so it gets a lookup of its own and cannot crowd out the other kinds. */
+  /** The kind has thousands of items, so it is queried separately and cannot crowd out the other kinds. */
   numerous?: true
 }
 
@@ -37,7 +37,7 @@ export function kindsWhere(test: (kind: Kind) => unknown): ItemKind[] {
   return itemKinds.filter((kind) => test(kinds[kind]))
 }
 
-/** The kinds under which the index has a kind. The site's own pages are `about` there, and pages in results. */
+/** The values of `kind` in the index for this kind. The site's own pages are indexed as `about`, but shown as pages. */
 export function indexedAs(kind: ItemKind): string[] {
   return kind === 'page' ? [kind, 'about'] : [kind]
 }

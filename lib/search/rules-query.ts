@@ -25,23 +25,23 @@ const longestFolded = 2_000
 export type Query = {
   /** All of these must occur, in any order. */
   terms: readonly Term[]
-  /** Times in words, until `withCalendar` makes them a term. */
+  /** Time expressions such as “last spring”. `withCalendar` turns them into a term. */
   times: readonly Time[]
-  /** It reads like a sentence, so “spring” more likely means the season than the framework. */
+  /** Whether the search reads like a sentence. Then “spring” more likely means the season than the framework. */
   isSentence: boolean
-  /** The words of quoted phrases, exactly in this order; and one by one, for when nothing has the phrase. */
+  /** The quoted phrases, which must occur exactly. `phraseTerms` has their single words, for partial matches. */
   phrases: string
   phraseTerms: readonly Term[]
-  /** None of these may occur. */
+  /** The excluded words, none of which may occur. */
   without: string
-  /** `kind:`, `tag:` and excluded text without spaces, for a cast to `tsquery`. */
+  /** The filters `kind:` and `tag:`, and excluded text in scripts without spaces, for a cast to `tsquery`. */
   marks: string
   /** Exclusive limits for the date, as YYYY, YYYY-MM or YYYY-MM-DD. */
   before: string | null
   after: string | null
 }
 
-/** What a hint is worth, beside 1 for the word itself in a title and 0.45 in a long text. */
+/** The score that a hint adds. For comparison, the word itself scores 1 in a title and 0.45 in a long text. */
 const worth = {
   kind: (isSentence: boolean) => (isSentence ? 1.1 : 0.95),
   time: (isSentence: boolean) => (isSentence ? 0.9 : 0.4),
@@ -53,7 +53,9 @@ export function withKinds(query: Query, kinds: readonly string[]): Query {
   return { ...query, marks: query.marks ? `${query.marks} & ${marks}` : marks }
 }
 
-/** Makes the times of a search one more term. A text matches it by its date, or by having the words. */
+/**
+ * Turns the time expressions of a search into one more term. An item matches it by its date, or by having the words.
+ */
 export function withCalendar(query: Query, calendar: Calendar): Query {
   const { times, isSentence } = query
   const typed = times.map(({ words }) => words.replaceAll('_', '-')).join(', ')
@@ -63,7 +65,7 @@ export function withCalendar(query: Query, calendar: Calendar): Query {
     ...{ typed, whole: literal, start: literal, spelled: times.flatMap(({ name, year }) => name ?? year ?? []) },
     ...timeHints(times, calendar, worth.time(isSentence)),
   }
-  // First, because only the last term counts as half typed.
+  // The new term goes first, because the last term is treated as incomplete.
   return { ...query, times: [], terms: [term, ...query.terms] }
 }
 
@@ -72,7 +74,7 @@ const phraseOf = (words: readonly string[]) => `(${words.map(quoted).join(' <-> 
 
 const alsoKinds: Readonly<Record<string, string>> = { people: 'person', page: 'about', pages: 'about' }
 
-/** `papers`, `paper` and `Paper` are the same kind. */
+/** The query for a `kind:` or `tag:` filter. `papers`, `paper` and `Paper` are the same kind. */
 function markOf(field: string, value: string): string {
   const name = wordsOf(value).join('-')
   const also = Object.hasOwn(alsoKinds, name) ? alsoKinds[name] : name
@@ -80,21 +82,22 @@ function markOf(field: string, value: string): string {
   return oneOf([...new Set(names)].map((each) => `${field}:${each}`))
 }
 
-/** Reads the words outside quotes. If all are filler, they count, unless something else says what to find. */
+/** Parses the words outside quotes, and drops filler. If only filler was typed, `needsWords` keeps it. */
 function readSentence(text: string, needsWords: boolean): Pick<Query, 'terms' | 'times' | 'isSentence'> {
   const { runs, rest: spaced } = splitUnspaced(text)
   const words = readWords(spaced)
   const { times, rest } = takeTimes(words.map(({ key }) => key).join(' '))
   const all = rest.split(' ').filter(Boolean)
   const telling = withoutFiller(rest)
-  // With a capital, Go is a name wherever it stands.
+  // “Go” with a capital letter is always the programming language.
   if (!telling.includes('go') && words.some(({ typed }) => /^G[oO]$/.test(typed))) telling.push('go')
   const isSentence = telling.length < all.length || times.some((time) => time.words.includes(' '))
   const kept = new Set(needsWords && telling.length + times.length + runs.length === 0 ? all : telling)
   const termOf = (word: Word): Term => {
     const marks = kindsNamed(word.key).map((kind) => `kind:${kind}`)
     const term = { ...wordTerm(word), hints: marks.length > 0 ? [{ marks, worth: worth.kind(isSentence) }] : [] }
-    // Capitals, as in DDIA or PoEAA, also find the initials of titles. Other words do only if no text has them.
+    // A word with several capitals, such as DDIA or PoEAA, also matches the initials of titles. Other words do so only
+    // if no text contains them.
     return /[A-Z].*[A-Z]/.test(word.typed) ? withInitials(term, initialsOf(term).slice(0, 1)) : term
   }
   const byKey = new Map(words.map((word) => [word.key, word]))
@@ -107,7 +110,7 @@ function readSentence(text: string, needsWords: boolean): Pick<Query, 'terms' | 
 
 const part = /(?<not>-)?(?:(?<field>kind|tag|before|after):(?=\S))?(?:"(?<phrase>[^"]*)"?|(?<word>[^\s"]+))/giu
 
-/** “Before 2024” is a limit, like before:2024. Matches quotes too, to leave them as they are. */
+/** Matches “before 2024”, which means before:2024. Also matches quoted phrases, so that they stay unchanged. */
 const limitInWords = /"[^"]*"?|(?<=^|\s)(before|after|since) ((?:19|20)\d\d)(?=[\s?.,]|$)[?.,]*/gi
 
 function asLimit(found: string, side: string | undefined, year: string): string {

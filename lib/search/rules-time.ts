@@ -1,11 +1,12 @@
-// Times in words, such as “last spring”, as marks of the index: when:2026, when:2026-05, and when:05 for May of any year.
+// Turns time expressions such as “last spring” into date tokens of the search index: when:2026, when:2026-05, and
+// when:05 for May of any year.
 
 import type { Hint } from './rules-words.ts'
 
-/** What times are relative to. Days are YYYY-MM-DD in the site’s time zone. */
+/** The dates that time expressions are relative to. Days are YYYY-MM-DD in the site’s time zone. */
 export type Calendar = { today: string; timeZone: string; firstEvent: string | null; lastEvent: string | null }
 
-/** A time in words. `words` is all of it, and the rest are its parts. */
+/** A time expression. `words` is the whole expression; the other fields are its parts. */
 export type Time = Partial<Record<'which' | 'name' | 'year' | 'decade' | 'count' | 'unit' | 'event', string>> & {
   words: string
 }
@@ -28,7 +29,7 @@ const counts: Readonly<Record<string, readonly [least: number, most: number]>> =
 const year = '(?:19|20)\\d\\d'
 const meeting = '(?:meetup|meeting|event|session|chat)'
 
-// “May” and short names are other words too, so they count only where a date is likely.
+// “May” and abbreviated months are also ordinary words, so they count only where a date is likely.
 const unsure = `may|sept|${months.map((month) => month.slice(0, 3)).join('|')}`
 const name = [
   ...Object.keys(seasons),
@@ -50,7 +51,7 @@ const phrases = [
   (phrase) => `(?<=^| )(?:(?:back in|early|earlier|late|mid|around|since|during) )?${phrase}(?: ${meeting})?(?= |$)`,
 )
 
-/** Takes the times out of folded words. */
+/** Extracts the time expressions from folded text, and returns the remaining text too. */
 export function takeTimes(text: string): { times: Time[]; rest: string } {
   const times: Time[] = []
   let rest = text
@@ -62,7 +63,7 @@ export function takeTimes(text: string): { times: Time[]; rest: string } {
   return { times, rest }
 }
 
-/** Months count from January of the year 0. */
+/** The month of a day, counted from January of the year 0. */
 const monthOf = (day: string) => Number(day.slice(0, 4)) * 12 + Number(day.slice(5, 7)) - 1
 const range = (first: number, length: number) => Array.from({ length }, (_, at) => first + at)
 const inYear = (month: number) => String((month % 12) + 1).padStart(2, '0')
@@ -70,7 +71,7 @@ const monthMarks = (list: readonly number[]) => list.map((month) => `when:${Math
 const anyYear = (list: readonly number[]) => list.map((month) => `when:${inYear(month)}`)
 const yearMarks = (list: readonly number[]) => list.map((each) => `when:${each}`)
 
-/** The marks that a time means most likely, that it can mean, and that are close to it. */
+/** The date tokens for a time expression: its most likely meaning, other possible meanings, and adjacent dates. */
 type Marks = { best: string[]; fair: string[]; near: string[] }
 
 function someMonths(first: number, length: number): Marks {
@@ -123,7 +124,7 @@ function relative({ which = '', count = '', unit = '' }: Time, { today }: Calend
   const [least, most] = counts[count] ?? [back, back]
   if (unit === 'month') return someMonths(now - most, most - least + 1)
   if (unit === 'year') return someYears(Math.floor(now / 12) - most, most - least + 1)
-  // The index knows only months.
+  // The index has no tokens for days or weeks, so these are rounded to months.
   const monthBefore = (units: number) =>
     monthOf(new Date(Date.parse(today) - units * (daysIn[unit] ?? 1) * 86_400_000).toISOString())
   const margin = unit === 'week' ? 0.5 : 0
@@ -140,7 +141,7 @@ function marksOf(time: Time, calendar: Calendar): Marks {
   return someMonths(monthOf((event === 'first' ? calendar.firstEvent : calendar.lastEvent) ?? calendar.today), 1)
 }
 
-/** The hints for any of these times. `worth` is that of the most likely meaning. */
+/** The hints that match any of these time expressions. `worth` is the score of the most likely meaning. */
 export function timeHints(times: readonly Time[], calendar: Calendar, worth: number): { hints: Hint[]; near: Hint } {
   const all = times.map((time) => marksOf(time, calendar))
   const hint = (level: keyof Marks, share: number) => ({

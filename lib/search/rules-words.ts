@@ -1,29 +1,31 @@
-// How typed words become queries for the index. The SQL function `search_words` is the other half.
+// Turns typed words into queries for the search index. The SQL function `search_words` builds the index to match.
 
 import { isCommonWord } from './rules.ts'
 
-/** Marks of the index, such as `kind:paper`, and what a text with one of them adds to its score. */
+/** Tokens of the index that are not words, such as `kind:paper`, and the score that an item gets for having one. */
 export type Hint = { marks: readonly string[]; worth: number }
 
-/** One thing that a text must have: a word in any of its forms, or a hint in its place. */
+/** One search term. An item matches it by having the word in any of its forms, or a token of one of the hints. */
 export type Term = {
-  /** As the searcher wrote it, to say what a result lacks. */
+  /** The word as it was typed, for telling the user which words a result lacks. */
   typed: string
-  /** For `to_tsquery`: the whole word, and the same as the start of a word. */
+  /** Queries for `to_tsquery`: `whole` matches the whole word, `start` matches it as a prefix. */
   whole: string
   start: string
-  /** For a cast to `tsquery`: text without spaces. */
+  /** For scripts without spaces: the pairs of adjacent characters, for a cast to `tsquery`. */
   pairs: string
-  /** Best first. */
+  /** The tokens that can match instead of the word, best first. */
   hints: readonly Hint[]
-  /** Doesn’t count as a match, but ranks above no match: the month before the one that was typed. */
+  /** A hint that raises the score but is not a match, such as the month before the one that was typed. */
   near: Hint | null
-  /** For marking matches: words in all spellings, and text that is marked wherever it occurs. */
+  /**
+   * For highlighting: `spelled` has the word in all spellings, and `needle` is text to highlight wherever it occurs.
+   */
   spelled: readonly string[]
   needle: string | null
   /** The word to check for typos. */
   plain: string | null
-  /** The letters, if the word is taken for initials. */
+  /** The word's letters, if it is also searched for as initials. */
   initials: string | null
 }
 
@@ -35,7 +37,9 @@ export const emptyTerm: Term = {
 
 const letters: Readonly<Record<string, string>> = { ø: 'o', ł: 'l', đ: 'd', ı: 'i', ß: 'ss', æ: 'ae', œ: 'oe' }
 
-/** Lower case, without accents and punctuation, as the SQL function `search_fold` writes the index. */
+/**
+ * Converts text to lower case without accents and punctuation, as the SQL function `search_fold` does for the index.
+ */
 export function fold(text: string): string {
   return text
     .toWellFormed()
@@ -54,7 +58,7 @@ export function wordsOf(text: string): string[] {
   return fold(text).split(' ').filter(Boolean)
 }
 
-/** Folded words have no quotes or backslashes, so quoting them is enough. */
+/** A query that matches any of these folded words. They contain no quotes or backslashes, so they need no escaping. */
 export function oneOf(words: readonly string[], end = ''): string {
   return `(${words.map((word) => `'${word}'${end}`).join(' | ')})`
 }
@@ -65,7 +69,7 @@ export const unspacedScripts =
 
 const unspacedRun = new RegExp(`${unspacedScripts}+`, 'gu')
 
-/** Splits a text into its runs without spaces, and the rest. */
+/** Splits a text into the runs of scripts that are written without spaces, such as Japanese, and the rest. */
 export function splitUnspaced(text: string): { runs: string[]; rest: string } {
   const composed = text.toWellFormed().normalize('NFKC')
   return { runs: composed.match(unspacedRun) ?? [], rest: composed.replace(unspacedRun, ' ') }
@@ -73,7 +77,9 @@ export function splitUnspaced(text: string): { runs: string[]; rest: string } {
 
 const particle = /^(?:\p{Script=Hiragana}{1,2}|[的了和是在吗])$/u
 
-/** The words of a run without spaces, without particles. A single character stays with the word before it. */
+/**
+ * Splits a run of a script without spaces into words, and drops particles. A single character joins the word before it.
+ */
 export function wordsOfRun(run: string): string[] {
   const words = ['']
   for (const { segment } of new Intl.Segmenter('en', { granularity: 'word' }).segment(run)) {
@@ -84,17 +90,20 @@ export function wordsOfRun(run: string): string[] {
   return found.length > 0 ? found : [run]
 }
 
-/** A run without spaces, anywhere in a text. The index has each character together with the next. */
+/**
+ * The term for a run of a script without spaces. It matches anywhere in a text, since the index has all character
+ * pairs.
+ */
 export function runTerm(run: string): Term {
   const characters = [...run]
   const pairs = characters.slice(1).map((character, at) => `'${characters[at]}${character}'`)
   return { ...emptyTerm, typed: run, needle: run, pairs: `(${pairs.join(' & ') || `'${run}':*`})` }
 }
 
-/** A typed word. `key` is folded, with `_` for a sign inside it, as in `vue_js`. */
+/** A typed word. `key` is its folded form, with `_` for punctuation inside it, as in `vue_js`. */
 export type Word = { key: string; typed: string; isName: boolean }
 
-/** Names that folding would lose, with the words that the SQL function `search_names` indexes for them. */
+/** Names that folding would destroy, with the words that the SQL function `search_names` indexes for them. */
 const names: readonly [RegExp, string][] = [
   [/^c\+\+$/i, 'cplusplus'],
   [/^([a-z])#$/i, '$1sharp'],
@@ -137,7 +146,10 @@ function spelled(word: string): string[] {
   return [...new Set([word, ...others, ...same])]
 }
 
-/** A word by its stem and, from three letters on, as the start of a word. `vue.js` is both its parts, or `vuejs`. */
+/**
+ * The term for a word. It matches by stem and, from three letters on, as a prefix. `vue.js` matches both of its parts,
+ * or `vuejs`.
+ */
 export function wordTerm({ key, typed, isName }: Word): Term {
   const parts = key.split('_')
   const telling = parts.filter((part) => !isCommonWord(part))
@@ -161,25 +173,30 @@ export function wordTerm({ key, typed, isName }: Word): Term {
   }
 }
 
-/** The marks of the index for a term as initials: of a title, then of a phrase in a text. None if it can’t be initials. */
+/**
+ * The index tokens for a term read as initials: of a title, then of a phrase in a text. Empty if it can’t be initials.
+ */
 export function initialsOf({ typed, plain }: Term): string[] {
-  // Without the s of “RPCs”.
+  // Drops the plural s of “RPCs”.
   const letters = /^[A-Z\d]{3,}s$/.test(typed) ? plain?.slice(0, -1) : plain
   return letters && /^(?!\d+$)[a-z\d]{3,8}$/.test(letters) ? [`initials:${letters}`, `phrase:${letters}`] : []
 }
 
-/** The term, or the initials that these marks stand for. They count less than the word itself in a short text. */
+/** Lets a term also match as initials, by these tokens. They score less than the word itself in a short text. */
 export function withInitials(term: Term, marks: readonly string[]): Term {
   const hints = marks.map((mark) => ({ marks: [mark], worth: mark.startsWith('initials:') ? 0.6 : 0.4 }))
   return { ...term, hints: [...term.hints, ...hints], initials: marks[0]?.split(':')[1] ?? null }
 }
 
-/** A mistyped term as any of these words. */
+/** Replaces a mistyped term with one that matches any of these corrections. */
 export function correctedTerm(term: Term, words: readonly string[]): Term {
   return { ...term, whole: oneOf(words), start: oneOf(words), spelled: words, plain: null }
 }
 
-/** In letters. Each letter adds 53 corrections, and natural words are shorter. */
+/**
+ * The longest word that is checked for typos, in letters. Each letter adds 53 candidates, and natural words are
+ * shorter.
+ */
 const longestCorrected = 20
 
 const alphabet = [...'abcdefghijklmnopqrstuvwxyz']

@@ -16,7 +16,10 @@ export function isCommonWord(word: string): boolean {
 /** The longest search, in characters. */
 export const longestQuery = 300
 
-/** In characters. Longer than any title, so that pasted text still gets an answer. */
+/**
+ * The longest text for which similar titles are looked up, in characters. It exceeds any title, so that pasted text
+ * works.
+ */
 export const longestTyped = 300
 
 /** The search terms in a typed text: lower-case words without stop words. Null if fewer than three letters remain. */
@@ -44,8 +47,8 @@ function trigramsOf(words: readonly string[]): Set<string> {
 const share = (same: number, one: number, other: number): number => same / (one + other - same || 1)
 
 /**
- * The similarity from which two titles count as one topic. "Event sourcing" and "Event flows" in the sample data are
- * below it.
+ * The least similarity at which two titles count as one topic. "Event sourcing" and "Event flows" in the sample data
+ * are below it.
  */
 const sameFrom = 0.6
 

@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { pageNumber } from '../text.ts'
 import { itemKinds } from './rules-kinds.ts'
 
-/** A typed search. Accepts any text; `readQuery` explains what is wrong with it. */
+/** The parameters of a search. Accepts any text; `parseSearchQuery` validates it. */
 export const searchQuery = z.object({ q: z.string().default(''), page: pageNumber.default(1) })
 
 const excerpt = z

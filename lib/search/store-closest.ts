@@ -1,4 +1,4 @@
-// What comes closest when nothing has every word: typos are corrected, initials are tried, and words may be missing.
+// The fallback when no item has every word: it corrects typos, tries initials, and allows missing words.
 
 import type { Tx } from '../db/client.ts'
 import { Prisma } from '../db/generated/client.ts'
@@ -28,25 +28,25 @@ import {
 const mostTerms = 12
 const mostCorrected = 6
 
-/** The most common words that are left out in turn. Each costs a look-up. */
+/** How many common words are tried as the missing one. Each costs a look-up. */
 const mostDropped = 4
 
 /** Matches that score less than this share of the best one are left out. */
 const leastShare = 0.5
 
-/** A term, how many texts have it (`ranked` at most), and whether a typo in it was corrected. */
+/** A term, how many items have it (at most `maxRanked`), and whether a typo in it was corrected. */
 type Counted = AskedTerm & { count: number; isGuess: boolean }
 
-/** Counts each term as a whole word; if no text has that, as the start of one. */
+/** Counts the items that have each term as a whole word, or else as a prefix. */
 async function countTerms(tx: Tx, query: Query, who: Seer, terms: readonly AskedTerm[]): Promise<Counted[]> {
-  // Without the query’s limits: a word that other kinds or years have is no typo.
+  // Ignores the query’s filters, since a word that occurs in other kinds or years is not a typo.
   const count = (term: AskedTerm) => countOf({ ...query, before: null, after: null }, who, queryOf(term))
   const counts = terms.map((term) => Prisma.sql`coalesce(nullif(${count(asWhole(term))}, 0), ${count(term)})`)
   const [row] = await tx.$queryRaw<{ counts: number[] }[]>`SELECT ARRAY[${Prisma.join(counts)}] AS "counts"`
   return terms.map((term, at) => ({ ...term, count: row?.counts[at] ?? 0, isGuess: false }))
 }
 
-/** Those of these words and marks that the index has. */
+/** Returns those of the words and tokens that occur in the index. */
 async function indexed(tx: Tx, words: readonly string[]): Promise<string[]> {
   if (words.length === 0) return []
   const rows = await tx.$queryRaw<{ word: string }[]>`
@@ -57,7 +57,7 @@ async function indexed(tx: Tx, words: readonly string[]): Promise<string[]> {
 
 /** The indexed words that are one typo away from a word; if there are none, similar words of titles, authors and tags. */
 async function wordsLike(tx: Tx, word: string): Promise<string[]> {
-  // Too many words are close to one of three letters.
+  // Words of up to three letters are not corrected, since too many others are similar to them.
   if (word.length < 4) return []
   const near = await indexed(tx, corrections(word))
   if (near.length > 0) return near
@@ -67,7 +67,7 @@ async function wordsLike(tx: Tx, word: string): Promise<string[]> {
   return similar.map((row) => row.word)
 }
 
-/** Takes the terms that no text has for typos or initials. */
+/** Replaces the terms that no item has with typo corrections or initials. */
 async function correct(tx: Tx, query: Query, terms: readonly Counted[]): Promise<readonly Counted[]> {
   const unknown = terms.filter(({ plain, count }) => count === 0 && (plain?.length ?? 0) > 2).slice(0, mostCorrected)
   if (unknown.length === 0) return terms
@@ -85,14 +85,17 @@ async function correct(tx: Tx, query: Query, terms: readonly Counted[]): Promise
   return terms.map((term, at) => ({ ...term, ...asked.terms[at], isGuess: guesses.has(term) }))
 }
 
-/** Rare words tell more than common ones. A correction may be wrong: “slow” is no typo of “show”. */
+/**
+ * The weight of a term. Rare words count more than common ones. Corrections count less, since they may be wrong: “slow”
+ * is no typo of “show”.
+ */
 function weightOf({ count, isGuess }: Counted): number {
   return isGuess ? 0.8 : 1 + 0.25 * Math.log(ranked / Math.max(count, 1))
 }
 
 /**
- * Queries that together find the best partial matches. A common word has too many matches to score them all, so those
- * with all common words, or all but one, get look-ups of their own.
+ * Queries that together find the best partial matches. A common word has too many matches to score them all, so the
+ * items with all common words, or all but one, are looked up separately.
  */
 function lookUpsFor(terms: readonly Counted[]): string[] {
   const rare = terms.filter(({ count }) => count < ranked).map(queryOf)
@@ -102,12 +105,12 @@ function lookUpsFor(terms: readonly Counted[]): string[] {
 }
 
 /**
- * Finds the items that come closest to a search: all words after correcting typos, else the most telling ones. Quotes no
- * longer count; other limits do. Needs a transaction of its own, because it changes planner settings.
+ * Finds the closest matches for a search: items with all words after correcting typos, or else with the rarest words.
+ * Quotes are ignored; filters still apply. Needs its own transaction, because it changes planner settings.
  */
 export async function findClosest(tx: Tx, query: Query, exact: Asked, who: Seer, most: number): Promise<Found> {
   const all = [...exact.terms, ...exact.phraseTerms].slice(0, mostTerms)
-  // The exact search has already shown that nothing has a word that stands alone.
+  // A single word without filters needs no count: the exact search has already shown that no item has it.
   const isAlone = all.length === 1 && !exact.phrases && !exact.marks && !query.before && !query.after
   const counted = isAlone
     ? all.map((term) => ({ ...term, count: 0, isGuess: false }))

@@ -9,7 +9,7 @@ import type { FoundItem } from './view.ts'
 /** What the searcher may see: organizers see drafts, members see people. */
 export type Seer = { organizer: boolean; member: boolean }
 
-/** Matching rows, best match first, with the searched words as the English dictionary stems them, and as initials. */
+/** The matching rows, best match first. `stems` and `initials` are the searched words, for highlighting. */
 export type Found = { items: FoundItem[]; stems: string[]; initials: string[] }
 
 export const nothingFound: Found = { items: [], stems: [], initials: [] }
@@ -18,22 +18,22 @@ export const nothingFound: Found = { items: [], stems: [], initials: [] }
 type Part = [skip: number, limit: number]
 
 /**
- * A term as text for a cast to `tsquery`. `words` is `wholeWords` or the start of a word, which costs the most, because
- * the index reads all words that begin like this.
+ * A term with its queries, as text for a cast to `tsquery`. `wholeWords` matches whole words. `words` may also match
+ * prefixes, which is expensive because the index reads all words with that prefix.
  */
 export type AskedTerm = Term & { words: string; wholeWords: string }
 
-/** The term, but not as the start of a word. */
+/** The term without prefix matching. */
 export function asWhole<T extends AskedTerm>(term: T): T {
   return { ...term, words: term.wholeWords }
 }
 
-/** The query for a term: its words, or a hint in their place. */
+/** The query for a term: it matches the term's words, or the tokens of one of its hints. */
 export function queryOf({ words, hints }: AskedTerm): string {
   return anyOf([words, ...hints.map(({ marks }) => oneOf(marks))])
 }
 
-/** A query for the index, as text for a cast to `tsquery`. `marks` also has what must not occur. */
+/** A search compiled for the index, as text for a cast to `tsquery`. `marks` has the filters and the excluded words. */
 export type Asked = {
   terms: readonly AskedTerm[]
   phraseTerms: readonly AskedTerm[]
@@ -66,8 +66,8 @@ function has(query: string): Prisma.Sql {
 }
 
 /**
- * Builds the query for the index: each word as written, as the start of a word, or by its English stem. A separate
- * statement, so that the planner knows the result.
+ * Compiles a search for the index: each word as written, as a prefix, or by its English stem. This is a separate
+ * statement, so that the planner sees the resulting queries as constants.
  */
 export async function ask(tx: Tx, { terms, phrases, phraseTerms, without, marks }: Query): Promise<Asked> {
   const all = [...terms, ...phraseTerms]
@@ -120,7 +120,10 @@ const within = ({ before, after }: Query, date: Prisma.Sql) => Prisma.sql`
 const mentionWithin = (query: Query) => Prisma.sql`CASE WHEN s."mentioned" <> '{}'
   THEN (SELECT day FROM unnest(s."mentioned") day WHERE ${within(query, Prisma.sql`day`)} LIMIT 1) END`
 
-/** SQL: the rows `s` of the index, with their events `e`, that meet a condition and the limits of query and searcher. */
+/**
+ * SQL: the rows `s` of the index, with their events `e`, that meet a condition and the date filters, and that the
+ * searcher may see.
+ */
 function matching(query: Query, who: Seer, where: Prisma.Sql): Prisma.Sql {
   // `= 1` gets a low selectivity estimate. Otherwise the planner would scan the table, hoping for early matches of the dates.
   const date = Prisma.sql`coalesce(e."date", ${mentionWithin(query)}, s."day")`
@@ -131,7 +134,10 @@ function matching(query: Query, who: Seer, where: Prisma.Sql): Prisma.Sql {
 /** The most matches of a kind that are scored, so that a common word costs little more than a rare one. */
 export const ranked = 300
 
-/** Kinds that are looked up together, and how many matches are scored. Each lookup reads the index for all words again. */
+/**
+ * The groups of kinds that are queried together, and how many matches of each are scored. Each query reads the index
+ * again.
+ */
 const lookups = [
   [kindsWhere(({ numerous }) => !numerous), 4 * ranked] as const,
   ...kindsWhere(({ numerous }) => numerous).map((kind) => [[kind], ranked] as const),
@@ -139,9 +145,10 @@ const lookups = [
 
 const marksOf = (kinds: readonly ItemKind[]) => oneOf(kinds.flatMap(indexedAs).map((kind) => `kind:${kind}`))
 
-/** SQL query: some matches of a query, for a score that picks the best. */
+/** SQL query: up to `most` matches in no particular order, as candidates for scoring. */
 export function someOf(query: Query, who: Seer, asked: string, most: number): Prisma.Sql {
-  // Changing no weights unpacks the words of a long text once, instead of for each comparison of the score.
+  // This `setweight` changes nothing, but decompresses a long text's words once instead of for each comparison of the
+  // score.
   return Prisma.sql`(
     SELECT s."kind", s."ownerId", s."id", setweight(s."words", 'A', '{}') AS "words",
            coalesce(e."date", s."mentioned"[1], s."day") AS "date"
@@ -149,8 +156,8 @@ export function someOf(query: Query, who: Seer, asked: string, most: number): Pr
 }
 
 /**
- * SQL queries: the newest items for a date alone. All match equally well, so `someOf` would miss the newest. Each query goes
- * from date to date and stops early, instead of sorting all texts.
+ * SQL queries: the newest items, for a search with only a date filter. All items match equally well, so `candidatesSql`
+ * would miss the newest. Each query reads in date order and stops early, instead of sorting all items.
  */
 function newestOf(query: Query, who: Seer, most: number): Prisma.Sql[] {
   const columns = Prisma.sql`s."kind", s."ownerId", s."id"`
@@ -168,7 +175,7 @@ function newestOf(query: Query, who: Seer, most: number): Prisma.Sql[] {
   const mentioned = Prisma.sql`(
     SELECT 'resource', m."resourceId", m."resourceId", max(e."date")
     FROM (${events} LIMIT ${most}) e JOIN "Mention" m ON m."eventId" = e."id" WHERE m."resourceId" IS NOT NULL GROUP BY 2)`
-  // As the index sorts them.
+  // Uses the same collation as the index.
   const date = Prisma.sql`s."day" COLLATE "C"`
   const { after } = query
   const ofTheirOwn = kindsWhere((kind) => kind.date === 'own').map(
@@ -183,7 +190,7 @@ function newestOf(query: Query, who: Seer, most: number): Prisma.Sql[] {
   return [ofEvents, mentioned, ...ofTheirOwn]
 }
 
-/** What a word is worth by where it occurs: in the title; in author, tags or headings; in a short text. */
+/** A word's score by where it occurs: in the title (A); in author, tags or headings (B); in a short text (C). */
 const places = [
   ['A', 1],
   ['B', 0.8],
@@ -203,7 +210,7 @@ export function worthOf({ words, hints, near }: AskedTerm): Prisma.Sql {
 /** SQL queries whose matches are combined, an SQL score for them, and the terms that a match may lack. */
 type Way = { matches: readonly Prisma.Sql[]; score: Prisma.Sql; optional?: readonly AskedTerm[] }
 
-/** Reads the best of some matches. Returns only the part of each text around its first match. */
+/** Scores the candidates and reads one page of the best. Returns only the part of each text around its first match. */
 export async function read(tx: Tx, asked: Asked, { matches, score, optional = [] }: Way, page: Part): Promise<Found> {
   const { stems, terms } = asked
   const starts = [...stems.map((stem) => ` ${stem}`), ...terms.flatMap(({ needle }) => needle?.toLowerCase() ?? [])]
@@ -225,8 +232,8 @@ export async function read(tx: Tx, asked: Asked, { matches, score, optional = []
 }
 
 /**
- * Finds items that match a search. People type the last word half at most, so the others count as starts of words only
- * if nothing is found without that.
+ * Finds items that match a search. Usually only the last word is incomplete, so the others match as prefixes only if
+ * nothing is found otherwise.
  */
 export async function findItems(tx: Tx, query: Query, asked: Asked, who: Seer, page: Part): Promise<Found> {
   const { terms, phrases, marks } = asked
@@ -243,7 +250,7 @@ export async function findItems(tx: Tx, query: Query, asked: Asked, who: Seer, p
   return !isPastTheEnd && (await exists(terms)) ? findAsked(tx, query, asked, who, page) : found
 }
 
-/** SQL expression: how many items match, `ranked` at most. */
+/** SQL expression: how many items match, up to `maxRanked`. */
 export function countOf(query: Query, who: Seer, asked: string): Prisma.Sql {
   return Prisma.sql`(SELECT count(*)::int FROM (SELECT ${matching(query, who, has(asked))} LIMIT ${ranked}) found)`
 }
@@ -254,7 +261,7 @@ async function findAsked(tx: Tx, query: Query, asked: Asked, who: Seer, page: Pa
   if (!words && !marks)
     return read(tx, asked, { matches: newestOf(query, who, page[0] + page[1]), score: Prisma.sql`0` }, page)
   const matches = lookups.map(([kinds, most]) => someOf(query, who, allOf([words, marks, marksOf(kinds)]), most))
-  // PostgreSQL’s rank also knows how often and how close together words are, but nothing of hints.
+  // PostgreSQL’s rank also considers how frequent and how close together words are, but it can't score hints.
   const rank = words ? Prisma.sql`ts_rank(s."words", ${words}::tsquery)` : Prisma.sql`0`
   const score = terms.some(({ hints }) => hints.length > 0) ? Prisma.join(terms.map(worthOf), ' + ') : rank
   return read(tx, asked, { matches, score }, page)

@@ -43,7 +43,8 @@ export function isPersonNamed(person: Prisma.Sql, typed: string, more = Prisma.s
   const like = (word: string) => `%${word.toLowerCase().replace(/[\\%_]/g, '\\$&')}%`
   const folded = (word: string) =>
     Prisma.sql`search_fold(${person}."name") LIKE '%' || nullif(search_fold(${word}), '') || '%'`
-  // The index finds no words this short. Folding every name is slow, and changes only those with accents.
+  // The index can't find words this short, so all names are scanned. Folding is slow, so only names with accents are
+  // folded.
   const named = (word: string) =>
     /^[a-z\d]{1,2}$/i.test(word)
       ? Prisma.sql`CASE WHEN octet_length(${person}."name") = length(${person}."name")
@@ -54,7 +55,9 @@ export function isPersonNamed(person: Prisma.Sql, typed: string, more = Prisma.s
   return words.length > 0 ? Prisma.join(words.map(has), ' AND ') : Prisma.sql`true`
 }
 
-/** SQL condition: whether a person's name is similar to what was typed. From 0.5, two swapped letters are. */
+/**
+ * SQL condition: whether a person's name is similar to what was typed. The threshold of 0.5 allows two swapped letters.
+ */
 export function isPersonLike(person: Prisma.Sql, typed: string): Prisma.Sql {
   return Prisma.sql`word_similarity(search_fold(${typed}), search_fold(${person}."name")) >= 0.5`
 }
@@ -67,7 +70,7 @@ export function tellingWords(text: Prisma.Sql): Prisma.Sql {
      WHERE numnode("query") > 0 AND "word" <> ALL(${commonWords}::text[]))`
 }
 
-/** The words of a list that become one of another list by correcting one typo. */
+/** Finds the `words` that are one typo away from a `known` word, and returns the pairs. */
 export function typosIn(words: readonly string[], known: readonly string[]): { typo: string; word: string }[] {
   const all = new Set(known)
   return words.flatMap((typo) =>

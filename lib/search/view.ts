@@ -22,7 +22,7 @@ export type FoundItem = {
   missing: string[]
 }
 
-/** In characters. */
+/** The length of an excerpt, and how much of it comes before the first match, in characters. */
 const excerptLength = 200
 const before = 60
 
@@ -30,12 +30,12 @@ const before = 60
 export type Matcher = (text: string) => { index: number; length: number }[]
 
 /**
- * Leaves out notes if one of their topics is in the list, which then takes the better of the two places. For someone who asks
- * for notes, it is the other way around.
+ * Leaves out notes if one of their topics is in the results; that topic takes the better of the two positions. With
+ * `wantsNotes`, the notes replace their topics instead.
  */
 export function withoutRepeats(items: readonly FoundItem[], wantsNotes: boolean): FoundItem[] {
   const [stays, goes] = wantsNotes ? ['notes', 'topic'] : ['topic', 'notes']
-  // A topic without an address is on a board, and says something else than the notes.
+  // A topic without an address is on a board, not in the notes, so it is no duplicate.
   const isOfNotes = ({ kind, address }: FoundItem) => kind === 'notes' || (kind === 'topic' && address !== null)
   const standIn = (item: FoundItem) =>
     item.kind === goes && isOfNotes(item)
@@ -123,7 +123,7 @@ export function matcher(
     starts.some((start) => (start.length > 2 ? folded.startsWith(start) : folded === start))
   const phrases = initials.map((letters) => [...letters].map((letter) => `${letter}\\p{L}*`).join('[ -]'))
   const literal = [...needles.map((needle) => needle.replace(/[.+]/g, '\\$&')), ...phrases].join('|') || '(?!)'
-  // Each character of a script without spaces stands alone, so that a match can begin at any of them.
+  // Each character of a script without spaces is its own piece, so that a match can begin at any of them.
   const pieces = new RegExp(`(${literal})|${unspacedScripts}|(?:(?!${unspacedScripts})[\\p{L}\\p{M}\\p{N}])+`, 'giu')
   return (text) =>
     [...text.matchAll(pieces)]
