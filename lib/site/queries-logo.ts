@@ -13,7 +13,7 @@ export async function prepareLogo(actor: Actor, bytes: Bytes): Promise<Result<By
   return mayEditSite(actor) ? convertLogo(bytes) : organizersOnly('change site settings')
 }
 
-/** As `prepareLogo`, for a caller that has checked who asks. */
+/** Like `prepareLogo`, for a caller that has already checked permissions. */
 export async function convertLogo(bytes: Bytes): Promise<Result<Bytes>> {
   return convertPicture(bytes, 'logo', async ({ open, upright, hasAlpha }) => {
     const picture = upright().resize({ ...largest, fit: 'inside', withoutEnlargement: true })
@@ -22,7 +22,7 @@ export async function convertLogo(bytes: Bytes): Promise<Result<Bytes>> {
   })
 }
 
-/** Puts a light logo with a transparent background on a dark one, since most pages are light. */
+/** Adds a dark background to a light, transparent logo, since most pages are light. */
 async function onPlate(open: SharpConstructor, bytes: Buffer): Promise<Sharp> {
   const { lightness, coverage } = await measureInk(open(bytes))
   const isLight = lightness > 0.8 && coverage < 0.98

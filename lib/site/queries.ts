@@ -13,12 +13,14 @@ export async function getSite(_actor: Actor): Promise<SiteView> {
   return (await store.readSite(db())) ?? unnamedSite
 }
 
-/** Whether the site shows the sample. One that was restored in production has become someone’s community. */
+/**
+ * Whether the site shows the sample community. Only in local mode: sample data restored in production counts as real.
+ */
 export function isSample({ stage }: Pick<SiteView, 'stage'>): boolean {
   return stage === 'sample' && env().mode === 'local'
 }
 
-/** The site’s name where its pages’ notice is not seen: in link previews, feeds and calendars. */
+/** The site’s name for link previews, feeds and calendars. It marks the sample, since they lack the pages’ notice. */
 export function outsideName(site: Pick<SiteView, 'name' | 'stage'>): string {
   return isSample(site) ? `${site.name} (sample)` : site.name
 }

@@ -1,12 +1,12 @@
-/** The light `--rim` of components/ui/tokens.css. */
+/** The value of `--rim` in the light theme of components/ui/tokens.css. */
 export const defaultAccent = '#1a48bc'
 
 /** The accent as the site stores it: null for the default, which has its own colors in the dark theme. */
 export const ownAccent = (color = defaultAccent): string | null => (color === defaultAccent ? null : color)
 
 /**
- * An accent in one theme. `fill` is the color itself, for buttons, with `on` for their text and `hover`. `rim` is for text
- * and lines, and `soft` is a background of text.
+ * The shades of an accent color in one theme. `fill` is the color itself, for buttons; `on` is their text color, and
+ * `hover` their hover color. `rim` is for text and lines, and `soft` is a background behind text.
  */
 export type Shades = Record<'fill' | 'on' | 'hover' | 'rim' | 'soft', string>
 
@@ -27,7 +27,7 @@ function mix(color: string, other: string, percent: number): string {
   return `#${mixed.map((value) => value.toString(16).padStart(2, '0')).join('')}`
 }
 
-/** Mixes in no more of the other color than it takes. */
+/** Mixes in as little of the other color as is needed to reach the wanted luminance. */
 function mixUntil(color: string, other: string, isEnough: (luminance: number) => boolean): string {
   for (let percent = 0; percent < 100; percent += 2) {
     const mixed = mix(color, other, percent)
@@ -44,7 +44,7 @@ export function accentShades(accent: string | null): { light: Shades; dark: Shad
   const color = accent ?? defaultAccent
   const [on, away] = luminance(color) <= 0.18 ? [white, black] : [black, white]
   const filled = { fill: color, on, hover: mix(color, away, 16) }
-  // Darkened much, orange turns to rust and yellow to olive. Text then has the color of all other text.
+  // A bright accent would look muddy if darkened enough for text, so the normal text color is used instead.
   const light = luminance(color) > 0.24 ? ink : mixUntil(color, black, (value) => value <= 0.14)
   const dark = mixUntil(color, white, (value) => value >= 0.33)
   return {
@@ -53,7 +53,7 @@ export function accentShades(accent: string | null): { light: Shades; dark: Shad
   }
 }
 
-/** The custom properties that components/ui/tokens.css prefers to its own colors. */
+/** The CSS custom properties that override the accent colors of components/ui/tokens.css. */
 export function accentProperties(accent: string): Record<string, string> {
   return Object.fromEntries(
     Object.entries(accentShades(accent)).flatMap(([theme, shades]) =>

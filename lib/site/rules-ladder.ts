@@ -8,7 +8,7 @@ export function readLadder(text: string): number[] | null {
   return read.map((match) => Number(match?.[1]) * 60 + Number(match?.[2] ?? 0))
 }
 
-/** The inverse of `readLadder`. */
+/** Formats timeboxes in seconds as text, such as "5, 3, 1:30". The inverse of `parseTimeboxes`. */
 export function writeLadder(ladder: readonly number[]): string {
   const written = (seconds: number) => {
     const rest = seconds % 60

@@ -9,7 +9,7 @@ export function boardSeconds(what: string, least: number): z.ZodInt {
   return z.int(error).min(least, error).max(3600, error)
 }
 
-/** Per topic. The last timebox repeats. */
+/** The most timebox lengths that a board's settings can list. The last one repeats. */
 export const mostTimeboxes = 6
 
 const yesOrNo = z.boolean('Choose yes or no.')
@@ -46,7 +46,7 @@ const rules = {
     .describe('How long a thumb vote is open. At 0, it is open until the moderator ends it.'),
 }
 
-/** The rules of a board as typed values. `siteSettings` parses those of a form. */
+/** The schema of a board's rules in JSON. `siteSettings` parses the same rules from a form. */
 export const boardRules = z.strictObject(rules)
 /** The rules of a board. A new board copies those of the site. */
 export type BoardDefaults = z.infer<typeof boardRules>

@@ -15,7 +15,7 @@ import {
 
 const siteId = 1
 
-// Without the logo’s bytes, since every page reads this.
+// Leaves out the logo’s bytes, since every page reads these columns.
 const columns = {
   name: true,
   stage: true,
@@ -80,7 +80,7 @@ export async function lockSite(tx: Tx): Promise<number> {
   return rows[0]?.revision ?? 0
 }
 
-/** Saves the site’s settings. */
+/** Saves the site’s settings, and increments their revision. */
 export async function saveSite(tx: Tx, row: SiteRow, now: Date): Promise<void> {
   const data = { ...row, updatedAt: now }
   const update = { ...data, revision: { increment: 1 } }
@@ -94,13 +94,13 @@ export async function createSite(tx: Tx, row: Partial<SiteRow> & Pick<SiteView, 
   return made.count === 1
 }
 
-/** Saves a text. */
+/** Creates or replaces one of the site’s longer texts. */
 export async function saveText(tx: Tx, key: SiteTextKey, text: SiteText): Promise<void> {
   const data = { markdown: text.markdown, tree: json(text.tree) }
   await tx.siteText.upsert({ where: { key }, create: { key, ...data }, update: data })
 }
 
-/** Saves texts, but keeps those that exist. */
+/** Creates the site’s longer texts. Existing ones are not overwritten. */
 export async function createTexts(tx: Tx, texts: SiteTexts): Promise<void> {
   const data = siteTextKeys.map((key) => ({ key, markdown: texts[key].markdown, tree: json(texts[key].tree) }))
   await tx.siteText.createMany({ data, skipDuplicates: true })

@@ -5,7 +5,7 @@ import type { BoardDefaults } from './schema-board.ts'
 export type { BoardDefaults } from './schema-board.ts'
 export type Admission = BoardDefaults['admission']
 
-/** The sample community, a site that no one has set up, one that shows its first steps, or one past them. */
+/** The site's setup state: the sample community, not set up yet, showing the checklist of first steps, or ready. */
 export type SiteStage = 'sample' | 'empty' | 'starting' | 'ready'
 
 export const defaultHeadline = 'No agenda. You bring the questions, the room votes.'
@@ -29,7 +29,7 @@ export type SiteView = {
   logoVersion: number | null
   /** The full URL of the logo for emails. */
   mailLogo: string | null
-  /** Raised by each save, to detect concurrent edits. */
+  /** Incremented by each save, to detect concurrent edits. */
   revision: number
   board: BoardDefaults
 }
@@ -38,7 +38,7 @@ export type SiteView = {
 export const siteTextKeys = ['about', 'format', 'problems', 'credits', 'call', 'conduct', 'privacy', 'imprint'] as const
 export type SiteTextKey = (typeof siteTextKeys)[number]
 
-/** Codes of conduct are usually pasted from a file with wrapped lines, as articles are. */
+/** How a site text is rendered. The code of conduct is an article, since it is usually pasted with wrapped lines. */
 export function siteTextKind(key: string): 'text' | 'article' {
   return key === 'conduct' ? 'article' : 'text'
 }

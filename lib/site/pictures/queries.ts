@@ -15,7 +15,7 @@ import { pictureSides } from './view.ts'
 
 export type Bytes = Uint8Array<ArrayBuffer>
 
-/** An uploaded picture that can be decoded. `upright` starts at its pixels, turned as the camera says. */
+/** An uploaded picture that can be decoded. `upright` starts a sharp pipeline, rotated by the EXIF orientation. */
 export type Upload = { open: SharpConstructor; upright: () => Sharp; hasAlpha: boolean }
 
 const patience = { seconds: 20 }
@@ -32,8 +32,8 @@ export async function readUpload(form: unknown, field: string): Promise<Bytes> {
 let last: Promise<unknown> = Promise.resolve()
 
 /**
- * Checks an uploaded picture and makes new files of it with `draw`. These have no metadata of the upload, such as the place
- * where it was taken. Converts one picture at a time, since a large one needs several hundred MB of memory.
+ * Validates an uploaded picture and converts it with `draw`. The results have none of the upload's metadata, such as
+ * its location. Converts one picture at a time, since a large one needs several hundred MB of memory.
  */
 export async function convertPicture<T>(
   bytes: Bytes,
@@ -50,7 +50,7 @@ export async function convertPicture<T>(
 async function convert<T>(bytes: Bytes, use: PictureUse, draw: (upload: Upload) => Promise<T>): Promise<Result<T>> {
   const open = await loadSharp()
   try {
-    // Cameras write files that break rules but show well, so only real damage counts.
+    // Ignores warnings, since cameras write files that violate the standard but display well.
     const options = { sequentialRead: true, failOn: 'error' } as const
     const header = await open(bytes, { ...options, limitInputPixels: false }).metadata()
     const { width, height, hasAlpha } = header
@@ -66,10 +66,10 @@ async function convert<T>(bytes: Bytes, use: PictureUse, draw: (upload: Upload) 
   }
 }
 
-/** What is left of a container's limit. Not `process.availableMemory`, which counts cached files as used. */
+/** The bytes left of a container's memory limit. Not `process.availableMemory`, which counts cached files as used. */
 const freeMemory = () => (process.constrainedMemory() || Number.POSITIVE_INFINITY) - process.memoryUsage.rss()
 
-/** Loaded only when needed, since most processes convert no pictures. */
+/** Loads sharp on demand, since most processes convert no pictures. */
 async function loadSharp(): Promise<SharpConstructor> {
   const { default: open } = await import('sharp')
   open.cache(false)
@@ -78,10 +78,10 @@ async function loadSharp(): Promise<SharpConstructor> {
 
 const within = (side: number) => ({ width: side, height: side, fit: 'inside', withoutEnlargement: true }) as const
 
-/** The background for light drawings. */
+/** The background color behind light drawings. */
 export const darkPlate = '#171e2d'
 
-/** How light the visible part of a picture is, and how much of it is visible. Both from 0 to 1. */
+/** The lightness of a picture's non-transparent part, and that part's share of the picture. Both from 0 to 1. */
 export async function measureInk(picture: Sharp): Promise<{ lightness: number; coverage: number }> {
   const data = await picture.resize(32, 32, { fit: 'inside' }).ensureAlpha().raw().toBuffer()
   let [light, seen] = [0, 0]
@@ -96,14 +96,14 @@ export async function measureInk(picture: Sharp): Promise<{ lightness: number; c
 /** Makes the stored sizes of an uploaded picture. */
 export async function preparePicture(bytes: Bytes): Promise<Result<NewPicture>> {
   return convertPicture(bytes, 'picture', async ({ open, upright, hasAlpha }) => {
-    // Decoded once, because that takes the longest.
+    // Decodes once for both sizes, because decoding is the slowest step.
     const { data, info } = await upright()
       .resize(within(pictureSides.large))
       .raw()
       .toBuffer({ resolveWithObject: true })
     const { width, height, channels } = info
     const pixels = () => open(data, { raw: { width, height, channels } })
-    // Left transparent, a drawing would vanish in either the light or the dark theme.
+    // Adds a background, since a transparent drawing would be invisible in either the light or the dark theme.
     const background = hasAlpha && (await measureInk(pixels())).lightness > 0.55 ? darkPlate : '#fff'
     const sized = async (side: number) => {
       const picture = pixels().flatten({ background }).resize(within(side))
@@ -124,13 +124,13 @@ const copies = {
   banner: (picture: Sharp, ratio: number) =>
     picture.resize(Math.min(576, Math.ceil(96 * ratio)), 96, { fit: 'contain', background: '#fff' }).png(),
   cover: (picture: Sharp) => picture.resize(within(1024)).jpeg({ quality: 85 }),
-  // For an SVG drawing of our own.
+  // Converts one of our own SVG drawings.
   drawing: (picture: Sharp) => picture.resize({ width: 1140 }).png(),
 }
 
 export type PictureCopy = { bytes: Bytes; type: string; width: number; height: number }
 
-/** The latest copies: every reader of an email asks for the same one. */
+/** A cache of the latest copies, since every recipient of an email requests the same one. */
 const copied = new Map<string, Promise<PictureCopy>>()
 const mostCopies = 32
 

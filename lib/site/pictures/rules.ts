@@ -10,7 +10,7 @@ export type PictureUse = 'logo' | 'picture'
 export const mostPictureBytes = 25 * 1024 * 1024
 export const mostPicturePixels = 100_000_000
 
-/** Used by the browser before the upload, and by the server. */
+/** The message for a file that is too large. The browser shows it before the upload, and the server after. */
 export const pictureTooLarge = 'That picture is over 25 MB. Choose a smaller one.'
 
 const startsWith = (bytes: Uint8Array, sign: readonly number[], at = 0) =>
@@ -22,7 +22,7 @@ const riff = [0x52, 0x49, 0x46, 0x46]
 const webp = [0x57, 0x45, 0x42, 0x50]
 const gif = [0x47, 0x49, 0x46, 0x38]
 
-/** The formats that a HEIF file says it has: AVIF, or HEIC as on iPhones. Empty for other files. */
+/** The brands in a HEIF file's header, which tell AVIF from the iPhone's HEIC. Empty for other files. */
 function heifBrands(bytes: Uint8Array): string[] {
   const box = String.fromCharCode(...bytes.subarray(4, Math.min(bytes[3] ?? 0, 64)))
   return box.startsWith('ftyp') ? (box.slice(4).match(/[\s\S]{4}/g) ?? []) : []
@@ -40,13 +40,13 @@ export function pictureTypeOf(bytes: Uint8Array): PictureType | null {
 const refuse = (use: PictureUse, kind: 'invalid' | 'too-large', code: string, message: string): Result<never> =>
   fail(kind, code, message, { fields: { [use]: [message] } })
 
-/** Refuses files that are no picture or too large. */
+/** Returns a picture's type. Refuses files that are too large or are not pictures. */
 export function judgePicture(bytes: Uint8Array, use: PictureUse): Result<PictureType> {
   if (bytes.length === 0) return noPicture(use)
   if (bytes.length > mostPictureBytes) return refuse(use, 'too-large', `${use}-too-large`, pictureTooLarge)
   const type = pictureTypeOf(bytes)
   if (type) return ok(type)
-  // Its codec is patented, so we cannot decode it.
+  // HEIC gets its own message: its codec is patented, so we cannot decode it.
   return heifBrands(bytes).some((brand) => /^(?:hei[cxms]|hev[cxms]|mif1|msf1)$/.test(brand))
     ? refuse(
         use,
@@ -80,7 +80,7 @@ export function judgePictureSize(width: number, height: number, use: PictureUse)
   return refuse(use, 'too-large', `${use}-too-large`, message)
 }
 
-/** What a picture's header says, in the words of the library sharp. */
+/** A picture's metadata, as the library sharp reports it. */
 type Header = {
   width: number
   height: number
@@ -90,8 +90,9 @@ type Header = {
 }
 
 /**
- * Refuses a picture whose decoding would get the server killed for lack of memory. Ordinary JPEGs and PNGs are read in strips.
- * @param free - in bytes
+ * Refuses a picture whose decoding would run the server out of memory. Ordinary JPEGs and PNGs always pass, since they
+ * are decoded in strips.
+ * @param free - the free memory in bytes
  */
 export function judgePictureMemory(header: Header, free: number, use: PictureUse): Result<null> {
   const perPixel = bytesPerPixel(header)
@@ -100,7 +101,7 @@ export function judgePictureMemory(header: Header, free: number, use: PictureUse
   return refuse(use, 'too-large', `${use}-too-large`, message)
 }
 
-/** What the decoders need to hold a whole picture, measured on 24 megapixels. */
+/** The memory per pixel that decoding needs, measured on 24 megapixels. 0 for formats that are decoded in strips. */
 function bytesPerPixel({ format, isProgressive, chromaSubsampling }: Header): number {
   if (format === 'heif') return 18
   if (format === 'webp') return 4

@@ -20,7 +20,7 @@ export async function createPicture(tx: Tx, picture: NewPicture, id = newId()): 
 
 const shows = (text: string) => Prisma.raw(`picture_ids(${text}) @> ARRAY[p."id"]`)
 
-/** In SQL: a row for each use of the picture `p`, with whether everyone can see it, and the notes that it belongs to. */
+/** SQL: a row for each use of the picture `p`, with whether that use is public, and the notes that it belongs to. */
 const uses = Prisma.sql`
   SELECT e."status" <> 'draft' AS "isPublic", NULL::uuid AS "notesId" FROM "Event" e
    WHERE e."coverId" = p."id" OR ${shows('e."summary"')}
@@ -33,7 +33,9 @@ const uses = Prisma.sql`
   UNION ALL SELECT true, NULL FROM "SiteText" t WHERE ${shows('t."markdown"')}
   UNION ALL SELECT false, o."notesId" FROM "TextVersion" o WHERE ${shows('o."markdown"')}`
 
-/** `isEdited` is true if the reader needs it to edit notes: it is in those of their event, or was just uploaded. */
+/**
+ * `isEdited`: the reader needs the picture to edit notes, because it is in the notes of their event or is not used yet.
+ */
 type StoredPicture = { bytes: Uint8Array<ArrayBuffer>; isPublic: boolean; isEdited: boolean }
 
 /** A stored file, and who may see it. Null if nothing refers to it, unless it was uploaded in the editor or an event's form. */
@@ -58,7 +60,10 @@ export async function readPicture(
   return row
 }
 
-/** Deletes pictures that nothing refers to anymore, because someone replaced or removed them. An open form may still hold one of the last day. */
+/**
+ * Deletes pictures that nothing refers to anymore. Those uploaded in the last day stay, since an open form may still
+ * use them.
+ */
 export async function deleteUnusedPictures(tx: Tx): Promise<void> {
   await tx.$executeRaw`
     DELETE FROM "Picture" p WHERE p."createdAt" < ${new Date(Date.now() - 86_400_000)} AND NOT EXISTS (${uses})`
@@ -69,7 +74,7 @@ export async function hasPicture(tx: Tx, id: string): Promise<boolean> {
   return (await tx.picture.count({ where: { id } })) > 0
 }
 
-/** The sizes of those of these pictures that are stored, by id. */
+/** The width and height of these pictures, by id. Leaves out those that are not stored. */
 export async function readSizes(tx: Tx, ids: string[]): Promise<Map<string, { width: number; height: number }>> {
   const rows = await tx.picture.findMany({
     where: { id: { in: ids } },

@@ -7,7 +7,7 @@ const linesOf = (text: string): string[] => (text === '' ? [] : text.split('\n')
 type Edit = { from: number; to: number; lines: string[] }
 
 function editsOf(before: string[], after: string[]): Edit[] {
-  // The search is quadratic. Texts that differ more than this count as rewritten.
+  // Diffing takes quadratic time, so texts with more changes than this count as completely rewritten.
   const changes: ArrayChange<string>[] | undefined = diffArrays(before, after, { maxEditLength: 1_000 })
   if (!changes) return [{ from: 0, to: before.length, lines: after }]
   const edits: Edit[] = []
@@ -23,7 +23,7 @@ function editsOf(before: string[], after: string[]): Edit[] {
   return edits
 }
 
-/** Edits of two people that touch the same lines, or insert at the same place. */
+/** A range of lines that one or both people edited. Edits that overlap, or insert at the same place, share a hunk. */
 type Stretch = { from: number; to: number; theirs: string[]; mine: string[] }
 
 function stretchesOf(theirs: Edit[], mine: Edit[]): Stretch[] {
@@ -46,7 +46,7 @@ const holds = (all: string[], part: string[]) =>
   part.length === 0 || `\n${all.join('\n')}\n`.includes(`\n${part.join('\n')}\n`)
 
 /**
- * Joins what two people made of the same text, by line. Where both wrote something at the same place, both are kept, theirs
+ * Merges two people's edits of the same text, line by line. Where they conflict, both versions are kept, `theirs`
  * first, and `overlaps` is true.
  */
 export function mergeTexts(base: string, theirs: string, mine: string): { text: string; overlaps: boolean } {
@@ -71,7 +71,7 @@ type Fields = Record<string, string>
 /** Fields that list one thing per line. */
 const lists = ['photos', 'ideas', 'sources']
 
-/** Joins what two people made of a form's lists: each gets the lines of both. */
+/** Merges two people's edits of a form's list fields, so that each list has the lines of both. */
 export function mergeLists(opened: Fields, theirs: Fields, mine: Fields): Fields {
   const merged = lists.flatMap((name) => {
     const base = opened[name]
@@ -104,7 +104,7 @@ function changed(removed: string[], added: string[]): DiffBlock[] {
   return [side('removed', 'added'), side('added', 'removed')]
 }
 
-/** What changes from one text to another, with a few lines around it. Empty if they are the same. */
+/** The differences between two texts, with a few lines of context. Empty if they are the same. */
 export function compareTexts(before: string, after: string): DiffBlock[] {
   const lines = linesOf(before)
   const edits = editsOf(lines, linesOf(after))

@@ -3,13 +3,13 @@ import type { Prisma } from '../../db/generated/client.ts'
 import { newId } from '../../ids.ts'
 import type { VersionItem } from './view.ts'
 
-/** The notes or the page that versions belong to. Neither for a page that was never saved. */
+/** The notes or the page that versions belong to. Both ids are null for a page that was never saved. */
 export type VersionOwner = { notesId: string | null; entryId: string | null }
 
-/** A text as it was saved, or with `fromBoard` as a board has drafted it. */
+/** A saved text. `fromBoard` marks a draft that was generated from a board. */
 export type SavedText = { markdown: string; revision: number; updatedAt: Date; fromBoard?: boolean }
 
-/** The autosave of an open form, and the earlier one that the form started with. */
+/** Identifies a form's autosaves: its own, and the earlier autosave that it resumed. */
 export type OwnAutosaves = { formId: string; resumedId?: string | undefined }
 
 const mostVersions = 100
@@ -18,7 +18,9 @@ const latestFirst = [{ savedAt: 'desc' }, { revision: 'desc' }] satisfies Prisma
 
 const isUnsaved = { formId: { not: null }, setAside: false }
 
-/** Autosaves are for their author alone, and a board's drafts for no one. */
+/**
+ * The filter for the versions that a person may read: saved ones and their own autosaves, but no drafts from a board.
+ */
 const readableBy = (owner: VersionOwner, authorId: string) => ({
   ...owner,
   fromBoard: false,
@@ -30,7 +32,7 @@ async function keepLatest(tx: Tx, where: Prisma.TextVersionWhereInput, count: nu
   if (older.length > 0) await tx.textVersion.deleteMany({ where: { id: { in: older.map(({ id }) => id) } } })
 }
 
-/** The text that a revision had; null if it is not kept. Without `revision`, the latest version's. */
+/** The text as of a revision, or the latest text without `revision`. Null if that version is no longer stored. */
 export function readRevision(
   tx: Tx,
   owner: VersionOwner,
@@ -49,7 +51,7 @@ export async function readBoardDrafts(tx: Tx, notesId: string): Promise<string[]
   return rows.map(({ markdown }) => markdown)
 }
 
-/** Adds a version to each of these texts. Enough for new texts; others need `keepVersion`. */
+/** Adds a version for each of these new texts. For existing texts, use `saveVersion`. */
 export async function createVersions(
   tx: Tx,
   texts: readonly (VersionOwner & SavedText)[],
@@ -62,7 +64,7 @@ export async function createVersions(
   await tx.textVersion.createMany({ data })
 }
 
-/** Keeps a saved text as a version, unless the latest one is the same. The caller has locked the text's row. */
+/** Stores a text as a new version, unless the latest one is the same. The caller has locked the text's row. */
 export async function keepVersion(
   tx: Tx,
   owner: VersionOwner,
@@ -117,7 +119,7 @@ function toItem({
   return { id, savedAt: savedAt.toISOString(), author: name, isAutosave: formId !== null }
 }
 
-/** The versions that have words, and the reader's autosaves, latest first. */
+/** The versions that are not empty, and the reader's autosaves, latest first. */
 export async function listVersions(tx: Tx, owner: VersionOwner, readerId: string): Promise<VersionItem[]> {
   const where = { ...readableBy(owner, readerId), markdown: { not: '' } }
   return (await tx.textVersion.findMany({ where, select: itemColumns, orderBy: latestFirst })).map(toItem)

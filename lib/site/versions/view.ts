@@ -1,13 +1,13 @@
 /** A version in the list. `isAutosave` marks what the reader typed and did not save. */
 export type VersionItem = { id: string; savedAt: string; author: string | null; isAutosave: boolean }
 
-/** What a form needs besides the saved text. */
+/** What an editor form needs for autosaves and earlier versions. */
 export type TextHistory = {
   /** A new id for the autosaves of this form. */
   formId: string
   /** Latest first. */
   versions: VersionItem[]
-  /** The unsaved text with which the reader continues, and the revision that they had started from. */
+  /** The unsaved text that the editor resumes, and the revision that it was based on. */
   resumed: { id: string; markdown: string; revision: number; savedAt: string } | null
   timeZone: string
 }

@@ -18,7 +18,7 @@ import { mostWebhooks } from './view.ts'
 
 const wrongUrl = (code: string, message: string) => fail('invalid', code, message, { fields: { url: [message] } })
 
-/** Adds a webhook. A name is checked when it is used, since its address can change. */
+/** Adds a webhook. A host name's IP address is checked at each delivery, not here, since it can change. */
 export async function addWebhook(
   actor: Actor,
   { url, kinds, format = 'standard' }: WebhookInput,
@@ -60,7 +60,7 @@ export async function testWebhook(actor: Actor, id: string): Promise<Result<null
   return ok(null)
 }
 
-/** Sends a message again that could not be delivered. */
+/** Queues a failed message again. */
 export async function resendWebhook(actor: Actor, deliveryId: string): Promise<Result<null>> {
   if (!mayEditSite(actor)) return organizersOnly('manage webhooks')
   return transaction(async (tx) => {
@@ -71,12 +71,14 @@ export async function resendWebhook(actor: Actor, deliveryId: string): Promise<R
   })
 }
 
-/** The job `send-webhook`: one attempt to deliver a message. A failure throws, so that the job is retried with growing pauses. */
+/**
+ * The job `send-webhook`: one attempt to deliver a message. A failure throws, so that the job is retried with backoff.
+ */
 export async function sendWebhook(deliveryId: string, { last }: Attempt): Promise<void> {
   if (!(await store.postponeDelivery(deliveryId))) await deliver(deliveryId, last)
 }
 
-/** Counted for the message, since a postponed job starts over. */
+/** Attempts are counted on the message, since postponing a job resets the job's own count. */
 const mostTries = 12
 
 async function deliver(deliveryId: string, last: boolean): Promise<void> {

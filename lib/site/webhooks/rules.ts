@@ -1,6 +1,6 @@
 import type { WebhookFormat } from './view.ts'
 
-/** Whether a URL has one of these hosts. A host without a port stands for all of its ports. */
+/** Whether a URL's host is in this allowlist. An entry without a port allows all ports. */
 export function isOwnHost(url: string, hosts: readonly string[]): boolean {
   const { hostname, port, protocol } = new URL(url)
   return hosts.includes(hostname) || hosts.includes(`${hostname}:${port || (protocol === 'https:' ? 443 : 80)}`)
@@ -26,10 +26,10 @@ export function reasonOf(error: unknown): string {
   return Object.hasOwn(wrong, code) ? (wrong[code] ?? code) : `The request failed${code ? ` (${code})` : ''}.`
 }
 
-/** Discord and Slack answer 404 with these for a deleted webhook. Other servers answer 404 during a deployment too. */
+/** Discord and Slack send these texts with a 404 for a deleted webhook. A plain 404 may only mean a deployment. */
 const deleted = /Unknown Webhook|^no_service$/
 
-/** What to do after an answer. Only 2xx means that the message arrived; 410 means that no more are wanted. */
+/** Classifies a webhook's response. Only 2xx means that the message arrived; 410 means that no more are wanted. */
 export function judgeAnswer({ status, text }: { status: number; text: string }): {
   outcome: 'sent' | 'gone' | 'failed'
   error: string | null
@@ -40,7 +40,7 @@ export function judgeAnswer({ status, text }: { status: number; text: string }):
   return { outcome: status === 410 || (status === 404 && deleted.test(said)) ? 'gone' : 'failed', error }
 }
 
-/** In ms. */
+/** The longest pause that a Retry-After header can cause, in ms. */
 const longestPause = 86_400_000
 
 /** The end of the pause that a Retry-After header asks for, in seconds or as a date. Null if it asks for none. */
@@ -50,8 +50,8 @@ export function pauseEnd(retryAfter: string, now: Date): Date | null {
 }
 
 /**
- * The body of a message. `text` is for Slack and `content` for Discord, whose incoming webhooks show these as a message.
- * Discord is told not to alert anyone whom the text seems to mention.
+ * The body of a message. `text` is for Slack and `content` for Discord, whose incoming webhooks show these as a
+ * message. `allowed_mentions` keeps Discord from notifying people whom the text seems to mention.
  */
 export function webhookBody(kind: string, timestamp: string, data: object, text: string): string {
   const escaped = text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;')

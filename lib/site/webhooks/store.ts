@@ -50,7 +50,10 @@ export async function addDelivery(tx: Tx, webhookId: string, message: Message): 
   return id
 }
 
-/** Counts an attempt. Null if the message arrived already, was given up, or its webhook is gone. */
+/**
+ * Counts a delivery attempt and returns the message. Null if it was already sent, has failed for good, or its webhook
+ * is gone.
+ */
 export async function beginDelivery(
   id: string,
 ): Promise<(Message & { webhookId: string; url: string; format: WebhookFormat; tries: number }) | null> {
@@ -73,19 +76,19 @@ export async function markDelivery(
   await db().webhookDelivery.updateMany({ where: { id }, data: result })
 }
 
-/** Sends nothing more to a webhook, and gives up the messages that wait. */
+/** Disables a webhook, and marks its waiting messages as failed. */
 export async function stopWebhook(id: string, lastError: string | null): Promise<void> {
   await db().webhook.updateMany({ where: { id, stoppedAt: null }, data: { stoppedAt: new Date() } })
   const where = { webhookId: id, sentAt: null, failedAt: null }
   await db().webhookDelivery.updateMany({ where, data: { failedAt: new Date(), lastError } })
 }
 
-/** Sends to a stopped webhook again. */
+/** Enables a stopped webhook again. */
 export async function restartWebhook(id: string): Promise<void> {
   await db().webhook.updateMany({ where: { id, stoppedAt: { not: null } }, data: { stoppedAt: null } })
 }
 
-/** Holds back all messages to a webhook. */
+/** Delays all messages to a webhook until this time. */
 export async function pauseWebhook(id: string, pausedUntil: Date): Promise<void> {
   await db().webhook.updateMany({ where: { id }, data: { pausedUntil } })
 }
@@ -98,7 +101,7 @@ export async function postponeDelivery(id: string): Promise<boolean> {
   return Boolean(runAt)
 }
 
-/** Sends a message that was given up once more. Returns false if it was not. */
+/** Queues a failed message again. Returns false if it had not failed. */
 export async function retryDelivery(tx: Tx, id: string): Promise<boolean> {
   const where = { id, failedAt: { not: null } }
   if ((await tx.webhookDelivery.updateMany({ where, data: { failedAt: null, tries: 0 } })).count === 0) return false

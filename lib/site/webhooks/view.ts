@@ -1,8 +1,8 @@
-/** What a webhook can be told. */
+/** The kinds of messages that a webhook can subscribe to. */
 export const webhookKinds = ['event.published', 'rsvp.changed', 'notes.published', 'event.changed'] as const
 export type WebhookKind = (typeof webhookKinds)[number]
 
-/** The shapes of a message's body. Mattermost and Teams refuse the standard one. */
+/** The formats of a message's body. Mattermost and Teams reject the standard one. */
 export const webhookFormats = ['standard', 'text', 'teams'] as const
 export type WebhookFormat = (typeof webhookFormats)[number]
 
@@ -43,12 +43,12 @@ const words: Record<string, string> = {
   'webhook.test': 'Test',
 }
 
-/** What a message is about, in words. */
+/** The label for a kind of message. */
 export function kindLabel(kind: string): string {
   return Object.hasOwn(words, kind) ? (words[kind] ?? kind) : kind
 }
 
-/** An address without its end, which is a password for many services. */
+/** A webhook's URL, shortened for display. For many services, its end is a secret. */
 export function shortUrl(url: string): string {
   const { host, pathname } = new URL(url)
   return pathname.length > 12 ? `${host}${pathname.slice(0, 12)}…` : `${host}${pathname}`
