@@ -28,7 +28,7 @@ export async function sendAgain(actor: Actor, mailId: string): Promise<Result<nu
   })
 }
 
-/** As `sendAgain`, for all failed emails except those to addresses that don't work. Idempotent. */
+/** Like `sendAgain`, for all failed emails except those to suppressed addresses. Idempotent. */
 export async function sendAllAgain(actor: Actor): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly('see emails')
   return transaction(async (tx) => {
@@ -40,7 +40,7 @@ export async function sendAllAgain(actor: Actor): Promise<Result<null>> {
   })
 }
 
-/** Tries the emails at once that wait for another attempt. Idempotent. */
+/** Retries all emails that are waiting for another attempt now. Idempotent. */
 export async function tryWaitingMails(actor: Actor): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly('see emails')
   return transaction(async (tx) => {
@@ -72,7 +72,7 @@ export async function sendTestMail(actor: Actor): Promise<Result<{ mailId: strin
   })
 }
 
-/** Allows emails to an address again that had bounced, and resumes its subscription. Idempotent. */
+/** Unblocks an address that had bounced, and resumes its subscription. Idempotent. */
 export async function allowAddress(actor: Actor, email: string): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly('see emails')
   return transaction(async (tx) => {

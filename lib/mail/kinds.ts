@@ -11,7 +11,7 @@ export type EventBefore = {
   place: string | null
   link: boolean
   hadLink?: boolean
-  /** Whether the passcode, or whatever else it takes to join online, changed. */
+  /** Whether the details for joining online, such as the passcode, changed. */
   details?: boolean
   /** Whether guests can now choose between in person and online. */
   choice?: boolean
@@ -36,13 +36,13 @@ export type MailPayloads = {
   farewell: Record<string, never>
   'rsvp-request': { requestId: string }
   /**
-   * To anyone who asks for the link of their RSVP. Not sent if they have none. `declined` if a calendar answered “No” for them
-   * from another address.
+   * Sent to a person who asks for their RSVP's link, if they have an RSVP. `declined` means that a calendar answered
+   * “No” for them from another address.
    */
   'rsvp-link': { eventId: string; declined?: true }
-  /** `added` if an organizer put them on the guest list. */
+  /** `added` means that an organizer put the recipient on the guest list. */
   'rsvp-confirmed': { rsvpId: string; sequence: number; regular?: true; added?: true }
-  /** `lost` says what a change took from them. With `sequence`, the event leaves their calendar. */
+  /** `lost` is what the guest lost through a change. If `sequence` is set, the event is removed from their calendar. */
   'rsvp-waitlisted': Changed & {
     rsvpId: string
     changed?: true
@@ -52,9 +52,11 @@ export type MailPayloads = {
     regular?: true
     added?: true
   }
-  /** `switched` if they had a seat of the other kind, in person or online. */
+  /** `switched` means that the guest had a seat of the other kind before, in person or online. */
   'rsvp-seated': { rsvpId: string; sequence: number; switched?: true; approved?: true }
-  /** `expired` if they did not accept an offered seat in time. `reason` is what an organizer wrote to the guest. */
+  /**
+   * `expired` means that the guest didn't accept an offered seat in time. `reason` is what an organizer wrote to them.
+   */
   'rsvp-cancelled': { rsvpId: string; sequence: number | null; byDesk?: true; expired?: true; reason?: string }
   /** `until` is an ISO string. */
   'seat-offered': { rsvpId: string; until: string }
@@ -63,23 +65,26 @@ export type MailPayloads = {
   'event-changed': { rsvpId: string; sequence: number } & Changed
   'event-cancelled': { rsvpId: string; sequence: number | null }
   'event-restored': { rsvpId: string; sequence: number } & Changed
-  /** To people with a role at a draft. */
+  /** Sent to people who had a role at a deleted draft event. */
   'event-deleted': { title: string }
   /** To people with a role but no seat. */
   'role-news': { eventId: string; news: 'changed' | 'cancelled' | 'restored' } & Changed
   /** To people who were invited and have not answered. */
   'invitation-changed': Omit<MailPayloads['role-news'], 'note'>
-  /** The emails to one person about one change to several events. */
+  /** Combines the emails to one person about a change that affects several events. */
   'series-changed': { parts: MailPart[] }
   'event-reminder': { rsvpId: string; reminder: 'week' | 'day' | 'hour' }
-  /** To people with a role but no seat. `startsAt` is the start that it names, as an ISO string. */
+  /**
+   * Sent to people with a role but no seat. `startsAt` is the event's start that the email states, as an ISO string.
+   */
   'role-reminder': { eventId: string; reminder: 'week' | 'day' | 'hour'; startsAt: string }
   'event-thanks': { rsvpId: string }
   'notes-request': { requestId: string }
   'notes-sent': { requestId: string }
   /**
-   * Neither `rsvpId`, `subscriptionId` nor `tagged` for guests of the last event. `tagged`: to someone with a tag. `test`: to the
-   * organizer who wrote it. `published`: written while the event was on.
+   * Guests of the last event get it without `rsvpId`, `subscriptionId` and `tagged`. `tagged` means that the recipient
+   * was chosen by a tag, `test` that it goes to the organizer who wrote it, and `published` that the event was
+   * published when this was queued.
    */
   'guest-message': {
     messageId: string
@@ -96,11 +101,11 @@ export type MailPayloads = {
   'moderator-released': { eventId: string }
   'event-role-assigned': { eventId: string; role: EventRole }
   'event-role-removed': { eventId: string; role: EventRole }
-  /** To organizers: what a member claimed or gave back. */
+  /** Tells organizers which roles a member claimed or gave up. */
   'event-roles-changed': { eventId: string; roles: EventRole[]; change: 'claimed' | 'returned' }
-  /** To organizers: a check that keeps failing. */
+  /** Tells organizers about a health check that keeps failing. */
   'site-problem': { check: string }
-  /** `saved` if someone had saved notes before the board closed, so that it made no draft. */
+  /** `saved` means that someone had saved notes before the board closed, so no draft was generated. */
   'notes-drafted': { eventId: string; saved?: boolean }
   'role-changed': { role: 'member' | 'organizer' }
   'offer-request': { offerId: string }
@@ -108,7 +113,7 @@ export type MailPayloads = {
   'offer-answered': { offerId: string }
   'offer-email': { offerId: string; messageId: string }
   'subscribe-request': { requestId: string }
-  /** To people on an imported list. An organizer wrote `message`, and said in `source` where the list is from. */
+  /** Sent to people on an imported list. An organizer wrote `message`, and `source` says where the list is from. */
   'subscriber-asked': { requestId: string; source: string; message: string }
   'guest-asked': { requestId: string; source: string; message: string }
   test: { personId: string }
@@ -119,7 +124,10 @@ export type MailKind = keyof MailPayloads
 /** An email of one of these kinds, without its recipient. */
 export type MailPart<Kinds extends MailKind = MailKind> = { [K in Kinds]: { kind: K; payload: MailPayloads[K] } }[Kinds]
 
-/** Emails to people whose data was deleted. Their delivery records are deleted as soon as delivery succeeded or failed. */
+/**
+ * The kinds of email to people whose data was deleted. Their delivery records are deleted once delivery succeeds or
+ * fails.
+ */
 export const farewells: readonly string[] = ['seat-returned', 'farewell'] satisfies MailKind[]
 
 /** A calendar attachment: iCalendar text and its method (RFC 5546). */
@@ -134,7 +142,9 @@ export type RenderedMail = {
   text: string
   html: string
   calendar?: CalendarPart
-  /** Those of other events. Each needs a file of its own, since an invitation has one UID (RFC 5546, 3.2.2). */
+  /**
+   * Calendar parts for further events. Each needs its own file, because an invitation has one UID (RFC 5546, 3.2.2).
+   */
   moreCalendars?: readonly CalendarPart[]
   pictures?: readonly MailPicture[]
   /** The sender's name, unless MAIL_FROM gives one. */

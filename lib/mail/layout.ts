@@ -32,7 +32,7 @@ export type MailBlock =
   /** A sentence followed by links. */
   | { text: string; links: readonly MailLink[] }
   | { code: string }
-  /** `asksForReply` leaves it out if the community has no contact address. */
+  /** Small print. With `asksForReply`, it is omitted if the community has no contact address. */
   | { small: string; asksForReply?: true }
   /** A small picture, and a link to the same for readers without pictures. */
   | { picture: MailPicture; link: MailLink }
@@ -79,7 +79,7 @@ const button = ({ label, url }: MailLink, { fill, on }: Shades) =>
 const body = 'font-size:16px;line-height:24px;color:#151c2c'
 const small = 'font-size:13px;line-height:20px;color:#5a6276'
 
-/** Rows in a table of their own, as wide as its place. */
+/** Wraps rows in a table that fills its container. */
 const stack = (rows: string) => `<table ${table} width="100%" style="table-layout:fixed">${rows}</table>`
 
 /** A box of rows, with space below it. */
@@ -88,7 +88,10 @@ const box = (name: string, style: string, rows: string, below = 20) =>
 
 const cardWidth = 510
 
-/** Whole, and low enough to leave the button on a phone’s first screen. A narrow one stands in the middle of a gray ground. */
+/**
+ * A row with the uncropped cover, short enough to keep the button on a phone’s first screen. A narrow cover is centered
+ * on gray.
+ */
 function coverRow({ url, alt, width, height }: PictureView): string {
   const shown = Math.ceil(Math.min(cardWidth, width, (288 * width) / height))
   const fills = shown === cardWidth
@@ -111,7 +114,10 @@ function eventCard({ title, facts, tile, cover, canceled }: EventCard, shades: S
   return box('card', 'border:1px solid #d3d9e2;border-radius:14px', rows, 16)
 }
 
-/** The first pale colors of components/ui/tokens.css. They stay in dark mode, as their text does. */
+/**
+ * The colors of sticky notes: the first pale ones in components/ui/tokens.css. They and their text stay the same in
+ * dark mode.
+ */
 const papers = ['#fbe38e', '#bfeed3', '#d2dcfe']
 
 const logoImage = (url: string) =>

@@ -101,8 +101,8 @@ export async function getLocalMailPage(wanted: number): Promise<{ mails: LocalMa
 export type HeldMails = { count: number; reason: string }
 
 /**
- * How many emails are waiting for another attempt, by reason, the most frequent first. A server's own words often have an id
- * for each email, so one of them stands for all.
+ * Counts the emails that are waiting for a retry by their failure, largest group first. Of a server's response only the
+ * reply code counts, because the rest often has an id for each email.
  */
 async function countHeldMails(): Promise<HeldMails[]> {
   return db().$queryRaw<HeldMails[]>`

@@ -1,11 +1,11 @@
 /** A report that an email was not delivered after a mail server had accepted it. */
 export type Bounce = {
-  /** RFC 3463, such as "5.1.1". Empty if the report has none. */
+  /** The status code (RFC 3463), such as "5.1.1". Empty if the report has none. */
   status: string
   reason: string
 }
 
-/** In characters. A report about one recipient has a few hundred. */
+/** How many characters of a report are read. A report about one recipient has a few hundred. */
 const longestReport = 16_384
 
 /** The fields of a report's block, by name. */
@@ -18,7 +18,7 @@ function fieldsOf(block: string): Map<string, string> {
   )
 }
 
-/** The status codes of failures in a text, without the parts of IP addresses that look like them. */
+/** Finds the failure status codes in a text, such as 5.1.1. Skips parts of IP addresses that look like them. */
 const statusesIn = (text: string) => text.match(/(?<![\d.])[45]\.[0-7]\.\d{1,3}(?!\.?\d)/g) ?? []
 
 /** Reads the part `message/delivery-status` of a report (RFC 3464). Null if the email was delivered, or can still be. */
@@ -46,10 +46,15 @@ export function cleanResponse(response: string): string {
     .toWellFormed()
 }
 
-/** No such mailbox, no such domain, moved away, and a domain that takes no email (RFC 3463, RFC 7505). */
+/**
+ * The statuses of a dead address: unknown mailbox, unknown domain, moved, or a domain without email (RFC 3463, RFC
+ * 7505).
+ */
 const deadStatus = /^5\.1\.(?:1|2|6|10)$/
 
-/** Temporary failures, a bad sender, a full mailbox, the size or content of the email, and policy. */
+/**
+ * Statuses that rule out a dead address: temporary failures, a bad sender, a full mailbox, size or content, and policy.
+ */
 const otherStatus = /^(?:4\.|5\.(?:1\.[78]$|2\.[23]$|3\.4$|[67]\.))/
 
 const deadWords = [
@@ -59,11 +64,14 @@ const deadWords = [
   /\b(?:no mailbox here|user doesn't have an? \S{1,30} account)\b/i,
 ]
 
-/** Servers also use the codes and words of a dead address for a sender that they refuse. */
+/**
+ * Words that rule out a dead address. Servers use the codes and phrases of a dead address also when they refuse the
+ * sender.
+ */
 const otherWords =
   /\b(?:sender|mail from|from address|return[ -]path|spf|dkim|dmarc|spam|b(?:lo|la)ck ?list|blocked|reputation|relay(?:ing| access)|authenticat|quota|rate\b|throttl|too (?:many|large|big))/i
 
-/** Whether the address is known not to exist, so that we should stop sending to it. In doubt, it is not. */
+/** Whether a bounce shows that the address doesn't exist, so that we should stop sending to it. False if in doubt. */
 export function isDeadAddress({ status, reason }: Bounce): boolean {
   const said = cleanResponse(reason)
   // Many servers report just 5.0.0, and quote the real code.
@@ -72,10 +80,13 @@ export function isDeadAddress({ status, reason }: Bounce): boolean {
   return statuses.some((one) => deadStatus.test(one)) || deadWords.some((words) => words.test(said))
 }
 
-/** How Outlook.com and Microsoft 365 report a dead address, and now and then a fault of their own. */
+/**
+ * The responses of Outlook.com and Microsoft 365 for a dead address. They sometimes send the same for faults of their
+ * own.
+ */
 const probablyDead = /\b5\.5\.0 .{0,40}mailbox unavailable|\b5\.4\.1 .{0,40}recipient address rejected: access denied/i
 
-/** Whether a bounce means that the address is dead, if it happens again. */
+/** Whether a server's response is ambiguous, and only means a dead address if it is repeated. */
 export function isProbablyDead(reason: string): boolean {
   return probablyDead.test(reason)
 }
@@ -83,8 +94,8 @@ export function isProbablyDead(reason: string): boolean {
 export type FailedDelivery = { failedAt: Date; errorResponse: string }
 
 /**
- * Whether an address is dead by the emails that failed since the last one that arrived. Their bounces must be a day apart,
- * since one outage can return several emails.
+ * Whether the failures since the last delivered email show that an address is dead. That takes two ambiguous bounces at
+ * least a day apart, because one outage can bounce several emails.
  */
 export function keepsBouncing(failed: readonly FailedDelivery[]): boolean {
   const times = failed
@@ -94,8 +105,8 @@ export function keepsBouncing(failed: readonly FailedDelivery[]): boolean {
 }
 
 /**
- * The ids of emails that a report could be about, from the Message-IDs in it: ours, or those that a provider put in their
- * place. Short ones are left out, since they could be guessed.
+ * Finds the candidate ids of a bounced email in a report's Message-IDs, which are ours or a provider's replacements.
+ * Skips short ids, which could be guessed.
  */
 export function bouncedMailIds(text: string): string[] {
   const found = text.matchAll(/<([\w-]{20,100})@[^\s<>]+>/g)

@@ -41,7 +41,7 @@ export type MailFailure = {
 
 const certificate = /CERT|SELF_SIGNED|ALTNAME|LEAF_SIGNATURE/
 const noLogin = /authentication (?:is )?(?:required|needed)|not authenticated|must (?:authenticate|log ?in)/i
-/** Microsoft 365, with 5.7.30 or 5.7.139. Both codes have other meanings too. */
+/** Microsoft 365's response when password sign-in is off. Its codes, 5.7.30 and 5.7.139, have other meanings too. */
 const noPasswords = /basic authentication is (?:not supported|disabled)/i
 const quota = /quota|limit(?:s|ed)?\b|\brate\b|throttl|too many (?:e-?mails|mails|messages|requests)/i
 const fullMailbox = /mailbox (?:is )?(?:full|over ?quota|quota|size)/i
@@ -63,7 +63,8 @@ export function causeOf(error: DeliveryError): DeliveryCause {
   if (code === 'EAUTH') return responseCode < 500 ? 'busy' : 'password'
   if (responseCode === 530 || noLogin.test(response)) return 'login'
   const permanent = responseCode >= 500
-  // Later in the dialog, such words can be about the sender: Microsoft 365 reports our own full mailbox there.
+  // Only blame the recipient at RCPT TO. Later, the same words can be about the sender: Microsoft 365 reports our own
+  // full mailbox then.
   if (command === 'RCPT TO') {
     if (permanent && isDeadAddress({ status: '', reason: response })) return 'dead-address'
     const isFull = detail === '2.2' || fullMailbox.test(response)
@@ -76,7 +77,10 @@ export function causeOf(error: DeliveryError): DeliveryCause {
   return command === 'MAIL FROM' || aboutSender.test(response) ? 'sender' : 'unknown'
 }
 
-/** Whether another attempt is useless. A refusal that we don't recognize may be a limit or a wrong setting, so it is not. */
+/**
+ * Whether a failure is permanent, so that a retry is useless. An unknown refusal isn't, since it may be a limit or a
+ * wrong setting.
+ */
 export function isFinal(error: DeliveryError): boolean {
   return (error.responseCode ?? 0) >= 500 && ['dead-address', 'recipient', 'message'].includes(causeOf(error))
 }
@@ -87,7 +91,7 @@ export function isServerWideFailure(cause: DeliveryCause | null, command: string
   return cause !== null && !['dead-address', 'recipient', 'message', 'unknown'].includes(cause)
 }
 
-/** What the operator should do. Null if the server’s response has to explain it. */
+/** What the operator should do about each cause. Null if only the server’s response can explain the failure. */
 export const adviceFor: Readonly<Record<DeliveryCause, string | null>> = {
   'dead-address': null,
   recipient: null,

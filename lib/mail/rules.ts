@@ -1,7 +1,9 @@
 import { fail, ok, type Result } from '../result.ts'
 import type { MailKind } from './kinds.ts'
 
-/** Emails whose links sign someone in or confirm something. They are never sent again; people request new ones. */
+/**
+ * The kinds of email whose links sign someone in or confirm an address. They are never resent; people request new ones.
+ */
 export const signsIn: readonly string[] = ['sign-in', 'address-from', 'address-to'] satisfies MailKind[]
 
 /** Whether organizers can send this kind of email again. */
@@ -11,7 +13,7 @@ export function maySendAgain(kind: string): boolean {
 
 type MailState = { kind: string; sentAt: Date | null; droppedAt: Date | null; failedAt: Date | null }
 
-/** Whether an email can be sent again. `waiting`: it is already queued. */
+/** Checks whether an email can be resent. Returns `waiting` if it is already queued. */
 export function judgeAgain(mail: MailState): Result<'again' | 'waiting'> {
   if (!maySendAgain(mail.kind))
     return fail('conflict', 'never-again', 'We don’t resend sign-in emails. People can ask for a new one.')
@@ -23,7 +25,7 @@ export function judgeAgain(mail: MailState): Result<'again' | 'waiting'> {
 /** The delivery status. `dropped` emails were out of date or past a limit. */
 export type MailFate = 'waiting' | 'retrying' | 'sent' | 'failed' | 'dropped'
 
-/** The delivery status of an email. */
+/** Derives an email's delivery status from its timestamps and its last error. */
 export function fateOf(mail: MailState & { lastError: string | null }): MailFate {
   if (mail.sentAt) return 'sent'
   if (mail.failedAt) return 'failed'

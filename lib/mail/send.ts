@@ -25,7 +25,8 @@ import { sendMessage, serverFor } from './transport.ts'
  * failure throws, so that the job is retried. After the last attempt, the email appears in the organizers’ list.
  */
 export async function sendQueuedMail(templates: MailTemplates, mailId: string, { last }: Attempt): Promise<void> {
-  // Written before sending: if the database is read-only, the email is not sent. Otherwise each retry would send it again.
+  // Record the attempt first, so that nothing is sent while the database is read-only. Otherwise each retry would send
+  // it again.
   const mail = await beginTry(mailId)
   if (!mail) return
   if (mail.recipient.endsWith(`@${sampleGuestDomain}`)) return endMail(mail, { dropped: true })
@@ -47,18 +48,20 @@ export async function sendQueuedMail(templates: MailTemplates, mailId: string, {
     if (final) await endMail(mail, { failure, final })
     else await markMail(mailId, { failure, final })
     log().warn({ mailId, kind: mail.kind, final, code: (error as { code?: string }).code }, 'a mail was not accepted')
-    // Anyone can type an address into a form, which must have no effect (rule 4).
+    // Don't suppress after an email that was requested in a form. Anyone can type any address there, which must have no
+    // effect (rule 4).
     if (failure.errorCause === 'dead-address' && !isAskedFor(mail.kind))
       await transaction((tx) => suppressRecipient(tx, mailId, failure.lastError))
     if (final) return
     throw new Error(`mail ${mailId} was not accepted`)
   }
-  // The email is sent. Waits for a database that restarts, since without this record it would be sent again.
+  // The email is sent. Retry the write if the database is restarting, because without this record it would be sent
+  // again.
   await retryDuringOutage(() => endMail(mail, { sent: true, response: response && cleanResponse(response) }))
   if (mail.kind === 'test') await retryWaitingMails()
 }
 
-/** Tries the emails at once that wait for another attempt, because their cause may be fixed. Never rejects. */
+/** Retries all waiting emails now, because the cause of their failure may be fixed. Never rejects. */
 export async function retryWaitingMails(): Promise<void> {
   await retryJobsNow(db(), 'send-mail').catch((err: unknown) =>
     log().warn({ err }, 'could not retry the waiting emails'),
@@ -71,7 +74,7 @@ async function awaitTurn(): Promise<void> {
   if (mailUrl && mailRate > 0) await wait(await reserveTurn(mailRate))
 }
 
-/** Records the final status. Emails to people whose data was deleted lose their record instead. */
+/** Records an email's final status. If the recipient's data was deleted, deletes the email's record instead. */
 function endMail({ id, kind }: { id: string; kind: string }, end: Parameters<typeof markMail>[1]): Promise<void> {
   return farewells.includes(kind) ? deleteMail(id) : markMail(id, end)
 }

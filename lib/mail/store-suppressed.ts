@@ -4,7 +4,9 @@ import type { FailedDelivery } from './rules-bounce.ts'
 import type { MailFailure } from './rules-delivery.ts'
 import { noFailure } from './store.ts'
 
-/** The kinds that someone has just asked for. They are sent to suppressed addresses too: the mailbox may work again. */
+/**
+ * The kinds of email that a person requests. They also go to suppressed addresses, because the mailbox may work again.
+ */
 const askedFor = [
   'sign-in',
   'rsvp-request',
@@ -22,7 +24,10 @@ export function isAskedFor(kind: string): boolean {
   return askedFor.includes(kind)
 }
 
-/** Stops emails to the recipient of an email, and pauses their subscription. Not if their data was deleted. Idempotent. */
+/**
+ * Stops all email to an email's recipient, and pauses their subscription. Does nothing if their data was deleted.
+ * Idempotent.
+ */
 export async function suppressRecipient(tx: Tx, mailId: string, reason: string): Promise<void> {
   const email = (await tx.outgoingMail.findUnique({ where: { id: mailId } }))?.recipient
   if (!email) return
@@ -32,8 +37,8 @@ export async function suppressRecipient(tx: Tx, mailId: string, reason: string):
 }
 
 /**
- * Allows emails to an address again, and resumes its paused subscription. One that the person ended is not `undeliverable`.
- * Returns whether anything changed.
+ * Unblocks an address, and resumes its subscription if a bounce had paused it. A subscription that the person ended
+ * stays ended. Returns whether anything changed.
  */
 export async function unsuppress(tx: Tx, email: string): Promise<boolean> {
   const allowed = await tx.suppressedAddress.deleteMany({ where: { email } })
@@ -54,8 +59,8 @@ export async function listSuppressed(): Promise<Suppressed[]> {
 }
 
 /**
- * The email that has one of these ids; null if there is none. Amazon SES replaces our Message-ID with the id that its SMTP
- * response names.
+ * Finds the email that has one of these ids, or null. Also searches the stored SMTP responses, because Amazon SES
+ * replaces our Message-ID with the id in its response.
  */
 export async function findBounced(tx: Tx, ids: readonly string[]): Promise<string | null> {
   if (ids.length === 0) return null
@@ -63,11 +68,11 @@ export async function findBounced(tx: Tx, ids: readonly string[]): Promise<strin
   if (own) return own.id
   const rows = await tx.$queryRaw<{ id: string }[]>`
     SELECT "id" FROM "OutgoingMail" WHERE string_to_array(lower("response"), ' ') && ${ids}::text[] LIMIT 2`
-  // A word that several responses have is no id.
+  // A word that occurs in several responses is not an id.
   return rows.length === 1 ? (rows[0]?.id ?? null) : null
 }
 
-/** Puts an email on the list of failed ones. */
+/** Marks an email that was sent as failed, after a bounce. */
 export async function markBounced(tx: Tx, id: string, failure: MailFailure): Promise<void> {
   await tx.outgoingMail.updateMany({
     where: { id },
@@ -75,7 +80,7 @@ export async function markBounced(tx: Tx, id: string, failure: MailFailure): Pro
   })
 }
 
-/** The failed emails to the recipient of an email, since the last one that was sent and did not come back. */
+/** The failed emails to the same recipient as this email, since the last one that was delivered. */
 export async function listFailedInARow(tx: Tx, mailId: string): Promise<FailedDelivery[]> {
   return tx.$queryRaw`
     WITH theirs AS (

@@ -2,8 +2,8 @@ import type { Tx } from '../db/client.ts'
 import type { MailKind, MailPart, MailPayloads } from './kinds.ts'
 
 /**
- * The emails of these kinds about an RSVP since the last one that was sent, oldest first. A newer email replaces those that were
- * not sent yet, so it has to report their news too.
+ * The unsent emails of these kinds about an RSVP, since the last sent one, oldest first. A newer email replaces them,
+ * so it must include their changes too.
  */
 export async function readUnheard(
   tx: Tx,

@@ -17,7 +17,7 @@ export async function findMail(id: string): Promise<OutgoingMail | null> {
   return db().outgoingMail.findUnique({ where: { id } })
 }
 
-/** An email to send, and why we stopped emails to its address; null if we did not. */
+/** An email to send. `suppressed` is the reason why its address is blocked, or null. */
 export type Begun = Pick<OutgoingMail, 'id' | 'kind' | 'recipient' | 'payload'> & { suppressed: string | null }
 
 /**
@@ -39,12 +39,12 @@ export async function lockMail(tx: Tx, id: string): Promise<OutgoingMail | null>
   return tx.outgoingMail.findUnique({ where: { id } })
 }
 
-/** Makes a failed email wait for delivery again. */
+/** Clears an email's failure, so that it counts as waiting again. */
 export async function reopenMail(tx: Tx, id: string): Promise<void> {
   await tx.outgoingMail.update({ where: { id }, data: { ...noFailure, failedAt: null } })
 }
 
-/** Failed emails that can be sent again, except those to addresses that don't work. */
+/** The SQL condition for failed emails that can be resent. Excludes sign-in emails and suppressed addresses. */
 const resendable = () => Prisma.sql`
   "failedAt" IS NOT NULL AND "droppedAt" IS NULL AND "kind" <> ALL(${signsIn}::text[])
   AND "recipient" NOT IN (SELECT "email" FROM "SuppressedAddress")`
@@ -56,7 +56,7 @@ export async function countResendable(): Promise<number> {
   return rows[0]?.count ?? 0
 }
 
-/** Makes the failed emails wait for delivery again. Returns their ids, oldest first. */
+/** Clears the failure of all emails that can be resent. Returns their ids, oldest first. */
 export async function reopenFailedMails(tx: Tx): Promise<string[]> {
   const rows = await tx.$queryRaw<{ id: string }[]>`
     WITH reopened AS (
@@ -155,16 +155,19 @@ export async function listLocalMail({ to, skip = 0, take }: { to?: string | unde
   }))
 }
 
-/** More than ever wait at once. A turn further away is from a clock that was wrong, and does not count. */
+/**
+ * More emails than ever wait for a send slot at once. A slot further ahead than that was set by a wrong clock, and is
+ * ignored.
+ */
 const mostWaiting = 200
 
 /**
- * Reserves the next moment at which an email may go out. All processes of the site share the row, so that they keep to the
- * rate together. Returns how long to wait, in ms.
+ * Reserves the next time slot for sending an email, and returns how many ms to wait. All processes of the site share
+ * one row, so that together they stay within the rate.
  */
 export async function reserveTurn(perSecond: number): Promise<number> {
   const gap = Math.ceil(1_000 / perSecond)
-  // Reads the clock again at the end, because it may have waited for the row.
+  // The statement reads the clock again at the end, because it may have waited for the row lock.
   const rows = await db().$queryRaw<{ wait: number }[]>`
     WITH clock AS (SELECT (extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
     INSERT INTO "RateLimit" AS l ("key", "points", "expire") SELECT 'mail-pace', 0, now + ${gap} FROM clock

@@ -10,7 +10,10 @@ const shared = globalThis as { __quorumMail?: Transporter; __quorumBroadcast?: T
 /** Timeouts in ms, so that a mail server without a response delays only one job. */
 const patience = { connectionTimeout: 10_000, greetingTimeout: 10_000, socketTimeout: 30_000 }
 
-/** Emails share connections, since a new one costs more than the email itself. Microsoft 365 allows three. */
+/**
+ * Connection pooling, because opening a connection costs more than sending an email. Microsoft 365 allows three
+ * connections.
+ */
 const reuse = { pool: true as const, maxConnections: 3, idleTimeout: 5_000 }
 
 /**
@@ -41,7 +44,7 @@ const smtp = (url: string, pool: Pool) => {
   return shared[pool]
 }
 
-/** Closes idle connections to the mail servers. Running deliveries still end. */
+/** Closes the idle connections to the mail servers. Deliveries in progress still finish. */
 export function closeTransport(): void {
   for (const pool of ['__quorumMail', '__quorumBroadcast'] as const) {
     shared[pool]?.close()
@@ -49,7 +52,7 @@ export function closeTransport(): void {
   }
 }
 
-/** The Message-ID: the id of the email's row at our host, so that a repeat has the same one. */
+/** Builds the Message-ID from the email's row id and our host, so that a resent email has the same one. */
 export function messageId(mailId: string): string {
   return `<${mailId}@${new URL(env().siteUrl).hostname}>`
 }
@@ -100,7 +103,7 @@ export async function sendMessage(mailId: string, to: string, mail: RenderedMail
     text: mail.text,
     html: mail.html,
     headers: Object.fromEntries(
-      // Not folded, whatever their length: some relays fold headers again, which breaks the DKIM signature.
+      // Never fold these headers, however long they are. Some relays fold them again, which breaks the DKIM signature.
       Object.entries(headers).map(([name, value]) => [name, { prepared: true, value }]),
     ),
     attachments: [

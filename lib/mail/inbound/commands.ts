@@ -5,7 +5,7 @@ import type { BouncedMail } from './rules.ts'
 import type { Posted } from './rules-providers.ts'
 import { saveInboundHook } from './store.ts'
 
-/** Records that something was posted to the inbound hook, for Organize. */
+/** Records when the mail provider last posted to the inbound hook, which Organize shows. */
 export async function notePosted(tx: Tx, posted: Posted): Promise<void> {
   const now = await clockTimestamp(tx)
   if (posted.kind === 'refused') await saveInboundHook(tx, { refusedAt: now, refusal: posted.refusal })
@@ -13,8 +13,8 @@ export async function notePosted(tx: Tx, posted: Posted): Promise<void> {
 }
 
 /**
- * Marks an email as failed, and stops emails to its recipient if the address is dead. Anyone can send us a report, so it has to
- * name an email of ours. Returns whether it does.
+ * Marks a bounced email as failed, and suppresses its recipient if the address is dead. Anyone can send us a bounce, so
+ * it only counts if it has the id of one of our emails. Returns whether it does.
  */
 export async function takeBounce(tx: Tx, bounce: BouncedMail): Promise<boolean> {
   const mailId = await findBounced(tx, bounce.ids)

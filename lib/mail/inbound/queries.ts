@@ -3,12 +3,12 @@ import { env } from '../../env.ts'
 import { findInboundHook } from './store.ts'
 import { type InboundStatus, refusalAdvice } from './view.ts'
 
-/** Whether replies from calendars reach the site. The secret alone does not show that: an email must have come in. */
+/** Whether calendar replies reach the site. Setting the secret isn't enough: at least one email must have come in. */
 export async function takesReplies(): Promise<boolean> {
   return env().mailInboundSecret !== null && Boolean((await findInboundHook())?.emailAt)
 }
 
-/** What the inbound hook last received. Null for all but organizers. */
+/** What the inbound hook last received. Null unless the actor is an organizer. */
 export async function getInboundStatus(actor: Actor): Promise<InboundStatus | null> {
   if (!isOrganizer(actor)) return null
   const { emailAt = null, reportAt = null, refusedAt, refusal } = (await findInboundHook()) ?? {}

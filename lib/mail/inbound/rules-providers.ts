@@ -3,7 +3,10 @@ import { bouncedMailIds } from '../rules-bounce.ts'
 import { type BouncedMail, type InboundEmail, isEmail, type Part, readEmail } from './rules.ts'
 import type { InboundRefusal } from './view.ts'
 
-/** What a mail provider posted: an email, its own report on emails of ours, or something that we can't use. */
+/**
+ * What a mail provider posted: an incoming email, a delivery report on emails that we sent, or something that we can't
+ * use.
+ */
 export type Posted =
   | ({ kind: 'email' } & InboundEmail)
   | { kind: 'report'; bounces: BouncedMail[] }
@@ -14,8 +17,8 @@ const incomplete: Posted = { kind: 'refused', refusal: 'incomplete' }
 const report = (bounces: BouncedMail[]): Posted => ({ kind: 'report', bounces })
 
 /**
- * Reads the body of a request to the inbound hook. Goes by its content, since the type is often wrong: curl calls a raw message
- * a form, and Amazon SNS calls JSON text.
+ * Parses the body of a request to the inbound hook. Detects the format from the content, because Content-Type is often
+ * wrong: curl labels a raw message as a form, and Amazon SNS labels JSON as text.
  */
 export async function unwrap(body: string, contentType: string): Promise<Posted> {
   if (/^\s*[[{]/.test(body)) return fromJson(parseJson(body))
@@ -32,7 +35,10 @@ const headerPairs = z.array(z.tuple([z.string(), z.unknown()])).catch([])
 const headerOf = (pairs: z.infer<typeof headerPairs>) =>
   pairs.flatMap(([name, value]) => (typeof value === 'string' ? `${name}: ${value}\n` : [])).join('')
 
-/** Mailgun and SendGrid: the raw message in a field, or else its header in a field and its parts as files. */
+/**
+ * Reads a form from Mailgun or SendGrid. It has either the raw message in a field, or the headers in a field and the
+ * parts as files.
+ */
 async function fromForm(form: FormData): Promise<Posted> {
   const field = (name: string) => new Blob([form.get(name) ?? '']).text()
   const raw = (await field('body-mime')) || (await field('email'))
@@ -52,7 +58,7 @@ async function fromJson(json: unknown): Promise<Posted> {
   return unreadable
 }
 
-/** A reader for JSON of one shape. It returns null for all others. */
+/** Makes a parser for one provider's JSON. The parser returns null if the JSON doesn't match `shape`. */
 function reader<T>(shape: z.ZodType<T>, read: (json: T) => Posted | Promise<Posted>) {
   return async (json: unknown): Promise<Posted | null> => {
     const parsed = shape.safeParse(json)
@@ -60,10 +66,10 @@ function reader<T>(shape: z.ZodType<T>, read: (json: T) => Posted | Promise<Post
   }
 }
 
-/** Providers leave out empty fields, or send null. */
+/** A string that defaults to empty, because providers omit empty fields or send null. */
 const text = z.string().catch('')
 
-/** The ids in Message-IDs, which providers write with or without angle brackets and domain. */
+/** Extracts our email ids from Message-IDs, which providers write with or without angle brackets and domain. */
 const idsIn = (...messageIds: string[]) => bouncedMailIds(messageIds.map((id) => `<${id}@provider>`).join(''))
 
 const fromPostmark = reader(
@@ -86,7 +92,7 @@ const fromPostmark = reader(
   },
 )
 
-/** Postmark also calls these bounces, though the email has arrived or still can. */
+/** The types that Postmark reports as bounces although the email has arrived or still can. */
 const notFailed = ['Transient', 'AutoResponder', 'AddressChange', 'ChallengeVerification', 'Subscribe', 'Unsubscribe']
 
 const postmarkReport = reader(
@@ -135,7 +141,7 @@ const fromSes = reader(
   }),
   ({ notificationType, content, mail, bounce }) => {
     const ids = idsIn(mail?.messageId ?? '')
-    // Out-of-office replies are bounces without a status.
+    // SES reports out-of-office replies as bounces without a status, so skip those.
     const failed = bounce?.bouncedRecipients.filter(({ status, diagnosticCode }) => status || diagnosticCode) ?? []
     if (notificationType !== 'Received')
       return report(failed.map(({ status, diagnosticCode }) => ({ status, reason: diagnosticCode, ids })))
@@ -151,7 +157,7 @@ const fromSns = reader(
       : ((await fromSes(parseJson(Message))) ?? unreadable),
 )
 
-/** Resend hands out the message only through its API. */
+/** Resend's webhook doesn't include the message, which is only available through its API. */
 const fromResend = reader(z.object({ type: z.literal('email.received') }), () => incomplete)
 
 function parseJson(json: string): unknown {

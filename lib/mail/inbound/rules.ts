@@ -1,10 +1,10 @@
 import PostalMime from 'postal-mime'
 import { type Bounce, bouncedMailIds, readBounce } from '../rules-bounce.ts'
 
-/** A bounce, with the ids that its email could have. */
+/** A bounce, with the candidate ids of the email that it is about. */
 export type BouncedMail = Bounce & { ids: string[] }
 
-/** What we read in an email that came in. */
+/** The parts of an incoming email that we use. */
 export type InboundEmail = {
   /** Null if there is no sender, or if the provider found it forged (RFC 8601). */
   from: string | null
@@ -15,10 +15,10 @@ export type InboundEmail = {
 /** A part of an email, with its media type. */
 export type Part = { type: string; text: string }
 
-/** In characters. What we look for is at the start of an email, before its attachments. */
+/** How many characters of an email are parsed. What we need is at its start, before the attachments. */
 const longestEmail = 2 * 1024 * 1024
 
-/** Parsing costs time for each line, however short. */
+/** How many lines of an email are parsed. Each line takes time, however short it is. */
 const mostLines = 30_000
 
 const limits = {
@@ -36,8 +36,8 @@ export function isEmail(text: string): boolean {
 }
 
 /**
- * Reads a raw message (RFC 5322). Anyone can send one, so one that is past our limits counts as empty.
- * @param detached - parts that a provider has taken out of it
+ * Parses a raw message (RFC 5322). Anyone can send one, so a message that exceeds the parser's limits counts as empty.
+ * @param detached - parts that the mail provider sent separately
  */
 export async function readEmail(raw: string, detached: readonly Part[] = []): Promise<InboundEmail> {
   const start = raw.slice(0, longestEmail).split('\n', mostLines).join('\n')

@@ -13,6 +13,6 @@ export type InboundStatus = {
   on: boolean
   emailAt: Date | null
   reportAt: Date | null
-  /** `latest` if nothing readable has come in since. */
+  /** The last rejected request. `latest` is true if nothing readable has come in since. */
   refused: { at: Date; advice: string; latest: boolean } | null
 }
