@@ -12,12 +12,15 @@ import { canEmailOrganizers, findProblems } from './rules.ts'
 import { markTold, saveProblems } from './store.ts'
 
 const minute = 60_000
-/** In ms: how long a problem has to last for an email. */
+/** How long a problem must last before the organizers get an email, in ms. */
 const lastingMs = 5 * minute
 /** In ms: a problem is over once no server has seen it for this long. Each server sees only its own disk. */
 const recoveryMs = 15 * minute
 
-/** Runs the checks, and emails the organizers once about each lasting problem. Waits with that while email doesn't work. */
+/**
+ * Runs the health checks, and emails the organizers once about each lasting problem. Postpones that while email is
+ * down.
+ */
 export async function alertOrganizers(now: Date): Promise<void> {
   const { facts } = await takeReadings(ampleTime, now)
   if (facts.database !== 'up') return
@@ -36,7 +39,7 @@ export async function alertOrganizers(now: Date): Promise<void> {
   })
 }
 
-/** Tells an organizer of a problem, unless it is over. */
+/** The email that tells an organizer about a problem. It is dropped if the problem is over. */
 export const alertMails: Pick<MailTemplates, 'site-problem'> = {
   'site-problem': async ({ check }) => {
     const problem = await db().siteProblem.findUnique({ where: { name: check } })

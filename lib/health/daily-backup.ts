@@ -8,13 +8,16 @@ import { lowSpace } from './rules.ts'
 import { claimBackup, releaseBackup } from './store.ts'
 
 const minute = 60_000
-/** In ms: after this, another worker takes over the backup of one that was killed. */
+/**
+ * How long a worker's claim on the backup lasts, in ms. If it was killed, another worker takes over after this time.
+ */
 const claimMs = 60 * minute
 const retryMs = 5 * minute
 
 /**
- * Makes the daily backup if it is due and the data folder lasts. A failure is recorded for the checks, and tried again.
- * @param signal - stops it without a trace, so that the next worker makes it
+ * Makes the daily backup if it is due and the data folder is persistent. A failure is recorded for the health checks
+ * and retried.
+ * @param signal - aborts the backup without recording a failure, so that the next worker makes it
  */
 export async function backUpIfDue(now: Date, signal: AbortSignal): Promise<void> {
   const { data, backups, directUrl } = env()
@@ -25,7 +28,7 @@ export async function backUpIfDue(now: Date, signal: AbortSignal): Promise<void>
   try {
     const folder = backupsIn(data.folder)
     const disk = (await measureDisk(folder)) ?? (await measureDisk(data.folder))
-    // Less than the mark for low space, so that a disk with a warning still gets its backup.
+    // Reserve only half of the low-disk threshold, so that backups continue after the warning.
     const spare = lowSpace(disk?.total ?? 0) / 2
     const { file, bytes } = await saveDailyBackup(folder, directUrl, { spare, signal })
     log().info({ file, bytes }, 'made the daily backup')

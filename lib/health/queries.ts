@@ -18,20 +18,21 @@ export type Health = {
   worker: 'up' | 'down' | 'unknown'
   queue: { waiting: number; failed: number; oldest: number } | null
   problems: Problem[]
-  /** On the disk of this server's data folder. */
+  /** The free space on the disk of this server's data folder. */
   freeBytes: number | null
   lastBackupAt: string | null
 }
 
 /**
- * In seconds. A worker polls every two seconds; if a job has waited this long and none was taken, no worker is active.
+ * A worker polls every two seconds. If a job has waited this many seconds and none was started, the worker counts as
+ * down.
  */
 const idle = 60
 
-/** In ms, where no load balancer waits for the answer. */
+/** The timeout in ms for health checks that no load balancer is waiting for. */
 export const ampleTime = 10_000
 
-/** What the checks need, and the rows that `Health` also shows. */
+/** The input of the health checks, and the queue and backup rows that `Health` also reports. */
 type Readings = { facts: Facts; queue: QueueRow | undefined; backup: BackupFacts | null }
 
 /** Reads the state of the database, disk, queue and backups, without retries. A database slower than `patienceMs` counts as down. */
@@ -75,12 +76,12 @@ export async function readHealth(patienceMs = 2_000, now = new Date()): Promise<
   }
 }
 
-/** What is wrong with the site. For organizers. */
+/** The failed health checks. Empty unless the actor is an organizer. */
 export async function getProblems(actor: Actor): Promise<Problem[]> {
   return isOrganizer(actor) ? (await readHealth(ampleTime)).problems : []
 }
 
-/** Whether the site makes a backup each day, and when the last good one was made. Only organizers get the time. */
+/** Whether the site makes daily backups, and when the last successful one was made. Only organizers get the time. */
 export type BackupStatus = { daily: boolean; madeAt: Date | null }
 
 /** The status of backups, for the privacy page and the settings. */

@@ -1,7 +1,10 @@
 import { type DeliveryCause, isServerWideFailure, type MailSetting } from '../mail/rules-delivery.ts'
 import { counted } from '../wording.ts'
 
-/** The checks, the most pressing first. Health, metrics, To do and the email to organizers all use this list. */
+/**
+ * The health checks, most urgent first. The health API, the metrics, the To do list and the alert email all use this
+ * list.
+ */
 export const checkNames = ['disk', 'database', 'jobs', 'mail', 'backup'] as const
 export type CheckName = (typeof checkNames)[number]
 
@@ -23,13 +26,13 @@ export type Refusal = {
   lastSentAt: Date | null
 }
 
-/** What is known of backups. `onVolume` is false in a container without one. */
+/** The state of backups. `onVolume` is false in a container without a persistent volume. */
 export type BackupFacts = { madeAt: Date | null; byWorker: boolean; error: string | null; onVolume: boolean }
 
-/** What the checks judge. Null where it does not apply, or could not be read. */
+/** The input of the health checks. A field is null if it does not apply or could not be read. */
 export type Facts = {
   now: Date
-  /** Of this process, in seconds. */
+  /** How long this process has run, in seconds. */
   uptime: number
   disk: { folder: string; free: number; total: number } | null
   /** Whether the database is in the data folder. */
@@ -38,19 +41,19 @@ export type Facts = {
   /** `oldest` is the longest wait of a due job, in seconds. */
   jobs: { worker: 'up' | 'down'; oldest: number } | null
   refusals: readonly Refusal[]
-  /** Null too if the setting is off. */
+  /** Also null if backups are turned off. */
   backup: BackupFacts | null
 }
 
 const minute = 60_000
-/** In ms. Emails and jobs usually take moments, so a wait this long is a fault. */
+/** How long an email or job may wait before that counts as a problem, in ms. They usually take moments. */
 const tooLong = 5 * minute
-/** In ms: a backup this old is overdue, also with a nightly timer. */
+/** The age in ms at which a backup is overdue. It leaves some slack for backups by a nightly timer. */
 const backupAge = 27 * 60 * minute
-/** One or two refused recipients say nothing about the mail server. */
+/** How many refused recipients point to a fault of the mail server. One or two may be bad addresses. */
 const manyRecipients = 3
 
-/** Free bytes below which a disk is low: a tenth of it, and at most 1 GB. */
+/** The number of free bytes below which a disk counts as almost full: a tenth of its size, but at most 1 GB. */
 export function lowSpace(total: number): number {
   return Math.min(1e9, total / 10)
 }
@@ -63,7 +66,7 @@ export function findProblems(facts: Facts): Problem[] {
   })
 }
 
-/** Whether it is true to say that the site makes a backup each day. A worker apart may have the volume that this server lacks. */
+/** Whether daily backups work. They also count if a separate worker makes them on a volume that this server lacks. */
 export function backsUpDaily(facts: Pick<Facts, 'now' | 'uptime' | 'backup'>): boolean {
   return facts.backup !== null && (facts.backup.onVolume || facts.backup.byWorker) && checkBackup(facts) === null
 }

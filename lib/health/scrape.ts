@@ -16,7 +16,7 @@ export function hasMetricsToken(header: string | null): boolean {
 /** All metrics in Prometheus's text format. */
 export async function scrape(): Promise<{ text: string; contentType: string }> {
   const all = meters()
-  // First, so that our own queries are not counted.
+  // Measure the pools first, so that the queries below are not counted.
   measurePools(all)
   all.streams.set(openStreams())
   await measureSite(all)
@@ -31,7 +31,10 @@ function measurePools({ pool: connections, poolWaiting }: Meters): void {
   }
 }
 
-/** Jobs and emails are read from the database, because their worker may be another process. Without it, they are left out. */
+/**
+ * Reads jobs and emails from the database, because the worker may be another process. Omits them while the database is
+ * down.
+ */
 async function measureSite(all: Meters): Promise<void> {
   const { database, writes, problems, freeBytes, lastBackup, worker, jobs, oldestJob, emails } = all
   const health = await readHealth()

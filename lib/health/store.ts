@@ -4,7 +4,10 @@ import { attemptedMailIdsSql, queueStatsSql } from '../db/queue-tables.ts'
 import { livenessSpace } from '../jobs/liveness.ts'
 import type { Problem, Refusal } from './rules.ts'
 
-/** Ages are in seconds. `untaken`: age of the oldest unlocked job; `taken`: time since the latest unfinished job was locked. */
+/**
+ * Statistics of the job queue, with times in seconds. `oldest` and `untaken` are the waits of the oldest due job and
+ * the oldest unlocked one. `taken` is the time since a running job was last locked.
+ */
 export type QueueRow = {
   workers: number
   waiting: number
@@ -14,7 +17,7 @@ export type QueueRow = {
   taken: number | null
 }
 
-/** The live workers and the jobs that are due, in one row. */
+/** Counts the live workers and the due jobs. Returns one row. */
 export function readQueue(): Promise<QueueRow[]> {
   // Every live worker, in any process, holds an advisory lock (lib/jobs/liveness.ts).
   return db().$queryRaw<QueueRow[]>`
@@ -24,8 +27,9 @@ export function readQueue(): Promise<QueueRow[]> {
 }
 
 /**
- * The emails that wait for another attempt, by reason, the most frequent first. Starts from the failed jobs, so that a healthy
- * site reads no emails. A server's own words often have an id for each email, so one of them stands for all.
+ * Groups the emails that are waiting for a retry by their failure, largest group first. Of a server's response only the
+ * reply code counts, because the rest often has an id for each email. Starts from the failed jobs, so that a healthy
+ * site reads no emails.
  */
 export function readRefusals(): Promise<Refusal[]> {
   return db().$queryRaw<Refusal[]>`
@@ -41,14 +45,14 @@ export function readRefusals(): Promise<Refusal[]> {
      ORDER BY count(*) DESC, "reason"`
 }
 
-/** Null before the first attempt at a backup. */
+/** The state of backups. Null before the first attempt. */
 export function readBackupState(): Promise<BackupState | null> {
   return db().backupState.findUnique({ where: { id: 1 } })
 }
 
 /**
- * Claims the backup that is due, until `until`. Of several workers, one gets true.
- * @param latest - a later due time is from a clock that was wrong, and does not count
+ * Claims the backup for this worker until `until`, if it is due. Returns true for only one of several workers.
+ * @param latest - a due time after this was set by a wrong clock, and is ignored
  */
 export async function claimBackup(now: Date, until: Date, latest: Date): Promise<boolean> {
   const claimed = await db().$executeRaw`
@@ -57,12 +61,15 @@ export async function claimBackup(now: Date, until: Date, latest: Date): Promise
   return claimed === 1
 }
 
-/** Ends the claim that lasts until `until` without a backup. Does nothing if the command has made one since. */
+/**
+ * Releases the claim that lasts until `until`, after a failed or aborted backup. Does nothing if `npm run backup` has
+ * run since.
+ */
 export async function releaseBackup(until: Date, data: { dueAt: Date; error?: string }): Promise<void> {
   await db().backupState.updateMany({ where: { dueAt: until }, data })
 }
 
-/** Records that these problems exist now, and forgets those that no server has seen since `goneSince`. */
+/** Saves the current problems, and deletes those that no server has seen since `goneSince`. */
 export async function saveProblems(tx: Tx, problems: readonly Problem[], now: Date, goneSince: Date): Promise<void> {
   for (const { check, title, advice } of problems)
     await tx.$executeRaw`
@@ -71,7 +78,10 @@ export async function saveProblems(tx: Tx, problems: readonly Problem[], now: Da
   await tx.siteProblem.deleteMany({ where: { seenAt: { lt: goneSince } } })
 }
 
-/** Marks a problem as told if it was found by `foundBy`. True only once for each. */
+/**
+ * Marks a problem as reported to the organizers if it was found no later than `foundBy`. Returns true only the first
+ * time.
+ */
 export async function markTold(tx: Tx, name: string, now: Date, foundBy: Date): Promise<boolean> {
   const where = { name, toldAt: null, foundAt: { lte: foundBy } }
   return (await tx.siteProblem.updateMany({ where, data: { toldAt: now } })).count === 1

@@ -31,7 +31,7 @@ export function startWatch({ hasWorker }: { hasWorker: boolean }): { stop(): Pro
   }
 }
 
-/** Health reports an outage. */
+/** Logs an error, unless it is a database outage, which the health checks already report. */
 function complain(error: unknown): void {
   if (!isOutage(error)) log().error({ err: error }, 'the site could not check itself')
 }
