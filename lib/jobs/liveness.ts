@@ -34,13 +34,13 @@ export class LivenessLocks {
     for (const id of this.#ids) await this.hold(id)
   }
 
-  /** Acquires the lock of an id, in order of the calls. Never rejects. */
+  /** Acquires the lock for a worker id. Calls run in order. Never rejects. */
   hold(id: string): Promise<void> {
     this.#ids.add(id)
     return this.#ask('SELECT pg_advisory_lock_shared($1, hashtext($2))', id)
   }
 
-  /** Releases the locks of ids without jobs. Never rejects. */
+  /** Releases the locks of these worker ids, which must hold no more jobs. Never rejects. */
   async drop(ids: readonly string[]): Promise<void> {
     for (const id of ids) {
       this.#ids.delete(id)

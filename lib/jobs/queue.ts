@@ -21,7 +21,7 @@ export type Tasks = {
   'ask-approval': Record<string, never>
   'extend-series': Record<string, never>
   'remind-guests': Record<string, never>
-  /** `detail` if an RSVP kept its status. Jobs of an earlier version lack it. */
+  /** `detail` is true if an RSVP changed but kept its status. Jobs from earlier versions don't have it. */
   'tell-webhooks': {
     kind: string
     subjectId: string
@@ -48,11 +48,11 @@ const maxTries = 12
 const bulkPriority = 10
 
 /**
- * Enqueues a job in the transaction of the fact that it follows from (rule 3), so that it runs after the commit or not
- * at all.
+ * Enqueues a job in the transaction of the change that causes it (rule 3), so that it runs after the commit or not at
+ * all.
  * @param options.key - replaces a waiting job with the same key
  * @param options.runAt - earliest start
- * @param options.keepsTime - if it replaces a waiting job, at the time of that job
+ * @param options.keepsTime - keeps the start time of the job that it replaces
  */
 export async function enqueueJob<T extends TaskName>(
   tx: Tx,
@@ -88,8 +88,8 @@ export async function enqueueJobs<T extends TaskName>(
 }
 
 /**
- * Makes the jobs of a task due that pause after a failure, and returns how many. The extra attempt doesn't count, so a job never
- * gives up sooner for it. Jobs that are running or scheduled for later stay as they are. Idempotent.
+ * Retries a task's failed jobs now instead of after their backoff, and returns how many. The extra attempt doesn't
+ * count toward the limit. Jobs that are running or scheduled for later are not changed. Idempotent.
  */
 export async function retryJobsNow(tx: Tx, task: TaskName): Promise<number> {
   return makeRetriesDue(tx, task)

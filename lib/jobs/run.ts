@@ -30,15 +30,14 @@ const schedule = [
 ]
 
 /**
- * In ms: how long a stopping run may take to record its last jobs. graphile-worker 0.18.0 never stops if several records failed,
- * because it counts them wrongly; `handBack` unlocks their jobs then.
+ * How long a stopping run may take to record its last jobs, in ms. graphile-worker 0.18.0 never stops if several of
+ * those writes failed, because it miscounts them. `handBack` then unlocks their jobs.
  */
 const recordMs = 3_000
 
 /**
- * Starts graphile-worker on these connections.
- * `completeJobBatchDelay: 0`: otherwise version 0.18.0 does not record the last job of a graceful stop, which then runs
- * again.
+ * Starts graphile-worker on this pool. Without `completeJobBatchDelay: 0`, version 0.18.0 does not record the last job
+ * of a graceful stop, so that job would run again.
  */
 export async function startRun(pool: pg.Pool, locks: LivenessLocks, taskList: TaskList): Promise<Run> {
   const events: WorkerEvents = new EventEmitter()
@@ -54,8 +53,8 @@ export async function startRun(pool: pg.Pool, locks: LivenessLocks, taskList: Ta
   events.on('pool:gracefulShutdown:complete', () => beIdle())
   events.on('pool:gracefulShutdown:error', () => beIdle())
   const { promise: broken, resolve: breakOff } = Promise.withResolvers<void>()
-  // After a failed write the run takes no more jobs; after a lost connection it may fetch the next one only minutes
-  // later.
+  // Treat these events as the end of the run. After a failed write it takes no more jobs, and after a lost connection
+  // it may not fetch one for minutes.
   events.on('pool:gracefulShutdown', () => breakOff())
   events.on('pool:listen:error', () => breakOff())
   events.on('worker:getJob:error', () => breakOff())
@@ -72,7 +71,7 @@ export async function startRun(pool: pg.Pool, locks: LivenessLocks, taskList: Ta
   })
   const ended = runner.promise.catch((error: unknown) => log().warn({ err: error }, 'the worker stopped with an error'))
   ended.then(breakOff)
-  // A worker must be detectable as alive before this resolves.
+  // Wait for the liveness locks, so that other processes see this worker as alive before the start completes.
   await locks.held()
   return {
     broken,
@@ -93,8 +92,8 @@ export async function startRun(pool: pg.Pool, locks: LivenessLocks, taskList: Ta
 }
 
 /**
- * Resolves when no worker is fetching a job. A fetch that was under way at the stop still locks a free job, including
- * one that was just handed back.
+ * Returns a function that waits until no worker is fetching a job. A fetch that began before the stop can still lock a
+ * job, even one that was just unlocked for the next worker.
  */
 function lookingAround(events: WorkerEvents): () => Promise<void> {
   let looking = 0

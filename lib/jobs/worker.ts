@@ -15,7 +15,7 @@ export type Attempt = { attempt: number; last: boolean }
 export type Workers = { [T in TaskName]: (payload: Tasks[T], attempt: Attempt) => Promise<void> }
 
 /**
- * A running worker. `stop` waits six seconds by default for running jobs, then hands the others back to the next
+ * A running worker. `stop` waits for running jobs, six seconds by default, then unlocks unfinished ones for the next
  * worker.
  */
 export type RunningWorker = { stop(withinMs?: number): Promise<void> }
@@ -25,7 +25,7 @@ const patienceMs = 6_000
 /** In ms: the first and the longest pause before a failed worker restarts. */
 const pauses = { first: 250, longest: 10_000 }
 
-/** After a run of at least this length, a failure counts as a new outage and the pause starts over. */
+/** If a run lasted this many ms, its failure counts as a new outage and the backoff is reset. */
 const wellMs = 60_000
 
 function taskList(workers: Partial<Workers>): TaskList {
@@ -81,7 +81,10 @@ export async function startWorker(workers: Partial<Workers>): Promise<RunningWor
   }
 }
 
-/** Keeps one run active. Earlier runs, which lost the database, finish the jobs that they started. */
+/**
+ * Keeps one run of graphile-worker active, and starts a new one after a lost connection. Earlier runs finish their
+ * jobs.
+ */
 class Keeper {
   readonly #open: () => Promise<Run>
   readonly #runs = new Set<Run>()
