@@ -35,7 +35,7 @@ function adviceOn({ message = '', code = '', hostname }: Failure, url: URL): str
   return null
 }
 
-/** The privileges that decide whether a role can create and change our tables. */
+/** The privileges that decide whether a database role can create and change our tables. */
 export type Rights = {
   role: string
   database: string
@@ -43,7 +43,7 @@ export type Rights = {
   database_create: boolean
   /** May create tables. */
   schema_create: boolean
-  /** The owner of our tables, if the role is not a member of it. */
+  /** The role that owns our tables. Null if the current role is that role or a member of it. */
   owner: string | null
   queue: boolean
   /** State of the pg_trgm extension. */

@@ -6,8 +6,9 @@ type Options<Item, Answer> = {
   /** The most items in one batch. */
   size: number
   /**
-   * Answers the items in one transaction, in order. If it throws or returns null for several, it must have changed
-   * nothing: it gets them again one by one, so that one bad item does not fail the others.
+   * Processes the items in one transaction and returns their results in order. If it throws or returns null for a batch
+   * of several, it must have changed nothing. Each item is then retried alone, so that one bad item does not fail the
+   * others.
    */
   work(items: Item[]): Promise<Answer[] | null>
   /** Items with the same key never share a batch. */
@@ -17,8 +18,8 @@ type Options<Item, Answer> = {
 }
 
 /**
- * A queue for work that needs the same lock. What arrives during one transaction shares the next, so a rush makes the
- * batches larger instead of the queue longer. `work` runs in the async context of any one caller.
+ * A queue for work that needs the same lock. Items that arrive during one transaction share the next, so heavy load
+ * makes the batches larger instead of the queue longer. `work` runs in the async context of an arbitrary caller.
  */
 export class Batcher<Item, Answer> {
   readonly #options: Options<Item, Answer>
@@ -34,7 +35,7 @@ export class Batcher<Item, Answer> {
     return this.#waiting.length
   }
 
-  /** Resolves with the item's answer after the commit. */
+  /** Adds an item to the queue. Resolves with its result after the commit. */
   push(item: Item): Promise<Answer> {
     const { promise, resolve, reject } = Promise.withResolvers<Answer>()
     this.#waiting.push({ item, resolve, reject })
@@ -45,7 +46,7 @@ export class Batcher<Item, Answer> {
   /** Never rejects: an error rejects the promises of `push` instead. */
   async #run(): Promise<void> {
     this.#running = true
-    // Items of the same turn share the first batch.
+    // Yield once, so that items from the same event loop iteration share the first batch.
     await new Promise(setImmediate)
     while (this.#waiting.length > 0) await this.#settle(this.#take())
     this.#running = false
@@ -71,7 +72,7 @@ export class Batcher<Item, Answer> {
       if (answers?.length !== batch.length) throw new Error('The batch has no answer for each of its items.')
       for (const [index, answer] of answers.entries()) batch[index]?.resolve(answer)
     } catch (error) {
-      // Splitting would not help if the database is unreachable.
+      // Retrying the items one by one would not help if the database is unreachable.
       if (batch.length === 1 || isOutage(error)) for (const { reject } of batch) reject(error)
       else for (const one of batch) await this.#settle([one])
     }

@@ -20,14 +20,15 @@ const shared = globalThis as {
   __quorumPools?: Map<string, pg.Pool>
 }
 
-/** The pools of this process's clients, by their application_name. */
+/** This process's connection pools, by their application_name. */
 export function openPools(): Map<string, pg.Pool> {
   shared.__quorumPools ??= new Map()
   return shared.__quorumPools
 }
 
 function connect(max: number, name: string): PrismaClient {
-  // A new connection has to load its caches and plans again, so idle ones outlast the pauses of a rush.
+  // A new connection has to load its caches and query plans again, so idle ones stay open through short pauses in
+  // traffic.
   const settings = { max, connectionTimeoutMillis: 5_000, idleTimeoutMillis: 60_000 }
   const { databaseUrl, directUrl } = env()
   const [Pool, Client] = databaseUrl === directUrl ? [PreparingPool, PreparingClient] : [PatientPool, OneByOne]
@@ -71,7 +72,8 @@ export function isDuplicate(error: unknown): boolean {
 }
 
 const tries = 4
-// A failed foreign key (23503, P2003) means that the row was just deleted; a retry no longer finds it.
+// The codes of errors that a retry can fix. A foreign key violation (23503, P2003) means that the referenced row was
+// just deleted, so a retry no longer finds it.
 const passing = ['40P01', '40001', '23503', 'P2034', 'P2003']
 const mayRetry = (error: unknown) =>
   mayBeOutdated(sqlState(error)) ||
@@ -107,7 +109,7 @@ class Undone extends Error {
   }
 }
 
-/** As `transaction`, but a refusal rolls back all writes. */
+/** Like `transaction`, but also rolls back if the work returns a failure. */
 export async function allOrNothing<T>(
   work: (tx: Tx) => Promise<Result<T>>,
   options: { timeout?: number } = {},

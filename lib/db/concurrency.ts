@@ -1,4 +1,4 @@
-/** Of the ten connections for pages and commands. */
+/** How many of the main pool's ten connections may run such transactions at once. */
 const atOnce = 4
 let running = 0
 const waiting: (() => void)[] = []

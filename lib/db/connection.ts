@@ -69,7 +69,7 @@ export function withLibpqTls(url: string): string {
   return address.href
 }
 
-// Not the error object itself: a pool attaches its whole client to it.
+// Logs only the message and code, because a pool attaches its whole client to the error object.
 const noteLoss = ({ message, code }: Error & { code?: string }) =>
   log().warn({ code, reason: message }, 'a connection to the database was lost')
 
@@ -78,7 +78,7 @@ export function newClient(url: string, name: string): pg.Client {
   return new UtcClient(connectionTo(url, name)).on('error', noteLoss)
 }
 
-/** The time zone of a connection that asks for none. */
+/** The time zone that the server gives a connection that doesn't request one. */
 export async function defaultTimeZone(url: string): Promise<string> {
   const client = new pg.Client(connectionTo(url, 'quorum-migrate')).on('error', noteLoss)
   await client.connect()

@@ -4,10 +4,10 @@ import { db } from './client.ts'
 const POLL_MS = 100
 
 /**
- * The id in the cookie names of all servers of this database. The first server offers the one in its data folder, under which
- * earlier releases signed people in.
- * @param yieldMs - how long to wait for another server's offer if people are signed in. For a new data folder, whose id can't
- *   be in their cookies.
+ * Returns the id that all servers of this database use in cookie names. The first server to start stores the id from
+ * its data folder, which is the one that earlier releases used for session cookies.
+ * @param yieldMs - how long to let another server store its id first, if people are signed in. Use it with a new data
+ * folder, whose id can't be in their cookies.
  */
 export async function agreeOnInstance(offered: string, yieldMs = 0): Promise<string> {
   const end = performance.now() + yieldMs

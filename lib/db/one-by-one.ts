@@ -1,7 +1,10 @@
 import type { QueryConfig } from 'pg'
 import { UtcClient } from './connection.ts'
 
-/** Rule 1 needs this level, whatever the server's default is. Prisma's own option for it costs a second statement. */
+/**
+ * Rule 1 needs READ COMMITTED, whatever the server's default is. Prisma's own option for it would cost a second
+ * statement.
+ */
 const begin = { text: 'BEGIN ISOLATION LEVEL READ COMMITTED' }
 
 /**
@@ -11,7 +14,7 @@ const begin = { text: 'BEGIN ISOLATION LEVEL READ COMMITTED' }
 export class OneByOne extends UtcClient {
   #last: Promise<unknown> = Promise.resolve()
 
-  // Calls with a callback come from the pool, which lends a connection to one user at a time.
+  // Calls with a callback need no queue. They come from the pool, which gives a connection to one caller at a time.
   override query(...args: unknown[]): never {
     const [query] = args as [QueryConfig]
     if (typeof args.at(-1) === 'function' || args.length !== 1) return super.query(...(args as [QueryConfig])) as never

@@ -50,17 +50,20 @@ export function isOutage(error: unknown): boolean {
   return false
 }
 
-/** What people read when an outage kept their request from working. */
+/** The message for people whose request failed because of a database outage. */
 export function outageMessage(error: unknown): string {
   return isDiskFull(error)
     ? 'Our server’s disk is full, so we couldn’t save that. Try again once the person who runs the site has made room.'
     : 'We can’t reach our database. Try again in a minute.'
 }
 
-/** Subscribers are called in the async context of the query that met an outage. Next's bundles share it by its name. */
+/**
+ * Announces database outages. Subscribers run in the async context of the failed query. Next's bundles share it by
+ * name.
+ */
 export const outageChannel = channel('quorum:database-outage')
 
-/** Publishes an outage before rethrowing it. */
+/** Awaits the work. If it fails because of an outage, publishes the error on `outageChannel` and rethrows it. */
 export async function noteOutage<T>(work: Promise<T>): Promise<T> {
   try {
     return await work

@@ -4,21 +4,24 @@ import pg from 'pg'
 type Callback = Parameters<pg.Pool['connect']>[0]
 
 const tries = 3
-/** The share of a wait in which the event loop was at work, above which the delay is ours. */
+/** The event loop utilization above which a delay is blamed on this process rather than on the database. */
 const busy = 0.9
 
-/** Returns a function that says whether this process has been busy since. A late answer is then no fault of the database. */
+/**
+ * Returns a function that says whether the event loop has been busy since this call. If so, a timeout isn't the
+ * database's fault.
+ */
 export function watchLoad(): () => boolean {
   const before = performance.eventLoopUtilization()
   return () => performance.eventLoopUtilization(before).utilization > busy
 }
 
-/** pg's messages for a connection that did not come in time. They have no code. */
+/** pg's messages for a connection timeout. These errors have no code. */
 const timedOut = /timeout exceeded when trying to connect|due to connection timeout/
 
 /**
- * A pool that keeps waiting for a connection if its time ran out while this process was busy. After a start, loading the code of
- * many routes can keep it from reading the database's answers for seconds, which would look like an outage.
+ * A pool that retries after a connection timeout if this process was busy. After a start, loading the code of many
+ * routes can keep the process from reading the database's responses for seconds, which would look like an outage.
  */
 export class PatientPool extends pg.Pool {
   override connect(): Promise<pg.PoolClient>

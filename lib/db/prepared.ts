@@ -23,7 +23,10 @@ export function mayBeOutdated(sqlState: string | null | undefined): boolean {
 const isMarked = (args: unknown[]): args is [pg.QueryConfig] =>
   args.length === 1 && (args[0] as pg.QueryConfig).text?.includes(mark)
 
-/** Part of every name. After one outdated statement, all connections prepare theirs again. */
+/**
+ * Part of every prepared statement's name. It increases when one is outdated, so that all connections prepare theirs
+ * again.
+ */
 let generation = 0
 
 async function runNamed<T>(query: pg.QueryConfig, run: (named: pg.QueryConfig) => Promise<T>): Promise<T> {
@@ -35,14 +38,19 @@ async function runNamed<T>(query: pg.QueryConfig, run: (named: pg.QueryConfig) =
   }
 }
 
-/** Names the marked statements of a transaction. If one is outdated, `transaction` starts over. */
+/**
+ * Runs queries marked with `prepared` as prepared statements inside a transaction. If one is outdated, `transaction`
+ * retries.
+ */
 export class PreparingClient extends OneByOne {
   override query(...args: unknown[]): never {
     return (isMarked(args) ? runNamed(args[0], (named) => super.query(named)) : super.query(...args)) as never
   }
 }
 
-/** Names the marked statements outside of transactions, and repeats one that is outdated. */
+/**
+ * Runs queries marked with `prepared` as prepared statements outside transactions, and retries one that is outdated.
+ */
 export class PreparingPool extends PatientPool {
   override query(...args: unknown[]): never {
     if (!isMarked(args)) return super.query(...(args as [pg.QueryConfig])) as never

@@ -10,13 +10,13 @@ import { appliedMigrations } from '../migrate/migrate.ts'
 // rows in COPY format and `\.`, and a last line with the sequences. `zcat` shows it, and a file without the last line
 // is truncated. We do not use pg_dump: it refuses a server that is newer than itself, and `DATABASE_URL` may name any.
 
-/** The first line. `migrations` identifies the schema of the rows. */
+/** The first line of a backup. `migrations` identifies the schema of its rows. */
 export type BackupHead = { quorum: 1; madeAt: string; migrations: string[] }
 
 /** The line before a table's rows. */
 export type TableHead = { table: string; columns: string[] }
 
-/** The last line. `rows` is the sum over all tables. */
+/** The last line of a backup. `rows` is the total over all tables. */
 export type BackupEnd = { sequences: { name: string; value: string }[]; tables: number; rows: number }
 
 /** Marks the end of a table's rows. No row can look like it. */
@@ -60,7 +60,7 @@ async function* dump(client: Client, sum: { tables: number; rows: number }): Asy
     sum.tables += 1
     sum.rows += rows.rowCount
   }
-  // Read after the rows: sequences are not part of the snapshot, and must not be behind the rows.
+  // Sequences are not part of the snapshot. Read them last, so that they are never lower than the ids in the rows.
   const { rows: sequences } = await client.query<{ name: string; value: string }>(
     `SELECT format('%I.%I', schemaname, sequencename) AS name, last_value::text AS value FROM pg_catalog.pg_sequences
       WHERE schemaname IN ('public', 'graphile_worker') AND last_value IS NOT NULL ORDER BY 1`,

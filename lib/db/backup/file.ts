@@ -10,11 +10,11 @@ import { writeBackup } from './backup.ts'
 
 export type SavedBackup = { file: string; rows: number; bytes: number }
 
-/** How many backups to keep of each kind: the worker's daily ones, those of the command, and those made before migrations. */
+/** How many backups to keep of each kind: daily ones, those of `npm run backup`, and those made before migrations. */
 export const keptBackups = 14
 
 const partial = '.partial'
-/** The names that we give, with the kind. Other files in the folder are never deleted. */
+/** Matches the file names of our backups and captures their kind. Other files in the folder are never deleted. */
 const ourName = /^quorum-\d{4}-\d\d-\d\dT\d{6}\.\d{3}Z(?:-(daily)|-(before)-[\w-]*)?\.backup\.gz$/
 
 /**
@@ -28,7 +28,10 @@ export function saveBackup(folder: string, databaseUrl: string, before: string |
   return save(folder, before === null ? '' : `-before-${before}`, (out) => writeBackup(databaseUrl, out))
 }
 
-/** As `saveBackup`, for the worker. Gives up rather than leave less than `spare` bytes free, which the database needs. */
+/**
+ * Like `saveBackup`, for the worker's daily backup. Fails rather than leave the database less than `spare` bytes of
+ * disk space.
+ */
 export function saveDailyBackup(
   folder: string,
   databaseUrl: string,
@@ -78,7 +81,7 @@ async function write(folder: string, name: string, fill: (out: Writable) => Prom
   const draft = join(folder, `${name}${partial}`)
   const file = join(folder, name)
   const out = createWriteStream(draft, { flags: 'wx', mode: 0o600, flush: true })
-  // Disk errors are emitted as events: `fill` sees those during its writes, this promise the others.
+  // Disk errors are emitted as events. `fill` sees those that occur while it writes, and this promise sees the others.
   const written = finished(out)
   const closed = written.catch(() => undefined)
   try {
@@ -97,14 +100,17 @@ async function write(folder: string, name: string, fill: (out: Writable) => Prom
   }
 }
 
-/** The rename is durable only after the folder is flushed too. Some systems cannot open a folder. */
+/**
+ * Flushes a folder to disk, which makes a rename in it durable. Ignores errors, because some systems cannot open a
+ * folder.
+ */
 async function flushFolder(folder: string): Promise<void> {
   const handle = await open(folder, 'r').catch(() => null)
   await handle?.sync().catch(() => undefined)
   await handle?.close()
 }
 
-/** Null for a file that is not one of our backups. */
+/** The kind of a backup by its file name: "daily", "before" or "command". Null for any other file. */
 function kindOf(name: string): string | null {
   const match = ourName.exec(name)
   return match && (match[1] ?? match[2] ?? 'command')

@@ -21,7 +21,7 @@ export class BackupLines {
     return head as BackupHead
   }
 
-  /** The next table, or the end. All rows of the previous table must have been read. */
+  /** Reads the next table's header, or the backup's last line. All rows of the previous table must have been read. */
   async next(): Promise<TableHead | BackupEnd> {
     return (await this.#json()) as TableHead | BackupEnd
   }

@@ -5,17 +5,24 @@ export function backupsIn(dataFolder: string): string {
   return join(dataFolder, 'backups')
 }
 
-/** Makes backups in the site's data folder. `before` becomes part of the file's name. */
+/**
+ * Makes backups in the site's data folder. `before` names the change that follows, and becomes part of the file name.
+ */
 export type Backups = { folder: string; save: (before: string) => Promise<unknown> }
 
 const shared = globalThis as { __quorumBackups?: Backups }
 
-/** Lets pages make backups. Next bundles them apart from the command that knows the data folder. */
+/**
+ * Registers the backup service for pages. It is global, because Next bundles pages separately from the command that
+ * knows the data folder.
+ */
 export function setBackups(backups: Backups): void {
   shared.__quorumBackups = backups
 }
 
-/** The site's backups. Throws if the process was started incorrectly. */
+/**
+ * The service that `setBackups` registered. Throws if the process was not started with `npm start` or `npm run dev`.
+ */
 export function backups(): Backups {
   if (!shared.__quorumBackups) throw new Error('There is no folder for backups; start with npm start or npm run dev.')
   return shared.__quorumBackups

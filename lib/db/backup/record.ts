@@ -3,12 +3,15 @@ import { newClient } from '../connection.ts'
 const hour = 3_600_000
 
 /**
- * In ms: how long after a backup the worker makes the next. After the command it waits longer, so that a nightly timer comes
- * first, also with its random delay and on a day of 25 hours.
+ * The time until the worker's next backup in ms, by who made the last one. The wait after `npm run backup` is longer,
+ * so that a nightly timer runs first, even with its random delay and on a 25-hour day.
  */
 export const backupInterval = { worker: 24 * hour, command: 26 * hour }
 
-/** Records a good backup, and when the next is due. Uses no Prisma client, because the command generates none. */
+/**
+ * Records a successful backup and when the next is due. Avoids Prisma, because `npm run backup` doesn't generate its
+ * client.
+ */
 export async function recordBackup(databaseUrl: string, by: 'worker' | 'command', now: Date): Promise<void> {
   const client = newClient(databaseUrl, 'quorum-backup')
   await client.connect()

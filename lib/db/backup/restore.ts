@@ -9,7 +9,10 @@ import { unlockAllJobs } from '../queue-tables.ts'
 import { type BackupEnd, type BackupHead, readTables, type TableHead } from './backup.ts'
 import { BackupLines } from './lines.ts'
 
-/** The backup's date and rows, the migrations applied after it, and its access tokens, which work again if they were revoked. */
+/**
+ * The result of a restore. `migrated` lists the migrations applied afterwards. `tokens` lists the backup's access
+ * tokens, which work again even if they were revoked after the backup.
+ */
 export type Restored = { madeAt: string; rows: number; migrated: string[]; tokens: RestoredToken[] }
 type RestoredToken = { name: string; owner: string }
 
@@ -108,17 +111,18 @@ async function load(client: Client, file: string, known: TableHead[]): Promise<v
     await lines.close()
   }
   await endSessionsAndLinks(client, known)
-  // These are about the machine that made the backup. Without them, the worker makes its first backup here right away.
+  // These two tables describe the machine that made the backup. Once they are empty, the worker makes a backup right
+  // away.
   for (const { table } of known)
     if (['public."BackupState"', 'public."SiteProblem"'].includes(table)) await client.query(`DELETE FROM ${table}`)
   for (const key of keys) await client.query(`ALTER TABLE ${key.table} ADD CONSTRAINT ${key.name} ${key.definition}`)
-  // The workers that held these locks no longer exist.
+  // The workers that had locked jobs at the time of the backup no longer exist.
   await unlockAllJobs(client)
 }
 
 /**
- * Sessions and links that ended after the backup must not become valid again. The rows of email changes stay, because
- * deleting a person finds their former addresses there.
+ * Ends all sessions and sign-in links, so that none that ended after the backup becomes valid again. The rows of email
+ * changes stay, because deleting a person finds their former addresses there.
  */
 async function endSessionsAndLinks(client: Client, known: TableHead[]): Promise<void> {
   await client.query('DELETE FROM public."Session"')

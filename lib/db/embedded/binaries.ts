@@ -8,7 +8,7 @@ export type Binaries = { initdb: string; postgres: string; pgCtl: string }
 
 const OLDEST_MAJOR = 13
 
-/** Where Debian, Red Hat, Alpine, Homebrew, Postgres.app and the Windows installer put the server, outside PATH. */
+/** Where Debian, Red Hat, Alpine, Homebrew, Postgres.app and the Windows installer put PostgreSQL, outside PATH. */
 const USUAL_FOLDERS = [
   '/usr/lib/postgresql/*/bin',
   '/usr/pgsql-*/bin',
@@ -19,7 +19,8 @@ const USUAL_FOLDERS = [
 ]
 
 /**
- * PostgreSQL's programs: ours, which are installed the first time, or else the newest on this machine.
+ * Finds PostgreSQL's programs. Prefers the version that we download on first use, and falls back to the newest on this
+ * machine.
  * @param major - the version of an existing database, whose files no other major version can open
  */
 export async function findBinaries(major?: number, folders = USUAL_FOLDERS): Promise<Binaries> {
@@ -48,7 +49,7 @@ export function binariesIn(folder: string): Binaries {
   return { initdb: path('initdb'), postgres: path('postgres'), pgCtl: path('pg_ctl') }
 }
 
-/** Such as "18.4". Empty if the server does not run here. */
+/** The server's version, such as "18.4". Empty if the program can't run on this machine. */
 export function versionOf({ postgres }: Binaries): string {
   return /\d+(?:\.\d+)?/.exec(spawnSync(postgres, ['--version'], { encoding: 'utf8' }).stdout ?? '')?.[0] ?? ''
 }

@@ -33,7 +33,8 @@ export async function ensureCluster(way: Way, password: string): Promise<void> {
   const draft = `${cluster}.new`
   const passwordFile = `${cluster}.pw`
   await rm(draft, { recursive: true, force: true })
-  // Otherwise initdb creates it. On Windows it drops an administrator's rights, and may be locked out of a folder of ours.
+  // Create the folder only if its owner must be set. Otherwise initdb creates it: on Windows it drops an
+  // administrator's rights, and may be unable to open a folder that we created.
   if (way.files) await mkdir(draft, { mode: 0o700 })
   await rm(passwordFile, { force: true })
   await writeFile(passwordFile, password, { mode: 0o600 })
@@ -48,8 +49,8 @@ export async function ensureCluster(way: Way, password: string): Promise<void> {
 }
 
 /**
- * Search needs a locale that knows the letters of all scripts, which "C" does not. Windows and older versions of macOS
- * have no C.UTF-8.
+ * The locale options for initdb. Search needs a locale that knows the letters of all scripts, which "C" does not.
+ * Windows and older versions of macOS have no C.UTF-8.
  */
 function localeOptions(): string[] {
   if (process.platform === 'darwin') return ['--locale=C', '--lc-ctype=en_US.UTF-8']

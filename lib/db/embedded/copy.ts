@@ -4,7 +4,9 @@ import { cp, mkdtemp, readFile, realpath, rename, rm, writeFile } from 'node:fs/
 import { basename, dirname, join } from 'node:path'
 import { type Binaries, binariesIn } from './binaries.ts'
 
-/** Folders of headers, manuals and terminals: most of the files, and the server reads none of them. */
+/**
+ * Folders with C headers, manuals and terminal data. They hold most of the files, and the server reads none of them.
+ */
 const unused = new Set(['conda-meta', 'doc', 'gtk-doc', 'include', 'man', 'pgxs', 'pkgconfig', 'terminfo'])
 
 /** Copies conda-forge's PostgreSQL to the folder `to`, readable by every account, unless it is already there. */
@@ -28,8 +30,8 @@ export async function copyPrograms(binaries: Binaries, to: string): Promise<Bina
 }
 
 /**
- * Replaces the installation folder in a program, which finds its time zones and other files by it. micromamba wrote it there
- * the same way: conda-forge reserves 255 bytes for it, and the rest of each string is padded with zeros.
+ * Rewrites the installation path inside a binary, which uses it to find its time zones and other files. micromamba
+ * wrote the path the same way: conda-forge reserves 255 bytes for it, and the rest of each string is padded with zeros.
  */
 async function relocate(program: string, from: string, to: string): Promise<void> {
   const bytes = await readFile(program)

@@ -23,14 +23,18 @@ export async function withLock<T>(file: string, work: () => Promise<T>, patience
   }
 }
 
-/** Writes the owner first, then links the file into place, so that a lock is never half-written. */
+/**
+ * Tries to acquire the lock. Writes the owner to a temporary file and links that into place, so a lock is never
+ * half-written.
+ */
 async function take(file: string): Promise<boolean> {
   const draft = `${file}.${process.pid}.${Math.random().toString(36).slice(2)}`
   const owner = signature(process.pid)
   try {
     await writeFile(draft, owner).then(
       () => link(draft, file),
-      // A short symbolic link needs no disk block, so a backup to another disk can still take its locks.
+      // On a full disk, use a short symbolic link, which needs no disk block. A backup to another disk can then still
+      // take its locks.
       (error) => (isDiskFull(error) ? symlink(owner, file) : Promise.reject(error)),
     )
     return true
@@ -45,7 +49,9 @@ async function take(file: string): Promise<boolean> {
 
 const holderOf = (file: string) => readlink(file).catch(() => readFile(file, 'utf8'))
 
-/** Renames before deleting: if two processes find the same stale lock, neither deletes the other's new one. */
+/**
+ * Removes the lock if its owner is dead. Renames it first, so that two processes can't delete each other's new lock.
+ */
 async function removeStale(file: string, aside: string): Promise<void> {
   try {
     const holder = await holderOf(file)

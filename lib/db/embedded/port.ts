@@ -4,7 +4,7 @@ import { writeFile } from 'node:fs/promises'
 import { createServer } from 'node:net'
 import { join } from 'node:path'
 
-/** The previous port of this data folder's database if it is free and not refused; else a new one, which is saved. */
+/** Returns the database's previous port if it is free and not in `refused`. Otherwise picks a new one and saves it. */
 export async function choosePort(dataDir: string, refused: ReadonlySet<number>): Promise<number> {
   const file = join(dataDir, 'postgres-port')
   let port = existsSync(file) ? Number(readFileSync(file, 'utf8')) : 0

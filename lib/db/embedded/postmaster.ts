@@ -16,7 +16,7 @@ const LOG_LIMIT = 5_000_000
 const POLL_MS = 20
 /** How long a dead postmaster may remain as a zombie, and its children may take to exit. */
 const LEFTOVER_MS = 5_000
-/** Includes crash recovery. */
+/** How long the server may take to start, including crash recovery. */
 const READY_MS = 60_000
 /** How long a running database may take to accept a connection. Must be shorter than the timeout of the folder's lock. */
 const BUSY_MS = 30_000

@@ -12,7 +12,7 @@ export function isAlive(pid: number): boolean {
   return statFields(pid)?.state !== 'Z'
 }
 
-/** A process's id and, where the system reports it, its start time, so that a reused id is not mistaken for it. */
+/** Identifies a process by its id and, if available, its start time, because process ids are reused. */
 export function signature(pid: number): string {
   return `${pid}-${statFields(pid)?.startedAt ?? 0}`
 }
@@ -38,7 +38,10 @@ function processes(): number[] | undefined {
     .map(Number)
 }
 
-/** A setting without effect that shows a postmaster's real folder on its command line, which `-D` does not always do. */
+/**
+ * A dummy setting that puts the real data folder on a postmaster's command line. `-D` may name a file descriptor
+ * instead.
+ */
 export function folderSetting(folder: string): string {
   return `quorum.folder=${join(realpathSync(dirname(folder)), basename(folder))}`
 }

@@ -2,8 +2,8 @@ import { mkdir, readdir, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { livesAs, signature } from './processes.ts'
 
-// `npm start` and commands such as `npm run seed` share one database. Each has a file here while it uses the database.
-// The last one stops it; files of killed processes are ignored.
+// `npm start` and commands such as `npm run seed` share one database. Each process keeps a marker file while it uses
+// the database, and the last to leave stops it. The files of killed processes are ignored.
 
 /** Registers this process as a user of the database. */
 export async function enter(dataDir: string, key: string): Promise<void> {
@@ -11,7 +11,7 @@ export async function enter(dataDir: string, key: string): Promise<void> {
   await writeFile(join(folder(dataDir), `${signature(process.pid)}.${key}`), '')
 }
 
-/** Removes this process; true if no other process uses the database. */
+/** Unregisters this process. Returns true if no other process uses the database. */
 export async function leave(dataDir: string, key: string): Promise<boolean> {
   await rm(join(folder(dataDir), `${signature(process.pid)}.${key}`), { force: true })
   let others = 0

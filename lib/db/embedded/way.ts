@@ -7,10 +7,10 @@ import { type Binaries, findBinaries, versionOf } from './binaries.ts'
 import { copyPrograms } from './copy.ts'
 import { EmbeddedError } from './error.ts'
 
-/** How PostgreSQL is run, because it refuses to run as root. */
+/** How to launch PostgreSQL: which programs, and as which account. PostgreSQL refuses to run as root. */
 export type Way = {
   binaries: Binaries
-  /** Words before the program on the command line. */
+  /** A wrapper command, such as `unshare`, that goes before the program on the command line. */
   prefix: readonly string[]
   /** The account that must own the files, if we can set it. */
   files: Owner | undefined
@@ -50,7 +50,10 @@ export async function binariesFor(dataDir: string): Promise<Binaries> {
   return findBinaries(existsSync(version) ? Number(readFileSync(version, 'utf8')) : undefined)
 }
 
-/** Releases up to 0.2.0 moved the database out of a folder that only root can enter, and left a note. */
+/**
+ * The folder that contains the database. Releases up to 0.2.0 moved it out of a data folder that only root can enter,
+ * and left the new path in a file.
+ */
 function homeOf(dataDir: string): string {
   const note = join(dataDir, 'postgres-elsewhere')
   if (!existsSync(note)) return dataDir
@@ -80,8 +83,9 @@ export function giveFiles(way: Way, folder: string): void {
 }
 
 /**
- * Starts one of PostgreSQL's programs. `command` passes each path through `reach`. If the account cannot enter the folders
- * above a path, we open it, and the program reaches it through the inherited descriptor. Those folders stay closed.
+ * Starts one of PostgreSQL's programs. `command` must pass each path through `reach`. If the account cannot enter a
+ * path's parent folders, `reach` opens the path and returns the inherited file descriptor, so that their permissions
+ * need not change.
  */
 export function launch(
   way: Way,

@@ -31,8 +31,9 @@ const catalog = `
 type Definition = { create: string; drop: string; identity: string }
 
 /**
- * The migration that changes the tables and gives a database exactly these functions and triggers; empty if there is
- * nothing to do. PostgreSQL parses both sides, so layout and comments count only inside a function's body.
+ * Builds the migration that applies `tableChanges` and leaves a database with exactly the functions and triggers in
+ * `files`. Empty if there is nothing to do. PostgreSQL parses both versions, so layout and comments only count inside a
+ * function's body.
  * @param scratchUrl - a migrated database; `tableChanges` may commit in it
  * @throws DatabaseError that names the file that PostgreSQL rejects
  */
@@ -60,7 +61,10 @@ export async function migrationTo(scratchUrl: string, files: readonly Script[], 
   }
 }
 
-/** Recreates the triggers from their printed form first, because PostgreSQL prints a condition differently after that. */
+/**
+ * Lists our functions and triggers. First recreates each trigger from its printed form, because PostgreSQL prints a
+ * condition differently after that.
+ */
 async function readCatalog(client: Client): Promise<Definition[]> {
   const { rows } = await client.query<Definition>(catalog)
   for (const { drop, create } of rows) if (drop.startsWith('DROP TRIGGER')) await client.query(`${drop}; ${create}`)

@@ -95,7 +95,7 @@ export async function appliedMigrations(client: Client): Promise<string[]> {
   return rows.map(({ name }) => name)
 }
 
-/** The table of `prisma migrate`. */
+/** Creates the history table that `prisma migrate` uses. */
 const createHistory = `CREATE TABLE IF NOT EXISTS public._prisma_migrations (
   id varchar(36) PRIMARY KEY, checksum varchar(64) NOT NULL, finished_at timestamptz, migration_name varchar(255) NOT NULL,
   logs text, rolled_back_at timestamptz, started_at timestamptz NOT NULL DEFAULT now(),
@@ -120,7 +120,10 @@ export async function applyMigrations(databaseUrl: string, only?: readonly strin
   }
 }
 
-/** Script and record share a transaction, unlike in Prisma's engine, so a failed or killed migration can run again. */
+/**
+ * Runs a migration and records it in one transaction, unlike Prisma's engine, so that a failed or killed one can run
+ * again.
+ */
 async function applyMigration(client: Client, name: string, script: string): Promise<void> {
   try {
     await client.query('BEGIN; SET LOCAL statement_timeout = 0')

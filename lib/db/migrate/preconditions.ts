@@ -36,7 +36,10 @@ export async function insistOnDatabase(url: string, variable: string): Promise<v
   }
 }
 
-/** Some poolers ignore the settings that a connection asks for. Tries both seasons, because London is on UTC in winter. */
+/**
+ * Checks that the connection uses UTC and ISO dates, because some poolers ignore the requested settings. Tests a winter
+ * and a summer date, because London is on UTC in winter.
+ */
 async function insistOnUtc(client: Client, where: string): Promise<void> {
   const { rows } = await client.query<{ zone: string; style: string; role: string }>(
     `SELECT current_setting('TimeZone') AS zone, current_setting('DateStyle') AS style,
@@ -73,7 +76,8 @@ export async function insistOnOwnSession(client: Client, url: string): Promise<v
   const other = newClient(url, 'quorum-start')
   await other.connect()
   try {
-    // A pooler lends the most recently returned connection, so this transaction would get the other client's.
+    // A pooler reuses the most recently returned connection, so behind one this transaction would get the session of
+    // `client`.
     await other.query('BEGIN')
     if (!(await isMarked(other)) && (await isMarked(client))) return
     throw new DatabaseError(
@@ -106,7 +110,9 @@ export async function insistOnRights(client: Client): Promise<void> {
   await insistOnTrigrams(client)
 }
 
-/** Managed databases often have pg_trgm in a schema for extensions, which a new role may not see. */
+/**
+ * Checks that pg_trgm is on the role's search path. Managed databases often put it in a separate schema for extensions.
+ */
 async function insistOnTrigrams(client: Client): Promise<void> {
   const { rows } = await client.query<{ schema: string; role: string; database: string }>(
     `SELECT quote_ident(n.nspname) AS schema, quote_ident(current_user) AS role, quote_ident(current_database()) AS database

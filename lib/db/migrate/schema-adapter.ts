@@ -12,7 +12,7 @@ const INTERNAL_CHAR = 18
 const INTERNAL_CHAR_ARRAY = 1002
 
 type Adapter = SqlDriverAdapter & { underlyingDriver(): pg.Pool }
-/** `close` closes the connections that the engine leaves open. */
+/** A Prisma adapter factory with a `close` method for the connections that the schema engine leaves open. */
 export type SchemaAdapter = SqlMigrationAwareDriverAdapterFactory & { close(): Promise<void> }
 
 type Query = (...args: unknown[]) => Promise<{ fields?: pg.FieldDef[] }>
@@ -39,8 +39,8 @@ export function schemaAdapter(databaseUrl: string): SchemaAdapter {
 }
 
 /**
- * The adapter can read "char" arrays, so "char" columns are presented as arrays, and their type is corrected in the
- * result.
+ * Patches the adapter to read "char" columns. It can read "char" arrays, so such columns are declared as arrays, and
+ * their type is corrected in the result.
  */
 function mend(adapter: Adapter): SqlDriverAdapter {
   const pool = adapter.underlyingDriver()

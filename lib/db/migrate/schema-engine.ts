@@ -58,7 +58,10 @@ async function instantiate(): Promise<void> {
   if (typeof start === 'function') start()
 }
 
-/** Unreferences the engine's timers: it never clears its 10 s lock timeout, which would keep the process alive. */
+/**
+ * Wraps the engine's `setTimeout` to unref its timers. It never clears its 10 s lock timeout, which would keep the
+ * process alive.
+ */
 function unhurried([name, value]: [string, WebAssembly.ImportValue]): [string, WebAssembly.ImportValue] {
   if (!name.startsWith('__wbg_setTimeout')) return [name, value]
   return [name, (work: () => void, milliseconds: number) => setTimeout(work, milliseconds).unref()]

@@ -4,10 +4,10 @@ import { log } from '../../log.ts'
 import { DatabaseError } from '../errors.ts'
 import { shiftedJobTimes } from '../queue-tables.ts'
 
-// Releases up to 0.2.0 sent times without an offset, so PostgreSQL took 06:00 UTC for 06:00 in its own time zone. Times that
-// came from the database's clock were stored correctly. This file works on the tables of those releases.
+// Releases up to 0.2.0 sent times without an offset, so PostgreSQL read 06:00 UTC as 06:00 in its own time zone. Times
+// that came from the database's clock were stored correctly. This file works on the tables of those releases.
 
-/** A stored time whose right value is known. */
+/** A stored time, and the correct value that it should have. */
 type Sample = { stored: Date; right: Date }
 type EventSample = Sample & { id: string; timeZone: string; rightEnd: Date }
 
@@ -58,7 +58,7 @@ export async function correctShiftedTimes(client: Client, serverZone: string): P
   log().info({ zone, events: shifted.length }, 'corrected times that were stored in the time zone of the database')
 }
 
-/** Whether the two times are as far apart as a time zone can be from UTC. */
+/** Whether the stored time differs from the correct one by an amount that could be a time zone offset. */
 function isShifted({ stored, right }: Sample): boolean {
   const minutes = Math.abs(stored.getTime() - right.getTime()) / 60_000
   return minutes > 0 && minutes <= 14 * 60 && minutes % 15 === 0
@@ -68,7 +68,7 @@ type EventRow = Record<'id' | 'date' | 'timeZone', string> &
   Record<'startTime' | 'endTime', string | null> &
   Record<'startsAt' | 'endsAt', Date>
 
-/** An event's wall time says what is right (rule 7). */
+/** Reads a sample from each event. Its local date and time give the correct instant (rule 7). */
 async function readEvents(client: Client): Promise<EventSample[]> {
   const { rows } = await client.query<EventRow>(
     'SELECT "id", "date", "startTime", "endTime", "timeZone", "startsAt", "endsAt" FROM "Event"',
@@ -84,7 +84,10 @@ async function readEvents(client: Client): Promise<EventSample[]> {
   })
 }
 
-/** For sites without events, where no one could sign in: a request expires after ten minutes by the database's clock. */
+/**
+ * Reads a sample from the latest sign-in request, for sites without events. The request expires ten minutes after its
+ * creation by the database's clock, which gives the correct time.
+ */
 async function readSignIns(client: Client): Promise<Sample[]> {
   const { rows } = await client.query<Sample>(
     `SELECT "createdAt" AS "stored", "createdAt" + interval '15 minutes'
@@ -94,7 +97,7 @@ async function readSignIns(client: Client): Promise<Sample[]> {
   return rows
 }
 
-/** The time zone that explains the most samples. Of equally good ones, the first of `likely`. */
+/** Finds the time zone whose offset explains the most samples. Ties go to the earliest one in `likely`. */
 async function findZone(client: Client, samples: Sample[], likely: string[]): Promise<string> {
   const { rows } = await client.query<{ name: string }>(
     `SELECT name FROM pg_timezone_names, unnest($1::timestamptz[], $2::timestamptz[]) AS sample("stored", "right")
@@ -105,9 +108,12 @@ async function findZone(client: Client, samples: Sample[], likely: string[]): Pr
   return rows[0]?.name ?? 'UTC'
 }
 
-/** The earlier release would email wrong times after the correction, and store shifted ones again. */
+/**
+ * Throws if the earlier release still runs. After the correction, it would email wrong times and store shifted ones
+ * again.
+ */
 async function insistOnStopped(client: Client): Promise<void> {
-  // Only connections that bypass a pooler, which keeps the others open after the site has stopped.
+  // Only look for direct connections. A pooler keeps its own open after the site has stopped.
   const { rowCount } = await client.query(
     `SELECT FROM pg_stat_activity
       WHERE datname = current_database() AND application_name IN ('quorum-worker', 'quorum-listen', 'quorum-limits')`,
@@ -122,7 +128,7 @@ async function insistOnStopped(client: Client): Promise<void> {
 async function correctColumns(client: Client, zone: string): Promise<void> {
   for (const [table, column, condition = 'true'] of shiftedColumns) {
     const name = table.includes('.') ? table : `public."${table}"`
-    // The first release lacks some of them.
+    // Skip columns that don't exist yet in a database of the first release.
     const found = await client.query('SELECT FROM pg_attribute WHERE attrelid = to_regclass($1) AND attname = $2', [
       name,
       column,
