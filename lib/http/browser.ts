@@ -8,7 +8,8 @@ const name = 'browser'
 const hashOf = (value: string) => createHash('sha256').update(value).digest('base64url')
 
 /**
- * Reads the browser from a Cookie header, or creates one. Drafts of refused forms and sign-in codes are bound to it.
+ * Identifies the browser by its cookie, or creates a new identity. Form drafts and sign-in codes only work in the same
+ * browser.
  */
 export function browserOf(header: string | null): Browser {
   const known = readCookie(header, name)
@@ -17,7 +18,7 @@ export function browserOf(header: string | null): Browser {
   return { hash: hashOf(value), cookie: setCookie(name, value, 365 * 86_400) }
 }
 
-/** Reads the browser from a Cookie header; null without our cookie. */
+/** The hash of the browser's identity cookie. Null if it has none. */
 export function knownBrowser(header: string | null): string | null {
   const browser = browserOf(header)
   return browser.cookie === null ? browser.hash : null

@@ -1,20 +1,20 @@
 import type { ServerResponse } from 'node:http'
 
-/** The connection below a streamed response. */
+/** The socket of a streamed response. */
 export type Connection = {
-  /** Whether the response's head is sent, so that bytes may be written after it. */
+  /** Whether the response headers are sent and the socket is there, so that the body can be written. */
   isOpen(): boolean
-  /** `bytes` must not be empty, which would end the body. */
+  /** Writes to the body. `bytes` must not be empty, because an empty chunk ends the body. */
   write(bytes: Uint8Array): void
   /** How many bytes were written, but not sent yet. */
   backlog(): number
-  /** Closes the connection of a reader that receives nothing anymore. */
+  /** Closes the connection, for a client that has stopped reading. */
   destroy(): void
 }
 
 /**
- * Writes straight to the response's socket. `response.write` would pass each piece through Next's compression and wrap it
- * as a chunk again for each reader, which costs as much as sending it.
+ * Wraps a response to write straight to its socket. `response.write` would pass each piece through Next's compression
+ * and encode it as a chunk again for each client, which costs as much as sending it.
  */
 export function connectionOf(response: ServerResponse): Connection {
   return {

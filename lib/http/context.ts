@@ -16,7 +16,7 @@ export type RequestContext = {
   identified?: boolean
   /** Set if the database was unavailable. */
   outage?: boolean
-  /** Set if that was because its disk is full. */
+  /** Set if the database was unavailable because its disk is full. */
   diskFull?: boolean
 }
 
@@ -24,7 +24,7 @@ export type RequestContext = {
 const shared = globalThis as { __quorumRequests?: AsyncLocalStorage<RequestContext> }
 if (!shared.__quorumRequests) {
   shared.__quorumRequests = new AsyncLocalStorage()
-  // So that the page answers 503 instead of 500.
+  // Flag the current request on a database outage, so that its page answers 503 instead of 500.
   outageChannel.subscribe((error) => {
     const context = currentContext()
     if (context) Object.assign(context, { outage: true, diskFull: isDiskFull(error) })
@@ -32,7 +32,7 @@ if (!shared.__quorumRequests) {
 }
 const requests = shared.__quorumRequests
 
-/** Runs `work` as part of this request. */
+/** Runs `work` with `context` as the current request. */
 export function withContext<T>(context: RequestContext, work: () => T): T {
   return requests.run(context, work)
 }
@@ -49,7 +49,7 @@ export function currentContext(): RequestContext | undefined {
   return requests.getStore()
 }
 
-/** Sets the status of a page that is still rendered, such as a 404 with a body. Call it before anything is sent. */
+/** Sets the status of the page being rendered, such as a 404 with a body. Call it before anything is sent. */
 export function setStatus(code: number): void {
   const { response } = requestContext()
   if (!response.headersSent) response.statusCode = code

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import { isOutage, outageMessage } from '../db/outage.ts'
 import { outageRetry } from './status.ts'
 
-/** A text that programs fetch again and again. `own` if it belongs to one person, so that no shared cache keeps it. */
+/** A feed that programs poll, such as a calendar. `own` marks a personal feed, which shared caches must not store. */
 export type Feed = { type: string; text: string; own?: true }
 
 /** Whether the client already has the version with this ETag. */
@@ -11,13 +11,13 @@ export function isKnown(request: Request, etag: string): boolean {
   return known.some((tag) => tag.trim().replace(/^W\//, '') === etag)
 }
 
-/** A plain answer for programs that cannot show a page. */
+/** A plain-text response, for programs that cannot show a page. */
 export function plainAnswer(status: number, text: string, headers: Record<string, string> = {}): Response {
   const all = { 'content-type': 'text/plain; charset=utf-8', 'cache-control': 'no-store', ...headers }
   return new Response(`${text}\n`, { status, headers: all })
 }
 
-/** 503 during a database outage, so that programs try again. Throws other errors. */
+/** Returns 503 for a database outage, so that programs retry. Rethrows other errors. */
 export function retryLater(error: unknown): Response {
   if (!isOutage(error)) throw error
   const headers = { 'retry-after': String(outageRetry) }

@@ -3,16 +3,16 @@ import https from 'node:https'
 import { type Resolve, resolveName } from './names.ts'
 import { guardedLookup, isPrivateHost, isPublicAddress, notPublic } from './public-address.ts'
 
-/** The limits of browsers. Node's own limit for headers is 16 KB. */
+/** The same limits as browsers have. Node's default limit for headers is only 16 KB. */
 const [mostRedirects, maxHeaderSize] = [20, 262_144]
 const redirects = new Set([301, 302, 303, 307, 308])
 
-/** The limits of a request. */
+/** The limits of a request to another site. */
 export type Reach = {
   /** Which IP addresses are allowed. */
   allows: (address: string) => boolean
   resolve: Resolve
-  /** Time for everything, redirects included, in ms. */
+  /** The timeout for the whole request, including redirects, in ms. */
   patienceMs: number
   /** How much of a page is read, in bytes. */
   mostRead: number
@@ -20,13 +20,13 @@ export type Reach = {
 
 const usual: Reach = { allows: isPublicAddress, resolve: resolveName, patienceMs: 5_000, mostRead: 1_000_000 }
 
-/** The last answer. `body` is the start of an HTML page, and empty for anything else. */
+/** The final response after redirects. `body` is the start of an HTML page, and empty for other types. */
 export type OutsidePage = { status: number; contentType: string; body: Buffer }
 
 const coded = (message: string, code: string) => Object.assign(new Error(message), { code })
 
 /**
- * Reads a page at an address that a member has named. Connects to public addresses only, after each redirect too.
+ * Fetches a URL that a member entered. Connects only to public IP addresses, also after each redirect.
  * @throws an error with a `code`, such as NOT_PUBLIC, ETIMEDOUT, BAD_REDIRECT or ENOTFOUND
  */
 export async function getOutside(url: string, reach: Partial<Reach> = {}): Promise<OutsidePage> {
@@ -54,11 +54,17 @@ export async function getOutside(url: string, reach: Partial<Reach> = {}): Promi
   }
 }
 
-/** Node reads headers as Latin-1, and servers put raw UTF-8 into a Location. Browsers percent-encode its bytes. */
+/**
+ * Percent-encodes non-ASCII bytes, as browsers do. Servers put raw UTF-8 into Location, and Node reads headers as
+ * Latin-1.
+ */
 const escapeBytes = (header: string) =>
   header.replace(/[\x80-\xff]/g, (byte) => `%${byte.charCodeAt(0).toString(16).toUpperCase()}`)
 
-/** The cookies of one chain of redirects. Some sites redirect until they get theirs back. `scope` is a host, or ".domain". */
+/**
+ * A cookie jar for one chain of redirects, because some sites redirect until they get their cookie back. `scope` is a
+ * host or ".domain".
+ */
 type Cookies = Map<string, { scope: string; pair: string }>
 
 const covers = (scope: string, host: string) => (scope.startsWith('.') ? `.${host}`.endsWith(scope) : host === scope)

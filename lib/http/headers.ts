@@ -23,7 +23,7 @@ export function contentSecurityPolicy(nonce: string, options: { dev: boolean; ht
   ].join('; ')
 }
 
-/** The policy of responses that are not pages: nothing in them may run or load. */
+/** The Content-Security-Policy of responses that are not pages. Nothing in them may run or load. */
 export const barePolicy =
   "default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
 
@@ -31,12 +31,12 @@ export const barePolicy =
 export const embedPolicy =
   "default-src 'none'; img-src 'self'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'; frame-ancestors *"
 
-/** Whether scripts of any origin may read this address: the public feeds and the list of events. */
+/** Whether scripts of any origin may read this path (CORS). True for the public feeds and the list of events. */
 export function isOpenToAll(path: string): boolean {
   return [paths.calendar(), paths.atomFeed(), paths.jsonFeed(), '/api/events'].includes(path)
 }
 
-/** Pictures that other sites embed: link previews and webmail. */
+/** The paths of pictures that other sites embed, in link previews and webmail. */
 const shownElsewhere =
   /^\/(?:logo$|(?:pictures|covers|covers\/tables)\/[^/]+$|(?:.*\/)?picture\.png$|[^/]+\.(?:ico|png|svg)$)/
 

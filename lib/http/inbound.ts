@@ -4,10 +4,10 @@ import { log } from '../log.ts'
 import { fail, ok, type Result } from '../result.ts'
 import { problem } from './handler/problem.ts'
 
-/** In bytes, far more than a reply or a bounce has. The rest is read and dropped. */
+/** How many bytes of a body are kept, far more than a reply or a bounce has. The rest is read and discarded. */
 const kept = 8 * 1024 * 1024
 
-/** The body of a request to the inbound hook. `cut` if this is only its beginning. */
+/** The body of a request to the inbound hook. `cut` is true if it was truncated. */
 export type InboundBody = { text: string; contentType: string; cut: boolean }
 
 /** The secret in a request: a bearer token, or the password of a URL such as https://any:secret@meet.example.org/. */
@@ -19,7 +19,7 @@ function secretIn(header: string | null): string {
     .replace(/^[^:]*:/, '')
 }
 
-/** What a mail provider posts, if the request has the right secret. */
+/** Checks the request's secret, then reads the body that the mail provider posted. */
 async function readInbound(request: Request): Promise<Result<InboundBody>> {
   const { mailInboundSecret } = env()
   if (!mailInboundSecret)

@@ -1,14 +1,14 @@
 import { randomBytes, timingSafeEqual } from 'node:crypto'
 import type { IncomingMessage } from 'node:http'
 
-// After a server action Next requests the next page from this server, with the headers of the action's request. The
-// front marks every request with a secret header, recognizes such an internal request by it, and does not check it
-// again.
+// After a server action, Next requests the next page from this server, with the headers of the action's request. Our
+// request handler adds a secret header to every request, so it can recognize such an internal request and skip its
+// checks.
 
 const header = 'x-quorum-inside'
 const key = randomBytes(24).toString('base64url')
 
-/** In place of an address: the page cache renders a page for a client on this machine. */
+/** Replaces the client's address when the page cache renders a page for a client on this machine. */
 export const thisMachine = 'this-machine'
 
 /** The client's address if this process sent the request to itself; else null. */
@@ -20,12 +20,12 @@ export function insideAddress(request: IncomingMessage): string | null {
   return value.slice(key.length)
 }
 
-/** Marks a request, replacing any mark that it came with. */
+/** Adds the secret header to a request, replacing any value that the client sent. */
 export function markInside(request: IncomingMessage, address: string): void {
   Object.assign(request.headers, insideHeaders(address))
 }
 
-/** The mark for a request that this process sends to itself. */
+/** The secret header for a request that this process sends to itself. */
 export function insideHeaders(address: string): Record<string, string> {
   return { [header]: `${key}${address}` }
 }

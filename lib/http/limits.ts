@@ -11,8 +11,8 @@ type Limiters = { pool: pg.Pool; of: Record<Limit, RateLimiterPostgres> }
 const shared = globalThis as { __quorumLimits?: Limiters }
 
 /**
- * Points per hour, counted in the database, so that all processes share them. Limits per address allow for a cafe of
- * 500 people behind one IP address; those per person or RSVP link cannot be reached by hand.
+ * How many requests each limit allows per hour. They are counted in the database, so that all processes share them.
+ * Limits per IP address allow for a cafe of 500 people. No one can reach those per person or RSVP link by hand.
  */
 const points = {
   mail: 600,
@@ -32,9 +32,9 @@ const points = {
 type Limit = keyof typeof points
 const hour = 3_600
 /**
- * `guests` lasts a day, because guests stay on a board and its capacity is limited (lib/board/rules/caps.ts). `codes`
- * lasts minutes, so that a person who guesses codes in a cafe does not lock out its guests for long; so few guesses are
- * useless.
+ * The windows that aren't an hour long, in seconds. `guests` lasts a day, because guests stay on a board and its
+ * capacity is limited (lib/board/rules/caps.ts). `codes` lasts minutes, so that someone who guesses codes in a cafe
+ * doesn't lock out the others for long. It still allows too few guesses to succeed.
  */
 const seconds: Partial<Record<Limit, number>> = { guests: 24 * hour, codes: 5 * 60 }
 
@@ -59,7 +59,7 @@ function limiters(): Limiters {
   return shared.__quorumLimits
 }
 
-/** The key that is counted: an HMAC, so that no one can be identified without the site key. */
+/** The key of a counter. It is an HMAC, so that no one can be identified without the site key. */
 const markOf = (purpose: string, who: string) => sign(purpose, who).toString('base64url')
 
 async function take(limit: Limit, mark: string, sentence: string): Promise<Result<null>> {
@@ -77,8 +77,8 @@ function limited({ msBeforeNext }: RateLimiterRes, sentence: string): Result<nev
 }
 
 /**
- * A separate key for each limit: with a shared one, an anonymous report could be matched to a person who joined a
- * board.
+ * Counts a request by its IP address. Each limit derives its own key, or an anonymous report could be matched to a
+ * person who joined a board.
  */
 function takeByAddress(limit: Limit, address: string): Promise<Result<null>> {
   const mark = markOf(`client-address ${limit}`, limitKey(address))
@@ -149,7 +149,7 @@ export function limitActs(personId: string): Promise<Result<null>> {
   return takeById('act', personId)
 }
 
-/** Limits all requests with an access token. */
+/** Limits API requests, per access token. */
 export function limitToken(tokenId: string): Promise<Result<null>> {
   return takeById('token', tokenId)
 }
@@ -164,7 +164,7 @@ export function limitCopies(personId: string): Promise<Result<null>> {
   return takeById('copy', personId)
 }
 
-/** Limits the pages of other sites that we read for a person. */
+/** Limits how many pages of other sites we fetch, per person. */
 export function limitFetches(personId: string): Promise<Result<null>> {
   return takeById('fetch', personId)
 }

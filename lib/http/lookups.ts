@@ -4,7 +4,7 @@ import { limitKey } from './server/address.ts'
 
 /** Lookups per person and minute; more than anyone types. */
 const person = { points: 120, duration: 60 }
-/** Lookups per address and minute: a cafe of 500 people, many of them typing at once. */
+/** Lookups per IP address and minute. Enough for a cafe of 500 people, many of them typing at once. */
 const neighbours = { points: 6_000, duration: 60 }
 
 type Lookups = { person: RateLimiterMemory; neighbours: RateLimiterMemory }

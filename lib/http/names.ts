@@ -1,9 +1,9 @@
-// Node's usual lookup asks the system in the thread pool, two names at a time, and cannot be canceled. Two slow names would hold up
-// all others, including the database's.
+// Node's default DNS lookup runs in the thread pool, two names at a time, and cannot be canceled. Two slow host names
+// would block all other lookups, including the database's.
 import type { LookupAddress } from 'node:dns'
 import { lookup, Resolver } from 'node:dns/promises'
 
-/** Finds the IP addresses of a name. */
+/** Resolves a host name to its IP addresses. */
 export type Resolve = (name: string) => Promise<LookupAddress[]>
 
 /** How long the IPv6 answer may take after the IPv4 answer, in ms. Some name servers never send it. */
@@ -34,7 +34,8 @@ export async function resolveName(
     ])
     const found = answers.flatMap((answer) => (answer.status === 'fulfilled' ? answer.value : []))
     if (found.length > 0) return found
-    // A name server that is cut off from the internet may deny every name, so it has to know a top-level domain.
+    // A name server without internet access may report every name as unknown, so trust it only if it knows a top-level
+    // domain.
     const isSure = answers.every(isUnknown) && (await resolver.resolveNs('org').catch(() => [])).length > 0
     throw Object.assign(new Error('The name could not be resolved.'), { code: isSure ? 'ENOTFOUND' : 'EAI_AGAIN' })
   } finally {
@@ -44,7 +45,10 @@ export async function resolveName(
 
 const running = new Map<string, Promise<LookupAddress[]>>()
 
-/** Looks up a name of the operator's own network through the system. Callers share a lookup, so a slow name takes one thread. */
+/**
+ * Resolves a host in the operator's own network with the system resolver. Concurrent callers share one lookup and one
+ * thread.
+ */
 export function resolveOwnName(name: string): Promise<LookupAddress[]> {
   const found = running.get(name) ?? lookup(name, { all: true }).finally(() => running.delete(name))
   running.set(name, found)

@@ -3,15 +3,16 @@ import https from 'node:https'
 import { resolveName, resolveOwnName } from './names.ts'
 import { guardedLookup, isPrivateHost, isPublicAddress, notPublic } from './public-address.ts'
 
-/** Time for the whole request, in ms. */
+/** The timeout for the whole request, in ms. */
 const patienceMs = 15_000
 
-/** How much of an answer is read, in bytes. */
+/** How many bytes of the response are read. */
 const mostRead = 4_096
 
 /**
- * Sends a POST request to a server that an organizer has named. Connects to public addresses only, and follows no redirect.
- * @param isOwn - whether the operator has allowed this host, whatever its address
+ * Sends a POST request to a URL that an organizer entered. Connects only to public IP addresses, and follows no
+ * redirects.
+ * @param isOwn - whether the operator has allowed this host, even if its address is private
  */
 export async function postOutside(
   url: string,

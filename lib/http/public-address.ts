@@ -44,8 +44,8 @@ export function notPublic(): Error {
 }
 
 /**
- * A `lookup` for Node's HTTP client that fails unless all addresses of the name are allowed. The connection goes to the
- * addresses that were checked, so a name cannot change its address in between. Node doesn't call it for an IP address.
+ * A `lookup` for Node's HTTP client that fails unless all of the host's IP addresses are allowed. The client connects
+ * to the addresses that were checked, which prevents DNS rebinding. Node doesn't call it if the host is an IP address.
  */
 export function guardedLookup(allows: (address: string) => boolean, resolve: Resolve): LookupFunction {
   return (hostname, options, callback) => {

@@ -7,9 +7,9 @@ import { fail, ok, type Result } from '../result.ts'
 import { limitActs, limitUploads } from './limits.ts'
 
 /**
- * Runs a server action's command for the signed-in person, with a rate limit. A limited form says so and keeps its
- * values. Actions that end a person's own session or subscription are exempt, so that an attacker who has their session
- * cannot use up the limit to keep them from ending it.
+ * Runs a server action's command for the signed-in person, with a rate limit. Past the limit, the form shows an error
+ * and keeps its values. Actions that end a person's own session or subscription don't use this, so that an attacker
+ * with their session cannot block them by using up the limit.
  */
 export async function runAction<T>(command: (actor: Actor) => Promise<Result<T>>): Promise<Result<T>> {
   return counted(limitActs, command, await currentActor())
@@ -20,7 +20,7 @@ export async function runActionWithFile<T>(command: (actor: Actor) => Promise<Re
   return counted(limitUploads, command, await currentActor())
 }
 
-/** As `runAction`, for a route of the API, which knows its actor. */
+/** Like `runAction`, for API routes, which have already identified the actor. */
 export async function runForActor<T>(actor: Actor, command: (actor: Actor) => Promise<Result<T>>): Promise<Result<T>> {
   return counted(limitActs, command, actor)
 }

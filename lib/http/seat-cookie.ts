@@ -1,18 +1,19 @@
 import { cookieName, readCookie, setCookie } from './cookies.ts'
 
-// After “Save my seat”, a browser keeps the token of its invitation. That gives it nothing that the email's link doesn't.
+// After “Save my seat”, the browser stores the invitation's token in a cookie. It grants no more than the link in the
+// email does.
 
 /** The Set-Cookie line that remembers an invitation, until a week after its event. */
 export function seatCookie(event: { id: string; endsAt: Date }, token: string): string {
   return setCookie(`seat-${event.id}`, token, (event.endsAt.getTime() - Date.now()) / 1000 + 7 * 86_400)
 }
 
-/** The Set-Cookie line that forgets it. */
+/** The Set-Cookie line that deletes an event's seat cookie. */
 export function endSeatCookie(eventId: string): string {
   return setCookie(`seat-${eventId}`, '', 0)
 }
 
-/** The unchecked token that a Cookie header has for this event. */
+/** Reads the token in an event's seat cookie, without verifying it. */
 export function readSeatCookie(header: string | null, eventId: string): string | null {
   return readCookie(header, `seat-${eventId}`)
 }

@@ -2,9 +2,9 @@ import { refresh } from 'next/cache'
 import { redirect } from 'next/navigation'
 
 /**
- * Ends a server action on a page that confirms it with `?done=`. Without the refresh, the same confirmation twice in a row would
- * show the page as it was after the first.
- * @param part - the part of the page to show, such as `#webhooks`
+ * Ends a server action by redirecting to a page with `?done=`, which shows a confirmation. Refreshes first, or a second
+ * action with the same confirmation would show a stale page.
+ * @param part - the fragment to scroll to, such as `#webhooks`
  */
 export function showDone(page: string, done: string, part = ''): never {
   refresh()

@@ -13,11 +13,12 @@ const isMadeByNext = (request: IncomingMessage) =>
   ['next-action', 'rsc', 'next-router-state-tree'].some((name) => request.headers[name] !== undefined)
 
 /**
- * Corrects statuses that Next gets wrong. Client input must never cause a 5xx:
- * - 500 for a body or header in Next's own format, before our code has read the session: Next could not decode it, so
- *   it becomes 400. Our actions parse their form before that, and have no effect before. The error is still logged.
- * - 500 while the database is unavailable: 503 with Retry-After, and a page that needs no database.
- * - 405 of a route under /api: a refusal with a code, and the allowed methods.
+ * Corrects statuses that Next gets wrong. Client input must never cause a 5xx.
+ * - A 500 becomes 400 if the request is in Next's own format and our code has not read the session yet, because Next
+ * then failed to decode it. Our actions parse their form before reading the session, and have no effect until then. The
+ * error is still logged.
+ * - A 500 during a database outage becomes 503 with Retry-After, and a page that needs no database.
+ * - A 405 under /api gets a body with an error code, and the allowed methods.
  */
 export function correctStatus(request: IncomingMessage, response: ServerResponse, context: RequestContext): void {
   const decodes = isMadeByNext(request)

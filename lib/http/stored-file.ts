@@ -6,7 +6,10 @@ export type StoredFile = {
   type: string
   /** Changes with the content. */
   version: string
-  /** `forever` if the content of this URL never changes, `asked` if caches have to ask each time. */
+  /**
+   * How it may be cached: `forever` if the URL's content never changes, `asked` with revalidation, `privately` only by
+   * the browser.
+   */
   kept: 'forever' | 'asked' | 'privately'
 }
 

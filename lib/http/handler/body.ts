@@ -8,7 +8,10 @@ const unreadable = () => fail('malformed', 'malformed-body', 'We couldn’t read
 const tooLarge = () =>
   fail('too-large', 'body-too-large', 'That’s too much to send at once. Make it shorter and try again.')
 
-/** Reads a body and counts its bytes on the way, so that a missing or false Content-Length cannot exhaust memory. */
+/**
+ * Reads a body up to `limit`. Counts the bytes as they arrive, so that a missing or false Content-Length cannot exhaust
+ * memory.
+ */
 async function readBytes(request: Request, limit: number): Promise<Result<Uint8Array>> {
   if (Number(request.headers.get('content-length') ?? 0) > limit) return tooLarge()
   const chunks: Uint8Array[] = []
@@ -32,13 +35,13 @@ async function readBytes(request: Request, limit: number): Promise<Result<Uint8A
   return ok(Buffer.concat(chunks))
 }
 
-/** The client disconnected while sending. Not an error on our side, and there is no one to answer. */
+/** Handles a client that disconnected while sending. This is no error of ours, so it is only logged for debugging. */
 function cutOff(error: unknown): { done: false; value: undefined } {
   log().debug({ err: error }, 'the client disconnected while sending a body')
   return { done: false, value: undefined }
 }
 
-/** The body's format by its Content-Type; null if neither. */
+/** Whether the body is JSON or a form, by its Content-Type. Null for other types. */
 export function bodyKind(request: Request): 'json' | 'form' | null {
   const type = (request.headers.get('content-type') ?? '').split(';')[0]?.trim().toLowerCase()
   if (type === 'application/json') return 'json'

@@ -3,7 +3,7 @@ import { db } from '../../db/client.ts'
 import { isId, newId } from '../../ids.ts'
 import type { Failure } from '../../result.ts'
 
-/** The values of a refused form, and the refusal. */
+/** The values of a rejected form, and why it was rejected. */
 export type Draft = { values: Record<string, string>; failure: Failure }
 
 /**
@@ -17,9 +17,9 @@ const minutes = 10
 const mostOfBrowser = 20
 
 /**
- * Keeps a refused form for ten minutes, readable by the same browser only. Deletes expired drafts, and this browser's
- * oldest ones. Returns the id for `?draft=`.
- * @param cookieless - the form came without cookies: if the browser refuses ours too, the id alone opens the draft
+ * Stores a rejected form for ten minutes, readable only by the same browser. Also deletes expired drafts and this
+ * browser's oldest ones. Returns the id for `?draft=`.
+ * @param cookieless - the form came without cookies. If the browser rejects ours too, the id alone opens the draft.
  */
 export async function keepDraft(browser: string, form: string, draft: Draft, cookieless = false): Promise<string> {
   const now = new Date()
@@ -47,7 +47,7 @@ export async function keepDraft(browser: string, form: string, draft: Draft, coo
   return id
 }
 
-/** The draft with this id if it is this browser's, of this form, and not expired; else null. */
+/** Reads a draft. Null unless it belongs to this browser and this form, and has not expired. */
 export async function readDraft(
   browser: string | null,
   form: string,
@@ -71,7 +71,10 @@ export async function readCookielessDraft(form: string, id: string | string[] | 
   return cookieless ? { values: row.values as Draft['values'], failure } : null
 }
 
-/** Stored as text, because PostgreSQL's jsonb loses the order of the fields. Older rows hold JSON. */
+/**
+ * Parses a draft's stored failure. It is stored as a string, because jsonb loses the order of the fields. Older rows
+ * hold an object.
+ */
 function failureOf(kept: unknown): Failure {
   return (typeof kept === 'string' ? JSON.parse(kept) : kept) as Failure
 }

@@ -21,11 +21,12 @@ export type FormSpec<P extends Schema> = {
   /** The page to return to after a refusal. Gets the raw, unvalidated values, truncated. */
   back: (params: Out<P>, values: Record<string, string>) => string
   neverKeep?: readonly string[]
-  /** Fields for long text; drafts keep more of them. */
+  /** The fields with long text, for which drafts have a higher length limit. */
   long?: readonly string[]
 }
 
-// In characters. `address` values go into a Location header, the others back into their fields.
+// The length limits of a rejected form's values, in characters. `address` applies to values in the Location header, the
+// others to values in the draft.
 const mostOf = { address: 200, value: 300, long: 4_000 }
 
 export type FormCall<P extends Schema, B extends z.ZodType> = {
@@ -38,8 +39,8 @@ export type FormCall<P extends Schema, B extends z.ZodType> = {
 }
 
 /**
- * The result: where a browser goes next (303, or a page that leads to another site), the JSON for programs, and
- * Set-Cookie lines for both.
+ * The result of a form. `to` is where a browser goes next (by a 303, or by a forwarding page for another site), `json`
+ * is for programs, and both get the Set-Cookie lines.
  */
 export type FormDone = { to: string; status?: number; json?: unknown; cookies?: string[] }
 
@@ -66,8 +67,8 @@ export function reply(status: number, cookies: (string | null)[], to: string | n
 const cut = (text: string, most: number) => text.slice(0, most).replaceAll('\u0000', '').toWellFormed()
 
 /**
- * Sends a browser back to the form with `?draft=`, which restores its values and shows our messages. If the client is
- * rate limited, answers with a page that says so and links back.
+ * Redirects a browser back to a rejected form with `?draft=`, which restores its values and shows the errors. A
+ * rate-limited client gets a page that says so and links back.
  */
 export async function sendBack<P extends Schema, B extends z.ZodType>(
   spec: FormSpec<P> & { body: B },
@@ -95,8 +96,8 @@ export async function sendBack<P extends Schema, B extends z.ZodType>(
 }
 
 /**
- * Wraps a route for plain forms and programs. Forms get 303, after a refusal back to the form with a draft; JSON
- * callers get JSON or problem+json. Works without JavaScript.
+ * Wraps a route that takes both plain HTML forms and JSON. Forms get a 303, which leads back to the form if it was
+ * rejected. JSON callers get JSON or problem+json. Works without JavaScript.
  */
 export function handleForm<B extends z.ZodType, P extends Schema = undefined>(
   operation: Operation<P, undefined, B>,
@@ -107,7 +108,7 @@ export function handleForm<B extends z.ZodType, P extends Schema = undefined>(
     throw new Error(`${operation.path} needs a body and \`form: true\` for handleForm.`)
   const spec = { ...form, params: operation.params as P, body: operation.body }
 
-  /** Everything that can be refused before the values are known. */
+  /** Checks the origin, parameters and content type, then reads the body without validating it. */
   const read = async (request: Request, given: Promise<unknown>) => {
     const origin = checkOrigin(request)
     if (!origin.ok) return origin

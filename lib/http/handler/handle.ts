@@ -56,7 +56,7 @@ async function checkBody<B extends Schema>(request: Request, schema: B, maxBytes
   return data.ok ? judge(schema, data.value) : data
 }
 
-/** The actor of the access token or the session. */
+/** Identifies the caller by their access token, or else by their session. */
 async function callerOf({ identify, byToken }: Pick<Operation, 'identify' | 'byToken'>, request: Request) {
   const token = byToken ? bearerToken(request.headers.get('authorization')) : null
   if (token === null) return ok(identify === false ? visitor : await actorOf(request.headers.get('cookie')))
@@ -98,7 +98,7 @@ async function answer<P extends Schema, Q extends Schema, B extends Schema>(
   return Response.json(done.value, { status: spec.status ?? 200, headers: { 'cache-control': 'no-store' } })
 }
 
-/** The last resort: logs a bug and answers 500, or 503 with Retry-After if the database is unavailable. */
+/** Handles an uncaught error: logs it and answers 500, or 503 with Retry-After if the database is unavailable. */
 export function unexpected(error: unknown): Response {
   log().error({ err: error }, 'a route failed')
   if (isOutage(error))

@@ -27,7 +27,10 @@ function schemaOf(schema: z.ZodType, io: 'input' | 'output'): Json {
   return json
 }
 
-/** Refusals common to all operations of a kind, made by the front, the wrapper and the schemas. */
+/**
+ * The error codes that any operation of this kind can return, from the request handler, the route wrapper and the
+ * schemas.
+ */
 function usualRefusals({ params, query, body, form, method, byToken }: Operation): Refusals {
   const posts = method === 'POST'
   return {
@@ -53,7 +56,7 @@ function refusalsOf(operation: Operation): Map<number, string[]> {
 /** The page that a rate-limited browser gets for a plain form. */
 const waitPage = { 'text/html': { schema: { type: 'string' } } }
 
-/** The schemas of an answer, by media type. */
+/** The schemas of a response, by media type. */
 function typesOf(answer: z.ZodType | 'stream' | Files): Files['files'] {
   if (answer === 'stream') return { 'text/event-stream': 'text' }
   return 'files' in answer ? answer.files : { [jsonType]: answer }

@@ -21,9 +21,9 @@ export type Operation<P extends Schema = Schema, Q extends Schema = Schema, B ex
   params?: P
   query?: Q
   body?: B
-  /** Valid bodies, for the document. */
+  /** Valid request bodies, shown as examples in the OpenAPI document. */
   examples?: readonly object[]
-  /** Successful answers by status; `stream` for Server-Sent Events. */
+  /** The schemas of successful responses by status. `stream` means Server-Sent Events. */
   answers: Partial<Record<200 | 201 | 202 | 503, z.ZodType | 'stream' | Files>>
   refusals?: Refusals
   /** Also accepts plain forms, which get 303 (lib/http/handler/handle-form.ts). */
@@ -37,7 +37,7 @@ export type Operation<P extends Schema = Schema, Q extends Schema = Schema, B ex
   status?: number
 }
 
-/** Infers the types of an operation's schemas. */
+/** Declares an API operation. Returns it unchanged, and only serves to infer the types of its schemas. */
 export function operation<P extends Schema = undefined, Q extends Schema = undefined, B extends Schema = undefined>(
   one: Operation<P, Q, B>,
 ): Operation<P, Q, B> {

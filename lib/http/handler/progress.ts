@@ -3,15 +3,15 @@ import { unexpected } from './handle.ts'
 import { problem } from './problem.ts'
 
 /**
- * Answers with one JSON value on each line: `{"progress"}` any number of times, then `{"result"}` or `{"problem"}`. A refusal
- * before the first progress is a usual one, with its status. The work goes on if the client leaves.
+ * Streams one JSON value per line: any number of `{"progress"}`, then `{"result"}` or `{"problem"}`. A failure before
+ * the first progress line gets a normal error response with its status. The work continues if the client disconnects.
  */
 export function withProgress(
   work: (report: (progress: object) => void) => Promise<Result<unknown>>,
 ): Promise<Response> {
   const { readable, writable } = new TextEncoderStream()
   const writer = writable.getWriter()
-  // Neither compression nor nginx may hold lines back.
+  // These headers keep compression and nginx from buffering the lines.
   const headers = {
     'content-type': 'application/x-ndjson',
     'cache-control': 'no-store, no-transform',

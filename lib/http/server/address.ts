@@ -3,7 +3,7 @@ import { BlockList, isIP, type Socket } from 'node:net'
 
 const plain = (address: string) => (address.startsWith('::ffff:') ? address.slice(7) : address)
 
-/** Whether an address belongs to this machine alone. */
+/** Whether an IP address is a loopback address. */
 export function isLoopback(address: string): boolean {
   const text = plain(address)
   return text === '::1' || text.startsWith('127.')
@@ -31,8 +31,8 @@ export function trustedProxies(list: readonly string[]): BlockList {
 }
 
 /**
- * What a rate limit counts as one client: an IPv4 address, or the /64 of an IPv6 address, because one household or
- * machine has all of it.
+ * The key by which rate limits identify a client: its IPv4 address, or its IPv6 /64 network, because one household or
+ * machine has a whole /64.
  */
 export function limitKey(address: string): string {
   if (isIP(address) !== 6) return address

@@ -3,21 +3,26 @@ import { usualLimit } from '../handler/body.ts'
 import type { Handler as Route } from '../handler/operation.ts'
 import type { Handler } from './front.ts'
 
-// Next takes more time to reach a route's handler than a vote takes to decide and save. So the front calls the busiest
-// handlers itself, once Next has loaded them. Any unusual request still goes through Next, to the same handler.
+// Next takes longer to reach a route's handler than a vote takes to process and save. So our request handler calls the
+// busiest routes directly, once Next has loaded them. Unusual requests still reach the same route through Next.
 
 // On globalThis, because Next's bundles and plain Node do not share modules.
 const shared = globalThis as { __quorumDirectRoutes?: Map<Route, RegExp> }
 shared.__quorumDirectRoutes ??= new Map()
 const routes = shared.__quorumDirectRoutes
 
-/** Lets the front call the handler of a POST. It must use nothing of Next, and give short answers. */
+/**
+ * Registers a POST route to be called without Next. The route must not use Next's APIs, and its responses must be
+ * short.
+ */
 export function serveDirectly(route: Route): void {
   if (route.operation?.method !== 'POST') throw new Error('Only the handler of a POST can be served directly.')
   routes.set(route, new RegExp(`^${route.operation.path.replaceAll(/\{(\w+)\}/g, '(?<$1>\\w[\\w.-]*)')}$`))
 }
 
-/** Answers requests for these routes, if their body is short, and passes all others on. */
+/**
+ * Wraps a handler so that requests with a short body go straight to a registered route. All others go to the handler.
+ */
 export function withDirectRoutes(handler: Handler): Handler {
   return (request, response) => {
     if (request.method === 'POST' && Number(request.headers['content-length']) <= usualLimit)

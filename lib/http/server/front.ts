@@ -75,7 +75,7 @@ export function makeFront(
       response.removeHeader('X-Frame-Options')
     }
     const begin = () => withContext(context, () => handler(request, response).catch(() => void response.destroy()))
-    // Internal requests belong to a page that already has a slot.
+    // Only page requests wait in the render queue. An internal request belongs to a page that already has a slot.
     if (!page || isApi(url) || inside !== null) return void begin()
     const render = () => turns.take({ request, response, begin })
     if (cache)
@@ -87,7 +87,10 @@ export function makeFront(
   }
 }
 
-/** Lets any origin read the answer. Another site always gets what a visitor gets, even if the browser sends a session. */
+/**
+ * Lets any origin read the response (CORS). Removes the cookies of cross-site requests, so they get what a visitor
+ * gets.
+ */
 function openToAll(request: IncomingMessage, response: ServerResponse, { mode, siteUrl }: Site): void {
   const header = (name: string) => headerOf(request, name)
   response.setHeader('Access-Control-Allow-Origin', '*')
@@ -95,8 +98,8 @@ function openToAll(request: IncomingMessage, response: ServerResponse, { mode, s
 }
 
 /**
- * Leaves Next nothing to check again. Next would compare Origin with X-Forwarded-Host, and build the URL of its
- * internal requests from X-Forwarded-Proto.
+ * Removes proxy headers and normalizes Host and Origin, which we have already checked. Otherwise Next would compare
+ * Origin with X-Forwarded-Host, and build the URL of its internal requests from X-Forwarded-Proto.
  */
 function settleHeaders(request: IncomingMessage, site: Site, address: string): void {
   const { headers } = request

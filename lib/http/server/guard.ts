@@ -13,7 +13,10 @@ const go: Verdict = { go: true }
 const hostName = (host: string) => (host.startsWith('[') ? host.slice(1, host.indexOf(']')) : host.replace(/:\d+$/, ''))
 const isOwnName = (name: string) => name === '127.0.0.1' || name === 'localhost' || name === '::1'
 
-/** The host that the browser shows, if it marks the request as same-origin. */
+/**
+ * The host in the browser's address bar, from Origin or Referer. Null unless the browser marks the request as
+ * same-origin.
+ */
 function shownSite(headers: IncomingHttpHeaders): string | null {
   const said = headers['sec-fetch-site'] === 'same-origin' ? (headers.origin ?? headers.referer) : undefined
   return said && URL.canParse(said) ? new URL(said).host : null

@@ -1,9 +1,9 @@
 import { createServer, type Server } from 'node:http'
 
 /**
- * In ms. `idle` closes a connection without traffic during a request; streams send a heartbeat much more often
- * (lib/board/live/frames.ts). `keepAlive` is the wait for the next request. It is longer than that of proxies (nginx
- * one minute, Caddy two): a server that closes first makes them answer 502.
+ * Timeouts in ms. `idle` closes a connection that has no traffic during a request; streams send heartbeats much more
+ * often (lib/board/live/frames.ts). `keepAlive` is the wait for the next request. It exceeds that of proxies (nginx one
+ * minute, Caddy two), because they answer 502 if the server closes first.
  */
 const usual = { idle: 120_000, keepAlive: 125_000 }
 

@@ -12,9 +12,12 @@ export type Site = Pick<Env, 'mode' | 'siteUrl' | 'host'> & { dev: boolean; file
 export type Asked = Pick<IncomingMessage, 'method' | 'headers' | 'httpVersion'>
 
 const actionLimit = 1024 * 1024
-/** Fits a photo from a phone, for the pages that accept one. next.config.ts has the same limit. */
+/** The size limit of a form with a picture, enough for a photo from a phone. next.config.ts has the same limit. */
 export const uploadLimit = 26 * 1024 * 1024
-/** The site's settings for its logo, and the forms of events, series, notes and library pages. */
+/**
+ * The pages that accept picture uploads: the settings (for the logo), and the forms of events, series, notes and
+ * library pages.
+ */
 const takesPictures =
   /^\/organize\/(?:settings|events\/(?:new|[^/]+\/(?:edit|notes))|(?:series|library\/entries)\/[^/]+)$/
 const methods = ['GET', 'HEAD', 'POST', 'OPTIONS']
@@ -42,8 +45,8 @@ export function judgeRequest(request: Asked, url: string, site: Site): Verdict {
 }
 
 /**
- * Next's internal paths. Of `/_next/`, only static files are public, and the rest in development. The image optimizer
- * is always closed: it would fetch any URL of this site, and wait forever on a stream.
+ * Whether a path is internal to Next and must be hidden. Under `/_next/`, production serves only static files. The
+ * image optimizer is hidden in development too: it would fetch any URL of this site, and wait forever on a stream.
  */
 function isInner(path: string, dev: boolean): boolean {
   const real = posix.normalize(decodeURIComponent(path).replaceAll('\\', '/'))
@@ -63,7 +66,9 @@ function judgeLocal(request: Asked, url: string, host: string, method: string): 
   return { status: 403, code: 'proxied', message }
 }
 
-/** Email programs may send multipart to unsubscribe (RFC 8058), and mail providers to pass on an email. */
+/**
+ * The API paths that accept multipart bodies: one-click unsubscribe (RFC 8058), and inbound email from mail providers.
+ */
 const takesMultipart = /^\/api\/(?:unsubscribe\/[^/]+|mail\/inbound(?:\/mime)?)$/
 
 /** Refuses server actions under /api: Next would run one even where no route exists. */

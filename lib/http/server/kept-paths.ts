@@ -1,4 +1,4 @@
-/** The pages that links from outside lead to: home, events, notes and the library. */
+/** The cached pages, which are those that other sites link to: home, events, notes and the library. */
 const keptPaths = /^\/(?:(?:events|notes)(?:\/[^/]+)?|resources)?$/
 
 /** Parameters that social networks, ads and newsletters add to links. No page reads them. */
@@ -9,7 +9,9 @@ const tracking = new Set(
 
 const isTracking = (name: string) => name.startsWith('utm_') || tracking.has(name)
 
-/** The path under which the page at this URL is kept. Null for other pages, and with a parameter that a page may read. */
+/**
+ * The cache key for a URL: its path. Null if the page isn't cached, or if the query has more than tracking parameters.
+ */
 export function keptPathOf(url: string): string | null {
   const [path = ''] = url.split('?', 1)
   if (!keptPaths.test(path)) return null

@@ -1,11 +1,15 @@
 import { constants, crc32, deflateRawSync } from 'node:zlib'
 
-// Each answer has its own nonce, and compressing a page anew would cost more than all the rest. So the parts between the
-// nonces are compressed once, and each answer joins them with its nonce in uncompressed blocks (RFC 1951 and 1952).
+// Each response has its own nonce, and compressing a cached page again would cost more than the rest of the request. So
+// the parts between the nonces are compressed once, and each response joins them with its nonce in uncompressed blocks
+// (RFC 1951 and 1952).
 
 const gzipHeader = Buffer.from([0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 0, 0xff])
 const lastBlock = Buffer.from([3, 0])
-/** UTF-8 never has this byte. It stands for the nonce in the dictionary, so that no part refers to the nonce. */
+/**
+ * A byte that never occurs in UTF-8. It replaces the nonce in the compression dictionary, so that no part refers back
+ * to the nonce.
+ */
 const unmatched = 0xff
 
 /** A text in which a nonce can be replaced with another of the same length. */
@@ -19,7 +23,7 @@ export class NonceText {
     let at = 0
     for (const part of this.#parts) {
       const dictionary = blanked.subarray(Math.max(0, at - 2 ** constants.Z_MAX_WINDOWBITS), at)
-      // The copy frees zlib's larger buffer.
+      // Copy the result, so that zlib's larger buffer can be freed.
       this.#deflated.push(Buffer.from(deflateRawSync(part, { dictionary, finishFlush: constants.Z_SYNC_FLUSH })))
       at += part.length + nonce.length
     }
@@ -33,7 +37,7 @@ export class NonceText {
     const stored = Buffer.concat([Buffer.alloc(5), nonce])
     stored.writeUInt16LE(nonce.length, 1)
     stored.writeUInt16LE(0xffff - nonce.length, 3)
-    // An empty buffer can reset the checksum.
+    // Skip empty buffers, which can reset the checksum.
     const pieces = joined(this.#parts, nonce).filter(({ length }) => length > 0)
     const checksum = pieces.reduce((sum, piece) => crc32(piece, sum), 0)
     const size = pieces.reduce((sum, { length }) => sum + length, 0)

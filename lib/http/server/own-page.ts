@@ -5,15 +5,18 @@ import { insideHeaders, thisMachine } from '../inside.ts'
 import { themeCookie } from '../theme.ts'
 import type { PageKey, Rendered } from './page-cache.ts'
 
-/** The headers that Next sets. The front sets the others for each answer. */
+/** The response headers that come from Next and are cached. Our request handler sets the others for each response. */
 const fromNext = ['content-type', 'cache-control', 'vary', 'link']
 const patienceMs = 10_000
 
-/** Requests a page from this server as a visitor who has only chosen a theme. Null for any answer but a plain 200. */
+/**
+ * Requests a page from this server as an anonymous visitor with the given theme. Null unless it is a 200 that sets no
+ * cookie.
+ */
 export async function renderOwnPage(origin: string, { path, theme, loopback }: PageKey): Promise<Rendered | null> {
   const [cookie = ''] = theme === 'system' ? [] : themeCookie(theme).split(';')
   const headers = { ...insideHeaders(loopback ? thisMachine : ''), ...(cookie && { cookie }) }
-  // A connection of its own: no proxy from the environment, and none left open when the server stops.
+  // Use a new connection, so that no proxy from the environment applies and none stays open when the server stops.
   const request = get(origin, { path, headers, agent: false, signal: AbortSignal.timeout(patienceMs) })
   const [answer] = (await once(
     request.on('error', () => undefined),

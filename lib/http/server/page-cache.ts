@@ -7,29 +7,34 @@ import type { Theme } from '../themes.ts'
 import { keptPathOf } from './kept-paths.ts'
 import { NonceText } from './nonce-text.ts'
 
-/** All that a kept page depends on. It is rendered from these alone, so nothing personal can get into it. */
+/**
+ * Everything that a cached page depends on. It is rendered from these values alone, so it can contain nothing personal.
+ */
 export type PageKey = { path: string; theme: Theme; loopback: boolean }
 
 /** A page and its headers, with the nonce that they were rendered with. */
 export type Rendered = { html: string; headers: Record<string, string>; nonce: string }
 
 type Sources = {
-  /** Null for any answer but a plain 200. */
+  /** Renders a page. Null unless the response is a 200 that sets no cookie. */
   render(key: PageKey): Promise<Rendered | null>
-  /** Whether `drop` was called for every change so far. */
+  /** Whether the cache has been invalidated for every database change so far. */
   caughtUp(): Promise<boolean>
 }
 
-/** Pages also change without a write, such as when an event ends. */
+/** How long a page is cached, in ms. Pages also change without a database write, such as when an event ends. */
 export const keepMs = 2_000
 export const mostPages = 64
 const longestPage = 500_000
 
 type Page = { text: NonceText; headers: Rendered['headers']; nonce: string }
-/** `began` is null while the render waits for the one before. */
+/** A cache entry. `began` is null while its render waits for the previous one to finish. */
 type Slot = { page: Promise<Page | null>; began: { drops: number; at: number } | null }
 
-/** Serves visitors without a session or a remembered seat from memory. No answer is older than the last change in the database. */
+/**
+ * Serves pages from memory to visitors without a session or seat cookie. No response is older than the last database
+ * change.
+ */
 export class PageCache {
   readonly #slots = new Map<string, Slot>()
   readonly #sources: Sources
@@ -39,20 +44,20 @@ export class PageCache {
     this.#sources = sources
   }
 
-  /** Outdates all pages, also those that are being rendered. */
+  /** Invalidates all pages, including those that are being rendered. */
   drop(): void {
     this.#drops += 1
   }
 
-  /** Answers the request if it can. If not, the caller renders the page as usual. */
+  /** Answers the request from the cache if possible. If it returns false, the caller renders the page as usual. */
   async answer(request: IncomingMessage, context: RequestContext): Promise<boolean> {
     const { response, loopback, nonce } = context
     const key = keyOf(request, loopback)
-    // Without a socket the request is pipelined, and its answer would pile up in memory.
+    // A response without a socket belongs to a pipelined request, and such responses would pile up in memory.
     if (!key || !response.socket) return false
     const name = JSON.stringify(key)
     if (!this.#slots.has(name)) {
-      // Only a page that exists gets a slot, so that made-up addresses cost no second render.
+      // Only cache a path after it has answered 200, so that made-up URLs don't cost a second render.
       response.once('finish', () => response.statusCode === 200 && this.#admit(name))
       return false
     }
@@ -65,7 +70,9 @@ export class PageCache {
     if (!this.#slots.has(name)) this.#keep(name, { page: Promise.resolve(null), began: { drops: -1, at: 0 } })
   }
 
-  /** The map is in the order of the last render, so the first page is the one that has waited longest for a visitor. */
+  /**
+   * Stores an entry. The map is ordered by last render, so a full cache evicts the page that was rendered longest ago.
+   */
   #keep(name: string, slot: Slot): void {
     this.#slots.delete(name)
     this.#slots.set(name, slot)

@@ -23,20 +23,20 @@ import { type Waiting, watchWaiting } from './waiting.ts'
 export type RunningServer = { url: string; close(): Promise<void> }
 
 /**
- * `takesOver` is called when everything is loaded, if another process holds the port: it asks that process to release
+ * If another process holds the port, `takesOver` is called once everything is loaded, to ask that process to release
  * it. Connections are refused until this process listens.
  */
 export type ServerOptions = {
   dev: boolean
   port: number
   host: string
-  /** The folder with a folder for this build and for each earlier one. */
+  /** The folder that contains this build and the earlier ones. */
   builds?: string
   takesOver?: () => void
 }
 
 const closeWithin = 6_500
-/** In ms: how long the previous process may take to release the port, and how often we retry. */
+/** How long the previous process may take to release the port, in ms. */
 const portWithin = 15_000
 /** In ms: how long loading all pages may take before an upgrade. The previous version serves meanwhile. */
 const loadWithin = 45_000
@@ -54,8 +54,8 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     // Next requests the target of a server action's redirect from this host and port.
     hostname,
     port: options.port,
-    // Next listens for upgrades on this server, and leaves sockets of unknown ones open forever. In production it gets
-    // an unused server; then Node treats an upgrade as a normal request, which the front checks.
+    // Next listens for upgrades on this server, and leaves the sockets of unknown ones open forever. So in production
+    // it gets an unused server. Node then treats an upgrade as a normal request, which our request handler checks.
     httpServer: options.dev ? server : createServer(),
   })
   await app.prepare()
@@ -97,9 +97,9 @@ function withStaticFiles(handler: Handler, builds: string | undefined): Handler 
 }
 
 /**
- * After `prepare` Next loads all pages, which blocks the event loop for seconds and has no completion event. Taking the
- * port during that time would leave it unanswered, so wait until the event loop is idle. Punctual timers would not show
- * that on a busy machine.
+ * Waits until the event loop is idle. After `prepare`, Next loads all pages, which blocks the loop for seconds and has
+ * no completion event. Requests would go unanswered if we took the port during that time. Measures utilization, because
+ * timer delays are unreliable on a busy machine.
  */
 async function untilCalm(): Promise<void> {
   const end = Date.now() + loadWithin
@@ -138,7 +138,7 @@ function publicFiles(): Set<string> {
 async function closeServer(server: Server, waiting: Waiting): Promise<void> {
   markStopping()
   const closed = new Promise<void>((resolve) => server.close(() => resolve()))
-  // Repeated, because a request in progress may still open a stream.
+  // Runs repeatedly, because a request in progress may still open a stream.
   const sendHome = () => {
     closeStreams()
     waiting.close()

@@ -26,10 +26,10 @@ type StaticFile = { type: string; plain: Buffer; gzipped: Buffer | null }
 export type StaticFiles = (request: IncomingMessage, response: ServerResponse) => Promise<boolean>
 
 /**
- * Serves the static files of this build and of earlier ones, so that pages opened before an upgrade can still load their
- * chunks. Their names contain a hash, so they never change: each is read and compressed once. Next would do so for each
- * request: for a new visitor, that takes longer than rendering the page.
- * @param builds - the folder with a folder for each build
+ * Serves the static files of this build and of earlier ones, so that pages opened before an upgrade can still load
+ * their chunks. The names contain a hash, so each file is read and compressed only once. Next would do that for each
+ * request, which for a new visitor takes longer than rendering the page.
+ * @param builds - the folder that contains all builds
  */
 export function staticFiles(build: string, builds: string): StaticFiles {
   const kept = new Map<string, Promise<StaticFile>>()
@@ -69,7 +69,7 @@ async function load(file: string): Promise<StaticFile> {
   return { type: types[end] ?? 'application/octet-stream', plain, gzipped }
 }
 
-/** The same for all files, since the content of an address never changes. */
+/** All files share one ETag, because the content at a URL never changes. */
 const etag = 'W/"1"'
 
 function answer({ method, headers }: IncomingMessage, response: ServerResponse, file: StaticFile): void {

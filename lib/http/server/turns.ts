@@ -2,7 +2,10 @@ import type { IncomingMessage, ServerResponse } from 'node:http'
 
 /** How many pages render at once, and how many may wait. */
 const usual = { atOnce: 8, mostWaiting: 300 }
-/** After this time, in ms, a page no longer occupies a slot: its client may be slow, or it waits for something else. */
+/**
+ * After this many ms, a page gives up its render slot, because its client may be slow or it may be waiting for
+ * something else.
+ */
 const longest = 2_000
 
 type Turn = { request: IncomingMessage; response: ServerResponse; begin: () => Promise<void> }
@@ -47,7 +50,7 @@ export class Turns {
       if (over) return
       over = true
       this.#busy -= 1
-      // Deferred, so that disconnects are processed before the next one starts.
+      // Deferred, so that disconnects are processed before the next render starts.
       setImmediate(() => this.#next())
     }
     const timer = setTimeout(end, longest).unref()

@@ -1,16 +1,16 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 
 /**
- * How much of an unread body is discarded (bytes), and for how long (ms). It is as much as a proxy passes on
- * (lib/cli/deploy): one that is cut off while sending answers 502 instead of our refusal.
+ * How many bytes of an unread body are discarded, and for how many ms. The size is the most that a proxy passes on
+ * (lib/cli/deploy). A proxy that is cut off while sending would answer 502 instead of our error.
  */
 const most = 28_000_000
 const longest = 2_000
 
 /**
- * Closes the connection after a response to a body that was not fully read: the rest would be parsed as the next
- * request, which behind a proxy may be another client's (RFC 9112, 9.3). Before that, discards part of the rest,
- * because a client that is cut off while sending never reads the response (9.6).
+ * Closes the connection after the response if the request's body was not fully read. Otherwise the rest would be parsed
+ * as the next request, which behind a proxy may be another client's (RFC 9112, 9.3). First discards the rest up to a
+ * limit, because a client that is cut off while sending never reads the response (9.6).
  */
 export function settleUnread(request: IncomingMessage, response: ServerResponse): void {
   const { headers } = request

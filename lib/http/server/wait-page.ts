@@ -53,8 +53,8 @@ export function waitPage(failure: Failure, back: string, cookie: string | null):
 }
 
 /**
- * Leads from a form to another site. A redirect would be blocked: browsers apply the form's `form-action` policy to
- * every redirect that follows it.
+ * A page that forwards the browser to another site after a form. A redirect would be blocked, because browsers apply
+ * the form's `form-action` policy to every redirect that follows it.
  */
 export function leavePage(to: string, cookies: readonly string[]): Response {
   const headers = new Headers({ refresh: `0; url=${to}`, 'referrer-policy': 'origin' })
@@ -77,7 +77,7 @@ function wantsPage(method: string | undefined, header: HeaderOf): boolean {
 /** A form that can be sent again: its action and its values. */
 type SentForm = { action: string; values: Record<string, string> }
 
-/** A refusal as a page. With `sent`, it has the same form again, in hidden fields with one button. */
+/** An error page. With `sent`, it repeats the form in hidden fields, with a button to submit it again. */
 function refusalHtml(message: string, method: string | undefined, sent?: SentForm): string {
   const fields = Object.entries(sent?.values ?? {}).map(
     ([name, value]) => `    <input type="hidden" name="${escapeHtml(name)}" value="${escapeHtml(value)}">\n`,
@@ -93,7 +93,10 @@ ${sent ? again : back}  <p><a href="/">Go to the home page</a></p>`
   return plainHtml('Something spilled', body)
 }
 
-/** Turns problem+json into a page if a person will see it, with the same status and headers. Other answers pass. */
+/**
+ * Turns problem+json into an HTML page for browsers, with the same status and headers. Returns other responses
+ * unchanged.
+ */
 export async function readableFor(request: Request, answer: Response, sent?: SentForm): Promise<Response> {
   if (answer.headers.get('content-type') !== problemType) return answer
   if (!wantsPage(request.method, (name) => request.headers.get(name))) return answer
@@ -101,7 +104,10 @@ export async function readableFor(request: Request, answer: Response, sent?: Sen
   return plainPage(refusalHtml(detail, request.method, sent), new Headers(answer.headers), answer.status)
 }
 
-/** The body of a refusal that no route makes: a page for browsers, problem+json under /api, and otherwise plain text. */
+/**
+ * The body of an error that doesn't come from a route: a page for browsers, problem+json under /api, and otherwise
+ * plain text.
+ */
 export function refusalFor(
   request: IncomingMessage,
   { status, code, message }: { status: number; code: string; message: string },

@@ -1,12 +1,12 @@
 import type { Server } from 'node:http'
 import type { Socket } from 'node:net'
 
-/** The idle connections. */
+/** Closes a server's idle connections. */
 export type Waiting = { close(): void }
 
 /**
- * Tracks idle connections. `closeIdleConnections` skips those that never had a request, and browsers open some in
- * advance: they would delay shutdown.
+ * Tracks idle connections, so that they don't delay shutdown. Node's `closeIdleConnections` skips those that never had
+ * a request, and browsers open some in advance.
  */
 export function watchWaiting(server: Server): Waiting {
   const waiting = new Set<Socket>()

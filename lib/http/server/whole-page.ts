@@ -1,8 +1,8 @@
 import type { ServerResponse } from 'node:http'
 
 /**
- * Sends the HTML of a page in one piece. Next would compress and send each of its many chunks alone, although no page streams.
- * The headers still go first, with their preloads.
+ * Buffers a page's HTML and sends it in one piece. Next would compress and send each of its many chunks separately,
+ * although no page streams. The headers, with their preload links, are still sent first.
  */
 export function sendPageWhole(response: ServerResponse): void {
   const { flushHeaders } = response
@@ -29,8 +29,8 @@ function gather(response: ServerResponse): void {
 }
 
 /**
- * Removes the nonce from the script files of a page, which the policy allows without one. Browsers keep a tab's compiled
- * scripts for the next page, but only under the same nonce: a new one makes them compile all of Next and React again.
+ * Removes the nonce from script tags with a `src`, which our CSP allows without one. Browsers reuse a tab's compiled
+ * scripts on the next page only if the nonce is the same. A new one makes them compile all of Next and React again.
  */
 function withoutNonces(html: string): string {
   return html.replace(/<script [^<>]*/g, (tag) => (tag.includes(' src="') ? tag.replace(/ nonce="[^"]*"/, '') : tag))
