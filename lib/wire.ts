@@ -65,7 +65,7 @@ export const mailTemplates: MailTemplates = {
   ...notesRequestMails,
 }
 
-/** The worker's function for each task. This is the only place where the kernel gets code of the domains. */
+/** The function for each job task. This is the only place that connects domain code to the job queue. */
 export const workers: Workers = {
   'send-mail': ({ mailId }, attempt) => sendQueuedMail(mailTemplates, mailId, attempt),
   'board-closed': ({ boardId }) => draftFromBoard(boardId).then(() => thankSooner(boardId)),

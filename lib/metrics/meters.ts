@@ -58,7 +58,7 @@ export function measureProcess(): void {
   collectDefaultMetrics({ register: meters().registry })
 }
 
-/** Counts a board command when it is answered. */
+/** Counts a board command by its type and outcome, once it has finished. */
 export async function countCommand<T>(type: string, answer: Promise<Result<T>>): Promise<Result<T>> {
   let outcome = 'failed'
   try {

@@ -4,10 +4,10 @@ import { insideAddress } from '../http/inside.ts'
 import { isApi, pathOf } from '../http/request.ts'
 import { meters } from './meters.ts'
 
-/** Node publishes each request here before the server's listeners see it. */
+/** The diagnostics channel on which Node publishes each request, before the server's listeners see it. */
 const started = 'http.server.request.start'
 
-/** Times the requests that this process answers. Returns the function that ends it. */
+/** Starts timing the requests that this process answers. Returns a function that stops the timing. */
 export function measureRequests(): () => void {
   subscribe(started, measure)
   return () => unsubscribe(started, measure)
@@ -16,7 +16,7 @@ export function measureRequests(): () => void {
 function measure(message: unknown): void {
   const { request, response } = message as { request: IncomingMessage; response: ServerResponse }
   const kind = kindOf(request)
-  // The time of a request to ourselves is part of the request that caused it.
+  // Skip streams, and internal requests, whose time is already part of the request that caused them.
   if (kind === 'stream' || insideAddress(request) !== null) return
   const stop = meters().requests.startTimer({ kind })
   response.once('finish', () => stop({ status: response.statusCode }))

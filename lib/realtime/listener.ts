@@ -17,7 +17,7 @@ class Listener {
   #client: pg.Client | null = null
   /** The client, once it listens on all channels. */
   #listening: pg.Client | null = null
-  /** The last query on that client, and the ping that waits behind it. */
+  /** The last query queued on that client. `#nextPing` is the ping that is queued but not sent yet. */
   #last: Promise<unknown> = Promise.resolve()
   #nextPing: Promise<boolean> | null = null
   #stopped = false
@@ -35,8 +35,9 @@ class Listener {
   }
 
   /**
-   * Whether the subscribers have heard of everything that was committed before this call. PostgreSQL sends pending
-   * notifications before it answers a query, so an empty one tells. Callers share it until it is sent.
+   * Whether the subscribers have been notified of everything that was committed before this call. PostgreSQL sends
+   * pending notifications before it answers a query, so this sends an empty one. Callers share that query until it is
+   * sent.
    */
   async caughtUp(): Promise<boolean> {
     const client = this.#listening
@@ -92,7 +93,7 @@ class Listener {
     this.#listening = client
     this.#last = Promise.resolve()
     this.#nextPing = null
-    // Also after the first connection: notifications since `add` were missed.
+    // Report a gap after the first connection too, because notifications between `add` and now were missed.
     for (const ears of this.#ears.values()) for (const ear of ears) ear.onGap()
   }
 
@@ -113,7 +114,7 @@ class Listener {
 
 const shared = globalThis as { __quorumListener?: Listener }
 
-/** This process's listener. */
+/** This process's listener, created on first use. */
 export function listener(): Listener {
   shared.__quorumListener ??= new Listener()
   return shared.__quorumListener

@@ -13,7 +13,7 @@ export async function notify(tx: Tx, channel: Channel, payload: string): Promise
   await tx.$executeRaw(notification(channel, payload))
 }
 
-/** The SQL of `notify`, for the end of a statement that also writes. */
+/** The SQL that `notify` runs, to append to a statement that also writes. */
 export function notification(channel: Channel, payload: string): Prisma.Sql {
   return Prisma.sql`SELECT pg_notify(${channel}, ${payload})`
 }
@@ -26,7 +26,10 @@ export function listen(channel: Channel, onNews: (payload: string) => void, onGa
   return listener().add(channel, { onNews, onGap })
 }
 
-/** Resolves to true once this process has heard of all commits so far, and to false if notifications are cut. */
+/**
+ * Resolves to true once this process has been notified of all commits so far. False if the LISTEN connection is down or
+ * slow.
+ */
 export function caughtUp(): Promise<boolean> {
   return listener().caughtUp()
 }
