@@ -4,7 +4,7 @@ import { FormFold } from '#components/ui/form-fold.tsx'
 import { formatTimestamp } from '#lib/date-format'
 import type { BackupStatus } from '#lib/health/queries'
 
-/** When the last good backup was made, on the settings page. */
+/** The collapsible settings section that shows when the last successful backup was made. */
 export function BackupFold({ daily, madeAt, zone }: BackupStatus & { zone: string }): ReactNode {
   return (
     <FormFold title="Backups" summary={madeAt ? `Last one: ${formatTimestamp(madeAt, zone, null)}` : 'None yet'}>

@@ -11,7 +11,7 @@ import { counted } from '#lib/wording'
 import type { FormAction } from '../desk/form-state.ts'
 import { mailKindLabel } from '../desk/mail-kinds.ts'
 
-/** Mails that could not be delivered, with the reason, and the button to try once more. */
+/** A table of undeliverable emails, each with the reason and a Resend button. */
 export function FailedMails({
   mails,
   zone,
@@ -53,7 +53,7 @@ export function FailedMails({
   )
 }
 
-/** The button that resends all failed emails. A single one has its own. */
+/** The button that resends all failed emails. Hidden if there is only one, which has its own button. */
 export function ResendAll({ count, action }: { count: number; action: FormAction }): ReactNode {
   if (count < 2) return null
   return (

@@ -7,7 +7,10 @@ import { ButtonLink } from '#components/ui/button.tsx'
 const everyMs = 1_500
 const most = 60
 
-/** Looks again by itself while a mail is on its way; without JavaScript, and after a while, by a link. */
+/**
+ * Refreshes the page while an email is being delivered. Its link is for browsers without JavaScript, and for after
+ * polling stops.
+ */
 export function FollowMail({ href }: { href: string }): ReactNode {
   const router = useRouter()
   useEffect(() => {

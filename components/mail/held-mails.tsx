@@ -5,7 +5,10 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { counted } from '#lib/wording'
 import type { FormAction } from '../desk/form-state.ts'
 
-/** Why emails wait for another try, what to fix, and the button to try at once. Nothing if none wait. */
+/**
+ * A warning that says why emails are waiting for a retry, with a button to retry now. Renders nothing if none are
+ * waiting.
+ */
 export function HeldMails({
   held,
   tryNow,

@@ -3,7 +3,7 @@ import { DeskTime } from '#components/desk/desk-time.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import type { InboundStatus as Status } from '#lib/mail/inbound/view'
 
-/** Whether replies from calendars and bounces reach the site, and what the mail provider last posted. */
+/** Shows whether calendar replies and bounces reach the site, and when the mail provider last posted each kind. */
 export function InboundStatus({ status, zone }: { status: Status; zone: string }): ReactNode {
   const { on, emailAt, reportAt, refused } = status
   if (!on)

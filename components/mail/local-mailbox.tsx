@@ -16,7 +16,7 @@ export type LocalMailView = {
 
 const address = /(https?:\/\/\S+)/
 
-/** The text of a mail with its addresses as links. Splitting by a group puts every address at an odd place. */
+/** An email's text with its URLs as links. Splitting by a capturing group puts the URLs at the odd indexes. */
 function Linked({ text }: { text: string }): ReactNode {
   return text.split(address).map((part, at) =>
     at % 2 === 1 ? (
@@ -32,7 +32,7 @@ function Linked({ text }: { text: string }): ReactNode {
 
 const timeOf = ({ createdAt }: LocalMailView) => `${createdAt.toISOString().slice(11, 19)}\u00a0UTC`
 
-/** The local mailbox, like a mail program: the list, and the `chosen` email or else the newest. */
+/** The mailbox of local mode: a list of emails next to the `chosen` one, or else the newest. */
 export function LocalMailbox({
   mails,
   chosen,

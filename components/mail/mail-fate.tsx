@@ -11,7 +11,7 @@ const words = {
   dropped: { tone: 'warning', title: 'We didn’t send it, because it was out of date.' },
 } as const
 
-/** What became of a mail, in the words of the server where it said some. */
+/** A notice with an email's delivery status and the mail server's response, if there is one. */
 export function MailFateNotice({ mail, mailbox }: { mail: FollowedMail; mailbox: string | null }): ReactNode {
   const { tone, title } = words[mail.fate]
   return (

@@ -12,7 +12,7 @@ export function MailPreview({
   live?: boolean
   children?: ReactNode
 }): ReactNode {
-  // Our CSP blocks style elements without a nonce. They are only for dark mode.
+  // Our CSP blocks style elements without a nonce. An email only has them for dark mode, so they can be removed.
   const html = mail.html.replace(/<style>[^<]*<\/style>/g, '')
   return (
     <Card className="overflow-hidden p-0">

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import type { SenderRecord } from '#lib/mail/rules'
 
-/** What decides whether mails arrive: the records to look for at the sender's domain, by their exact names. */
+/** Lists the DNS records (SPF, DKIM, DMARC) that the sender's domain needs for emails to arrive. */
 export function SenderRecords({
   from,
   host,

@@ -6,7 +6,7 @@ import { Table } from '#components/ui/table.tsx'
 import type { Suppressed } from '#lib/mail/queries'
 import type { FormAction } from '../desk/form-state.ts'
 
-/** The addresses whose emails came back, each with the button to send to it again. */
+/** The addresses that are blocked after a bounce, each with a button to allow it again. */
 export function SuppressedList({
   addresses,
   zone,
