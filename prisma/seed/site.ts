@@ -75,11 +75,11 @@ export const site: SeedSite = {
   contactEmail: 'hello@coffee-chat.example.org',
 }
 
-/** Where the sample meets in person. */
+/** The venue of the sample community's in-person events. */
 export const cafe = {
   place: 'The Example Café, 12 Sample Street',
   directions: 'We’re at the long table in the back, past the counter. The entrance has no steps.',
 }
 
-/** Ends the description of each made-up event, and so reaches feeds, calendars and exports. */
+/** The last sentence of each made-up event's description, so that feeds, calendars and exports show it too. */
 export const madeUp = 'This is a made-up sample event.'

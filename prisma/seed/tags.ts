@@ -51,10 +51,10 @@ export function tagsOf(key: string): string[] {
   return Object.keys(tagged).filter((tag) => tagged[tag]?.includes(key))
 }
 
-/** Everything that has a tag. */
+/** The keys and slugs of all resources and pages that have a tag. */
 export const taggedKeys: readonly string[] = Object.values(tagged).flat()
 
-/** The tags at each place on the adoption curve. The places are made up. */
+/** The tags at each stage of the adoption curve. The assignments are made up. */
 export const curve = {
   innovators: ['peer to peer'],
   'early-adopters': ['rust', 'resilience'],
@@ -63,7 +63,7 @@ export const curve = {
   laggards: ['caching', 'rpc'],
 }
 
-/** What some tags mean. */
+/** The definitions of some tags. */
 export const definitions: readonly { name: string; definition: string; source?: string }[] = [
   {
     name: 'distributed systems',

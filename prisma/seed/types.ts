@@ -61,7 +61,7 @@ export type SeedResource = {
 
 export type SeedTopic = { title: string; details: string }
 
-/** A longer text. `markdown` is its text, `day` is `YYYY-MM-DD`. Sources may have no URL. */
+/** A library page. `day` is `YYYY-MM-DD`. A source may have no URL. */
 export type SeedEntry = {
   slug: string
   kind: 'article' | 'topic' | 'study-notes'

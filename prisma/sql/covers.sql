@@ -1,9 +1,9 @@
--- The seed of a generated cover. Its remainder by 9 is the table's color, and the rest follows from the event's id.
+-- The seed of a generated cover. Its remainder by 9 selects the color, and the rest comes from the event's id.
 CREATE FUNCTION cover_seed(event uuid, color bigint) RETURNS integer LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE AS $$
   SELECT ((('x' || left(md5(event::text), 6))::bit(24)::integer + 1) * 9 + color % 9)::integer
 $$;
 
--- A new event gets the color that is farthest away in the list of events. It keeps it when it moves.
+-- Gives a new event the color whose last use is farthest away in the list of events. The color stays if the event moves.
 CREATE FUNCTION event_cover() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   SELECT cover_seed(NEW."id", color) INTO NEW."coverSeed"

@@ -1,7 +1,7 @@
--- Keeps "Event"."overAt", the one answer to when an event is over.
+-- Maintains "Event"."overAt", the single source for when an event is over.
 
--- When the event's board was closed, if it still is, and that happened between these times. A close before the start ends nothing,
--- so an event that moves to a later day is upcoming again.
+-- When the event's board was closed, if it is still closed and that happened between these times. A board that was closed before
+-- the start doesn't end the event, so an event that moves to a later day is upcoming again.
 CREATE FUNCTION closed_between(event uuid, starts timestamptz, ends timestamptz) RETURNS timestamptz LANGUAGE sql STABLE AS $$
   SELECT "closedAt" FROM "Board" WHERE "id" = event AND "stage" = 'closed' AND "closedAt" >= starts AND "closedAt" < ends
 $$;
@@ -15,7 +15,7 @@ END $$;
 CREATE TRIGGER event_end BEFORE INSERT OR UPDATE OF "startsAt", "endsAt", "overAt" ON "Event"
   FOR EACH ROW EXECUTE FUNCTION event_end();
 
--- The update only makes event_end run. A command that closes or reopens a board has locked its event first.
+-- Touches the event's row, only so that event_end runs. A command that closes or reopens a board has already locked the event.
 CREATE FUNCTION board_end() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   UPDATE "Event" SET "overAt" = "endsAt" WHERE "id" = NEW."id";

@@ -1,4 +1,5 @@
--- Renaming a draft keeps no former title or slug, because those were never public. So unpublishing keeps the ones that were.
+-- Saves the public title or slug as a former one on unpublishing. Renaming a draft saves none, because a draft's were never
+-- public.
 CREATE FUNCTION keep_public_address() RETURNS trigger LANGUAGE plpgsql SET search_path = pg_catalog, public AS $$
 BEGIN
   CASE TG_TABLE_NAME

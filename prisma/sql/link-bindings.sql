@@ -1,4 +1,5 @@
--- Writes "LinkBinding" (docs/mentions.md). The triggers run at commit, when all that a transaction adds can be a target.
+-- Writes "LinkBinding" (docs/mentions.md). The triggers run at commit, so that every row of the transaction can be a link
+-- target.
 
 -- Whether a link is bound to something that still exists, public or not.
 CREATE FUNCTION link_is_bound(target uuid) RETURNS boolean LANGUAGE plpgsql STABLE SET search_path = pg_catalog, public AS $$

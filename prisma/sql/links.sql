@@ -123,7 +123,7 @@ BEGIN
     public_target(bound."targetId", wanted) t ORDER BY t."id" LIMIT 1;
 END $$;
 
--- What a name or path in a text leads to: what it is bound to, and only otherwise what has the name.
+-- The target of a name or path in a text: its binding if it has one, or else whatever has that name now.
 CREATE FUNCTION link_target_in(text_id text, wanted text) RETURNS TABLE ("kind" text, "id" uuid, "title" text, "slug" text, "topic" text)
 LANGUAGE plpgsql STABLE ROWS 1 SET search_path = pg_catalog, public SET enable_seqscan = off SET jit = off AS $$
 DECLARE bound uuid := (SELECT b."targetId" FROM "LinkBinding" b WHERE b."source" = text_id AND b."key" = wanted);

@@ -51,7 +51,7 @@ BEGIN
   END IF;
 END $$;
 
--- The text that a mention stands in, as "LinkBinding" names it.
+-- The id of the text that contains a mention, as in "LinkBinding"."source".
 CREATE FUNCTION mention_source(event_id uuid, page_id uuid) RETURNS text LANGUAGE sql IMMUTABLE PARALLEL SAFE AS $$
   SELECT coalesce('notes:' || event_id::text, 'page:' || page_id::text)
 $$;
@@ -141,7 +141,7 @@ CREATE TRIGGER mentions_changes AFTER UPDATE ON "Notes" FOR EACH ROW
 CREATE TRIGGER mentions_changes AFTER UPDATE ON "Event" FOR EACH ROW
   WHEN ((OLD."date", OLD."status" = 'draft') IS DISTINCT FROM (NEW."date", NEW."status" = 'draft')) EXECUTE FUNCTION mentions_write();
 
--- Points mentions to where a key leads now.
+-- Updates mentions to the current target of their key.
 CREATE FUNCTION mentions_follow_key() RETURNS trigger LANGUAGE plpgsql
 SET search_path = pg_catalog, public SET enable_seqscan = off SET jit = off AS $$
 DECLARE address text := split_part(coalesce(NEW."key", OLD."key"), '#', 1);
@@ -154,7 +154,7 @@ BEGIN
 END $$;
 CREATE TRIGGER mentions_follow AFTER INSERT OR UPDATE OR DELETE ON "LibraryKey" FOR EACH ROW EXECUTE FUNCTION mentions_follow_key();
 
--- Points mentions to what their link is bound to.
+-- Updates mentions to the target that their link is bound to.
 CREATE FUNCTION mentions_follow_binding() RETURNS trigger LANGUAGE plpgsql
 SET search_path = pg_catalog, public SET enable_seqscan = off SET jit = off AS $$
 DECLARE

@@ -1,5 +1,5 @@
--- Tells all servers to drop the pages that they keep for visitors (lib/http/server/page-cache.ts). PostgreSQL sends one
--- notification for a transaction, however many statements it has.
+-- Tells all servers to invalidate their page cache (lib/http/server/page-cache.ts). PostgreSQL sends one notification per
+-- transaction, however many statements it has.
 CREATE FUNCTION pages_changed() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   PERFORM pg_notify('quorum_pages', '');

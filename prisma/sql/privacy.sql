@@ -1,6 +1,7 @@
--- An event keeps its own Chatham House Rule and readers. Until it has a board, the site's defaults can make them stricter.
+-- Each event stores whether the Chatham House Rule applies and who may read its notes. Until it has a board, a change of the
+-- site's defaults can make these stricter.
 
--- A past event gets no rule, because today's default doesn't say which rule people met under.
+-- A past event doesn't get the Chatham House Rule, because today's default doesn't say which rule applied back then.
 CREATE FUNCTION event_privacy() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   IF NOT EXISTS (SELECT FROM "Board" WHERE "id" = NEW."id") THEN
@@ -14,8 +15,8 @@ END $$;
 CREATE TRIGGER event_privacy BEFORE INSERT OR UPDATE OF "endsAt" ON "Event"
   FOR EACH ROW EXECUTE FUNCTION event_privacy();
 
--- Only upcoming drafts follow a default that becomes looser: a published event has made a promise. A default that stays off takes
--- nothing from the copy of a private event.
+-- A default that becomes looser applies only to upcoming drafts, because a published event has promised its privacy. A default
+-- that stays off doesn't loosen the copy of a private event.
 CREATE FUNCTION site_privacy() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   WITH wanted AS (

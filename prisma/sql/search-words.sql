@@ -9,7 +9,8 @@ CREATE FUNCTION search_fold(given text) RETURNS text LANGUAGE sql IMMUTABLE STRI
     '[\u0001-\u002f\u003a-\u0040\u005b-\u0060\u007b-\u00bf\u2000-\u206f\u3000-\u303f]+', ' ', 'g'))
 $$;
 
--- Words for what folding loses: `fsharp`, `dotnet`, `golang` and `itcaps` for F#, .NET, Go and IT, and `wifi` for Wi-Fi.
+-- Extra words for names that search_fold would lose: `fsharp`, `dotnet`, `golang` and `itcaps` for F#, .NET, Go and IT, and
+-- `wifi` for Wi-Fi.
 CREATE FUNCTION search_names(given text) RETURNS text LANGUAGE plpgsql IMMUTABLE STRICT PARALLEL SAFE SET search_path = pg_catalog AS $$
 BEGIN
   -- Most texts have none, and one test is quicker than five.
@@ -23,8 +24,8 @@ BEGIN
        FROM regexp_split_to_table(given, '[^[:alnum:]./_-]+') word WHERE length(word) <= 40 AND word ~ '[[:alnum:]][./_-][[:alnum:]]'));
 END $$;
 
--- Each word twice: as written, for phrases and half-typed words, and as the English dictionary stems it. In scripts without
--- spaces, also each character together with the next.
+-- Indexes each word twice: as written, for phrases and half-typed words, and as its English stem. In scripts without spaces,
+-- also indexes each pair of adjacent characters.
 CREATE FUNCTION search_words(given text, weight "char") RETURNS tsvector LANGUAGE plpgsql IMMUTABLE PARALLEL SAFE
 SET search_path = pg_catalog, public AS $$
 DECLARE

@@ -10,7 +10,7 @@ CREATE FUNCTION has_unsubscribed(address text) RETURNS boolean LANGUAGE sql STAB
     EXISTS (SELECT 1 FROM "OptOut" o WHERE o."emailHash" = email_hash(address)))
 $$;
 
--- Keeps an unsubscribe in "OptOut" when its subscription is deleted.
+-- Records an unsubscribe in "OptOut" when its subscription is deleted.
 CREATE FUNCTION keep_opt_out() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   INSERT INTO "OptOut" VALUES (email_hash(OLD."email"), OLD."endedAt", OLD."formerIds" || OLD."id")

@@ -15,7 +15,8 @@ END $$;
 CREATE TRIGGER tag_keys BEFORE INSERT OR UPDATE OF "tags" ON "Resource" FOR EACH ROW EXECUTE FUNCTION tag_keep_keys();
 CREATE TRIGGER tag_keys BEFORE INSERT OR UPDATE OF "tags", "status" ON "Entry" FOR EACH ROW EXECUTE FUNCTION tag_keep_keys();
 
--- Keeps a row in "Tag" for each tag in use, with its count. Once per statement, so that an import updates each tag once.
+-- Maintains a row in "Tag" for each tag in use, with its count. Runs once per statement, so that an import updates each tag
+-- once.
 CREATE FUNCTION tag_count() RETURNS trigger LANGUAGE plpgsql SET search_path = pg_catalog, public AS $$
 DECLARE
   came text[];

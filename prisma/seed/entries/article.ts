@@ -183,7 +183,7 @@ Our [[Study notes: distributed systems]] turn the same topics into questions, an
     consistency means once someone checks.
 `
 
-/** Written after an engineer's account of how he learned. */
+/** A sample article, based on an engineer's account of how he learned. */
 export const article: SeedEntry = {
   slug: 'discovering-distributed-systems',
   kind: 'article',

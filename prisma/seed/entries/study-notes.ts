@@ -151,7 +151,7 @@ you don’t look? None of us could say. Here are the questions we’d love to he
     lucky.
 `
 
-/** Written after a member's study notes. */
+/** A sample page, based on a member's study notes. */
 export const studyNotes: SeedEntry = {
   slug: 'study-notes-distributed-systems',
   kind: 'study-notes',

@@ -65,7 +65,7 @@ no one sets the agenda. It’s rarely what’s in the textbooks.
     order you can get without asking what time it is.
 `
 
-/** Written after the text of an industry topic page. */
+/** A sample page, based on an industry journal's topic page. */
 export const topicPage: SeedEntry = {
   slug: 'distributed-systems',
   kind: 'topic',
