@@ -8,7 +8,7 @@ import { Refusal } from './refusal.ts'
 import { checkEnvironment, connectDatabase, insistOnSite, nameSite, whereIs } from './serve/site.ts'
 import { runCommand, step } from './steps.ts'
 
-// npm run backup: saves the whole database in one file. npm run backup -- /some/folder: in this folder.
+// npm run backup [-- FOLDER]: saves the whole database as one file, in FOLDER or the default backup folder.
 
 await runCommand(async (stops) => {
   insistOnSite(await checkEnvironment())
@@ -17,7 +17,7 @@ await runCommand(async (stops) => {
   const folder = process.argv[2] ? resolve(home, process.argv[2]) : backupFolder(env.mode)
   const { file, rows, bytes } = await stops.open(() => saveBackup(folder, env.directUrl))
   step(`${rows} rows are backed up (${Math.ceil(bytes / 1024)} KB): ${file}`)
-  // A full disk, or a database that is not migrated yet, must not turn a good backup into a failure.
+  // Recording the backup can fail on a full disk or an unmigrated database. The backup itself is still good.
   await stops.open(() =>
     recordBackup(env.directUrl, 'command', new Date()).catch((error: Error) =>
       step(`the backup is complete, but the site could not record it: ${error.message}`),

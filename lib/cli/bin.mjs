@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// `quorum COMMAND` of an installed package, which brings its build. Plain JavaScript that Node 18 understands.
+// The entry point of `npx quorum COMMAND`, in an installed package with a finished build. Plain JavaScript for Node 18.
 import { existsSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { delimiter, join } from 'node:path'
@@ -27,13 +27,13 @@ try {
 
 /** @type {(command: string, settled: ReturnType<typeof settle>) => Promise<void>} */
 async function run(command, { args, env }) {
-  // npm chooses where it installs the packages for this system: inside ours or next to it.
+  // npm may install the platform-specific packages inside our package or next to it, so both places are searched.
   const places = createRequire(new URL('../../../../package.json', import.meta.url)).resolve.paths('quorum') ?? []
   const script = fileURLToPath(new URL('run-packed.js', import.meta.url))
   keep(await ensureNode(), ['--disable-warning=ExperimentalWarning', script, command, ...args], {
     cwd: home,
     stdio: 'inherit',
-    // The site runs from a copy of our package in another folder, and finds the others by NODE_PATH.
+    // The site runs from a copy of our package in another folder, so it needs NODE_PATH to find those packages.
     env: { ...env, NODE_ENV: 'production', QUORUM_HOME: home, NODE_PATH: places.filter(existsSync).join(delimiter) },
   })
 }

@@ -1,5 +1,5 @@
-// npm runs `prepare` when it packs this repository, also for whoever installs it by its git URL, and after a plain
-// `npm install` in a clone. Only the first wants a build; npm then says what it packs.
+// The `prepare` script. npm runs it when it packs this repository (also for an install by git URL), and after `npm
+// install` in a clone. Only packing needs a build, and only then npm sets `npm_package_resolved`.
 import { spawnSync } from 'node:child_process'
 import process from 'node:process'
 import { fileURLToPath } from 'node:url'

@@ -39,7 +39,7 @@ const COMMANDS = [
   'pack',
 ]
 /**
- * How long each tier of tests takes on two cores, installation included.
+ * The duration of each test command on two cores, including the installation.
  * @type {Record<string, number>}
  */
 const TEST_MINUTES = { test: 8, 'test-slow': 10 }
@@ -52,14 +52,14 @@ const [command = 'help', ...given] = process.argv.slice(2)
 const { args, env } = settleOrGiveUp()
 if (command in TEST_MINUTES) say(`these tests take about ${TEST_MINUTES[command]} minutes on two cores`)
 const installing = ensureNode()
-// Beside the dependencies, which use one core. If it fails, opening the database says so.
+// Installs PostgreSQL in parallel with `npm ci`, which uses one core. A failure is reported when the database opens.
 if (needsPostgres() && !existsSync(join(root, 'node_modules'))) ensureProgram('postgresql').catch(() => {})
 await ensureDependencies(root, isFitForNpm() ? process.execPath : await installing)
 const node = await installing
 linkNode(root, node)
 handOver(node)
 
-/** Before any slow step: prints the requested help, or all problems of the settings at once. */
+/** Returns the command's arguments and environment. Exits with the help if requested, or with all invalid settings. */
 function settleOrGiveUp() {
   try {
     const help = helpFor(command, given, { call: 'npm run', commands: COMMANDS })
@@ -74,13 +74,13 @@ function settleOrGiveUp() {
   }
 }
 
-/** Tests always run PostgreSQL themselves, a site only without a DATABASE_URL. */
+/** Tests always need the embedded PostgreSQL. A site needs it only without a DATABASE_URL. */
 function needsPostgres() {
   return command in TEST_MINUTES || (['start', 'dev'].includes(command) && !env.DATABASE_URL)
 }
 
 /**
- * Runs the command with this Node, and exits with it.
+ * Runs the command's script with the given Node binary, and exits when the script does.
  * @type {(node: string) => void}
  */
 function handOver(node) {

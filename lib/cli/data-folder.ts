@@ -3,16 +3,19 @@ import { existsSync, linkSync, mkdirSync, readFileSync, rmSync, writeFileSync } 
 import { join, resolve } from 'node:path'
 import { backupsIn } from '#lib/db/backup/port'
 
-/** The repository. */
+/** The root folder of the repository, or of the unpacked package. */
 export const root: string = resolve(import.meta.dirname, '../..')
 
 /** The folder with `.data`: the repository, or where an installed package was started. */
 export const home: string = process.env.QUORUM_HOME ?? root
 
-/** Whether this runs from the image, whose files never change. */
+/** Whether this process runs in the container image, whose files never change. */
 export const inContainer: boolean = Boolean(process.env.QUORUM_CONTAINER)
 
-/** A command as people type it: with npm in a clone, with npx where Quorum is an installed package, or by itself. */
+/**
+ * A command as the user types it: with npm in a clone, with npx for an installed package, or as `quorum` in a
+ * container.
+ */
 export function call(command: string, rest = ''): string {
   if (inContainer) return `quorum ${command}${rest && ` ${rest}`}`
   if (home !== root) return `npx quorum ${command}${rest && ` ${rest}`}`
@@ -29,7 +32,7 @@ export function backupFolder(mode: 'local' | 'production'): string {
   return backupsIn(dataFolder(mode))
 }
 
-/** Whether the data folder outlives this process. A container's entrypoint looks for its volume. */
+/** Whether the data folder is persistent. In a container it is only on a volume, which entrypoint.sh detects. */
 export const dataLasts: boolean = !inContainer || Boolean(process.env.QUORUM_VOLUME)
 
 /** Whether no command has used this data folder yet. */

@@ -4,8 +4,8 @@ import { Refusal } from './refusal.ts'
 import { checkEnvironment, connectDatabase, insistOnSite } from './serve/site.ts'
 import { runCommand } from './steps.ts'
 
-// npm run db -- 'SELECT …': prints what a query finds in the site's database, without changing it. Without a query, prints
-// the tables. Finds the database by itself, which psql cannot.
+// npm run db -- 'SELECT …': runs a read-only query on the site's database and prints the rows. Without a query, lists
+// the tables. Unlike psql, it needs no connection settings.
 
 const tables = `
   SELECT table_name AS "table", string_agg(column_name, ', ' ORDER BY ordinal_position) AS "columns"

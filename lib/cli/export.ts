@@ -12,7 +12,7 @@ await runCommand(async (stops) => {
   const [name, ...more] = parseArgs({ allowPositionals: true }).positionals
   if (!name || more.length > 0)
     throw new Refusal(`Name one folder, new or empty: ${call('export', '../our-community')}`)
-  // npm runs scripts in the clone's root, wherever they were typed.
+  // npm runs scripts in the repository's root. INIT_CWD is the folder in which the user typed the command.
   const folder = resolve((home === root && process.env.INIT_CWD) || home, name)
   insistOnSite(await checkEnvironment())
   await stops.open(ensureClient)

@@ -14,7 +14,7 @@ import {
   type Report,
 } from '#lib/import/view'
 
-/** How the command line answers each question. */
+/** For each question that an import can ask, the hint about the option that answers it. */
 export const flagFor = {
   dates: 'Add --dates day-first or --dates month-first.',
   timeZone: 'Add it, as in --time-zone Europe/Berlin.',
@@ -23,7 +23,7 @@ export const flagFor = {
 export const meansAdvice =
   'Say what a value means with --means COLUMN:VALUE=yes or =no. --means COLUMN=yes accepts all unknown values of a column.'
 
-/** A report for a terminal. */
+/** Formats an import's report as text for the terminal. */
 export function inWords(report: Report, options: ImportOptions, usesSite: boolean): string {
   const isPeople = report.items.length === 0
   const lines = [
@@ -31,7 +31,7 @@ export function inWords(report: Report, options: ImportOptions, usesSite: boolea
     ...(usesSite ? outcomes.map((outcome) => `${outcomeLabels[outcome]}: ${report.counts[outcome]}`) : []),
     options.dryRun ? 'This was a dry run. Nothing was changed.' : whatWasDone(report, options, isPeople),
   ]
-  // A file's text must not control the terminal.
+  // Removes control characters, so that an imported file cannot send escape sequences to the terminal.
   return lines.map((line) => line.replace(/\p{Cc}/gu, ' ')).join('\n')
 }
 
@@ -60,7 +60,7 @@ function peopleLines({ found, problems, headers, columns, statusColumns, undecid
   ]
 }
 
-/** A dry run lists each new item. An import lists only those with something to say. */
+/** The report's lines about items. A dry run lists each new item; a real import lists only those with a note. */
 function itemLines({ items, added, problems, boards: [board] }: Report, { dryRun }: ImportOptions): string[] {
   const listed = itemKinds.flatMap((kind) => {
     const shown = items.filter(

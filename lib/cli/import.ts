@@ -27,7 +27,7 @@ const flags = {
 const readArguments = () => parseArgs({ options: flags, allowPositionals: true })
 const nothing = { people: 0, events: 0, notes: 0, resources: 0, entries: 0, topics: 0 }
 
-/** Where the files were refused, if at one place. */
+/** The file and line that made the import fail, if the failure has one. */
 let refusedAt: Problem | undefined
 
 await runCommand(async (stops) => {
@@ -37,7 +37,7 @@ await runCommand(async (stops) => {
     throw new Refusal(`Name one file or folder: ${call('import', 'notes --dry-run')}`)
   try {
     const options = optionsOf(values)
-    // npm runs scripts in the clone's root, wherever they were typed.
+    // npm runs scripts in the repository's root. INIT_CWD is the folder in which the user typed the command.
     const source = accepted(await openPath(resolve((home === root && process.env.INIT_CWD) || home, path)))
     const usesSite =
       !options.dryRun || options.consent !== undefined || values.event !== undefined || values.compare === true
@@ -105,7 +105,10 @@ async function readOnly(source: Source, options: ImportOptions): Promise<Result<
   return plan.ok ? ok(reportOf(plan.value)) : plan
 }
 
-/** Loads the database's code only now, so that a dry run starts quickly and works before the first build. */
+/**
+ * Imports into the site. Loads the database code lazily, so that a dry run starts quickly and works before the first
+ * build.
+ */
 async function runOnSite(
   stops: Stops,
   source: Source,
@@ -144,11 +147,11 @@ function accepted<T>(result: Result<T>): T {
         'Add --agreed if these people agreed to be invited, or --ask "Your message" to email them one request.',
     )
   const answers = Object.entries(flagFor).flatMap(([name, advice]) => (fields[name] ? advice : []))
-  // A file's text must not control the terminal.
+  // Removes control characters, so that an imported file cannot send escape sequences to the terminal.
   throw new Refusal([message.replace(/\p{Cc}/gu, ' '), ...answers].join(' '))
 }
 
-/** Waits for the write, since exiting would cut off a long report in a pipe. */
+/** Prints and waits until the text is written, because exiting would cut off a long report in a pipe. */
 function print(output: string): Promise<unknown> {
   return new Promise((written) => process.stdout.write(`${output}\n`, written))
 }

@@ -7,17 +7,21 @@ import { archiveFile, noteFile, type PackedNote, packageFolder } from './package
 import { ensureBuild, ensureClient } from './serve/build.ts'
 import { runCommand, step } from './steps.ts'
 
-// npm runs this before it packs (bootstrap-pack.mjs). It writes into .next/package an archive of what an installed site runs:
-// our code as JavaScript, because Node strips no types below node_modules; the build; and the npm packages that both load. npm
-// ignores the lockfile of a package that it installs, so they come along in the lockfile's versions. Beside the archive is the
-// code that unpacks it.
+// Writes the npm package into .next/package; bootstrap-pack.mjs runs this before npm packs. The package is one archive
+// and the code that unpacks it. The archive holds our code as JavaScript (Node strips no types below node_modules), the
+// build, and the npm packages that both load. Those are included because npm ignores the lockfile of a package that it
+// installs.
 
 const stage = join(root, packageFolder)
 
-/** Compilers, Next's unused image optimizer, and programs for one system, which npm installs with the package. */
+/**
+ * Packages that are left out: compilers, Next's unused image optimizer, and native binaries, which npm installs itself.
+ */
 const notPacked =
   /node_modules\/(?:@next\/(?:swc|safe-image-optimization)|@img\/sharp|caniuse-lite|prisma|typescript)\b/
-/** What a running site does not read in the npm packages. A package inside another is copied by itself. */
+/**
+ * Files in npm packages that a running site never reads. Nested packages are also skipped here, and copied separately.
+ */
 const notRun = [
   /\.(?:map|[cm]?ts|s?css|woff2|dev\.js|development\.js)$|(?:readme|changelog|history)\.md$|\.(?:npm|git)ignore$|.\/node_modules$/i,
   /\/query_compiler_(?:small_bg|.*(?:cockroachdb|mysql|sqlite|sqlserver))\./,
@@ -64,25 +68,25 @@ function addSource(files: Files, path: string): void {
   files.set(name, Buffer.from(path.endsWith('.ts') ? script() : text))
 }
 
-/** The links that Next makes inside a build, to packages that it does not bundle. */
+/** The symlinks that Next creates inside a build, to packages that it does not bundle. */
 function linksOf(build: string): Record<string, string> {
   const paths = globSync('node_modules/{*,@*/*}', { cwd: join(root, build) }).map((path) => `${build}/${path}`)
   const links = paths.filter((path) => lstatSync(join(root, path)).isSymbolicLink())
   return Object.fromEntries(links.map((path) => [path, readlinkSync(join(root, path))]))
 }
 
-/** The package in a path, such as `@prisma/client`. */
+/** The name of the package in a path, such as `@prisma/client`. */
 function nameIn(path: string): string {
   return /^(?:@[^/]+\/)?[^/]+/.exec(path.replace(/^.*node_modules\//, ''))?.[0] ?? basename(path)
 }
 
-/** What a file imports: a path, a name from package.json, or a package. */
+/** The import specifiers in a file: relative paths, `#` aliases and package names. */
 function importsOf(text: Buffer | undefined): string[] {
   const imported = /\b(?:from|import)[\s(]*['"]([@#.\w][\w./@-]*)['"]/g
   return [...(text?.toString('utf8') ?? '').matchAll(imported)].map(([, name = '']) => name)
 }
 
-/** These files of ours, and all that they import. */
+/** The given source files and all of our files that they import, directly or indirectly. */
 function withImports(files: Files, paths: string[]): Set<string> {
   const found = new Set(paths)
   for (const path of found)
@@ -120,7 +124,7 @@ function packagesFor(names: string[]): Set<string> {
     const peers = Object.keys(peerDependencies ?? {}).filter((peer) => !peerDependenciesMeta?.[peer]?.optional)
     for (const next of [...Object.keys({ ...dependencies, ...optionalDependencies }), ...peers]) add(next, path)
   }
-  /** As Node finds it: inside the package that asks for it, or further up. */
+  /** Resolves a package as Node does: in the node_modules of the importing package, then in those above it. */
   const nearest = (name: string, from: string): string | null => {
     const path = `${from && `${from}/`}node_modules/${name}`
     if (packages[path]) return path

@@ -6,9 +6,9 @@ import { home, root } from './data-folder.ts'
 import { type PackedNote, readPacked, unpackSite } from './package/packed.ts'
 import { isBuilt, markServed, stampBuild } from './serve/builds.ts'
 
-// Runs a command of an installed package. Its files are unpacked into `.data/versions`, because npm replaces the package while
-// the site runs, and a site loads some of them only when a page needs them. For an upgrade, the process that keeps the
-// running site starts this file of the new package: its path and arguments must stay the same in all versions.
+// Runs a command of an installed package, from a copy in `.data/versions`. The copy is needed because npm replaces the
+// package while the site runs, and a site loads some files lazily. For an upgrade, the running site's supervisor starts
+// this file of the new package, so its path and arguments must stay the same in all versions.
 
 const note = readPacked()
 if (!note) throw new Error('This file runs only in an installed package.')
@@ -27,11 +27,11 @@ async function ensureCopy(note: PackedNote): Promise<string> {
     if (isBuilt(version, build)) return
     rmSync(version, { recursive: true, force: true })
     unpackSite(root, note, copy)
-    // Where later versions look for the files of open pages, as they do in the folder of a build.
+    // After an upgrade, the next version serves the assets of still open pages from `static`, as it does for a build.
     symlinkSync(join('package', build, 'static'), join(version, 'static'), 'junction')
     stampBuild(version, build)
   })
-  // The site deletes versions that no process uses. An earlier one may still run a worker.
+  // Marks this version as in use, because the site deletes unused ones, and a worker may still run an older version.
   markServed(version)
   return copy
 }

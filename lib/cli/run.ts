@@ -19,8 +19,8 @@ const running = new Set<ChildProcess>()
 export type RunOptions = { show?: boolean; env?: Record<string, string>; timeoutMs?: number }
 
 /**
- * Runs a program in the repository. Its `node` is the one that we run in, because the machine's may be older. A program that
- * cannot be started ends with code 127.
+ * Runs a program in the repository's folder, with this process's Node first in PATH, because the machine's may be
+ * older. The exit code is 127 if the program cannot be started.
  */
 export function run(command: string, args: string[], options: RunOptions = {}): Promise<Ended> {
   const PATH = dirname(process.execPath) + delimiter + (process.env.PATH ?? '')

@@ -12,19 +12,20 @@ import { checkEnvironment, checkPort, openDatabase } from './serve/site.ts'
 import { upgrade } from './serve/upgrade.ts'
 import { runCommand } from './steps.ts'
 
-// npm start: installs, builds and runs a site on a machine that has only Node. If a site with the same data folder and port
-// is running, upgrades it: builds and migrates, then that site's keeper runs this command again as the successor.
+// npm start: installs, builds and runs a site on a machine that has only Node. If a site with the same data folder and
+// port is running, upgrades it: builds and migrates, then that site's supervisor runs this command again for the new
+// version.
 
 await runCommand(async (stops) => {
   const given = await checkEnvironment()
   const site = findRunning(given.port)
   const after = site && pidOf(site.signature) === Number(process.env.QUORUM_SUCCEEDS) ? site : null
-  // Windows has no signal that could ask the keeper for a successor.
+  // Windows cannot upgrade a running site, because it has no SIGUSR2 to send to the supervisor.
   const upgrades =
     process.platform !== 'win32' && site !== null && after === null && site.keeper !== null && livesAs(site.keeper)
   if (!after && !upgrades) await checkPort(given)
   if (given.databaseUrl) await checkMigratable(given.directUrl)
-  // Downloads while the site is being built. If it fails, opening the database says so.
+  // Downloads PostgreSQL during the build. A failure is reported when the database opens.
   else binariesFor(dataFolder(given.mode)).catch(() => {})
   await stops.open(ensureClient)
   const build = await stops.open(ensureBuild)

@@ -4,10 +4,10 @@ import { dataFolder, home, root } from './data-folder.ts'
 import { Refusal } from './refusal.ts'
 import { type Stops, watchSignals } from './stops.ts'
 
-/** Start time of the command, set by the bootstrap, so that its steps and ours use the same clock. */
+/** The command's start time. The bootstrap sets it, so that all printed steps count from the same moment. */
 const startedAt = Number(process.env.QUORUM_STARTED_AT ?? Date.now())
 
-/** PostgreSQL needs this much for its next WAL segment. */
+/** A disk with less free space counts as full: PostgreSQL needs this much for its next WAL segment. */
 const FULL_BYTES = 16 * 1024 * 1024
 
 /** Prints a step with the seconds since the command started. */
@@ -36,7 +36,10 @@ export async function runCommand(work: (stops: Stops) => Promise<void>): Promise
   }
 }
 
-/** A failed write rarely names its file, and PostgreSQL can't log why it stopped. So this looks at our own disks. */
+/**
+ * The error's message, with a hint if a disk is full. A failed write rarely names its file, and PostgreSQL can't log
+ * it.
+ */
 async function explainWithDisk(error: unknown): Promise<string> {
   const disks = await Promise.all([dataFolder(modeOf(process.env)), home].map(measureDisk))
   const full = disks.find((disk) => disk && disk.free < FULL_BYTES)

@@ -2,7 +2,7 @@ import { constants } from 'node:os'
 import { setTimeout as wait } from 'node:timers/promises'
 import { killRunning } from './run.ts'
 
-/** The resources that a command has opened. */
+/** Tracks the resources that a command opens, and closes them when it ends or gets a stop signal. */
 export type Stops = {
   /**
    * Opens a resource and registers how to close it. After a stop was requested it never resolves, so that the command does
@@ -10,13 +10,15 @@ export type Stops = {
    * @param withinMs - time limit for closing, after which the process continues without it
    */
   open<T>(start: () => Promise<T>, close?: (opened: T) => Promise<unknown>, withinMs?: number): Promise<T>
-  /** From now on a stop is the normal end (exit code 0). Never resolves. */
+  /** Waits for a stop signal, which from now on is a normal end with exit code 0. Never resolves. */
   untilStopped(): Promise<never>
   /** Closes all resources in reverse order. */
   closeAll(): Promise<void>
 }
 
-/** npm, the terminal and our bootstrap may each forward the same Ctrl-C within this time. */
+/**
+ * Signals within this time count as one, because npm, the terminal and the bootstrap may each forward the same Ctrl-C.
+ */
 const SAME_SIGNAL_MS = 700
 const CLOSE_MS = 1_500
 

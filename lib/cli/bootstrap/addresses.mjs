@@ -1,18 +1,19 @@
-// Tells npm where each package is. The lockfile has no addresses, because the registry is a setting of each machine, and
-// without them npm first downloads the list of all versions of each package: a third of the installation.
+// Adds download URLs to the lockfile for `npm ci`. The committed lockfile has none, because each machine may use
+// another registry. Without them, npm first fetches each package's version list, which takes a third of the
+// installation.
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import process from 'node:process'
 import { npm } from './npm.mjs'
 
-/** npm up to 11 prefers a file of this name to the package-lock.json. npm 12 ignores it. */
+/** The name of the lockfile's temporary copy. npm up to 11 prefers it to package-lock.json; npm 12 ignores it. */
 const COPY = 'npm-shrinkwrap.json'
 /** @type {NodeJS.Signals[]} */
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP']
 
 /**
- * Runs `npm ci` with a copy of the lockfile that has the addresses. They follow the pattern of npm's own registry. If a
- * registry has its packages elsewhere, runs `npm ci` again without them.
+ * Runs `npm ci` with a copy of the lockfile that has download URLs, in the pattern of npm's own registry. If the
+ * registry uses other URLs, runs `npm ci` again without the copy.
  * @type {(node: string, root: string, flags: string[]) => ReturnType<typeof npm>}
  */
 export async function ciWithAddresses(node, root, flags) {

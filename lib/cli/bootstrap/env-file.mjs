@@ -4,14 +4,14 @@ import { nearest } from './nearest.mjs'
 /** @typedef {{ line: number, name: string, value: string, commented: boolean }} Assignment */
 /** @typedef {Assignment | { line: number, name: string, value: null }} Entry */
 
-/** Includes the byte order mark. */
+/** Matches whitespace, including the byte order mark. */
 const space = /\s/
 const newline = /[\n\r]/
 
 /**
- * Parses such a file. Values may be quoted and span several lines. A backslash escapes the next character; in double quotes
- * only `"`, `\`, `` ` `` and `$`. Lines that begin with # or ; and those without = are comments. The last value of a name
- * wins.
+ * Parses the text of an environment file. Values may be quoted and span several lines. A backslash escapes the next
+ * character; in double quotes only `"`, `\`, `` ` `` and `$`. Lines that begin with # or ; and those without = are
+ * comments. The last value of a name wins.
  * @type {(text: string) => Record<string, string>}
  */
 export function readEnvironmentText(text) {
@@ -22,7 +22,7 @@ export function readEnvironmentText(text) {
 }
 
 /**
- * A file's text. Windows PowerShell and Notepad's "Unicode" write UTF-16, with a byte order mark.
+ * Decodes a file as UTF-8, or as UTF-16 if it has that byte order mark, as files from PowerShell and Notepad may.
  * @type {(bytes: Buffer) => string}
  */
 export function decode(bytes) {
@@ -31,7 +31,7 @@ export function decode(bytes) {
 }
 
 /**
- * Lines that probably do not do what their author meant. Never quotes a value, which may be a secret.
+ * Returns warnings about lines that are probably mistakes. They never quote a value, which may be a secret.
  * @type {(text: string, settings: readonly string[]) => string[]}
  */
 export function warningsOf(text, settings) {
@@ -60,7 +60,7 @@ function aboutValue({ name, value, commented }) {
 }
 
 /**
- * Other programs' variables are fine. Warns only about what looks like one of our settings.
+ * Warns about a name that looks like one of our settings but is ignored. Other programs' variables get no warning.
  * @type {(entry: Entry, settings: readonly string[]) => string | null}
  */
 function aboutName({ name, value }, settings) {
@@ -68,7 +68,7 @@ function aboutName({ name, value }, settings) {
   const meant = words.find((word) => settings.includes(word))
   if (meant && words[0] === 'EXPORT') return `${meant} is ignored, as in systemd. Remove "export".`
   if (meant) return `${meant} is ignored. Write it as ${meant}=value.`
-  // Short names are near too many others: HOME and HOST.
+  // Short names get no suggestion, because unrelated ones are too similar, such as HOME and HOST.
   const near = value !== null && /^[\w-]{6,40}$/.test(name) && nearest(name.toUpperCase(), settings)
   return near ? `there is no setting ${name}. Did you mean ${near}?` : null
 }
@@ -108,7 +108,7 @@ function readEntries(text) {
  */
 function readValue(characters, from) {
   let value = ''
-  // Trailing spaces are dropped unless quoted or escaped.
+  // The length of the value without trailing spaces, which are dropped unless quoted or escaped.
   let kept = 0
   let plain = false
   let commented = false

@@ -10,8 +10,8 @@ import { ciWithAddresses } from './addresses.mjs'
 import { npm } from './npm.mjs'
 
 /**
- * Runs `npm ci` if node_modules is missing or belongs to other package files. If `npm ci` rejects the lockfile, tries `npm
- * install`. Exits if both fail.
+ * Runs `npm ci` if node_modules is missing or outdated. Falls back to `npm install` if `npm ci` rejects the lockfile.
+ * Exits if both fail.
  * @type {(root: string, node: string) => Promise<void>}
  */
 export async function ensureDependencies(root, node) {
@@ -37,8 +37,8 @@ export async function ensureDependencies(root, node) {
 }
 
 /**
- * In release 0.1.0 PostgreSQL was an npm package. A site that still runs loads files from it, so it stays for this upgrade;
- * the next installation deletes it. Returns a function that puts it back after `npm ci`.
+ * Saves the PostgreSQL npm package of release 0.1.0 from `npm ci`, because a running site of that release still loads
+ * files from it. Returns a function that puts it back. The next installation deletes it.
  * @type {(root: string) => () => void}
  */
 function keepEarlierDatabase(root) {
@@ -78,8 +78,8 @@ function inPlace(root) {
 }
 
 /**
- * Whether npm's record of node_modules has all packages for this system. True after npm was run by hand, or if the package
- * files changed in other ways.
+ * Whether npm's record of node_modules lists every package that this system needs. This avoids a reinstall after a
+ * manual `npm install`, or after a change to package.json that affects no package.
  * @type {(root: string) => boolean}
  */
 function holdsAll(root) {

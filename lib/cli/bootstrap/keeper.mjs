@@ -1,5 +1,6 @@
-// Runs the command in a child process and exits with it. For an upgrade, the next `npm start` sends SIGUSR2, which starts a
-// new version as a second child. It takes over when it is ready; if it fails, the first one continues.
+// The supervisor: runs the command in a child process and exits with it. For an upgrade, the next `npm start` sends
+// SIGUSR2, which starts the new version as a second child. That child takes over when it is ready; if it fails, the
+// first continues.
 import { spawn } from 'node:child_process'
 import { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { constants } from 'node:os'
@@ -11,7 +12,8 @@ import { giveUp } from '../../programs/say.mjs'
 const stopSignals = ['SIGINT', 'SIGTERM', 'SIGHUP']
 
 /**
- * The kernel sends SIGKILL when memory runs out, and Node aborts when its heap is full.
+ * The log line for a killed child. The kernel sends SIGKILL when memory runs out, and Node aborts when its heap is
+ * full.
  * @type {(signal: NodeJS.Signals, pid: number | undefined) => string}
  */
 function killedBy(signal, pid) {
@@ -22,7 +24,8 @@ function killedBy(signal, pid) {
 }
 
 /**
- * Starts the command and its successors. After the first upgrade, a file in `.data` lists the live children.
+ * Starts the command, and its new version at each upgrade. From the first upgrade on, a file in `.data` lists the
+ * children.
  * @type {(node: string, args: string[], options: { cwd: string, stdio: 'inherit', env: Partial<NodeJS.ProcessEnv> }) => void}
  */
 export function keep(node, args, options) {
@@ -64,7 +67,7 @@ export function keep(node, args, options) {
   // On Windows, Ctrl-C always reaches the child too, and a forwarded signal would kill it before it stops the database.
   const windows = process.platform === 'win32'
   for (const signal of stopSignals) process.on(signal, () => windows || pass(signal))
-  // npm sends signals to the shell between us, which exits without forwarding them. So we stop when our parent changes.
+  // npm signals only the shell that started this process, which exits without forwarding. So a new parent means stop.
   const parent = process.ppid
   // One signal only: a second one would end the child before it has stopped the database.
   /** @type {() => unknown} */

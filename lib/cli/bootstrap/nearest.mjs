@@ -1,4 +1,4 @@
-// For "Did you mean …?" after a mistyped command, option or setting.
+// Finds the suggestion in "Did you mean …?" after a mistyped command, option or setting.
 
 /**
  * The known word with the smallest edit distance, if it is close enough.

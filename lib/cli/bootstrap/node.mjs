@@ -1,11 +1,11 @@
-// Chooses the Node for everything else: this machine's own if it is new enough, or one that is installed for Quorum.
+// Chooses the Node binary that runs the commands: this machine's if it is new enough, or else one installed for Quorum.
 import { existsSync, mkdirSync, realpathSync, renameSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import process from 'node:process'
 import { ensureProgram, wantedNode } from '../../programs/install.mjs'
 import { giveUp, say } from '../../programs/say.mjs'
 
-/** The oldest that loads TypeScript; used if the wanted one cannot be installed. */
+/** The oldest Node that runs TypeScript. It is accepted if the required version cannot be installed. */
 const oldest = '22.18'
 
 /** @type {(version: string) => boolean} */
@@ -14,14 +14,15 @@ const isSince = (version) => process.versions.node.localeCompare(version, 'en', 
 /** Some releases of Node 22 to 25 decode Windows-1252 as Latin-1. */
 const readsWindows1252 = () => new TextDecoder('windows-1252').decode(Uint8Array.of(0x80)) === '€'
 
-/** Whether this process has the Node that the site needs. */
+/** Whether the running Node is new enough for the site, and decodes Windows-1252 correctly. */
 export function isFitNode() {
   return isSince(wantedNode) && readsWindows1252()
 }
 
-/** Returns the path of Node. Exits with a message if there is none. */
+/** Returns the path of a suitable Node, and installs one if needed. Exits with a message if that fails. */
 export async function ensureNode() {
-  // Release 0.1.0 had Node as an npm package, and npm prefers it to the machine's own. `npm ci` deletes it.
+  // Release 0.1.0 installed Node as an npm package. npm prefers that Node to the machine's, but `npm ci` will delete
+  // it.
   const stays = !/[\\/]node_modules[\\/]node-/.test(process.execPath)
   if (isFitNode() && stays) return process.execPath
   try {
@@ -40,8 +41,8 @@ export async function ensureNode() {
 }
 
 /**
- * Links Node from where npm puts programs, which is first in PATH, so that scripts which start with `env node` run with it
- * too; and from the npm package that brought it in release 0.1.0, whose running sites start their successor with that path.
+ * Creates two symlinks to the chosen Node. The one in node_modules/.bin, which is first in PATH, is for scripts that
+ * start with `env node`. The other is at the path with which a running site of release 0.1.0 starts its next version.
  * @type {(root: string, node: string) => void}
  */
 export function linkNode(root, node) {

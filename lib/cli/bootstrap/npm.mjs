@@ -4,8 +4,8 @@ import { delimiter, dirname } from 'node:path'
 import process from 'node:process'
 
 /**
- * Whether npm can run under this Node. It silently skips optional packages whose `engines` exclude the current version; with
- * an old Node, these include the native parts of Tailwind, Rolldown and others. They require 20.19, or 22.12 and newer.
+ * Whether this Node is new enough for npm to install everything. npm silently skips optional packages whose `engines`
+ * exclude it, and the native parts of Tailwind, Rolldown and others require 20.19, or 22.12 and newer.
  */
 export function isFitForNpm() {
   const [major = 0, minor = 0] = process.versions.node.split('.').map(Number)
@@ -22,7 +22,7 @@ export function npm(node, cwd, args) {
   const env = { ...process.env, PATH: dirname(node) + delimiter + (process.env.PATH ?? '') }
   return new Promise((resolve) => {
     const shell = process.platform === 'win32' && file === 'npm'
-    // Otherwise it inherits `npm start --silent`, and hides the errors that we read and print.
+    // Without a log level, npm would inherit `npm start --silent` and hide the errors that we parse and print.
     const all = [...first, ...args, '--no-audit', '--no-fund', '--loglevel=warn']
     const child = spawn(file, all, { cwd, shell, env, stdio: ['ignore', 'pipe', 'pipe'] })
     /** @type {Buffer[]} */

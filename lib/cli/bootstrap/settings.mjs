@@ -16,10 +16,10 @@ import { commentWarning, decode, readEnvironmentText, warningsOf } from './env-f
  * @property {Warn} [warn] - prints a warning
  */
 
-/** A problem that the user must fix first. */
+/** A mistake in the command or its settings. Only its message is printed. */
 export class SettingsError extends Error {}
 
-/** Commands for an existing site, which they look for if no setting names it. */
+/** Commands that work on an existing site. They search for the site if no setting identifies it. */
 const aboutSite = ['worker', 'seed', 'organizer', 'import', 'export', 'backup', 'restore']
 /** Settings that identify a site; the others only affect the current process. */
 const namesSite = ['SITE_URL', 'DATABASE_URL', 'QUORUM_DATA']
@@ -43,7 +43,7 @@ export function settle(command, args, env, place) {
   const settled = { ...site, ...withoutBlanks(env) }
   if (['start', 'dev', 'db', 'db-studio', ...aboutSite].includes(command)) {
     if (!file) pointOutDotEnv(command, settled, place, warn)
-    // systemd and Docker have already read their file, and kept the comment.
+    // systemd and Docker treat a trailing comment in their environment file as part of the value.
     for (const name of environmentNames)
       if (/#\s|\s#[a-z]/i.test(env[name] ?? '')) warn(`Warning: ${commentWarning(name)}`)
     const problems = problemsOf(settled)
@@ -57,7 +57,7 @@ export function settle(command, args, env, place) {
 }
 
 /**
- * The command as people type it here. npx accepts `--` too.
+ * The command as the user types it, such as `npm run backup`. Messages may append `--`, which npx accepts too.
  * @type {(command: string, place: Place) => string}
  */
 const callOf = (command, { call = 'npm run' }) => `${call} ${command}`
@@ -114,7 +114,8 @@ function readGiven(file, warn) {
 }
 
 /**
- * Next.js projects usually read these files by themselves. Here, a stray one must not change which site starts.
+ * Warns about an unused `.env` file. Next.js projects usually load it, but here a stray one must not change which site
+ * starts.
  * @type {(command: string, settled: Env, place: Place, warn: Warn) => void}
  */
 function pointOutDotEnv(command, settled, { home, call }, warn) {
@@ -201,7 +202,8 @@ function readNotes(home) {
 }
 
 /**
- * As in lib/db/embedded/processes.ts: a process id and, where available, its start time.
+ * Whether the process with this signature is alive: its id and, where available, start time
+ * (lib/db/embedded/processes.ts).
  * @type {(signature: string) => boolean}
  */
 function livesAs(signature) {

@@ -5,8 +5,8 @@ import { isFitNode } from '../bootstrap/node.mjs'
 import { root } from '../data-folder.ts'
 import { noteFile, type PackedNote, packageFolder, unpackSite } from '../package/packed.ts'
 
-// The Dockerfile runs this after `pack`: node lib/cli/container/install.ts FOLDER. It does what npm and the first start do with
-// the package, so that a container has nothing left to do.
+// Unpacks the package into FOLDER while the image is built, so that a container starts without installing anything. The
+// Dockerfile runs it after `pack`: node lib/cli/container/install.ts FOLDER.
 
 // A container runs on the Node of its base image, and never installs another.
 if (!isFitNode()) {

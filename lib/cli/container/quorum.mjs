@@ -1,6 +1,6 @@
 #!/usr/bin/env -S node --disable-warning=ExperimentalWarning
-// `quorum COMMAND` in the image. Unlike bin.mjs it runs the command in this process: a container is replaced, not upgraded, so
-// it needs no keeper, and a second Node would cost memory.
+// The entry point of `quorum COMMAND` in the image. Unlike bin.mjs, it runs the command in this process: a container is
+// replaced, not upgraded, so it needs no supervisor, and a second Node would cost memory.
 import { statSync } from 'node:fs'
 import process from 'node:process'
 import { giveUp } from '../../programs/say.mjs'
@@ -28,7 +28,9 @@ async function run() {
   await import(`../${command}.js`)
 }
 
-/** Some platforms open their console as root, whose files the site could not read. */
+/**
+ * Switches from root to the data folder's owner. Some platforms open consoles as root, whose files the site can't read.
+ */
 function leaveRoot() {
   const owner = statSync(process.env.QUORUM_DATA ?? '', { throwIfNoEntry: false })
   if (process.getuid?.() !== 0 || !owner) return

@@ -2,10 +2,10 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib'
 
-// An installed site has thousands of files. They travel in one, because npm checks each file of a package against rules for
-// each folder above it, which took most of the time of `npm pack`.
+// The site's thousands of files are packed into one archive, because npm checks each file of a package against the
+// ignore rules of every folder above it. That took most of the time of `npm pack`.
 
-/** Files by their path, with slashes. */
+/** File contents by path. Paths use forward slashes. */
 export type Files = Map<string, Buffer>
 
 /**

@@ -3,30 +3,30 @@ import { dirname, join } from 'node:path'
 import { root } from '../data-folder.ts'
 import { unpack } from './archive.ts'
 
-/** What `npm pack` writes into a package about itself. */
+/** The metadata that `npm pack` writes into the package. */
 export type PackedNote = {
-  /** The folder of its build. */
+  /** The path of the build's folder in the package. */
   build: string
-  /** Links inside the build and where they lead, because npm packs no links. */
+  /** The target of each symlink in the build, by its path. npm does not pack symlinks. */
   links: Record<string, string>
 }
 
-/** Where a clone writes the package. */
+/** The folder in the repository into which the package is written. */
 export const packageFolder: string = join('.next', 'package')
 
-/** The note's path in the package. */
+/** The path of the metadata file in the package. */
 export const noteFile = 'packed.json'
 
 /** The path of the archive of the site's files in the package. */
 export const archiveFile = 'site.br'
 
-/** Reads the note of the installed package that this process runs from. Returns null in a clone. */
+/** Reads the metadata of the installed package that this process runs from. Returns null in a clone. */
 export function readPacked(): PackedNote | null {
   const file = join(root, noteFile)
   return existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as PackedNote) : null
 }
 
-/** Writes the site of the package in `from` into a folder. */
+/** Extracts the site from the package in `from` into the folder `to`, and recreates its symlinks. */
 export function unpackSite(from: string, { links }: PackedNote, to: string): void {
   unpack(readFileSync(join(from, archiveFile)), to)
   for (const [path, target] of Object.entries(links)) {

@@ -1,8 +1,8 @@
 import { createHash, hkdfSync } from 'node:crypto'
 
 /**
- * Next derives the ids of server actions from this, the file and the function's name. It is the same for every build, unlike
- * Next's own default, so that forms opened before an upgrade still work.
+ * The salt from which Next derives a server action's id, along with its file and name. Unlike Next's default, it is the
+ * same for every build, so that forms opened before an upgrade still work.
  */
 export const actionSalt: string = createHash('sha256').update('quorum server actions').digest('base64')
 

@@ -82,7 +82,9 @@ function copyBuilt(build: string, hash: string): void {
     cpSync(other, join(root, build), { recursive: true, verbatimSymlinks: true, filter: isOfBuild })
 }
 
-/** False for what running sites keep in a build's folder, which changes during a copy. */
+/**
+ * Whether a path belongs to the build itself. Running sites add files to its folder, which may change during a copy.
+ */
 export function isOfBuild(path: string): boolean {
   return !/quorum-(?:users|compiled)$/.test(path)
 }

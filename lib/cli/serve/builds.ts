@@ -58,7 +58,7 @@ function isServed(folder: string): boolean {
   return existsSync(users) && readdirSync(users).some(livesAs)
 }
 
-/** An interrupted build has no stamp and counts as the oldest, as does one that never ran: no open page needs its files. */
+/** When a build was last used. 0 if it was interrupted or never ran, because no open page needs its files then. */
 function usedAt(folder: string): number {
   if (!existsSync(join(folder, USERS))) return 0
   return statSync(join(folder, STAMP), { throwIfNoEntry: false })?.mtimeMs ?? 0

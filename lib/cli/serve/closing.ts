@@ -8,7 +8,7 @@ export function closingBlock(env: Env, networks?: typeof networkInterfaces): str
   return [waysIn(env, networks), '  Ctrl-C stops it.', ''].join('\n')
 }
 
-/** The same in a container. Its host is another machine to it, so the sign-in links would not work there. */
+/** The last output of a start in a container. It has no sign-in links, because they work only from the same machine. */
 export function containerBlock(env: Env): string {
   const sample = [
     '  This is local mode, because SITE_URL is not set.',

@@ -17,8 +17,8 @@ export async function keepDatabase(folder: string): Promise<KeptDatabase> {
     try {
       const dead = current
       current = await startEmbedded(folder)
-      // Released only after the restart, so that this does not stop the new database. If it were never released, it would
-      // count as a user until this process exits.
+      // Releases the crashed database only after the restart, so that this does not stop the new one. Without the
+      // release, this process would count as its user until it exits.
       await dead.stop()
       log().warn({ pid: current.pid }, 'the database had crashed and was restarted')
     } catch (error) {

@@ -11,14 +11,14 @@ import { step } from '../steps.ts'
  */
 export async function fillSite(env: Env): Promise<void> {
   if (env.mode === 'local') {
-    // For “Start your own community”, which replaces the sample.
+    // Lets “Start your own community” make a backup before it replaces the sample.
     const folder = backupFolder(env.mode)
     setBackups({ folder, save: (before) => saveBackup(folder, env.directUrl, before) })
     // Imported here, because on a fresh clone the Prisma client was generated only a moment ago.
     const { ensureNextMeeting } = await import('#lib/sample/next-meeting')
     const { isEmpty } = await import('#lib/sample/queries')
     if (await isEmpty()) {
-      // Loaded only when it is needed: with it come all languages of the code highlighter.
+      // Loaded lazily, because it imports all languages of the code highlighter.
       const { seedSample } = await import('#lib/sample/seed')
       await seedSample()
       step('loaded the sample community')

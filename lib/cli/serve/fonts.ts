@@ -13,9 +13,12 @@ const fonts: Record<string, { from: string; axes: Axes }> = {
   mono: { from: 'spline-sans-mono/files/spline-sans-mono-latin-wght', axes: { wght: { min: 400, max: 700 } } },
 }
 
-/** Writes the fonts of a first visit for app/fonts.ts, without the widths and weights that no page uses. */
+/**
+ * Writes smaller font files for app/fonts.ts, which a first visit loads. They lack the widths and weights that no page
+ * uses.
+ */
 export async function trimFonts(): Promise<void> {
-  // Loaded late, since an installed package builds nothing and does not have it.
+  // Loaded lazily, because an installed package builds nothing and lacks this dependency.
   const subsetFont: SubsetFont = createRequire(import.meta.url)('subset-font')
   const folder = join(root, 'node_modules', '.cache', 'fonts')
   mkdirSync(folder, { recursive: true })

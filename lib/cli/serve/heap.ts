@@ -4,7 +4,9 @@ import { nodeMajor } from '../../programs/install.mjs'
 
 /** How much the heap may grow between two full garbage collections, in percent. */
 const growth = 30
-/** From this many readers of boards, delays matter more than memory: one full collection triples the p99 of 500 voters. */
+/**
+ * With this many open board streams, latency matters more than memory: a full collection triples the p99 of 500 voters.
+ */
 const crowd = 50
 
 /** Whether the operator has given Node a limit for its heap. */
@@ -22,7 +24,7 @@ export function keepHeapSmall(): void {
   if (Number.parseInt(process.versions.node, 10) !== nodeMajor || hasHeapLimit()) return
   let percent = 0
   setInterval(() => {
-    // With 0, V8 decides.
+    // The value 0 restores V8's default.
     const wanted = openStreams() < crowd ? growth : 0
     if (wanted !== percent) setFlagsFromString(`--heap-growing-percent=${wanted}`)
     percent = wanted

@@ -1,11 +1,14 @@
 import { type Env, setEnv } from '#lib/env'
 
-/** How long a server with a new data folder waits for the site's earlier server, in case both are upgraded together. */
+/**
+ * How long a server with a new data folder waits for an older server to store its instance id, if both upgrade
+ * together.
+ */
 const YIELD_MS = 15_000
 
 /**
- * Gives a public site the cookie names of its database, so that any server knows who is signed in. In local mode they stay with
- * the data folder, as the key does.
+ * Switches a public site to the instance id in its database. Cookie names contain that id, so all servers then
+ * recognize the same sessions. Local mode keeps the data folder's id, as it does the site key.
  */
 export async function shareInstance(env: Env, isNewFolder: boolean): Promise<Env> {
   if (env.mode === 'local') return env

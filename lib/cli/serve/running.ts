@@ -4,7 +4,7 @@ import { livesAs, signature } from '#lib/db/embedded/processes'
 import { environmentNames, modeOf } from '#lib/env'
 import { dataFolder, home } from '../data-folder.ts'
 
-/** A running site: its process, its keeper (null if no successor can be started), and its build. */
+/** A running site: the signatures of its process and its supervisor (null if it cannot be upgraded), and its build. */
 export type RunningSite = { signature: string; keeper: string | null; build: string }
 
 /** The running site for this data folder and port; null if there is none. */
@@ -19,7 +19,8 @@ export function findRunning(port: number): RunningSite | null {
 
 /** Registers this process as the running site. Returns the function that removes the entry. */
 export function noteRunning(port: number, build: string): () => void {
-  // The variable may be inherited from another command, such as `npm test`, whose keeper would restart that command.
+  // The variable may be inherited from another command, such as `npm test`, whose supervisor would restart that
+  // command.
   const keeper = Number(process.env.QUORUM_KEEPER) === process.ppid ? process.ppid : 0
   const site: RunningSite = { signature: signature(process.pid), keeper: keeper ? signature(keeper) : null, build }
   const file = fileOf(port)
@@ -33,7 +34,8 @@ export function noteRunning(port: number, build: string): () => void {
 }
 
 /**
- * For later commands without the site's settings; read by bootstrap-settings.mjs. Contains names only, no values or secrets.
+ * Records the site for later commands that lack its settings (bootstrap/settings.mjs). Stores setting names, never
+ * values.
  */
 function noteHere(signature: string, port: number): void {
   const settings = environmentNames.filter((name) => process.env[name])

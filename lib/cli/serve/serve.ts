@@ -17,7 +17,7 @@ import { keepHeapSmall } from './heap.ts'
 import { noteRunning, type RunningSite } from './running.ts'
 import { takeOver } from './upgrade.ts'
 
-/** Most of the ten seconds for a shutdown; the database needs little. */
+/** The time limit for closing server and worker. A shutdown has ten seconds, of which the database needs little. */
 const CLOSE_MS = 7_000
 
 /** What to serve: a build, optionally as the successor of a running site (`after`), or the sources in development. */
@@ -50,7 +50,8 @@ export async function serve(stops: Stops, env: Env, serving: Serving): Promise<n
         ...(!dev && { builds: dirname(ownFolder(serving.build)) }),
         ...(after && { takesOver: () => takeOver(after) }),
       })
-      // Until now the previous worker, with its settings, could take these emails.
+      // Retries waiting emails again, because until now the old version's worker could take them, with its old
+      // settings.
       if (after) await (await import('#lib/mail/send')).retryWaitingMails()
       return { worker, server, forget: dev || inContainer ? undefined : settle(env, serving.build) }
     } catch (error) {
@@ -64,7 +65,7 @@ export async function serve(stops: Stops, env: Env, serving: Serving): Promise<n
     ({ server, worker, forget }) => Promise.all([server.close(), worker?.stop()]).finally(forget),
     CLOSE_MS,
   )
-  // Not earlier, because changing a flag of V8 invalidates Node's cache of compiled code.
+  // Called this late because changing a V8 flag invalidates Node's compile cache.
   if (!dev) keepHeapSmall()
   step(dev ? 'the development server is running' : 'the site is running')
   console.log(inContainer ? containerBlock(env) : closingBlock(env))
@@ -88,7 +89,7 @@ function configOf({ build, after }: Served): string {
 function settle(env: Env, build: string): () => void {
   const folder = ownFolder(build)
   markServed(folder)
-  // Node writes it at exit, which a killed process does not reach.
+  // Node writes the compile cache only at exit, so a killed process would lose it.
   flushCompileCache()
   forgetBuilds(dirname(folder), folder).catch((error: unknown) =>
     log().warn({ err: error }, 'could not delete old builds'),
@@ -96,12 +97,14 @@ function settle(env: Env, build: string): () => void {
   return noteRunning(env.port, build)
 }
 
-/** The folder of this version alone: its build, or for an installed package the one that run-packed.ts made. */
+/**
+ * The folder that belongs to this version only: its build, or the copy that run-packed.ts made of an installed package.
+ */
 export function ownFolder(build: string): string {
   return readPacked() && !inContainer ? dirname(root) : join(root, build)
 }
 
-/** Starts the checks and, in a worker's process, the daily backup. */
+/** Starts the health checks and, in a process with a worker, the daily backup. */
 export async function watch(stops: Stops, options: { hasWorker: boolean }): Promise<void> {
   await stops.open(
     async () => (await import('#lib/health/watch')).startWatch(options),
@@ -109,7 +112,7 @@ export async function watch(stops: Stops, options: { hasWorker: boolean }): Prom
   )
 }
 
-/** The worker with the functions of all domains. */
+/** Starts the job worker with the task handlers of all domains, after retrying waiting emails. */
 export async function openWorker(): Promise<{ stop(): Promise<void> }> {
   const [{ startWorker }, { workers }, { closeTransport }, { retryWaitingMails }] = await Promise.all([
     import('#lib/jobs/worker'),

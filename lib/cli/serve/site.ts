@@ -23,7 +23,7 @@ export async function checkEnvironment(): Promise<Env> {
   return env
 }
 
-/** How to specify the site for a command. */
+/** The hint in error messages about how to choose another site. */
 export const nameSite =
   'If you meant another site, pass its settings: --env-file=/etc/quorum.env, or QUORUM_DATA and DATABASE_URL.'
 
@@ -34,7 +34,7 @@ export function whereIs({ mode, databaseUrl }: Env): string {
 }
 
 /**
- * For commands that need an existing site: they must not create an empty database.
+ * Fails if there is no site yet, so that a command for an existing site does not create an empty database.
  * @throws Refusal with how to specify the site
  */
 export function insistOnSite(env: Env): void {

@@ -12,12 +12,12 @@ import { findRunning, pidOf, type RunningSite } from './running.ts'
 import { openDatabase } from './site.ts'
 
 const POLL_MS = 50
-/** Time limit in ms for a successor that is still loading. */
+/** How long the new version may take to start. */
 const PATIENCE_MS = 90_000
 
 /**
- * Upgrades a running site with a finished build: migrates the database, then the site's keeper starts the successor. The old
- * version serves until the new one responds, and continues if anything fails.
+ * Upgrades a running site to a finished build: migrates the database, then has the supervisor start the new version.
+ * The old version serves until the new one responds, and continues if anything fails.
  */
 export async function upgrade(stops: Stops, env: Env, site: RunningSite, build: string): Promise<void> {
   if (site.build === build) {
@@ -35,7 +35,7 @@ export async function upgrade(stops: Stops, env: Env, site: RunningSite, build: 
   console.log(waysIn(env))
 }
 
-/** The keeper's children, as recorded in its file (bootstrap-keeper.mjs). There is no file before its first successor. */
+/** The status file that the supervisor writes (lib/cli/bootstrap/keeper.mjs), from the first upgrade on. */
 type Kept = { successors: number; children: number[] }
 
 function keptBy(keeper: number): Kept {
@@ -65,7 +65,7 @@ async function untilSucceeded(port: number, before: RunningSite, look: () => Kep
   )
 }
 
-/** Called by the successor when everything is loaded. The old site stops listening, then finishes its requests. */
+/** Stops the old version once the new one is loaded. The old one stops listening, then finishes its requests. */
 export function takeOver(site: RunningSite): void {
   step('ready; the old version is finishing its open requests')
   process.kill(pidOf(site.signature), 'SIGTERM')
