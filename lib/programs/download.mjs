@@ -7,7 +7,7 @@ import process from 'node:process'
 import { buffer } from 'node:stream/consumers'
 import { connect } from 'node:tls'
 
-/** Firewalls often drop packets without an answer. */
+/** The timeout for a silent connection. Firewalls often drop packets without an answer. */
 const SILENCE_MS = 20_000
 const MAX_REDIRECTS = 5
 
@@ -95,7 +95,7 @@ const serverName = (hostname) => (isIP(hostname) ? '' : hostname)
 /** @type {(request: http.ClientRequest, event: string) => ReturnType<typeof once>} */
 function send(request, event) {
   request.setTimeout(SILENCE_MS, () => request.destroy(new Error('no answer')))
-  // An error during the body also reaches the response.
+  // Ignores errors after the headers, because the response stream reports them too.
   request.on('error', () => {})
   return once(request.end(), event)
 }

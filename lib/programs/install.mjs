@@ -18,8 +18,8 @@ export class ProgramError extends Error {
 const windows = process.platform === 'win32'
 
 /**
- * `since` is the oldest version that we use. If a release raises it, the program is installed again, beside the earlier one,
- * which may still be running.
+ * The programs that can be installed, each from version `since` up to, but excluding, `before`. If a release raises
+ * `since`, the program is installed again next to the old one, which may still be running.
  */
 const programs = {
   nodejs: { title: 'Node 24', since: '24.16', before: '25', file: windows ? 'node.exe' : 'bin/node' },
@@ -68,7 +68,7 @@ export function findProgram(name) {
 }
 
 /**
- * The file with the folder's path, written when the installation has finished. Empty in older installations.
+ * The marker file of a finished installation. It holds the folder's path, or nothing in older installations.
  * @type {(place: string) => string}
  */
 const noteIn = (place) => join(place, 'installed')
@@ -97,10 +97,10 @@ async function install(name) {
   await withInstallLock(join(folder(), 'install.lock'), async () => {
     if (findProgram(name)) return
     say(`installing ${title} from conda-forge`)
-    // Files of an installation that was interrupted.
+    // Removes what an interrupted installation may have left.
     rmSync(place, { recursive: true, force: true })
     const installer = await findInstaller(folder()).catch((error) => fail(title, error.message))
-    // The packages are cached in the folder, which may be the only one that this account may write to.
+    // The package cache is in the programs folder, because this account may not be able to write anywhere else.
     const cache = join(folder(), 'cache')
     const args = ['create', '--yes', '--quiet', '--prefix', place, '--channel', 'conda-forge', '--override-channels']
     const env = { ...process.env, ...proxySettings(), MAMBA_ROOT_PREFIX: process.env.MAMBA_ROOT_PREFIX || cache }

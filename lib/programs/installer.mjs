@@ -26,7 +26,7 @@ export function hasGlibc() {
   return Boolean(report?.header.glibcVersionRuntime)
 }
 
-/** The micromamba for this system. Throws if conda-forge's programs do not run here. */
+/** The URL and checksum of micromamba for this system. Throws if conda-forge's programs do not run here. */
 export function releaseHere() {
   if (process.platform === 'linux' && !hasGlibc())
     throw new Error('Its programs need glibc, and this system has musl, as Alpine does.')

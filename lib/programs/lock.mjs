@@ -33,7 +33,7 @@ export async function withInstallLock(file, work) {
 }
 
 /**
- * One command installs several programs, from its bootstrap and from that one's children.
+ * Whether another command holds the lock. This process and its parent, the bootstrap, count as the same command.
  * @type {(file: string) => boolean}
  */
 function isHeldByOthers(file) {
@@ -57,7 +57,7 @@ function take(file) {
 }
 
 /**
- * Renames before deleting: if two processes find the same stale lock, neither deletes the other's new one.
+ * Deletes a stale lock. Renames it first, so that if two processes find it, neither deletes the other's new lock.
  * @type {(file: string) => void}
  */
 function removeStale(file) {
@@ -75,7 +75,7 @@ function removeStale(file) {
 
 /** @type {(pid: number) => boolean} */
 function alive(pid) {
-  if (!pid) return true // not written yet: decide by the file's age
+  if (!pid) return true // The holder has not written its id yet, so the file's age decides.
   try {
     process.kill(pid, 0)
     return true
