@@ -1,4 +1,4 @@
-// Zones that browsers and Node still list under a former name of their city.
+// The current names of zones that browsers and Node still list under a former name.
 const formerZones: Readonly<Record<string, string>> = {
   'Africa/Asmera': 'Africa/Asmara',
   'America/Buenos_Aires': 'America/Argentina/Buenos_Aires',
@@ -59,7 +59,7 @@ export function formatUpcomingDay(at: Date, timeZone: string): string {
 
 const farAhead = 300 * 24 * 3600_000
 
-/** Whether an upcoming day needs its year, since without it people would take it for a nearer one. */
+/** Whether a date is over 300 days ahead. It is then shown with its year, so that no one takes it for a nearer date. */
 export function isFarAhead(at: Date, now: Date): boolean {
   return at.getTime() - now.getTime() > farAhead
 }
@@ -87,7 +87,8 @@ export function formatMonth(at: Date, timeZone: string): string {
 
 const time = (hourCycle: HourCycle) => ({ hour: 'numeric', minute: '2-digit', hourCycle }) as const
 
-// Engines disagree on the spaces within a time. One kind makes server and browser write the same, and keeps "6:00 PM" on one line.
+// Normalizes the spaces in a time, which differ between engines, so that server and browser agree. "6:00 PM" never
+// wraps.
 function evenSpaces(text: string): string {
   return text.replace(/\s+/g, ' ').replace(/ (?=[AP]M)/g, '\u00a0')
 }

@@ -43,8 +43,8 @@ export function instantOf(wall: WallTime): Date | 'gap' {
 }
 
 /**
- * What is wrong with a local time on the night of a clock change: clocks skip it, or it comes twice. The sentence names both
- * times that could be meant. Null on all other days.
+ * An error message for a local time that a daylight saving change skips or repeats. It names both times that could be
+ * meant. Null for all other times.
  */
 export function clockTrouble({ date, time, timeZone }: WallTime): string | null {
   if (time === null) return null
@@ -130,7 +130,8 @@ export function readZone(typed: string): { zone: string } | { cities: string[] }
   const wanted = plain(typed)
   if (['utc', 'etc/utc', 'uct', 'zulu', 'universal'].includes(wanted)) return { zone: 'UTC' }
   for (const [zone, places] of zonePlaces) if (places.some((place) => plain(place) === wanted)) return { zone }
-  // Before the lookup by zone name: the zone "EST" has no daylight saving time, so in July it would differ from New York.
+  // Abbreviations are tried before zone names: the zone "EST" has no daylight saving time, so in July it differs from
+  // New York.
   const [meant, ...others] = called(wanted)
   if (meant) return others.length === 0 ? { zone: meant.name } : { cities: best([meant, ...others]) }
   const named = [...timeZonesNames, ...groupOf.keys()].find((name) => plain(name) === wanted)
@@ -152,7 +153,8 @@ function known(name: string): string {
 }
 
 /**
- * Up to three cities. Zones with short aliases, such as "PST8PDT" or "Japan", come first, because most people mean those.
+ * Up to three cities to suggest. Zones with short aliases, such as "PST8PDT" or "Japan", come first: most people mean
+ * those.
  */
 function best(groups: typeof rawTimeZones): string[] {
   const weight = ({ group }: (typeof groups)[number]) =>
@@ -161,7 +163,7 @@ function best(groups: typeof rawTimeZones): string[] {
   return sorted.slice(0, 3).map(({ mainCities, name }) => mainCities[0] ?? cityPart(name))
 }
 
-/** Parses a time zone from its name or a city, and returns its current name. */
+/** The schema of a time zone field. Accepts a zone's name or a city, and returns the zone's current name. */
 export const timeZone: z.ZodType<string, string> = z
   .string('The time zone is missing.')
   .trim()

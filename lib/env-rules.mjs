@@ -13,7 +13,7 @@ const needed = {
 }
 
 /**
- * What switches a sign-in provider on: all of these.
+ * The settings of each sign-in provider. A provider is enabled if all of them are set.
  * @type {Record<string, [string, ...string[]]>}
  */
 const providers = {
@@ -81,7 +81,8 @@ const rules = {
   WORKER: (text) => (['inside', 'apart'].includes(text) ? null : 'must be inside or apart'),
   BACKUPS: (text) => (['daily', 'off'].includes(text) ? null : 'must be daily or off'),
   LOG_LEVEL: (text) => (logLevels.includes(text) ? null : `must be one of ${logLevels.join(', ')}`),
-  // Checked earlier, because the data folder provides defaults for the others: lib/cli/data-folder.ts.
+  // Not checked here. It is read earlier, because the data folder provides defaults for other settings
+  // (lib/cli/data-folder.ts).
   QUORUM_DATA: () => null,
 }
 
@@ -98,7 +99,7 @@ export function problemsOf(source) {
     return problem ? [`${name} ${problem}.`] : []
   })
   const missing = source.SITE_URL ? Object.entries(needed).filter(([name]) => !source[name]) : []
-  // Otherwise parts of the site would use the embedded database, and others this one.
+  // With only DIRECT_URL, parts of the site would use that database, and the rest the embedded one.
   if (source.DIRECT_URL && !source.DATABASE_URL)
     missing.push(['DATABASE_URL', 'DIRECT_URL only names the same database past a pooler'])
   if (source.MAIL_BROADCAST_URL && !source.MAIL_URL && !source.SITE_URL)
@@ -113,7 +114,7 @@ export function problemsOf(source) {
 }
 
 /**
- * A host with an optional port, spelled as in a parsed URL; null if it is none.
+ * Normalizes a host with an optional port, as URL parsing does. Returns null if the text is not a host.
  * @type {(text: string) => string | null}
  */
 export function readHost(text) {
@@ -143,7 +144,7 @@ function judgeCredential(text) {
 }
 
 /**
- * Only a provider on this machine may go without HTTPS.
+ * Checks the URL of an OpenID Connect issuer. It must use HTTPS, unless it is on this machine.
  * @type {Rule}
  */
 function judgeIssuer(text) {
@@ -185,7 +186,7 @@ function judgeAccess(text) {
 }
 
 /**
- * Null if it is not a URL. URL.canParse is missing in the oldest Node version that may run this.
+ * Parses a URL; null if it is invalid. Node 18 may lack URL.canParse.
  * @type {(text: string) => URL | null}
  */
 function parsed(text) {

@@ -9,7 +9,10 @@ export type SignInProvider = { name: string; clientId: string; clientSecret: str
   | { id: 'google' | 'oidc'; issuer: string }
 )
 
-/** This server's data folder. `lasts` is false in a container without a volume; `embedded` if the database is in it. */
+/**
+ * This server's data folder. `lasts` is false in a container without a volume. `embedded` is true if it holds the
+ * database.
+ */
 export type DataFolder = { folder: string; lasts: boolean; embedded: boolean }
 
 /** The checked environment. */
@@ -27,15 +30,15 @@ export type Env = {
   /** Part of cookie names, so that two clones work side by side in one browser. The same on all servers of a public site. */
   instance: string
   mailUrl: string | null
-  /** The mail server for emails to subscribers; null if it is the same. */
+  /** The mail server for emails to subscribers; null if they use `mailUrl` too. */
   mailBroadcastUrl: string | null
-  /** An address, or "Name <address>". Without a name, emails come from the community's. */
+  /** An address, or "Name <address>". Without a name, emails use the community's name. */
   mailFrom: string
-  /** Emails a second to the mail server; 0 for no limit. */
+  /** The most emails per second that are sent to the mail server; 0 for no limit. */
   mailRate: number
-  /** Shared with the mail provider that passes on emails; null if none does. */
+  /** The secret with which the mail provider forwards incoming emails; null if inbound mail is off. */
   mailInboundSecret: string | null
-  /** Lets other machines read /api/metrics; null if none may. */
+  /** The token with which other machines may read /api/metrics; null if only this machine may. */
   metricsToken: string | null
   organizerEmail: string | null
   trustProxy: string[]
@@ -43,7 +46,7 @@ export type Env = {
   webhookHosts: string[]
   worker: 'inside' | 'apart'
   backups: 'daily' | 'off'
-  /** Null in tests that have none. */
+  /** The data folder; null in tests that have none. */
   data: DataFolder | null
   signInProviders: SignInProvider[]
 }

@@ -1,9 +1,11 @@
 import writeExcelFile from 'write-excel-file/node'
 
-// Excel splits the rows of a CSV file at the list separator of Windows, which is a semicolon in many countries, and turns
-// names like "March 5" into dates. A workbook opens the same everywhere.
+// Excel files are offered besides CSV, because Excel splits CSV rows at the system's list separator, a semicolon in
+// many countries, and turns names like "March 5" into dates. A workbook opens the same everywhere.
 
-/** Text as a workbook can hold it. `_x000D_` and the like are escapes there, so an underscore before such text is one too. */
+/**
+ * Removes characters that XML forbids, and escapes text such as `_x000D_`, which Excel would read as a character code.
+ */
 function asText(text: string): string {
   const valid = text.replace(/[^\t\n\r\u0020-\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu, '')
   return valid.replace(/_(?=x[0-9A-Fa-f]{4}_)/g, '_x005F_')

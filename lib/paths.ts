@@ -7,7 +7,7 @@ function query(given: Record<string, string | number | null | undefined>): strin
   return text ? `?${text}` : ''
 }
 
-/** What the list of offers shows: a state, a kind, and for rooms what they need. */
+/** The query parameters of the list of offers: state, kind, and the requirements for a room. */
 type OffersWish = {
   state?: string
   page?: number
@@ -26,7 +26,7 @@ type LibraryList = {
 const libraryQuery = ({ kind, tag, year, discussed, sort, q, page }: LibraryList) =>
   query({ kind, tag, year, discussed: discussed ? 'on' : '', sort, q, page })
 
-/** A tag as addresses spell it. The SQL function `tag_key` makes the same key of this as of the name. */
+/** A tag's name as it appears in URLs. The SQL function `tag_key` gives the slug and the name the same key. */
 export function tagSlug(name: string): string {
   return name.replace(/[ /-]+/g, '-').replace(/[A-Z]+/g, (capitals) => capitals.toLowerCase())
 }
@@ -34,7 +34,7 @@ export function tagSlug(name: string): string {
 /** Browsers resolve `.` and `..` in a path, even if encoded. These tags get a trailing space, which the lookup trims. */
 const tagPart = (name: string) => part(tagSlug(name).replace(/^\.\.?$/, '$& '))
 
-/** A parameter of a page's path, which Next does not decode. Empty if it is malformed. */
+/** Decodes a path parameter, which Next leaves encoded. Returns an empty string if it is malformed. */
 export function decodedPart(text: string): string {
   try {
     return decodeURIComponent(text)
@@ -43,7 +43,7 @@ export function decodedPart(text: string): string {
   }
 }
 
-/** The messages about an event, or those about none. */
+/** The page with an event's messages or, for null, with the messages that belong to no event. */
 const messagesOf = (id: string | null) => (id ? `/organize/events/${part(id)}/messages` : '/organize/messages')
 
 /** All URLs of the site, so that a renamed page causes a compile error instead of a dead link. */
@@ -73,7 +73,7 @@ export const paths = {
   allNotes: () => '/notes',
   notes: (slug: string) => `/notes/${part(slug)}`,
   topic: (eventSlug: string, slug: string) => `/notes/${part(eventSlug)}/${part(slug)}`,
-  /** Redirects to what `[[name]]` leads to. */
+  /** The URL that redirects to the target of the wiki link `[[name]]`. */
   named: (name: string, eventId?: string) => `/go?to=${part(name.toWellFormed())}${eventId ? `&event=${eventId}` : ''}`,
   resource: (slug: string) => `/resources/item/${part(slug)}`,
   organizeBrokenLinks: () => '/organize/links',
@@ -100,7 +100,7 @@ export const paths = {
   storedPicture: (id: string) => `/pictures/${part(id)}`,
   search: (typed = '', page = 1) => `/search${query({ q: typed, page })}`,
   getInvolved: () => '/get-involved',
-  /** `side` is that of a talk; `topic` fills in the form. */
+  /** For a talk, `side` is `learn` if the person wants to hear it rather than give it. `topic` prefills the form. */
   getInvolvedAs: (
     kind: string,
     { side, ...wish }: { side?: string | undefined; topic?: string; said?: 'sent' | 'kept' } = {},

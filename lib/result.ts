@@ -53,12 +53,12 @@ export function fail(
   return { ok: false, failure: { kind, code, message, ...extra } }
 }
 
-/** The refusal of what only members can do. */
+/** The refusal for a visitor who tries something that only members can do. */
 export function signInFirst(): { ok: false; failure: Failure } {
   return fail('unauthenticated', 'sign-in-first', 'Sign in first.')
 }
 
-/** The refusal of what only organizers can do, such as "manage events". */
+/** The refusal for someone who is not an organizer. `action` is what they tried, such as "manage events". */
 export function organizersOnly(action: string): { ok: false; failure: Failure } {
   return fail('forbidden', 'organizers-only', `Only organizers can ${action}.`)
 }

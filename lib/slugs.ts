@@ -6,7 +6,7 @@ import { z } from 'zod'
  * headers and file names. Empty if the text has neither letters nor digits.
  */
 export function slugFrom(text: string, max: number): string {
-  // In lower case first, because the library drops some capitals, such as ẞ.
+  // Lowercases first, because `slugify` drops some capitals, such as ẞ.
   const plain = text.slice(0, 1000).normalize('NFKC').toLowerCase().replace(/['’]/g, '')
   const words = slugify(plain).match(/[a-z\d]+/g) ?? []
   return words.join('-').slice(0, max).replace(/-$/, '')
@@ -27,7 +27,7 @@ export const topicSlugOf = (title: string): string => slugFrom(title, 60) || 'to
 export const numberedSlug = (wanted: string, attempt: number): string =>
   attempt === 1 ? wanted : `${wanted}-${attempt}`
 
-/** A function that hands out each slug once: the wanted one, or the same with a number. */
+/** Returns a function that makes slugs unique: it returns the wanted slug or, if that is taken, adds a number. */
 export function slugDispenser(isTaken: (slug: string) => boolean): (wanted: string) => string {
   const given = new Set<string>()
   // Resumes at the last attempt, so that many equal titles take linear time.

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 
-// Characters without a visible shape: everything that Unicode marks as ignorable, blanks that count as letters or symbols,
-// line and paragraph separators. Some belong to words of a script or to an emoji, so their neighbors decide.
+// The patterns below find invisible characters: all that Unicode marks as ignorable, blanks that count as letters or
+// symbols, and line and paragraph separators. Some are part of a script or an emoji, so the adjacent characters decide.
 const wordSpaceScripts = [
   ...['Thai', 'Lao', 'Khmer', 'Myanmar', 'Tibetan', 'Javanese', 'Balinese', 'Cham'],
   ...['Tai_Tham', 'Tai_Le', 'Tai_Viet', 'New_Tai_Lue'],
@@ -9,7 +9,7 @@ const wordSpaceScripts = [
   .map((script) => `\\p{Script=${script}}`)
   .join('')
 const keptWordSpace = `(?<=[${wordSpaceScripts}])\\u200B|\\u200B(?=[${wordSpaceScripts}])`
-// A black flag, the letters of a region, and an end tag: Scotland is gbsct.
+// The emoji of a regional flag: a black flag, the region's code as tag characters (gbsct for Scotland), and an end tag.
 const regionFlag = '\\u{1F3F4}[\\u{E0030}-\\u{E0039}\\u{E0061}-\\u{E007A}]{3,6}\\u{E007F}'
 const mongolianSeparator = '(?<=\\p{Script=Mongolian})\\u180E'
 const judgedApart =
@@ -39,8 +39,9 @@ function withoutInvisible(text: string): string {
 }
 
 /**
- * Removes what keyboards, word processors and address books add unseen: soft hyphens, word joiners, pairs
- * of direction controls, and word spaces at an edge. Direction marks stay in right-to-left text, where they place punctuation.
+ * Removes invisible characters that keyboards, word processors and address books add: soft hyphens, word joiners,
+ * paired direction controls, and zero-width spaces at a word's edge. Right-to-left text keeps its direction marks,
+ * which place punctuation.
  */
 function withoutTypingMarks(text: string): string {
   const plain = text
@@ -81,7 +82,7 @@ export function hasWords(text: string): boolean {
   return has(visible, text)
 }
 
-/** The start of a text, without cutting a character in two: PostgreSQL's JSON refuses half of one. */
+/** Truncates a text without splitting a surrogate pair, because PostgreSQL rejects half a pair in JSON. */
 export function clipped(text: string, max: number): string {
   return text.slice(0, max).replace(/[\uD800-\uDBFF]$/, '')
 }
@@ -89,16 +90,16 @@ export function clipped(text: string, max: number): string {
 /** A UUID in the form that PostgreSQL returns. */
 export const id = z.uuid('This needs an id (a UUID).').toLowerCase()
 
-/** The token of a mailed link, from `makeToken`. Only `readToken` judges it. */
+/** The token of an emailed link, from `makeToken`. Only its length is checked here; `readToken` verifies it. */
 export const linkToken = z.string().max(200)
 
 /** A checkbox. Browsers send "on" if it is checked, otherwise nothing. */
 export const checkbox = z.preprocess((value) => value === true || value === 'on' || value === 'true', z.boolean())
 
-/** A choice that can be missing: a checkbox in a form, or a boolean in JSON. */
+/** An optional boolean: a checkbox in a form, or a boolean in JSON. */
 export const choice = z.union([z.boolean(), z.stringbool()], 'Check the box or leave it blank.').optional()
 
-/** What someone typed to search a list for. Invalid text counts as none. */
+/** The text of a list's search field. Invalid input counts as empty. */
 export const searchText = z
   .string()
   .transform((text) => clipped(text.replaceAll('\u0000', '').toWellFormed().trim(), 100))
@@ -144,7 +145,7 @@ export function prose(what: string, max: number, lines: 'one' | 'many' = 'many')
     .refine((text) => isKeepable(text, refused), { error: unkeepable(what, refused) })
 }
 
-// A typed domain: letters of any script, and the full stops of Chinese and Japanese keyboards.
+// A domain as people type it: letters of any script, and the full stops of Chinese and Japanese keyboards.
 const typedDomain = /^(?:[\p{L}\p{M}\p{N}.\u3002\uFF0E\uFF61-]|\u200C|\u200D)+$/u
 
 /** Converts the domain to its ASCII form (punycode), which mail servers use, so that both spellings are the same address. */
@@ -171,7 +172,7 @@ export const emailAddress = z
 
 const longestUrl = 2000
 
-/** A URL that a browser may open. */
+/** The schema of an http or https URL that a user enters. */
 export const webAddress = z
   .string('The web address is missing.')
   .overwrite((text) => withoutInvisible(withoutTypingMarks(text)))
@@ -190,7 +191,7 @@ export function storable(max: number): z.ZodString {
     .refine((text) => text.isWellFormed() && !text.includes('\0'), 'It has a character that we can’t save.')
 }
 
-/** A `webAddress` that was saved before. */
+/** The schema of a URL that was saved before, as in an export. Unlike `webAddress`, it changes nothing. */
 export const storableUrl = storable(longestUrl).regex(/^https?:\/\/\S+$/i, 'It must start with https:// or http://.')
 
 /** How many tags something can have, and how long each can be. */
