@@ -9,8 +9,8 @@ import { parts } from '#tests/bench/parts'
 import { type Row, renderTable } from '#tests/bench/table'
 import { forgetSite } from '#tests/commands/testing/tally'
 
-// npm run bench: prints a table of performance figures, each next to a yardstick from the same run. npm run bench -- pages
-// board: only these parts. --quick: one second each, as a smoke test.
+// npm run bench [-- PART...]: prints performance figures, each next to a baseline from the same run. With --quick, each
+// part takes one second, as a smoke test.
 
 const known = { ...parts, ...crowdPieces }
 

@@ -19,7 +19,7 @@ await runCommand(async (stops) => {
   const tally = newTally()
   if (files.length === 0) {
     const [typed] = await stops.open(() => Promise.all([tally.run('types', types), tally.run('lint', lint)]))
-    // Errors of types would scroll out of sight behind the tests that they break.
+    // Unit tests run only if the types are right, because their failures would bury the type errors.
     if (typed.failed === 0) await stops.open(() => tally.run('unit and architecture', () => vitest('unit')))
     else step('unit and architecture: not run, fix the types first')
   }

@@ -5,13 +5,14 @@ import { runCommand, step } from '#lib/cli/steps'
 import type { Stops } from '#lib/cli/stops'
 import { forgetSite } from '#tests/commands/testing/tally'
 
-// npm run faults: two random tests, each with its invariants. One sends commands to a board while faults occur, and the other
-// plays seasons of events. --only board or --only season: one of them. --seed 7 --seconds 60: repeats this run. --seeds 20:
-// this many runs. --keep: keeps the data.
+// npm run faults: runs two randomized tests that check invariants. One sends commands to a board while faults occur;
+// the other simulates seasons of events.
+// --only board|season selects one. --seed 7 --seconds 60 repeats a run. --seeds 20 makes 20 runs. --keep keeps the
+// data.
 
 type Options = { first: number; boards: number; seasons: number; seconds: number | null; keep: boolean }
 
-/** A season takes seconds, so a run without a seed plays many. */
+/** The number of seasons in a run without a seed. Each takes only seconds. */
 const usualSeasons = 50
 
 await runCommand(async (stops) => {

@@ -7,9 +7,9 @@ import { runTier } from '#tests/commands/testing/tier'
 
 await runTier('main', async ({ tally, project, browser }) => {
   await Promise.all([ensureClient(), tally.run('advisories', advisories)])
-  // Before the build, which changes the files that name Next's types.
+  // Types are checked before the build starts, because the build rewrites Next's type files.
   await tally.run('types', types)
-  // Side by side, because browser tests wait much. Their progress is shown.
+  // Browser tests mostly wait, so they run in parallel with the others. Only their progress is shown.
   const browsers = tally.run('main paths in a browser', browser)
   await tally.run('lint', lint)
   await tally.run('unit and architecture', project('unit'))

@@ -42,7 +42,7 @@ async function byPlaywright(): Promise<void> {
   await runTool('playwright', ['install-deps', 'chromium'], { timeoutMs: PATIENCE_MS })
 }
 
-/** Debian has the headless shell since version 12, Ubuntu doesn't. */
+/** Installs Chromium with apt, preferably the headless shell, which Debian 12 has and Ubuntu lacks. */
 async function byDebian(): Promise<void> {
   if (process.getuid?.() !== 0 || !existsSync('/etc/debian_version')) return
   const env = { DEBIAN_FRONTEND: 'noninteractive' }
@@ -53,7 +53,10 @@ async function byDebian(): Promise<void> {
   }
 }
 
-/** Pages use these until their own fonts have loaded, and a test measures them. Debian's Chromium only recommends them. */
+/**
+ * Installs the fonts that pages show until their own load. A test measures them, and Debian's Chromium does not require
+ * them.
+ */
 async function ensureFallbackFonts(): Promise<void> {
   if (process.getuid?.() !== 0 || !existsSync('/etc/debian_version')) return
   if (existsSync('/usr/share/fonts/truetype/liberation')) return
@@ -62,7 +65,10 @@ async function ensureFallbackFonts(): Promise<void> {
   for (const [program, args] of installing('fonts-liberation')) await run(program, args, options)
 }
 
-/** True for root, or with sudo without a password, because no one may be there to type it. */
+/**
+ * Whether this account may install packages: as root, or with sudo without a password, since no one may be there to
+ * type it.
+ */
 export async function mayInstall(): Promise<boolean> {
   return process.getuid?.() === 0 || (await run('sudo', ['-n', 'true'])).code === 0
 }

@@ -35,7 +35,7 @@ export function clockAt(library: string, moment: Date): Record<string, string> {
     FAKETIME: `${seconds < 0 ? '-' : '+'}${Math.abs(seconds)}`,
     // The monotonic clock drives timeouts and intervals, and is never shown as a date.
     FAKETIME_DONT_FAKE_MONOTONIC: '1',
-    // Else the timed waits of threads end at once, which keeps every core busy in Chromium.
+    // Without this, timed waits of threads end at once, and Chromium keeps every core busy.
     FAKETIME_FORCE_MONOTONIC_FIX: '0',
   }
 }

@@ -20,7 +20,7 @@ type VitestFile = {
 type Run = { duration: number; status?: string; errors?: { message?: string }[] }
 type Suite = { specs?: { title: string; file: string; ok: boolean; tests: { results: Run[] }[] }[]; suites?: Suite[] }
 
-/** Tests that skip themselves give a reason, with `needs`. */
+/** The reason shown for a test that was skipped without `needs`. */
 const notReached = 'not reached, because its setup or an earlier test failed'
 
 /** The tests in a JSON report of Vitest or Playwright. */

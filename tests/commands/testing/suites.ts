@@ -4,7 +4,7 @@ import { root } from '#lib/cli/data-folder'
 import { runTool } from '#lib/cli/run'
 import { hasFailed, type Result, resultsIn } from '#tests/commands/testing/results'
 
-/** The result of a suite. A check without tests counts as one. */
+/** The result of a suite. A check that has no tests, such as lint, counts as one test. */
 export type Count = { passed: number; failed: number; skipped: number; tests?: Result[] }
 
 /** A project in vitest.config.ts. */
@@ -33,7 +33,7 @@ export async function vitest(
   { files = [], later = false, env = {} }: More & { files?: string[]; later?: boolean } = {},
 ): Promise<Count> {
   const file = freshFile(project ?? 'files')
-  // Beside other suites, a line for each file would bury the totals.
+  // When suites run in parallel, a line for each file would bury the totals.
   const reporters = [`--reporter=${later ? 'minimal' : 'default'}`, '--reporter=json', `--outputFile.json=${file}`]
   const args = ['run', ...(project ? ['--project', project] : []), ...files, ...reporters]
   const { code, output } = await runTool('vitest', args, { show: !later, env })

@@ -34,8 +34,8 @@ export function newTally(): Tally {
 }
 
 /**
- * Prints what was skipped and what failed, because the suites' own reports are thousands of lines up, and the total. Returns true if at least one
- * test ran and none failed.
+ * Prints the skipped and failed tests again, because the suites' own reports are thousands of lines up, and then the
+ * total. Returns true if at least one test ran and none failed.
  */
 export function conclude(tally: Tally): boolean {
   const sum = tally.sum()

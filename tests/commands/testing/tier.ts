@@ -19,7 +19,7 @@ export function runTier(tier: 'main' | 'slow', run: (suites: Suites) => Promise<
     forgetSite()
     forgetData()
     const tally = newTally()
-    // Downloads and unpacks while the first suites run.
+    // Chromium is installed, if needed, while the first suites run.
     const chromium = ensureChromium()
     chromium.catch(() => {})
     const project = (name: Project) => async () => {
