@@ -17,10 +17,10 @@ import {
   vagueName,
 } from '#tests/support/architecture-layout'
 
-/** The domain of a file in lib/ and its kind; `room` is null if the domain has no such kind. */
+/** The domain and kind of a file in lib/. The kind is null if the domain does not allow the file's name. */
 export type Place = { domain: Domain; room: Room | null }
 
-/** The place of a file in a domain; null for kernel, cli and wire. */
+/** The domain and kind of a file; null for the kernel, the CLI and wire.ts. */
 export function placeOf(path: string): Place | null {
   const [, folder, inner, name] = /^lib\/([a-z]+)\/(?:([a-z-]+)\/)?([a-z-]+)\.ts$/.exec(path) ?? []
   const domain = domains.find((one) => one === folder)
@@ -69,7 +69,7 @@ function reasonAgainst(from: Source, to: Import, read: (path: string) => string)
 const isClient = ({ text }: Source) => /^['"]use client['"]/m.test(text)
 
 function fromApp(from: Source, { target, typeOnly }: Import): string | null {
-  // What several routes share is in a folder above them.
+  // A route may import only from its own folder and from those above it.
   if (target.startsWith('app/')) return from.path.startsWith(`${dirname(target)}/`) ? null : 'belongs to another route'
   if (!target.startsWith('lib/')) return null
   const room = placeOf(target)?.room

@@ -55,7 +55,7 @@ export const rooms: Readonly<Record<string, Room>> = {
 const all = (room: Room, names: string): Record<string, Room> =>
   Object.fromEntries(names.split(/\s+/).map((name) => [name, room]))
 
-/** Additional names in some domains. */
+/** File names that only some domains allow, with their kind. */
 export const furtherRooms: Readonly<Partial<Record<Domain, Readonly<Record<string, Room>>>>> = {
   site: { current: 'queries' },
   import: { model: 'pure' },
@@ -66,14 +66,14 @@ export const furtherRooms: Readonly<Partial<Record<Domain, Readonly<Record<strin
 }
 
 /**
- * Folders of a domain with one long path through it, with the kind of their files. Each may use those before it. In other
- * domains, a folder holds one subject, and the names of its files tell their kind as usual.
+ * Domains that have a folder for each layer, with the kind of its files. Each folder may import from those before it.
+ * In other domains, a folder holds one subject, and file names give the kind as usual.
  */
 export const innerRooms: Readonly<Partial<Record<Domain, Readonly<Record<string, Room>>>>> = {
   board: { ...all('pure', 'model rules evolve decide view'), store: 'store', ...all('inner', 'write live') },
 }
 
-/** Files outside these folders that they may use too. */
+/** Files outside the layer folders that every layer may import. */
 export const sharedByRooms = /^lib\/board\/(?:identity|server-time)\.ts$/
 
 /** Files and folders of lib/ that belong to the kernel. */
@@ -93,15 +93,18 @@ export const kernelLike = /^lib\/(?:mail\/(?:outbox|kinds|layout)|search\/store)
 /** Parts of the kernel that app/ must not import; it uses queries and commands. */
 export const notForApp = /^lib\/(?:db|jobs|realtime|cli)\//
 
-/** Files exempt from the checks for raw HTML (escaped JSON-LD) and for local paths. */
+/**
+ * Files that are exempt from a check: for raw HTML (escaped JSON-LD), for comparing `endsAt`, and for reading guests'
+ * names.
+ */
 export const mayName = {
   dangerousHtml: ['components/ui/json-ld.tsx'],
-  /** These check or move the planned times. */
+  /** These files validate or change an event's planned times, so they may compare `endsAt`. */
   plannedEnd: ['lib/events/rules-row.ts', 'lib/events/rules-status.ts', 'lib/import/content/fit.ts'],
   guestNames: [
     // `joinPerson` itself, and the guests who chose to be named.
     'lib/events/guests/store-names.ts',
-    // For organizers.
+    // Only organizers see these names.
     'lib/export/community/store-private.ts',
     'lib/events/changes/store-ties.ts',
     // People with a role, and the viewer's own name.

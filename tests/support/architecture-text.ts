@@ -53,7 +53,7 @@ export function barrels({ path, text }: Source): string[] {
   return /^export \* from/m.test(text) ? [`${path}: export *`] : []
 }
 
-/** Routes are nested deeply, so they import by `#name` instead of climbing out. */
+/** Routes are nested deeply, so they must import by `#` alias instead of `../../../`. */
 export function climbingImports({ path, text }: Source): string[] {
   if (!path.startsWith('app/')) return []
   return (text.match(/'(?:\.\.\/){3}[^']*'/g) ?? []).map((specifier) => `${path}: ${specifier}`)
