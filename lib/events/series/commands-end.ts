@@ -12,7 +12,9 @@ import { addDays } from './rules-days.ts'
 import type { SeriesEnd } from './schema.ts'
 import * as store from './store.ts'
 
-/** What ending a series does to its later events: published ones are canceled, and drafts are deleted unless they have to stay. */
+/**
+ * Plans the end of a series: later published events are canceled, and drafts are deleted unless something blocks that.
+ */
 export async function readEnd(tx: Tx, id: string, { after, reason }: SeriesEnd, now: Date) {
   const rest = (await store.listOccurrences(tx, id)).filter(
     ({ startsAt, date }) => startsAt > now && date > (after ?? ''),
@@ -44,7 +46,7 @@ export async function endSeries(actor: Actor, id: string, end: SeriesEnd): Promi
     const until = pattern.until && pattern.until < last ? pattern.until : last
     if (until === pattern.until && changes.length === 0) return ok(null)
     await applyChanges(tx, actor, changes, { emailGuests: end.emailGuests, emailInvited: end.emailInvited })
-    // A draft that was moved past the end must not come back on its old day.
+    // Skip the dates of deleted drafts, so that one that was moved past the end isn't recreated on its original date.
     const skipped = [...series.skipped, ...deleted.map(({ seriesDate }) => seriesDate)].filter((day) => day <= until)
     await store.updateSeries(tx, id, { rule: ruleOf({ ...pattern, until }), skipped }, now)
     await recordAct(tx, actor, { act: 'series-ended', subject: 'series', subjectId: id })
@@ -52,7 +54,10 @@ export async function endSeries(actor: Actor, id: string, end: SeriesEnd): Promi
   }, withManyGuests)
 }
 
-/** Deletes a series without RSVPs, with its upcoming events. Past ones, and those with people or own text, stay as single events. */
+/**
+ * Deletes a series that has no RSVPs, and its upcoming events. Past events, and those with people or their own text,
+ * remain as single events.
+ */
 export async function deleteSeries(actor: Actor, id: string): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   return transaction(async (tx) => {

@@ -32,7 +32,10 @@ export function* upcomingDays(
 
 type Slot = Pick<store.Occurrence, 'seriesDate' | 'status' | 'skippedFrom' | 'startsAt'>
 
-/** The next days of a series that need an event. A skipped, canceled or past event keeps its day free, and does not count as one ahead. */
+/**
+ * The next dates of a series that have no event yet. Skipped, canceled and past events are not replaced, and don't
+ * count toward `ahead`.
+ */
 export function missingDays(series: Series, events: readonly Slot[], now: Date): string[] {
   const known = new Map(events.map((event) => [event.seriesDate, event]))
   const missing: string[] = []
@@ -47,14 +50,14 @@ export function missingDays(series: Series, events: readonly Slot[], now: Date):
   return missing
 }
 
-/** The titles of events that begin like this one, up to its number. */
+/** The titles of all events that have the same text before their number as this one. */
 export function listTitlesLike(tx: Tx, title: string): Promise<string[]> {
   return listTitles(numberIn(title)?.before ?? title, tx)
 }
 
 /**
- * Numbers the events of a series in the order of their dates, as they will be after these changes, deletions and new days.
- * @returns the changes, with one more for each event that only gets a new number; and the title for each new day
+ * Numbers a series' events by date, as they will be after these changes, deletions and new days.
+ * @returns the changes, plus one for each event that is only renumbered; and the title for each new day
  */
 export async function renumber(
   tx: Tx,
@@ -96,8 +99,9 @@ export async function renumber(
 }
 
 /**
- * Creates the missing events for the next days of a series. It and its events must be locked. Idempotent. Returns their ids.
- * @param copyOf - the event whose privacy they get; by default they get what all events of the series have
+ * Creates the missing upcoming events of a series, and returns their ids. The series and its events must be locked.
+ * Idempotent.
+ * @param copyOf - the event to copy privacy settings from; by default, those shared by all events of the series
  */
 export async function fillSeries(tx: Tx, series: Series, now: Date, copyOf?: string): Promise<string[]> {
   const days = missingDays(series, await store.listOccurrences(tx, series.id), now)

@@ -14,14 +14,17 @@ import type { SeriesInput } from './schema.ts'
 import * as store from './store.ts'
 import type { SeriesPlan } from './view.ts'
 
-/** How far ahead a series is checked for times that a clock change skips or repeats. Clocks change every year. */
+/**
+ * How many days ahead a series is checked for times that daylight saving skips or repeats. Clocks change every year.
+ */
 const checkedDays = 2 * 366
 
 /** The refusal for a series without upcoming dates. */
 export const allPast = () => wrongField('until', 'All dates of this series have passed. Choose a later last date.')
 
 /**
- * The database row for a series' form. `firstDate` is a day of the rule, since every second week is counted from it.
+ * Converts a series' form to its database row. `firstDate` is a date of the recurrence rule, since "every second week"
+ * counts from it.
  * @param saved - the series that the form edits
  */
 export function readSeries(input: SeriesInput, saved?: Series): Result<store.SeriesRow> {
@@ -54,12 +57,12 @@ export type SeriesChanges = {
   skipped: string[]
   /** Deletions of events in weeks or months that the series no longer has. */
   removed: Change[]
-  /** The number of other events there. They stay. */
+  /** How many events in those weeks or months can't be deleted, and so stay. */
   kept: number
   exceptions: SeriesPlan['exceptions']
 }
 
-/** The changes of an edit that changes nothing. */
+/** An empty `SeriesChanges`. */
 export const noChanges = (): SeriesChanges => ({
   changes: [],
   events: [],
@@ -70,8 +73,8 @@ export const noChanges = (): SeriesChanges => ({
 })
 
 /**
- * Finds out how an edit of a series changes its events. Each event and each skipped date stays in its week or month. Settings that
- * were edited on a single event stay. A skipped or canceled event catches up when it is restored.
+ * Plans how an edit of a series changes its events. Each event and each skipped date stays in its week or month.
+ * Settings that were edited on a single event stay. A skipped or canceled event gets the edit only when it is restored.
  */
 export async function readChanges(
   tx: Tx,

@@ -15,8 +15,8 @@ import { findRsvp, lockSeats } from '../store.ts'
 import * as store from './store-regulars.ts'
 
 /**
- * Makes a member a regular of a series, or no longer. Regulars get a seat at each event of the series, including
- * published ones that they have not answered. Existing RSVPs stay. Idempotent.
+ * Turns the actor's status as a regular of a series on or off. Regulars get a seat at each of its events, including
+ * published ones where they have no RSVP yet. Existing RSVPs stay. Idempotent.
  */
 export async function countMeIn(actor: Actor, seriesId: string, to: 'on' | 'off'): Promise<Result<null>> {
   if (actor.kind !== 'member') return signInFirst()
@@ -42,8 +42,8 @@ export async function seatLater(tx: Tx, eventId: string): Promise<void> {
 }
 
 /**
- * The job `seat-regulars`: gives each regular who has not answered this event a seat, or a place on the waitlist. Uses
- * one transaction for each, so an interrupted job continues where it stopped. Only the next event of the series emails them now.
+ * The job `seat-regulars`: gives each regular without an RSVP a seat, or a place on the waitlist. Each has its own
+ * transaction, so an interrupted job resumes. They are emailed now only if this is the series' next event.
  */
 export async function seatRegulars(eventId: string): Promise<void> {
   for (const personId of await store.listUnanswered(eventId)) await seatRegular(eventId, personId)
@@ -64,7 +64,10 @@ async function seatRegular(eventId: string, personId: string): Promise<void> {
   })
 }
 
-/** Sends the invitations that waited until their event is a week away. They take the place of that reminder. Idempotent. */
+/**
+ * Sends the invitations that were delayed until a week before their event. They replace that week's reminder.
+ * Idempotent.
+ */
 export async function sendDueInvitations(): Promise<void> {
   for (const eventId of await store.listInvitationsDue(reminderTimes.week.from))
     await transaction(async (tx) => {

@@ -78,8 +78,8 @@ export async function editSeries(
 }
 
 /**
- * Skips a day of a series. Its event leaves the site, and keeps all that was written for it. Refused if people have a part in the
- * event, such as an RSVP or an invitation. Idempotent.
+ * Skips a date of a series. Its event is hidden, but keeps its content. Refused if people are involved in the event,
+ * for example by an RSVP or an invitation. Idempotent.
  */
 export async function skipSeriesDate(actor: Actor, id: string, date: string): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
@@ -99,7 +99,10 @@ export async function skipSeriesDate(actor: Actor, id: string, date: string): Pr
   })
 }
 
-/** Restores a skipped day of a series. Its event gets its status back and catches up with the series, or is created. Idempotent. */
+/**
+ * Restores a skipped date of a series. Its event gets its old status and the series' later edits, or is created.
+ * Idempotent.
+ */
 export async function restoreSeriesDate(actor: Actor, id: string, date: string): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   return transaction(async (tx) => {

@@ -28,12 +28,12 @@ export async function listSeries(actor: Actor): Promise<SeriesView[]> {
   return rows.map(({ rule, ...series }) => ({ ...series, ...patternOf(rule) }))
 }
 
-/** As `listSeries`, but refuses others. For the API. */
+/** All series, for the API. Refuses anyone but organizers. */
 export async function getSeriesList(actor: Actor): Promise<Result<{ series: SeriesView[] }>> {
   return mayEditEvents(actor) ? ok({ series: await listSeries(actor) }) : organizersOnly('manage events')
 }
 
-/** A series for the API, with the field names of an edit. Blank fields are left out. */
+/** A series for the API, with the same field names as a request to edit it. Blank fields are left out. */
 export async function getWrittenSeries(actor: Actor, id: string): Promise<Result<WrittenSeries>> {
   const found = await getDeskSeries(actor, id)
   return found.ok ? ok(writtenSeries(found.value)) : found
@@ -119,7 +119,7 @@ export async function planSeries(actor: Actor, id: string | null, input: SeriesI
     kept,
     exceptions,
     ...forGuests,
-    // The dates say what changes.
+    // The preview's list of dates already shows what changes.
     confirmation: { ...confirmation, changes: [] },
   })
 }

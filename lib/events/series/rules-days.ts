@@ -2,9 +2,10 @@ import { dayOf } from '../../dates.ts'
 import { timesOf } from '../rules-row.ts'
 import { type Pattern, patternOf, repeats, ruleOf, weekdays } from './rules.ts'
 
-// An event of a series belongs to its period: a month, or a week that starts on Monday. The rule only says which day of it.
+// Each event of a series belongs to a period: a month, or a week from Monday. The recurrence rule picks its day in that
+// period.
 
-/** The days of a series. Every second week is counted from `firstDate`. */
+/** A series' recurrence rule and first date. "Every second week" counts from `firstDate`. */
 export type Schedule = { rule: string; firstDate: string }
 
 const dayMs = 86_400_000
@@ -16,7 +17,7 @@ export const addDays = (day: string, days: number): string =>
 const mondayOf = (day: string) => addDays(day, -((new Date(day).getUTCDay() + 6) % 7))
 const isMonthly = ({ repeat }: Pattern) => repeat !== 'weekly' && repeat !== 'two-weekly'
 
-/** The day of a pattern in the period of `day`. */
+/** The date on which a pattern falls in the week or month that contains `day`. */
 function patternDay(pattern: Pattern, day: string): string {
   const inWeekOf = (other: string) => addDays(mondayOf(other), weekdays.indexOf(pattern.weekday))
   if (!isMonthly(pattern)) return inWeekOf(day)
@@ -27,7 +28,7 @@ function patternDay(pattern: Pattern, day: string): string {
   return days.at(pattern.repeat === 'last' ? -1 : repeats.indexOf(pattern.repeat) - repeats.indexOf('first')) ?? day
 }
 
-/** The day of a series in the period of `day`; null if it has none there. */
+/** The date of a series in the week or month that contains `day`; null if it has none there. */
 export function dayInPeriod({ rule, firstDate }: Schedule, day: string): string | null {
   const pattern = patternOf(rule)
   const found = patternDay(pattern, day)
@@ -42,8 +43,8 @@ function firstDayFrom(pattern: Pattern, from: string): string {
 }
 
 /**
- * The schedule for a series' form. If an edit leaves From and Until alone, the series keeps its first and last period, also if
- * the new day there is before From or after Until.
+ * Builds the schedule from a series' form. If an edit doesn't change From and Until, the series keeps its first and
+ * last week or month, even if the new date there falls before From or after Until.
  */
 export function scheduleOf(
   pattern: Pattern,
@@ -53,7 +54,7 @@ export function scheduleOf(
   const was = saved && patternOf(saved.rule)
   if (!saved || !was || isMonthly(was) !== isMonthly(pattern))
     return { rule: ruleOf(pattern), firstDate: firstDayFrom(pattern, from), fromDate: from }
-  // The API returns `firstDate` as `from`, and series of earlier releases lack the date that was typed.
+  // Accept either date: the API returns `firstDate` as `from`, and series from earlier releases have no `fromDate`.
   const keepsStart =
     saved.fromDate === null
       ? firstDayFrom(was, from) === saved.firstDate
@@ -69,9 +70,10 @@ export function scheduleOf(
 }
 
 /**
- * The new days of a series' periods after its schedule changed. A day without an entry has none.
- * @param upcoming - the days of events that will take place
- * @param settled - days that are skipped, canceled or over. If weeks turn into months, each only counts for its week.
+ * Maps each old date of a series to its new date in the same week or month. Dates without a new one are left out.
+ * @param upcoming - the dates of events that will take place
+ * @param settled - dates that are skipped, canceled or over. If weekly becomes monthly, these move only within their
+ * week.
  */
 export function movedDays(
   before: Schedule,
@@ -92,10 +94,10 @@ export function movedDays(
   return moves
 }
 
-/** A day of a series, with its instants. */
+/** A date of a series, with its start and end as instants. */
 export type SeriesDay = { date: string; startsAt: Date; endsAt: Date }
 
-/** The start and end of a series on one of its days; null if that start has passed, or clocks skip one of them. */
+/** A series' start and end on one date; null if the start has passed, or daylight saving skips either time. */
 export function upcomingDay(
   series: { startTime: string; endTime: string; timeZone: string },
   date: string,

@@ -10,7 +10,7 @@ import { titleInSeries } from './rules-titles.ts'
 
 const { separateSeats: _partOfOnlineSeats, ...others } = eventSettings
 
-/** What an event can have apart from its series. */
+/** The settings in which an event can differ from its series. */
 const settings = {
   title: { group: 'title', words: { own: 'title' } },
   summary: { group: 'summary', words: { own: 'summary' } },
@@ -26,7 +26,7 @@ export const ownSettingNames = Object.keys(settings) as OwnSetting[]
 
 type Field = keyof SeriesFields | 'date'
 
-/** The fields of a setting, which only make sense together. The cover is saved on its own (lib/events/pictures). */
+/** The columns that make up a setting, and change together. The cover has none here: lib/events/pictures saves it. */
 function fieldsOf(name: OwnSetting): Field[] {
   if (name === 'time') return ['startTime', 'endTime', 'timeZone']
   if (name === 'onlineSeats') return ['separateSeats', 'onlineSeats']
@@ -34,8 +34,8 @@ function fieldsOf(name: OwnSetting): Field[] {
 }
 
 /**
- * The settings that someone changed on an event. A time is agreed on for a day: an event that moved to a Saturday at noon does not
- * start at 7 PM because the series does.
+ * The settings that were overridden on this event. Overriding the date also overrides the time: an event that was moved
+ * to Saturday noon must not follow the series to 7 PM.
  */
 export function ownSettingsOf({ ownFields }: { ownFields: readonly string[] }): OwnSetting[] {
   return ownSettingNames.filter((name) => ownFields.includes(name) || (name === 'time' && ownFields.includes('date')))
@@ -46,12 +46,12 @@ export function groupsOf(names: readonly OwnSetting[]): SettingGroup[] {
   return settingGroups.filter((group) => names.some((name) => settings[name].group === group))
 }
 
-/** "title, place, and seats" */
+/** The names of settings as a phrase, such as "title, place, and seats". */
 export function settingWords(names: readonly OwnSetting[]): string {
   return withAnd(names.map((name) => settings[name].words.own))
 }
 
-/** Whether a format has this setting. */
+/** Whether a setting applies to an event in this mode (in person, online or hybrid). */
 function applies(name: OwnSetting, mode: unknown): boolean {
   if (name === 'place') return mode !== 'online'
   if (name === 'onlineSeats') return mode === 'hybrid'
@@ -60,7 +60,7 @@ function applies(name: OwnSetting, mode: unknown): boolean {
 
 type Values = Readonly<Partial<Record<Field, unknown>>>
 
-/** Which settings an edit changes. One that the new format lacks does not count. */
+/** The settings that an edit changes. Those that don't apply to the new mode are ignored. */
 export function editedSettings(before: Values, after: Values): OwnSetting[] {
   return ownSettingNames.filter(
     (name) => applies(name, after.mode) && fieldsOf(name).some((field) => before[field] !== after[field]),
@@ -68,9 +68,9 @@ export function editedSettings(before: Values, after: Values): OwnSetting[] {
 }
 
 /**
- * An event with the settings of its series, except for those that it keeps.
- * @param day - the day that the series has for it
- * @param titles - the titles of other events, which show whether a number counts up
+ * Applies a series' settings to one of its events, except those that the event overrides.
+ * @param day - the event's date according to the series
+ * @param titles - the titles of other events, to tell whether a number in the title counts up
  */
 export function followSeries(
   event: Event,
@@ -80,7 +80,7 @@ export function followSeries(
   titles: readonly string[] = [],
 ): { row: Result<EventRow>; keeps: OwnSetting[] } {
   const own = new Set(ownSettingsOf(event).filter((name) => name !== 'cover' && applies(name, event.mode)))
-  // An event with a place of its own still meets there when the series goes online.
+  // An event with its own place stays in person when the series moves online.
   if (own.has('place') && series.mode === 'online') own.add('mode')
   const values = { ...series, date: day ?? event.date, title: titleInSeries(series.title, event.title, titles) }
   const saved = rowOf(event)
@@ -91,7 +91,7 @@ export function followSeries(
       ...Object.fromEntries(followed.flatMap((name) => fieldsOf(name).map((field) => [field, values[field]]))),
     }
   }
-  // The time of a series is for its own days, and for a start that is still to come.
+  // The series' date and time apply only if the date fits its rule and the new start is in the future.
   const startsAt = day && dayInPeriod(series, day) === day ? timesOf(merged())?.startsAt : null
   if (!startsAt || startsAt <= now) own.add('date').add('time')
   const next = merged()

@@ -1,8 +1,8 @@
 import { countedNumber, numberIn, numbersLike, withNumber } from '../rules-copy.ts'
 
 /**
- * The title of an existing event in a series: that of the series, with the event's own number.
- * @param titles - those of other events
+ * The title of an existing event in a series: the series' title with the event's own number.
+ * @param titles - the titles of other events
  */
 export function titleInSeries(title: string, own: string, titles: readonly string[]): string {
   const [counted, number] = [countedNumber(title, titles), numberIn(own)?.number]
@@ -16,11 +16,13 @@ export function seriesName(title: string): string {
   return `${counted.before.trimEnd().replace(/#$/, '').trimEnd()}${counted.after}`.trim() || title
 }
 
-/** An event of a series. `title` is null for a new one. A `fixed` one is over, or has a title of its own. */
+/**
+ * An event to be numbered. `title` is null for a new one. A `fixed` one has begun or has its own title, and keeps it.
+ */
 export type Numbered = { title: string | null; fixed: boolean }
 
 /**
- * The titles of a series' events, with numbers that rise. Numbers that are in order stay, also with gaps.
+ * The titles of a series' events, with ascending numbers. Numbers that are already in order stay, even with gaps.
  * @param events - in the order of their dates
  * @param others - the titles of events outside the series, whose numbers are taken
  */

@@ -25,7 +25,7 @@ export function ruleOf({ repeat, weekday, until }: Pattern): string {
   return `FREQ=MONTHLY;BYDAY=${inMonth[repeat]}${weekday}${end}`
 }
 
-/** Parses a rule from `ruleOf`. */
+/** Parses a recurrence rule, as this file writes it, into a pattern. */
 export function patternOf(rule: string): Pattern {
   const { number, day } = /BYDAY=(?<number>-?\d)?(?<day>[A-Z]{2})/.exec(rule)?.groups ?? {}
   const until = /UNTIL=(\d{4})(\d\d)(\d\d)/.exec(rule)?.slice(1).join('-') ?? null
@@ -55,14 +55,17 @@ export const weekdayNames: Readonly<Record<Weekday, string>> = {
   SU: 'Sunday',
 }
 
-/** "Every two weeks on Thursday", "Every month on the second Thursday". */
+/** A pattern in words: "Every two weeks on Thursday", "Every month on the second Thursday". */
 export function patternWords({ repeat, weekday }: Pick<Pattern, 'repeat' | 'weekday'>): string {
   const day = weekdayNames[weekday]
   if (repeat === 'weekly') return `Every week on ${day}`
   return repeat === 'two-weekly' ? `Every two weeks on ${day}` : `Every month on the ${repeat} ${day}`
 }
 
-/** Whether an event is skipped or canceled. It keeps its day free, and catches up with its series when it is restored. */
+/**
+ * Whether an event is skipped or canceled. No other event is created for its date, and series edits wait until it is
+ * restored.
+ */
 export const isCalledOff = (event: { status: string; skippedFrom: string | null }): boolean =>
   event.status === 'cancelled' || event.skippedFrom !== null
 

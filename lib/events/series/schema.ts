@@ -34,7 +34,7 @@ function withChecks<S extends z.ZodType<z.output<typeof seriesFields>>>(fields: 
 export const seriesBody = withChecks(seriesFields)
 export type SeriesInput = z.output<typeof seriesBody>
 
-/** Makes a member a regular of a series, or no longer. */
+/** Turns a member's status as a regular of a series on or off. */
 export const regularSwitch = z.object({ seriesId: id, to: z.enum(['on', 'off']) })
 
 /** A date of a series, to skip or restore. */
@@ -57,7 +57,7 @@ export const seriesDateActionBody = z.object({
   action: z.enum(['skip', 'restore'], 'Choose to skip the date or to restore it.'),
 })
 
-/** Ends a series after a day; without one, now. */
+/** Ends a series after the date `after`, or now if there is none. */
 export const seriesEndBody = cancelBody.extend({ after: optional(day), ...emailChoices })
 export type SeriesEnd = { reason: string; after?: string | undefined } & Pick<Choices, keyof typeof emailChoices>
 

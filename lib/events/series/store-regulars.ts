@@ -28,13 +28,13 @@ export async function isPublic(tx: Tx, seriesId: string): Promise<boolean> {
   return (await tx.event.count({ where: { seriesId, status: 'published' } })) > 0
 }
 
-/** The published events of a series that have not started, in order. */
+/** The ids of a series' published events that have not started, soonest first. */
 export async function listOpen(tx: Tx, seriesId: string, now: Date): Promise<string[]> {
   const where = { seriesId, status: 'published' as const, startsAt: { gt: now } }
   return (await tx.event.findMany({ where, select: { id: true }, orderBy: { startsAt: 'asc' } })).map(({ id }) => id)
 }
 
-/** The regulars of an event's series who have never answered this event, those who have been regulars longest first. */
+/** The regulars of an event's series who have no RSVP to it, not even a canceled one. Longest-standing first. */
 export async function listUnanswered(eventId: string): Promise<string[]> {
   const rows = await db().$queryRaw<{ personId: string }[]>`
     SELECT g."personId" FROM "SeriesRegular" g JOIN "Event" e ON e."seriesId" = g."seriesId"
@@ -44,7 +44,7 @@ export async function listUnanswered(eventId: string): Promise<string[]> {
   return rows.map(({ personId }) => personId)
 }
 
-/** Gives an RSVP the time zone of the person's latest one, since no browser told it. */
+/** Copies the time zone from the person's latest RSVP, since a regular's RSVP is made without a browser. */
 export async function carryZone(tx: Tx, rsvpId: string, personId: string): Promise<void> {
   await tx.$executeRaw`
     UPDATE "Rsvp" r SET "timeZone" = (
@@ -66,7 +66,7 @@ export async function listFor(personId: string): Promise<Listed[]> {
      ORDER BY s."title", s."id" LIMIT 100`
 }
 
-/** The events that start within this many ms, and have guests who are still to be invited. */
+/** The ids of events that start within this many ms and have guests whose invitation was delayed. */
 export async function listInvitationsDue(within: number): Promise<string[]> {
   const rows = await db().$queryRaw<{ id: string }[]>`
     SELECT e."id" FROM "Event" e
@@ -75,7 +75,7 @@ export async function listInvitationsDue(within: number): Promise<string[]> {
   return rows.map(({ id }) => id)
 }
 
-/** Those guests of a locked event. Marks them as invited. */
+/** Marks the guests of a locked event whose invitation was delayed as invited, and returns them. */
 export async function takeInvitations(tx: Tx, eventId: string): Promise<Expected[]> {
   return tx.rsvp.updateManyAndReturn({
     where: { eventId, invitationDue: true, status: { not: 'cancelled' } },

@@ -11,14 +11,16 @@ export type SeriesPlan = {
   dates: { startsAt: string; endsAt: string }[]
   /** Whether more dates follow. */
   goesOn: boolean
-  /** How many events change, are deleted, or keep a day that the series no longer has; and how many emails are sent. */
+  /**
+   * The numbers of events that are changed, deleted, or kept on a date that the series no longer has; then of emails.
+   */
   changed: number
   removed: number
   kept: number
   emails: number
-  /** What new starts mean for guests, if clocks show them another time than at the event, or if it is at night. */
+  /** The new start times in the guests' time zones, where these differ from the event's or fall at night. */
   newStarts: NewStart[]
-  /** Events that keep some parts as they are, although the series changes. */
+  /** Events that keep their own settings instead of following the edit. */
   exceptions: {
     id: string
     title: string
@@ -30,7 +32,7 @@ export type SeriesPlan = {
   confirmation: Confirmation
 }
 
-/** A plan as a short text, to detect whether it has changed since the organizer saw it. */
+/** A fingerprint of a preview, to detect whether it has changed since the organizer saw it. */
 export function planMark({ dates, changed, removed, kept, confirmation }: SeriesPlan): string {
   return [
     ...dates.map(({ startsAt, endsAt }) => `${startsAt}/${endsAt}`),
@@ -53,7 +55,7 @@ export type SeriesView = Pattern & {
   upcoming: number
 }
 
-/** An upcoming day of a series, with its event or skipped. */
+/** An upcoming date of a series. `event` is null if the date is skipped. */
 export type SeriesDate = {
   /** The day by the series' rule, even if the event was moved. */
   date: string
@@ -67,13 +69,15 @@ export type SeriesDate = {
     going: number
     ownFields: SettingGroup[]
     ownSettings: OwnSetting[]
-    /** Whether people have a part in it, such as an RSVP. Then it can be canceled, but not skipped. */
+    /**
+     * Whether the event has started or people are involved, as by an RSVP. It can then be canceled, but not skipped.
+     */
     begun: boolean
-    /** Whether it is published, and subscribers were not invited yet; and when they will be, if that is planned. */
+    /** Whether the event is published but not yet announced to subscribers. `invitesAt` is when that is scheduled. */
     unannounced: boolean
     invitesAt: Date | null
   } | null
-  /** The event that a skipped day keeps until it is restored. */
+  /** The hidden event of a skipped date, which returns when the date is restored. */
   skippedEvent: { id: string; title: string } | null
 }
 
