@@ -22,7 +22,7 @@ export async function remindGuests(): Promise<void> {
   }
 }
 
-/** The last reminder would be too late behind thousands of other emails. */
+/** The one-hour reminder skips the bulk queue, where it could arrive too late behind thousands of other emails. */
 const canWait = (reminder: Reminder) => reminder !== 'hour'
 
 /** Reminds people who have a role at an event but no seat. */

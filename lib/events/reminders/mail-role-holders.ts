@@ -11,7 +11,7 @@ import { wayThere } from '../venue/mail.ts'
 import { isReminderDue } from './rules.ts'
 import { findRoleHolder } from './store-role-holders.ts'
 
-/** The reminders of a role, for people who have no seat. Not sent if the event was moved or canceled meanwhile. */
+/** Reminders for people with a role but no seat. Skipped if the event has since been moved or canceled. */
 export const roleHolderMails: Pick<MailTemplates, 'role-reminder'> = {
   'role-reminder': async ({ eventId, reminder }, to) => {
     const found = await findRoleHolder(eventId, to)
@@ -19,7 +19,7 @@ export const roleHolderMails: Pick<MailTemplates, 'role-reminder'> = {
     const { event, roles, invited } = found
     const site = await getSite(visitor)
     const url = env().siteUrl
-    // Moderators need no seat. They get here what guests get with theirs.
+    // Moderators need no seat, so they get the directions and the link to join here.
     const moderates = roles.includes('moderator') && !invited
     const next: MailBlock[] = moderates
       ? [...(await wayThere(event)), { link: { label: 'Open the board', url: url + paths.board(event.slug) } }]

@@ -14,7 +14,10 @@ import { arrival } from '../venue/mail.ts'
 import { isReminderDue } from './rules.ts'
 import { untakeReminder } from './store.ts'
 
-/** The reminders of a seat, a week, a day and an hour before the event. Not sent if the event was moved or canceled meanwhile. */
+/**
+ * Reminders for guests with a seat, a week, a day and an hour before. Skipped if the event has since been moved or
+ * canceled.
+ */
 export const reminderMails = (teaser: Teaser): Pick<MailTemplates, 'event-reminder'> => ({
   'event-reminder': async ({ rsvpId, reminder }, to) => {
     const rsvp = await rsvpForMail(rsvpId, to)

@@ -10,14 +10,14 @@ import { findEvent } from '../store.ts'
 import { isReminderOver, reminderTime, type SwitchedMail, switchedMails } from './rules.ts'
 import * as store from './store.ts'
 
-/** A reminder with its switches. */
+/** A reminder's settings and progress, for one event or for the site. */
 export type ReminderView = {
   reminder: SwitchedMail
-  /** Whether it is on for this event; for the site, whether it is on at all. */
+  /** Whether the reminder is on for this event, or in the site's list, for all events. */
   on: boolean
   /** Whether it is switched off for all events. */
   offForSite: boolean
-  /** When it goes out, and how many guests got it. Null for the site, and for an email without a fixed time. */
+  /** When the reminder is sent. Null in the site's list, and for the thank-you, which has no fixed time. */
   at: Date | null
   /** Whether it is too late to send it. */
   over: boolean
@@ -53,7 +53,7 @@ export async function getRemindersOf(
   return event ? ok(await getReminders(actor, event)) : noSuchEvent()
 }
 
-/** Who gets the notes by email when they are next published or saved. Null for others than organizers. */
+/** How many people get the notes by email when they are next published or saved. Null for everyone but organizers. */
 export async function getThanksDue(actor: Actor, eventId: string): Promise<ThanksDue | null> {
   return mayEditEvents(actor) && isId(eventId) ? readThanksDue(eventId) : null
 }

@@ -10,8 +10,8 @@ export const switchedMails = ['week', 'day', 'thanks', 'hour'] as const
 export type SwitchedMail = (typeof switchedMails)[number]
 
 /**
- * When a reminder is due, in ms before the start. A late one, because the site was down or the event moved, is sent until
- * `until`. After that, it helps no one.
+ * Each reminder's sending window, in ms before the start. It is due at `from`. If the site was down or the event moved,
+ * it is still sent late, but not after `until`.
  */
 export const reminderTimes: Readonly<Record<Reminder, { from: number; until: number }>> = {
   week: { from: 7 * day, until: 3 * day },
@@ -19,12 +19,12 @@ export const reminderTimes: Readonly<Record<Reminder, { from: number; until: num
   hour: { from: hour, until: 0 },
 }
 
-/** In ms: someone who got their seat this long before a reminder, or later, does not need it. */
+/** A reminder is skipped for guests who got their seat after it was due, or at most this many ms before. */
 export const freshSeat: Readonly<Record<Reminder, number>> = { week: day, day, hour: 0 }
 
 /**
- * In ms: an event that moves later by this much is reminded of again. A day or a week, less the hour that clocks may skip in
- * between.
+ * A reminder is sent again if the event is postponed by at least this many ms. The day and the week are an hour short,
+ * to allow for daylight saving time.
  */
 export const newDate: Readonly<Record<Reminder, number>> = { week: 7 * day - hour, day: day - hour, hour }
 

@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { id } from '../../text.ts'
 import { switchedMails } from './rules.ts'
 
-/** The switch of a reminder: for one event, or without an id for all events. */
+/** Turns a reminder on or off for one event, or for all events if there is no `id`. */
 export const reminderSwitch = z.object({
   id: id.optional(),
   reminder: z.enum(switchedMails, 'Choose an email.'),
@@ -10,5 +10,5 @@ export const reminderSwitch = z.object({
 })
 export type ReminderSwitch = z.output<typeof reminderSwitch>
 
-/** The same for one event, in the API. */
+/** The API's body to turn one event's reminder on or off. */
 export const reminderBody = reminderSwitch.omit({ id: true })

@@ -9,8 +9,8 @@ import { isDue, ms } from './store.ts'
 export type Reminded = { eventId: string; startsAt: Date; email: string }
 
 /**
- * Finds people with a role but no seat who need a reminder now, also moderators who were invited and have not signed in yet. The
- * outbox tells who got one, or has just heard of their role. Until the emails are written, other workers wait.
+ * Finds people with a role but no seat who are due a reminder, including invited moderators. It checks the outbox to
+ * skip those already reminded or just told of their role. An advisory lock makes other workers wait until commit.
  */
 export async function claimRoleReminders(tx: Tx, reminder: Reminder, limit: number): Promise<Reminded[]> {
   await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtextextended('remind-helpers', 0))`
@@ -35,7 +35,10 @@ export async function claimRoleReminders(tx: Tx, reminder: Reminder, limit: numb
      ORDER BY e."id", h."email" LIMIT ${limit}`
 }
 
-/** An event and what the person with this address does there. Null if they have no role, or a seat: guests get other reminders. */
+/**
+ * An event and the roles that this address has there. Null if there are none, or the person has a seat and so gets a
+ * guest's emails.
+ */
 export async function findRoleHolder(
   eventId: string,
   email: string,

@@ -16,18 +16,17 @@ export const isDue = (reminder: Reminder): Prisma.Sql => Prisma.sql`e."status" =
   AND NOT ${reminder} = ANY(e."mutedReminders")
   AND NOT EXISTS (SELECT 1 FROM "Site" s WHERE ${reminder} = ANY(s."mutedReminders"))`
 
-/** In SQL: whether the RSVP `r` got this reminder for the date that its event `e` has now. */
+/** SQL: whether RSVP `r` was already sent this reminder for the current date of event `e`. */
 const isReminded = (reminder: Reminder) =>
   Prisma.sql`coalesce(r.${columns[reminder]} > e."startsAt" - ${ms(newDate[reminder])}, false)`
 
-/** In SQL: whether the guest `r` said that they are still coming, for the date that their event `e` has now. */
+/** SQL: whether guest `r` confirmed that they are still coming, for the current date of event `e`. */
 export const isStillComing = Prisma.sql`(r."keptAt" IS NOT NULL AND r."status" = 'going'
   AND (r."dayReminder" IS NULL OR ${isReminded('day')}))`
 
 /**
- * Finds guests who need a reminder now, and marks them as reminded in the same statement. Skips rows that another worker
- * is marking, so no one gets a reminder twice. The one of the day before asks “Still coming?”, so an earlier answer no longer
- * counts.
+ * Marks guests who are due a reminder as reminded, and returns them. It skips rows that another worker has locked, so
+ * no one is reminded twice. The day-before reminder asks “Still coming?”, so it clears any earlier answer.
  */
 export async function takeReminders(
   tx: Tx,
@@ -52,7 +51,7 @@ export async function takeReminders(
     RETURNING r."id" AS "rsvpId", due."email"`
 }
 
-/** Forgets a reminder that was not sent because the event had moved away. It is sent when it is due again. */
+/** Marks a reminder as not sent, because the event was moved before sending. It is sent when it is due again. */
 export async function untakeReminder(rsvpId: string, reminder: Reminder): Promise<void> {
   await db().$executeRaw`UPDATE "Rsvp" SET ${columns[reminder]} = NULL WHERE "id" = ${rsvpId}::uuid`
 }
