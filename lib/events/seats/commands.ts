@@ -13,14 +13,14 @@ import { endOffers, offerSeats, readExpected, seatWaiting } from './store-rsvps.
 /** An event whose row is locked, with its seats. */
 export type LockedSeats = store.Seats
 
-/** Takes emails to send. A change to several events collects them, to send one to each person. */
+/** A callback that queues emails. A change to several events collects them instead, to send each person only one. */
 export type Post = (mails: readonly PlainMail[]) => Promise<void>
 
 /**
- * Gives free seats to the first people on the waitlist whom they fit, and emails them. Those who had a seat of the other
- * kind give it up. On the last day, seats are offered instead, with a deadline. Locks the event.
- * @param asking - the RSVPs of guests who ask for seats that are free or offered to them
- * @param options.approved - the RSVPs that an organizer just approved, which the emails say
+ * Gives free seats to the first waitlisted parties that fit, and emails them. A guest who switches mode gives up their
+ * old seat. In the last 24 hours, seats are only offered, with a deadline. Locks the event.
+ * @param asking - the RSVPs of guests who are claiming a free or offered seat
+ * @param options.approved - the RSVPs that an organizer just approved, so that the emails can say so
  */
 export async function reconcileSeats(
   tx: Tx,
@@ -29,7 +29,7 @@ export async function reconcileSeats(
   { approved = [], post = (mails) => enqueueMails(tx, mails) }: { approved?: readonly string[]; post?: Post } = {},
 ): Promise<void> {
   const seats = await store.lockSeats(tx, eventId)
-  // Nothing moves after the end. An offer that is still open would make the job below run again at once, forever.
+  // Stop once the event is over or canceled. Otherwise an open offer would requeue the job below in an endless loop.
   if (!seats || !judgeOpen(seats.plan, seats.now).ok) return
   const { event, plan, now } = seats
   const { seated, offered, expired } = reconcile(plan, now, asking)
@@ -40,13 +40,13 @@ export async function reconcileSeats(
   const ended = [...seated, ...expired]
   const others = plan.queue.flatMap((one) => (one.offeredUntil && !ended.includes(one) ? [one.offeredUntil] : []))
   const [next] = [...others, ...(offered.length > 0 ? [deadline] : [])].toSorted((one, other) => +one - +other)
-  // Looks at the waitlist again when the next offer ends.
+  // Run again when the next offer expires.
   if (next) await enqueueJob(tx, 'reconcile-seats', { eventId }, { key: `seats:${eventId}`, runAt: next })
 }
 
 /**
- * Approves everyone who waits for it, or only these people. In the order of their RSVPs, they get the seats that are free, also
- * on the last day. The others get an email that they are on the waitlist. The event must be locked.
+ * Approves all pending RSVPs, or only those of these people. In RSVP order, they get the free seats directly, even on
+ * the last day. The rest are emailed that they are on the waitlist. The event must be locked.
  */
 export async function approveAll(
   tx: Tx,
@@ -108,7 +108,7 @@ export async function offer(tx: Tx, ids: readonly string[], until: Date, post: P
   )
 }
 
-/** Takes people off the waitlist whose offer ended. Those who have another seat keep it, and need no email. */
+/** Removes people whose offer expired from the waitlist. Those who have another seat keep it, and get no email. */
 async function endWaits(tx: Tx, ids: readonly string[], now: Date, post: Post): Promise<void> {
   const waiting = (await readExpected(tx, ids)).filter(({ status }) => status === 'waitlisted')
   await endOffers(tx, ids, now)

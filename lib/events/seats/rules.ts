@@ -7,20 +7,20 @@ export type SeatStatus = 'going' | 'waitlisted'
 /** Seats that are counted together. `all` if an event does not separate guests in person from those online. */
 export type Pool = 'all' | SeatMode
 
-/** Someone who waits for seats. */
+/** A party on the waitlist: a guest and their plus-ones. */
 export type Waiting = {
   /** The id of the RSVP. */
   id: string
   pool: Pool
   /** How many seats they need together. */
   size: number
-  /** Where they have seats in the meantime, which they give up once they get the others; null if they have none. */
+  /** The pool where the party has seats now, which it gives up on switching; null if it has none. */
   from: Pool | null
   /** Until when the seats are offered to them; null if they are not. */
   offeredUntil: Date | null
 }
 
-/** All that decides who gets a seat. */
+/** The state that decides who gets a seat. */
 export type SeatPlan = {
   status: 'draft' | 'published' | 'cancelled'
   startsAt: Date
@@ -37,12 +37,12 @@ export type SeatPlan = {
 
 const hourMs = 3_600_000
 
-/** In ms: how long before the start the waitlist stops moving. */
+/** The waitlist closes this many ms before the start. */
 export const waitlistCloses = 2 * hourMs
 
 /**
- * What happens to a seat that opens up. Early, the next party on the waitlist gets it. From 24 hours before the start,
- * people may have other plans, so it is offered to them. From 2 hours before the start, no one could come in time.
+ * What happens to a freed seat. `given`: the next party on the waitlist gets it. `offered`: from 24 hours before the
+ * start, when people may have other plans. `kept`: it stays free from 2 hours before, when no one could come in time.
  */
 export function stageOf(startsAt: Date, now: Date): 'given' | 'offered' | 'kept' {
   const left = startsAt.getTime() - now.getTime()
@@ -56,9 +56,9 @@ function isNight(at: number, timeZone: string): boolean {
   return time >= '22:00' || time < '08:00'
 }
 
-/** The deadline of an offer: in 4 hours, without the night in the event's zone. Earlier if the waitlist closes before that. */
+/** An offer's deadline: 4 hours from now, not counting night hours in the event's zone, or when the waitlist closes. */
 export function offerDeadline({ startsAt, timeZone }: { startsAt: Date; timeZone: string }, now: Date): Date {
-  // In every zone, hours begin and clocks change on a quarter hour.
+  // Step by quarter hours: in every zone, full hours and clock changes fall on one.
   const quarter = hourMs / 4
   let at = now.getTime()
   for (let left = 4 * hourMs; left > 0; ) {
@@ -88,7 +88,7 @@ export function hasGuests({ pools, queue, unapproved }: Pick<SeatPlan, 'pools' |
   return queue.length + unapproved > 0 || Object.values(pools).some(({ taken }) => taken > 0)
 }
 
-/** New guests get seats if there are enough, and no one whom they would fit waits for them. */
+/** A new party gets seats if enough are free and no waiting party fits them. Otherwise it joins the waitlist. */
 export function admit(plan: SeatPlan, { pool, size }: Pick<Waiting, 'pool' | 'size'>): SeatStatus {
   const free = freeSeats(plan, pool)
   const isWanted = plan.queue.some(
@@ -115,8 +115,8 @@ export function admitInTurn(plan: SeatPlan, parties: readonly Waiting[]): Waitin
 }
 
 /**
- * What undoing a cancellation gives. Guests get their seats back if these are free and no one whom they would fit waits for
- * them. In the last 2 hours, no one else could get them, so whether someone waits does not matter.
+ * The status after undoing a cancellation. The guest gets their seats back if they are free and no waiting party fits
+ * them. In the last 2 hours the waitlist is closed, so waiting parties are ignored.
  */
 export function readmit(
   { event, plan, now }: { event: { separateSeats: boolean }; plan: SeatPlan; now: Date },
@@ -128,19 +128,19 @@ export function readmit(
   return isTheirs && party.size <= freeSeats(plan, party.pool) ? 'going' : admit(plan, party)
 }
 
-/** What happens on the waitlist now. Each list is in order. */
+/** The changes to make to the waitlist now. Each list is in waitlist order. */
 export type Moves = {
-  /** They get their seats. */
+  /** Parties that get their seats. */
   seated: readonly Waiting[]
-  /** Their seats are held for them until they accept or the offer ends. */
+  /** Parties whose seats are held until they accept or the offer expires. */
   offered: readonly Waiting[]
-  /** Their offer ended. */
+  /** Parties whose offer has expired. */
   expired: readonly Waiting[]
 }
 
 /**
- * Who moves on the waitlist now: always the first party that the free seats fit.
- * @param asking - the RSVPs of guests who ask for seats that are free or offered to them, and so get them at any time
+ * Computes who advances from the waitlist now: always the first party that fits the free seats.
+ * @param asking - the RSVPs of guests who are claiming a free or offered seat; they get it at any stage
  */
 export function reconcile(plan: SeatPlan, now: Date, asking: readonly string[] = []): Moves {
   const moves = { seated: [] as Waiting[], offered: [] as Waiting[], expired: [] as Waiting[] }
@@ -174,7 +174,7 @@ export function reconcile(plan: SeatPlan, now: Date, asking: readonly string[] =
       if (!fits(one)) continue
       if (stage === 'given') {
         seat(one)
-        // The seats that they gave up may fit someone earlier on the waitlist.
+        // The seats that this party gave up may fit someone earlier on the waitlist, so start over.
         if (one.from !== null) return true
       } else {
         waiting.delete(one)

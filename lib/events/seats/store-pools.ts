@@ -10,16 +10,16 @@ export const isWaiting: Prisma.Sql = Prisma.sql`(${onWaitlist('q')} OR q."wanted
 /** In SQL: whether the seats that the RSVP `q` waits for are held for it. */
 export const isOffered: Prisma.Sql = Prisma.sql`q."offeredUntil" IS NOT NULL`
 
-/** In SQL: whether the RSVP `q` is on the same waitlist of the event `e` as `mine`, and not after it. */
+/** SQL: whether RSVP `q` is on the same waitlist of event `e` as the RSVP `mine`, at or before its position. */
 export const isAhead: Prisma.Sql = Prisma.sql`q."eventId" = e."id" AND ${isWaiting}
   AND (NOT e."separateSeats"
     OR coalesce(q."wantedMode", q."mode", 'in-person') = coalesce(mine."wantedMode", mine."mode", 'in-person'))
   AND (q."queuedAt", q."id") <= (mine."queuedAt", mine."id")`
 
-/** In SQL: the number of people in the RSVPs `q`, with those whom they bring along. */
+/** SQL: the number of people in the RSVPs `q`, including plus-ones. */
 export const people: Prisma.Sql = Prisma.sql`coalesce(sum(1 + q."plusOnes"), 0)::int`
 
-/** In SQL: the same for those RSVPs for which this holds. */
+/** SQL: the number of people, including plus-ones, in the RSVPs `q` that match the condition. */
 export const peopleWhere = (condition: Prisma.Sql): Prisma.Sql =>
   Prisma.sql`coalesce(sum(1 + q."plusOnes") FILTER (WHERE ${condition}), 0)::int`
 
@@ -43,16 +43,13 @@ export const poolsJson: Prisma.Sql = Prisma.sql`CASE WHEN e."separateSeats" THEN
 export const totalSeats: Prisma.Sql = Prisma.sql`CASE WHEN e."separateSeats" THEN e."capacity" + e."onlineSeats"
   ELSE e."capacity" END`
 
-/**
- * Saves that someone wants a seat of the other kind. They go to the end of its waitlist. Someone with a seat keeps it until
- * then.
- */
+/** Puts a guest at the end of the waitlist for the other mode. A guest who has a seat keeps it meanwhile. */
 export async function wantMode(tx: Tx, { id, status }: Rsvp, mode: SeatMode, queuedAt: Date): Promise<void> {
   const wish = status === 'going' ? { wantedMode: mode } : { mode }
   await tx.rsvp.update({ where: { id }, data: { ...wish, queuedAt, offeredUntil: null } })
 }
 
-/** Takes someone with a seat off the waitlist of the other kind. */
+/** Cancels a seated guest's request to switch between in person and online. */
 export async function dropWish(tx: Tx, id: string): Promise<void> {
   await tx.rsvp.update({ where: { id }, data: { wantedMode: null, offeredUntil: null } })
 }
@@ -75,12 +72,12 @@ export async function markApproved(tx: Tx, eventId: string, personIds?: readonly
   return rows.map(({ id }) => id)
 }
 
-/** Assigns the guests of an event that now has separate seats, unless they chose before. */
+/** Sets the mode of all guests who haven't chosen one, when an event gets separate seats. */
 export async function assignModes(tx: Tx, eventId: string, mode: SeatMode): Promise<void> {
   await tx.rsvp.updateMany({ where: { eventId, mode: null }, data: { mode } })
 }
 
-/** Empties the waitlists of people with a seat, since their event no longer has separate seats. */
+/** Cancels all requests to switch between in person and online, when an event no longer has separate seats. */
 export async function dropWishes(tx: Tx, eventId: string): Promise<void> {
   await tx.rsvp.updateMany({
     where: { eventId, wantedMode: { not: null } },

@@ -6,7 +6,7 @@ export type Expected = Rsvp & { person: { email: string } }
 
 const include = { person: { select: { email: true } } }
 
-/** All RSVPs with a seat or on the waitlist, in the order in which they came. */
+/** All RSVPs to an event that are not canceled, in waitlist order. */
 export async function listExpected(tx: Tx, eventId: string): Promise<Expected[]> {
   return tx.rsvp.findMany({
     where: { eventId, status: { not: 'cancelled' } },
@@ -20,7 +20,7 @@ export async function readExpected(tx: Tx, ids: readonly string[]): Promise<Expe
   return tx.rsvp.findMany({ where: { id: { in: [...ids] } }, include, orderBy: { id: 'asc' } })
 }
 
-/** The events for which a person has a seat or is on the waitlist, and that are not over. In id order, for locking. */
+/** The ids of unfinished events where a person has a seat or is on the waitlist. In id order, for locking. */
 export async function listExpectedAt(tx: Tx, personId: string): Promise<string[]> {
   const rows = await tx.$queryRaw<{ id: string }[]>`
     SELECT e."id" FROM "Rsvp" r JOIN "Event" e ON e."id" = r."eventId"
@@ -53,7 +53,7 @@ export async function offerSeats(tx: Tx, ids: readonly string[], until: Date | n
   await tx.rsvp.updateMany({ where: { id: { in: [...ids] } }, data: { offeredUntil: until } })
 }
 
-/** Takes people off the waitlist who did not accept an offer. Those with another seat keep it. */
+/** Removes people who did not accept an offer from the waitlist. Those with another seat keep it. */
 export async function endOffers(tx: Tx, ids: readonly string[], now: Date): Promise<void> {
   const where = { id: { in: [...ids] } }
   await tx.rsvp.updateMany({

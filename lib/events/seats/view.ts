@@ -13,20 +13,20 @@ import type { Pools } from '../view.ts'
 
 type Seats = { going: number; capacity: number | null; offered?: number; pools?: Pools | null }
 
-/** Seats in person and online, which fill up separately, or all seats if an event does not separate them. */
+/** An event's pools: in person and online if it has separate seats, or else a single pool. */
 const poolsOf = (seats: Seats): readonly Seats[] => (seats.pools ? Object.values(seats.pools) : [seats])
 
-/** "1 person", "12 people". */
+/** A count with its noun: "1 person", "12 people". */
 export function people(count: number): string {
   return counted(count, 'person', 'people')
 }
 
-/** "1 RSVP", "12 RSVPs". For past events where no one counted who came. */
+/** A count with its noun: "1 RSVP", "12 RSVPs". For past events whose attendance wasn't counted. */
 export function rsvps(count: number): string {
   return counted(count, 'RSVP')
 }
 
-/** "1 seat", "12 seats". */
+/** A count with its noun: "1 seat", "12 seats". */
 export function seats(count: number): string {
   return counted(count, 'seat')
 }
@@ -44,25 +44,25 @@ export function freeOf(seats: Seats): number | null {
   return free.reduce((sum, one) => (sum === null || one === null ? null : sum + one), 0)
 }
 
-/** "12 going", "4 of 20 seats taken". If organizers removed seats that were taken: "3 going, 1 seat". */
+/** A label such as "12 going" or "4 of 20 seats taken". If the capacity was cut below the guests: "3 going, 1 seat". */
 export function seatsTaken({ going, capacity }: Seats): string {
   if (capacity === null) return `${going} going`
   return going > capacity ? `${going} going, ${seats(capacity)}` : `${going} of ${seats(capacity)} taken`
 }
 
-/** "16 seats left", "Full", "12 going". */
+/** A label such as "16 seats left" or "Full", or "12 going" if seats are unlimited. */
 export function seatsLeft(event: Seats): string {
   const free = freeOf(event)
   if (free === null) return `${event.going} going`
   return free === 0 ? 'Full' : `${seats(free)} left`
 }
 
-/** As `seatsLeft`, but empty instead of “0 going”, which puts people off. */
+/** Like `seatsLeft`, but empty instead of “0 going”, which would discourage people. */
 export function seatsNote(event: Seats): string {
   return event.going === 0 && freeOf(event) === null ? '' : seatsLeft(event)
 }
 
-/** The seats left, for visitors without an RSVP; the number of guests for people who have one. */
+/** A sentence about free seats for visitors without an RSVP, or the number of guests for people who have one. */
 export function seatsInvite(event: Seats & { mine: { state: RsvpState } | null }): string {
   const { going, capacity, mine } = event
   if (isExpected(mine?.state)) return seatsTaken(event)
@@ -76,15 +76,15 @@ export function seatsInvite(event: Seats & { mine: { state: RsvpState } | null }
 export const seatRule =
   'If a seat opens up, the next person on the waitlist gets it. On the last day, we offer it by email with a deadline, and from 2 hours before the start, the waitlist doesn’t move.'
 
-/** "A seat", "3 seats", "An online seat", "2 in-person seats": what opened up for someone. */
+/** Names the seats that became free for someone: "A seat", "3 seats", "An online seat", "2 in-person seats". */
 export function openedSeats(count: number, mode: SeatMode | null): string {
   if (count === 1) return mode ? `An ${mode} seat` : 'A seat'
   return `${count} ${mode ? `${mode} ` : ''}seats`
 }
 
 /**
- * When an offer of a seat or the time for RSVPs ends: "Thursday, December 10, 1:00 PM PT", in the event's zone. Adds
- * "(Thursday, December 10, 10:00 PM in Berlin)" for a reader whose clocks show another time.
+ * Formats a deadline in the event's zone: "Thursday, December 10, 1:00 PM PT". If the reader's local time differs, it
+ * adds "(Thursday, December 10, 10:00 PM in Berlin)".
  */
 export function deadlineWords(until: Date, timeZone: string, hourCycle: HourCycle, readerZone: string | null): string {
   const timeIn = (zone: string) => `${formatUpcomingDay(until, zone)}, ${formatTime(until, zone, hourCycle)}`
