@@ -9,7 +9,7 @@ const shared = {
   tag: 'organizing',
   byToken: true,
   body: coverBody,
-  // Room for a photo of 12 MB, which base64 makes a third larger.
+  // Fits a 12 MB photo, which base64 makes a third larger.
   maxBytes: 17 * 1024 * 1024,
   examples: [
     {

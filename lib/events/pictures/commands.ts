@@ -12,7 +12,7 @@ import type { CoverAction, CoverOwner } from './schema.ts'
 import * as store from './store.ts'
 import { shuffled } from './view.ts'
 
-/** A picture as uploaded, and what it shows. Without bytes, the one that is there stays. */
+/** An uploaded picture and its alt text. If `bytes` is empty, the current picture stays. */
 export type PictureInput = { bytes: Bytes; alt: string }
 
 /** Converts an uploaded picture; null if none was uploaded. */
@@ -21,8 +21,8 @@ export async function prepareUpload(bytes: Bytes): Promise<Result<NewPicture | n
 }
 
 /**
- * Saves the cover picture of an event or a series. Upcoming events of the series get it too, except those whose picture was
- * changed on its own. No one gets an email.
+ * Saves the cover picture of an event or a series. A series passes it on to its upcoming events, except those with
+ * their own cover. No one is emailed.
  */
 export async function saveCover(actor: Actor, owner: CoverOwner, { bytes, alt }: PictureInput): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
@@ -34,13 +34,13 @@ export async function saveCover(actor: Actor, owner: CoverOwner, { bytes, alt }:
   })
 }
 
-/** Removes the cover picture of an event or a series, with the same reach as `saveCover`. Idempotent. */
+/** Removes the cover picture of an event, or of a series and its upcoming events without their own. Idempotent. */
 export async function removeCover(actor: Actor, owner: CoverOwner): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   return changeCover(actor, owner, async () => ok({ coverId: null, coverAlt: '' }))
 }
 
-/** Gives an event another generated cover. An uploaded cover stays, and still shows instead. */
+/** Gives an event another generated cover. An uploaded cover, if any, still takes precedence. */
 export async function shuffleCover(actor: Actor, id: string): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   return transaction(async (tx) => {
@@ -51,7 +51,7 @@ export async function shuffleCover(actor: Actor, id: string): Promise<Result<nul
   })
 }
 
-/** What a program does to a cover picture. */
+/** Saves or removes a cover picture, for the API. */
 export async function actOnCover(actor: Actor, owner: CoverOwner, action: CoverAction): Promise<Result<null>> {
   if (action.action === 'remove') return removeCover(actor, owner)
   const bytes = Uint8Array.from(Buffer.from(action.picture ?? '', 'base64'))

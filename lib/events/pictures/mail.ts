@@ -5,8 +5,8 @@ import { readCover } from './store.ts'
 import { tableSize } from './view.ts'
 
 /**
- * The cover of a published event for emails, with the absolute address of a JPEG or PNG file. A generated cover is 1.9 times as
- * wide as high, and has no description, since it is only decoration. The address of a draft answers 404.
+ * A published event's cover for emails, as the absolute URL of a JPEG or PNG. A generated cover has a ratio of 1.9:1,
+ * and no alt text because it is decorative. For a draft, the URL returns 404.
  */
 export async function mailCover({ id, coverId }: { id: string; coverId: string | null }): Promise<PictureView> {
   const cover = (coverId && (await readCover({ of: 'event', id }))) || { ...tableSize, alt: '' }

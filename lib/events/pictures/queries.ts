@@ -20,7 +20,7 @@ export async function getPhoto(_actor: Actor, event: { place: string | null }): 
   return event.place === null ? null : store.readPhoto(event.place)
 }
 
-/** A stored picture. One that no public page shows is for organizers, and for the editors of the notes that it is in. */
+/** A stored picture. If no public page shows it, only organizers and the editors of notes that contain it get it. */
 export async function getPicture(
   actor: Actor,
   id: string,
@@ -30,15 +30,15 @@ export async function getPicture(
   return picture?.isPublic || picture?.isEdited || mayEditEvents(actor) ? picture : null
 }
 
-/** The covers of an event; null if the actor may not see it. */
+/** An event's uploaded and generated cover; null if the actor may not see the event. */
 export async function getCovers(actor: Actor, eventId: string): Promise<CoveredEvent | null> {
   const event = isId(eventId) ? await store.readCovers(eventId) : null
   return event && (!event.isDraft || mayEditEvents(actor)) ? event : null
 }
 
 /**
- * An event’s cover for emails and link previews: the uploaded one as JPEG, or the generated one as PNG. `version` changes with
- * it. Null if the actor may not see the event.
+ * An event’s cover for emails and link previews: the uploaded one as JPEG, or the generated one as PNG. `version`
+ * changes when the cover does. Null if the actor may not see the event.
  */
 export async function getCoverCopy(actor: Actor, eventId: string): Promise<(PictureCopy & { version: string }) | null> {
   const event = await getCovers(actor, eventId)

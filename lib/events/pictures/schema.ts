@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { id, label } from '../../text.ts'
 
-/** What has a cover picture. Events of a series start with that of the series. */
+/** The event or series that a cover picture belongs to. A series' events start with its cover. */
 export type CoverOwner = { of: 'event' | 'series'; id: string }
 
 export const altText = label('The description', 300).describe('What the picture shows, for people who can’t see it.')
@@ -9,17 +9,17 @@ export const altText = label('The description', 300).describe('What the picture 
 /** The event that a new one copies. */
 export const copiedFrom = z.object({ copyOf: id.optional().catch(undefined) })
 
-/** A picture file from a program, in base64. */
+/** A picture file in an API request, in base64. */
 export const pictureFile = z.string('The picture is missing.').meta({ contentEncoding: 'base64' }).optional()
 
-/** A cover picture from a program. Without `picture`, the one that is there gets a new `alt`. */
+/** An API request to save or remove a cover. Without `picture`, only the alt text changes. */
 export const coverBody = z.discriminatedUnion('action', [
   z.object({ action: z.literal('save'), picture: pictureFile, alt: altText }),
   z.object({ action: z.literal('remove') }),
 ])
 export type CoverAction = z.output<typeof coverBody>
 
-/** The same for one event, whose generated cover can also be shuffled. */
+/** The cover request for a single event, which can also shuffle its generated cover. */
 export const eventCoverBody = z.discriminatedUnion('action', [
   ...coverBody.options,
   z.object({ action: z.literal('shuffle') }),

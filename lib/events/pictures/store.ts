@@ -16,13 +16,13 @@ const pictureJson = (id: Prisma.Sql, alt: Prisma.Sql) => Prisma.sql`(
                            'width', p."width", 'height', p."height")
     FROM "Picture" p WHERE p."id" = ${id})`
 
-/** What the cover of the event `e` shows. Without a description, its title stands in. */
+/** SQL for the alt text of the cover of event `e`. It falls back to the event's title. */
 const coverAlt = Prisma.sql`coalesce(nullif(e."coverAlt", ''), e."title")`
 
 /** The cover picture of the event `e`. */
 export const coverJson = pictureJson(Prisma.sql`e."coverId"`, coverAlt)
 
-/** What the generated cover of the event `e` follows from. */
+/** SQL for the accent color and seed of the generated cover of event `e`, as JSON. */
 export const generatedCoverJson = Prisma.sql`json_build_object('accent', (SELECT s."accent" FROM "Site" s), 'seed', e."coverSeed")`
 
 /** The covers of an event; null if there is no such event. */
@@ -48,7 +48,7 @@ export async function listCovers(tx: Tx, ids: readonly string[]): Promise<Map<st
   return new Map(rows.map(({ id, ...covered }) => [id, covered]))
 }
 
-/** The cover picture of an event or a series. For a form, its description is as it was typed, and may be blank. */
+/** The cover picture of an event or a series. For a form, the alt text has no fallback and may be blank. */
 export async function readCover({ of, id }: CoverOwner, use: 'page' | 'form' = 'page'): Promise<PictureView | null> {
   const table = of === 'event' ? Prisma.sql`"Event"` : Prisma.sql`"Series"`
   const cover = use === 'form' ? pictureJson(Prisma.sql`e."coverId"`, Prisma.sql`e."coverAlt"`) : coverJson

@@ -6,22 +6,22 @@ type Oklch = readonly [lightness: number, chroma: number, hue: number]
 /** The colors of a generated cover, as hex codes. */
 export type TableColors = {
   top: string
-  /** Shadows, and the pattern of the top. */
+  /** Shadows, and the background pattern. */
   shade: string
-  /** The event's number. */
+  /** The color of the event's number. */
   ink: string
-  /** The rims of cups: the community's color. */
+  /** The rims of cups, in the site's accent color. */
   rim: string
-  /** For things that must stand out from the top. */
+  /** Colors that contrast with the background. */
   others: readonly string[]
-  /** The sticky notes that show on the top. */
+  /** The sticky note colors that are visible on the background. */
   papers: readonly string[]
 }
 
-/** How many colors of tables a community has. prisma/sql/covers.sql has the same number. */
+/** How many background colors generated covers have. prisma/sql/covers.sql has the same number. */
 export const tableCount = 9
 
-/** Tomato, teal, mustard, violet, pink, leaf and sky. Neighbors in this list look far apart. */
+/** Tomato, teal, mustard, violet, pink, leaf green and sky blue, ordered so that adjacent colors contrast. */
 const guests: readonly Oklch[] = [
   [0.65, 0.185, 36],
   [0.54, 0.1, 182],
@@ -73,7 +73,10 @@ const apart = (one: number, other: number) => 180 - Math.abs(Math.abs(one - othe
 /** Dark yellow looks muddy, so yellow darkens toward brown. */
 const darkHue = (hue: number) => (hue > 65 && hue < 120 ? 62 : hue)
 
-/** The accent, a deep and a pale shade of it, and six other hues, which are as vivid or as muted as the accent. */
+/**
+ * The background colors: the accent, a dark and a pale shade of it, and six other hues whose saturation follows the
+ * accent's.
+ */
 function topsOf(accent: Oklch): Oklch[] {
   const [lightness, chroma, hue] = accent
   const deep: Oklch = [lightness < 0.38 ? 0.56 : 0.28, Math.min(chroma * 0.45, 0.07), darkHue(hue)]
@@ -85,12 +88,12 @@ function topsOf(accent: Oklch): Oklch[] {
   const vivid = Math.min(1, 0.78 + chroma * 1.5)
   const nearest = guests.reduce((best, one) => (apart(one[2], hue) < apart(best[2], hue) ? one : best))
   const rest = guests.filter((one) => one !== nearest).map(([l, c, h]): Oklch => [l, c * vivid, h])
-  // The accent's neighbor must not look like it.
+  // The palette's second color must differ from the accent.
   if (apart(rest[0]?.[2] ?? 0, hue) < 50) rest.reverse()
   return [accent, ...rest.slice(0, 3), deep, ...rest.slice(3, 5), pale, ...rest.slice(5)]
 }
 
-/** The colors of the table with this seed. The first of a community's tables has its accent. */
+/** The colors of the generated cover with this seed. The first background in the cycle is the site's accent color. */
 export function tableColors(accent: string | null, seed: number): TableColors {
   const rim = accent ?? defaultAccent
   const tops = topsOf(toOklch(rim))

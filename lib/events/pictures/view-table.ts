@@ -2,18 +2,18 @@ import { type Table, tableSize } from './view.ts'
 import { type TableColors, tableColors } from './view-colors.ts'
 import { cup, type Dice, largeThings, mug, note, numberThing, smallThings, type Thing } from './view-things.ts'
 
-// The origin is the middle of the table. Every crop shows its full height, and at least the square in the middle.
+// The origin is the center of the cover. Every crop shows the full height, and at least the central square.
 const { width, height } = tableSize
 const half = height / 2
 
-/** The least room between two things. */
+/** The minimum distance between two items. */
 const gap = 13
 
 type Point = { x: number; y: number }
 type Placed = Point & { thing: Thing; scale: number; angle: number; radius: number; spine: Point[] }
 
-/** Where a thing may lie: whole in the square, in the square but cut by its edge, or anywhere. */
-type Zone = 'whole' | 'square' | 'table'
+/** Where an item may be placed: fully inside the central square, in it but possibly cut by its edge, or anywhere. */
+type Zone = 'whole' | 'square' | 'anywhere'
 
 function diceOf(seed: number): Dice {
   let count = 0
@@ -41,34 +41,36 @@ function put(thing: Thing, scale: number, x: number, y: number, angle: number): 
   }
 }
 
-/** The room between two things; negative if they overlap. */
+/** The distance between two items; negative if they overlap. */
 export function roomBetween(one: Placed, other: Placed): number {
   let least = Number.POSITIVE_INFINITY
   for (const a of one.spine) for (const b of other.spine) least = Math.min(least, (a.x - b.x) ** 2 + (a.y - b.y) ** 2)
   return Math.sqrt(least) - one.radius - other.radius
 }
 
-/** An edge must miss a thing or clearly cut it. Small things are never cut. */
+/** Whether each crop edge either misses the item or clearly cuts it. Small items are never cut. */
 function suitsEdges(one: Placed, zone: Zone): boolean {
   const clears = (axis: 'x' | 'y', edge: number) => {
     const distances = one.spine.map((point) => Math.abs(point[axis]))
     const [inside, outside] = [edge + one.radius - Math.min(...distances), Math.max(...distances) + one.radius - edge]
     if (outside < -12) return true
-    if (zone === 'table' && axis === 'x' && inside < -2) return true
+    if (zone === 'anywhere' && axis === 'x' && inside < -2) return true
     return zone !== 'whole' && one.radius > 36 && outside > 20 && inside > 36
   }
   return clears('y', half) && clears('x', half) && clears('x', (half * 4) / 3)
 }
 
-/** The things on a table, none of which touches another. The important ones come first and get the square. */
+/** Places a cover's items so that none touch. The important ones are placed first, in the central square. */
 export function setTable({ seed, number }: Table, colors: TableColors): Placed[] {
   const dice = diceOf(seed)
   const { between, pick } = dice
   const placed: Placed[] = []
-  /** Takes the free spot that is nearest to the others, so that gaps are even. Leaves the thing out if there is none. */
+  /**
+   * Places an item at the free spot nearest to the others, so that gaps are even. Skips it if there is no free spot.
+   */
   const add = (thing: Thing, zone: Zone, scale = 1) => {
     let best: { one: Placed; room: number } | undefined
-    const across = zone === 'table' ? width / 2 : half - 10
+    const across = zone === 'anywhere' ? width / 2 : half - 10
     for (let tries = placed.length === 0 ? 400 : 160; tries > 0; tries -= 1) {
       const one = put(thing, scale, between(-across, across), between(-half, half), between(-thing.turn, thing.turn))
       if (!suitsEdges(one, zone)) continue
@@ -97,15 +99,15 @@ export function setTable({ seed, number }: Table, colors: TableColors): Placed[]
   if (first) add(first, 'square', 1.1)
   add(pick([note, note, mug])(dice, colors), 'square', 1.05)
   const rest = [cup(dice, colors), ...large.slice(0, 3), note(dice, colors), mug(dice, colors), note(dice, colors)]
-  for (const thing of rest) add(thing, 'table', 1.05)
-  for (const [at, draw] of shuffled(smallThings).entries()) add(draw(dice, colors), at < 3 ? 'whole' : 'table')
+  for (const thing of rest) add(thing, 'anywhere', 1.05)
+  for (const [at, draw] of shuffled(smallThings).entries()) add(draw(dice, colors), at < 3 ? 'whole' : 'anywhere')
   return placed
 }
 
 const stripes = (step: number, thickness: number, angle: number) =>
   `<path d="M-600 0H600" stroke-width="1200" stroke-dasharray="${thickness} ${step - thickness}" transform="rotate(${angle})"/>`
 
-/** The pattern of the top: plain, planks, tiles, gingham, stripes, a runner, or a round cloth. */
+/** The background pattern: plain, planks, tiles, gingham, stripes, a table runner, or a round tablecloth. */
 function patternOf({ between, pick }: Dice): string {
   const angle = pick([-24, -12, 12, 24, 45])
   return pick([
@@ -119,13 +121,13 @@ function patternOf({ between, pick }: Dice): string {
   ])
 }
 
-/** The part of the table that a drawing shows. That of a link preview has the square on the right, and room for text on the left. */
+/** The visible area for each use. A link preview has the central square on the right, and room for text on the left. */
 const frames = {
   cover: { left: -width / 2, width, height, clearUntil: Number.NEGATIVE_INFINITY },
   preview: { left: -600, width: 800, height: 420, clearUntil: -half + 10 },
 }
 
-/** A café table from above, as an SVG file. The same table always gives the same text. */
+/** Draws a generated cover, a café table seen from above, as SVG. The same input always gives the same SVG. */
 export function drawTable(table: Table, use: keyof typeof frames = 'cover'): string {
   const { left, width, height, clearUntil } = frames[use]
   const colors = tableColors(table.accent, table.seed)

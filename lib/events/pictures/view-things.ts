@@ -1,17 +1,17 @@
 import type { TableColors } from './view-colors.ts'
 
-// The things on a generated cover, as SVG. Each is drawn around the origin, on a table that is 400 units high.
+// The items on a generated cover, as SVG. Each is drawn around the origin, for a cover that is 400 units high.
 
-/** Seeded chance. */
+/** A seeded random number generator. */
 export type Dice = { between: (least: number, most: number) => number; pick: <T>(from: readonly T[]) => T }
 
 export type Thing = {
-  /** The room that it takes: a circle, stretched by `reach` to the left and to the right. */
+  /** The space that the item takes: a circle, stretched by `reach` to the left and to the right. */
   radius: number
   reach?: number
-  /** How far it can be turned, in degrees. */
+  /** The item's maximum rotation, in degrees. */
   turn: number
-  /** Its shape without a color, for the shadow. */
+  /** The item's shape without a color, for its shadow. */
   outline: string
   /** The shadow's length. */
   height: number
@@ -44,7 +44,7 @@ const leaves = (at: number) =>
 const gleam = (color: string) => line('M-28-8A29 29 0 0 1-6-28', color, 4.5)
 const latte = disc(41, '#96592d') + disc(36, crema)
 
-/** What a cup holds, with a radius of 41. */
+/** The drinks that a cup can hold, each with a radius of 41. */
 const drinks = [
   disc(41, crema) + disc(38.5, coffee) + gleam(crema),
   disc(41, crema) + disc(38.5, coffee) + gleam(crema) + disc(3.5, crema, 22, 21) + disc(2.2, crema, 28, 13),
@@ -85,7 +85,7 @@ export const mug: Draw = ({ between, pick }, { others }) => {
   return { radius: 60, turn: 10, height: 9, outline: small(outline), body: small(body) }
 }
 
-/** A topic with its votes. */
+/** A sticky note with a topic and its vote dots. */
 export const note: Draw = ({ between, pick }, { papers }) => {
   const outline = shape('M-44-44H44V30L30 44H-44Z')
   const words = times(3, (at) => `M-31 ${-26 + at * 14}h${between(at === 2 ? 18 : 44, at === 2 ? 38 : 62)}`)
@@ -268,7 +268,7 @@ const beans: Draw = () => {
   }
 }
 
-/** A strip of dots to vote with, some of them used. */
+/** A strip of voting stickers, some of them used. */
 const stickers: Draw = ({ between, pick }, { others }) => {
   const [used, color] = [between(1, 3), pick(others)]
   const dots = times(5, (at) => disc(6, at < used ? dent : color, -32 + at * 16))
@@ -282,7 +282,7 @@ const stickers: Draw = ({ between, pick }, { others }) => {
   }
 }
 
-/** The ring that a cup has left. */
+/** A coffee ring left by a cup. */
 const stain: Draw = (_, { shade }) => ({
   radius: 35,
   turn: 180,
@@ -308,7 +308,7 @@ const digits = [
   'M5 56C22 67 36 54 36 26C36 8 29 0 18 0S0 8 0 18S7 36 17 36S35 30 36 22',
 ]
 
-/** The event's number, painted on the table. */
+/** The event's number, such as "#4", as an item of the cover. */
 export function numberThing(number: string, { ink: color }: TableColors): Thing {
   const width = 52 + number.length * 55 - 19
   const scale = Math.min(1.05, 230 / width)
