@@ -16,12 +16,12 @@ import { readTies } from './store-ties.ts'
 
 type Edit = { action: 'edit'; revision: number; input: EventInput | EventRecord }
 
-/** What an organizer asks for. */
+/** An organizer's request to edit an event or change its status. */
 export type Request = Edit | { action: 'publish' | 'unpublish' | 'restore' } | { action: 'cancel'; reason: string }
 
 /**
- * Locks an event and its series, and turns a request into changes: that of the event first, then new numbers for others of its
- * series. There are none if the event already has the status. Writes nothing.
+ * Locks an event and its series, and returns the changes that a request causes: first to the event, then the
+ * renumbering of other events in its series. Empty if the event already has the requested status. Writes nothing.
  */
 export async function readRequest(tx: Tx, id: string, request: Request): Promise<Result<Change[]>> {
   const series = await lockSeriesOf(tx, id)

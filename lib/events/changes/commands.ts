@@ -21,10 +21,12 @@ import { type Change, type Consequences, consequencesOf } from './rules.ts'
 import type { Choices } from './schema.ts'
 import * as store from './store.ts'
 
-/** For a transaction that applies changes. With thousands of guests, a small server can exceed the usual limit. */
+/**
+ * Options for a transaction that applies changes. With thousands of guests, a small server exceeds the default timeout.
+ */
 export const withManyGuests = { timeout: 60_000 }
 
-/** What a change would do. Writes nothing. `actor` is null for a job. */
+/** Computes the consequences of a change without writing anything. `actor` is null for a job. */
 export async function planChange(
   tx: Tx,
   actor: Actor | null,
@@ -51,7 +53,7 @@ export async function applyChanges(
   const mails: (readonly PlainMail[])[] = []
   const done: Consequences[] = []
   for (const change of changes.toSorted((one, other) => +one.event.startsAt - +other.event.startsAt)) {
-    // Otherwise its job could invite more people to the old date after we have listed them.
+    // Without the lock, the announcement job could invite more people to the old date after we list the invited.
     if (choices.emailInvited) await lockAnnouncement(tx, change.event.id)
     const plan = await planChange(tx, actor, change, now, choices)
     done.push(plan)
@@ -62,7 +64,7 @@ export async function applyChanges(
     }
     await store.saveChange(tx, change, plan.after, now)
     await carryOut(tx, plan, now, async (more) => void mails.push(more))
-    // Skip and Restore are acts on the series.
+    // Skipping or restoring a date is logged for the series, not for the event.
     if (actor && plan.before.skippedFrom === plan.after.skippedFrom) await record(tx, actor, plan)
   }
   mails.push(deletionMails(done))
@@ -117,7 +119,7 @@ async function carryOut(tx: Tx, plan: Consequences, now: Date, post: Post): Prom
   await reconcileSeats(tx, eventId, [], { post })
   if (plan.opens && after.seriesId) await seatLater(tx, eventId)
 
-  // Reminders need no write: their job derives them from the start.
+  // Reminders need no update: their job computes their times from the event's start.
   if (plan.stoppedMessages.length > 0) await store.stopMessages(tx, plan.stoppedMessages)
   if (thanksAt) await enqueueJob(tx, 'thank-guests', { eventId }, { key: `thanks:${eventId}`, runAt: thanksAt })
   // A trigger enqueues `event.published`.
@@ -140,8 +142,8 @@ function record(tx: Tx, actor: Actor, { before, after, changes }: Consequences):
 }
 
 /**
- * Makes one email of all that go to the same person. A calendar may read only the first file of an email, so the other
- * invitations come again when their events are near.
+ * Merges all emails to the same person into one. A calendar may read only an email's first attachment, so the other
+ * invitations are sent again shortly before their events.
  */
 async function bundle(tx: Tx, mails: readonly PlainMail[], now: Date): Promise<PlainMail[]> {
   const byReader = [...Map.groupBy(mails, ({ to }) => to)]

@@ -19,7 +19,7 @@ const openings = {
   restored: ['Back on', 'The event that we invited you to is back on.'],
 } as const
 
-/** The parts of an email that depend on how its reader was invited. `last` has a subscriber's link to unsubscribe. */
+/** The parts of an email that depend on how its recipient was invited. `last` has a subscriber's unsubscribe link. */
 type Invited = { button: { link: MailLink }; last: MailBlock[]; why: string; headers?: Record<string, string> }
 
 /** Null unless this address was invited to the event, and has not answered. */
@@ -32,7 +32,9 @@ export async function readInvited(event: Event, to: string): Promise<Invited | n
   return { button: seatButton(event, reader), last: [block], why: await whySubscribed(reader.id), headers }
 }
 
-/** The news for someone who was invited. Not sent if they have answered or unsubscribed meanwhile, or it is no longer true. */
+/**
+ * Tells an invited person about a change. Skipped if they have since answered or unsubscribed, or it is out of date.
+ */
 export const invitedMails: Pick<MailTemplates, 'invitation-changed'> = {
   'invitation-changed': async ({ eventId, news, before }, to) => {
     const event = await findEvent(eventId)

@@ -33,13 +33,13 @@ const wontTakePlace = (title: string) => `${isolate(title)} won’t take place. 
 
 const paragraphs = (...texts: (string | null | undefined)[]) => texts.flatMap((text) => (text ? [{ text }] : []))
 
-/** What the emails in this list say about changes. */
+/** Collects the event's old values and the organizers' notes from the payloads of these emails. */
 function newsIn(parts: readonly MailPart[]): { edits: EventBefore[]; notes: string[] } {
   const edits = parts.flatMap(({ payload }) => ('before' in payload && payload.before) || [])
   return { edits, notes: [...new Set(parts.flatMap(({ payload }) => ('note' in payload && payload.note) || []))] }
 }
 
-/** Subject and first sentence of an invitation, the most important first. */
+/** The subject and first sentence for each kind of email. If several are merged, the first in this list wins. */
 const openings = [
   ['rsvp-confirmed', 'Your seat is saved', 'Your seat is saved.'],
   ['rsvp-seated', 'You got a seat', 'You have a seat now.'],
@@ -50,7 +50,7 @@ const openings = [
   ],
 ] as const
 
-/** A new invitation. It replaces those that were not sent yet, so it has their news too. */
+/** An updated invitation. It replaces earlier ones that are still unsent, so it reports their changes too. */
 async function inviteAgain(
   own: MailPart<'event-changed' | 'event-restored'>,
   to: string,
@@ -72,7 +72,9 @@ async function inviteAgain(
   })
 }
 
-/** The news for a guest who canceled before it went out. A moderator still needs it; null for someone without a role. */
+/**
+ * The email for a guest who canceled before it was sent, but has a role and still needs it. Null if they have no role.
+ */
 export function newsForRole(
   { eventId, person }: RsvpForMail,
   news: MailPayloads['role-news']['news'],
@@ -169,7 +171,7 @@ const standings: Partial<Record<string, string>> = {
   'to-approve': 'Your RSVP is waiting for approval.',
 }
 
-/** An event in a list of several, with where the reader stands. */
+/** One event of a merged email, with the recipient's RSVP, invitation or role. */
 async function entryOf({ kind, payload }: MailPart, to: string) {
   const rsvp = 'rsvpId' in payload && payload.rsvpId ? await rsvpForMail(payload.rsvpId, to) : null
   const event = rsvp?.event ?? ('eventId' in payload ? await findEvent(payload.eventId) : null)
@@ -187,8 +189,8 @@ async function entryOf({ kind, payload }: MailPart, to: string) {
 }
 
 /**
- * Several emails about one change as one. Each part is rendered as usual, which says whether it is still true and gives its
- * calendar file.
+ * Merges several emails about one change. Each part is first rendered alone, to check that it is still current and to
+ * get its calendar file.
  */
 export async function seriesMail(
   templates: MailTemplates,

@@ -6,7 +6,7 @@ import { attended, joinDetailsOf, joinLink } from '../rules.ts'
 import type { EventMode } from '../schema.ts'
 import { modeLabel } from '../view.ts'
 
-/** What emails and calendars say about an event. */
+/** The fields of an event that appear in emails and calendars. */
 export type Told = {
   title: string
   mode: string
@@ -25,7 +25,7 @@ export type Told = {
  */
 export type EventChange = 'title' | 'time' | 'place' | 'mode' | 'link' | 'details'
 
-/** Which of these an edit changes. */
+/** Lists what an edit changes, of the things that guests are told about. */
 export function changesOf(before: Told, after: Told): EventChange[] {
   const changed: Record<EventChange, boolean> = {
     title: before.title !== after.title,
@@ -39,9 +39,9 @@ export function changesOf(before: Told, after: Told): EventChange[] {
 }
 
 /**
- * What a guest is told about an edit; null if nothing of it matters to them. People without a seat do not hear of title and link,
- * and with separate seats those in person and online only hear of what they attend. A personal link leads to the new address by
- * itself.
+ * The old values for a guest's email about an edit; null if the edit doesn't affect them. Guests without a seat aren't
+ * told about title and link. With separate seats, guests are told only about the way they attend. A personal link
+ * redirects to the new meeting URL, so its holder isn't told about that.
  */
 export function newsFor(
   rsvp: { status: string; mode: string | null; hasJoinLink: boolean },
@@ -102,7 +102,7 @@ function placeNews(before: EventBefore, now: Now): string {
 }
 
 /**
- * The changes that matter to one reader.
+ * Describes the changes that affect one recipient.
  * @param knowsLink - true for guests with a seat
  */
 function newsOf(before: EventBefore, now: Now, knowsLink: boolean, hourCycle: HourCycle): News[] {
@@ -131,7 +131,7 @@ function newsOf(before: EventBefore, now: Now, knowsLink: boolean, hourCycle: Ho
   return news
 }
 
-/** A headline and a sentence for each change. Null if later edits have undone them. */
+/** A headline, and a sentence for each change. Null if later edits have undone all changes. */
 export function changeWords(
   before: EventBefore,
   now: Now,

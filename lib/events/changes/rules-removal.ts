@@ -5,10 +5,13 @@ import type { Situation, Tie, Version } from './rules-situation.ts'
 /** The ways in which an event leaves the site. The first two make it a draft, and the others delete it. */
 export type Removal = 'unpublish' | 'skip' | 'delete-draft' | 'end-series' | 'delete-series' | 'edit-series'
 
-/** What a removal could break or destroy. `text` and `settings` are those that an event has apart from its series. */
+/** What a removal could break or destroy. `text` and `settings` mean the event's own, not those of its series. */
 type Stake = Tie | 'guests' | 'text' | 'settings'
 
-/** What stops each removal. Own text is deleted only with a draft that the organizer chose, after a warning. */
+/**
+ * What blocks each kind of removal. An event's own text is deleted only if an organizer deletes that draft, after a
+ * warning.
+ */
 const obstacles: Record<Removal, readonly Stake[]> = {
   unpublish: ['guests', 'invitations'],
   skip: ['invitations', 'writing', 'people'],
@@ -39,13 +42,13 @@ const reasons: Record<Stake, { published: string; draft?: string }> = {
 export const isDeletion = (removal: Removal | undefined): boolean =>
   removal !== undefined && removal !== 'unpublish' && removal !== 'skip'
 
-/** Whether these ties stop a removal. */
+/** Whether anything that depends on the event (invitations, topics, people) blocks this removal. */
 export const isTied = (removal: Removal, ties: readonly Tie[]): boolean =>
   ties.some((tie) => obstacles[removal].includes(tie))
 
 const texts: readonly OwnSetting[] = ['title', 'summary', 'questions', 'cover']
 
-/** The names of what was written for this event alone, and not for its series. */
+/** Labels for the texts that were written for this event alone, not for its series. */
 export function ownTextOf(event: Version): string[] {
   return [
     ...ownSettingsOf(event).flatMap((name) => (texts.includes(name) ? settingWords([name]) : [])),

@@ -4,23 +4,23 @@ import type { Guest, Situation, Version } from './rules-situation.ts'
 
 /** What a change does to seats. The lists hold the ids of RSVPs. */
 export type SeatChanges = {
-  /** They had seats of a kind that the event no longer has, and the others are taken. */
+  /** Guests who lose their seat, because the event drops their kind of seat and the other kind is full. */
   unseated: string[]
-  /** They go to the end of the waitlist, in this order: those, then people who waited for that kind. */
+  /** Guests who move to the end of the waitlist: first the `unseated`, then those who waited for the dropped kind. */
   requeued: string[]
-  /** Their offers end without an answer. They stay on the waitlist. */
+  /** Guests whose seat offers are withdrawn. They stay on the waitlist. */
   withdrawn: string[]
-  /** Their offers end earlier, when the waitlist closes. */
+  /** Guests whose seat offers now expire earlier, when the waitlist closes. */
   shortened: string[]
-  /** The event no longer asks for approval. */
+  /** Guests who are approved because the event no longer requires approval. */
   approved: string[]
-  /** They get a seat or an offer. */
+  /** Guests on the waitlist who get a seat or an offer. */
   promoted: string[]
-  /** How many more people have a seat than fit now. Cutting seats takes no one's seat. */
+  /** How many seated people exceed the new capacity. Lowering the capacity never takes a seat away. */
   excess: number
 }
 
-/** How a guest attends after a change. When seats are separated, those who never chose stay where they were. */
+/** How a guest attends after a change. When an online event gets separate seats, guests who never chose stay online. */
 export function modeAfter(before: Version, after: Version, mode: string | null): string | null {
   return mode ?? (after.separateSeats && before.mode === 'online' ? 'online' : null)
 }
@@ -62,7 +62,7 @@ export function seatChangesOf(before: Version, after: Version, { now, walkIns, .
   const mayOffer = after.status === 'published' && closes > +now
   const held = new Set(offered.filter((guest) => mayOffer && staying.includes(guest) && take(guest)))
 
-  // People who already wait for these seats come first, unless the others can still attend as they did.
+  // People already waiting for these seats go before displaced guests, unless the event is hybrid.
   const waiting = staying.filter((guest) => guest.status === 'waitlisted' && !guest.awaitsApproval && !held.has(guest))
   const first = after.mode === 'hybrid' || !mayOffer ? [] : waiting.filter(take)
   const unseated = displaced.filter((guest) => guest.status === 'going' && !take(guest))
@@ -93,7 +93,7 @@ export function seatChangesOf(before: Version, after: Version, { now, walkIns, .
   }
 }
 
-/** Whether a guest's kind of seat is gone, so that they need one of the others. */
+/** Whether the change removes a guest's kind of seat (in person or online), so that they need the other kind. */
 function isDisplaced(before: Version, after: Version, mode: string | null): boolean {
   const [was, is] = [attended(before, mode).mode, attended(after, mode).mode]
   if (was === is || was === 'hybrid') return false

@@ -11,38 +11,38 @@ export type Guest = Rsvp & { person: { email: string } }
 export type RoleHolder = { email: string; role: EventRole }
 
 /**
- * Someone who was invited to the event and has not answered. `id` is that of their subscription. For an imported guest who was
- * asked first, it is that of their request, and `askedFrom` says where the list is from.
+ * Someone who was invited and has not answered. For a subscriber, `id` is the subscription's. For an imported guest, it
+ * is the RSVP request's, and `askedFrom` names the source of the imported list.
  */
 export type Invitee = { id: string; email: string; name: string | null; askedFrom: string | null }
 
 /**
- * What other records hold of an event: invitations that are out, topics or notes, and any other part that people have in it,
- * such as an RSVP, a role or a message.
+ * A kind of record that depends on an event: sent invitations, `writing` (topics or notes), or `people` (anything else
+ * of theirs, such as an RSVP, a role or a message).
  */
 export type Tie = 'invitations' | 'writing' | 'people'
 
-/** Everything besides the event that its consequences depend on. */
+/** The data besides the event itself that is needed to compute the consequences of a change. */
 export type Situation = {
   now: Date
-  /** When its board was closed, if that ends the event early at its times after the change. */
+  /** When the board was closed, if that falls between the event's new start and end. Otherwise null. */
   closedAt: Date | null
   /** In the order of the waitlist. */
   guests: readonly Guest[]
   walkIns: number
-  /** Whether anyone is recorded as having come, or has rated it on the board. */
+  /** Whether anyone is recorded as having attended, or has rated the event on the board. */
   hasAttendance: boolean
-  /** Without the organizer who makes the change. */
+  /** People with a role, except the organizer who makes the change. */
   helpers: readonly RoleHolder[]
   invited: readonly Invitee[]
-  /** Read only for a removal. */
+  /** Loaded only for a removal; otherwise empty. */
   ties: readonly Tie[]
-  /** Messages that have a time, and that no one has been sent yet. */
+  /** Scheduled messages whose sending has not started. */
   messages: readonly { id: string; subject: string; sendAt: Date | null }[]
   /** Whether the notes are published, so that guests get them after the end. */
   hasNotes: boolean
-  /** Those of the old and the new place that have directions, a door code or a photo. */
+  /** The old and the new place, each only if it has directions, a door code or a photo. */
   knownPlaces: readonly string[]
-  /** What at least one webhook asks for. */
+  /** The kinds of webhook message that at least one active webhook subscribes to. */
   webhookKinds: readonly string[]
 }

@@ -13,7 +13,10 @@ import { modeAfter, type SeatChanges, seatChangesOf } from './rules-seats.ts'
 import type { Guest, Invitee, RoleHolder, Situation, Version } from './rules-situation.ts'
 import type { Choices } from './schema.ts'
 
-/** A change to one event: new fields, a new status, or both. With `removal`, it leaves the site, unless something stops that. */
+/**
+ * A change to one event: new fields, a new status, or both. `removal` unpublishes or deletes it, if nothing blocks
+ * that.
+ */
 export type Change = {
   event: Event
   row?: EventRow
@@ -29,37 +32,36 @@ export type Notice = {
   rsvp?: { id: string; sequence: number }
 }
 
-/** All that follows from a change. `applyChanges` carries it out, and the organizer confirms it first. */
+/** Everything that a change causes. The organizer confirms it, then `applyChanges` applies it. */
 export type Consequences = {
   before: Version
   after: Version
-  /** Why the event cannot be removed. Nothing of the change is carried out then. */
+  /** Why the event cannot be removed. If set, no part of the change is applied. */
   refusal: Failure | null
-  /** Set if the event is deleted. `ownText` names what was written for it alone. */
+  /** Set if the event is deleted. `ownText` lists its own texts, which are lost with it. */
   deletion: { ownText: string[] } | null
-  /** The RSVPs of regulars who have not heard of a skipped event. They get new ones when it is restored. */
+  /** RSVPs to delete when a date is skipped: those of regulars who weren't notified yet. Restoring creates new ones. */
   released: string[]
   changes: EventChange[]
   notices: Notice[]
-  /** Invited people whose invitation is no longer right. They have a notice only with `emailInvited`. */
+  /** Invited people whose invitation is now out of date. They are emailed only with `emailInvited`. */
   invited: readonly Invitee[]
   seats: SeatChanges
-  /** Whether it had begun and is put off, so that who came the first time no longer counts. */
+  /** Whether the event is postponed after it began, which resets its attendance. */
   clearsAttendance: boolean
-  /** Whether the regulars of its series get their seats now. */
+  /** Whether the change publishes or restores an upcoming event. The regulars of its series then get their seats. */
   opens: boolean
-  /** Reminders that guests got, and get again before the new date. */
+  /** Reminders that were already sent, and will be sent again before the new date. */
   reminders: Reminder[]
   /** Scheduled messages that become drafts, since they may say "See you tomorrow". */
   stoppedMessages: Situation['messages']
   /** The new time of the thank-you email. */
   thanksAt: Date | null
-  /** A new place that lacks the details of the old one. It gets them only if the organizer says that it is the same. */
+  /** Set if the new place lacks the old one's directions, door code and photo. They are copied only if `isSame`. */
   place: { from: string; to: string; isSame: boolean } | null
   webhook: WebhookKind | null
 }
 
-/** The event after a change. */
 function versionAfter({ event, row, cancelReason, removal, ...change }: Change, { closedAt }: Situation): Version {
   const status = removal === 'skip' || removal === 'unpublish' ? 'draft' : (change.status ?? event.status)
   const skippedFrom = removal === 'skip' ? event.status : change.status ? null : event.skippedFrom
@@ -80,7 +82,7 @@ function snapshotOf({ title, mode, separateSeats, place, timeZone, startsAt, end
   return { title, mode, separateSeats, place, timeZone, startsAt: startsAt.toISOString(), endsAt: endsAt.toISOString() }
 }
 
-/** The event as its guests know it: no one is told about edits while it is canceled. */
+/** The event as its guests last saw it. Edits to a canceled event are not emailed, so they are left out. */
 export function asKnown(event: Version): Told {
   const known = event.status === 'cancelled' ? (event.cancelledAs as ReturnType<typeof snapshotOf> | null) : null
   return known ? { ...event, ...known, startsAt: new Date(known.startsAt), endsAt: new Date(known.endsAt) } : event
@@ -104,7 +106,7 @@ export function consequencesOf(change: Change, found: Situation, choices: Choice
   const { now, guests, messages, knownPlaces } = situation
   const headline = headlineOf(before, after, now)
   const changes = changesOf(asKnown(before), after)
-  // Published notes show that it was held.
+  // Published notes mean that the event did take place, so its attendance stays.
   const clearsAttendance = isPutOff(before, after, now) && situation.hasAttendance && !situation.hasNotes
   const seats = seatChangesOf(before, after, clearsAttendance ? { ...situation, walkIns: 0 } : situation)
   const isOn = after.status === 'published' && now < after.overAt
@@ -154,7 +156,9 @@ function deletionNotices({ title, overAt }: Version, { now, helpers }: Situation
   return [...readers].map((to) => ({ group: 'role', mail: { kind: 'event-deleted', to, payload: { title } } }))
 }
 
-/** Who hears of a change. An invitation names the time and the place, so other edits leave it right. */
+/**
+ * Who is emailed about a change. Invitations state only time and place, so other edits don't concern invited people.
+ */
 function toldOf(telling: Telling, situation: Situation): Pick<Consequences, 'notices' | 'invited'> {
   const { headline: news, before, after } = telling
   const notices = noticesOf(telling, situation)
@@ -174,7 +178,7 @@ function toldOf(telling: Telling, situation: Situation): Pick<Consequences, 'not
   return { notices: [...notices, ...toInvited], invited }
 }
 
-/** One email for each person. Someone with an RSVP and a role gets that of a guest. */
+/** One email for each person. Someone with both an RSVP and a role gets the guest's email. */
 function noticesOf(telling: Telling, { guests, helpers }: Situation): Notice[] {
   const { headline, after } = telling
   if (headline === 'published')
@@ -223,7 +227,8 @@ function guestNotice(telling: Telling, guest: Guest): Notice | null {
     const kind = headline === 'restored' ? 'event-restored' : 'event-changed'
     return { group, rsvp, mail: { kind, to, payload: { ...words, sequence } } }
   }
-  // Without a seat, the event has to leave their calendar. The email about the cancellation may not have gone out.
+  // A guest without a seat needs the event removed from their calendar. The cancellation email may never have been
+  // sent.
   const withdraws = wasInvited && (lost === 'seat' || headline === 'restored')
   const payload = { ...words, [headline]: true, ...(lost && { lost }), ...(withdraws && { sequence }) } as const
   return { group, mail: { kind: 'rsvp-waitlisted', to, payload }, ...(withdraws && { rsvp }) }

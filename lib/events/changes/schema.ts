@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { choice, optional, prose } from '../../text.ts'
 
-/** Who an organizer tells of a change. */
+/** The organizer's choice of who is emailed about a change. */
 export const emailChoices = {
   emailGuests: choice.describe(
     'Whether to email the guests. Defaults to true. People who get or lose a seat are always emailed.',

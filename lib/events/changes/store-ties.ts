@@ -2,17 +2,20 @@ import type { Tx } from '../../db/client.ts'
 import { Prisma } from '../../db/generated/client.ts'
 import type { Invitee, Tie } from './rules-situation.ts'
 
-/** The sent messages to subscribers about an event. They have the button of an invitation, so they count as one. */
+/** SQL for an event's sent messages to subscribers. They contain an RSVP button, so they count as invitations. */
 const messagesToSubscribers = (eventId: Prisma.Sql) =>
   Prisma.sql`"GuestMessage" g WHERE g."eventId" = ${eventId} AND 'subscribers' = ANY(g."audience") AND g."mailed" > 0`
 
-/** The open requests of imported guests who were asked first. Their email `m` says “You’re invited”, too. */
+/** SQL for the unconfirmed RSVP requests of imported guests. Their email `m` counts as an invitation too. */
 const askedGuests = (eventId: Prisma.Sql) => Prisma.sql`
   "RsvpRequest" q JOIN "OutgoingMail" m ON m."recipient" = q."email" AND m."kind" = 'guest-asked'
      AND m."payload"->>'requestId' = q."id"::text AND m."droppedAt" IS NULL
    WHERE q."eventId" = ${eventId} AND q."confirmedAt" IS NULL`
 
-/** The ties of each of these events. The seat of a regular who has not heard of it yet is none, nor is joining the board. */
+/**
+ * Which kinds of records depend on each of these events. Two don't count: the seat of a regular who wasn't notified
+ * yet, and merely joining the board.
+ */
 export async function readTies(tx: Tx, eventIds: readonly string[]): Promise<ReadonlyMap<string, Tie[]>> {
   const rows = await tx.$queryRaw<{ id: string; ties: Tie[] }[]>`
     SELECT e."id", array_remove(ARRAY[

@@ -73,7 +73,7 @@ export async function deleteEvent(tx: Tx, eventId: string): Promise<void> {
   await notify(tx, 'quorum_board', eventId)
 }
 
-/** Deletes RSVPs that no one has heard of. */
+/** Deletes these RSVPs without an email. Only for guests who were never notified of them. */
 export async function releaseSeats(tx: Tx, ids: readonly string[]): Promise<void> {
   await tx.rsvp.deleteMany({ where: { id: { in: [...ids] } } })
 }
@@ -85,15 +85,15 @@ export async function requeue(tx: Tx, ids: readonly string[], now: Date): Promis
       FROM unnest(${[...ids]}::uuid[]) WITH ORDINALITY AS n(id, place) WHERE r."id" = n.id`
 }
 
-/** Marks guests who get their invitation again once the event is near, if it starts after `near`. */
+/** Schedules another invitation for these seated guests shortly before the event, if it starts after `near`. */
 export async function inviteLater(tx: Tx, ids: readonly string[], near: Date): Promise<void> {
   const where = { id: { in: [...ids] }, status: 'going' as const, event: { startsAt: { gt: near } } }
   await tx.rsvp.updateMany({ where, data: { invitationDue: true } })
 }
 
-/** How many emails about an event were no longer true when their turn came, by kind. */
+/** Counts by kind the emails about an event that were dropped because they were out of date at sending time. */
 export async function countOutdated(tx: Tx, eventId: string): Promise<{ kind: string; count: number }[]> {
-  // A request for a link is also dropped if the address has no RSVP.
+  // `rsvp-link` is excluded, because that email is also dropped if the address has no RSVP.
   return tx.$queryRaw`
     SELECT m."kind", count(*)::int AS "count" FROM "OutgoingMail" m
      WHERE m."droppedAt" IS NOT NULL AND m."attempts" > 0 AND m."kind" <> 'rsvp-link'

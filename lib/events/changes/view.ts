@@ -9,11 +9,11 @@ import { beforeEdit, changeWords } from './rules-notices.ts'
 export type Confirmation = {
   /** What changes, in the words of the email. */
   changes: string[]
-  /** What follows from it. */
+  /** The side effects, one sentence each. */
   effects: string[]
   /** Who gets an email, such as "12 people going and 1 with a role"; null if no one does. */
   readers: string | null
-  /** People who were invited and have not answered, and the names or addresses of the first ones; null if none need to know. */
+  /** Invited people who haven't answered, with the first 100 names or addresses; null if the change affects none. */
   invited: { count: number; names: string[] } | null
   /** Set if the organizer has to say whether these are the same place. */
   place: { from: string; to: string } | null
@@ -26,7 +26,7 @@ const groupWords: Record<Exclude<Notice['group'], 'invited'>, string> = {
   role: 'with a role',
 }
 
-/** Each person counts once, in the first group that they are in. */
+/** Summarizes who gets an email. Each person counts once, in the first group that they belong to. */
 function readersOf(notices: readonly Notice[]): string | null {
   const seen = new Set<string>()
   const groups = Object.entries(groupWords).flatMap(([group, words]) => {
@@ -40,7 +40,7 @@ function readersOf(notices: readonly Notice[]): string | null {
 
 const mostNames = 100
 
-/** Each person counts once, also if they were invited to several of the events. */
+/** Counts and names the invited people. Each counts once, even if invited to several of the events. */
 function invitedOf(plans: readonly Consequences[]): Confirmation['invited'] {
   const names = new Map(plans.flatMap(({ invited }) => invited).map(({ email, name }) => [email, name ?? email]))
   return names.size > 0 ? { count: names.size, names: [...names.values()].slice(0, mostNames) } : null
@@ -101,7 +101,7 @@ export function confirmationOf(plans: readonly Consequences[], hourCycle: HourCy
   }
 }
 
-/** Whether a change affects anyone or anything else. If not, it is saved without a question. */
+/** Whether a change has side effects or recipients. If not, it is saved without a confirmation step. */
 export function needsConfirmation({ effects, readers, invited, place }: Confirmation): boolean {
   return effects.length > 0 || readers !== null || invited !== null || place !== null
 }
