@@ -5,7 +5,7 @@ const day = 86_400_000
 /** In ms: notes that are published later than this after the event are not emailed to its guests. */
 export const thanksFor = 30 * day
 
-/** Who waits for the email with an event's notes: guests, and people who asked. With `isQueued`, it goes out by itself. */
+/** How many guests and requesters still wait for the notes email. `isQueued` is true if it is already scheduled. */
 export type ThanksDue = { guests: number; asked: number; isQueued: boolean }
 
 /** What the token in a thank-you email is signed for: one guest’s feedback on one event. */

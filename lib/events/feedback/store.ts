@@ -5,7 +5,7 @@ import { type ThanksDue, thanksFor } from './rules.ts'
 
 const old = Prisma.sql`make_interval(secs => ${thanksFor / 1000})`
 
-// Guests of an event who had a seat, or came without one.
+// SQL for the guests who are still due a thank-you email: they had a seat, or attended without one.
 const unthanked = (eventId: string) => Prisma.sql`
   "Rsvp" r JOIN "Event" e ON e."id" = r."eventId" JOIN "Person" p ON p."id" = r."personId"
    WHERE r."eventId" = ${eventId}::uuid AND (r."status" = 'going' OR ${guestCame})
@@ -14,8 +14,8 @@ const unthanked = (eventId: string) => Prisma.sql`
      AND NOT 'thanks' = ANY(e."mutedReminders") AND NOT EXISTS (SELECT 1 FROM "Site" s WHERE 'thanks' = ANY(s."mutedReminders"))`
 
 /**
- * Finds guests who were not thanked yet, and marks them in the same statement. Waits for locked rows: this runs once,
- * and those who asked for the notes get them next unless they are marked.
+ * Marks up to `limit` guests as thanked, and returns them. It waits for locked rows instead of skipping them: the job
+ * runs once, and an unmarked guest who also requested the notes would get that other email instead.
  */
 export async function takeThanks(tx: Tx, eventId: string, limit: number): Promise<{ rsvpId: string; email: string }[]> {
   return tx.$queryRaw`
@@ -33,21 +33,21 @@ export async function countUnthanked(eventId: string): Promise<number> {
   return rows[0]?.count ?? 0
 }
 
-/** SQL for how many people have asked for the notes of the event `e`, and haven't got them. */
+/** SQL for how many people have requested the notes of event `e` and not yet received them. */
 export const waitingForNotes = Prisma.sql`(SELECT count(DISTINCT q."email")::int FROM "NotesRequest" q
   WHERE q."eventId" = e."id" AND q."confirmedAt" IS NOT NULL AND q."sentAt" IS NULL)`
 
 /** SQL for whether the email with the notes of the event `e` is scheduled or going out. */
 export const notesAreQueued = Prisma.sql`EXISTS (SELECT FROM graphile_worker.jobs j WHERE j."key" = 'thanks:' || e."id")`
 
-/** Who waits for an event's notes; null if there is no such event. */
+/** Counts who still waits for an event's notes email; null if there is no such event. */
 export async function readThanksDue(eventId: string): Promise<ThanksDue | null> {
   const [row] = await db().$queryRaw<Omit<ThanksDue, 'guests'>[]>`
     SELECT ${waitingForNotes} AS "asked", ${notesAreQueued} AS "isQueued" FROM "Event" e WHERE e."id" = ${eventId}::uuid`
   return row ? { ...row, guests: await countUnthanked(eventId) } : null
 }
 
-/** How many people have asked for notes and haven't got them, by event. */
+/** How many people have requested notes and not yet received them, by event id. */
 export async function countWaiting(tx: Tx): Promise<Map<string, number>> {
   const rows = await tx.$queryRaw<{ id: string; asked: number }[]>`
     SELECT e."id", ${waitingForNotes} AS "asked" FROM "Event" e
@@ -55,7 +55,7 @@ export async function countWaiting(tx: Tx): Promise<Map<string, number>> {
   return new Map(rows.map(({ id, asked }) => [id, asked]))
 }
 
-/** Forgets a thank-you email that was not sent because the notes were unpublished. It is sent with the next publication. */
+/** Marks a guest as not thanked, if the notes were unpublished before sending. The next publication sends the email. */
 export async function untakeThanks(tx: Tx, rsvpId: string): Promise<void> {
   await tx.rsvp.updateMany({ where: { id: rsvpId }, data: { thankedAt: null } })
 }
@@ -75,14 +75,14 @@ export async function saveComment(tx: Tx, rsvpId: string, text: string): Promise
   await tx.rsvp.update({ where: { id: rsvpId }, data: { comment: text || null } })
 }
 
-/** The different comments on an event. Sorted by text, so that their order doesn't tell who wrote them. */
+/** The distinct comments on an event. Sorted by text, so that their order doesn't reveal who wrote them. */
 export async function listComments(tx: Tx, eventId: string): Promise<string[]> {
   const where = { eventId, person: { removedAt: null } }
   const rows = await tx.rsvp.groupBy({ by: ['comment'], where, orderBy: { comment: 'asc' } })
   return rows.flatMap(({ comment }) => comment ?? [])
 }
 
-/** The next published event of this series, or else of the site. Never the event `afterId`, which may have been held early. */
+/** The next published event of this series, or else of the site. Excludes `afterId`, which may have been held early. */
 export async function findNextDate(tx: Tx, seriesId: string | null, afterId?: string): Promise<Event | null> {
   const among = { ...(seriesId && { seriesId }), ...(afterId && { id: { not: afterId } }) }
   const where = { status: 'published' as const, startsAt: { gt: new Date() }, ...among }
