@@ -11,10 +11,10 @@ import { getSite } from '../../site/queries.ts'
 import { toApprove } from '../guests/store-state.ts'
 import { rsvps } from '../seats/view.ts'
 
-/** In ms: RSVPs within this time make one email. */
+/** RSVPs that arrive within this many ms are reported in one email. */
 const together = 10 * 60_000
 
-/** Tells organizers in a few minutes that an RSVP waits for approval, together with others until then. */
+/** Schedules the email that asks organizers to approve RSVPs. Further RSVPs until then share that email. */
 export async function askApproval(tx: Tx, now: Date): Promise<void> {
   const runAt = new Date(now.getTime() + together)
   await enqueueJob(tx, 'ask-approval', {}, { key: 'approval', runAt, keepsTime: true })
@@ -32,7 +32,7 @@ export async function askOrganizers(): Promise<void> {
   })
 }
 
-/** Tells organizers which events have RSVPs to approve. Names no guest. */
+/** The email that tells organizers which events have RSVPs to approve. It contains no guest's name. */
 export const approvalMails: Pick<MailTemplates, 'approval-needed'> = {
   'approval-needed': async () => {
     const [first, ...others] = await listWaiting()

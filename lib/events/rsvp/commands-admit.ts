@@ -16,20 +16,23 @@ import { saveAnswers, setRsvpStatus } from './store.ts'
 /** How someone wants to join, how many people they bring along, and their answers to the event's questions. */
 export type SeatWish = { mode?: SeatMode | null | undefined; plusOnes?: number | undefined } & Answers
 
-/** The same from a guest's own browser, with its time zone. */
+/** A guest's RSVP choices, plus the time zone of their own browser. */
 export type OwnWish = SeatWish & { timeZone?: string | undefined }
 
 /**
- * A person to seat. Their row must be locked before the event's, to avoid deadlocks. `rsvpId` is for their RSVP, unless they have
- * one. `mode` only counts if the event has separate seats. `askedAt` is when they filled in the form, if that was earlier.
- * `approved` if an organizer adds them.
+ * A person to seat. Lock their row before the event's, to avoid deadlocks. `rsvpId` is used if a new RSVP is created.
+ * `mode` is ignored without separate seats. `askedAt` is when they filled in the form. `approved` is set if an
+ * organizer adds them.
  */
 export type Guest = { personId: string; email: string; rsvpId: string; askedAt?: Date; approved?: true } & OwnWish
 
 /** `isNew` says whether the RSVP was just created. */
 type Admitted = { rsvpId: string; status: SeatStatus; isNew: boolean }
 
-/** For the email: the person gets the seat as a regular of the series, or because an organizer added them. With `later`, it comes when the event is near. */
+/**
+ * Why the person gets the seat, for the email: as a `regular`, or `added` by an organizer. `later` delays the email
+ * until shortly before the event.
+ */
 type Why = { regular?: true; later?: true; added?: true }
 
 /** Gives a person a seat, or a place on the waitlist if the event is full. Person and event must be locked. Idempotent. */
@@ -39,8 +42,8 @@ export async function admitGuest(tx: Tx, seats: LockedSeats, guest: Guest, why: 
 }
 
 /**
- * As `admitGuest`, for different people in this order. New RSVPs and all emails share their statements. If one person is refused,
- * the caller must roll back what was written for the others.
+ * Like `admitGuest` for several distinct people, in order, with batched inserts. If one person is refused, the caller
+ * must roll back what was written for the others.
  */
 export async function admitGuests<G extends Guest>(
   tx: Tx,
@@ -64,7 +67,7 @@ export async function admitGuests<G extends Guest>(
   for (const [turn, guest] of guests.entries()) {
     const { personId, email, timeZone = null } = guest
     const known = rsvps.find((rsvp) => rsvp.personId === personId)
-    // The form for a new RSVP does not show earlier answers.
+    // The form for a new RSVP doesn't show earlier answers, so a blank field keeps them.
     const answers = judgeAnswers(questionsOf(event), guest, (known?.answers ?? []) as Answer[], 'keeps')
     if (!answers.ok) return answers
     if (known && known.status !== 'cancelled') {
@@ -77,7 +80,7 @@ export async function admitGuests<G extends Guest>(
     if (!judged.ok) return judged
     const { status, ...seat } = judged.value
     const id = known?.id ?? guest.rsvpId
-    // A millisecond apart, so that the waitlist keeps their order.
+    // One millisecond apart, so that the guests keep their order on the waitlist.
     const queuedAt = new Date(queueEnd.getTime() + turn)
     if (known) {
       await setRsvpStatus(tx, id, status, { ...seat, queuedAt, named: false })
@@ -105,7 +108,7 @@ type Seat = {
   invitationDue: boolean
 }
 
-/** What someone gets who has no RSVP, or a canceled one. */
+/** Decides the status and seat of someone who has no RSVP, or a canceled one. */
 function judgeSeat(
   { event, plan, now }: Omit<LockedSeats, 'queueEnd'>,
   guest: Guest,
@@ -135,7 +138,7 @@ async function saveDetails(tx: Tx, id: string, answers: readonly Answer[], timeZ
   if (timeZone) await saveZone(tx, id, timeZone)
 }
 
-/** Whether someone who canceled may come back yet. */
+/** Rate limit on RSVPing again after canceling, based on the cancellation emails of the last hour. */
 export async function mayReturn(tx: Tx, email: string): Promise<Result<null>> {
   return judgeReturn(await mailsLastHour(tx, 'rsvp-cancelled', email))
 }

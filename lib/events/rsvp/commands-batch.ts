@@ -7,8 +7,9 @@ import { ok, type Result } from '../../result.ts'
 const batchSize = 32
 
 /**
- * Lets people who RSVP to one event at the same time share a transaction, since they would all wait for its lock.
- * @param work - gets different people and answers each, in order. After a refusal, all is rolled back, and it gets them one by one.
+ * Batches concurrent RSVPs to one event into one transaction, since they would all wait for the same lock.
+ * @param work - gets distinct people and returns a result for each, in order. If it refuses, the batch is rolled back
+ * and retried one person at a time.
  */
 export function batchByEvent<Press extends { email: string }, Done>(
   work: (tx: Tx, eventId: string, presses: readonly Press[]) => Promise<Result<Done[]>>,

@@ -14,8 +14,8 @@ import { saveAnswers } from './store.ts'
 const cancelled = () => fail('conflict', 'not-confirmed', 'You canceled your RSVP. Undo that first.')
 
 /**
- * Moves a guest to a seat in person or online. If there is none, they keep theirs, and with `wait` also join the waitlist of
- * the other kind. Choosing what they have takes them off it again. Idempotent.
+ * Switches a guest between in person and online. If no seat is free, they keep theirs, and `wait` also puts them on the
+ * other waitlist. Choosing their current mode cancels a pending switch. Idempotent.
  */
 export async function switchByLink(
   tx: Tx,
@@ -39,7 +39,7 @@ export async function switchByLink(
   if (rsvp.wantedMode === mode) return ok(null)
   const isFree = admit(plan, { pool, size: 1 + rsvp.plusOnes }) === 'going'
   if (!wait && !isFree && !rsvp.awaitsApproval) return full(rsvp.status === 'going', mode)
-  // Each switch sends an email.
+  // Rate-limited, because each switch sends an email.
   const often = judgeReturn(await mailsLastHour(tx, 'rsvp-seated', email))
   if (!often.ok) return often
   await wantMode(tx, rsvp, mode, seats.queueEnd)
@@ -77,8 +77,8 @@ export async function acceptOffer(tx: Tx, text: string): Promise<Result<null>> {
 }
 
 /**
- * Changes how many people a guest brings along. Seats that they no longer need go to the waitlist. More people need free
- * seats, unless the guest still waits for theirs. Idempotent.
+ * Changes a guest's number of plus-ones. Freed seats go to the waitlist. Adding people requires free seats, unless the
+ * guest is still on the waitlist. Idempotent.
  */
 export async function changeParty(tx: Tx, text: string, plusOnes: number): Promise<Result<null>> {
   const locked = await lockByLink(tx, text)
@@ -93,7 +93,7 @@ export async function changeParty(tx: Tx, text: string, plusOnes: number): Promi
   if (!allowed.ok) return allowed
   const inTime = more > 0 ? judgeInTime(event, now) : ok(null)
   if (!inTime.ok) return inTime
-  // Seats that are held for them have to be enough, too.
+  // If seats are on offer to the guest, there must be room for the extra people there too.
   const held = [
     ...(rsvp.status === 'going' ? [rsvp.mode] : []),
     ...(rsvp.offeredUntil ? [rsvp.wantedMode ?? rsvp.mode] : []),
@@ -105,7 +105,7 @@ export async function changeParty(tx: Tx, text: string, plusOnes: number): Promi
   return ok(null)
 }
 
-/** Replaces a guest's answers to the event's questions. Answers to earlier questions are kept. */
+/** Replaces a guest's answers to the event's questions. Answers to questions that were since removed are kept. */
 export async function answerQuestions(tx: Tx, text: string, given: Answers): Promise<Result<null>> {
   const locked = await lockByLink(tx, text)
   if (!locked.ok) return locked
@@ -117,7 +117,7 @@ export async function answerQuestions(tx: Tx, text: string, given: Answers): Pro
   return ok(null)
 }
 
-/** Saves whom a guest brings, unless that’s left out, and their answers. */
+/** Saves a guest's answers, and their number of plus-ones if it is given. */
 export async function saveChoices(
   tx: Tx,
   text: string,

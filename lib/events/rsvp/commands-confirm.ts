@@ -21,7 +21,7 @@ import { confirmRequests, findRequests, hasRole } from './store.ts'
 
 type Confirmed = Answers & OwnWish & { subscribe?: boolean | undefined; asPlusOne?: boolean | undefined }
 
-/** One press of Confirm. `address` is its IP address, since a batch has no request of its own. */
+/** One press of Confirm. It carries its IP `address`, since a batch runs outside the HTTP request's context. */
 type Press = Visit & {
   actor: Actor
   answers: Confirmed
@@ -36,8 +36,8 @@ const confirmInTurn = batchByEvent(confirmAll)
 
 /**
  * Turns a request into an RSVP: gives a seat or a place on the waitlist, sends the invitation, proposes the topic, and
- * may sign the person in. A second request for the same event leads to the same RSVP. Anyone can type any name
- * with an address, so a person who has a name keeps it. Idempotent.
+ * may sign the person in. A second request for the same event leads to the same RSVP. An existing name is never
+ * replaced, since anyone can type any name with an address. Idempotent.
  */
 export async function confirmRsvp(
   actor: Actor,
@@ -73,7 +73,7 @@ async function confirmAll(tx: Tx, eventId: string, presses: readonly Press[]): P
     if (request.confirmedAt) continue
     const { person, answers } = press
     const earlier = rsvps.find(({ personId, status }) => personId === person.id && status !== 'cancelled')
-    // What was typed for someone else must not replace the choices of the guest who has the seat.
+    // A form filled in under another name must not overwrite the choices of the guest who has the seat.
     const typed =
       earlier && isOtherName(person, request.name) ? { ...request, answers: null, subscribe: false } : request
     guests.push({ ...guestOf(seats, typed, person.id, answers), press, request: typed, earlier })
@@ -118,7 +118,7 @@ async function confirmAll(tx: Tx, eventId: string, presses: readonly Press[]): P
   return ok(people.map(({ email }) => done.get(email) ?? noSession))
 }
 
-/** What someone chose on the page of their link, or else in the RSVP form. */
+/** The guest to admit. Choices made on the confirmation page override those from the RSVP form. */
 function guestOf({ event }: LockedSeats, request: RsvpRequest, personId: string, answers: Confirmed): Guest {
   return {
     ...answers,

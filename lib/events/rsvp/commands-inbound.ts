@@ -13,17 +13,17 @@ import { fail, ok, type Result } from '../../result.ts'
 import { rsvpToken } from '../calendar/queries.ts'
 import { cancelByLink, undoCancelByLink } from './commands.ts'
 
-/** What we did with an email that came in. */
+/** The outcome of handling an inbound email. */
 export type Received = 'canceled' | 'restored' | 'noted' | 'bounced' | 'ignored'
 
 /**
- * Takes what a mail provider posts: a guest’s answer in their calendar, or reports that emails could not be delivered. Ignores
- * all other emails. Repeats and answers that arrive out of order change nothing.
+ * Handles a mail provider's webhook: a guest’s calendar reply, or bounce reports. All other emails are ignored.
+ * Duplicates and replies that arrive out of order change nothing.
  */
 export async function receiveMail({ text, contentType, cut }: InboundBody): Promise<Result<Received>> {
   const posted = await unwrap(text, contentType)
   if (posted.kind === 'refused' && cut) {
-    // Anyone can send a large email, so it says nothing about the hook.
+    // Anyone can send a large email, so this is not recorded as a fault of the webhook.
     log().info('the inbound hook ignored a body that is too large')
     return ok('ignored')
   }
@@ -62,7 +62,7 @@ async function takeReply(reply: CalendarReply, from: string | null): Promise<Rec
   return done
 }
 
-/** Does what the button on the RSVP’s page would do, so that the guest gets the same emails. */
+/** Cancels or restores the RSVP just as its page would, so that the guest gets the same emails. */
 async function act({ answer }: CalendarReply, status: string, link: string): Promise<Received> {
   const action = answer === 'declined' ? 'cancel' : 'undo'
   if (answer === 'tentative' || (action === 'cancel') === (status === 'cancelled')) return 'noted'
@@ -71,7 +71,7 @@ async function act({ answer }: CalendarReply, status: string, link: string): Pro
   return action === 'cancel' ? 'canceled' : 'restored'
 }
 
-/** Only the invited address can answer, but some calendars send from another account. Then the guest gets their link. */
+/** Emails the guest their RSVP link. For a “No” from another address, which we can't trust but some calendars send. */
 async function askToCancel(event: { id: string; overAt: Date }, to: string): Promise<void> {
   await transaction(async (tx) => {
     if ((await clockTimestamp(tx)) >= event.overAt) return
@@ -79,7 +79,7 @@ async function askToCancel(event: { id: string; overAt: Date }, to: string): Pro
   })
 }
 
-/** The RSVP that a calendar reply is about, by the event’s UID and the guest’s address, also without its +tag. */
+/** Finds the RSVP of a calendar reply by the event’s UID and the guest’s address, even if the reply dropped a +tag. */
 async function findReplied(uid: string, email: string) {
   const id = uid.split('@')[0] ?? ''
   const event = { OR: [{ uid }, ...(isId(id) ? [{ id, uid: null }] : [])] }

@@ -8,15 +8,15 @@ import { speaksFor } from '../rules.ts'
 import { findRsvp, lockSeats } from '../store.ts'
 import { type GuestTopics, holdTopic } from './held-topics.ts'
 
-// What Confirm and later actions on an RSVP link share: a visitor with the link speaks for its person.
+// Code shared by Confirm and later actions on an RSVP link, where a visitor acts on behalf of the link's guest.
 
 /**
- * What an action did. Confirm can create a session, which signs the visitor in. It has an `outcome` if the address already had
+ * The result of an action. `session` is set if Confirm signed the visitor in, and `outcome` if the address already had
  * an RSVP.
  */
 export type RsvpDone = { session: { id: string; email: string } | null; outcome?: 'plus-one' | 'unchanged' }
 
-/** The browser that opened a link, and the board's part. */
+/** The visitor's user agent, and the board's functions for a guest's topics. */
 export type Visit = { userAgent: string; topics: GuestTopics }
 
 export const noSession: RsvpDone = { session: null }
@@ -40,7 +40,7 @@ export async function speakFor(
   call: { eventId: string; commandId: string; role: boolean; signsIn: boolean; topics: GuestTopics },
 ): Promise<Result<null>> {
   const at = { eventId: call.eventId, personId: person.id }
-  // Everyone with the link may hide the name.
+  // Anyone who has the link may hide the name.
   if (named === false) await setNamed(tx, at, false)
   if (name === person.name && !topic && !named) return ok(null)
   const isTheirs = actor.kind === 'member' && actor.id === person.id
@@ -51,7 +51,7 @@ export async function speakFor(
   if (named) await setNamed(tx, at, true)
   if (!topic) return ok(null)
   const { eventId: boardId, commandId } = call
-  // Under the event's lock, so that an approval can't miss the topic.
+  // Lock the event, so that a concurrent approval can't miss the held topic.
   const rsvp = (await lockSeats(tx, boardId)) && (await findRsvp(tx, boardId, person.id))
   if (rsvp?.awaitsApproval) return rsvp.status === 'cancelled' ? notApproved() : holdTopic(tx, rsvp, topic)
   const going = rsvp?.status === 'going'

@@ -48,8 +48,8 @@ function changeSeat(
 }
 
 /**
- * Changes the name and whether the event's page shows it, and proposes a topic if one is given. What `also` changes is saved
- * with it, or nothing is.
+ * Saves the guest's name and whether it is shown, and proposes a topic if one is given. The callback `also` runs in the
+ * same transaction.
  */
 async function changeRsvp(
   actor: Actor,

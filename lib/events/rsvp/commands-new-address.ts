@@ -25,7 +25,7 @@ async function renew(tx: Tx, eventId: string, person: Person): Promise<void> {
   const seats = await lockSeats(tx, eventId)
   const rsvp = await findRsvp(tx, eventId, person.id)
   if (seats?.event.status !== 'published' || !rsvp || (await wasInvited(tx, to, rsvp))) return
-  // A regular's first email comes when the event is near.
+  // A regular gets their first email later, shortly before the event.
   if (rsvp.invitationDue && rsvp.sequence < 0) return
   const rsvpId = rsvp.id
   const state = guestState(rsvp, person)

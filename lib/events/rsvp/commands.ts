@@ -30,8 +30,8 @@ import { releaseTopics } from './held-topics.ts'
 import { cancelRsvpRow, createRequest, findRsvpLink, headOfQueue, type RsvpLink, setRsvpStatus } from './store.ts'
 
 /**
- * Stores an RSVP request and sends one email to confirm it. Does the same for known and unknown addresses, so that the
- * answer does not reveal who has an account.
+ * Stores an RSVP request and sends one email to confirm it. Known and unknown addresses are treated alike, so that the
+ * response does not reveal who has an account.
  */
 export async function requestRsvp(
   slug: string,
@@ -105,7 +105,7 @@ export async function cancelAsMember(actor: Actor, eventId: string): Promise<Res
 }
 
 /**
- * Cancels an RSVP and emails the guest. The seat goes to the waitlist, and their roles at the event are free again. Person and
+ * Cancels an RSVP and emails the guest. The seat goes to the waitlist, and their roles become open again. Person and
  * event must be locked. Idempotent.
  * @param why - for the email, if an organizer cancels it
  */
@@ -193,9 +193,9 @@ export async function undoCancelAsMember(actor: Actor, eventId: string): Promise
 }
 
 /**
- * Undoes a cancellation. Gives a seat if possible. Otherwise, someone who had one gets the first place on the waitlist, and
- * someone from the waitlist their old place. Their roles come back too, unless someone else took them, or they lost their
- * seat. Refused if an organizer canceled it.
+ * Undoes a cancellation, with a seat if one is available. If not, a guest who had a seat goes to the front of the
+ * waitlist, and a waitlisted guest gets their old place. Their roles are restored unless someone else took them or the
+ * guest lost their seat. Refused if an organizer canceled the RSVP.
  */
 async function undoLocked(
   tx: Tx,
@@ -214,11 +214,11 @@ async function undoLocked(
   const queuedAt = atHead ? { queuedAt: await headOfQueue(tx, seats.event.id, seats.now) } : {}
   await setRsvpStatus(tx, rsvp.id, status, { sequence, ...queuedAt })
   await enqueueMail(tx, statusMail(email, rsvp.id, status, sequence))
-  // Someone who is back on the waitlist for their seat may not come after all.
+  // A guest who lost their seat may not attend, so their roles are not restored.
   if (!atHead) await restoreRoles(tx, seats.event, rsvp, email)
   if (rsvp.awaitsApproval) await askApproval(tx, seats.now)
   else await releaseTopics(tx, [rsvp])
-  // Someone back on the waitlist can have a free seat ahead of them.
+  // A free seat may be available to the guest who just rejoined the waitlist.
   await reconcileSeats(tx, seats.event.id)
   return ok(null)
 }

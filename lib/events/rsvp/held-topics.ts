@@ -10,7 +10,9 @@ import { lockSeats } from '../store.ts'
 type TopicRef = { boardId: string; topicId: string }
 type Proposal = { boardId: string; personId: string; name: string; nameHidden: boolean; going: boolean }
 
-/** What a guest can do on the board from their RSVP. The route passes it in, because the board depends on events. */
+/**
+ * The board functions that an RSVP link can call. The route injects them, because lib/events may not import lib/board.
+ */
 export type GuestTopics = {
   propose(tx: Tx, topic: Proposal & { title: string; commandId: string }): Promise<Result<unknown>>
   bring(
@@ -31,13 +33,16 @@ export async function holdTopic(tx: Tx, { id, heldTopics }: Rsvp, title: string)
   return ok(null)
 }
 
-/** Has a job post the held topics of guests who were just approved or seated. */
+/** Enqueues a job to post the held topics of guests who were just approved or seated. */
 export async function releaseTopics(tx: Tx, rsvps: readonly Pick<Rsvp, 'id' | 'heldTopics'>[]): Promise<void> {
   for (const { id, heldTopics } of rsvps)
     if (heldTopics.length > 0) await enqueueJob(tx, 'post-topics', { rsvpId: id }, { key: `topics:${id}` })
 }
 
-/** The job `post-topics`. A topic that the board refuses stays held: some boards take it once the guest has a seat. */
+/**
+ * The job `post-topics`. A topic that the board refuses stays held, since some boards accept it once the guest has a
+ * seat.
+ */
 export async function postHeldTopics(rsvpId: string, board: GuestTopics): Promise<void> {
   await transaction(async (tx) => {
     const where = { id: rsvpId }

@@ -11,8 +11,8 @@ import { judgeOpen, noSuchEvent } from '../rules.ts'
 import { findEventBySlug } from '../store.ts'
 
 /**
- * Emails guests the link of their RSVP again. Saves the same for known and unknown addresses. Whether there is an RSVP is
- * only looked up when the email is sent, so neither the answer nor its time tells.
+ * Emails a guest their RSVP link again. The RSVP is looked up only when the email is sent, so neither the response nor
+ * its timing reveals whether the address has one.
  */
 export async function sendLinkAgain(slug: string, email: string): Promise<Result<null>> {
   const event = await findEventBySlug(slug)
@@ -25,7 +25,7 @@ export async function sendLinkAgain(slug: string, email: string): Promise<Result
   })
 }
 
-/** The link of an RSVP, for a guest who asked for it again. */
+/** The email with an RSVP's link, for a guest who asked for it again. */
 export async function mailLink(rsvpId: string, to: string): Promise<RenderedMail | null> {
   const rsvp = await rsvpForMail(rsvpId, to)
   if (rsvp?.event.status !== 'published') return null
@@ -43,7 +43,7 @@ export async function mailLink(rsvpId: string, to: string): Promise<RenderedMail
   )
 }
 
-/** The RSVP of an address to an event, or else its latest request that is not confirmed yet. */
+/** The RSVP of an email address to an event, or else its latest unconfirmed request. */
 export async function findByAddress(
   eventId: string,
   email: string,
@@ -56,7 +56,7 @@ export async function findByAddress(
   return request && { requestId: request.id }
 }
 
-/** The link of an RSVP, for a guest whose calendar answered “No” from another address. */
+/** The email that asks a guest to confirm a “No” that a calendar sent from another address. */
 export async function mailDeclined(rsvpId: string, to: string): Promise<RenderedMail | null> {
   const rsvp = await rsvpForMail(rsvpId, to)
   if (rsvp?.event.status !== 'published' || rsvp.status === 'cancelled') return null

@@ -50,16 +50,16 @@ const lostWords = {
   offer: 'We can’t hold the seat that we offered you. You’re still on the waitlist.',
 }
 
-/** Why someone is on the waitlist. A party may not fit although seats are free. */
+/** The reason why a guest is on the waitlist. With plus-ones, the free seats may be too few. */
 function fullWords({ separateSeats, mode }: { separateSeats: boolean; mode: string }, plusOnes: number): string {
   if (plusOnes > 0) return `There aren’t enough free ${separateSeats ? `${mode} ` : ''}seats for your party`
   return separateSeats ? `All ${mode} seats are taken` : 'This event is full'
 }
 
-/** The mail templates of this domain. */
+/** The templates of the emails about RSVPs and moderators, except those that confirm a seat. */
 export const eventMails: Pick<MailTemplates, Exclude<Kinds, Asking>> = {
   ...roleMails,
-  // The RSVP and the person are deleted by now, so the job carries all that this email needs.
+  // The RSVP and the person are already deleted, so the payload has everything that this email needs.
   'seat-returned': async ({ eventId, sequence }, to) => {
     const event = await store.findEvent(eventId)
     if (!event) return null
@@ -182,7 +182,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, Asking>> = {
       return null
     const { event } = rsvp
     const site = await getSite(visitor)
-    // An offer to moderate was no role yet.
+    // A moderator role here was only a claim that no organizer had accepted, so it isn't mentioned.
     const roles = eventRoles.filter((role) => role !== 'moderator' && rsvp.freedRoles.includes(role))
     const duty = roles.length > 0 ? [{ text: `You’re no longer ${doingWords(roles)} at this event.` }] : []
     const about = await eventCard(event, site, false, zoneOf(rsvp))

@@ -15,7 +15,7 @@ export async function readUndo(rsvp: Rsvp): Promise<UndoView | null> {
   const from = rsvp.awaitsApproval ? 'approval' : rsvp.cancelledFrom === 'waitlisted' ? 'waitlist' : 'seat'
   const seat = readmit(seats, rsvp) === 'going'
   const roles = seat || from !== 'seat' ? await rolesToRestore(db(), seats.event, rsvp) : []
-  // An offer to moderate comes back too, but no organizer has accepted it yet.
+  // A claim to moderate is restored too, but isn't listed, since no organizer has accepted it.
   return { from, seat, roles: roles.filter((role) => role !== 'moderator') }
 }
 

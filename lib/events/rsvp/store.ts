@@ -11,7 +11,7 @@ export async function saveAnswers(tx: Tx, id: string, answers: readonly Answer[]
   await tx.rsvp.update({ where: { id }, data: { answers: json(answers) } })
 }
 
-/** Gives an existing RSVP a seat or a place on the waitlist. `queuedAt` only if its place on the waitlist changes. */
+/** Gives an existing RSVP a seat or a place on the waitlist. Pass `queuedAt` only to change its waitlist position. */
 export async function setRsvpStatus(
   tx: Tx,
   id: string,
@@ -70,7 +70,7 @@ export async function cancelRsvpRow(
   })
 }
 
-/** A time before all others on the waitlist. */
+/** A `queuedAt` time that puts an RSVP at the front of the waitlist. */
 export async function headOfQueue(tx: Tx, eventId: string, now: Date): Promise<Date> {
   const first = await tx.rsvp.findFirst({
     where: { eventId, OR: [{ status: 'waitlisted' }, { wantedMode: { not: null } }] },
@@ -92,7 +92,7 @@ export async function createRequest(
   return id
 }
 
-/** Those of these RSVP requests that exist. */
+/** The RSVP requests with these ids. Missing ones are left out. */
 export async function findRequests(tx: Tx, ids: string[]): Promise<RsvpRequest[]> {
   return tx.rsvpRequest.findMany({ where: { id: { in: ids } } })
 }
@@ -117,7 +117,7 @@ export async function findRequestForMail(id: string) {
 /** Whether the person is an organizer, or moderates or hosts any event. An RSVP link must not sign such a person in. */
 export async function hasRole(tx: Tx, { id, role }: Pick<Person, 'id' | 'role'>): Promise<boolean> {
   if (role !== 'member') return true
-  // A host who canceled counts too: their link can undo that.
+  // A host who canceled counts too, since their link can undo the cancellation and restore the role.
   const found = await tx.$queryRaw<unknown[]>`
     SELECT 1 FROM "EventModerator" WHERE "personId" = ${id}::uuid
     UNION SELECT 1 FROM "EventRole" WHERE "personId" = ${id}::uuid AND "role" IN ('host', 'moderator')
@@ -133,7 +133,7 @@ export type RsvpLink = {
   rsvp: Rsvp | null
   request: RsvpRequest | null
   person: Person | null
-  /** When the event ends now; it may have been moved after the link was sent. */
+  /** The event's current end. It may have been moved after the link was sent. */
   endsAt: Date
 }
 

@@ -1,7 +1,7 @@
 import type { EventRole } from '../roles/rules.ts'
 import { doingWords } from '../roles/view.ts'
 
-/** What someone gets back who undoes their cancellation. */
+/** What a guest gets back by undoing their cancellation. */
 export type UndoView = {
   /** What they canceled: a seat, a place on the waitlist, or an RSVP that an organizer had not approved yet. */
   from: 'seat' | 'waitlist' | 'approval'
@@ -11,7 +11,7 @@ export type UndoView = {
   roles: EventRole[]
 }
 
-/** The words around the button that undoes a cancellation, and those on it. */
+/** The title, text and button label of the offer to undo a cancellation. */
 export function undoWords({ from, seat, roles }: UndoView): { title: string; text: string; button: string } {
   const duty = roles.length > 0 ? ` You’ll be ${doingWords(roles)} again.` : ''
   if (from === 'waitlist')
