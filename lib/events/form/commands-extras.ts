@@ -10,7 +10,7 @@ import { wrongField } from '../rules-row.ts'
 import { saveVenueRow } from '../venue/store.ts'
 import type { Extras } from './schema.ts'
 
-/** Saves the cover and the details of the place, with their event or series, which must be locked. A refusal has to roll back both. */
+/** Saves the cover and the venue details of a locked event or series. On a refusal, the caller must roll back. */
 export async function saveExtras(
   tx: Tx,
   owner: CoverOwner,

@@ -6,7 +6,7 @@ import type { CoverOwner } from '../pictures/schema.ts'
 import { type Table, tableOf } from '../pictures/view.ts'
 import { getVenue } from '../venue/queries.ts'
 
-/** The saved pictures of a form, and its first values for them and for the place. */
+/** The saved cover and venue photo for an event's form, and the initial values of their fields. */
 export type SavedExtras = {
   cover: PictureView | null
   /** The generated cover; null for a series, whose events each have their own. */
@@ -15,7 +15,7 @@ export type SavedExtras = {
   values: Record<string, string>
 }
 
-/** The cover of an event or a series, and the details of a place. For organizers. */
+/** The cover of an event or series, and the venue details, for the edit form. For organizers. */
 export async function getExtras(
   actor: Actor,
   owner: CoverOwner | null,

@@ -22,7 +22,7 @@ export function questionRows(questions: string): Values {
   )
 }
 
-/** The questions in the rows of a form, as they are stored. Blank rows are left out. */
+/** Converts the form's question rows to the stored text, one question per line. Blank rows are left out. */
 export function questionsFromRows(values: Values): Result<string> {
   const lines: string[] = []
   for (const slot of questionSlots) {

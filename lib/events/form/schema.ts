@@ -8,7 +8,7 @@ const badSeed = 'Shuffle the cover again.'
 const { directions, doorCode } = venueBody.shape
 const texts = { coverAlt: optional(altText), photoAlt: optional(altText), directions, doorCode }
 
-/** What the form of an event or a series saves besides its own fields: the cover, and the details of the place. */
+/** The cover and venue fields of the form for an event or a series. */
 export const extrasBody = z.object({
   ...texts,
   /** Pictures that were uploaded with the form. */
@@ -18,12 +18,14 @@ export const extrasBody = z.object({
   coverSeed: optional(z.coerce.number(badSeed).int(badSeed).min(1, badSeed).max(largestSeed, badSeed)),
   coverRemoved: choice,
   photoRemoved: choice,
-  /** The texts when the form was opened. Only what differs is saved, so a door code never follows to another place by itself. */
+  /**
+   * The values when the form was opened. Only changed ones are saved, so a door code is never copied to a new place.
+   */
   coverAltWas: texts.coverAlt,
   photoAltWas: texts.photoAlt,
   directionsWas: directions,
   doorCodeWas: doorCode,
-  /** What the editor has seen, to refuse a stale save. */
+  /** The versions that the form was opened with, to refuse a stale save. */
   coverSeen: z.string().default(''),
   placeSeen: z.string().default(''),
   placeRevision: revisionNumber.default(0),

@@ -19,8 +19,8 @@ import { extrasBody } from './schema.ts'
 type Values = Record<string, string>
 
 /**
- * Reads what the forms of events and series share. Uploads are stored at once, and `values` has their ids: a browser forgets a
- * chosen file when the form comes back with a question or an error.
+ * Parses the fields that the event and series forms share. Uploads are stored at once and `values` gets their ids,
+ * because a browser clears a file input when the form is shown again with a confirmation or an error.
  */
 export async function readEventForm(
   form: FormData,
@@ -49,7 +49,7 @@ export async function readEventForm(
   return extras.ok ? { values, failure: null, extras: extras.value } : { values, failure: extras.failure }
 }
 
-/** Creates the series of a form once the organizer has seen its dates. Until then, returns them. */
+/** Creates a series if the organizer has previewed exactly these dates. Otherwise returns the preview. */
 export async function createSeenSeries(
   values: Values,
   extras: Extras,
