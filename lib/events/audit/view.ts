@@ -14,7 +14,7 @@ export const auditSubjects = [
 ] as const
 export type AuditSubject = (typeof auditSubjects)[number]
 
-// A new subject that has no filter is a type error.
+// Compile-time check that `auditSubjects` lists the subject of every action.
 type Known = AuditActs[AuditAct]['subject'] extends AuditSubject ? true : never
 const complete: Known = true
 void complete
