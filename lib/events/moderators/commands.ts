@@ -46,7 +46,7 @@ export async function acceptInvitations(email: string): Promise<void> {
 /**
  * Makes someone a moderator by email address, with immediate effect on open boards. Someone without an account is
  * invited, and becomes a moderator on their first sign-in.
- * @param claimed - refuses if they no longer offer to moderate
+ * @param claimed - true when accepting a volunteer; refuses if they have withdrawn meanwhile
  */
 export async function chooseModerator(
   actor: Actor,

@@ -12,7 +12,7 @@ import { findModeratedEvent } from './store-roles.ts'
 
 const becauseModerator = 'You got this email because an organizer asked you to moderate.'
 
-/** What a moderator can do now: drafts are not visible to them yet. */
+/** The next steps in a moderator's email. A draft gets no links, because moderators can't see drafts. */
 function whatToDo(event: Event & { invited: boolean }): MailBlock[] {
   const url = env().siteUrl
   if (event.status === 'draft') return [{ text: 'It isn’t published yet. We’ll email you once it is.' }]
