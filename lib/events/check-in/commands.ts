@@ -15,9 +15,9 @@ import { setCame } from './store.ts'
 import * as walkIns from './store-walk-ins.ts'
 
 /**
- * Marks a guest as here, or takes that back. For organizers, and the event's moderators and hosts. Idempotent, so that two hosts can
- * tick the same guest, and a tick can be sent again after a lost connection. Someone from the waitlist gets a seat, whatever
- * the capacity: they are in the room.
+ * Checks a guest in, or undoes that. For organizers, and the event's moderators and hosts. Idempotent, so two hosts can
+ * check in the same guest, and a request can be retried. A waitlisted guest gets a seat even if the event is full,
+ * since they are already in the room.
  */
 export async function checkIn(
   actor: Actor,
@@ -39,7 +39,7 @@ export async function checkIn(
   })
 }
 
-/** Returns false if they were here already. */
+/** Checks a guest in, and seats them if needed. Returns false if they were already checked in. */
 async function markHere(
   tx: Tx,
   actor: Actor,
@@ -49,7 +49,7 @@ async function markHere(
   const rsvp = person && (await findRsvp(tx, event.id, person.id))
   if (!rsvp) return fail('not-found', 'no-such-guest', 'That person has no RSVP for this event.')
   const state = guestState(rsvp, person)
-  // Canceling an RSVP is no way around its approval.
+  // A guest must not bypass approval by canceling their RSVP.
   const judged = state === 'cancelled' && rsvp.awaitsApproval ? 'to-approve' : state
   if (!mayLetIn(judged, isOrganizer(actor))) return notLetIn(isOrganizer(actor))
   if (judgeDoor(event, now).ok) {
@@ -59,7 +59,7 @@ async function markHere(
   return ok((await setCame(tx, event.id, person.id, now)) === 'changed')
 }
 
-/** Returns false if they were not here. */
+/** Undoes a check-in, and frees a seat given at the door. Returns false if the guest wasn't checked in. */
 async function markAway(tx: Tx, eventId: string, personId: string): Promise<boolean> {
   const gone = await walkIns.removeWalkIn(tx, { eventId, personId })
   const done = gone ? 'changed' : await setCame(tx, eventId, personId, null)
@@ -68,9 +68,9 @@ async function markAway(tx: Tx, eventId: string, personId: string): Promise<bool
 }
 
 /**
- * Adds someone who came without an RSVP, and marks them as here. They get a seat, whatever the capacity. No email goes out; with
- * an address, they get the notes. Idempotent.
- * @returns their id, to take the check-in back
+ * Adds and checks in someone who came without an RSVP. They get a seat even if the event is full. No email is sent now,
+ * but with an address they get the notes later. Idempotent.
+ * @returns the id needed to undo the check-in
  */
 export async function addWalkIn(
   actor: Actor,
@@ -79,7 +79,7 @@ export async function addWalkIn(
 ): Promise<Result<{ personId: string }>> {
   const event = await judgeDoorHost(actor, eventId)
   if (!event.ok) return event
-  // A refusal must not leave a new person behind.
+  // A refusal rolls back, so that no newly created person remains.
   return allOrNothing(async (tx) => {
     const owner = email ? (await lockPersonByEmail(tx, email, name)).person : null
     const seats = await lockSeats(tx, eventId)
@@ -88,7 +88,7 @@ export async function addWalkIn(
     if (!open.ok) return open
     if (owner?.removedAt) return notLetIn(isOrganizer(actor))
     const rsvp = owner && (await findRsvp(tx, eventId, owner.id))
-    // Checking in a guest of another name would show a host whose address they typed.
+    // If the address belongs to a guest with another name, ignore it: a host must not learn whose address it is.
     const listedAs = rsvp && (rsvp.doorName ?? owner.name)
     const person = listedAs && !isOrganizer(actor) && !sharesName(listedAs, name) ? null : owner
     if (person && !person.name) await savePerson(tx, person.id, { name })

@@ -10,8 +10,8 @@ import { listWalkIns } from './store-walk-ins.ts'
 import type { DoorGuest } from './view.ts'
 
 /**
- * An event, for everyone who may check its guests in: organizers, and once it is published its moderators, and the hosts whom an
- * organizer chose or accepted.
+ * Returns the event if the actor may check its guests in. Organizers always may. Once it is published, so may its
+ * moderators, and the hosts whom an organizer assigned or accepted.
  */
 export async function judgeDoorHost(actor: Actor, eventId: string): Promise<Result<Event>> {
   const event = await judgeHost(actor, eventId)
@@ -25,13 +25,13 @@ export async function judgeDoorHost(actor: Actor, eventId: string): Promise<Resu
   )
 }
 
-/** The guests of an event with who is here, for everyone who may check them in. Only organizers see email addresses. */
+/** The check-in list of an event, for everyone who may check guests in. Only organizers see email addresses. */
 export async function getDoor(actor: Actor, eventId: string): Promise<Result<{ guests: DoorGuest[] }>> {
   const event = await judgeDoorHost(actor, eventId)
   return event.ok ? ok({ guests: await listDoorGuests(eventId, actor) }) : event
 }
 
-/** The people who came without an RSVP or email address; none for people who may not see the guests. */
+/** The people who came without an RSVP or email address. Empty if the actor may not see the guests. */
 export async function getWalkIns(actor: Actor, eventId: string): Promise<{ name: string; cameAt: Date }[]> {
   return (await judgeHost(actor, eventId)).ok ? listWalkIns(eventId) : []
 }

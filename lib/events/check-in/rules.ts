@@ -5,14 +5,14 @@ import { noSuchEvent } from '../rules.ts'
 import { waitlistCloses } from '../seats/rules.ts'
 
 /**
- * From when people at the door get a seat whatever the capacity: once the waitlist no longer moves, so that they take no one
- * else's. Also after the event, for a list that is completed later. Null for a canceled event or a draft.
+ * From this time on, check-in gives a seat even if the event is full. The waitlist has closed by then, so no one else
+ * loses a seat. It has no end, so the list can be completed later. Null for a canceled event or a draft.
  */
 export function doorOpensAt({ status, startsAt }: { status: string; startsAt: Date }): Date | null {
   return status === 'published' ? new Date(startsAt.getTime() - waitlistCloses) : null
 }
 
-/** Whether people at the door get a seat now. */
+/** Checks that the event is published, and close enough to its start to seat people at check-in. */
 export function judgeDoor(event: { status: string; startsAt: Date }, now: Date): Result<null> {
   if (event.status === 'draft') return noSuchEvent()
   const opensAt = doorOpensAt(event)
@@ -20,12 +20,14 @@ export function judgeDoor(event: { status: string; startsAt: Date }, now: Date):
   return now >= opensAt ? ok(null) : fail('conflict', 'too-early', 'You can add people from 2 hours before the start.')
 }
 
-/** Whether someone at the door may check this guest in. Approving, and undoing a removal, is up to organizers. */
+/** Whether a guest in this state may be checked in. Unapproved, declined and removed guests need an organizer. */
 export function mayLetIn(state: RsvpState, isOrganizer: boolean): boolean {
   return isOrganizer ? state !== 'blocked' : state !== 'to-approve' && !isTurnedAway(state)
 }
 
-/** The refusal if they may not. It tells hosts no reason, since they may have typed anyone's email address. */
+/**
+ * The refusal when a guest may not be checked in. Hosts get no reason, since they could type anyone's email address.
+ */
 export function notLetIn(isOrganizer: boolean): ReturnType<typeof fail> {
   const message = isOrganizer
     ? 'That person is blocked. Unblock them first.'

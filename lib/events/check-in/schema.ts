@@ -1,13 +1,13 @@
 import { z } from 'zod'
 import { emailAddress, id, label, optional } from '../../text.ts'
 
-/** Marks a guest as here, or takes that back. `came` is a boolean in JSON, and text in a form. */
+/** Checks a guest in, or undoes that. `came` is a boolean in JSON, and text in a form. */
 export const checkInBody = z.object({
   personId: id,
   came: z.union([z.boolean(), z.stringbool()], 'Say whether the guest is here.'),
 })
 
-/** The same from a form. `id` is the event's. */
+/** The check-in form. `id` is the event's id. */
 export const checkInForm = checkInBody.extend({ id })
 
 /** A guest who came without an RSVP. */

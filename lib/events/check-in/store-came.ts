@@ -2,15 +2,15 @@ import type { Tx } from '../../db/client.ts'
 import { Prisma } from '../../db/generated/client.ts'
 import { walkIns } from './store-walk-ins.ts'
 
-// Who came to an event, for every count, list and audience. There are three records of that: check-ins, personal links to the
-// call, and the board. They overlap, and names are never matched.
+// Attendance, as every count, list and audience uses it. It has three sources: check-ins, personal links to the call,
+// and the board. The sources overlap, and people are never matched by name.
 
-/** The participant `a` took part on the board, and no moderator removed them. People who deleted their data have no name. */
+/** SQL: participant `a` took part on the board and wasn't removed by a moderator. An empty name means deleted data. */
 const attendedOnBoard = Prisma.sql`a."attended" AND (a."removedAt" IS NULL OR a."personId" IS NULL AND a."name" = '')`
 
 /**
- * In SQL: the people with an account who are known to have come, as rows of `eventId` and `personId`. Under the Chatham House Rule,
- * someone who never opened the board is left out, since only their topic could have put them here.
+ * SQL: rows of `eventId` and `personId` for people with an account who are known to have attended. Under the Chatham
+ * House Rule, someone who never opened the board is left out, since listing them would reveal that they wrote a topic.
  */
 export const knownVisits: Prisma.Sql = Prisma.sql`(
   SELECT c."eventId", c."personId" FROM "Rsvp" c WHERE c."cameAt" IS NOT NULL
@@ -18,15 +18,15 @@ export const knownVisits: Prisma.Sql = Prisma.sql`(
   SELECT a."boardId", a."personId" FROM "Participant" a JOIN "Event" held ON held."id" = a."boardId"
    WHERE ${attendedOnBoard} AND a."personId" IS NOT NULL AND (a."listed" OR NOT held."chathamHouse"))`
 
-/** In SQL: the guest with the RSVP `r` is known to have come. */
+/** SQL: whether the guest with RSVP `r` is known to have attended. */
 export const guestCame: Prisma.Sql = Prisma.sql`EXISTS (SELECT FROM ${knownVisits} v
   WHERE v."eventId" = r."eventId" AND v."personId" = r."personId")`
 
-/** In SQL: someone checked guests in at the event `e`. Only then is it known who did not come. */
+/** SQL: whether anyone was checked in at event `e`. Only then are no-shows known. */
 export const hasCheckIns: Prisma.Sql = Prisma.sql`(EXISTS (SELECT FROM "WalkIn" w WHERE w."eventId" = e."id")
   OR EXISTS (SELECT FROM "Rsvp" c WHERE c."eventId" = e."id" AND c."cameAt" IS NOT NULL AND NOT c."cameOnline"))`
 
-/** In SQL: the visit `v` adds to the count of the event `e`. With check-ins, people without an RSVP are among the walk-ins. */
+/** SQL: whether visit `v` counts toward event `e`. With check-ins, people without an RSVP already count as walk-ins. */
 export const addsToCount: Prisma.Sql = Prisma.sql`(NOT ${hasCheckIns}
   OR EXISTS (SELECT FROM "Rsvp" c WHERE c."eventId" = e."id" AND c."personId" = v."personId"))`
 
@@ -35,7 +35,7 @@ const onBoard = Prisma.sql`(SELECT count(*) FROM "Participant" a WHERE a."boardI
 const byCheckInOrLink = Prisma.sql`((SELECT coalesce(sum(1 + c."plusOnes"), 0) FROM "Rsvp" c
   WHERE c."eventId" = e."id" AND c."cameAt" IS NOT NULL) + ${walkIns})`
 
-/** In SQL: anyone is recorded as having come to the event `e`, or has rated it on the board. */
+/** SQL: whether anyone is recorded as having attended event `e`, or has rated it on the board. */
 export const hasAttendance: Prisma.Sql = Prisma.sql`(${byCheckInOrLink} > 0
   OR EXISTS (SELECT FROM "Participant" a WHERE a."boardId" = e."id" AND (a."attended" OR a."rating" IS NOT NULL)))`
 
@@ -46,25 +46,27 @@ const knownPeople = Prisma.sql`(SELECT count(*) FROM (
    WHERE c."eventId" = e."id" AND ${attendedOnBoard} AND a."personId" IS NULL AND a."removedAt" IS NULL) known)`
 
 /**
- * In SQL: the records say how many came to the event `e`. A moderator alone on the board says nothing about the others. Nor do the
- * personal links of a hybrid event say anything about the room.
+ * SQL: whether the records are enough to count the attendance of event `e`. A moderator alone on the board is not
+ * enough. Neither are a hybrid event's personal links, which miss the people in the room.
  */
 export const isCounted: Prisma.Sql = Prisma.sql`(${hasCheckIns} OR ${onBoard} > 1
   OR e."mode" = 'online' AND EXISTS (SELECT FROM "Rsvp" c WHERE c."eventId" = e."id" AND c."cameAt" IS NOT NULL))`
 
-/** The largest of three counts. That can be too low, but has no one twice, except a guest with two browsers. */
+/** SQL: the largest of three counts. It can be too low, but counts no one twice, except a guest with two browsers. */
 const byRecords = Prisma.sql`CASE WHEN e."overAt" <= clock_timestamp() AND ${isCounted}
   THEN greatest(${knownPeople}, ${byCheckInOrLink}, ${onBoard})::int END`
 
-/** In SQL: how many people came to the event `e`; null if it is not over, or no one counted. A number in its published notes wins. */
+/**
+ * SQL: the attendance of event `e`; null if it is not over or wasn't counted. A number in published notes overrides it.
+ */
 export const peopleWhoCame: Prisma.Sql = Prisma.sql`coalesce(
   (SELECT n."came" FROM "Notes" n WHERE n."eventId" = e."id" AND n."status" = 'published'), ${byRecords})`
 
-/** In SQL: how many came to the event `e` by its records, if they say so only with its board. Otherwise null. */
+/** SQL: the recorded attendance of event `e`, if that number depends on the board's participants. Otherwise null. */
 export const cameWithBoard: Prisma.Sql = Prisma.sql`CASE WHEN ${onBoard} > 0
   AND (${byRecords} > ${byCheckInOrLink} OR NOT ${hasCheckIns}) THEN ${byRecords} END`
 
-/** How many people came to an event, as in `peopleWhoCame`. */
+/** An event's attendance; null if it is not over or wasn't counted. */
 export async function countAttendance(tx: Tx, eventId: string): Promise<number | null> {
   const [row] = await tx.$queryRaw<{ came: number | null }[]>`
     SELECT ${peopleWhoCame} AS "came" FROM "Event" e WHERE e."id" = ${eventId}::uuid`
@@ -78,7 +80,7 @@ export async function hasCome(tx: Tx, rsvpId: string): Promise<boolean> {
   )
 }
 
-/** Records that the guest with this RSVP and a guest on its board use the same browser. The first such guest counts. */
+/** Links an RSVP to the board participant who uses the same browser. An existing link is not replaced. */
 export async function linkParticipant(tx: Tx, rsvpId: string, participantId: string): Promise<void> {
   await tx.rsvp.updateMany({ where: { id: rsvpId, participantId: null }, data: { participantId } })
 }

@@ -6,7 +6,7 @@ import type { SeatMode } from '../schema.ts'
 /** In SQL: how many people came to the event `e` without an RSVP or email address. Each takes a seat in person. */
 export const walkIns: Prisma.Sql = Prisma.sql`(SELECT count(*)::int FROM "WalkIn" w WHERE w."eventId" = e."id")`
 
-/** Adds someone without an email address. Returns false if that was done before. */
+/** Adds a walk-in without an email address. Returns false if the id already exists. */
 export async function createWalkIn(
   tx: Tx,
   walkIn: { id: string; eventId: string; name: string; cameAt: Date },
@@ -14,7 +14,7 @@ export async function createWalkIn(
   return (await tx.walkIn.createMany({ data: [walkIn], skipDuplicates: true })).count === 1
 }
 
-/** Creates the RSVP of someone who came without one, with a seat. They have had no calendar message. */
+/** Creates an RSVP with a seat for a walk-in. Its `sequence` is -1, because no calendar invitation was sent. */
 export async function createDoorRsvp(
   tx: Tx,
   rsvp: { eventId: string; personId: string; mode: SeatMode | null; doorName: string; now: Date },
@@ -25,7 +25,7 @@ export async function createDoorRsvp(
   })
 }
 
-/** The people who came without an RSVP or email address, by name. */
+/** The people who came without an RSVP or email address, sorted by name. */
 export async function listWalkIns(eventId: string): Promise<{ name: string; cameAt: Date }[]> {
   return db().walkIn.findMany({
     where: { eventId },
@@ -36,7 +36,7 @@ export async function listWalkIns(eventId: string): Promise<{ name: string; came
 
 type Key = { eventId: string; personId: string }
 
-/** Approves and seats a guest at the door, whatever the capacity. What they had before stays known, for undo. */
+/** Approves and seats a guest at check-in, even if the event is full. `seatedFrom` keeps the old state for undo. */
 export async function seatAtDoor(tx: Tx, { eventId, personId }: Key): Promise<void> {
   await tx.$executeRaw`
     UPDATE "Rsvp" SET "status" = 'going', "offeredUntil" = NULL, "awaitsApproval" = false, "seatedFrom" = CASE

@@ -4,7 +4,7 @@ import { joinPerson } from '../guests/store-names.ts'
 import { stateOf } from '../guests/store-state.ts'
 import type { DoorGuest } from './view.ts'
 
-/** Everyone with an RSVP, and people who came without one: those with a seat first, by name. */
+/** The check-in list: everyone with an RSVP, and walk-ins. Guests with a seat come first, sorted by name. */
 export async function listDoorGuests(eventId: string, viewer: Actor): Promise<DoorGuest[]> {
   return db().$queryRaw<DoorGuest[]>`
     SELECT g."personId", g."name", g."email", g."status"::text AS "status", g."plusOnes", g."came", g."online",
@@ -22,7 +22,7 @@ export async function listDoorGuests(eventId: string, viewer: Actor): Promise<Do
 }
 
 /**
- * Marks a guest as here, or takes that back. The first time counts. Returns null if there is no such RSVP.
+ * Sets or clears a guest's check-in time. A repeat keeps the first time. Returns null if there is no such RSVP.
  * @param online - whether they joined by their personal link
  */
 export async function setCame(
@@ -42,7 +42,7 @@ export async function setCame(
   return count > 0 ? 'changed' : 'same'
 }
 
-/** Removes all check-ins of an event, also those of walk-ins and by a link to the call. */
+/** Removes all check-ins of an event, including walk-ins and those made by a personal link to the call. */
 export async function clearCheckIns(tx: Tx, eventId: string): Promise<void> {
   await tx.rsvp.updateMany({ where: { eventId, cameAt: { not: null } }, data: { cameAt: null, cameOnline: false } })
   await tx.walkIn.deleteMany({ where: { eventId } })

@@ -2,7 +2,7 @@ import type { RsvpState, RsvpStatus } from '../guests/rules.ts'
 import { stateNames } from '../guests/view.ts'
 import { hasTyped, mayLetIn } from './rules.ts'
 
-/** A guest at the door. */
+/** A row of the check-in list. */
 export type DoorGuest = {
   personId: string
   name: string
@@ -23,12 +23,12 @@ export type DoorGuest = {
 /** Someone who came without an RSVP, as the host typed it. */
 export type Arrival = { id: string; name: string; email: string }
 
-/** What a host did that the site has not confirmed yet: a guest who is here or is not, or someone who came without an RSVP. */
+/** A check-in, an undo or a walk-in that a host has entered and the server has not confirmed yet. */
 export type Tick = { personId: string; came: boolean } | Arrival
 
 const isArrival = (tick: Tick): tick is Arrival => !('personId' in tick)
 
-/** The guests with the ticks that are still to be saved, new people first. */
+/** The guest list with the unsaved check-ins applied. New walk-ins come first. */
 export function withTicks(guests: readonly DoorGuest[], ticks: readonly Tick[]): DoorGuest[] {
   const known = new Set(guests.map(({ personId }) => personId))
   const arrived = ticks
@@ -55,22 +55,22 @@ const newGuest = {
   walkIn: true,
 } as const
 
-/** Adds a tick, in place of earlier ones for the same guest. */
+/** Queues a check-in. It replaces earlier ones for the same guest. */
 export function addTick(ticks: readonly Tick[], tick: Tick): Tick[] {
   return [...ticks.filter((one) => isArrival(one) || isArrival(tick) || one.personId !== tick.personId), tick]
 }
 
-/** The ticks after this one was saved. Someone who was added has another id now, if the site knows their email address. */
+/** Removes a saved check-in from the queue. If the server gave a walk-in another id, later entries get that id. */
 export function afterSaving(ticks: readonly Tick[], saved: Tick, personId: string | null): Tick[] {
   const left = ticks.filter((one) => one !== saved)
   if (!isArrival(saved) || personId === null) return left
   return left.map((one) => (!isArrival(one) && one.personId === saved.id ? { ...one, personId } : one))
 }
 
-/** The number of people, with those whom guests bring along. */
+/** The number of people, including plus-ones. */
 const peopleIn = (guests: readonly DoorGuest[]) => guests.reduce((sum, { plusOnes }) => sum + 1 + plusOnes, 0)
 
-/** "12 of 40 here, 5 of them online": people, with those whom guests bring along. Walk-ins without a seat count too. */
+/** A summary such as "12 of 40 here, 5 of them online". It counts plus-ones, and walk-ins without a seat. */
 export function hereWords(guests: readonly DoorGuest[]): string {
   const came = guests.filter((guest) => guest.came)
   const here = peopleIn(came)
@@ -96,7 +96,7 @@ export function findAtDoor(guests: readonly DoorGuest[], typed: string): DoorGue
   return guests.filter(({ name, email }) => hasTyped(`${name} ${email ?? ''}`, typed))
 }
 
-/** The words on a guest's button at the door; null if the viewer can't check them in. */
+/** The label of a guest's check-in button; null if the viewer may not check them in. */
 export function doorAction({ came, state }: DoorGuest, isOrganizer: boolean): string | null {
   if (came) return 'Undo'
   if (mayLetIn(state, false)) return 'Check in'
