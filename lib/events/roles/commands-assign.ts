@@ -15,14 +15,14 @@ import { lockSeats } from '../store.ts'
 import { claimGone, type EventRole } from './rules.ts'
 import * as store from './store.ts'
 
-/** `claimed` if the organizer answers a member's claim. That is refused if it has had the other answer since. */
+/** `claimed` is set when accepting or declining a volunteer. It is refused if another organizer decided otherwise. */
 type Wish = { role: EventRole; claimed?: boolean | undefined }
 
 const isAhead = ({ event, now }: LockedSeats) => event.status === 'published' && now < event.overAt
 
 /**
- * Gives someone a role by email address, also beyond the number that the event needs. Accepts a member who claimed to
- * moderate or host. Idempotent.
+ * Gives someone a role by email address, even if the event has enough people for it. Also accepts a member who
+ * volunteered to moderate or host. Idempotent.
  */
 export async function assignRole(
   actor: Actor,
@@ -73,14 +73,17 @@ export async function giveRole(
 ): Promise<void> {
   const eventId = seats.event.id
   if (!(await store.acceptHolder(tx, { eventId, personId, role }))) return
-  // People with a role at a draft hear of it when it is published.
+  // For a draft, the email is sent when it is published.
   if (!isSelf(actor, email) && isAhead(seats))
     await enqueueMail(tx, { kind: 'event-role-assigned', to: email, payload: { eventId, role } })
   const detail = { personId, role }
   await recordAct(tx, actor, { act: 'event-role-assigned', subject: 'event', subjectId: eventId, detail })
 }
 
-/** Takes a role away in the same way. Returns false if they did not have it. */
+/**
+ * Removes a role for an organizer, and emails the person. Person and event must be locked. False if they didn't have
+ * it.
+ */
 export async function takeRole(
   tx: Tx,
   actor: Actor,

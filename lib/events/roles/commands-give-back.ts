@@ -6,8 +6,8 @@ import type { EventRole } from './rules.ts'
 import { acceptHolder, addHolder, type Holding, removeHoldings, rolesToRestore } from './store.ts'
 
 /**
- * Emails organizers that someone claimed roles at an event or gave them back, except the person who did. At most three an
- * hour; the last one is delayed, and covers those after it.
+ * Emails the organizers, except `by`, that someone claimed or gave back roles. Each gets at most three emails an hour;
+ * the third is delayed and includes later changes.
  */
 export async function tellOrganizers(
   tx: Tx,
@@ -20,8 +20,8 @@ export async function tellOrganizers(
 }
 
 /**
- * Gives back the roles of someone who can't come: at one event, or at all that are not over. Moderators keep the board,
- * since they need no seat. Returns the roles.
+ * Removes the roles of someone who can't come, at one event or at all that are not over, and returns them. Accepted
+ * moderators keep their role, since it needs no seat.
  */
 export async function freeRoles(
   tx: Tx,

@@ -25,7 +25,7 @@ import * as store from './store.ts'
 export async function claimRole(actor: Actor, eventId: string, role: EventRole): Promise<Result<null>> {
   if (actor.kind !== 'member') return signInFirst()
   if (role === 'moderator' && mayEditEvents(actor)) return chooseModerator(actor, eventId, actor.email)
-  // A refusal must not leave a place on the waitlist behind.
+  // A refusal rolls back, so that the member isn't left on the waitlist.
   return limitConcurrency(() =>
     allOrNothing<null>(async (tx) => {
       if ((await lockPerson(tx, actor.id))?.removedAt !== null) return removedPerson()
@@ -51,7 +51,7 @@ async function saveSeat(tx: Tx, seats: LockedSeats, actor: Member): Promise<Resu
   return done.value.status === 'going' ? ok(null) : roleNeedsSeat()
 }
 
-/** Gives a role back, with a moderator's rights. The seat stays. Idempotent. */
+/** Gives up one of the actor's roles. A moderator loses their rights. The seat stays. Idempotent. */
 export async function returnRole(actor: Actor, eventId: string, role: EventRole): Promise<Result<null>> {
   if (actor.kind !== 'member') return signInFirst()
   return transaction(async (tx) => {
@@ -73,7 +73,9 @@ export async function returnRole(actor: Actor, eventId: string, role: EventRole)
   })
 }
 
-/** Lets the event's page name the actor, as a guest and in all their roles, or no longer. Works after the event too. */
+/**
+ * Sets whether the event's page shows the actor's name, as a guest and in all their roles. Works after the event too.
+ */
 export async function nameInRole(
   actor: Actor,
   eventId: string,

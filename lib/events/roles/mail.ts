@@ -15,7 +15,7 @@ import { doingWords, neededWords, roleNames, roleWords } from './view.ts'
 
 type Change = MailPayloads['event-roles-changed']
 
-/** What an event's roles look like now. Null once it is over or canceled. */
+/** A summary of an event's current roles, for the organizers' email. Null once it is over or canceled. */
 async function readNews(eventId: string) {
   const event = await findEvent(eventId)
   if (event?.status !== 'published' || isOver(event)) return null
@@ -106,7 +106,7 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
       )
     },
     'event-roles-changed': async (change, to) => {
-      // Changes past the hourly limit sent no email of their own: see tellOrganizers.
+      // Changes over the hourly limit got no email of their own, so this one includes them.
       const changes = [change, ...(await readHeldBack(db(), { kind: 'event-roles-changed', to }))]
       const found = await Promise.all([...new Set(changes.map(({ eventId }) => eventId))].map(readNews))
       const [first, ...more] = found.filter((news) => news !== null)

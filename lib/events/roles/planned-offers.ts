@@ -18,14 +18,13 @@ import type { LockedSeats } from '../seats/commands.ts'
 import { createRsvps, findRsvp, lockSeats } from '../store.ts'
 import { giveRole, takeRole } from './commands-assign.ts'
 
-/** An offer, and what the organizer's page showed of it. `seenEvent` is empty for no event. */
+/**
+ * An offer's id, and the state and event that the organizer saw, to detect a conflict. `seenEvent` is empty for none.
+ */
 type Seen = { id: string; seenState?: OfferState | undefined; seenEvent?: string | undefined }
 type Plan = { state: OfferState; eventId: string | null }
 
-/**
- * Moves an offer to another state. Idempotent.
- * @param wish.state - `open` returns it to the state before it was done or declined
- */
+/** Moves an offer to another state. Idempotent. The state `open` undoes done or declined. */
 export async function changeOffer(actor: Actor, wish: Seen & { state: OfferState | 'open' }): Promise<Result<null>> {
   return moveOffer(actor, wish, ({ answer, eventId }) => {
     const open = answer === null ? 'new' : 'talking'
@@ -33,7 +32,7 @@ export async function changeOffer(actor: Actor, wish: Seen & { state: OfferState
   })
 }
 
-/** Plans an offer for an event, or for none yet. Idempotent. */
+/** Marks an offer as planned, with or without an event. Idempotent. */
 export async function planOffer(
   actor: Actor,
   wish: Seen & { eventId?: string | null | undefined },
@@ -41,7 +40,10 @@ export async function planOffer(
   return moveOffer(actor, wish, () => ({ state: 'planned', eventId: wish.eventId ?? null }))
 }
 
-/** Saves an offer's state and event. A speaker gets role and seat at that event, and loses the role at the one before. */
+/**
+ * Saves an offer's state and event. A speaker gets the role and a seat at that event, and loses the role at the old
+ * one.
+ */
 async function moveOffer(actor: Actor, seen: Seen, planOf: (offer: Offer) => Plan): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly('answer offers')
   return allOrNothing<null>(async (tx) => {
@@ -92,7 +94,7 @@ async function savePlan(
   if (seenEvent !== undefined && seenEvent !== (offer.eventId ?? '')) return offerChanged('changed this offer’s event')
   await setOfferState(tx, id, state, await clockTimestamp(tx))
   await setOfferEvent(tx, id, eventId)
-  // A talk is published for one event.
+  // A talk is published for one event only, so moving it unpublishes it.
   if (speaksAt(offer) !== speaksAt({ ...offer, ...storedStates[state], eventId })) await setPublicTopic(tx, id, null)
   await recordAct(tx, actor, { act: 'offer-moved', subject: 'offer', subjectId: id, detail: { to: state } })
   return ok(null)

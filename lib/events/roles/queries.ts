@@ -23,7 +23,7 @@ export async function getEventRoles(actor: Actor, eventId: string): Promise<Role
     return {
       role,
       open: open[role],
-      // Hosts who still have to be accepted help already. They only can't check guests in.
+      // Hosts are listed even before they are accepted: until then, they only can't check guests in.
       names: held.filter(({ named, waits }) => named && (!waits || role !== 'moderator')).map(({ name }) => name),
       mine: mine ? { agreed: mine.agreed, waits: mine.waits } : null,
     }
@@ -33,7 +33,7 @@ export async function getEventRoles(actor: Actor, eventId: string): Promise<Role
 
 /** Who does what at an event, for organizers, and for its moderators once it is published. */
 export type DeskRoles = {
-  /** How many more people it needs. */
+  /** How many more people each role needs. */
   open: Record<EventRole, number>
   people: HolderView[]
   /** The email addresses of invited moderators who have not signed in yet. Only for organizers. */
@@ -57,7 +57,7 @@ export async function getDeskRoles(actor: Actor, eventId: string): Promise<Resul
 /** How many upcoming events the list of wanted roles shows. */
 const mostWanting = 20
 
-/** The next events that need people, for everyone. */
+/** Upcoming events that still need people for a role. Public. */
 export async function getWantedRoles(_actor: Actor): Promise<WantingView[]> {
   const now = new Date()
   const events = await store.listWanting(5 * mostWanting)

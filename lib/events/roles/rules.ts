@@ -34,8 +34,8 @@ export function openRoles(
 }
 
 /**
- * Which of the roles that someone gave back by canceling are theirs again if they undo it: those that no one else has taken.
- * One that an organizer gave them may be more than the event wanted.
+ * The roles that a guest gets back by undoing their cancellation: those that are still open. Each role has at least one
+ * place, since an organizer can assign a role that the event didn't ask for.
  */
 export function rolesLeft(
   event: WantedRoles,

@@ -12,14 +12,14 @@ export type Holder = {
   email: string
   /** Whether they agreed to be named on the event's page. */
   agreed: boolean
-  /** Whether that page names them: they agreed, and no organizer hid their name or blocked them. */
+  /** Whether the event's page shows their name: they agreed, and no organizer hid the name or blocked them. */
   named: boolean
   /** Whether they claimed to moderate or host, and no organizer has accepted them yet. */
   waits: boolean
   hasSeat: boolean
 }
 
-/** Everyone with a role at an event, moderators first, then those who had their role first. */
+/** Everyone with a role at an event, sorted by role with moderators first, then by when they got it. */
 async function listHolders(tx: Tx, eventId: string): Promise<Holder[]> {
   return tx.$queryRaw<Holder[]>`
     ${prepared} SELECT h."role", p."id" AS "personId", p."name", p."email", h."waits",
@@ -36,7 +36,7 @@ async function listHolders(tx: Tx, eventId: string): Promise<Holder[]> {
      ORDER BY array_position(${[...eventRoles]}::text[], h."role"), h."createdAt" NULLS FIRST, p."name", p."id"`
 }
 
-/** What decides which roles of an event are open; null if there is no such event. */
+/** An event's status, end and wanted numbers for each role; null if there is no such event. */
 export async function readWanted(id: string): Promise<(WantedRoles & Pick<Event, 'status' | 'overAt'>) | null> {
   const wanted = { wantedModerators: true, wantedNoteTakers: true, wantedHosts: true, wantedSpeakers: true } as const
   return db().event.findUnique({ where: { id }, select: { status: true, overAt: true, ...wanted } })
@@ -52,7 +52,7 @@ export async function readRoles(
   return { holders, taken: countRoles(holders, invited) }
 }
 
-/** How many people have each role. `moderators` come on top of those in the list. */
+/** Counts the people in each role. `moderators` is added to the moderators in the list. */
 function countRoles(held: readonly { role: string }[], moderators: number): Record<EventRole, number> {
   const count = (role: EventRole) => held.filter((one) => one.role === role).length
   return {
@@ -87,7 +87,7 @@ export async function removeHolder(tx: Tx, key: Key): Promise<boolean> {
   return (await tx.eventRole.deleteMany({ where: key })).count === 1
 }
 
-/** Ends the claim of an accepted moderator, whose row in `EventModerator` keeps whether they agreed to be named. */
+/** Deletes an accepted moderator's claim, and copies their consent to be named to their `EventModerator` row. */
 export async function endClaim(tx: Tx, eventId: string, personId: string): Promise<void> {
   const where = { eventId, personId, role: 'moderator' }
   const named = (await tx.eventRole.count({ where: { ...where, named: true } })) > 0
@@ -98,7 +98,7 @@ export async function endClaim(tx: Tx, eventId: string, personId: string): Promi
 /** A role at an event, and whether an organizer gave or accepted it. */
 export type Holding = { eventId: string; role: EventRole; accepted: boolean }
 
-/** Takes all roles from someone at these events, without those over boards. Returns what they had. */
+/** Removes a person's roles at these events, except accepted moderator roles. Returns the removed roles. */
 export async function removeHoldings(
   tx: Tx,
   personId: string,
@@ -125,7 +125,7 @@ export async function rolesToRestore(tx: Tx, event: Event, rsvp: Rsvp): Promise<
   return eventRoles.filter((role) => open.includes(role) || kept.includes(role))
 }
 
-/** Keeps Undo from bringing back a role that an organizer took away after the guest canceled. */
+/** Prevents Undo from restoring a role that an organizer removed after the guest canceled. */
 export async function forgetFreedRole(tx: Tx, { eventId, personId, role }: Key): Promise<void> {
   await tx.$executeRaw`
     UPDATE "Rsvp" SET "freedRoles" = array_remove("freedRoles", ${role}), "assignedRoles" = array_remove("assignedRoles", ${role})
@@ -171,7 +171,7 @@ export async function findHolding(
   return row && { event: row.event, personId: row.personId, hasSeat: row.person.rsvps.length > 0 }
 }
 
-/** The addresses of people with a role at an event, other than moderators, each with their roles. */
+/** The address and role of everyone with a role other than moderator, one entry per role. Skips blocked people. */
 export async function listToTell(tx: Tx, eventId: string): Promise<{ email: string; role: EventRole }[]> {
   const rows = await tx.eventRole.findMany({
     where: { eventId, role: { not: 'moderator' }, person: { removedAt: null } },
@@ -193,7 +193,7 @@ export type WantingEvent = WantedRoles & {
   taken: Record<EventRole, number>
 }
 
-/** The next published events that want people for any role, soonest first. */
+/** The next published events that ask for people in any role, soonest first. */
 export async function listWanting(limit: number): Promise<WantingEvent[]> {
   const any = { gt: 0 }
   const rows = await db().event.findMany({

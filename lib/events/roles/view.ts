@@ -9,7 +9,7 @@ export const roleNames: Readonly<Record<EventRole, { one: string; many: string }
   speaker: { one: 'Speaker', many: 'Speakers' },
 }
 
-/** What someone with a role does: on a button, after "to", after "You’re", and as an explanation. */
+/** The wording of each role: a button label, the verb after "to", the verb after "You’re", and a description. */
 export const roleWords: Readonly<Record<EventRole, { button: string; act: string; doing: string; about: string }>> = {
   moderator: { button: 'Moderate', act: 'moderate', doing: 'moderating', about: 'Runs the board and keeps time.' },
   'note-taker': { button: 'Take notes', act: 'take notes', doing: 'taking notes', about: 'Writes down what comes up.' },
@@ -17,12 +17,12 @@ export const roleWords: Readonly<Record<EventRole, { button: string; act: string
   speaker: { button: 'Speak', act: 'speak', doing: 'speaking', about: 'Opens with a short talk or a question.' },
 }
 
-/** "taking notes and speaking". */
+/** Roles as a phrase to follow "You’re", such as "taking notes and speaking". */
 export function doingWords(roles: readonly EventRole[]): string {
   return withAnd(roles.map((role) => roleWords[role].doing))
 }
 
-/** "1 host and 2 speakers"; empty if no one is needed. */
+/** The open roles as a phrase, such as "1 host and 2 speakers"; empty if no one is needed. */
 export function neededWords(open: Readonly<Record<EventRole, number>>): string {
   const needed = eventRoles.filter((role) => open[role] > 0)
   return withAnd(
@@ -33,11 +33,11 @@ export function neededWords(open: Readonly<Record<EventRole, number>>): string {
 /** A role on an event's page. */
 export type RoleView = {
   role: EventRole
-  /** How many more people it needs. */
+  /** How many more people the role needs. */
   open: number
   /** The people who agreed to be named. */
   names: string[]
-  /** Whether the viewer has it, agreed to be named, and still has to be accepted by an organizer, as moderators and hosts do. */
+  /** Null unless the viewer has the role. `agreed`: they may be named. `waits`: an organizer has yet to accept them. */
   mine: { agreed: boolean; waits: boolean } | null
 }
 
@@ -48,7 +48,7 @@ export type WantingView = {
   title: string
   startsAt: Date
   timeZone: string
-  /** "1 host and 2 speakers". */
+  /** The open roles as a phrase, such as "1 host and 2 speakers". */
   needed: string
 }
 
