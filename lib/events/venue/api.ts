@@ -33,7 +33,7 @@ export const changePlace = operation({
   byToken: true,
   params: eventParams,
   body: placeBody,
-  // Room for a photo of 12 MB, which base64 makes a third larger.
+  // Fits a 12 MB photo, which base64 makes a third larger.
   maxBytes: 17 * 1024 * 1024,
   examples: [{ directions: 'The blue door.', doorCode: '4711#' }],
   answers: { 200: z.null() },

@@ -14,8 +14,8 @@ import type { PlaceInput, VenueInput } from './schema.ts'
 import { savePhotoColumns, saveVenueRow } from './store.ts'
 
 /**
- * Saves directions, door code and photo of an event's place. They count for all events there.
- * @param upload - a new photo; empty to keep the one that is there
+ * Saves the directions, door code and photo of an event's place. They apply to all events at that place.
+ * @param upload - a new photo; empty to keep the current one
  */
 export async function saveVenue(
   actor: Actor,
@@ -41,7 +41,9 @@ export async function saveVenue(
   })
 }
 
-/** What a program does to the place of an event. A photo that stays keeps its description, unless there is a new one. */
+/**
+ * Saves the details of an event's place, for the API. An unchanged photo keeps its alt text unless a new one is sent.
+ */
 export async function writePlace(actor: Actor, id: string, { picture, ...place }: PlaceInput): Promise<Result<null>> {
   const upload = Uint8Array.from(Buffer.from(picture ?? '', 'base64'))
   const event = upload.length === 0 && place.alt === undefined ? await findEvent(id) : null
@@ -49,7 +51,7 @@ export async function writePlace(actor: Actor, id: string, { picture, ...place }
   return saveVenue(actor, { ...place, id, alt: place.alt ?? photo?.alt }, upload)
 }
 
-/** A change of a place's photo: a new one, none, or only new words for the one that is there. */
+/** A change to a place's photo: a new picture, its removal, or only new alt text. */
 type PhotoChange = { picture: NewPicture | 'none' | 'same'; alt: string }
 
 async function readChange(

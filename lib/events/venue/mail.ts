@@ -6,11 +6,11 @@ import { joinDetailsOf } from '../rules.ts'
 import { readVenue } from './store.ts'
 import { mapUrl } from './view.ts'
 
-/** An event as its reader attends it. */
+/** An event as the email's recipient attends it. */
 type Attended = { id: string; mode: string; place: string | null; joinDetails: string }
 
 /**
- * What people need to join online besides the link, then door code, directions and map, for emails to people who may have the
+ * Email blocks with instructions for joining online, door code, directions and map. Only for people who may see the
  * door code.
  */
 export async function wayThere(event: Omit<Attended, 'id'>): Promise<MailBlock[]> {

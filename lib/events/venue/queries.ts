@@ -21,7 +21,7 @@ export async function getVenue(actor: Actor, place: string): Promise<Venue | nul
   return mayEditEvents(actor) ? readVenue(place) : null
 }
 
-/** What the API returns of the place of an event. Blank if nothing is known. */
+/** An event's place as the API returns it. Unknown details are blank. */
 export type WrittenPlace = Venue & { place: string | null; photo: PictureView | null }
 
 /** The place of an event with directions, door code and photo, for the API. */
@@ -39,7 +39,10 @@ export async function getAccess(actor: Actor, eventId: string): Promise<EventAcc
   return actor.kind === 'member' ? readAccess(eventId, isOrganizer(actor) ? null : actor.id) : null
 }
 
-/** The same for the guest of an RSVP link, which proves who they are. They get their personal link to join. */
+/**
+ * How to join online, and the door code, for a seated guest identified by an RSVP link. `joinUrl` is their personal
+ * link.
+ */
 export async function getLinkAccess(_actor: Actor, link: RsvpLinkView): Promise<EventAccess | null> {
   if (link.state !== 'going' || link.personId === null) return null
   const access = await readAccess(link.event.id, link.personId)

@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { checkbox, choice, id, label, optional, prose, revisionNumber } from '../../text.ts'
 import { altText, pictureFile } from '../pictures/schema.ts'
 
-/** How to get into the place of an event. `id` is the event's. */
+/** The form for the directions, door code and photo of an event's place. `id` is the event's id. */
 export const venueBody = z.object({
   id,
   place: z
@@ -17,6 +17,6 @@ export const venueBody = z.object({
 })
 export type VenueInput = z.output<typeof venueBody>
 
-/** The same from a program, with the photo. */
+/** The API's body for a place's details. It includes the photo, in base64. */
 export const placeBody = venueBody.omit({ id: true }).extend({ picture: pictureFile, removePhoto: choice })
 export type PlaceInput = z.output<typeof placeBody>

@@ -3,12 +3,12 @@ import { prepared } from '../../db/prepared.ts'
 import { late } from '../join/rules.ts'
 import type { EventAccess, Venue } from './view.ts'
 
-/** How to get into a place; null if nothing is known. */
+/** A place's directions and door code; null if none were saved. */
 export async function readVenue(place: string): Promise<Venue | null> {
   return db().venue.findUnique({ where: { place }, select: { directions: true, doorCode: true, revision: true } })
 }
 
-/** Saves how to get into a place. Returns false if `revision` is given, and someone has saved since. */
+/** Saves a place's details. Returns false if `revision` is given and someone else has saved since. */
 export async function saveVenueRow(
   tx: Tx,
   place: string,
@@ -23,7 +23,7 @@ export async function saveVenueRow(
   )
 }
 
-/** Saves the photo of a place that has a row, or only what it shows. */
+/** Saves a place's photo, or only its alt text. The place's row must exist. */
 export async function savePhotoColumns(
   tx: Tx,
   place: string,
@@ -33,12 +33,12 @@ export async function savePhotoColumns(
 }
 
 /**
- * How to join online, and the door code, of a published event. Also for an hour after its end, as the personal link, since
- * meetings run over.
+ * How to join online, and the door code, of a published event. Like a personal link, it works until an hour after the
+ * end, since meetings run over.
  * @param personId - only if this person has a seat or moderates; null for organizers
  */
 export async function readAccess(eventId: string, personId: string | null): Promise<EventAccess | null> {
-  // Guests with a seat of one kind get what they need for that.
+  // With separate seats, online guests get only the link, and guests in person only the door code.
   const [row = null] = await db().$queryRaw<EventAccess[]>`
     ${prepared} SELECT CASE WHEN online THEN e."joinUrl" END AS "joinUrl",
            CASE WHEN online THEN nullif(e."joinDetails", '') END AS "joinDetails",
@@ -53,7 +53,7 @@ export async function readAccess(eventId: string, personId: string | null): Prom
   return row
 }
 
-/** Gives a place that was only renamed its directions, door code and photo. */
+/** Copies directions, door code and photo to the new name of a renamed place. */
 export async function copyVenue(tx: Tx, from: string, place: string): Promise<void> {
   const venue = await tx.venue.findUniqueOrThrow({ where: { place: from }, omit: { place: true, revision: true } })
   await tx.venue.upsert({
