@@ -25,7 +25,7 @@ const isScheduled = () =>
     'This message is already scheduled, so your changes weren’t saved. Stop it first, then change it.',
   )
 
-/** Whether a request sends a message with the subject, audience and time that it already has. */
+/** Whether a request repeats an earlier Send, with the same subject, audience and time. */
 function isSameSend(
   { subject, audience, sendAt, updatedAt }: GuestMessage,
   input: MessageInput,
@@ -41,8 +41,8 @@ function isSameSend(
 }
 
 /**
- * Saves a message to guests, and sends it to the organizer or to its audience if they chose so. A second press of Send
- * changes nothing.
+ * Saves a message to guests. Depending on `intent`, also sends a test to the organizer, or sends it to its audience. A
+ * second press of Send changes nothing.
  */
 export async function writeMessage(actor: Actor, input: MessageInput): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly('manage events')
@@ -98,7 +98,7 @@ function timeToSend({ date, time }: MessageInput, timeZone: string, now: Date): 
   return at && at > now ? ok(at) : wrongField('date', 'That’s in the past. Leave both blank to send it now.')
 }
 
-/** Makes a scheduled message a draft again, if it is about this event. Idempotent. */
+/** Makes a scheduled message a draft again. Refuses if the message belongs to another event. Idempotent. */
 export async function stopMessage(actor: Actor, id: string, eventId: string | null): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   return transaction(async (tx) => {
@@ -113,7 +113,7 @@ export async function stopMessage(actor: Actor, id: string, eventId: string | nu
   })
 }
 
-/** Saves, tries, sends or stops a message, for the API. */
+/** Saves, tests, sends or stops a message, for the API. */
 export async function actOnMessage(
   actor: Actor,
   { eventId, messageId: id }: { eventId: string; messageId: string },
@@ -125,14 +125,14 @@ export async function actOnMessage(
 }
 
 /**
- * The job `send-message`. Each batch of emails is saved in one transaction with its position, so that an interrupted job
- * continues without duplicates.
+ * The job `send-message`. Each batch of emails is queued in the same transaction as the job's progress, so an
+ * interrupted job resumes without duplicates.
  */
 export async function sendMessages(messageId: string): Promise<void> {
   while (await sendBatch(messageId));
 }
 
-/** Writes the next batch of emails. Returns whether there may be more. */
+/** Queues the next batch of emails. Returns whether there may be more. */
 function sendBatch(messageId: string): Promise<boolean> {
   return transaction(async (tx) => {
     const message = await store.lockMessage(tx, messageId)
@@ -153,7 +153,7 @@ function sendBatch(messageId: string): Promise<boolean> {
   })
 }
 
-/** Why someone gets a message, as their email keeps it. */
+/** The payload fields that record why someone gets a message. */
 function reasonFor({ rsvpId, subscriptionId, tagged }: store.Addressee) {
   if (rsvpId) return { rsvpId }
   if (subscriptionId) return { subscriptionId }

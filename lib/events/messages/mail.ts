@@ -19,7 +19,7 @@ import { judgeInTime, judgeOpen } from '../rules.ts'
 import { findEvent } from '../store.ts'
 import { findMessage, isStillSubscribed } from './store.ts'
 
-/** Why someone gets a message, with the links that they need, and their time zone if it is known. */
+/** The parts of a message that depend on its recipient: why they get it, their links, and their time zone if known. */
 type Reader = {
   why: string
   blocks: MailBlock[]
@@ -34,8 +34,8 @@ type Reader = {
 type Addressed = MailPayloads['guest-message']
 
 /**
- * The reader of an email; null if they canceled, unsubscribed or were blocked meanwhile, or if the event was canceled and
- * another email told them.
+ * Loads the parts for one recipient. Null if they have since canceled, unsubscribed or been blocked, or if the event
+ * was canceled after the email was queued, which another email tells them.
  */
 async function readerOf(
   { rsvpId, subscriptionId, tagged, test, published }: Addressed,
@@ -102,7 +102,7 @@ export const messageMails: Pick<MailTemplates, 'guest-message'> = {
     const message = await findMessage(payload.messageId)
     const event = message?.eventId ? await findEvent(message.eventId) : null
     const reader = message && (await readerOf(payload, to))
-    // A draft has no page that the links could lead to.
+    // A draft has no public page for the email to link to.
     const hidden = event?.status === 'draft' && !payload.test
     // “See you tonight” is wrong once the event is over.
     const late = event && message?.sendAt && message.sendAt < event.startsAt && isOver(event)

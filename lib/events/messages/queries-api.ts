@@ -20,7 +20,7 @@ export async function getWrittenMessages(
   return ok({ messages, recipients, tags })
 }
 
-/** A message with the field names of an edit. Blank fields are left out. */
+/** A message for the API, with the same field names as a request to edit it. Blank fields are left out. */
 export type WrittenMessage = Record<Audience, boolean> & {
   id: string
   state: MessageState
@@ -41,7 +41,7 @@ export type WrittenMessage = Record<Audience, boolean> & {
     | null
 }
 
-/** A message for the API, with what happened to the emails. For organizers. */
+/** A message for the API, with the delivery status of its emails. For organizers. */
 export async function getWrittenMessage(
   actor: Actor,
   { eventId, messageId: id }: { eventId: string; messageId: string },

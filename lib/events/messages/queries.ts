@@ -29,7 +29,7 @@ export type ListedMessage = {
   mailed: number
 }
 
-/** The messages about an event, or about none, latest first. Empty for everyone but organizers. */
+/** An event's messages, latest first; with null, those without an event. Empty for everyone but organizers. */
 export async function getMessages(actor: Actor, eventId: string | null): Promise<ListedMessage[]> {
   if (!mayEditEvents(actor)) return []
   const now = new Date()
@@ -46,7 +46,7 @@ export type Outcome = { id: string; recipient: string; fate: MailFate; reason: s
 /** A message with all that its page shows. `saved` is null until it is saved for the first time. */
 export type MessageView = {
   event: Event | null
-  /** That of the event, or else of the site. */
+  /** The event's time zone, or the site's if there is no event. */
   timeZone: string
   state: MessageState
   saved:
@@ -60,10 +60,10 @@ export type MessageView = {
   when: { date: string; time: string } | null
   /** How many people are in each audience now. */
   counts: Record<Audience, number>
-  /** The tags to choose from: all that people have, and the one that is saved. */
+  /** The tags to choose from: all that are in use, plus the message's saved tag. */
   tags: store.TagCount[]
   outcome: { counts: store.DeliveryCounts; rows: Outcome[]; page: number; pages: number } | null
-  /** The text as a post for sites that know no Markdown; null for events that are not public. */
+  /** The message as plain text, to post on other sites; null for events that are not public. */
   post: string | null
 }
 

@@ -15,7 +15,7 @@ export function audienceOf(
   ]
 }
 
-/** The tag or the kind of seat in a stored audience. */
+/** Reads the value after `tag:` or `pool:` from a stored audience; null if there is none. */
 export function chosenIn(audience: readonly string[], what: 'tag' | 'pool'): string | null {
   return audience.find((each) => each.startsWith(`${what}:`))?.slice(what.length + 1) ?? null
 }
@@ -24,7 +24,7 @@ export type MessageState = 'draft' | 'scheduled' | 'sending' | 'sent'
 
 type Standing = { sendAt: Date | null; reached: string | null; finishedAt: Date | null }
 
-/** The state of a message. It can be edited as a draft only. */
+/** A message's state at the time `now`. Only a draft can be edited. */
 export function stateOf({ sendAt, reached, finishedAt }: Standing, now: Date): MessageState {
   if (finishedAt) return 'sent'
   if (sendAt === null) return 'draft'

@@ -20,7 +20,7 @@ const eventId = optional(id).transform((given) => given ?? null)
 
 /** The form of a message to guests. */
 export const messageBody = z.object({
-  /** Made with the page, so that a message that is saved twice is created once. */
+  /** Generated when the page is rendered, so that submitting twice creates only one message. */
   id,
   eventId,
   ...text,
@@ -28,7 +28,7 @@ export const messageBody = z.object({
   waitlist: checkbox,
   last: checkbox,
   subscribers: checkbox,
-  /** `try` sends it to the organizer alone. */
+  /** `try` sends a test to the organizer only. */
   intent: z.enum(['save', 'try', 'send']).catch('save'),
 })
 export type MessageInput = z.output<typeof messageBody>

@@ -9,29 +9,29 @@ import { chosenIn } from './rules.ts'
 /** Someone who gets a message, with the reason: an RSVP, a subscription, a tag, or none for guests of the last event. */
 export type Addressee = { email: string; rsvpId: string | null; subscriptionId: string | null; tagged: true | null }
 
-// A person in the table p who has not unsubscribed from emails about new events.
+// SQL: the person `p` has not unsubscribed from emails about new events.
 const isOpenToEmails = Prisma.sql`NOT has_unsubscribed(p."email")`
 
-// Of the same series if there is one, and otherwise of the site.
+// SQL for the previous event: the latest of the same series if there is one, or else the latest of the site.
 const lastEvent = (eventId: string | null) => Prisma.sql`
   (SELECT l."id" FROM "Event" l, "Event" e WHERE e."id" = ${eventId}::uuid AND l."id" <> e."id"
       AND l."status" = 'published' AND l."overAt" < least(e."startsAt", clock_timestamp())
     ORDER BY (l."seriesId" = e."seriesId") DESC NULLS LAST, l."overAt" DESC LIMIT 1)`
 
-// Guests who share all seats can come either way, so they are in both pools.
+// At a hybrid event without separate seats, guests can attend either way, so they match both pools.
 const isInPool = (pool: string | null) =>
   pool === null
     ? Prisma.sql`true`
     : Prisma.sql`(SELECT CASE WHEN e."separateSeats" THEN coalesce(r."mode", 'in-person') ELSE e."mode" END
         FROM "Event" e WHERE e."id" = r."eventId") IN (${pool}, 'hybrid')`
 
-// Without check-ins, everyone with a seat may have come.
+// If the previous event had no check-ins, everyone who had a seat counts as having attended.
 const cameLastTime = (eventId: string | null) => Prisma.sql`(
   SELECT v."personId" FROM ${knownVisits} v WHERE v."eventId" = ${lastEvent(eventId)}
   UNION SELECT r."personId" FROM "Rsvp" r JOIN "Event" e ON e."id" = r."eventId"
    WHERE e."id" = ${lastEvent(eventId)} AND r."status" = 'going' AND NOT ${hasCheckIns})`
 
-// Those who have unsubscribed from emails about new events are left out.
+// SQL for a message's recipients, with duplicates. Only this event's own guests are included after unsubscribing.
 const addresseesOf = (eventId: string | null, audience: readonly string[]) => Prisma.sql`
   (SELECT p."email", r."id" AS "rsvpId", NULL::uuid AS "subscriptionId", false AS "tagged"
      FROM "Rsvp" r JOIN "Person" p ON p."id" = r."personId"
@@ -63,7 +63,7 @@ export async function countTags(): Promise<TagCount[]> {
      WHERE p."removedAt" IS NULL GROUP BY t."tag" ORDER BY t."tag"`
 }
 
-/** The people after a given email address, in order. */
+/** The next batch of a message's recipients: those after `message.reached`, sorted by email address. */
 export async function listAddressees(tx: Tx, message: GuestMessage, limit: number): Promise<Addressee[]> {
   const { eventId, audience, reached } = message
   return tx.$queryRaw<Addressee[]>`
@@ -73,7 +73,7 @@ export async function listAddressees(tx: Tx, message: GuestMessage, limit: numbe
      GROUP BY a."email" ORDER BY a."email" COLLATE "C" LIMIT ${limit}`
 }
 
-/** Whether a subscription is active, under this address. */
+/** Whether a subscription is still active and still has this email address. */
 export async function isStillSubscribed(id: string, email: string): Promise<boolean> {
   return (await db().subscription.count({ where: { id, email, endedAt: null } })) > 0
 }
@@ -120,12 +120,12 @@ export async function advanceMessage(
   batch: { reached: string | null; mailed: number; now: Date },
 ): Promise<void> {
   const { reached, mailed, now } = batch
-  // The last address is not kept for longer than it is needed.
+  // Clear the last recipient's address once sending is finished, so that it isn't stored longer than needed.
   const place = reached === null ? { reached, finishedAt: now } : { reached }
   await tx.guestMessage.update({ where: { id }, data: { ...place, mailed: { increment: mailed } } })
 }
 
-/** The messages about an event, or about none, latest first. */
+/** An event's latest 100 messages; with null, those without an event. */
 export async function listMessages(eventId: string | null): Promise<GuestMessage[]> {
   return db().guestMessage.findMany({ where: { eventId }, orderBy: [{ updatedAt: 'desc' }, { id: 'asc' }], take: 100 })
 }
@@ -144,7 +144,7 @@ export type DeliveryCounts = { sent: number; waiting: number; failed: number; dr
 const emailsOf = (messageId: string) => Prisma.sql`
   "OutgoingMail" m WHERE m."kind" = 'guest-message' AND m."payload"->>'messageId' = ${messageId} AND NOT m."payload" ? 'test'`
 
-/** How many emails of a message were sent, wait, failed, or were no longer needed. */
+/** Counts a message's emails by delivery status. */
 export async function countDeliveries(messageId: string): Promise<DeliveryCounts> {
   const rows = await db().$queryRaw<DeliveryCounts[]>`
     SELECT count(m."sentAt")::int AS sent, count(*) FILTER (WHERE m."failedAt" IS NOT NULL)::int AS failed,
@@ -156,7 +156,7 @@ export async function countDeliveries(messageId: string): Promise<DeliveryCounts
 
 const pageSize = 50
 
-/** A page of a message’s emails: failed ones first, then those that wait. */
+/** A page of a message’s emails: failed ones first, then unsent ones. */
 export async function listDeliveries(messageId: string, page: number): Promise<Delivery[]> {
   return db().$queryRaw<Delivery[]>`
     SELECT m."id", m."kind", m."recipient", m."sentAt", m."droppedAt", m."failedAt", m."lastError" FROM ${emailsOf(messageId)}
