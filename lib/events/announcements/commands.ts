@@ -50,7 +50,7 @@ export async function announceEvent(
   })
 }
 
-/** Has a job write the emails, since there may be thousands. Returns false if there is no one to invite. */
+/** Enqueues a job that queues the emails, since there may be thousands. Returns false if there are no recipients. */
 async function startAnnouncement(tx: Tx, eventId: string): Promise<boolean> {
   if ((await store.countRecipients(tx, eventId)) === 0) return false
   await store.openAnnouncement(tx, eventId)
@@ -58,12 +58,12 @@ async function startAnnouncement(tx: Tx, eventId: string): Promise<boolean> {
   return true
 }
 
-/** Announces those of these events whose time has come. They must be locked. Without subscribers, they stay due. */
+/** Starts the announcements that are due. The caller must lock the events. Without subscribers, they stay due. */
 export async function announceDue(tx: Tx, which: { seriesId: string } | { eventId: string }): Promise<void> {
   for (const { id, due } of await store.listUnannounced(tx, which)) if (due) await startAnnouncement(tx, id)
 }
 
-/** The same for all events. Idempotent, also with two workers. */
+/** Starts the due announcements of all events. Idempotent, also with two workers. */
 export async function announceAllDue(): Promise<void> {
   for (const { id: eventId } of (await store.listUnannounced(db())).filter(({ due }) => due))
     await transaction(async (tx) => {
@@ -72,14 +72,14 @@ export async function announceAllDue(): Promise<void> {
 }
 
 /**
- * The job `announce-event`. Each batch of emails is saved in one transaction with its position, so that an interrupted
- * job continues without duplicates.
+ * The job `announce-event`. Each batch of emails is queued in the same transaction as the job's progress, so an
+ * interrupted job resumes without duplicates.
  */
 export async function writeAnnouncement(eventId: string): Promise<void> {
   while (await writeBatch(eventId));
 }
 
-/** Writes the next batch of emails. Returns whether there may be more. */
+/** Queues the next batch of emails. Returns whether there may be more. */
 async function writeBatch(eventId: string): Promise<boolean> {
   return transaction(async (tx) => {
     const announcement = await store.lockAnnouncement(tx, eventId)

@@ -19,7 +19,7 @@ import type { InvitationInput } from './schema.ts'
 import type { Recipient } from './store.ts'
 import type { InvitationView, RememberedSeat } from './view.ts'
 
-// Invitations get forwarded, so their link can only create an RSVP. What a guest needs after that goes to their own inbox.
+// Invitations get forwarded, so their link can only create an RSVP. Links that manage it go to the guest's own inbox.
 
 const scopeOf = (eventId: string, email: string): TokenScope => ({
   purpose: 'invitation',
@@ -34,7 +34,10 @@ export function invitationToken(event: { id: string; endsAt: Date }, { id, email
 
 type Invited = { eventId: string; subscriptionId: string; email: string; name: string }
 
-/** Who is invited to what. Ignores the token's expiry: the event may have moved, and refuses RSVPs once it is over. */
+/**
+ * Resolves an invitation token to its event and subscriber; null if it is invalid. Expiry is ignored, because the event
+ * may have moved, and it refuses RSVPs anyway once it is over.
+ */
 async function openInvitation(text: string): Promise<Invited | null> {
   const [eventId = '', ...rest] = text.split('.')
   const token = readToken(rest.join('.'))
@@ -43,11 +46,11 @@ async function openInvitation(text: string): Promise<Invited | null> {
   return { eventId, subscriptionId: subscriber.id, email: subscriber.email, name: subscriber.name ?? '' }
 }
 
-/** The member who opened someone else's invitation. It then leads to their own seat. */
+/** The signed-in member, if the invitation is for someone else. The RSVP is then made for that member. */
 const otherMember = (actor: Actor, { email }: Invited): Member | null =>
   actor.kind === 'member' && !isSelf(actor, email) ? actor : null
 
-/** The page of an invitation. Changes nothing. */
+/** The data for an invitation's page. Writes nothing. */
 export async function getInvitation(actor: Actor, text: string): Promise<Result<InvitationView>> {
   const invited = await openInvitation(text)
   if (!invited) return badLink()
@@ -79,14 +82,14 @@ async function readGuest(
   return { name: person?.name || name, state: rsvp && shownState(guestState(rsvp, person)) }
 }
 
-/** The Set-Cookie lines with which a visitor's browser remembers an invitation. Members have their session. */
+/** The Set-Cookie headers that store the invitation in a visitor's browser. Members need none: they have a session. */
 export async function rememberSeat(actor: Actor, text: string): Promise<string[]> {
   const invited = actor.kind === 'visitor' && (await openInvitation(text))
   const event = invited && (await findEvent(invited.eventId))
   return event ? [seatCookie(event, text)] : []
 }
 
-/** The RSVP that a visitor's Cookie header remembers for this event. Null once it has ended. */
+/** The visitor's RSVP to this event, found by the invitation cookie. Null if there is none or it has ended. */
 export async function getRememberedSeat(
   actor: Actor,
   cookies: string | null,
@@ -99,7 +102,7 @@ export async function getRememberedSeat(
   return state && state !== 'ended' ? { name, state } : null
 }
 
-/** Records that the RSVP which a Cookie header remembers belongs to this guest of the event's board, so that they count once. */
+/** Links the RSVP in the invitation cookie to a participant of the event's board, so that the guest is counted once. */
 export async function linkRememberedSeat(
   cookies: string | null,
   eventId: string,
@@ -112,13 +115,13 @@ export async function linkRememberedSeat(
   if (rsvp) await linkParticipant(db(), rsvp.id, participantId)
 }
 
-/** The Set-Cookie line for “Not you?”. The RSVP stays. */
+/** The Set-Cookie header that clears the invitation cookie, for the “Not you?” button. The RSVP stays. */
 export async function forgetSeat(slug: string): Promise<Result<string>> {
   const event = await findEventBySlug(slug)
   return event && event.status !== 'draft' ? ok(endSeatCookie(event.id)) : noSuchEvent()
 }
 
-/** Leaves out who ended an RSVP. */
+/** Simplifies an RSVP's state for the invitation page, which must not reveal who ended the RSVP. */
 function shownState(state: RsvpState): InvitationView['state'] {
   if (state === 'going' || state === 'to-approve') return state
   return isOnWaitlist(state) ? 'waitlisted' : 'ended'
@@ -128,7 +131,7 @@ type Press = Invited & { input: InvitationInput }
 
 const acceptInTurn = batchByEvent(acceptAll)
 
-/** The button on the page of an invitation. RSVPs for the subscriber, unless someone else is signed in. */
+/** Handles the button on an invitation's page: RSVPs for the subscriber, or for another member who is signed in. */
 export async function rsvpByInvitation(
   actor: Actor,
   text: string,
@@ -142,7 +145,7 @@ export async function rsvpByInvitation(
   return done.ok ? ok({ created: true }) : done
 }
 
-/** RSVPs for the invited subscriber, whose address the link proves. An existing RSVP stays as it is, also a canceled one. */
+/** RSVPs for the invited subscriber; the link proves their address. An existing RSVP is unchanged, even if canceled. */
 export async function acceptInvitation(text: string, input: InvitationInput): Promise<Result<{ created: boolean }>> {
   const invited = await openInvitation(text)
   return invited

@@ -18,7 +18,7 @@ import { isRecipient, type Recipient } from './store.ts'
 
 const seatLabel = (event: Event) => (event.approves ? 'Ask for a seat' : 'Save my seat')
 
-/** The button that leads a subscriber to their seat. */
+/** The invitation's RSVP button. Without a recipient, its link is a placeholder for the preview. */
 export function seatButton(event: Event, reader: Recipient | null): { link: MailLink } {
   const url = env().siteUrl + paths.invitation(reader ? invitationToken(event, reader) : 'preview')
   return { link: { label: seatLabel(event), url } }
@@ -30,7 +30,7 @@ function noteBlock(note: string): MailBlock {
   return rendered.ok ? { markdown: rendered.value.tree, siteUrl: env().siteUrl } : { text: note }
 }
 
-/** The parts of an invitation that differ between readers. */
+/** The parts of an invitation that differ between recipients. */
 type Personal = { subject: string; button: MailBlock; last: MailBlock; why: string }
 
 async function layInvitation(
@@ -59,7 +59,7 @@ async function layInvitation(
   )
 }
 
-/** The email that tells a subscriber about an event; without a reader, its preview. */
+/** The email that announces an event to a subscriber. Without a recipient, it is a preview. */
 export async function announcementMail(
   event: Event,
   reader: Recipient | null,
@@ -75,7 +75,7 @@ export async function announcementMail(
   return { ...mail, headers }
 }
 
-/** The same for the organizer, without personal links. */
+/** The organizer's test copy of the announcement, without personal links. */
 function testMail(event: Event, teaser: MailBlock[]): Promise<RenderedMail> {
   return layInvitation(event, teaser, {
     subject: '[Test] You’re invited',

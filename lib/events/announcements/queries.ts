@@ -15,9 +15,9 @@ import { countRecipients, findAnnouncement, listUnannounced } from './store.ts'
 
 /** Whether an event was announced to subscribers, or can be. */
 export type AnnouncementState =
-  /** Not announced yet; `recipients` is the number of subscribers who would get the email, by itself at `sendsAt`. */
+  /** Not announced yet. `recipients` subscribers would get the email, automatically at `sendsAt` if that is set. */
   | { state: 'open'; recipients: number; sendsAt?: Date | undefined }
-  /** Announced. `mailed` still grows until `finished`. `late` subscribers can still be invited. */
+  /** Announced. `mailed` grows until `finished`. `late` counts the subscribers who can still be invited. */
   | { state: 'sent'; at: Date; mailed: number; finished: boolean; late: number }
   /** Cannot be announced: a draft, canceled or over. */
   | { state: 'closed'; reason: string }
@@ -40,7 +40,7 @@ export async function getAnnouncementState(
   return { state: 'open', recipients, sendsAt: waiting?.sendsAt ?? undefined }
 }
 
-/** A preview of the announcement, and the number of its recipients. For organizers. `topics` stands for the topics in it. */
+/** A preview of the announcement and its state, for organizers. `topics` has the hashes of the topics shown. */
 export async function getAnnouncement(
   actor: Actor,
   id: string,

@@ -13,7 +13,7 @@ export function judgeAnnouncement(event: Standing, now: Date): Result<null> {
   return ok(null)
 }
 
-/** Whether an invitation can wait until this many days before the start. */
+/** Checks that an invitation sent this many days before the start lies in the future, and before RSVPs close. */
 export function judgeInviteDays(
   event: { startsAt: Date; rsvpHours: number | null },
   days: number,

@@ -2,12 +2,14 @@ import { createHash } from 'node:crypto'
 import type { MailBlock } from '../../mail/layout.ts'
 import type { Teaser } from '../mail-parts.ts'
 
-// Anyone can propose or reword a topic, also while emails wait to be sent. So they show only titles that an organizer has seen.
-// Those are stored as hashes, so that no copy stays when an author takes their words back.
+// Anyone can propose or reword a topic, even while emails are queued, so emails show only titles that an organizer has
+// previewed. The titles are stored as hashes, so that no copy remains if an author deletes a topic.
 
 const hashOf = (title: string) => createHash('sha256').update(title).digest('hex').slice(0, 32)
 
-/** The teaser for a preview, with today's topics. Saving `topics` as `Event.inviteTopics` lets them go out. */
+/**
+ * The teaser with the current topics, for a preview. Saving `topics` as `Event.inviteTopics` approves them for sending.
+ */
 export async function previewTeaser(
   event: { id: string },
   teaser: Teaser,
@@ -17,7 +19,7 @@ export async function previewTeaser(
   return { blocks, topics: titles.map(hashOf).join('.') }
 }
 
-/** The teaser for an email that is sent. */
+/** The teaser for a real email: only the topics that an organizer has previewed. */
 export function seenTeaser(event: { id: string; inviteTopics: string }, teaser: Teaser): Promise<MailBlock[]> {
   return teaser(event, (title) => event.inviteTopics.includes(hashOf(title)))
 }

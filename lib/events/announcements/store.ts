@@ -34,7 +34,7 @@ export async function takeRecipients(
     SELECT * FROM batch ORDER BY "id"`
 }
 
-/** When the invitation to the event `e` goes out by itself. Null if it doesn't, also because RSVPs would be closed by then. */
+/** SQL for when the invitation to event `e` is sent automatically. Null if it isn't scheduled, or RSVPs close first. */
 const sendsAt = Prisma.sql`(
   SELECT due FROM (SELECT e."startsAt" - make_interval(
     days => coalesce(e."inviteDays", (SELECT "inviteDays" FROM "Series" WHERE "id" = e."seriesId"))) AS due) d

@@ -1,18 +1,18 @@
 import type { EventPageView } from '../view.ts'
 
-/** The page of an invitation. Anyone may get to see it, so it has the event as visitors do. */
+/** The data for an invitation's page. Invitations get forwarded, so `event` has only what visitors may see. */
 export type InvitationView = {
   event: EventPageView
   /** Whether a member opened someone else's invitation. The other fields are then about that member. */
   forwarded: boolean
   email: string
-  /** Empty if we don't know it. */
+  /** Empty if the guest's name is unknown. */
   name: string
-  /** Null if they have no RSVP. */
+  /** Null if the guest has no RSVP. */
   state: 'going' | 'waitlisted' | 'to-approve' | 'ended' | null
-  /** Why it is too late; null if it isn't. */
+  /** The message that says why RSVPs are no longer possible; null while they are. */
   closed: string | null
 }
 
-/** The RSVP that a browser made with an invitation. It shows no more than the invitation's page. */
+/** The RSVP that an invitation cookie points to. It reveals no more than the invitation's page does. */
 export type RememberedSeat = { name: string; state: 'going' | 'waitlisted' | 'to-approve' }
