@@ -14,7 +14,7 @@ import { aboutEvent, calendarEvent, eventUrl, organizerOf } from './queries.ts'
 import { calendarSpan } from './rules-feeds.ts'
 import * as store from './store-feeds.ts'
 
-/** The calendar of all public events, as iCalendar text. Never contains what only people with a seat may know. */
+/** The iCalendar feed of all public events. It never contains details for guests only, such as the link to join. */
 export async function getPublicCalendar(actor: Actor): Promise<string> {
   const [site, events] = await Promise.all([getSite(actor), store.listPublicEvents(calendarSpan(new Date()))])
   const name = outsideName(site)
@@ -23,8 +23,8 @@ export async function getPublicCalendar(actor: Actor): Promise<string> {
 }
 
 /**
- * The calendar of the person whose secret address contains this token: their RSVPs, and the events that they moderate,
- * with the links to join. Null if the address no longer works.
+ * A person's private iCalendar feed: their RSVPs and the events that they moderate, with the links to join. Null if the
+ * token is no longer valid.
  */
 export async function getOwnCalendar(actor: Actor, token: string): Promise<string | null> {
   const owner = await findCalendarOwner(db(), token)
@@ -73,10 +73,10 @@ function ownEntryOf(event: store.OwnEvent, community: string): FeedEvent {
   return entryOf(event, community, { sequence, joinUrl, first })
 }
 
-/** An event as news: when and where, then what it is about. */
+/** An event as an item of a news feed. `text` has the time and place, then an excerpt of the description. */
 export type EventNews = { id: string; url: string; title: string; text: string; updatedAt: Date }
 
-/** Public events for news feeds, those that changed last first. */
+/** Public events for news feeds, most recently changed first. */
 export async function getEventNews(actor: Actor, limit: number): Promise<EventNews[]> {
   const [{ hourCycle }, events] = await Promise.all([getSite(actor), store.listLatestEvents(limit)])
   return events.map((event) => newsOf(event, hourCycle, new Date()))
@@ -95,7 +95,7 @@ function newsOf(event: store.PublicEvent, hourCycle: HourCycle, now: Date): Even
   }
 }
 
-/** The addresses of all public events, with their last change. */
+/** The slug and modification time of every public event. */
 export async function getEventPages(_actor: Actor): Promise<{ slug: string; updatedAt: Date }[]> {
   return store.listEventPages()
 }

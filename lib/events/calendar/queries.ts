@@ -36,22 +36,25 @@ export function calendarHost(): string {
   return new URL(env().siteUrl).hostname
 }
 
-/** An event's UID in calendars: the stored one, or else a new one. */
+/** An event's iCalendar UID: the stored one, or else one built from its id and the site's host. */
 export function uidOf(event: { id: string; uid?: string | null }): string {
   return event.uid ?? `${event.id}@${calendarHost()}`
 }
 
-/** The organizer has the sender's address, because email programs distrust invitations in which they differ. */
+/**
+ * The iCalendar ORGANIZER. It has the sender's address, because email programs distrust invitations where the two
+ * differ.
+ */
 export function organizerOf(community: string): CalendarPerson {
   return { name: community, email: senderOf(env().mailFrom) }
 }
 
-/** The address of an event's page, as emails, calendars and feeds give it. */
+/** The absolute URL of an event's page, for emails, calendars and feeds. */
 export function eventUrl(event: Pick<Event, 'slug'>): string {
   return env().siteUrl + paths.event(event.slug)
 }
 
-/** The fields of an event in a calendar. `joinUrl` is the way to join online that its reader may have. */
+/** The fields of an event's calendar entry. Pass `joinUrl` only if the recipient may have that link. */
 export function calendarEvent(
   event: Omit<Told, 'joinUrl' | 'joinDetails'>,
   sequence: number,
@@ -73,7 +76,7 @@ export function calendarEvent(
   }
 }
 
-/** What the token of an RSVP link is made of. */
+/** The fields that an RSVP link's token is built from. */
 export type HeldRsvp = {
   id: string
   event: { id: string; endsAt: Date }
@@ -91,10 +94,10 @@ export function manageLink(rsvp: HeldRsvp): string {
   return env().siteUrl + paths.rsvp(rsvpToken(rsvp))
 }
 
-/** The ways to add an event to a calendar. `file` is a path on this site. */
+/** The “Add to calendar” links. `file` is the path of the .ics file on this site. */
 export type AddLinks = OutlookLinks & { google: string; file: string }
 
-/** The ways in which a guest with a seat can add the event to their calendar. */
+/** The “Add to calendar” links of a guest with a seat. They include the guest's link to join. */
 export function addLinksOf(rsvp: HeldRsvp & { event: Told; sequence: number }, community: string): AddLinks {
   const { event, sequence } = rsvp
   const entry = { ...calendarEvent(event, sequence, community, joinUrlOf(rsvp)), title: event.title }
@@ -102,7 +105,7 @@ export function addLinksOf(rsvp: HeldRsvp & { event: Told; sequence: number }, c
   return { google: googleCalendarUrl(entry), ...outlookEventLinks(entry), file }
 }
 
-/** The calendar invitation of a guest with a seat. */
+/** The iCalendar invitation (METHOD:REQUEST) for a guest with a seat. */
 export async function invitationOf(
   rsvp: HeldRsvp & { event: Told; person: { name: string; email: string }; sequence: number },
   community: string,
@@ -122,7 +125,7 @@ export async function invitationOf(
   return toCalendar({ method: 'REQUEST', attendee, replies }, entry, organizerOf(community))
 }
 
-/** Removes an event from a guest's calendar, because the event or only this guest's RSVP was canceled. */
+/** The iCalendar cancellation (METHOD:CANCEL) that removes a canceled event or RSVP from a guest's calendar. */
 export function withdrawalOf(
   rsvp: { event: Told; person: { name: string; email: string } },
   sequence: number,
@@ -134,7 +137,7 @@ export function withdrawalOf(
   return toCalendar({ method: 'CANCEL', attendee }, entry, organizerOf(community))
 }
 
-/** What a calendar entry says about an event, in paragraphs. */
+/** The paragraphs of a calendar entry's description: an excerpt, and the link to the event's page. */
 export function aboutEvent(event: { slug: string; summaryTree: Root }): string[] {
   return [excerptOf(event.summaryTree, 400), `Details and topics: ${eventUrl(event)}`].filter(Boolean)
 }

@@ -1,8 +1,8 @@
 /** Which events a feed contains. */
 export type FeedSpan = {
-  /** Past events that ended after this. */
+  /** Past events are included if they ended after this time. */
   endedAfter: Date
-  /** Canceled events that changed last after this. */
+  /** Canceled events are included if they were last changed after this time. */
   cancelledAfter: Date
   most: number
 }
@@ -10,8 +10,8 @@ export type FeedSpan = {
 const day = 86_400_000
 
 /**
- * The events in a calendar that people subscribe to: upcoming ones, and those of the past year, because calendars drop
- * what is gone from the feed. Canceled ones stay for 30 days, so that every calendar learns of it.
+ * The range of a calendar feed. Events stay for a year after they end, because calendars delete what leaves the feed.
+ * Canceled ones stay for 30 days, so that every calendar sees the cancellation.
  */
 export function calendarSpan(now: Date): FeedSpan {
   const before = (days: number) => new Date(now.getTime() - days * day)

@@ -5,7 +5,7 @@ import { guestState, type RsvpState } from '../guests/rules.ts'
 import { attended } from '../rules.ts'
 import type { FeedSpan } from './rules-feeds.ts'
 
-/** Not how to join online, so that a public feed cannot contain it. */
+/** Leaves out `joinUrl` and `joinDetails`, so that a public feed cannot leak them. */
 const publicColumns = {
   id: true,
   uid: true,
@@ -26,7 +26,7 @@ const publicColumns = {
 
 type Row = Prisma.EventGetPayload<{ select: typeof publicColumns }>
 
-/** An event as everyone may know it. */
+/** An event with only its public fields. */
 export type PublicEvent = Omit<Row, 'summaryTree'> & { summaryTree: Root }
 
 const toPublic = <R extends Row>(row: R) => ({ ...row, summaryTree: row.summaryTree as unknown as Root })
@@ -78,7 +78,7 @@ export async function listOwnEvents(personId: string, span: FeedSpan): Promise<O
   })
 }
 
-/** Public events, those that changed last first. */
+/** Public events, most recently changed first. */
 export async function listLatestEvents(limit: number): Promise<PublicEvent[]> {
   const rows = await db().event.findMany({
     where: { status: { not: 'draft' } },
@@ -89,7 +89,7 @@ export async function listLatestEvents(limit: number): Promise<PublicEvent[]> {
   return rows.map(toPublic)
 }
 
-/** The addresses of all public events, with their last change. */
+/** The slug and modification time of public events, up to 20,000. */
 export async function listEventPages(): Promise<{ slug: string; updatedAt: Date }[]> {
   return db().event.findMany({
     where: { status: { not: 'draft' } },
