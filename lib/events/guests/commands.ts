@@ -59,7 +59,7 @@ export async function addGuest(
   { checksName = false } = {},
 ): Promise<Result<ChangedGuest>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
-  // A refusal must not leave a new person behind.
+  // A refusal rolls back, so that no newly created person remains.
   return allOrNothing(async (tx) => {
     const { person } = await lockPersonByEmail(tx, guest.email, guest.name)
     if (person.removedAt) return removedPerson()
@@ -86,8 +86,8 @@ export async function addGuest(
 }
 
 /**
- * Approves an RSVP. The guest gets a seat, or a place on the waitlist if the event is full, and an email. Idempotent, also
- * for someone who waits for no approval.
+ * Approves an RSVP and emails the guest. They get a seat, or a place on the waitlist if the event is full. Does nothing
+ * if the RSVP isn't awaiting approval.
  */
 export async function approveGuest(actor: Actor, eventId: string, personId: string): Promise<Result<ChangedGuest>> {
   return withGuest(actor, eventId, personId, async (tx, { seats, state }) => {
@@ -116,8 +116,8 @@ export async function approveGuests(
 }
 
 /**
- * Gives someone on the waitlist a free seat, and emails them. For the last 2 hours, when the waitlist no longer moves by itself.
- * Idempotent.
+ * Gives someone on the waitlist a free seat, and emails them. Meant for the last 2 hours, when the waitlist no longer
+ * advances automatically. Idempotent.
  */
 export async function seatGuest(actor: Actor, eventId: string, personId: string): Promise<Result<ChangedGuest>> {
   return withGuest(actor, eventId, personId, async (tx, { seats, person, rsvp, state }) => {

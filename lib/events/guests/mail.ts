@@ -10,12 +10,12 @@ import { manageLink } from '../calendar/queries.ts'
 import { eventCard, isOver, subjectOf } from '../mail-parts.ts'
 import { findRequestForMail } from '../rsvp/store.ts'
 
-/** The button that leads someone who was asked to their request. */
+/** The button with which an imported guest confirms their RSVP request. */
 export function askedButton(event: Event, { id, email }: { id: string; email: string }): { link: MailLink } {
   return { link: { label: 'Review and confirm', url: manageLink({ id, event, person: { email }, generation: 0 }) } }
 }
 
-/** Asks someone on an imported list to RSVP, in an organizer's words. */
+/** Asks someone on an imported list to RSVP, with the organizer's own message. */
 export const guestMails: Pick<MailTemplates, 'guest-asked'> = {
   'guest-asked': async ({ requestId, source, message }, to) => {
     const event = (await findRequestForMail(requestId))?.event

@@ -4,7 +4,7 @@ import { getSite } from '../../site/queries.ts'
 import { mayEditEvents } from '../policy.ts'
 import { type NewStart, startsForGuests, type ZoneCount } from './rules-zones.ts'
 
-/** What the new starts of several events mean in their guests' time zones. */
+/** Describes the new start times of these events in their guests' time zones. Empty except for organizers. */
 export async function listNewStarts(
   actor: Actor,
   events: readonly { id: string; startsAt: Date; timeZone: string }[],
@@ -18,8 +18,8 @@ export async function listNewStarts(
 }
 
 /**
- * The time zones of the guests of these events, with and without a seat, by event. A zone in someone's settings comes before
- * their browser's.
+ * Counts the guests of each event by time zone, with or without a seat. A zone in a person's settings overrides their
+ * browser's.
  */
 async function countZones(eventIds: readonly string[]): Promise<ReadonlyMap<string, ZoneCount[]>> {
   const rows = await db().$queryRaw<(ZoneCount & { id: string })[]>`

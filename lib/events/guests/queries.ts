@@ -14,13 +14,13 @@ import type { DeskGuest, GuestsPage, GuestsWish } from './view.ts'
 
 type ListedModerator = Awaited<ReturnType<typeof listModerators>>[number]
 
-/** A page of an event's guests, for organizers, and for its moderators once it is published: without email addresses. */
+/** A page of an event's guests, for organizers. Its moderators get it once it is published, without email addresses. */
 export async function getGuests(actor: Actor, eventId: string, wish: GuestsWish): Promise<Result<GuestsPage>> {
   const event = await judgeHost(actor, eventId)
   return event.ok ? ok(await store.listGuestsPage(eventId, wish, actor)) : event
 }
 
-/** All guests of an event, with its slug and questions. For moderators without email addresses. */
+/** All guests of an event, with its slug and questions. Moderators get no email addresses. */
 export async function getAllGuests(
   actor: Actor,
   eventId: string,
@@ -34,7 +34,7 @@ export async function getAllGuests(
   })
 }
 
-/** The guests whom an organizer still has to approve; none for people who may not see them. */
+/** The guests who await approval. Empty if the actor may not see the guests. */
 export async function getToApprove(actor: Actor, eventId: string): Promise<DeskGuest[]> {
   return (await judgeHost(actor, eventId)).ok ? store.listToApprove(eventId, actor) : []
 }
@@ -46,7 +46,7 @@ export async function getRemovable(actor: Actor, eventId: string, personId: unkn
   return isExpected(guest?.state) ? guest : null
 }
 
-/** An event with its moderators, for its hosts: organizers, and these moderators once it is published. */
+/** Returns an event with its moderators if the actor is an organizer, or one of them and the event is published. */
 export async function judgeHost(actor: Actor, id: string): Promise<Result<Event & { moderators: ListedModerator[] }>> {
   if (actor.kind !== 'member') return signInFirst()
   const event = isId(id) ? await findEvent(id) : null

@@ -5,13 +5,13 @@ import { counted } from '../../wording.ts'
 /** How many guests of an event are in a time zone. */
 export type ZoneCount = { timeZone: string; guests: number }
 
-/** How many zones are named. */
+/** The most time zones that the sentence lists by name. */
 const most = 5
 
 const isNight = (time: string) => time >= '22:00' || time < '07:00'
 
 const guestsOf = (zones: readonly ZoneCount[]) => zones.reduce((sum, { guests }) => sum + guests, 0)
-/** One entry for each zone, most guests first. Browsers name some zones by a former name. */
+/** Merges zones that browsers report under an older name, and sorts by most guests. */
 function merged(zones: readonly ZoneCount[]): ZoneCount[] {
   const counts = new Map<string, number>()
   for (const { timeZone, guests } of zones) {
@@ -24,8 +24,8 @@ function merged(zones: readonly ZoneCount[]): ZoneCount[] {
 }
 
 /**
- * What a new start means for the guests: "9:00 PM in Berlin for 12 guests, the next day 4:00 AM in Tokyo for 2.", and for how
- * many it is at night. Null if it is the same time for all of them as at the event, and not at night.
+ * Describes a start time in the guests' zones: "9:00 PM in Berlin for 12 guests, the next day 4:00 AM in Tokyo for 2."
+ * A second sentence says for how many it is at night. Null if all have the event's local time and it is not at night.
  */
 export function startForGuests(
   start: { startsAt: Date; timeZone: string },
@@ -51,10 +51,10 @@ export function startForGuests(
   return [sentence.charAt(0).toUpperCase() + sentence.slice(1), ...night]
 }
 
-/** The starts of events, as ISO strings, and what they all mean for their guests. */
+/** Start times as ISO strings, and one description in the guests' time zones that fits them all. */
 export type NewStart = { startsAt: string[]; forGuests: string }
 
-/** What the new starts of several events mean for their guests. Events of which the same can be said share an entry. */
+/** Describes several start times in the guests' time zones. Events with the same description share an entry. */
 export function startsForGuests(
   events: readonly { startsAt: Date; timeZone: string; zones: readonly ZoneCount[] }[],
   hourCycle: HourCycle,

@@ -11,10 +11,10 @@ export const rsvpStates = [
 ] as const
 export type RsvpState = (typeof rsvpStates)[number]
 
-/** Where a guest stands at an event. They are `unconfirmed` until they press Confirm, and have no RSVP until then. */
+/** A guest's state at an event. Until they press Confirm, they are `unconfirmed` and have no RSVP. */
 export type GuestState = RsvpState | 'unconfirmed'
 
-/** The coarser value that is stored, and that the API has beside the state. */
+/** The stored status, which is coarser than `RsvpState`. The API returns both. */
 export type RsvpStatus = 'going' | 'waitlisted' | 'cancelled'
 
 /** The columns of an RSVP that decide its state. */
@@ -28,8 +28,8 @@ export type StateColumns = {
 type Blockable = { removedAt: Date | null }
 
 /**
- * A guest's state. Queries use `stateOf` in store-state.ts, which a test holds to the same answers. Blocking someone cancels
- * their upcoming RSVPs only, so past events keep their numbers.
+ * Derives a guest's state from their RSVP. store-state.ts has the SQL version, and a test checks that both agree.
+ * Blocking someone cancels only their upcoming RSVPs, so past events keep their numbers.
  */
 export function guestState(rsvp: StateColumns, person: Blockable): RsvpState {
   if (rsvp.status === 'going') return 'going'
@@ -42,17 +42,17 @@ export function guestState(rsvp: StateColumns, person: Blockable): RsvpState {
   return rsvp.awaitsApproval ? 'declined' : 'removed'
 }
 
-/** Whether they are on the waitlist. That includes people who can still accept an offered seat. */
+/** Whether a guest is on the waitlist. That includes people who can still accept an offered seat. */
 export function isOnWaitlist(state: GuestState): boolean {
   return state === 'waitlisted' || state === 'offered'
 }
 
-/** Whether they have a seat or may still get one. False for someone without an RSVP. */
+/** Whether a guest has a seat or may still get one. False for someone without an RSVP. */
 export function isExpected(state: GuestState | undefined): boolean {
   return state !== undefined && (state === 'going' || state === 'to-approve' || isOnWaitlist(state))
 }
 
-/** Whether an organizer ended their RSVP. */
+/** Whether an organizer ended the guest's RSVP. */
 export function isTurnedAway(state: GuestState): boolean {
   return state === 'declined' || state === 'removed' || state === 'blocked'
 }

@@ -4,8 +4,8 @@ import { Prisma } from '../../db/generated/client.ts'
 import { maySeeAddresses } from '../policy.ts'
 
 /**
- * The people who chose to be named on an event's page. It is one choice, kept with their RSVP and with each of their roles, since
- * moderators need no RSVP.
+ * SQL for the people who agreed to be named on an event's page. The one choice is stored with the RSVP and with each
+ * role, since moderators need no RSVP.
  */
 export const agreedToBeNamed = (eventId: string) => Prisma.sql`(
   SELECT "personId" FROM "Rsvp" WHERE "eventId" = ${eventId}::uuid AND "named" AND "status" <> 'cancelled'
@@ -41,8 +41,8 @@ export async function setNamed(tx: Tx, where: { eventId: string; personId: strin
 }
 
 /**
- * In SQL: joins the person `p` of the RSVP `r`. Viewers who may not see email addresses get none, and no search finds a person by
- * one. Nor do they learn whose address was typed at the door. So every list of guests gets its names here.
+ * SQL that joins the person `p` to the RSVP `r`. Every guest list must get its names this way. For viewers who may not
+ * see email addresses, it hides them, also from search, and shows the name typed at check-in instead of the account's.
  */
 export function joinPerson(viewer: Actor): Prisma.Sql {
   const people = maySeeAddresses(viewer)

@@ -1,6 +1,6 @@
 import { Prisma } from '../../db/generated/client.ts'
 
-/** The name of the table "Rsvp" in a query. */
+/** The alias of the SQL table "Rsvp" in a query. */
 type Alias = 'r' | 'q' | 'mine'
 
 /** In SQL: `guestState` of an RSVP; null if a join found none. */
@@ -18,7 +18,7 @@ export function stateOf(alias: Alias): Prisma.Sql {
     END`
 }
 
-// The two conditions below are written out, so that counts use the index on the status.
+// The two conditions below test the columns directly, not the derived state, so that counts use the status index.
 
 /** In SQL: `isOnWaitlist` of an RSVP. */
 export function onWaitlist(alias: Alias): Prisma.Sql {

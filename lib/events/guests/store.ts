@@ -39,7 +39,10 @@ function isShown(eventId: string, show: GuestsShown): Prisma.Sql {
   return show === 'waitlisted' ? onWaitlist('r') : Prisma.sql`${stateOf('r')} = ${show}`
 }
 
-/** A page of an event's guests. If nobody has the typed name, guests with similar names. Past the end: the last page. */
+/**
+ * A page of an event's guests. If no name matches the search, it lists similar names. A page past the end gives the
+ * last.
+ */
 export async function listGuestsPage(
   eventId: string,
   { search, show, sort, page }: GuestsWish,
@@ -118,10 +121,10 @@ export async function readGuest(eventId: string, personId: string, viewer: Actor
   return guest
 }
 
-/** A past event at which someone had a seat. `came` if they are known to have come. */
+/** A past event at which someone had a seat. `came` is true if they are known to have attended. */
 export type PastSeat = { id: string; title: string; startsAt: Date; timeZone: string; came: boolean }
 
-/** The last 20 such events of a person, the latest first. */
+/** The last 20 past events at which a person had a seat, latest first. */
 export async function listPastSeats(personId: string): Promise<PastSeat[]> {
   return db().$queryRaw<PastSeat[]>`
     SELECT e."id", e."title", e."startsAt", e."timeZone", ${guestCame} AS "came" FROM "Rsvp" r JOIN "Event" e ON e."id" = r."eventId"

@@ -2,7 +2,7 @@ import type { Answer } from '../rules-questions.ts'
 import type { SeatMode } from '../schema.ts'
 import type { RsvpState, RsvpStatus } from './rules.ts'
 
-/** What lists call each state. */
+/** The label of each RSVP state in lists. */
 export const stateNames: Readonly<Record<RsvpState, string>> = {
   going: 'Going',
   offered: 'Seat offered',
@@ -26,14 +26,14 @@ export const guestsShown = [
   'came',
   'absent',
 ] as const
-/** `came`: known to have come. `absent`: had a seat and is not, although others were checked in. */
+/** A filter of the guest list. `came`: known to have attended. `absent`: a no-show at an event with check-ins. */
 export type GuestsShown = (typeof guestsShown)[number]
 
 /** `order`: guests with a seat, the waitlist in order, cancellations. `latest`: the last RSVP first. */
 export const guestSorts = ['order', 'name', 'latest'] as const
 export type GuestSort = (typeof guestSorts)[number]
 
-/** `search` has words of a name, or for organizers of an email address. */
+/** The options of a guest list. `search` matches names, and for organizers also email addresses. */
 export type GuestsWish = { search: string; show: GuestsShown; sort: GuestSort; page: number }
 
 /** An RSVP with its person, for organizers and the event's moderators. */
@@ -54,7 +54,7 @@ export type DeskGuest = {
   cameOnline: boolean
   /** Whether they answered “Still coming?” with yes. */
   stillComing: boolean
-  /** As in `MyRsvp`. */
+  /** `mode` is how the guest attends if seats are separate. `wanted` is the mode that they wait to switch to. */
   mode: SeatMode | null
   wanted: SeatMode | null
   /** How many people they bring along. */
@@ -78,7 +78,7 @@ export type GuestsPage = {
   found: number
   /** Whether no one matches the search, so that the list has people with similar names instead. */
   similar: boolean
-  /** Of RSVPs; people whom guests bring along are not in them. */
+  /** The number of RSVPs for each filter, without plus-ones. */
   counts: Record<GuestsShown, number>
   /** How many more people filled in the form, and have not confirmed. */
   unconfirmed: number
@@ -86,5 +86,5 @@ export type GuestsPage = {
   before: number
 }
 
-/** How many RSVPs the list to approve shows at once. */
+/** The most RSVPs that the approval list shows at once. */
 export const mostToApprove = 100
