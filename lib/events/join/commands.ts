@@ -17,8 +17,8 @@ const codes: Readonly<Record<JoinBarrier, string>> = {
 }
 
 /**
- * Marks the guest of a personal link as here, and returns the address of the meeting. Idempotent: the first time counts. Once
- * the event is over it marks no one, since the meeting may be empty by then.
+ * Checks in the guest of a personal link, and returns the meeting's URL. A repeat keeps the first check-in time. Once
+ * the event is over, no one is checked in, since the meeting may be empty by then.
  */
 export async function joinByLink(text: string): Promise<Result<{ to: string }>> {
   return transaction(async (tx) => {

@@ -4,7 +4,7 @@ import { paths } from '../../paths.ts'
 import { linkExpiry } from '../rules.ts'
 import { joinScope } from './rules.ts'
 
-/** What a personal link is made of. The event is the one that this guest attends: in person or online. */
+/** The fields that a personal link to the meeting is built from. `event.mode` is how this guest attends. */
 export type Joining = { id: string; generation: number; event: { id: string; endsAt: Date; mode: string } }
 
 /** The path of a guest's personal link to the meeting; null if they attend in person. */
@@ -13,7 +13,7 @@ export function joinPath({ id, generation, event }: Joining): string | null {
   return paths.join(makeToken(id, linkExpiry(event.endsAt), joinScope({ eventId: event.id, generation })))
 }
 
-/** The same as a whole URL, for emails and calendars. */
+/** The absolute URL of a guest's personal link, for emails and calendars; null if they attend in person. */
 export function joinUrlOf(rsvp: Joining): string | null {
   const path = joinPath(rsvp)
   return path && env().siteUrl + path

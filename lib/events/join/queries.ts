@@ -20,7 +20,7 @@ export async function openJoinLink(tx: Tx, text: string): Promise<Joining | null
   return checkToken(token, joinScope(rsvp), new Date()) === 'bad' ? null : rsvp
 }
 
-/** The page of a personal link. Has nothing about the guest but their name, since people share such links. */
+/** The data for a personal link's page. It reveals only the guest's name, since people share such links. */
 export type JoinView = {
   name: string
   /** Null if the meeting can be joined now. */
@@ -36,7 +36,7 @@ export type JoinView = {
   /** The guest's time zone, if known. */
   readerZone: string | null
   hasAddress: boolean
-  /** What they need besides the link, such as a passcode. Empty until the meeting opens. */
+  /** Instructions besides the link, such as a passcode. Empty until the meeting opens. */
   details: string
   hasNotes: boolean
 }
@@ -71,7 +71,10 @@ export async function findJoinPath(eventId: string, personId: string): Promise<s
   return seat && joinPath({ ...seat, event: attended(seat.event, seat.mode) })
 }
 
-/** The actor's personal link. Null for organizers and the event's moderators too: they use the meeting's own address. */
+/**
+ * The actor's personal link, if they have a seat online. Null for organizers and moderators, who use the meeting's own
+ * URL.
+ */
 export async function getMyJoinPath(
   actor: Actor,
   event: Pick<EventPageView, 'id' | 'mine' | 'moderates'>,

@@ -13,7 +13,7 @@ export function opensAt({ startsAt }: { startsAt: Date }): Date {
 /** In ms: how long the meeting stays open after the event is over, for guests who reconnect while it runs over. */
 export const late = 60 * 60_000
 
-/** What the token of a personal link is signed for. Its id is that of the RSVP, so it survives a new email address. */
+/** The scope of a personal link's token. It leaves out the email address, so the link survives a change of address. */
 export function joinScope(rsvp: { eventId: string; generation: number }): TokenScope {
   return { purpose: 'join', subject: rsvp.eventId, generation: rsvp.generation }
 }
@@ -40,7 +40,7 @@ type Meeting = {
   overAt: Date
 }
 
-/** Where a guest can join the meeting now, or why they cannot. */
+/** The meeting's URL if the guest can join now, or else the reason why not. */
 export function judgeJoin(rsvp: Seat, whole: Meeting, now: Date): { to: string } | { barrier: JoinBarrier } {
   const event = attended(whole, rsvp.mode)
   if (event.status === 'cancelled') return { barrier: 'event-canceled' }

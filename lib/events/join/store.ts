@@ -12,7 +12,7 @@ export async function findSeatOf(eventId: string, personId: string) {
   return db().rsvp.findFirst({ where: { eventId, personId, status: 'going', event }, include: { event: true } })
 }
 
-/** Records that the guest's invitation has their personal link, so that a new address of the meeting needs no email. */
+/** Records that the guest was sent their personal link, so that a change of the meeting's URL needs no email. */
 export async function markJoinLink(rsvpId: string): Promise<void> {
   await db().rsvp.updateMany({ where: { id: rsvpId, hasJoinLink: false }, data: { hasJoinLink: true } })
 }
