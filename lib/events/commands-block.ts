@@ -15,8 +15,8 @@ import * as store from './store.ts'
 
 /**
  * Blocks a person. Ends their sessions and open streams, cancels their RSVPs to upcoming events, and removes their
- * subscription and their roles, also over boards. What they wrote stays. Idempotent. Organizers can block neither themselves
- * nor the last organizer.
+ * subscription and roles, including moderator roles. What they wrote stays. Idempotent. Organizers can block neither
+ * themselves nor the last organizer.
  */
 export async function blockPerson(actor: Actor, personId: string): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly('block people')

@@ -12,7 +12,7 @@ export async function freeSlug(tx: Tx, eventId: string, event: { title: string; 
   }
 }
 
-/** As `freeSlug`, for many new events: makes a function that hands out their slugs without further queries. */
+/** Like `freeSlug` for many new events: returns a function that makes unused slugs without further queries. */
 export async function slugMaker(tx: Tx): Promise<(event: { title: string; date: string }) => string> {
   await store.lockSlugs(tx)
   const taken = await store.readTakenSlugs(tx)

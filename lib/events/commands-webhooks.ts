@@ -28,8 +28,8 @@ const news: Record<RsvpState, string> = {
 }
 
 /**
- * The job `tell-webhooks`, which the database enqueues with the fact itself: writes the message to each webhook that wants it.
- * Names no guest. Does nothing if the event is a draft again.
+ * The job `tell-webhooks`, enqueued in the same transaction as the change: queues a delivery for each subscribed
+ * webhook. The message has no guest's name. Does nothing if the event has become a draft again.
  */
 export async function tellWebhooks({ kind, subjectId, status, detail, deleted, at, messageId }: Fact): Promise<void> {
   const stored = kind === 'rsvp.changed' ? await findRsvpFact(subjectId) : null

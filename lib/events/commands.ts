@@ -86,7 +86,10 @@ export function cancelEvent(actor: Actor, id: string, reason: string, choices?: 
   return changeEvent(actor, id, { action: 'cancel', reason }, choices)
 }
 
-/** Restores a canceled event that is not over, with its seats and waitlist. It catches up with its series. Idempotent. */
+/**
+ * Restores a canceled event that is not over, with its seats and waitlist, and applies later edits of its series.
+ * Idempotent.
+ */
 export function restoreEvent(actor: Actor, id: string, choices?: Choices): Promise<Result<Outcome>> {
   return changeEvent(actor, id, { action: 'restore' }, choices)
 }
@@ -104,7 +107,7 @@ async function changeEvent(
     if (!changes.ok) return changes
     const done = (await applyChanges(tx, actor, changes.value, choices)).find(({ after }) => after.id === id)
     if (done?.refusal) return { ok: false, failure: done.refusal }
-    // The title as typed, since a new number is not the organizer's edit.
+    // Compare with the title as typed, since automatic renumbering is not the organizer's edit.
     if (request.action === 'edit' && done?.after.seriesId)
       await addOwnFields(tx, id, editedSettings(done.before, { ...done.after, title: request.input.title }))
     const saved =
@@ -114,7 +117,7 @@ async function changeEvent(
   }, withManyGuests)
 }
 
-/** Deletes a draft without topics, notes or invitations that are out. Its series skips that date. */
+/** Deletes a draft that has no topics, notes or sent invitations. Its series then skips that date. */
 export async function deleteDraft(actor: Actor, id: string): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   return transaction(async (tx) => {

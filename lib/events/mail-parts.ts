@@ -19,7 +19,9 @@ import { arrival } from './venue/mail.ts'
 /** An RSVP with its person and event. */
 export type RsvpForMail = NonNullable<Awaited<ReturnType<typeof store.findRsvpForMail>>>
 
-/** The RSVP for an email; null if it no longer exists. Stores the event's UID before the first calendar gets it. */
+/**
+ * Loads an RSVP for an email; null if it no longer exists. Also stores the event's UID, so it can't change once sent.
+ */
 export async function rsvpForMail(id: string, to: string): Promise<RsvpForMail | null> {
   const rsvp = await store.findRsvpForMail(id, to)
   if (!rsvp || rsvp.event.uid !== null) return rsvp
@@ -40,10 +42,10 @@ function whereFacts(event: EventForMail, joinUrl: string | null | false): (strin
 }
 
 /**
- * The card that every email about an event has, after its news: cover, title, date and place.
- * @param joinUrl - how this reader joins online: the personal link of a guest with a seat, or the meeting's own address for
- *   a moderator, null if there is none yet; false for everyone else
- * @param readerZone - the guest's time zone, if known; their time is added if it differs
+ * The card in every email about an event: cover, title, date and place.
+ * @param joinUrl - the personal link for a guest with a seat, or the meeting's own URL for a moderator; null if there
+ * is none yet; false for everyone else
+ * @param readerZone - the guest's time zone, if known; their local time is added if it differs
  */
 export async function eventCard(
   event: EventForMail,
@@ -67,7 +69,7 @@ export async function eventCard(
     title: event.title,
     facts: [when, ...(theirs ? [theirs] : []), ...whereFacts(event, joinUrl)],
     tile: tileOf(event.startsAt, event.timeZone),
-    // The cover of a draft is not public, and that of a canceled event would hide the news.
+    // A draft's cover is not public, and a canceled event's cover would distract from the cancellation.
     cover: event.status === 'published' ? await mailCover(event) : undefined,
     canceled: event.status === 'cancelled',
   }
@@ -78,22 +80,25 @@ export async function readEventCard(tx: Tx, id: string, site: Pick<SiteView, 'ho
   return eventCard(await tx.event.findUniqueOrThrow({ where: { id } }), site, false)
 }
 
-/** Whether it is too late for an email about coming to an event, as after an outage. */
+/** Whether the event is over. An email that was delayed, for example by an outage, is then no longer sent. */
 export const isOver = (event: { overAt: Date }): boolean => event.overAt <= new Date()
 
-/** The subject line: the news, then the event's title. */
+/** A subject line such as "Canceled: Coffee Chat". */
 export function subjectOf(news: string, event: { title: string }): string {
   return `${news}: ${isolate(event.title)}`
 }
 
-/** Why a guest gets an email. Someone whose RSVP was imported may not know this site yet. */
+/**
+ * The footer that says why a guest gets an email. For an imported RSVP it names the source, as the site may be new to
+ * them.
+ */
 export function becauseOfRsvp(rsvp?: { importedFrom: string | null }): string {
   return rsvp?.importedFrom
     ? becauseImported(rsvp.importedFrom)
     : 'You got this email because of your RSVP to this event.'
 }
 
-/** What every email to a subscriber has: why they get it, and how to leave. `token` is that of their unsubscribe link. */
+/** The footer, unsubscribe link and headers of every email to a subscriber. `token` is their unsubscribe token. */
 export function forSubscriber(token: string): { why: string; block: MailBlock; headers: Record<string, string> } {
   const { siteUrl } = env()
   const leave = { label: 'Unsubscribe', url: siteUrl + paths.unsubscribe(token) }
@@ -110,15 +115,20 @@ export function forSubscriber(token: string): { why: string; block: MailBlock; h
 
 const guests = (count: number) => (count === 1 ? 'one for your guest' : `${count} for your guests`)
 
-/** Those topics of an upcoming event that may be shown, and what the last one left to it. `lib/wire.ts` connects board and notes. */
+/**
+ * Builds an email's preview of an event's topics: those that `mayShow` allows, and what is left from the last event.
+ * `lib/wire.ts` supplies it from the board and the notes.
+ */
 export type Teaser = (event: { id: string }, mayShow: (title: string) => boolean) => Promise<MailBlock[]>
 
-/** Questions to add to an email, with a link to answer them. `lib/wire.ts` connects those of the board. */
+/** Builds extra questions for an email, with a link to answer them. `lib/wire.ts` supplies it from the board. */
 export type Ask = (guest: { personId: string; eventId: string }, link: string) => Promise<MailBlock[]>
 
 /**
- * An invitation with its calendar part. Null if the event is not published or over, or a newer email to this guest replaces it.
- * @param news - what is new, from the current event; mailboxes show its first sentence next to the subject
+ * An invitation email with its calendar attachment. Null if the event is unpublished or over, or a newer email to this
+ * guest replaces it.
+ * @param news - builds the opening paragraphs from the current event; inboxes show the first sentence next to the
+ * subject
  */
 export async function invite(
   rsvpId: string,
@@ -165,12 +175,14 @@ export async function invite(
     becauseOfRsvp(rsvp),
   )
   if (joinUrl) await markJoinLink(rsvpId)
-  // A regular's calendar gets the event when it is near.
+  // A regular gets the calendar attachment later, shortly before the event.
   if (sequence < 0) return mail
   return { ...mail, calendar: { method: 'REQUEST', text: await invitationOf(rsvp, site.name) } }
 }
 
-/** Adds the calendar part that takes the event out of a guest's calendar. `sequence` is null if it never was in there. */
+/**
+ * Attaches the cancellation that removes the event from a guest's calendar. `sequence` is null if it was never added.
+ */
 export function withWithdrawal(
   mail: RenderedMail,
   rsvp: RsvpForMail,

@@ -34,7 +34,7 @@ export async function getEventsPage(
   return { events: await rows.listEvents({ ...which, limit: eventsPerPage, offset }), page, pages, total }
 }
 
-/** The next published events, soonest first, with one that is running. */
+/** The next published events, soonest first, including any that is in progress. */
 export async function getUpcomingEvents(_actor: Actor, limit: number): Promise<EventView[]> {
   return rows.listLater({ id: '00000000-0000-0000-0000-000000000000', startsAt: new Date(0).toISOString() }, limit)
 }

@@ -7,7 +7,7 @@ import { noSuchEvent } from './rules.ts'
 import { findEvent } from './store.ts'
 import { type WrittenEvent, writtenEvent } from './view-api.ts'
 
-/** An event for the API, with the field names of an edit. For organizers. */
+/** An event for the API, with the same field names as a request to edit it. For organizers. */
 export async function getWrittenEvent(actor: Actor, id: string): Promise<Result<WrittenEvent>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   const event = await findEvent(id)

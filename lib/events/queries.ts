@@ -64,7 +64,7 @@ export async function getEventCalendar(
   return { method: 'REQUEST', text: await invitationOf({ ...rsvp, event: attended(event, rsvp.mode) }, name) }
 }
 
-/** The ways to add the event of an RSVP link to a calendar; null if the guest has no seat. */
+/** The “Add to calendar” links for the page of an RSVP link; null if the guest has no seat. */
 export async function getAddLinks(actor: Actor, link: RsvpLinkView): Promise<AddLinks | null> {
   if (link.state !== 'going' || link.personId === null || link.event.status !== 'published') return null
   const seat = await findRsvp(db(), link.event.id, link.personId)
@@ -114,32 +114,32 @@ export async function getRegularSeries(actor: Actor): Promise<RegularView[]> {
   }))
 }
 
-/** The page of an RSVP link. */
+/** The data for the page of an RSVP link. */
 export type RsvpLinkView = {
   state: GuestState
-  /** Their topics that are not on the board yet. */
+  /** The guest's topics that are held back until the RSVP is approved. */
   heldTopics: string[]
-  /** What they get back if they undo their cancellation; null if there is none, or an organizer canceled the RSVP. */
+  /** What the guest gets back by undoing their cancellation; null if they haven't canceled, or an organizer did. */
   undo: UndoView | null
-  /** The roles that they give back if they cancel. */
+  /** The roles that the guest loses by canceling. */
   roles: EventRole[]
   event: EventPageView
   /** Null until the RSVP is confirmed. */
   personId: string | null
   email: string
   name: string
-  /** Before Confirm, if the address already has a name. Confirm keeps that. */
+  /** Set before Confirm if the email address already belongs to a person with a name. Confirm keeps that name. */
   known: {
-    /** The name in the RSVP form, if it is another. */
+    /** The name typed in the RSVP form, if it differs. */
     otherName: string | null
     /** The RSVP that the address already has for this event. Confirm adds no second one. */
     rsvp: { state: GuestState; plusOnes: number } | null
   } | null
   topic: string
-  /** What the unconfirmed request chose; null if nothing. */
+  /** The mode chosen in the RSVP form; null if none was chosen. */
   mode: SeatMode | null
   plusOnes: number
-  /** Null if they have not seen the questions. */
+  /** Null if the guest has not seen the questions. */
   answers: Answer[] | null
   /** Whether the unconfirmed request asks for emails about future events. */
   subscribe: boolean
@@ -155,7 +155,7 @@ export type RsvpLinkView = {
   asksStillComing: boolean
 }
 
-/** The page of an RSVP link. Changes nothing, since email programs open links too. */
+/** The data for the page of an RSVP link. Writes nothing, since email programs open links too. */
 export async function getRsvpLink(actor: Actor, text: string): Promise<Result<RsvpLinkView>> {
   const token = readToken(text)
   const link = token && (await findRsvpLink(db(), token.id))
@@ -232,13 +232,13 @@ export type DeskEvent = NonNullable<Awaited<ReturnType<typeof findEvent>>> & {
   moderators: { id: string; name: string }[]
 }
 
-/** An event with the numbers of its guests, for organizers, and for its moderators once it is published. */
+/** An event with its guest counts, for organizers, and for its moderators once it is published. */
 export async function getDeskEvent(actor: Actor, id: string): Promise<Result<DeskEvent>> {
   const event = await judgeHost(actor, id)
   return event.ok ? ok(await withNumbers(event.value)) : event
 }
 
-/** The same for the check-in page, which the event's hosts see too. */
+/** An event with its guest counts for the check-in page, which its hosts may see too. */
 export async function getDoorEvent(actor: Actor, id: string): Promise<Result<DeskEvent>> {
   const event = await judgeDoorHost(actor, id)
   return event.ok ? ok(await withNumbers({ ...event.value, moderators: await rows.listModerators(id) })) : event

@@ -11,7 +11,7 @@ export function numberIn(title: string): Split | null {
   return before !== undefined && number !== undefined && after !== undefined ? { before, number, after } : null
 }
 
-/** The numbers in those titles that begin like this one. */
+/** The numbers of all titles that have the same text before their number as this one. */
 export function numbersLike({ before }: Split, titles: readonly string[]): number[] {
   return titles.flatMap((title) => {
     const found = numberIn(title)
@@ -24,8 +24,8 @@ const countWord =
 const placeWord = /\b(?:at|pier|room|suite|floor|hall|building|studio)\b|@/i
 
 /**
- * The number in a title, if it counts events: "Chat #4" and "Episode 4", but not "Coffee at Pier 39" or "Java 21". Any number
- * counts if events with several such numbers exist.
+ * The number in a title, if it numbers a series: "Chat #4" and "Episode 4", but not "Coffee at Pier 39" or "Java 21".
+ * Other numbers qualify if they are zero-padded, or if `titles` has the same title with several numbers.
  */
 export function countedNumber(title: string, titles: readonly string[]): Split | null {
   const found = numberIn(title)
@@ -34,7 +34,7 @@ export function countedNumber(title: string, titles: readonly string[]): Split |
   return found.number.startsWith('0') || new Set(numbersLike(found, titles)).size > 1 ? found : null
 }
 
-/** A title with another number, in as many digits. */
+/** Rebuilds a title with another number, keeping any zero padding. */
 export function withNumber({ before, number, after }: Split, next: number): string {
   return `${before}${String(next).padStart(number.startsWith('0') ? number.length : 1, '0')}${after}`
 }

@@ -5,7 +5,7 @@ import { fold } from '../search/rules-words.ts'
 /** A question as an organizer wrote it. Without choices, guests answer in their own words. */
 export type WrittenQuestion = { text: string; choices: string[]; required?: true }
 
-/** A question of an event. Forms and answers name it by a wording that it has or had, never by its position. */
+/** A question of an event. Forms and answers identify it by its current or a former text, never by its position. */
 export type Question = WrittenQuestion & { formerTexts: string[]; withdrawn: boolean }
 
 /** What a guest answered, with the question as they read it. */
@@ -19,8 +19,8 @@ const requiredMark = ' [required]'
 const choicesMark = ' :: '
 
 /**
- * Reads questions from text, one per line. Choices follow the last question mark before them, or two colons: "Lunch? Yes | No",
- * "Size :: S | M". A required one ends in "[required]".
+ * Parses questions, one per line. Choices follow a question mark or two colons: "Lunch? Yes | No", "Size :: S | M". A
+ * required question ends in "[required]".
  */
 export function questionsIn(text: string): WrittenQuestion[] {
   const lines = text.split('\n').map((line) => line.trim())
@@ -33,7 +33,7 @@ export function questionsIn(text: string): WrittenQuestion[] {
     )
 }
 
-/** The line that `questionsIn` reads as this question. Neither its text nor its choices may contain a bar. */
+/** Formats a question as one line of the stored text. Neither its text nor its choices may contain "|". */
 export function lineOf({ text, choices, required }: WrittenQuestion): string {
   const short = `${text} ${choices.join(' | ')}`.trimEnd()
   return (
@@ -45,7 +45,7 @@ export function lineOf({ text, choices, required }: WrittenQuestion): string {
 function questionIn(line: string): WrittenQuestion {
   const head = line.slice(0, Math.max(0, line.indexOf('|'))).trimEnd()
   const ends = [...head.matchAll(/[?？؟]+/g)].map((mark) => mark.index + mark[0].length)
-  // The first choice can end in a question mark of its own, and the question can have a bar.
+  // The first choice may end in its own question mark, and the question may contain "|".
   const marked = head.lastIndexOf(choicesMark)
   const end = marked > 0 ? marked : (ends.findLast((at) => at < head.length) ?? ends[0] ?? line.indexOf('?') + 1)
   const choices = line.slice(marked > 0 ? end + choicesMark.length : end).split('|')
@@ -53,7 +53,7 @@ function questionIn(line: string): WrittenQuestion {
   return { text: line.slice(0, end), choices: [...new Set(choices.map((choice) => choice.trim()).filter(Boolean))] }
 }
 
-/** What is wrong with the text of an event's questions; null if nothing. */
+/** Validates the text of an event's questions. Returns an error message, or null if it is valid. */
 export function troubleWithQuestions(text: string): string | null {
   const questions = questionsIn(text)
   if (questions.length > questionSlots.length) return `Ask up to ${questionSlots.length} questions.`
@@ -62,12 +62,15 @@ export function troubleWithQuestions(text: string): string | null {
   return new Set(questions.map(({ text: asked }) => asked)).size < questions.length ? 'Ask each question once.' : null
 }
 
-/** All questions of an event: those that it asks, in order, then the withdrawn ones. */
+/** All questions of an event: the current ones in order, then the withdrawn ones. */
 export function questionsOf(event: { questions: string; questionList: unknown }): Question[] {
   return reviseQuestions(event.questionList as Question[], event.questions)
 }
 
-/** The questions after an edit of their text. Each wording belongs to one of them, and none is forgotten. */
+/**
+ * Matches edited question text to the existing questions. Reworded ones keep their former texts, and removed ones stay
+ * as withdrawn, so that no answer loses its question.
+ */
 export function reviseQuestions(before: readonly Question[], text: string): Question[] {
   const lines = questionsIn(text)
   const origins = new Map<WrittenQuestion, Question>()
@@ -76,7 +79,7 @@ export function reviseQuestions(before: readonly Question[], text: string): Ques
     const open = lines.filter((line) => !origins.has(line))
     const pairs = open.flatMap((line) => [...left].filter((old) => isSame(old, line)).map((old) => ({ old, line })))
     for (const { old, line } of pairs) {
-      // With two candidates, there is no telling which is meant.
+      // Skip an ambiguous match, where a line or an old question has two candidates.
       if (pairs.filter((other) => other.old === old || other.line === line).length > 1) continue
       origins.set(line, old)
       left.delete(old)
@@ -93,7 +96,7 @@ export function reviseQuestions(before: readonly Question[], text: string): Ques
   return [...asked, ...[...left].map((old) => ({ ...old, formerTexts: unused(old.formerTexts), withdrawn: true }))]
 }
 
-/** The beginnings of the words that carry meaning, so that "allergy" matches "allergies". */
+/** The stems of a text's meaningful words, so that "allergy" matches "allergies". */
 function keyWords(text: string): string[] {
   const words = fold(text)
     .split(' ')
@@ -104,8 +107,8 @@ function keyWords(text: string): string[] {
 const isNegative = (text: string) => /\b(?:no|not|never|without|mind|object)\b|n['’]t\b/i.test(text)
 
 /**
- * Whether a new line asks the same as one that is gone. In doubt it does not, and the answers stay with the old question. A yes or
- * no means nothing by itself, so such a question may gain or lose words, but not swap one for another.
+ * Whether a new line is a rewording of a removed question. If in doubt it is not, and the answers stay with the old
+ * one. A yes/no question may gain or lose words but not swap them, since the answer depends on the exact wording.
  */
 function isRewording(old: WrittenQuestion, line: WrittenQuestion): boolean {
   if (isNegative(old.text) !== isNegative(line.text)) return false
@@ -129,8 +132,8 @@ export function answerTo(question: Question, answers: readonly Answer[]): Answer
 }
 
 /**
- * A guest's answers after they sent a form. Answers that they did not change stay as they are, even if that choice is gone.
- * Programs that name no question answer in the order in which the event asks.
+ * Validates a guest's submitted answers and merges them with the saved ones. An unchanged answer stays even if its
+ * choice was removed. If no question texts are sent, answers are matched by position.
  * @param blank - what a blank field does to a saved answer
  */
 export function judgeAnswers(
@@ -145,7 +148,7 @@ export function judgeAnswers(
   for (const slot of questionSlots) {
     const answer = given[`answer${slot}`]
     const read = given[`question${slot}`] || (byPosition || answer ? asked[slot - 1]?.text : undefined)
-    // Only where a form asked it: organizers add guests, and regulars get seats, without any answers.
+    // Required only if the form showed the question. Added guests and regulars get seats without answering.
     const shown = asked.find((one) => hasWording(one, given[`question${slot}`]))
     if (!answer && shown?.required && (blank === 'clears' || !answerTo(shown, answers)))
       return refuse(slot, 'Please answer this question.')

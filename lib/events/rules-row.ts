@@ -13,7 +13,7 @@ import {
 } from './schema-settings.ts'
 import type { EventRow } from './store.ts'
 
-/** A refusal at one field of a form. */
+/** A validation error for one field of a form. */
 export const wrongField = (field: string, message: string): { ok: false; failure: Failure } =>
   fail('invalid', 'invalid', message, { fields: { [field]: [message] } })
 
@@ -45,13 +45,13 @@ export function timesOf(event: WallTimes): { startsAt: Date; endsAt: Date } | nu
   return startsAt === 'gap' || endsAt === 'gap' ? null : { startsAt, endsAt }
 }
 
-/** The format of an event or a series, and those of its settings that a form or a program sent. */
+/** The mode of an event or series, and the settings that a form or API request included. */
 type SentSettings = { mode: EventMode } & { [Name in SettingName]?: EventSettings[Name] | undefined }
 
-/** The settings that an edit keeps if it leaves them out. It clears the other three, as it did in the first release. */
+/** The settings that an edit keeps if it omits them. The other three are cleared, as they were in the first release. */
 type KeptSettings = Omit<EventSettings, 'place' | 'joinUrl' | 'capacity'>
 
-/** The sent settings on top of the saved ones, or of the initial ones. Resets those that the format does not have. */
+/** Merges the sent settings over the saved or default ones. Resets those that don't apply to the event's mode. */
 export function mergeSettings(sent: SentSettings, saved: KeptSettings = eachSetting('initial')): KeptSettings {
   const before: Partial<EventSettings> = saved
   const all = mapSettings((name) => (sent[name] === undefined ? before[name] : sent[name])) as EventSettings
@@ -59,7 +59,7 @@ export function mergeSettings(sent: SentSettings, saved: KeptSettings = eachSett
   return { ...merged, ...dividedSeats(sent, saved), ...(sent.mode === 'in-person' && { joinDetails: '' }) }
 }
 
-/** Whether a hybrid event has separate seats. The two settings change together, and a number of seats online turns them on. */
+/** Resolves `separateSeats` and `onlineSeats` together. Sending a number of online seats turns separate seats on. */
 function dividedSeats({ mode, separateSeats, onlineSeats = null }: SentSettings, saved: KeptSettings) {
   if (mode !== 'hybrid' || separateSeats === false) return { separateSeats: false, onlineSeats: null }
   if (separateSeats === undefined && onlineSeats === null) return pick(saved, ['separateSeats', 'onlineSeats'])

@@ -3,9 +3,9 @@ import { fail, ok, type Result } from '../result.ts'
 type Standing = { status: 'draft' | 'published' | 'cancelled'; endsAt: Date; overAt: Date }
 
 /**
- * Whether an event can move to another time. If people have RSVP’d or were invited, an upcoming event cannot move into the past, nor a
- * past one into the future: they would hear of it too late, or be invited again. The planned end counts here, so that an event
- * that was given up early can still be put off.
+ * Checks a new time. If people have RSVP’d or were invited, an upcoming event can't move into the past, where they
+ * would learn of it too late, nor a past one into the future, which would invite them again. It uses the planned end,
+ * so that an event that was closed early can still be postponed.
  */
 export function judgeMove(before: Standing, after: { endsAt: Date }, isExpected: boolean, now: Date): Result<null> {
   if (before.status !== 'published' || !isExpected) return ok(null)
@@ -19,7 +19,7 @@ export function judgeMove(before: Standing, after: { endsAt: Date }, isExpected:
   return ok(null)
 }
 
-/** Whether an event that has begun moves to a time after its planned end. A delay of some minutes is the same meeting. */
+/** Whether an event that has begun is moved to after its planned end. A short delay doesn't count as postponing. */
 export function isPutOff(before: { startsAt: Date; endsAt: Date }, after: { startsAt: Date }, now: Date): boolean {
   return before.startsAt <= now && now < after.startsAt && before.endsAt <= after.startsAt
 }

@@ -36,7 +36,7 @@ export function rsvpDeadline({ startsAt, rsvpHours }: { startsAt: Date; rsvpHour
 /** The refusal after the deadline. */
 export const rsvpsClosed = (): Result<never> => fail('conflict', 'rsvps-closed', 'RSVPs are closed.')
 
-/** Whether an RSVP, or more people in one, comes in time. */
+/** Checks that a new RSVP or an added plus-one comes before the RSVP deadline. */
 export function judgeInTime(event: { startsAt: Date; rsvpHours: number | null }, at: Date): Result<null> {
   const deadline = rsvpDeadline(event)
   return deadline === null || at < deadline ? ok(null) : rsvpsClosed()
@@ -50,7 +50,10 @@ export function judgeParty(event: { plusOnes: number }, plusOnes: number): Resul
   return fail('invalid', 'invalid', message, { fields: { plusOnes: [message] } })
 }
 
-/** How many cancellations an hour a person can undo. Each one sends an email, possibly to someone else’s address. */
+/**
+ * How often per hour a person can RSVP again after canceling. Each time sends an email, maybe to someone else’s
+ * address.
+ */
 const returnsAnHour = 6
 
 /**
@@ -74,8 +77,8 @@ export function joinDetailsOf(event: { mode: string; joinDetails: string }): str
 }
 
 /**
- * An event as one of its guests attends it. If it has separate seats, that is in person without the ways to join online, or
- * online without the place.
+ * The event as one guest attends it. With separate seats, a guest in person gets no link to join, and a guest online
+ * gets no place.
  */
 export function attended<E extends { mode: string; place: string | null; separateSeats: boolean }>(
   event: E & { joinUrl?: string | null; joinDetails?: string },
@@ -97,10 +100,7 @@ export function linkExpiry(endsAt: Date): Date {
   return new Date(endsAt.getTime() + 86_400_000)
 }
 
-/**
- * Whether an RSVP link has not expired. If the event was moved to a later day, older links work until a day after it
- * too.
- */
+/** Whether an RSVP link is still valid. If the event was postponed, older links work until a day after its new end. */
 export function linkCounts(link: { expiresAt: Date }, event: { endsAt: Date }, now: Date): boolean {
   return now < link.expiresAt || now < linkExpiry(event.endsAt)
 }
@@ -113,7 +113,7 @@ export function nextSequence(own: number, event: number): number {
   return Math.max(own + 1, event)
 }
 
-/** As `nextSequence`, but a regular whose invitation is still to come gets no calendar message yet. */
+/** Like `nextSequence`, but unchanged for a regular who hasn't been sent a first invitation yet. */
 export function sequenceAfter(rsvp: { sequence: number; invitationDue: boolean }, event: number): number {
   return rsvp.invitationDue && rsvp.sequence < 0 ? rsvp.sequence : nextSequence(rsvp.sequence, event)
 }
@@ -146,12 +146,12 @@ export function speaksFor(given: {
   return given.isTheirs || given.signsIn || !(given.hasRole || given.hasSignedIn)
 }
 
-/** Whether a name that was typed with an email address differs from that of its person, so it may be someone else's. */
+/** Whether the name typed with an email address differs from its owner's name, which suggests a different person. */
 export function isOtherName(person: { name: string }, typed: string): boolean {
   return person.name !== '' && typed !== '' && fold(person.name) !== fold(typed)
 }
 
-/** What the token of an RSVP link is signed for: one person’s RSVP to one event, until it is revoked. */
+/** The scope of an RSVP link's token: one event and one email address. A new `generation` revokes it. */
 export function rsvpScope(link: { eventId: string; email: string; generation: number }): TokenScope {
   return { purpose: 'rsvp', subject: `${link.eventId} ${link.email}`, generation: link.generation }
 }

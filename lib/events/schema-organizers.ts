@@ -6,7 +6,7 @@ import { anyEventFields, cancelBody, hasBothTimes, seatWish, timeMissing, withou
 
 export const eventParams = z.object({ eventId: id })
 
-/** A new event by a program. It gets the cover picture and privacy of the event `copyOf`. */
+/** The API's body to create an event. It gets the cover picture and privacy of the event `copyOf`. */
 export const newEventBody = z.preprocess(
   withoutUnusedFields,
   z
@@ -19,13 +19,13 @@ export const newEventBody = z.preprocess(
     .refine(hasBothTimes, timeMissing),
 )
 
-/** An edit of an event by a program: all its fields, and the revision that it read. */
+/** The API's body to edit an event: all its fields, and the revision that the client read. */
 export const eventEditBody = z.preprocess(
   withoutUnusedFields,
   z.object({ ...anyEventFields, revision: revisionNumber, ...choiceFields }).refine(hasBothTimes, timeMissing),
 )
 
-/** What an organizer does to an event as a whole. */
+/** The API's body to publish, unpublish, cancel, restore or delete an event. */
 export const eventStatusBody = z.discriminatedUnion('action', [
   z.object({ action: z.literal('publish') }),
   z.object({ action: z.literal('unpublish') }),
@@ -35,7 +35,7 @@ export const eventStatusBody = z.discriminatedUnion('action', [
 ])
 export type EventStatusAction = z.output<typeof eventStatusBody>
 
-/** What an organizer does to the guest list. */
+/** The API's body to add, approve, seat or remove a guest. */
 export const guestActionBody = z.discriminatedUnion('action', [
   z.object({ action: z.literal('add'), name: label('The name', 60), email: emailAddress, ...seatWish }),
   z.object({ action: z.literal('approve'), personId: id }),

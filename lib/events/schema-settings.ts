@@ -4,30 +4,30 @@ import { troubleWithQuestions } from './rules-questions.ts'
 
 // The settings of events and series. CONTRIBUTING.md has the steps for a new one.
 
-/** Groups of settings, as `ownFields` and `keeps` name them in the API. Events in person have none of the group `link`. */
+/** Groups of settings, as the API's `ownFields` and `keeps` name them. The `link` group doesn't apply in person. */
 export const settingGroups = ['title', 'summary', 'time', 'place', 'link', 'seats', 'roles', 'cover'] as const
 export type SettingGroup = (typeof settingGroups)[number]
 
 type Definition = {
-  /** What forms and the API accept. It must be optional, since programs for an earlier release don't send it. */
+  /** What forms and the API accept. It must be optional, since clients written for an earlier release don't send it. */
   input: z.ZodType
-  /** The value in answers of the API. */
+  /** The schema of the value in API responses. */
   answer: z.ZodType
-  /** The column's value, as an export has it. At least as wide as `input` is or ever was. */
+  /** The schema of the column's value in an export. It must accept everything that `input` ever accepted. */
   stored: z.ZodType
   /** The value until someone sets it: the column's default. */
   initial: unknown
   /**
-   * `public` adds the value to `EventView`, for everyone. Of a `derived` one, visitors see only what a view makes of it, such
-   * as the sum of seats. A `private` one is for organizers, and for others only through a query that checks who they are.
+   * `public`: part of `EventView`, for everyone. `derived`: visitors see only values computed from it, such as the
+   * total of seats. `private`: for organizers, and for others only through a query that checks who they are.
    */
   visibility: 'public' | 'derived' | 'private'
   group: SettingGroup
-  /** Its name in "The saved … is", and in "Has its own …". */
+  /** The setting's name in the messages "The saved … is" and "Has its own …". */
   words: { saved: string; own: string }
 }
 
-// The types of columns.
+// Shared parts of definitions, one for each column type.
 const text = { answer: z.string(), stored: storable(200_000), initial: '' }
 const flag = { answer: z.boolean(), stored: z.boolean(), initial: false }
 const count = { answer: z.int().min(0), stored: z.int32().min(0), initial: 0 }
@@ -38,7 +38,7 @@ const yesOrNo = (error: string) => z.union([z.boolean(), z.stringbool()], error)
 const upTo = (most: number, error = `Enter a number from 0 to ${most}.`) =>
   z.coerce.number(error).int(error).min(0, error).max(most, error)
 
-/** How many people a guest brings along, or can. */
+/** A number of plus-ones: a guest's own, or an event's limit. */
 export const plusOnes = upTo(20)
 
 const seats = z.coerce
@@ -47,7 +47,7 @@ const seats = z.coerce
   .min(1, 'Enter at least 1 seat.')
   .max(100_000, 'Enter a smaller number of seats.')
 
-/** How many people an event needs for a role. A blank field means none. */
+/** The definition of a setting for how many people a role needs. A blank field means none. */
 function wanted(people: string) {
   const words = { saved: `number of ${people}`, own: `number of ${people}` }
   return { ...count, input: upTo(20).optional(), visibility: 'derived', group: 'roles', words } as const
@@ -145,7 +145,7 @@ type Definitions = typeof eventSettings
 export type SettingName = keyof Definitions
 export const settingNames = Object.keys(eventSettings) as SettingName[]
 
-/** The settings of an event or a series, as its columns and as the API's answers have them. */
+/** The settings of an event or a series, typed as their database columns. */
 export type EventSettings = { [Name in SettingName]: z.output<Definitions[Name]['stored']> }
 export type AnsweredSettings = { [Name in SettingName]: z.output<Definitions[Name]['answer']> }
 
@@ -161,7 +161,9 @@ export function mapSettings<Value>(valueFor: (name: SettingName) => Value): Reco
 
 export type EachSetting<Part extends keyof Definition> = { [Name in SettingName]: Definitions[Name][Part] }
 
-/** One part of each definition, by the setting's name: `eachSetting('input')` is the shape of a form's schema. */
+/**
+ * Picks one part of every setting's definition. For example, `eachSetting('input')` is the shape of a form's schema.
+ */
 export function eachSetting<Part extends keyof Definition>(part: Part): EachSetting<Part> {
   return mapSettings((name) => eventSettings[name][part]) as EachSetting<Part>
 }

@@ -33,13 +33,13 @@ const answer = optional(prose('The answer', 500, 'one'))
 
 const question = optional(prose('The question', 2000))
 
-/** A guest's answers, each with the question that they read. Without these, in the order of the event's questions. */
+/** A guest's answers, each paired with its question's text. Without question texts, answers are matched by position. */
 export const answers = {
   ...{ answer1: answer, answer2: answer, answer3: answer, answer4: answer, answer5: answer },
   ...{ question1: question, question2: question, question3: question, question4: question, question5: question },
 }
 
-/** How someone wants to join. */
+/** The fields for how a guest attends, and how many people they bring. */
 export const seatWish = {
   mode: optional(seatMode).describe('Ignored unless the event has separate seats. Defaults to in person.'),
   plusOnes: optional(plusOnes).describe('How many people the guest brings, up to the event’s limit.'),
@@ -108,10 +108,10 @@ export const rsvpActionBody = z.discriminatedUnion('action', [
 ])
 export type RsvpAction = z.output<typeof rsvpActionBody>
 
-/** A time from a form. */
+/** A time of day from a form, such as 18:00. */
 export const hour = z.string('The time is missing.').regex(/^([01]\d|2[0-3]):[0-5]\d$/, 'Enter the time as 18:00.')
 
-/** The most characters in an event's links, and so in one label. */
+/** The maximum length of an event's links field, which also limits each label. */
 export const longestLinks = 4000
 
 /** One link per line: a label, then its URL. */
@@ -169,7 +169,9 @@ export const placeMissing = { path: ['place'], error: 'Tell people where to go.'
 export const eventBody = z.preprocess(withoutUnusedFields, eventFields.refine(hasPlace, placeMissing))
 export type EventInput = z.output<typeof eventBody>
 
-/** The fields of an event that may be past, so that time and place can be missing. `judgeComplete` knows today's date. */
+/**
+ * An event's fields with time and place optional, as for a past event. `checkComplete` requires them for upcoming ones.
+ */
 export const anyEventFields = { ...eventFields.shape, startTime: optional(hour), endTime: optional(hour) }
 
 /** Whether an event has both a start and an end, or neither. */
@@ -177,7 +179,7 @@ export const hasBothTimes = (event: { startTime?: string | undefined; endTime?: 
   !event.startTime === !event.endTime
 export const timeMissing = { path: ['endTime'], error: 'Enter both a start and an end. A past event can have neither.' }
 
-/** The form of such an event. */
+/** The form of an event that may be in the past, and so may lack a time and place. */
 export const anyEventBody = z.preprocess(
   withoutUnusedFields,
   z.object(anyEventFields).refine(hasBothTimes, timeMissing),

@@ -47,7 +47,7 @@ const rsvpsUntil = Prisma.sql`e."startsAt" - make_interval(hours => e."rsvpHours
 const settingColumns = Prisma.raw(publicSettings.map((name) => `e."${name}"`).join(', '))
 const settingsJson = Prisma.raw(publicSettings.map((name) => `'${name}', e."${name}"`).join(', '))
 
-// Subqueries use indexes, so a page of events needs only one query.
+// The counts are indexed subqueries, so a page of events needs only one query.
 const columns = Prisma.sql`
   e."id", e."slug", e."title", e."status"::text AS "status", e."mode", e."startsAt", e."endsAt", e."overAt", e."timeZone",
   e."startTime", e."place", ${totalSeats} AS "capacity", ${poolsJson} AS "pools", ${peopleWhoCame} AS "came", e."sequence", e."links",
@@ -146,7 +146,7 @@ export async function readCall(id: string, personId: string | null): Promise<Pic
 /** In SQL: the event `e` is upcoming or running. */
 export const isUpcoming: Prisma.Sql = Prisma.sql`(e."overAt" > clock_timestamp())`
 
-/** Whether an event's board is closed. That of an upcoming event may be, too. */
+/** Whether an event's board is closed, which is possible even before the event. */
 export async function isBoardClosed(id: string): Promise<boolean> {
   return (await db().board.count({ where: { id, stage: 'closed' } })) > 0
 }
@@ -272,10 +272,10 @@ export async function listMyRsvps(personId: string): Promise<MyRsvp[]> {
      ORDER BY e."startsAt", e."id" LIMIT 100`
 }
 
-/** How many RSVPs to an event have this state and kind of seat, and how many people that is with those they bring. */
+/** The number of RSVPs with this state and mode, and the number of people including plus-ones. */
 export type PartyCount = Pick<DeskGuest, 'state' | 'mode'> & { rsvps: number; people: number }
 
-/** Counts the RSVPs to an event, so that its pages cost the same for 20 guests and for 20,000. */
+/** Counts an event's RSVPs by state and mode in SQL, so that its pages need not load every guest. */
 export async function countParties(eventId: string): Promise<PartyCount[]> {
   return db().$queryRaw<PartyCount[]>`
     SELECT ${stateOf('r')} AS "state", CASE WHEN e."separateSeats" THEN coalesce(r."mode", 'in-person') END AS "mode",
@@ -284,7 +284,7 @@ export async function countParties(eventId: string): Promise<PartyCount[]> {
      WHERE r."eventId" = ${eventId}::uuid GROUP BY 1, 2`
 }
 
-/** An event’s moderators, by name. */
+/** An event’s moderators, sorted by name. */
 export async function listModerators(eventId: string): Promise<{ id: string; name: string }[]> {
   return db().person.findMany({
     where: { moderates: { some: { eventId } } },

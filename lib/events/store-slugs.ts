@@ -1,6 +1,6 @@
 import type { Tx } from '../db/client.ts'
 
-/** Makes other transactions wait before they choose a slug, until commit. */
+/** Takes an advisory lock until commit, so that only one transaction at a time chooses a slug. */
 export async function lockSlugs(tx: Tx): Promise<void> {
   await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtext('event-slugs'))`
 }
@@ -20,7 +20,7 @@ export async function readTakenSlugs(tx: Tx): Promise<Set<string>> {
   return new Set(rows.map(({ slug }) => slug))
 }
 
-/** Changes an event’s slug. The old one keeps redirecting to the event, unless only a draft had it. */
+/** Changes an event’s slug. The old one keeps redirecting, unless the event is still a draft. */
 export async function changeSlug(
   tx: Tx,
   before: { id: string; slug: string; status: string },

@@ -19,13 +19,13 @@ export async function lockSeats(tx: Tx, eventId: string): Promise<Seats | null> 
   return event ? withSeats(tx, event) : null
 }
 
-/** As `lockSeats`, but for a page, which decides nothing. */
+/** Reads an event's seats and waitlist without locking. Only for display, not for decisions. */
 export async function readSeats(tx: Tx, eventId: string): Promise<Seats | null> {
   const event = await tx.event.findUnique({ where: { id: eventId } })
   return event && withSeats(tx, event)
 }
 
-/** An event's seats at the database's time `now`. `queueEnd` is a place behind all who are on the waitlist. */
+/** An event's seats at the database's time `now`. `queueEnd` is a `queuedAt` time after everyone on the waitlist. */
 export type Seats = { event: Event; plan: SeatPlan; now: Date; queueEnd: Date }
 
 /** `walkIns` are people in the room without an RSVP, who take seats too. */
@@ -39,7 +39,7 @@ type SeatRows = {
   })[]
 }
 
-/** One statement, because everyone who RSVPs waits for it under the event's lock. */
+/** Reads seats and waitlist in one statement, because it runs under the event's lock while other RSVPs wait. */
 async function withSeats(tx: Tx, event: Event): Promise<Seats> {
   const [rows] = await tx.$queryRaw<[SeatRows]>`
     SELECT clock_timestamp() AS "now", (SELECT count(*)::int FROM "WalkIn" WHERE "eventId" = ${event.id}::uuid) AS "walkIns",
@@ -147,7 +147,7 @@ export async function createEvent(tx: Tx, event: NewEvent): Promise<boolean> {
   return (await isSlugFree(tx, event.slug, event.id)) && createEvents(tx, [event])
 }
 
-/** An event to create in its final state. It sets off no webhook. */
+/** An event to insert with its final status. Inserting it triggers no webhook. */
 export type WholeEvent = NewEvent & Partial<Pick<Event, 'status' | 'revision' | 'uid' | 'updatedAt'>>
 
 /** Creates events in one statement. The caller has checked former slugs. Returns false if a slug or an id was taken. */
@@ -210,7 +210,7 @@ export async function findRsvpWithPerson(eventId: string, personId: string) {
   return db().rsvp.findUnique({ where: { eventId_personId: { eventId, personId } }, include: { person: true } })
 }
 
-/** The privacy that all these events have, for a new event like them. None if there are no such events. */
+/** The privacy settings that all matching events share, for a new event to copy. All are off if no event matches. */
 export async function sharedPrivacy(
   tx: Tx,
   where: { id: string } | { seriesId: string },

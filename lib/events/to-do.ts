@@ -3,7 +3,7 @@ import { db } from '../db/client.ts'
 import { notesAreQueued, waitingForNotes } from './feedback/store.ts'
 import { toApprove } from './guests/store-state.ts'
 
-/** Something that waits for an organizer. The first five kinds are about an event. */
+/** An item on the organizers' to-do list. The first five kinds are about an event. */
 export type ToDo = {
   kind: 'approve' | 'publish' | 'announce' | 'notes' | 'send-notes' | 'offers' | 'reports' | 'failed-mails'
   eventId: string | null
@@ -12,8 +12,9 @@ export type ToDo = {
 }
 
 /**
- * What waits for organizers, the most pressing first. Of a series, only the next event needs publishing or announcing. Notes are
- * asked for until a month after their event. Imported notes are emailed only when they are saved.
+ * The organizers' to-do list, most urgent first. For a series, only the next event is listed for publishing or
+ * announcing. Missing notes are listed for 30 days. `send-notes` exists because imported notes aren't emailed until
+ * they are saved.
  */
 export async function getToDos(actor: Actor): Promise<ToDo[]> {
   if (!isOrganizer(actor)) return []
@@ -44,7 +45,7 @@ export async function getToDos(actor: Actor): Promise<ToDo[]> {
     ) waiting WHERE count > 0 ORDER BY rank, at, id LIMIT 12`
 }
 
-/** Which of these events subscribers were invited to. For organizers. */
+/** The ids of those events that were announced to subscribers. Empty for everyone but organizers. */
 export async function getAnnounced(actor: Actor, events: readonly { id: string }[]): Promise<ReadonlySet<string>> {
   const where = { eventId: { in: isOrganizer(actor) ? events.map(({ id }) => id) : [] } }
   return new Set((await db().announcement.findMany({ where })).map(({ eventId }) => eventId))

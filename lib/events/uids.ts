@@ -11,8 +11,8 @@ export async function keepUids(): Promise<void> {
 }
 
 /**
- * Stores the UID of one event, or of all events without one. It is the UID that calendars already know, made from the
- * site’s host. Idempotent.
+ * Stores the calendar UID of one event, or of all events that lack one. It is built from the site’s host, so it equals
+ * the UID that calendars already have. Idempotent.
  */
 export async function fixUids(tx: Tx, host: string, eventId: string | null = null): Promise<void> {
   await tx.$executeRaw`

@@ -2,7 +2,7 @@ import type { Event } from '../db/generated/client.ts'
 import { wantedFields } from './roles/rules.ts'
 import { type AnsweredSettings, eventSettings, mapSettings, pick } from './schema-settings.ts'
 
-/** An event with the field names of an edit, for programs. Blank fields are left out. */
+/** An event for the API, with the same field names as a request to edit it. Blank fields are left out. */
 export type WrittenEvent = ReturnType<typeof writtenEvent>
 
 /** Converts an event to the field names of its form. `links` has one link per line. */

@@ -13,7 +13,7 @@ const frameHeight = 360
 
 type Site = Pick<SiteView, 'name' | 'accent' | 'hourCycle'>
 
-/** The frame has its own ground, since it cannot know that of the page around it. */
+/** The iframe's CSS. It sets its own background, since it can't know the host page's. */
 function styleOf(accent: string | null, theme: string | null): string {
   const { light, dark } = accentShades(accent)
   return `

@@ -28,16 +28,16 @@ export function writeCursor({ startsAt, id }: { startsAt: Date; id: string }): s
 /** The viewer's own RSVP. */
 export type MyRsvp = {
   state: RsvpState
-  /** The place on the waitlist, from 1; null if they wait for nothing. */
+  /** The position on the waitlist, from 1; null if the viewer isn't on it. */
   place: number | null
-  /** What the RSVP is for, if the event separates guests in person and online; otherwise null. */
+  /** Whether the viewer attends in person or online; null unless the event has separate seats. */
   mode: SeatMode | null
-  /** The other of these two, if they have a seat and are on the waitlist to switch. */
+  /** The mode that the viewer is waiting to switch to, while they keep their current seat. */
   wanted: SeatMode | null
-  /** How many people they bring along. */
+  /** How many people the viewer brings along. */
   plusOnes: number
   answers: Answer[]
-  /** Until when they can accept the seats that they wait for; null if these are not offered to them. */
+  /** The deadline for accepting an offered seat; null if there is no offer. */
   offeredUntil: string | null
 }
 
@@ -53,7 +53,7 @@ export type EventPageView = EventView & {
   /** Whether the deadline for RSVPs has passed. */
   rsvpsClosed: boolean
   moderates: boolean
-  /** The series of the event, and whether the viewer is counted in for all its events. Null if it belongs to none. */
+  /** The event's series, and whether the viewer is one of its regulars. Null for a single event. */
   series: { id: string; regular: boolean } | null
 }
 
@@ -62,26 +62,26 @@ export function isPast(event: { overAt: string }, now: Date): boolean {
   return new Date(event.overAt) <= now
 }
 
-/** What the page of a past event says if it has no notes. After a month, it no longer promises any. */
+/** The message on the page of a past event without notes. After 30 days, it no longer says "yet". */
 export function missingNotes(event: { overAt: string }, now: Date): string {
   const days = (now.getTime() - Date.parse(event.overAt)) / 86_400_000
   return days > 30 ? 'There are no notes from this event.' : 'Notes aren’t up yet.'
 }
 
-/** The format of an event, within a sentence. */
+/** An event's mode as lowercase text, for use within a sentence. */
 export function modeLabel(mode: EventMode): string {
   return mode === 'in-person' ? 'in person' : mode === 'online' ? 'online' : 'in person and online'
 }
 
-/** How a guest of an event with separate seats joins. */
+/** The labels of the two ways to attend an event with separate seats. */
 export const modeNames: Readonly<Record<SeatMode, string>> = { 'in-person': 'In person', online: 'Online' }
 
-/** The beginning of its description as plain text, for search engines and link previews. */
+/** The start of an event's description as plain text, for search engines and link previews. */
 export function describeEvent(event: EventPageView, length: number): string {
   return excerptOf(event.summaryTree, length) || `${event.title}, ${modeLabel(event.mode)}`
 }
 
-/** The event as the viewer attends it: if they have a seat in person or online, it is only that. */
+/** The event as the viewer attends it: with a separate seat, it is shown as only in person or only online. */
 export function asAttended(event: EventPageView): EventPageView {
   const mode = event.mine?.state === 'going' ? event.mine.mode : null
   return mode === null ? event : { ...event, mode, place: mode === 'online' ? null : event.place }
@@ -92,15 +92,15 @@ export function asPublished(event: EventPageView): EventPageView {
   return { ...event, status: 'published', mine: null, moderates: false }
 }
 
-/** "Café Central, or online": where an event is, without how the link to join reaches guests. */
+/** An event's place as short text, such as "Café Central, or online". It says nothing about the link to join. */
 export function placeInWords({ mode, place }: { mode: EventMode; place: string | null }): string {
   if (mode === 'in-person') return place ?? 'In person'
   return mode === 'online' || !place ? 'Online' : `${place}, or online`
 }
 
 /**
- * The place of an event, in words. Never contains the link to join, which guests get by email. `going`: for a reader
- * who may already have the link.
+ * An event's place as text, with a note that the link to join comes by email, but never the link itself. `going` words
+ * the note for a guest who may already have the link.
  */
 export function placeLabel(
   event: { mode: EventMode; place: string | null; status: string },
