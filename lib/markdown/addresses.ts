@@ -1,3 +1,5 @@
+import { withoutTracking } from '../tracking.ts'
+
 /** A web address found in a text: its offset, the text as typed, and the full URL. */
 export type Address = { at: number; typed: string; url: string }
 
@@ -48,24 +50,6 @@ function trimmed(address: string): string {
   let unopened = address.split(')').length - address.split('(').length
   while (/[.,;:!?'’"\]}]/.test(address.charAt(end - 1)) || (address[end - 1] === ')' && unopened-- > 0)) end--
   return address.slice(0, end)
-}
-
-// Tracking parameters. `url_key` in prisma/sql/links.sql ignores the same ones.
-const tracking =
-  /^(?:utm_[^=]*|(?:fb|g|d|ms|tw|tt|y)cli?k?id|[gw]braid|mc_[ce]id|_hs(?:enc|mi)|_g[al]|igsh(?:id)?|mkt_tok|ref_src|li_fat_id)(?:=|$)/i
-/** Tracking parameters that are removed only for these sites, because other sites may need the same names. */
-const ownTracking = {
-  sites: /[/.](?:youtube\.com|youtu\.be|spotify\.com|linkedin\.com)\//i,
-  names: /^(?:si|trk|trackingid)=/i,
-}
-
-/** A web URL without its tracking parameters. Everything else stays as it is. */
-export function withoutTracking(url: string): string {
-  const [, page, query, fragment = ''] = /^(https?:[^?#]*)\?([^#]*)(#.*)?$/i.exec(url) ?? []
-  if (page === undefined || query === undefined) return url
-  const tracks = (pair: string) => tracking.test(pair) || (ownTracking.names.test(pair) && ownTracking.sites.test(page))
-  const kept = query.split('&').filter((pair) => !tracks(pair))
-  return page + (kept.length > 0 ? `?${kept.join('&')}` : '') + fragment
 }
 
 /** Removes the tracking parameters from every web address in a text. */

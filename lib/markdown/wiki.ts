@@ -1,6 +1,7 @@
 import type { Element, ElementContent, Root, RootContent } from 'hast'
 import { paths } from '../paths.ts'
-import { shownAs, withoutTracking } from './addresses.ts'
+import { withoutTracking } from '../tracking.ts'
+import { shownAs } from './addresses.ts'
 import { type Piece, piecesOf } from './pieces.ts'
 
 /**

@@ -5,7 +5,7 @@ import remarkGfm from 'remark-gfm'
 import remarkParse from 'remark-parse'
 import remarkRehype from 'remark-rehype'
 import { unified } from 'unified'
-import { withoutTracking } from '#lib/markdown/addresses'
+import { withoutTracking } from '#lib/tracking'
 
 /** What a reader gets from a page: its text, and where its links lead. */
 export type Seen = { text: string; urls: string[] }

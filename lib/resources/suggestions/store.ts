@@ -1,7 +1,7 @@
 import type { Tx } from '../../db/client.ts'
 import type { Prisma } from '../../db/generated/client.ts'
 import { newId } from '../../ids.ts'
-import { withoutTracking } from '../../markdown/addresses.ts'
+import { withoutTracking } from '../../tracking.ts'
 import type { NewResource } from '../store-batch.ts'
 import { kindOf } from '../view.ts'
 import type { Suggestion } from './view.ts'

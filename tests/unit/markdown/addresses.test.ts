@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { asAddress, withCleanAddresses, withoutTracking } from '#lib/markdown/addresses'
+import { asAddress, withCleanAddresses } from '#lib/markdown/addresses'
 import { mustRenderArticle } from '#lib/markdown/article'
 import { textOf } from '#lib/markdown/excerpt'
 import { withHeadingLinks } from '#lib/markdown/headings'
@@ -7,6 +7,7 @@ import { piecesOf } from '#lib/markdown/pieces'
 import { toPlainText } from '#lib/markdown/plain'
 import { mustRender } from '#lib/markdown/render'
 import { linksIn } from '#lib/markdown/wiki'
+import { withoutTracking } from '#lib/tracking'
 
 const links = (markdown: string) =>
   linksIn(mustRender(markdown).tree).map((link) => [textOf(link), link.properties.href])

@@ -1,0 +1,32 @@
+// The parameters that social networks, ads and newsletters add to links. `url_key` in prisma/sql/links.sql ignores the first two
+// groups; a test compares them. Stored keys depend on it, so a change to these needs a migration.
+
+/** Patterns of parameter names, by where they are known to be only for tracking. */
+export const trackingNames = {
+  anySite:
+    'utm_.*|(?:fb|g|d|ms|tw|tt|y)cli?k?id|[gw]braid|mc_[ce]id|_hs(?:enc|mi)|_g[al]|igsh(?:id)?|mkt_tok|ref_src|li_fat_id',
+  /** YouTube, Spotify and LinkedIn. Other sites may need parameters with these names. */
+  largeSites: 'si|trk|trackingid',
+  /** No page of ours reads these. */
+  thisSite: 'gad_campaignid|gad_source|lipi|rcm|ref|srsltid',
+} as const
+
+const matching = (...patterns: string[]) => new RegExp(`^(?:${patterns.join('|')})$`, 'i')
+const onAnySite = matching(trackingNames.anySite)
+const onLargeSites = matching(trackingNames.anySite, trackingNames.largeSites)
+const onThisSite = matching(...Object.values(trackingNames))
+const largeSites = /[/.](?:youtube\.com|youtu\.be|spotify\.com|linkedin\.com)\//i
+
+/** Whether the pages of this site can ignore a parameter. */
+export function isTrackingParameter(name: string): boolean {
+  return onThisSite.test(name)
+}
+
+/** A web URL without its tracking parameters. Everything else stays as it is. */
+export function withoutTracking(url: string): string {
+  const [, page, query, fragment = ''] = /^(https?:[^?#]*)\?([^#]*)(#.*)?$/i.exec(url) ?? []
+  if (page === undefined || query === undefined) return url
+  const tracking = largeSites.test(page) ? onLargeSites : onAnySite
+  const others = query.split('&').filter((pair) => !tracking.test(pair.split('=', 1)[0] ?? ''))
+  return page + (others.length > 0 ? `?${others.join('&')}` : '') + fragment
+}
