@@ -247,7 +247,7 @@ export async function readEventById(id: string): Promise<EventPageView | null> {
 /** The next published event, or the one that is running; null if there is none. */
 export async function readNextEvent(personId: string | null): Promise<EventPageView | null> {
   const [row] = await db().$queryRaw<PageRow[]>`
-    SELECT ${pageColumns(personId)} WHERE e."status" = 'published' AND ${isUpcoming}
+    ${prepared} SELECT ${pageColumns(personId)} WHERE e."status" = 'published' AND ${isUpcoming}
      ORDER BY e."startsAt", e."id" LIMIT 1`
   return row ? toPage(row) : null
 }

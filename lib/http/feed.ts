@@ -7,8 +7,12 @@ export type Feed = { type: string; text: string; own?: true }
 
 /** Whether the client already has the version with this ETag. */
 export function isKnown(request: Request, etag: string): boolean {
-  const known = request.headers.get('if-none-match')?.split(',') ?? []
-  return known.some((tag) => tag.trim().replace(/^W\//, '') === etag)
+  return matchesEtag(request.headers.get('if-none-match'), etag)
+}
+
+/** Whether an If-None-Match header lists this ETag, as a strong or a weak one. */
+export function matchesEtag(header: string | null | undefined, etag: string): boolean {
+  return (header ?? '').split(',').some((tag) => tag.trim().replace(/^W\//, '') === etag)
 }
 
 /** A plain-text response, for programs that cannot show a page. */

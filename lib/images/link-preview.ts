@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { ImageResponse } from 'next/og'
 import type { ReactElement } from 'react'
 import { isKnown } from '../http/feed.ts'
+import { lruCache } from '../lru.ts'
 
 /** The size that other sites expect of a link preview. */
 export const pictureSize = { width: 1200, height: 630 }
@@ -35,25 +36,14 @@ async function readFaces(): Promise<Face[]> {
 
 type Draw = () => ReactElement | Promise<ReactElement>
 
-/** An LRU cache of rendered pictures, least recently used first. Each takes about 120 KB. */
-const drawn = new Map<string, Promise<ArrayBuffer>>()
-const kept = 200
+/** Rendered pictures. Each takes about 120 KB. */
+const drawn = lruCache<Promise<ArrayBuffer> | null>(200)
 /** How many requests may wait for the renderer. */
 const mostWaiting = 20
 let waiting = 0
 let last: Promise<unknown> = Promise.resolve()
 
-/** Renders one picture at a time, and each only once, however many requests want it. Null if the queue is full. */
-function drawOnce(key: string, draw: Draw, size: typeof pictureSize): Promise<ArrayBuffer> | null {
-  const picture = drawn.get(key) ?? inTurn(async () => drawPicture(await draw(), size))
-  if (!picture) return null
-  drawn.delete(key)
-  drawn.set(key, picture)
-  picture.catch(() => drawn.delete(key))
-  if (drawn.size > kept) drawn.delete(drawn.keys().next().value ?? '')
-  return picture
-}
-
+/** Renders one picture at a time. Null if the queue is full. */
 function inTurn<T>(work: () => Promise<T>): Promise<T> | null {
   if (waiting >= mostWaiting) return null
   waiting += 1
@@ -87,7 +77,7 @@ export async function answerWithPicture(
     .slice(0, 22)
   const headers = { etag: `"${key}"`, 'cache-control': 'public, max-age=300' }
   if (isKnown(request, headers.etag)) return new Response(null, { status: 304, headers })
-  const picture = drawOnce(key, draw, size)
+  const picture = drawn(key, () => inTurn(async () => drawPicture(await draw(), size)))
   return picture ? new Response(await picture, { headers: { ...headers, 'content-type': 'image/png' } }) : busy()
 }
 

@@ -78,11 +78,11 @@ export const sharedByRooms = /^lib\/board\/(?:identity|server-time)\.ts$/
 
 /** Files and folders of lib/ that belong to the kernel. */
 export const kernel =
-  /^lib\/(?:env-rules\.mjs|programs\/\w+\.mjs|(?:result|ids|dates|date-format|zone-places|paths|env|html|wording|log|text|excel|slugs|(?:db|http|images|auth|jobs|metrics|realtime|markdown|calendar)\/.+)\.ts)$/
+  /^lib\/(?:env-rules\.mjs|programs\/\w+\.mjs|(?:result|ids|dates|date-format|zone-places|paths|env|html|wording|log|text|excel|slugs|lru|tracking|(?:db|http|images|auth|jobs|metrics|realtime|markdown|calendar)\/.+)\.ts)$/
 
 /** The part of the kernel that also runs in browsers: no clock, no IO. */
 export const browserKernel =
-  /^lib\/(?:result|ids|dates|date-format|zone-places|paths|html|wording|text|slugs|auth\/actor|markdown\/(?:addresses|as-typed|comments|escape|excerpt|footnotes|headings|limits|links|mail-html|pieces|plain|render|wiki)|http\/(?:handler\/operation|themes))\.ts$/
+  /^lib\/(?:result|ids|dates|date-format|zone-places|paths|html|wording|text|slugs|tracking|auth\/actor|markdown\/(?:addresses|as-typed|comments|escape|excerpt|footnotes|headings|limits|links|mail-html|pieces|plain|render|wiki)|http\/(?:handler\/operation|themes))\.ts$/
 
 /**
  * Files of domains that all domains may use: the mail outbox, and the search SQL for pg_trgm. Sending and mail queries are

@@ -1,13 +1,14 @@
 import type { Actor } from '../../auth/actor.ts'
 import { db } from '../../db/client.ts'
 import { isId } from '../../ids.ts'
+import { lruCache } from '../../lru.ts'
 import { type Bytes, copyPicture, type PictureCopy } from '../../site/pictures/queries.ts'
 import { readPicture } from '../../site/pictures/store.ts'
 import type { PictureSize, PictureView } from '../../site/pictures/view.ts'
 import { mayEditEvents } from '../policy.ts'
 import type { CoverOwner } from './schema.ts'
 import * as store from './store.ts'
-import { type CoveredEvent, tableOf, tableUrl } from './view.ts'
+import { type CoveredEvent, type Table, tableOf, tableUrl } from './view.ts'
 import { drawTable } from './view-table.ts'
 
 /** The cover picture of an event or a series, for its page in Organize; null if there is none. */
@@ -30,6 +31,14 @@ export async function getPicture(
   return picture?.isPublic || picture?.isEdited || mayEditEvents(actor) ? picture : null
 }
 
+/** Drawing a cover takes about 15 ms, and its file has about 20 KB. */
+const drawnCovers = lruCache<Bytes>(200)
+
+/** A generated cover as an SVG file. Each is drawn once. */
+export function getGeneratedCover(cover: Table): Bytes {
+  return drawnCovers(tableUrl(cover), () => new TextEncoder().encode(drawTable(cover)))
+}
+
 /** An event's uploaded and generated cover; null if the actor may not see the event. */
 export async function getCovers(actor: Actor, eventId: string): Promise<CoveredEvent | null> {
   const event = isId(eventId) ? await store.readCovers(eventId) : null
@@ -44,8 +53,7 @@ export async function getCoverCopy(actor: Actor, eventId: string): Promise<(Pict
   const event = await getCovers(actor, eventId)
   if (!event) return null
   const version = (event.cover?.url ?? tableUrl(tableOf(event))).split('/').at(-1) ?? ''
-  if (!event.cover)
-    return { ...(await copyPicture(new TextEncoder().encode(drawTable(tableOf(event))), 'drawing')), version }
+  if (!event.cover) return { ...(await copyPicture(getGeneratedCover(tableOf(event)), 'drawing')), version }
   const picture = await getPicture(actor, version, 'large')
   return picture && { ...(await copyPicture(picture.bytes, 'cover')), version }
 }

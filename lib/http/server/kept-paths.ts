@@ -1,19 +1,15 @@
-/** The cached pages, which are those that other sites link to: home, events, notes and the library. */
-const keptPaths = /^\/(?:(?:events|notes)(?:\/[^/]+)?|resources)?$/
+import { isTrackingParameter } from '../../tracking.ts'
 
-/** Parameters that social networks, ads and newsletters add to links. No page reads them. */
-const tracking = new Set(
-  `_ga _gl _hsenc _hsmi dclid fbclid gad_campaignid gad_source gbraid gclid igsh igshid li_fat_id lipi mc_cid mc_eid mkt_tok
-  msclkid rcm ref ref_src srsltid trackingId trk ttclid twclid wbraid yclid`.split(/\s+/),
-)
+/** The pages that links from outside lead to: home, events, notes and the library. */
+const pagePaths = /^\/(?:(?:events|notes)(?:\/[^/]+)?|resources)?$/
 
-const isTracking = (name: string) => name.startsWith('utm_') || tracking.has(name)
+/** Generated covers, covers in emails, and link previews. They are the same for everyone. */
+const picturePaths = /^\/(?:covers\/(?:tables\/)?[^/]+|(?:(?:events|notes)\/[^/]+\/|embed\/)?picture\.png)$/
 
-/**
- * The cache key for a URL: its path. Null if the page isn't cached, or if the query has more than tracking parameters.
- */
-export function keptPathOf(url: string): string | null {
+/** The path under which the answer for this URL is cached. Null for other paths, and with a parameter that a route may read. */
+export function keptPathOf(url: string): { path: string; isPicture: boolean } | null {
   const [path = ''] = url.split('?', 1)
-  if (!keptPaths.test(path)) return null
-  return [...new URLSearchParams(url.slice(path.length)).keys()].every(isTracking) ? path : null
+  const isPicture = picturePaths.test(path)
+  if (!isPicture && !pagePaths.test(path)) return null
+  return [...new URLSearchParams(url.slice(path.length)).keys()].every(isTrackingParameter) ? { path, isPicture } : null
 }

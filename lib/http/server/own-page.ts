@@ -1,12 +1,12 @@
 import { once } from 'node:events'
 import { get, type IncomingMessage } from 'node:http'
-import { text } from 'node:stream/consumers'
+import { buffer } from 'node:stream/consumers'
 import { insideHeaders, thisMachine } from '../inside.ts'
 import { themeCookie } from '../theme.ts'
 import type { PageKey, Rendered } from './page-cache.ts'
 
 /** The response headers that come from Next and are cached. Our request handler sets the others for each response. */
-const fromNext = ['content-type', 'cache-control', 'vary', 'link']
+const fromNext = ['content-type', 'cache-control', 'vary', 'link', 'etag']
 const patienceMs = 10_000
 
 /**
@@ -22,9 +22,9 @@ export async function renderOwnPage(origin: string, { path, theme, loopback }: P
     request.on('error', () => undefined),
     'response',
   )) as [IncomingMessage]
-  const html = await text(answer)
+  const body = await buffer(answer)
   const [, nonce] = /'nonce-([^']+)'/.exec(String(answer.headers['content-security-policy'])) ?? []
   if (answer.statusCode !== 200 || answer.headers['set-cookie'] || !nonce) return null
   const kept = fromNext.flatMap((name) => (answer.headers[name] ? [[name, String(answer.headers[name])]] : []))
-  return { html, headers: Object.fromEntries(kept), nonce }
+  return { body, headers: Object.fromEntries(kept), nonce }
 }

@@ -1,6 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { RequestContext } from '../context.ts'
 import { readCookie } from '../cookies.ts'
+import { matchesEtag } from '../feed.ts'
 import { hasSeatCookie } from '../seat-cookie.ts'
 import { themeOf } from '../theme.ts'
 import type { Theme } from '../themes.ts'
@@ -12,8 +13,8 @@ import { NonceText } from './nonce-text.ts'
  */
 export type PageKey = { path: string; theme: Theme; loopback: boolean }
 
-/** A page and its headers, with the nonce that they were rendered with. */
-export type Rendered = { html: string; headers: Record<string, string>; nonce: string }
+/** A page or picture and its headers, with the nonce that they were rendered with. */
+export type Rendered = { body: Buffer; headers: Record<string, string>; nonce: string }
 
 type Sources = {
   /** Renders a page. Null unless the response is a 200 that sets no cookie. */
@@ -24,16 +25,17 @@ type Sources = {
 
 /** How long a page is cached, in ms. Pages also change without a database write, such as when an event ends. */
 export const keepMs = 2_000
-export const mostPages = 64
+export const mostPages = 128
 const longestPage = 500_000
 
-type Page = { text: NonceText; headers: Rendered['headers']; nonce: string }
+/** The body is a Buffer for a PNG or JPEG picture, which has no nonce and is compressed already. */
+type Page = { body: NonceText | Buffer; headers: Rendered['headers']; nonce: string }
 /** A cache entry. `began` is null while its render waits for the previous one to finish. */
 type Slot = { page: Promise<Page | null>; began: { drops: number; at: number } | null }
 
 /**
- * Serves pages from memory to visitors without a session or seat cookie. No response is older than the last database
- * change.
+ * Answers from memory: pages for visitors without a session or a remembered seat, and covers and link previews for everyone. No
+ * answer is older than the last change in the database.
  */
 export class PageCache {
   readonly #slots = new Map<string, Slot>()
@@ -88,7 +90,7 @@ export class PageCache {
     const render = async () => {
       slot.began = { drops: this.#drops, at: performance.now() }
       const rendered = await this.#sources.render(key).catch(() => null)
-      if (rendered && rendered.html.length <= longestPage) return pageOf(rendered)
+      if (rendered && rendered.body.length <= longestPage) return pageOf(rendered)
       this.#slots.delete(name)
       return null
     }
@@ -99,23 +101,31 @@ export class PageCache {
 }
 
 function keyOf({ method, url = '', headers }: IncomingMessage, loopback: boolean): PageKey | null {
-  const path = keptPathOf(url)
-  if (method !== 'GET' || path === null || headers.rsc !== undefined) return null
+  const found = keptPathOf(url)
+  if (method !== 'GET' || found === null || headers.rsc !== undefined) return null
+  const { path, isPicture } = found
+  if (isPicture) return { path, theme: 'system', loopback: false }
   const cookie = headers.cookie ?? null
   if (headers.authorization !== undefined || readCookie(cookie, 'session') !== null || hasSeatCookie(cookie))
     return null
   return { path, theme: themeOf(cookie), loopback }
 }
 
-function pageOf({ html, headers, nonce }: Rendered): Page {
-  return { text: new NonceText(html, nonce), headers, nonce }
+function pageOf({ body, headers, nonce }: Rendered): Page {
+  const isBinary = /^image\/(?!svg)/.test(headers['content-type'] ?? '')
+  return { body: isBinary ? body : new NonceText(body.toString(), nonce), headers, nonce }
 }
 
 function send(request: IncomingMessage, response: ServerResponse, page: Page, nonce: string): void {
-  const zipped = /\bgzip\b(?!;\s*q=0(?:\.0*)?(?:,|$))/.test(String(request.headers['accept-encoding']))
-  const body = page.text[zipped ? 'gzipped' : 'plain'](Buffer.from(nonce))
   for (const [name, value] of Object.entries(page.headers))
     response.setHeader(name, value.replaceAll(page.nonce, nonce))
-  if (zipped) response.setHeader('Content-Encoding', 'gzip')
+  const { etag } = page.headers
+  if (etag && matchesEtag(request.headers['if-none-match'], etag)) return void response.writeHead(304).end()
+  let { body } = page
+  if (body instanceof NonceText) {
+    const zipped = /\bgzip\b(?!;\s*q=0(?:\.0*)?(?:,|$))/.test(String(request.headers['accept-encoding']))
+    if (zipped) response.setHeader('Content-Encoding', 'gzip')
+    body = body[zipped ? 'gzipped' : 'plain'](Buffer.from(nonce))
+  }
   response.writeHead(200, { 'content-length': body.length }).end(body)
 }

@@ -1,5 +1,6 @@
 import { type Actor, isOrganizer } from '../../auth/actor.ts'
 import { db } from '../../db/client.ts'
+import { lruCache } from '../../lru.ts'
 import { withoutHiddenComments } from '../../markdown/comments.ts'
 import { actionsIn } from './rules.ts'
 import type { OpenAction } from './schema.ts'
@@ -9,14 +10,10 @@ const mostActions = 50
 
 // A cache of open actions by Markdown text. Every board visit reads the same few notes, and parsing them would cost
 // more than the rest of the page.
-const known = new Map<string, string[]>()
-const mostKnown = 200
+const parsed = lruCache<string[]>(200)
 
 function openIn(markdown: string): string[] {
-  const texts = known.get(markdown) ?? [...new Set(actionsIn(markdown).flatMap(({ text, done }) => (done ? [] : text)))]
-  if (known.size >= mostKnown) known.clear()
-  known.set(markdown, texts)
-  return texts
+  return parsed(markdown, () => [...new Set(actionsIn(markdown).flatMap(({ text, done }) => (done ? [] : text)))])
 }
 
 async function openBefore(before: Date, withDrafts: boolean): Promise<OpenAction[]> {

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto'
 import type { Sharp, SharpConstructor } from 'sharp'
+import { lruCache } from '../../lru.ts'
 import { ok, type Result } from '../../result.ts'
 import {
   brokenPicture,
@@ -131,17 +132,12 @@ const copies = {
 export type PictureCopy = { bytes: Bytes; type: string; width: number; height: number }
 
 /** A cache of the latest copies, since every recipient of an email requests the same one. */
-const copied = new Map<string, Promise<PictureCopy>>()
-const mostCopies = 32
+const copied = lruCache<Promise<PictureCopy>>(32)
 
 /** A stored picture as PNG or JPEG, on white. */
 export function copyPicture(bytes: Bytes, kind: keyof typeof copies): Promise<PictureCopy> {
   const key = createHash('sha256').update(kind).update(bytes).digest('base64')
-  const copy = copied.get(key) ?? drawCopy(bytes, kind)
-  copied.set(key, copy)
-  copy.catch(() => copied.delete(key))
-  if (copied.size > mostCopies) copied.delete(copied.keys().next().value ?? '')
-  return copy
+  return copied(key, () => drawCopy(bytes, kind))
 }
 
 async function drawCopy(bytes: Bytes, kind: keyof typeof copies): Promise<PictureCopy> {

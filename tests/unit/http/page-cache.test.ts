@@ -5,6 +5,9 @@ import { cookieName } from '#lib/http/cookies'
 import { keepMs, mostPages, PageCache, type PageKey } from '#lib/http/server/page-cache'
 import { useEnv } from '#tests/support/env'
 
+/** Not UTF-8, and with the nonce's letters. */
+const png = Buffer.from([0x89, 0xff, 0x4e, 0x30, 0])
+
 let server: Server
 let cache: PageCache
 let world: { text: string; heard: boolean; renders: PageKey[]; asked: number; hold: Promise<void> }
@@ -24,9 +27,11 @@ beforeEach(async () => {
       world.renders.push(key)
       await world.hold
       if (text === 'broken') throw new Error(text)
+      if (key.path.endsWith('.png'))
+        return { body: png, headers: { 'content-type': 'image/png', etag: `"${text}"` }, nonce: 'N0' }
       return text === 'gone'
         ? null
-        : { html: `kept ${text} ${key.theme} N0 N0`, headers: { link: '<a>; nonce=N0' }, nonce: 'N0' }
+        : { body: Buffer.from(`kept ${text} ${key.theme} N0 N0`), headers: { link: '<a>; nonce=N0' }, nonce: 'N0' }
     },
   })
   let nonces = 0
@@ -93,6 +98,28 @@ it.each(['/', '/events', '/events/tea', '/notes', '/notes/tea', '/resources'])(
     for (const query of ['', '?', '?utm_source=a&utm_medium=b', '?fbclid=/a?b', '?trk&mc_eid=%zz'])
       expect(await words(path + query), query).toBe('kept one system')
     expect(world.renders).toEqual([{ path, theme: 'system', loopback: false }])
+  },
+)
+
+it.each(['/covers/tables/1f4fd8-7.svg', '/covers/an-event'])('keeps one copy of %s for everyone', async (path) => {
+  await words(path)
+  for (const cookie of ['', `${cookieName('session')}=a`, `${cookieName('theme')}=dark`])
+    expect(await words(path, { headers: { cookie } })).toBe('kept one system')
+  expect(world.renders).toEqual([{ path, theme: 'system', loopback: false }])
+})
+
+it.each(['/picture.png', '/embed/picture.png', '/events/tea/picture.png', '/notes/tea/picture.png'])(
+  'sends the bytes of %s unchanged, or 304 until it changes',
+  async (path) => {
+    await words(path)
+    const answer = await ask(path)
+    expect([Buffer.from(await answer.arrayBuffer()), answer.headers.get('content-encoding')]).toEqual([png, null])
+    const again = async () => (await ask(path, { headers: { 'if-none-match': 'W/"one"' } })).status
+    expect(await again()).toBe(304)
+    world.text = 'two'
+    cache.drop()
+    expect(await again()).toBe(200)
+    expect(await words(`${path}?for=linkedin`)).toBe('rendered')
   },
 )
 

@@ -1,5 +1,5 @@
+import { getGeneratedCover } from '#lib/events/pictures/queries'
 import { tableNamed } from '#lib/events/pictures/view'
-import { drawTable } from '#lib/events/pictures/view-table'
 import { answerWithFile } from '#lib/http/stored-file'
 import { noPicture } from '#lib/images/link-preview'
 
@@ -10,6 +10,6 @@ export async function GET(request: Request, { params }: Context): Promise<Respon
   const { name } = await params
   const table = tableNamed(name)
   if (!table) return noPicture()
-  const bytes = new TextEncoder().encode(drawTable(table))
+  const bytes = getGeneratedCover(table)
   return answerWithFile(request, { bytes, type: 'image/svg+xml', version: name, kept: 'forever' })
 }
