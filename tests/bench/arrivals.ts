@@ -2,13 +2,13 @@ import { paths } from '#lib/paths'
 import type { Bench, Findings, Part } from '#tests/bench/bench'
 import { measureFonts } from '#tests/bench/bytes'
 import { release } from '#tests/bench/clone'
-import { timeInvited } from '#tests/bench/invited'
+import { arrivalsPerSecond, timeArrivals, timeInvited } from '#tests/bench/invited'
 import { runLoad } from '#tests/bench/load'
-import { addMembers } from '#tests/bench/members'
+import { addMembers, addOrganizer } from '#tests/bench/members'
 import { inTurn, pairOf } from '#tests/bench/numbers'
 import { openRelease, releaseNote } from '#tests/bench/release'
 import { listEvents, nextMeeting, openSite, type Site } from '#tests/bench/site'
-import { type Asked, type Row, row } from '#tests/bench/table'
+import { type Asked, row } from '#tests/bench/table'
 
 /** Our site, and the earlier release if it is available. */
 type Sites = { ours: Site; old: Site | null }
@@ -40,18 +40,16 @@ export function arrivals(...ways: Arrival[]): Part {
   }
 }
 
-/** A row beside the release. Without the release, it has only our figure. */
-function besideRelease(what: string, pair: ReturnType<typeof pairOf>, unit: string, asked: Asked): Row {
-  return row(`${what}; ${release.name}`, pair, unit, Number.isNaN(pair.yardstick) ? null : asked)
-}
-
-/** The pages that visitors get from the cache. */
+/** The pages and pictures that visitors get from the cache. */
 export async function visits(bench: Bench, { ours: site }: Sites): Promise<Findings> {
   bench.say('crowd: visits')
   const { connections: clients, rounds } = bench.size
   const next = await nextMeeting(site)
   const noted = (await listEvents(site)).find(({ hasNotes }) => hasNotes)
   if (!noted) throw new Error('The sample community has no notes.')
+  const [cover] =
+    /\/covers\/tables\/[\w-]+\.svg/.exec(await (await fetch(site.url + paths.event(next.slug))).text()) ?? []
+  if (!cover) throw new Error('The next event has no generated cover.')
   const loads = (seconds: number) => {
     const load = (path: string, contains: string) => () =>
       runLoad({ kind: 'pages', port: site.port, path, contains, headers: zipped, clients, seconds })
@@ -63,6 +61,8 @@ export async function visits(bench: Bench, { ours: site }: Sites): Promise<Findi
       'all notes': load(paths.allNotes(), paths.notes(noted.slug)),
       'notes of an event': load(paths.notes(noted.slug), `Notes from ${noted.title}`),
       library: load(paths.resources(), paths.resource('')),
+      'generated cover': load(cover, '</svg>'),
+      'link preview': load(paths.eventPicture(next.slug), 'IEND'),
       time: load(paths.api.time(), '"now"'),
     }
   }
@@ -88,26 +88,35 @@ export async function visits(bench: Bench, { ours: site }: Sites): Promise<Findi
   }
 }
 
-/** The event page of a member, which is rendered each time. */
+/** The event page of a member and Organize's home, which are rendered each time. */
 export async function members(bench: Bench, { ours, old }: Sites): Promise<Findings> {
   bench.say('crowd: members')
   const { connections: clients, rounds, seconds, warmUpSeconds } = bench.size
   // With a limit of the operator's, the site leaves garbage collection as Node has it.
   const roomy = await openSite(bench, undefined, { settings: { NODE_OPTIONS: '--max-old-space-size=4096' } })
-  const warmedUp = async (site: Site) => {
-    const { id, slug } = await nextMeeting(site)
-    const [cookie = ''] = await addMembers(site, id, 1)
-    const page = { port: site.port, path: paths.event(slug), contains: 'Member 1', headers: { ...zipped, cookie } }
+  const warmedUp = async (site: Site, path: string, contains: string, cookie: string) => {
+    const page = { port: site.port, path, contains, headers: { ...zipped, cookie } }
     await runLoad({ kind: 'pages', ...page, clients, seconds: 4 * warmUpSeconds })
     return () => runLoad({ kind: 'pages', ...page, clients, seconds: 2 * seconds })
   }
-  const sides = { ours: await warmedUp(ours), roomy: await warmedUp(roomy), old: old ? await warmedUp(old) : none }
+  const eventPage = async (site: Site) => {
+    const { id, slug } = await nextMeeting(site)
+    const [cookie = ''] = await addMembers(site, id, 1)
+    return warmedUp(site, paths.event(slug), 'Member 1', cookie)
+  }
+  const sides = {
+    ours: await eventPage(ours),
+    organize: await warmedUp(ours, paths.organize(), 'Next event', await addOrganizer(ours)),
+    roomy: await eventPage(roomy),
+    old: old ? await eventPage(old) : none,
+  }
   const found = await inTurn(rounds, sides)
   const beside = (side: keyof typeof sides) => pairOf('perSecond', found.ours, found[side])
   return {
     rows: [
-      besideRelease('event page of a member, gzip, requests/s', beside('old'), '', atLeast(1.5)),
+      row(`event page of a member, gzip, requests/s; ${release.name}`, beside('old'), '', null),
       row('the same; with Node’s own heap of up to 4 GB', beside('roomy'), '', atLeast(0.9)),
+      row('Organize’s home; event page of a member', pairOf('perSecond', found.organize, found.ours), '', atLeast(0.8)),
     ],
     notes: [`Members: ${clients} connections of one member who has no RSVP; every response must have their name.`],
   }
@@ -116,19 +125,32 @@ export async function members(bench: Bench, { ours, old }: Sites): Promise<Findi
 /** The whole way of invited people, from the link in their email to their seat. */
 export async function invited(bench: Bench, { ours, old }: Sites): Promise<Findings> {
   bench.say('crowd: invited')
-  const { clients, rounds, confirms: people } = bench.size
+  const { clients, rounds, confirms: people, arrivalSeconds } = bench.size
   const sides = (count: number) => ({
     ours: () => timeInvited(ours, count, clients),
     old: old ? () => timeInvited(old, count, clients) : none,
   })
   await inTurn(1, sides(people / 5))
   const found = await inTurn(rounds, sides(people))
+  const steady = await inTurn(1, {
+    ours: () => timeArrivals(ours, arrivalSeconds),
+    old: old ? () => timeArrivals(old, arrivalSeconds) : none,
+  })
+  const paced = `${arrivalsPerSecond} invited people a second for ${arrivalSeconds} s, with pictures and emails`
   const what = `${people} invited people open the page, press the button and see their seat`
   return {
-    rows: [besideRelease(what, pairOf('seconds', found.ours, found.old), 's', { figure: 'ratio', atMost: 0.5 })],
+    rows: [
+      row(`${what}; ${release.name}`, pairOf('seconds', found.ours, found.old), 's', null),
+      row(`${paced}, p95 of a page; ${release.name}`, pairOf('p95', steady.ours, steady.old), 'ms', {
+        figure: 'ours',
+        atMost: 500,
+      }),
+    ],
     notes: [
       `Invited: ${clients} at a time, a new event for each run; every response checked, then the seats. ` +
         'The same process sends their emails meanwhile.',
+      'Invited people a second: one run. Each arrives on time, however long others wait, and loads the cover of the email, the ' +
+        'invitation, the page with their seat, and the pictures, scripts and styles of both. Any error ends the run.',
     ],
   }
 }

@@ -42,6 +42,8 @@ export type Size = {
   searchedEvents: number
   /** People who confirm an RSVP to the same event. */
   confirms: number
+  /** For how long five invited people arrive each second. */
+  arrivalSeconds: number
   /** Files of notes in an import; a multiple of 50. */
   importedNotes: number
   /** Guests who get a message: few and many. */
@@ -79,6 +81,7 @@ export const full: Size = {
   bigCommands: 5_000,
   searchedEvents: 1_000,
   confirms: 500,
+  arrivalSeconds: 60,
   importedNotes: 5_000,
   fewMailed: 500,
   manyMailed: 5_000,
@@ -113,6 +116,7 @@ export const quick: Size = {
   bigCommands: 100,
   searchedEvents: 20,
   confirms: 20,
+  arrivalSeconds: 2,
   importedNotes: 50,
   fewMailed: 10,
   manyMailed: 40,

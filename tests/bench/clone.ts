@@ -14,7 +14,7 @@ export function freshClone({ stops }: Bench): Promise<string> {
 }
 
 /** The yardstick of figures that are compared with an earlier version. */
-export const release = { name: '0.3.0', commit: 'dffa8319' }
+export const release = { name: '0.4.0', commit: '87e85e0c' }
 
 /**
  * A folder with that release, in the user's cache: its first start installs and builds it, and later runs reuse that. Null if

@@ -31,13 +31,11 @@ function notesOf(number: number): string {
 }
 
 /**
- * For each format: how many items stand for one set of notes, files with the items of these numbers, and how many times the
- * release's speed we ask for.
+ * For each format: how many items stand for one set of notes, and files with the items of these numbers.
  */
-const formats: Record<string, { times: number; faster?: number; filesOf: (all: number[]) => Files }> = {
+const formats: Record<string, { times: number; filesOf: (all: number[]) => Files }> = {
   notes: {
     times: 1,
-    faster: 3,
     filesOf: (all) => Object.fromEntries(all.map((number) => [`${dayOf(number)}.md`, notesOf(number)])),
   },
   links: {
@@ -72,7 +70,7 @@ export async function measureImport(bench: Bench): Promise<Findings> {
   const old = earlier && (await importer(bench, earlier))
   const ours = await importer(bench, await openSite(bench))
   const rows = []
-  for (const [name, { times, faster, filesOf }] of Object.entries(formats)) {
+  for (const [name, { times, filesOf }] of Object.entries(formats)) {
     const many = times * bench.size.importedNotes
     const what = `import of ${many.toLocaleString('en')} ${name}`
     bench.say(what)
@@ -89,7 +87,7 @@ export async function measureImport(bench: Bench): Promise<Findings> {
     const { all: before } = await old(filesOf, many)
     const speeds = { ours: many / all.seconds, yardstick: many / before.seconds }
     rows.push(
-      row(`${what}, a second; ${release.name}`, speeds, '', faster ? { figure: 'ratio', atLeast: faster } : null),
+      row(`${what}, a second; ${release.name}`, speeds, '', null),
       row(`${what}, answer to a vote, p99; ${release.name}`, { ours: all.p99, yardstick: before.p99 }, 'ms', null),
     )
   }

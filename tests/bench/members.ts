@@ -24,8 +24,23 @@ export async function addMembers(site: Site, boardId: string, count: number): Pr
     )
     return rows
   })
-  const salt = `quorum-${site.identity.instance}-session`
-  const signed = ({ id }: { id: string }) =>
-    encode({ token: { sid: id }, secret: site.identity.secret, salt, maxAge: HOUR })
-  return Promise.all(sessions.map(async (session) => `${salt}=${await signed(session)}`))
+  return Promise.all(sessions.map(({ id }) => cookieOf(site, id)))
+}
+
+/** Signs in one of the sample's organizers. Returns the Cookie header. */
+export async function addOrganizer(site: Site): Promise<string> {
+  const { rows } = await withDatabase(site.databaseUrl, (client) =>
+    client.query<{ id: string }>(
+      `INSERT INTO "Session" ("id", "personId", "userAgent", "expiresAt")
+         SELECT gen_random_uuid(), "id", 'bench', now() + make_interval(secs => $1) FROM "Person" WHERE "role" = 'organizer' LIMIT 1
+         RETURNING "id"`,
+      [HOUR],
+    ),
+  )
+  return cookieOf(site, rows[0]?.id ?? '')
+}
+
+async function cookieOf({ identity }: Site, sessionId: string): Promise<string> {
+  const salt = `quorum-${identity.instance}-session`
+  return `${salt}=${await encode({ token: { sid: sessionId }, secret: identity.secret, salt, maxAge: HOUR })}`
 }

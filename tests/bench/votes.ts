@@ -16,7 +16,8 @@ export async function measureVotes(bench: Bench): Promise<Findings> {
   const oldSite = await openRelease(bench)
   const old = oldSite ? (await voting(bench, oldSite)).run : async () => ({})
   const found = await inTurn(rounds, { ours: ours.run, bare, old })
-  const limits = { p50: { figure: 'ratio', atMost: 0.6 }, click: { figure: 'ratio', atMost: 1.4 } } as const
+  // No slower than the release, within the noise of a shared machine.
+  const limits = { p50: { figure: 'ratio', atMost: 1.15 }, click: { figure: 'ratio', atMost: 1.15 } } as const
   return {
     rows: [
       ...rowsOf(`${voters} vote`, found.ours, found.bare),
