@@ -9,16 +9,19 @@ import { currentActor } from '#lib/auth/current'
 import { getAnnouncementState } from '#lib/events/announcements/queries'
 import { mayEditEvents } from '#lib/events/policy'
 import { type DeskEvent, getEvent } from '#lib/events/queries'
+import type { EventView } from '#lib/events/view'
 import { getEventRatings } from '#lib/notes/feedback'
 import { getTopicCount } from '#lib/notes/turnout'
 
+type Props = { event: DeskEvent; loadedView?: EventView; children: ReactNode }
+
 /** The top of Organize's home and of an event's overview: cover, numbers and the next step. `children` is the heading. */
-export async function EventLead({ event, children }: { event: DeskEvent; children: ReactNode }): Promise<ReactNode> {
+export async function EventLead({ event, loadedView, children }: Props): Promise<ReactNode> {
   const actor = await currentActor()
   const now = new Date()
   const past = event.overAt <= now
   const [view, standing, topics, ratings] = await Promise.all([
-    getEvent(actor, event.slug),
+    loadedView ?? getEvent(actor, event.slug),
     getAnnouncementState(actor, event),
     getTopicCount(actor, event.id),
     past ? getEventRatings(actor, event.id) : null,

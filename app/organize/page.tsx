@@ -39,7 +39,7 @@ export default async function DeskPage({ searchParams }: PageProps<'/organize'>)
       paths.organizeEvents({ q: [wish.q].flat()[0] ?? '', upcoming: pageNumber.parse(wish.upcoming), page: wanted }),
     )
   const [next, problems, toDos, suggestions, actions, turnout] = await Promise.all([
-    getNextEvent(actor).then((event) => event && getDeskEvent(actor, event.id)),
+    getNextEvent(actor).then(async (view) => view && { view, event: await getDeskEvent(actor, view.id) }),
     getProblems(actor),
     getToDos(actor),
     countWaitingSuggestions(actor),
@@ -59,12 +59,12 @@ export default async function DeskPage({ searchParams }: PageProps<'/organize'>)
       <GettingStarted />
       {turnout.page > 1 ? null : (
         <>
-          {next?.ok ? (
-            <EventLead event={next.value}>
+          {next?.event.ok ? (
+            <EventLead event={next.event.value} loadedView={next.view}>
               <p className="eyebrow">Next event</p>
               <h2 className="text-lead leading-tight wrap-anywhere sm:text-title">
-                <TextLink href={paths.organizeEvent(next.value.id)}>
-                  <bdi>{next.value.title}</bdi>
+                <TextLink href={paths.organizeEvent(next.view.id)}>
+                  <bdi>{next.view.title}</bdi>
                 </TextLink>
               </h2>
             </EventLead>

@@ -11,7 +11,7 @@ const mark = '/* prepared */'
 
 /**
  * Put this in front of a frequent statement that takes longer to plan than to run. Each connection then keeps its plan.
- * Only for rows found by key: the best plan of a search or a list depends on its parameters.
+ * Only for rows found by key, or without parameters: the best plan of a search or a list depends on its parameters.
  */
 export const prepared = Prisma.raw(mark)
 

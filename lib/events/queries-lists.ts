@@ -34,6 +34,11 @@ export async function getEventsPage(
   return { events: await rows.listEvents({ ...which, limit: eventsPerPage, offset }), page, pages, total }
 }
 
+/** The events with these ids, latest first. Empty for everyone but organizers. */
+export async function getEventsById(actor: Actor, ids: readonly string[]): Promise<EventView[]> {
+  return isOrganizer(actor) && ids.length > 0 ? rows.listEventsById(ids) : []
+}
+
 /** The next published events, soonest first, including any that is in progress. */
 export async function getUpcomingEvents(_actor: Actor, limit: number): Promise<EventView[]> {
   return rows.listLater({ id: '00000000-0000-0000-0000-000000000000', startsAt: new Date(0).toISOString() }, limit)

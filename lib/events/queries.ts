@@ -248,7 +248,7 @@ async function withNumbers(event: Omit<DeskEvent, 'parties' | 'came' | 'boardIsC
   const { id } = event
   const [parties, came, boardIsClosed] = await Promise.all([
     rows.countParties(id),
-    countAttendance(db(), id),
+    event.overAt <= new Date() ? countAttendance(db(), id) : null,
     rows.isBoardClosed(id),
   ])
   return { ...event, parties, came, boardIsClosed }

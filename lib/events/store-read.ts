@@ -168,6 +168,13 @@ export async function listEvents(which: Which & { limit: number; offset?: number
   return found.map(toView)
 }
 
+/** The events with these ids, latest first. */
+export async function listEventsById(ids: readonly string[]): Promise<EventView[]> {
+  const found = await db().$queryRaw<ViewRow[]>`
+    ${prepared} SELECT ${columns} FROM "Event" e WHERE e."id" = ANY(${ids}::uuid[]) ORDER BY e."startsAt" DESC, e."id"`
+  return found.map(toView)
+}
+
 /** Titles that start with `beginning`, ignoring case. */
 export async function listTitles(beginning: string, tx: Tx = db()): Promise<string[]> {
   const where = { title: { startsWith: beginning.replace(/[\\%_]/g, '\\$&'), mode: 'insensitive' as const } }
@@ -278,7 +285,7 @@ export type PartyCount = Pick<DeskGuest, 'state' | 'mode'> & { rsvps: number; pe
 /** Counts an event's RSVPs by state and mode in SQL, so that its pages need not load every guest. */
 export async function countParties(eventId: string): Promise<PartyCount[]> {
   return db().$queryRaw<PartyCount[]>`
-    SELECT ${stateOf('r')} AS "state", CASE WHEN e."separateSeats" THEN coalesce(r."mode", 'in-person') END AS "mode",
+    ${prepared} SELECT ${stateOf('r')} AS "state", CASE WHEN e."separateSeats" THEN coalesce(r."mode", 'in-person') END AS "mode",
            count(*)::int AS "rsvps", (count(*) + sum(r."plusOnes"))::int AS "people"
       FROM "Rsvp" r JOIN "Event" e ON e."id" = r."eventId"
      WHERE r."eventId" = ${eventId}::uuid GROUP BY 1, 2`

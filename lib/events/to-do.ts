@@ -1,5 +1,6 @@
 import { type Actor, isOrganizer } from '../auth/actor.ts'
 import { db } from '../db/client.ts'
+import { prepared } from '../db/prepared.ts'
 import { notesAreQueued, waitingForNotes } from './feedback/store.ts'
 import { toApprove } from './guests/store-state.ts'
 
@@ -19,7 +20,7 @@ export type ToDo = {
 export async function getToDos(actor: Actor): Promise<ToDo[]> {
   if (!isOrganizer(actor)) return []
   return db().$queryRaw<ToDo[]>`
-    WITH next AS (
+    ${prepared} WITH next AS (
       SELECT DISTINCT ON (coalesce("seriesId", "id")) "id", "title", "status", "startsAt", "seriesId", "inviteDays" FROM "Event"
        WHERE "status" <> 'cancelled' AND "skippedFrom" IS NULL AND "startsAt" > now()
        ORDER BY coalesce("seriesId", "id"), "startsAt")

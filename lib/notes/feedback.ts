@@ -4,6 +4,7 @@ import { claimedGuest } from '../board/identity.ts'
 import { type Ratings, shownRatings } from '../board/view/ratings.ts'
 import { formatEventTime } from '../date-format.ts'
 import { clockTimestamp, db, type Tx, transaction } from '../db/client.ts'
+import { prepared } from '../db/prepared.ts'
 import { linkParticipant } from '../events/check-in/store-came.ts'
 import { feedbackScope } from '../events/feedback/rules.ts'
 import type { Feedback } from '../events/feedback/schema.ts'
@@ -95,7 +96,7 @@ export async function actByFeedbackLink(
  */
 export async function readRatings(eventIds: readonly string[]): Promise<Map<string, Ratings>> {
   const rows = await db().$queryRaw<{ id: string; given: number[] }[]>`
-    SELECT "id", array_agg("rating") AS given FROM (
+    ${prepared} SELECT "id", array_agg("rating") AS given FROM (
       SELECT r."eventId" AS "id", r."rating" FROM "Rsvp" r WHERE r."eventId" = ANY(${eventIds}::uuid[]) AND r."rating" IS NOT NULL
       UNION ALL
       SELECT p."boardId", p."rating" FROM "Participant" p WHERE p."boardId" = ANY(${eventIds}::uuid[]) AND p."rating" IS NOT NULL

@@ -1,9 +1,10 @@
 import { type Actor, isOrganizer } from '../auth/actor.ts'
 import { averageOf } from '../board/view/ratings.ts'
 import { db } from '../db/client.ts'
+import { prepared } from '../db/prepared.ts'
 import { addsToCount, hasCheckIns, isCounted, knownVisits } from '../events/check-in/store-came.ts'
 import { judgeHost } from '../events/guests/queries.ts'
-import { getEventsPage } from '../events/queries-lists.ts'
+import { getEventsById } from '../events/queries-lists.ts'
 import type { EventView } from '../events/view.ts'
 import { readRatings } from './feedback.ts'
 
@@ -36,12 +37,8 @@ export async function getTurnout(actor: Actor, wanted: number): Promise<TurnoutP
     take: perPage,
   })
   const ids = found.map(({ id }) => id)
-  const [past, counts, ratings] = await Promise.all([
-    getEventsPage(actor, 'past', 1, new Set(ids)),
-    readCounts(ids),
-    readRatings(ids),
-  ])
-  const events = past.events.map((event) => {
+  const [past, counts, ratings] = await Promise.all([getEventsById(actor, ids), readCounts(ids), readRatings(ids)])
+  const events = past.map((event) => {
     const { returning = 0, first = 0, topics = null, comparable = false } = counts.get(event.id) ?? {}
     const known = returning + first
     // An attendance entered in the notes overrides the records. If it is lower than their count, show no breakdown.
@@ -54,7 +51,7 @@ export async function getTurnout(actor: Actor, wanted: number): Promise<TurnoutP
 
 /** How many topics are on an event's board. For organizers and its moderators. */
 export async function getTopicCount(actor: Actor, eventId: string): Promise<number> {
-  if (!(await judgeHost(actor, eventId)).ok) return 0
+  if (!isOrganizer(actor) && !(await judgeHost(actor, eventId)).ok) return 0
   return db().topic.count({ where: { boardId: eventId, hidden: false, status: { notIn: ['merged', 'removed'] } } })
 }
 
@@ -67,7 +64,7 @@ type Counts = { id: string; returning: number; first: number; topics: number | n
  */
 async function readCounts(ids: readonly string[]): Promise<Map<string, Counts>> {
   const rows = await db().$queryRaw<Counts[]>`
-    WITH held AS MATERIALIZED (
+    ${prepared} WITH held AS MATERIALIZED (
       SELECT e."id", e."startsAt", ${isCounted} AS "counted", ${hasCheckIns} AS "checkedIn" FROM "Event" e
        WHERE e."status" = 'published' AND e."startsAt" <= now()),
     guests AS (SELECT DISTINCT v."eventId", v."personId" FROM ${knownVisits} v JOIN "Event" e ON e."id" = v."eventId"
