@@ -94,9 +94,10 @@ it('shows what was merged into a topic, and tells people who voted for both that
   const voted = ['tea', 'naps'].reduce((board, topicId) => act(board, by('ana'), { type: 'vote', topicId }), more)
   const merged = act(voted, by('mo'), { type: 'merge-topics', topicId: 'naps', intoId: 'tea' })
   const card = (who: string) => wordsOf(shownTo(who, merged, TopicCard, { topicId: 'tea' }))
-  expect(card('ana')).toContain('Includes Naps You voted for both, so you got 1 vote back.')
+  const voteBack = 'You voted for both, so you got 1 vote back.'
+  expect(card('ana')).toContain(`Includes Naps ${voteBack}`)
   expect(card('bo')).toContain('Includes Naps')
-  expect(card('bo')).not.toContain('You had voted')
+  expect(card('bo')).not.toContain(voteBack)
   expect(shownTo('mo', merged, TopicCard, { topicId: 'tea' })).toContain('aria-label="Unmerge Naps"')
 })
 
