@@ -11,7 +11,9 @@ const choices = [
   { value: 'ask', label: 'Ask them first', hint: 'They get one email in your words, and join if they confirm.' },
 ] as const
 
-/** Whether these people agreed, and where the list is from. Nothing is chosen at first, since it is the organizer's statement. */
+/**
+ * Asks whether these people agreed, and where the list is from. No answer is preselected: the organizer must state it.
+ */
 export function ConsentFields({
   options: { consent, source = '', message = '' },
   errors,

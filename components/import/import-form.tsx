@@ -13,10 +13,10 @@ import { addedInWords, type Progress, peopleCount, type Report } from '#lib/impo
 import type { Failure } from '#lib/result'
 import { encodeFiles, sendImport, type Upload } from './send-import.ts'
 
-// Each step replaces the button that had the focus.
+// Moves the focus to a new step, since each step removes the button that had it.
 const focus = (element: HTMLElement | null) => element?.focus()
 
-/** `asked` keeps the questions of earlier previews of the same upload. */
+/** The upload and report on screen. `asked` also has the questions from earlier previews of the same upload. */
 type Shown = { upload: Upload; report: Report; asked: Report['questions']; imported: boolean }
 
 /** Takes files or a pasted list, previews them, and imports them. People become guests of the event, or else subscribers. */
@@ -28,7 +28,7 @@ export function ImportForm({
 }: {
   eventId: string | undefined
   separateSeats: boolean
-  /** The site's, which is offered for times without one. */
+  /** The site's time zone, suggested for times that have none. */
   timeZone: string
   zones: string[]
 }): ReactNode {

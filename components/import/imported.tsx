@@ -7,7 +7,7 @@ import type { ImportOptions } from '#lib/import/schema'
 import { addedInWords, peopleCount, type Report } from '#lib/import/view'
 import { paths } from '#lib/paths'
 
-/** What an import did, and where to see it. */
+/** The summary of a finished import, with links to what it added. */
 export function Imported({
   report,
   options: { consent, eventId },

@@ -2,12 +2,13 @@ import type { ReactNode } from 'react'
 import { FoldedList } from '#components/import/item-lists.tsx'
 import { Checkbox, Select } from '#components/ui/field.tsx'
 import { cityOf, formatDay } from '#lib/date-format'
+import { type TextKind, textKinds } from '#lib/import/model'
 import type { ImportOptions } from '#lib/import/schema'
-import { oldLinkWords, placeOf, type Report, type TextKind, textKindLabels, textKinds } from '#lib/import/view'
+import { placeOf, type Report, textKindLabels } from '#lib/import/view'
 
 type Props = { report: Report; options: ImportOptions; onChange: (part: ImportOptions) => void }
 
-/** What the files leave open. A question stays once it's answered, so that the answer can be changed. */
+/** Fields for the import's questions: date order, time zone and board. They stay visible, so answers can be changed. */
 export function Questions({
   report: { boards },
   options,
@@ -70,7 +71,7 @@ export function Questions({
   )
 }
 
-/** What we guessed, to be changed: what each text is, and where events without a place were. */
+/** Fields to correct the import's guesses: the kind of each text file, and the mode of events without a place. */
 export function Guesses({ report: { files, added }, options: { as = [], mode }, onChange }: Props): ReactNode {
   if (files.length === 0 && added.event === 0) return null
   const kinds = textKinds.map((kind) => (
@@ -127,13 +128,13 @@ export function Guesses({ report: { files, added }, options: { as = [], mode }, 
   )
 }
 
-/** Whether what's imported is public, and whether it replaces the site's own texts. */
-export function Publishing({ report: { items, added, isExport, problems }, options, onChange }: Props): ReactNode {
+/** Checkboxes to replace the site's own texts, replace links to old tools, and import as drafts. */
+export function Publishing({ report, options, onChange }: Props): ReactNode {
+  const { added, isExport, canReplaceTexts, canReplaceLinks } = report
   if (isExport) return null
-  const hasOwnTexts = items.some(({ kind, note }) => kind === 'text' && note.startsWith('You have'))
   return (
     <>
-      {hasOwnTexts || options.replaceTexts ? (
+      {canReplaceTexts || options.replaceTexts ? (
         <Checkbox
           name="replaceTexts"
           label="Replace the site’s own texts"
@@ -142,7 +143,7 @@ export function Publishing({ report: { items, added, isExport, problems }, optio
           onChange={({ target }) => onChange({ replaceTexts: target.checked })}
         />
       ) : null}
-      {options.replaceLinks || problems.some(({ message }) => message.includes(oldLinkWords)) ? (
+      {canReplaceLinks || options.replaceLinks ? (
         <Checkbox
           name="replaceLinks"
           label="Link to this site instead of your old tools"

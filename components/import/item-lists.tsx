@@ -12,25 +12,27 @@ import {
 
 const ItemText = lazy(() => import('#components/import/item-text.tsx'))
 
-/** A folded list that scrolls. */
+/** A collapsible, scrollable list. */
 export function FoldedList({
   title,
+  count,
   open = false,
   children,
 }: {
   title: string
+  count?: number
   open?: boolean
   children: ReactNode
 }): ReactNode {
   return (
     <details className="fold fold-head min-w-0" open={open}>
       <summary>
-        <strong>{title}</strong>
+        <strong>{count === undefined ? title : `${title}: ${count.toLocaleString('en-US')}`}</strong>
       </summary>
       <ul
         // biome-ignore lint/a11y/noNoninteractiveTabindex: keyboards need the focus to scroll it
         tabIndex={0}
-        aria-label={title.replace(/: [\d,]+$/, '')}
+        aria-label={title}
         className="card card-small mb-2 grid max-h-[70vh] gap-3 overflow-y-auto text-fine wrap-anywhere"
       >
         {children}
@@ -48,7 +50,7 @@ function About({ item }: { item: ReportItem }): ReactNode {
   )
 }
 
-/** An item as people will read it. A list can have hundreds, so its Markdown is parsed only when it's opened. */
+/** A collapsible preview of an item's texts. Its Markdown is parsed only on opening, as a list can have hundreds. */
 function Texts({ item: { title, texts = [] } }: { item: ReportItem }): ReactNode {
   const [isOpen, setOpen] = useState(false)
   if (texts.length === 0) return null
@@ -95,7 +97,7 @@ function Choice({
   )
 }
 
-/** How many new items of each kind are not left out. `skip` has keys of items, and kinds. */
+/** Counts the new items of each kind that are still selected. `skip` holds item keys and kinds. */
 export function chosenOf({ added, items }: Report, skip: readonly string[] = []): Report['added'] {
   const chosen = { ...added }
   for (const { kind, key, outcome } of items) if (outcome === 'new' && skip.includes(key)) chosen[kind] -= 1
@@ -150,7 +152,7 @@ export function NewItems({
   })
 }
 
-/** What isn't imported, and what was changed on the way. */
+/** Lists the items that are not imported, and the warnings about what the import changed. */
 export function Remarks({ report: { items, counts, problems } }: { report: Report }): ReactNode {
   const [rows, remarks] = [items.map((item, at) => ({ item, at })), problems.map((problem, at) => ({ problem, at }))]
   return (
@@ -160,7 +162,8 @@ export function Remarks({ report: { items, counts, problems } }: { report: Repor
         .map((outcome) => (
           <FoldedList
             key={outcome}
-            title={`${outcomeLabels[outcome]}: ${counts[outcome].toLocaleString('en-US')}`}
+            title={outcomeLabels[outcome]}
+            count={counts[outcome]}
             open={outcome === 'unusable'}
           >
             {rows
@@ -174,7 +177,7 @@ export function Remarks({ report: { items, counts, problems } }: { report: Repor
           </FoldedList>
         ))}
       {problems.length > 0 ? (
-        <FoldedList title={`Worth a look: ${problems.length.toLocaleString('en-US')}`} open>
+        <FoldedList title="Worth a look" count={problems.length} open>
           {remarks.map(({ problem, at }) => (
             <li key={at}>
               {problem.message}

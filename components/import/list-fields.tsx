@@ -10,7 +10,7 @@ const peopleFiles = {
 }
 const anyFiles = { hint: 'A folder goes in as a ZIP file. Up to 20 MB. You’ll see a preview first.', multiple: true }
 
-/** Takes files, or pasted email addresses. */
+/** The first step of an import: a drop zone for files, and a box for pasted email addresses. */
 export function ListFields({
   onlyPeople,
   onFiles,
@@ -19,7 +19,7 @@ export function ListFields({
   onFiles: (files: File[]) => Promise<void>
 }): ReactNode {
   const pasted = useRef<HTMLTextAreaElement>(null)
-  // Until the page's script runs, nothing would notice a file or a click.
+  // The controls are disabled until hydration, since nothing would handle a file or a click before then.
   const [ready, setReady] = useState(false)
   useEffect(() => setReady(true), [])
   return (
@@ -32,7 +32,7 @@ export function ListFields({
         {...(onlyPeople ? peopleFiles : anyFiles)}
         onFiles={async (files, input) => {
           if (files.length > 0) await onFiles(files)
-          // So that the same file can be chosen again once it is corrected.
+          // Reset the input, so that the same file can be chosen again once it is corrected.
           input.value = ''
         }}
       />

@@ -22,7 +22,7 @@ const valueLabels = new Map([
 
 const hasUnknown = ({ values }: StatusColumn) => values.some(({ known }) => !known)
 
-/** The columns that could say who opted out or isn't coming, with a choice for each value. */
+/** Lets the organizer say what each value means in the columns that may mark opt-outs or absences. */
 export function MeaningFields({
   columns,
   decisions = [],

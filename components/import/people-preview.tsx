@@ -7,7 +7,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import type { ImportOptions } from '#lib/import/schema'
 import type { Report } from '#lib/import/view'
 
-/** The preview of a list of people. `onChange` asks for a new preview, and `onText` doesn't. */
+/** The preview of a list of people. `onChange` also requests a new preview; `onText` only stores the options. */
 export function PeoplePreview({
   report,
   options,

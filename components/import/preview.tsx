@@ -5,7 +5,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import { outcomes } from '#lib/import/model'
 import { type ColumnChoice, columnKinds, columnLabels, listedRows, outcomeLabels, type Report } from '#lib/import/view'
 
-/** Which column is what. Renders nothing for a list without columns. */
+/** Selects for the columns that hold the email address, name and status. Nothing for a list without columns. */
 export function ColumnFields({
   report: { headers, columns },
   chosen,
@@ -41,7 +41,7 @@ export function ColumnFields({
   )
 }
 
-/** Who is new, known, repeated, left out or unusable, each with their line. */
+/** Lists the people by outcome (new, known, repeated, left out, unusable), each with their line number. */
 export function Outcomes({ report: { counts, rows, problems } }: { report: Report }): ReactNode {
   const keyed = rows.map((row, key) => ({ ...row, key }))
   return (
@@ -58,7 +58,8 @@ export function Outcomes({ report: { counts, rows, problems } }: { report: Repor
         .map((outcome) => (
           <FoldedList
             key={outcome}
-            title={`${outcomeLabels[outcome]}: ${counts[outcome].toLocaleString('en-US')}`}
+            title={outcomeLabels[outcome]}
+            count={counts[outcome]}
             open={outcome === 'new' || outcome === 'unusable'}
           >
             {keyed

@@ -13,14 +13,14 @@ export type Upload = { file: string; fileName: string }
 
 const cannotOpen = fail('invalid', 'unreadable-file', 'We couldn’t open that file. Choose it again.')
 
-/** Several files travel as one archive. */
+/** Packs several files into one ZIP archive for the upload. */
 async function zipOf(files: readonly File[]): Promise<File> {
   const { zipSync } = await import('fflate')
   const entries = await Promise.all(files.map(async (file) => [file.name, new Uint8Array(await file.arrayBuffer())]))
   return new File([zipSync(Object.fromEntries(entries), { level: 0 }) as Uint8Array<ArrayBuffer>], 'Your files')
 }
 
-/** Files as one upload. They are read once, so that the import gets what the preview showed. */
+/** Encodes files as one upload. They are read only once, so that the import gets what the preview showed. */
 export async function encodeFiles(files: readonly File[]): Promise<Result<Upload>> {
   if (files.reduce((sum, { size }) => sum + size, 0) > mostBytes)
     return fail('too-large', 'list-too-large', tooManyBytes)
@@ -34,7 +34,7 @@ export async function encodeFiles(files: readonly File[]): Promise<Result<Upload
   })
 }
 
-/** Sends an upload to the site, for a preview or to import it. The signal ends the request, which stops only a preview. */
+/** Sends an upload for a preview or an import. Aborting cancels a preview, but an import continues on the server. */
 export async function sendImport(
   upload: Upload,
   options: ImportOptions,
@@ -48,7 +48,7 @@ export async function sendImport(
       body: JSON.stringify({ ...options, ...upload }),
       signal,
     })
-    // A proxy can have a lower limit than ours, and answers with a page.
+    // A proxy can have a lower size limit than ours, and answers with HTML instead of JSON.
     if (response.status === 413 && !response.headers.get('content-type')?.includes('json'))
       return fail(
         'too-large',

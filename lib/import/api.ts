@@ -1,63 +1,7 @@
-import { z } from 'zod'
 import { operation } from '../http/handler/operation.ts'
-import { outcomes } from './model.ts'
-import { meanings } from './people/view.ts'
 import { importBody } from './schema.ts'
-import { itemKinds, progressType, type Report, textKinds } from './view.ts'
-
-const count = z.int().min(0)
-const text = z.string()
-
-const origin = { file: text, line: count.nullable() }
-
-const report = z.strictObject({
-  found: z.strictObject({
-    people: count,
-    events: count,
-    notes: count,
-    resources: count,
-    entries: count,
-    topics: count,
-  }),
-  problems: z.array(z.strictObject({ ...origin, message: text })),
-  questions: z.array(z.strictObject({ ...origin, message: text, name: z.enum(['dates', 'timeZone']) })),
-  items: z.array(
-    z.strictObject({
-      ...origin,
-      key: text,
-      kind: z.enum(itemKinds),
-      title: text,
-      detail: text,
-      outcome: z.enum(outcomes),
-      note: text,
-      texts: z.array(z.strictObject({ label: text, markdown: text, kind: z.enum(['text', 'article']) })).optional(),
-    }),
-  ),
-  added: z.strictObject({
-    text: count,
-    series: count,
-    event: count,
-    entry: count,
-    resource: count,
-    tag: count,
-    topic: count,
-  }),
-  files: z.array(z.strictObject({ file: text, as: z.enum(textKinds) })),
-  boards: z.array(z.strictObject({ id: text, title: text, date: text })),
-  isExport: z.boolean(),
-  headers: z.array(text),
-  columns: z.strictObject({ email: count, name: count, lastName: count, status: count }),
-  statusColumns: z.array(
-    z.strictObject({
-      column: count,
-      header: text,
-      values: z.array(z.strictObject({ value: text, count, known: z.boolean(), means: z.enum(meanings).nullable() })),
-    }),
-  ),
-  undecided: count,
-  counts: z.strictObject({ new: count, known: count, repeated: count, excluded: count, unusable: count }),
-  rows: z.array(z.strictObject({ line: count, email: text, name: text, outcome: z.enum(outcomes), note: text })),
-}) satisfies z.ZodType<Report>
+import { importReport } from './schema-report.ts'
+import { progressType } from './view.ts'
 
 export const runImport = operation({
   method: 'POST',
@@ -70,7 +14,7 @@ export const runImport = operation({
   // Room for a file of 20 MB, which base64 makes a third larger.
   maxBytes: 26 * 1024 * 1024,
   examples: [{ text: 'Ana Lima <ana@example.org>', consent: 'agreed', source: 'Our sign-up form', dryRun: true }],
-  answers: { 200: { files: { 'application/json': report, [progressType]: 'text' } } },
+  answers: { 200: { files: { 'application/json': importReport, [progressType]: 'text' } } },
   refusals: {
     403: ['organizers-only'],
     404: ['no-such-event'],

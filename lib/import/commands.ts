@@ -24,7 +24,7 @@ const notYours = () => organizersOnly('import')
 
 /**
  * Imports an uploaded file or archive, as `importSource` does.
- * @param clientLeft - stops a dry run; an import goes on
+ * @param clientLeft - cancels a dry run; a real import continues
  */
 export async function importFile(
   actor: Actor | null,

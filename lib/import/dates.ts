@@ -4,8 +4,8 @@ import { isDate, isTimeZone, readZone } from '../dates.ts'
 import type { PlannedEvent, Reading } from './model.ts'
 
 /**
- * A date in a text. `dates` is empty if there's no such day, and has two if the day or the month can come first. With
- * `onlyMonth`, the text names no day, and the date is the first of its month.
+ * A date found in a text. `dates` is empty if no such day exists, and has two entries if day and month can be swapped.
+ * With `onlyMonth`, the text names no day, and the date is the first of the month.
  */
 export type Written = { text: string; dates: string[]; onlyMonth?: true }
 
@@ -40,7 +40,7 @@ export function findDate(line: string): Written | null {
   return null
 }
 
-/** As `findDate`, in a value that is labeled as a date. There, 14.3.24 is no version number. */
+/** Like `findDate`, for a value that is labeled as a date. There, 14.3.24 is a date rather than a version number. */
 export function findLabeledDate(value: string): Written | null {
   const [text, start, year] = /(?<![\d.])(\d\d?\.\d\d?\.)(\d\d)(?!\.?\d)/.exec(value.slice(0, 200)) ?? []
   const padded = text ? findDate(`${start}20${year}`) : null
@@ -53,7 +53,10 @@ const monthsIn = (locale: string, month: 'long' | 'short') =>
     at + 1,
   ])
 
-/** Other languages' short names are also English words, such as "set" and "out". */
+/**
+ * Month numbers by name. Short names are English only, since those of other languages include words like "set" and
+ * "out".
+ */
 const months = new Map([
   ...['en', 'de', 'fr', 'es', 'pt', 'nl', 'it'].flatMap((locale) => monthsIn(locale, 'long')),
   ...monthsIn('en', 'short'),
@@ -78,7 +81,7 @@ function firstMatch(forms: readonly RegExp[], line: string) {
   return found && { text: found[0], year, month: months.get(month.toLowerCase()) ?? month, day }
 }
 
-/** A day and a month without a year, such as "March 6", in this year. */
+/** Finds a day and month without a year, such as "March 6", and places it in `year`. */
 export function findDay(line: string, year: number): Written | null {
   const numbers = /^(?:\p{L}+,? )?(\d\d?\/\d\d?)$/u.exec(line)?.[1]
   if (numbers) return { text: numbers, dates: findDate(`${numbers}/${year}`)?.dates ?? [] }
@@ -94,7 +97,7 @@ export function findMonth(line: string, year?: number): Written | null {
     : null
 }
 
-/** The year in a text that names just one. */
+/** The year in a text; undefined if it names none or several. */
 export function findYear(line: string): number | undefined {
   const years = new Set(line.match(/(?<![\p{L}\d])(?:19|20)\d\d(?![\p{L}\d])/gu))
   return years.size === 1 ? Number([...years][0]) : undefined
@@ -113,7 +116,7 @@ export function findDateInPath(path: string): Written | null {
   return year ? (findDate(parts.join('/')) ?? inWords(`${parts.at(-1)} ${year}`)) : null
 }
 
-/** Which orders the dates in a text prove: true for one such as 31/01/2024, false for 01/31/2024. */
+/** The date orders that a text proves: true for day first (31/01/2024), false for month first (01/31/2024). */
 export function ordersIn(text: string): boolean[] {
   return [...text.matchAll(new RegExp(yearLast, 'g'))].flatMap(([, one, , other]) => {
     const [first = 0, second = 0] = [one, other].map(Number)
@@ -124,8 +127,8 @@ export function ordersIn(text: string): boolean[] {
 }
 
 /**
- * The day that a written date means; null if there is none, which is reported.
- * @param other - another mention of the same day, which can tell the order
+ * Resolves a found date to one day, and asks the organizer if it is ambiguous. Warns and returns null if it is invalid.
+ * @param other - another mention of the same day, which can show whether the day or the month comes first
  */
 export function settleDate(
   written: Written,
@@ -147,7 +150,7 @@ export function settleDate(
 
 const stamp = /(?:T(\d\d:\d\d)|(\d\d:\d\d)(?=:))(?::\d\d(?:\.\d+)?)? ?(Z|[+-]\d\d:?\d\d)(?!\w)/
 
-/** The first time or range of times in a line. `offset` is its zone, if it names one. */
+/** The first time or time range in a line. `offset` is its UTC offset, if it names a zone. */
 export function findTimes(
   line: string,
   date: string,
@@ -176,11 +179,11 @@ export function findTimes(
 
 const clockOf = (minutes: number) => new Date(minutes * 60_000).toISOString().slice(11, 16)
 
-/** When something happens on a day, by the times in a line. */
+/** Combines a day with the times found in `text`, converted to the import's time zone. */
 export function whenOf(date: string, text: string, line: number | null, reading: Reading): When {
   const { timeZone } = reading
   const times = findTimes(text, date)
-  // Site generators write midnight for no time.
+  // Site generators write midnight when there is no time.
   if (!times || (times.start === '00:00' && !times.end) || times.start > '23:59') return { date, timeZone }
   const { start, end, offset } = times
   if (!offset) {
@@ -224,12 +227,12 @@ export function zonesIn(text: string): string[] {
   })
 }
 
-/** Such as "March 2, 2024". */
+/** Formats a date like "March 2, 2024". */
 export function dateInWords(date: string): string {
   return longDate.format(new Date(`${date}T12:00Z`))
 }
 
-/** Such as "March 2024". */
+/** Formats a date's month like "March 2024". */
 export function monthInWords(date: string): string {
   return dateInWords(date).replace(/ \d+,/, '')
 }

@@ -5,20 +5,31 @@ import type { ResourceKind } from '../resources/view.ts'
 import type { EntryKind } from '../resources/view-entry.ts'
 import type { SiteTextKey } from '../site/view.ts'
 
-// What readers make of files, and what the writer takes. It knows no format and no database.
+// The types that format readers produce and the import writes. They depend on no file format and no database.
 
-/** A file of an import. Its path has slashes, and starts below the folder or archive. */
+/** A file of an import. Its path uses forward slashes, and is relative to the folder or archive. */
 export type SourceFile = { path: string; size: number; read: () => Promise<Buffer> }
 
 /** A place in the files. `line` is null for a whole file. */
 export type Origin = { file: string; line: number | null }
 
 /** Something that was left out or changed, and why. */
-export type Problem = Origin & { message: string }
+export type Problem = Origin & {
+  message: string
+  /** `old-link`: the option `replaceLinks` would change a link. `guests-only`: an event keeps its call for its guests. */
+  code?: 'old-link' | 'guests-only'
+}
+
+/** A problem without its place in the files. */
+export type Remark = Omit<Problem, keyof Origin>
+
+/** The kinds that a Markdown or plain text file can be read as. */
+export const textKinds = ['community', 'notes', 'links', 'page', 'topic'] as const
+export type TextKind = (typeof textKinds)[number]
 
 export type Link = { label: string; url: string }
 
-/** `key` says what an item is, wherever it was found. An item whose key was imported before is not imported again. */
+/** `key` identifies an item, whichever file it is in. An item whose key was imported before is not imported again. */
 type Planned<Kind extends string> = Origin & { kind: Kind; key: string; title: string }
 
 /** One of the site's texts, or a setting that is a text. */
@@ -44,31 +55,35 @@ export type PlannedEvent = Planned<'event'> &
     startTime?: string | undefined
     endTime?: string | undefined
     links: Link[]
-    /** A calendar tells events of one day apart. Other files often describe an event that is known under another title. */
+    /** Calendar events of one day are distinct. Events from other files may be a known event under another title. */
     fromCalendar?: boolean
-    /** Markdown. */
+    /** The title was generated from the date alone, such as "Meetup on March 2, 2024". */
+    hasPlaceholderTitle?: boolean | undefined
+    /** The meeting's notes, in Markdown. */
     notes?: string | undefined
     /** Its notes become a draft, even if the event is published. */
     notesHeld?: boolean
     /** The file says that it is canceled, or a draft. */
     status?: 'cancelled' | 'draft' | undefined
-    /** Its series' key, and its day by that series' rule. */
+    /** The key of its series, and the day that the series' rule gives it. */
     series?: { key: string; date: string } | undefined
   }
 
-/** A series that goes on. Its dates so far, and the next few, are events of their own. */
+/** An ongoing series. Its past dates and the next few are imported as separate events. */
 export type PlannedSeries = Planned<'series'> &
   Gathering & { pattern: Pattern; from: string; startTime: string; endTime: string; skipped: string[] }
 
 export type PlannedResource = Planned<'resource'> & {
-  /** Without it, the URL decides. */
+  /** If missing, the kind is guessed from the URL. */
   type?: ResourceKind | undefined
   url?: string | undefined
   author?: string | undefined
   year?: number | undefined
   description: string
   tags: string[]
-  /** With a status, it waits under Suggestions and isn't public. `draft` means that its file calls it private. */
+  /**
+   * With a status, the resource becomes a suggestion and isn't public. `draft` means that its file marks it private.
+   */
   status?: 'suggested' | 'draft' | undefined
 }
 
@@ -108,38 +123,44 @@ export type Item =
 
 export type ItemKind = Item['kind']
 
-/** A row of the preview for something that this site's export holds. */
+/** A preview row for a record in a Quorum export. */
 export type Exported = Planned<ItemKind> & { date?: string | undefined; hasNotes?: boolean | undefined }
 
 /** The files that someone chose. `name` is that of the folder or archive, and null for a single file. */
 export type Source = { name: string | null; files: SourceFile[]; vaults: string[]; problems: Problem[] }
 
-/** What the files leave open, and where it first matters. */
+/** An ambiguity that the organizer must resolve, and where it first occurs. */
 export type Question = Problem & { name: 'dates' | 'timeZone' }
 
-/** What a reader knows besides its file, and where it reports. */
+/** The context of a format reader: facts about the import, and callbacks for warnings and questions. */
 export type Reading = {
   file: string
   /** The name of the folder or archive that was imported. */
   root: string
   inVault: boolean
   now: Date
-  /** Null if no one knows whether 02-03-2024 is in March. */
+  /** Whether 02-03-2024 has the day first; null if unknown. */
   dayFirst: boolean | null
   /** The zone for times without one. If it's only a guess, a format reader that needs it asks the organizer. */
   timeZone: string
   /** The path of the file that a link in this file leads to; null if it's not part of the import. */
   find: (target: string) => string | null
   warn: (line: number | null, message: string) => void
-  /** Keeps all of the file from the public. The reason follows the words “This file”. */
+  /** Marks the whole file as private. The reason completes a sentence that begins with “This file”. */
   markPrivate: (reason: string) => void
-  /** Does nothing if the answer is known. */
+  /** Asks the organizer for the date order or time zone, unless the answer is already known. */
   ask: (name: Question['name'], line: number | null, example: string) => void
 }
 
-/** Where an item stands: whether it's imported, and why not. */
-export type Verdict<T = Item> = { item: T; outcome: Outcome; note: string }
+/** An item with its outcome, and a note that explains the outcome. */
+export type Verdict<T = Item> = {
+  item: T
+  outcome: Outcome
+  note: string
+  /** Set on a text that is left out only because the site has its own. */
+  siteHasOwn?: true
+}
 
-/** What becomes of a row. Only `new` ones are imported. */
+/** The possible outcomes of a row or item. Only `new` ones are imported. */
 export const outcomes = ['new', 'known', 'repeated', 'excluded', 'unusable'] as const
 export type Outcome = (typeof outcomes)[number]

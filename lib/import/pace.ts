@@ -2,15 +2,17 @@ import { AsyncLocalStorage } from 'node:async_hooks'
 import { setImmediate as pause } from 'node:timers/promises'
 import { fail, type Result } from '../result.ts'
 
-/** A vote takes several turns of the event loop, and waits up to this long for each. */
+/**
+ * The longest time that an import blocks the event loop. It is short because a vote takes several turns of the loop.
+ */
 const longestMs = 4
 let since = 0
 
 const signals = new AsyncLocalStorage<AbortSignal>()
 
 /**
- * Lets the site answer other requests, such as those of a live board, if an import has been busy for a while. Throws if
- * `untilAborted` has stopped the import.
+ * Yields to the event loop if an import has been busy for a while, so that live boards stay responsive. Throws if
+ * `untilAborted` has canceled the import.
  */
 export async function giveWay(): Promise<void> {
   signals.getStore()?.throwIfAborted()
@@ -19,7 +21,7 @@ export async function giveWay(): Promise<void> {
   since = performance.now()
 }
 
-/** Runs the work of a preview. Once the signal is aborted, the work ends at its next `giveWay`. */
+/** Runs the work of a preview. Once the signal is aborted, the work ends at its next `yieldIfBusy`. */
 export async function untilAborted<T>(signal: AbortSignal, work: () => Promise<Result<T>>): Promise<Result<T>> {
   try {
     return await signals.run(signal, work)

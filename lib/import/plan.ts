@@ -14,7 +14,7 @@ import { readPeople } from './people/read.ts'
 import type { ImportOptions } from './schema.ts'
 import { otherFormat, type Progress, type Report } from './view.ts'
 
-/** What files hold: a list of people, a site's export, or items. It's made without the database. */
+/** What the files contain: a list of people, a site's export, or items. It is built without the database. */
 export type Plan = {
   source: Source
   people: PeopleList | null
@@ -33,7 +33,7 @@ export function readPlan(
   onProgress: (progress: Progress) => void = () => {},
 ): Promise<Result<Plan>> {
   const blank: Plan = { source, people: null, verdicts: [], problems: [], questions: [], files: [] }
-  return orRefusal(async () => {
+  return orRefusal<Plan>(async () => {
     const root = findExport(source.files.map(({ path }) => path))
     if (root !== null) {
       const read = await planExport(source, root, options)
@@ -69,10 +69,13 @@ export function readPlan(
   })
 }
 
-/** Documents of LibreOffice and Apple are archives, and have one of these files. */
+/** Matches the files that identify an archive as a LibreOffice or Apple document. */
 const officePart = /^(?:mimetype|Index\/Document\.iwa)$/
 
-/** Tables are lists of people unless they list links. So is plain text that is mostly email addresses or has no name. */
+/**
+ * Whether a file is a list of people: a table that doesn't list links, or plain text that has many email addresses or
+ * no file extension.
+ */
 async function isPeople({ path, read }: SourceFile, source: Source, { consent, as }: ImportOptions): Promise<boolean> {
   const isTable = /\.(?:csv|tsv|xlsx?)$/i.test(path)
   if (!isTable && (source.name !== null || as?.length)) return false

@@ -6,11 +6,11 @@ import { plannedPicture } from './markdown/tidy.ts'
 import type { Item } from './model.ts'
 import type { ReportText } from './view.ts'
 
-/** Characters of whole texts in one report. After that, each text has only its beginning. */
+/** The character budget for full texts in one report. Beyond it, only the beginning of each text is included. */
 const mostCharacters = 2_000_000
 const beginning = 600
 
-/** Makes a function that returns an item's texts for the preview, within the limit of one report. */
+/** Returns a function that lists an item's texts for the preview. All its calls share one report's character budget. */
 export function textLister(): (item: Item) => ReportText[] {
   let left = mostCharacters
   return (item) =>

@@ -12,17 +12,17 @@ import { itemKinds, listedRows, type Report, type ReportItem } from './view.ts'
 
 const mostProblems = 1000
 
-/** What the site made of a plan: its people or its items after they were compared with it. */
+/** A plan's people or items after they were compared with the site. */
 export type Compared = {
   entries?: readonly Entry[]
   verdicts?: readonly Verdict<Item | ExportRow>[]
   boards?: Report['boards']
   problems?: Problem[]
-  /** The plan's remarks that don't hold on this site. */
+  /** The plan's remarks that don't apply to this site. */
   withdrawn?: ReadonlySet<Problem>
 }
 
-/** The report on a plan, alone or after the site has seen it. */
+/** Builds the report on a plan, with the results of comparing it with the site if there are any. */
 export function reportOf(plan: Plan, compared: Compared = {}): Report {
   const planned: readonly Verdict<Item | ExportRow>[] = plan.exported?.verdicts ?? plan.verdicts
   const { entries = plan.people?.entries ?? [], verdicts = planned, boards = [] } = compared
@@ -47,7 +47,7 @@ export function reportOf(plan: Plan, compared: Compared = {}): Report {
       topics: found('topic').length,
     },
     problems: [
-      ...problems.slice(0, mostProblems),
+      ...problems.slice(0, mostProblems).map(({ code: _code, ...problem }) => problem),
       ...(more > 0
         ? [{ file: plan.source.name ?? file, line: null, message: `We left ${more} more remarks out of this list.` }]
         : []),
@@ -61,6 +61,8 @@ export function reportOf(plan: Plan, compared: Compared = {}): Report {
     files: plan.files.slice(0, listedRows),
     boards,
     isExport: plan.exported !== undefined,
+    canReplaceTexts: verdicts.some(({ siteHasOwn }) => siteHasOwn),
+    canReplaceLinks: problems.some(({ code }) => code === 'old-link'),
     headers: plan.people?.headers ?? [],
     columns: plan.people?.columns ?? { email: 0, name: 0, lastName: 0, status: 0 },
     statusColumns: plan.people?.statusColumns ?? [],
@@ -71,7 +73,9 @@ export function reportOf(plan: Plan, compared: Compared = {}): Report {
         itemKinds.reduce((sum, kind) => sum + group(kind, outcome).length, having(outcome).length),
       ]),
     ) as Report['counts'],
-    rows: outcomes.flatMap((outcome) => having(outcome).slice(0, listedRows)).map(({ status: _status, ...row }) => row),
+    rows: outcomes
+      .flatMap((outcome) => having(outcome).slice(0, listedRows))
+      .map(({ line, email, name, outcome, note }) => ({ line, email, name, outcome, note })),
   }
 }
 

@@ -2,8 +2,8 @@ import { z } from 'zod'
 import { timeZone } from '../dates.ts'
 import { seatModes } from '../events/schema.ts'
 import { id, label, optional, prose } from '../text.ts'
+import { textKinds } from './model.ts'
 import { longestValue, meanings } from './people/view.ts'
-import { textKinds } from './view.ts'
 
 const column = z.int('Use the number of a column.').min(0).max(16_384).optional()
 

@@ -7,7 +7,9 @@ function isClosed(text: string): boolean {
   return count(/\(/g) <= count(/\)/g) && count(/["“”„]/g) % 2 === 0
 }
 
-/** As many whole sentences from the start of a text as fit in a description. Empty if it doesn't begin with one. */
+/**
+ * The whole sentences at the start of a text that fit in `most` characters. Empty if it doesn't begin with a sentence.
+ */
 export function wholeSentences(text: string, most = 300): string {
   const words = text
     .slice(0, 10 * most)

@@ -3,12 +3,12 @@ import type { Tx } from '../db/client.ts'
 
 const hashOf = (key: string) => createHash('sha256').update(key).digest('base64url')
 
-/** Waits for other imports, and keeps this transaction from causing webhooks. */
+/** Takes the lock that serializes imports, and disables webhooks for this transaction. */
 export async function beginImport(tx: Tx): Promise<void> {
   await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtextextended('import', 0)), set_config('quorum.importing', 'on', true)`
 }
 
-/** Those of these keys that were imported before. */
+/** Filters keys to those that were imported before. */
 export async function readImported(tx: Tx, keys: readonly string[]): Promise<Set<string>> {
   const hashes = keys.map(hashOf)
   const rows = await tx.$queryRaw<
@@ -23,7 +23,7 @@ export async function recordImported(tx: Tx, keys: readonly string[]): Promise<v
   await tx.$executeRaw`INSERT INTO "ImportedItem" ("key") SELECT unnest(${keys.map(hashOf)}::text[]) ON CONFLICT DO NOTHING`
 }
 
-/** An event, as much as it takes to recognize it. */
+/** The fields needed to match an imported event with an existing one. */
 export type KnownEvent = {
   id: string
   title: string
@@ -42,7 +42,7 @@ export function listEventsOn(tx: Tx, dates: readonly string[]): Promise<KnownEve
      WHERE e."date" = ANY(${dates}::text[]) AND e."skippedFrom" IS NULL`
 }
 
-/** The events whose boards can take topics: this one, and then the upcoming ones, soonest first. */
+/** The events whose boards can take topics: `eventId` first, then the upcoming ones, soonest first. */
 export function listBoards(tx: Tx, eventId: string | null): Promise<{ id: string; title: string; date: string }[]> {
   return tx.$queryRaw`
     SELECT e."id", e."title", e."date" FROM "Event" e LEFT JOIN "Board" b ON b."id" = e."id"

@@ -1,9 +1,10 @@
+import type { z } from 'zod'
 import { counted, withAnd } from '../wording.ts'
-import type { ItemKind, Outcome, PlannedText, Problem, Question } from './model.ts'
-import type { StatusColumn } from './people/view.ts'
+import type { ItemKind, Origin, Outcome, PlannedText, TextKind } from './model.ts'
+import type { importReport } from './schema-report.ts'
 
 export const mostRows = 50_000
-/** In base64, this still passes the proxies in lib/cli/deploy. */
+/** The upload limit. Even in base64, this size passes the proxies configured in lib/cli/deploy. */
 export const mostBytes = 20_000_000
 export const tooManyRows = 'This list has more than 50,000 rows. Split it, and import each part.'
 export const tooManyBytes =
@@ -13,29 +14,25 @@ export const otherFormat = `We can’t read this kind of file. ${saveAs}`
 
 /** The limits of one import. */
 export const limits = {
-  /** Of a folder or an archive. */
+  /** The number of files in a folder or archive, their total size, and the size of each. */
   files: 20_000,
   unpackedBytes: 500_000_000,
   fileBytes: 50_000_000,
-  /** Of all text that is read, and of one Markdown file. */
+  /** The size of all text that is read, and of one Markdown file. */
   textBytes: 50_000_000,
   markdownBytes: 5_000_000,
-  /** HTML is parsed in one go, while other requests wait. */
+  /** The limit for HTML is lower, since parsing it blocks other requests. */
   htmlBytes: 1_000_000,
-  /** Of one event that repeats. */
+  /** The number of dates of one recurring event. */
   dates: 2000,
-  /** Characters, as in the site's forms. */
+  /** Lengths in characters, as in the site's forms. */
   summary: 4000,
   text: 40_000,
   items: { text: 1000, event: 10_000, series: 1000, resource: 50_000, entry: 10_000, tag: 10_000, topic: 1000 },
 } as const
 
-/** How many upcoming events an imported series keeps. */
+/** How many upcoming events an imported series keeps scheduled. */
 export const seriesAhead = 3
-
-/** What Markdown or plain text can be read as. */
-export const textKinds = ['community', 'notes', 'links', 'page', 'topic'] as const
-export type TextKind = (typeof textKinds)[number]
 
 export const textKindLabels: Record<TextKind, string> = {
   community: 'About the community',
@@ -71,10 +68,10 @@ export const textLabels: Record<PlannedText['field'], string> = {
   imprint: 'Imprint',
 }
 
-/** In each remark on a link that the option `replaceLinks` would change. */
+/** The phrase in each remark about a link that the option `replaceLinks` would change. */
 export const oldLinkWords = 'still sends people to the'
 
-/** What a column can hold. With `lastName`, `name` is the first name. */
+/** The fields that a column can hold. If there is a `lastName` column, `name` is the first name. */
 export const columnKinds = ['email', 'name', 'lastName', 'status'] as const
 export type ColumnKind = (typeof columnKinds)[number]
 
@@ -97,81 +94,42 @@ export const outcomeLabels: Record<Outcome, string> = {
   unusable: 'Unusable',
 }
 
-export type ReportRow = { line: number; email: string; name: string; outcome: Outcome; note: string }
-
-/** A text of an item, in Markdown. In the kind `text`, each line stays a line. */
-export type ReportText = { label: string; markdown: string; kind: 'text' | 'article' }
-
-/** Something other than a person. `detail` is its date, its address or the like, and `note` explains its outcome. */
-export type ReportItem = Omit<Problem, 'message'> & {
-  key: string
-  kind: ItemKind
-  title: string
-  detail: string
-  outcome: Outcome
-  note: string
-  /** What people will read of a new item. */
-  texts?: ReportText[] | undefined
-}
-
-/** What the files hold, whatever the site has. Each counts different things; `entries` are library pages. */
-export type Found = Record<'people' | 'events' | 'notes' | 'resources' | 'entries' | 'topics', number>
-
-/** How many rows of each outcome, items of each kind and outcome, and files a report lists. */
+/** The most entries that a report lists: rows per outcome, items per kind and outcome, and files. */
 export const listedRows = 500
 
 /** What an import did, or would do. */
-export type Report = {
-  found: Found
-  problems: Problem[]
-  /** What must be answered before the import. */
-  questions: Question[]
-  items: ReportItem[]
-  /** How many items of each kind are new. */
-  added: Record<ItemKind, number>
-  /** What each text was read as. */
-  files: { file: string; as: TextKind }[]
-  /** If there are topics: the upcoming events. The first gets them. */
-  boards: { id: string; title: string; date: string }[]
-  /** Whether the files are an export of a Quorum site, which says itself what is published. */
-  isExport: boolean
-  /** Each column's header, or else its first value. Empty for a plain list of addresses. */
-  headers: string[]
-  columns: Columns
-  statusColumns: StatusColumn[]
-  /** How many people are left out until someone says what a value means. */
-  undecided: number
-  counts: Record<Outcome, number>
-  rows: ReportRow[]
-}
+export type Report = z.infer<typeof importReport>
+export type ReportRow = Report['rows'][number]
+export type ReportItem = Report['items'][number]
+export type ReportText = NonNullable<ReportItem['texts']>[number]
 
-/** How many of the new people or items are written; with `reading`, how many files are read. */
+/** How many of the new people or items have been written; with `reading`, how many files have been read. */
 export type Progress = { done: number; total: number; reading?: true }
 
-/** The media type of an answer with progress: one JSON value on each line. */
+/** The media type of a response that streams progress: one JSON value per line. */
 export const progressType = 'application/x-ndjson'
 
-/** Such as "1 person" or "1,200 people". */
+/** Formats a count like "1 person" or "1,200 people". */
 export function peopleCount(count: number): string {
   return counted(count, 'person', 'people')
 }
 
-/** Such as "1 page" or "1,200 pages". */
+/** Formats a count like "1 page" or "1,200 pages". */
 export function itemCount(count: number, kind: ItemKind): string {
   return counted(count, kindNames[kind].one, kindNames[kind].many)
 }
 
-/** Such as "3 events, 1 page, and 12 resources"; empty if there is nothing. */
+/** Formats counts like "3 events, 1 page, and 12 resources"; empty if all are zero. */
 export function addedInWords(added: Report['added']): string {
   return withAnd(itemKinds.filter((kind) => added[kind] > 0).map((kind) => itemCount(added[kind], kind)))
 }
 
-/** Such as "notes.md, line 3". */
-export function placeOf({ file, line }: Omit<Problem, 'message'>): string {
+/** Formats a file and line like "notes.md, line 3". */
+export function placeOf({ file, line }: Origin): string {
   return line === null ? file : file ? `${file}, line ${line}` : `Line ${line}`
 }
 
-/** Such as "20 MB". */
+/** Formats a size like "20 MB". */
 export function megabytes(bytes: number): string {
   return `${bytes / 1_000_000} MB`
 }

@@ -16,16 +16,19 @@ export function textIn(event: ical.Component, name: string): string {
   return String(event.getFirstProperty(name)?.jCal.slice(3) ?? '').trim()
 }
 
-/** RFC 5545 says to treat an unknown class as private. */
+/** Whether an entry's CLASS is set to anything but PUBLIC. RFC 5545 says to treat an unknown class as private. */
 export const isPrivateEntry = (event: ical.Component): boolean => !/^(?:public)?$/i.test(textIn(event, 'class'))
 
-/** Google writes HTML, Meetup writes Markdown, and the others write plain text, in which indents and rules mean nothing. */
+/**
+ * An entry's description as Markdown. Google writes HTML, Meetup Markdown, and others plain text, whose indents and
+ * separator lines are dropped.
+ */
 function descriptionOf(event: ical.Component, line: number, reading: Reading): string {
   const text = textIn(event, 'description').slice(0, 20_000)
   return tidyField(text.replace(/^[ \t]+(?![ \t]|[-*] )|^[-_:~=]{3,}$/gm, ''), line, reading)
 }
 
-/** Makes a function that returns an entry's event for one of its starts. */
+/** Returns a function that builds the entry's event for a given start time. */
 export function eventsOf(
   { event, line, start: first }: Entry,
   zones: Zones,
@@ -38,7 +41,7 @@ export function eventsOf(
     .find(isWebUrl)
   const description = descriptionOf(event, line, reading)
   const where = whereOf(title, location, description, conference)
-  // Luma has its own page as the location, and the street in the text, if everyone may know it.
+  // Luma puts its event page in LOCATION, and the street address in the description if it is public.
   const address = /^Address:\n((?:.+\n?){1,5})/m.exec(description)?.[1]?.trim()
   if (!where.place && !where.joinUrl && (address || event.hasProperty('geo'))) {
     where.mode = 'in-person'

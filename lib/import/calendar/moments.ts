@@ -18,20 +18,20 @@ export function momentsOf(event: ical.Component, name: string): Moment[] {
   )
 }
 
-/** The zones of one calendar. */
+/** Resolves the time zones of one calendar file. */
 export class Zones {
   readonly #reading: Reading
   readonly #defined = new Map<string, ical.Timezone>()
   readonly #names = new Map<string, string | null>()
   readonly #own: string | null
 
-  /** @param own - the zone that the calendar names for itself */
+  /** @param own - the calendar's default time zone */
   constructor(reading: Reading, own: string) {
     this.#reading = reading
     this.#own = this.#nameOf(own)
   }
 
-  /** Adds a VTIMEZONE. Outlook has names of its own, which only these explain. */
+  /** Registers a VTIMEZONE. Outlook uses its own zone names, which only these definitions explain. */
   define(zone: ical.Component): void {
     const rules = zone.getAllSubcomponents().flatMap((part) => part.getAllProperties('rrule'))
     if (rules.every((rule) => /^RRULE:.*FREQ=YEARLY/.test(rule.toICALString())))
@@ -55,7 +55,7 @@ export class Zones {
     return this.#nameOf(zone) ?? this.#own ?? this.#reading.timeZone
   }
 
-  /** A moment in ms since 1970. */
+  /** Converts a calendar time to milliseconds since 1970. */
   instantOf(moment: Moment, line: number): number {
     const { date, time, zone } = moment
     const wall = `${date}T${time ?? '00:00'}:00`

@@ -6,7 +6,7 @@ import { limits } from '../view.ts'
 
 class Endless extends Error {}
 
-/** The library searches forever for a day that never comes, such as February 30. */
+/** Limits the search steps, because ical.js searches forever for a day that never comes, such as February 30. */
 class BoundedIterator extends ical.RecurIterator {
   steps = 0
 
@@ -17,8 +17,8 @@ class BoundedIterator extends ical.RecurIterator {
 }
 
 /**
- * The days of a rule, beginning with `first`, or why they can't be listed. Unless the rule counts its days, they end at `last`.
- * `goesOn` says whether it has more.
+ * Lists the days of a recurrence rule from `first` to `last` (or to the rule's COUNT), or returns why it can't.
+ * `goesOn` is true if the rule continues after `last`.
  */
 export async function expand(
   written: ical.Recur,
@@ -33,7 +33,7 @@ export async function expand(
   for (const part of ['BYHOUR', 'BYMINUTE', 'BYSECOND'] as const) delete rule.parts[part]
   rule.interval = Math.min(rule.interval, 1000)
   const days = new Set([first])
-  // It bounds the library's search for a first year, too.
+  // `until` also limits the search of ical.js for the first matching year.
   rule.until = ical.Time.fromDateString(`${Math.min(2999, Number(last.slice(0, 4)) + 50)}-01-01`)
   try {
     const iterator = new BoundedIterator({ rule, dtstart: ical.Time.fromDateString(first) })
@@ -50,7 +50,7 @@ export async function expand(
   return { days: [...days], goesOn: false }
 }
 
-/** The pattern of a series of this site that has exactly these days; null if there is none. */
+/** Finds the series pattern that produces exactly these days; null if there is none. */
 export function patternWith(days: readonly string[], until: string | null): Pattern | null {
   const [first, second] = days
   if (!first || !second) return null

@@ -9,12 +9,12 @@ import { type Entry, eventsOf, textIn } from './event.ts'
 import { type Moment, momentsOf, type Zones } from './moments.ts'
 import { expand, patternWith } from './recurrence.ts'
 
-/** A date by the rule, and what takes place instead: the same, a changed event, or nothing. */
+/** One date of a recurrence rule. `actual` is the planned event, its changed version, or null if it is excluded. */
 type Slot = { planned: PlannedEvent; actual: PlannedEvent | null }
 
 /**
- * The events of an entry that repeats, up to a year from now. If it goes on in a way that a series of this site can, it becomes
- * one, which makes the later dates.
+ * Reads a recurring entry as events, up to a year ahead. If its upcoming dates fit a series pattern, it also becomes a
+ * series, which creates the later dates.
  * @param changes - the entries that replace single dates
  */
 export async function readRepeating(
@@ -48,7 +48,7 @@ export async function readRepeating(
     ...momentsOf(event, 'rdate'),
   ]
 
-  // Calendars name a date by its day or by its instant, in any zone.
+  // Calendars identify an occurrence by its day or by its instant, in any time zone.
   const idOf = (moment: Moment) => (moment.time && start.time ? zones.instantOf(moment, line) : moment.date)
   const excluded = new Set(momentsOf(event, 'exdate').map(idOf))
   const changed = new Map(

@@ -1,8 +1,8 @@
-/** Rooms of the big services, and any address that carries a passcode. */
+/** Matches meeting URLs of the big video call services, and any URL that carries a passcode. */
 const sureCall =
   /^https?:\/\/(?:[\w-]+\.)*(?:zoom(?:gov)?\.(?:us|com)\/(?:j|my|w|s|u|wc|skype|meetings)|meet\.google\.com|tel\.meet|teams\.(?:microsoft|live)\.com|meet\.jit\.si|8x8\.vc|(?<!(?:www|blog|help)\.)(?:whereby|webex|gotomeeting)\.com|gotomeet\.me|join\.skype\.com|chime\.aws|facetime\.apple\.com)\/[^\s]|[?&#](?:pwd|pass(?:code|word)|pin)=/i
 
-/** How the hosts and rooms of Jitsi, BigBlueButton, Nextcloud Talk and the like are often named. */
+/** Matches typical host names and room paths of Jitsi, BigBlueButton, Nextcloud Talk and the like. */
 const room =
   /^https?:\/\/(?:[\w-]+\.)*(?:meet(?:ing)?s?|jitsi|bbb|bigbluebutton|greenlight|visio|vc|call|webconf)\d*(?:-[\w-]+)?\.[\w-]+\.|\/(?:b|rooms)\/\w{3}(?:-\w{3}){2}|\/call\/\w{6,12}$/i
 
@@ -11,10 +11,13 @@ const publicHost =
 const publicPath =
   /^\/$|\/(?:maps?|events?|blog|posts?|articles?|guides?|news|downloads?|docs|wiki|20\d\d\/\d\d)(?:\/|$)|\.(?:html?|php|aspx|pdf|pptx?|md|png|jpe?g|gif|webp|mp4|zip)$/i
 
-/** What an address alone says: it's a call, it looks like one, it's a page that anyone may see, or none of these. */
+/**
+ * `call`: certainly a video call. `room`: looks like one. `public`: a page that anyone may see. `unknown`: anything
+ * else.
+ */
 export type AddressKind = 'call' | 'room' | 'public' | 'unknown'
 
-/** Judges a web address by itself. What stands around an unknown one decides about it. */
+/** Classifies a URL by itself. For an `unknown` one, the caller decides from the surrounding text. */
 export function kindOfAddress(url: string): AddressKind {
   if (sureCall.test(url)) return 'call'
   const { hostname, pathname = '/', search, hash } = URL.parse(url) ?? {}

@@ -1,13 +1,13 @@
 import { dayOf } from '../../dates.ts'
 import type { EventMode } from '../../events/schema.ts'
 import { modeIn } from '../formats/gathering.ts'
-import type { Item, PlannedEvent, PlannedSeries, Problem } from '../model.ts'
+import type { Item, PlannedEvent, PlannedSeries, Problem, Remark } from '../model.ts'
 import { giveWay } from '../pace.ts'
 import { limits } from '../view.ts'
 import { kindOfAddress } from './addresses.ts'
 import { type Clues, type Finding, isCall, remember, withoutCall } from './lines.ts'
 
-/** Takes a call out of the fields of one item, and keeps what it took. */
+/** Removes video call details from the fields of one item, and collects them in `findings`. */
 class Search {
   readonly findings: Finding[] = []
   readonly clues: Clues
@@ -18,7 +18,7 @@ class Search {
 
   text(markdown: string, more: Partial<Clues> = {}): string {
     if (!markdown) return markdown
-    // What lies beyond is cut off, or has the whole text refused.
+    // Scan no further: longer text is truncated or rejected later.
     const most = 2 * limits.text
     const { rest, findings } = withoutCall(markdown.slice(0, most), { ...this.clues, ...more })
     for (const finding of findings) this.findings.push(finding)
@@ -26,7 +26,7 @@ class Search {
     return rest + markdown.slice(most)
   }
 
-  /** A title or a place, whose parts count as lines. */
+  /** Removes call details from a title or place, treating each of its parts as a line. */
   line(text: string, more: Partial<Clues> = {}): string {
     const parts = text.slice(0, 2000).split(/(?<=[,;|] | [-–] )| (?=\(|https?:)/)
     const before = this.findings.length
@@ -39,12 +39,12 @@ class Search {
   }
 }
 
-/** What the search needs to know of an import. `secrets` are those of the item's file. */
+/** The context of the search. `secrets` are the call details found so far in the item's file. */
 type Setting = { secrets: Set<string>; now: Date; mode: EventMode | undefined }
 
 /**
- * Takes the links, numbers and passcodes of calls out of all that visitors would see of these items, and says so in `problems`.
- * An event keeps them for its guests.
+ * Removes the links, phone numbers and passcodes of video calls from the items' public fields, and reports that in
+ * `problems`. An event keeps them in fields that only its guests see.
  */
 export async function takeCalls(
   items: readonly Item[],
@@ -57,15 +57,16 @@ export async function takeCalls(
     for (const item of own) {
       await giveWay()
       const remark = takeCall(item, setting)
-      // The dates of a repeating event have one line.
-      if (!remark || said.has(`${item.line} ${remark}`)) continue
-      said.add(`${item.line} ${remark}`)
-      problems.push({ file, line: item.line, message: `“${item.title.slice(0, 60).toWellFormed()}”: ${remark}` })
+      // All dates of a recurring event come from one line of the file, so report each remark once.
+      if (!remark || said.has(`${item.line} ${remark.message}`)) continue
+      said.add(`${item.line} ${remark.message}`)
+      const message = `“${item.title.slice(0, 60).toWellFormed()}”: ${remark.message}`
+      problems.push({ ...remark, file, line: item.line, message })
     }
   }
 }
 
-function takeCall(item: Item, setting: Setting): string | null {
+function takeCall(item: Item, setting: Setting): Remark | null {
   const search = new Search({ secrets: setting.secrets, hasCall: false })
   if (item.kind === 'event' || item.kind === 'series') return keepForGuests(item, search, setting)
   if (
@@ -74,17 +75,17 @@ function takeCall(item: Item, setting: Setting): string | null {
     (setting.secrets.has(item.url) || /call|room/.test(kindOfAddress(item.url)))
   ) {
     item.status ??= 'suggested'
-    return 'This may be the link to a call, so it goes to Suggestions.'
+    return { message: 'This may be the link to a call, so it goes to Suggestions.' }
   }
   const changes = changesOf(item, search)
   const [first] = search.findings
   if (!first) return null
   if (item.kind === 'entry' && !search.findings.some(({ isSure }) => isSure)) {
     item.status = 'draft'
-    return `It becomes a draft, since this may be the way into a call: ${quoted(search.findings)}`
+    return { message: `It becomes a draft, since this may be the way into a call: ${quoted(search.findings)}` }
   }
   Object.assign(item, changes)
-  return `We left out what looks like the way into a call: ${quoted(search.findings)}`
+  return { message: `We left out what looks like the way into a call: ${quoted(search.findings)}` }
 }
 
 function changesOf(item: Exclude<Item, PlannedEvent | PlannedSeries>, search: Search): Partial<Item> {
@@ -113,7 +114,7 @@ function keepForGuests(
   item: PlannedEvent | PlannedSeries,
   search: Search,
   { secrets, now, mode }: Setting,
-): string | null {
+): Remark | null {
   const { clues, findings } = search
   const given = item.joinUrl && {
     text: item.joinUrl,
@@ -127,7 +128,7 @@ function keepForGuests(
   const place = item.place && search.line(item.place, { isInvitation: true })
   const title = search.line(item.title)
   const notes = item.kind === 'event' && item.notes ? search.text(item.notes) : undefined
-  // The old announcements of a README have links to slides and recordings, and their calls are over.
+  // Past events in a README are not invitations: their calls are over, and their links lead to slides and recordings.
   const isInvitation = item.kind === 'series' || item.fromCalendar || item.date >= dayOf(now, item.timeZone)
   const lacksLink = (text = '') =>
     Boolean(isOnline && isInvitation && !given) &&
@@ -151,19 +152,18 @@ function keepForGuests(
   Object.assign(item, { title: title || 'Event without a title', summary, place: where, joinUrl })
   if (all.some(isCall) || modeIn(place ?? '') === 'online')
     item.mode = where || item.mode === 'hybrid' ? 'hybrid' : 'online'
-  // Only an event with a call has a text for its guests.
-  else if (!isOnline) return `We left out what looks like a passcode: ${quoted(findings)}`
+  // An event without a call has no guests-only field, so the passcode is dropped.
+  else if (!isOnline) return { message: `We left out what looks like a passcode: ${quoted(findings)}` }
   item.joinDetails = [...new Set([item.joinDetails, ...findings.map(({ text }) => text)])]
     .filter((text) => text && text !== joinUrl)
     .join('\n')
   const unsure = all.filter(({ isSure }) => !isSure)
-  return unsure.length > 0
-    ? `This may be the way into a call, so only guests see it: ${quoted(unsure)}`
-    : 'Only guests see the link and the passcode of its call.'
+  const message =
+    unsure.length > 0
+      ? `This may be the way into a call, so only guests see it: ${quoted(unsure)}`
+      : 'Only guests see the link and the passcode of its call.'
+  return { message, code: 'guests-only' }
 }
-
-/** Whether a remark says that an event keeps a call for its guests. */
-export const saysGuestsSee = ({ message }: Problem): boolean => /only guests see/i.test(message)
 
 function quoted(findings: readonly Finding[]): string {
   const texts = [...new Set(findings.map(({ text }) => text))]

@@ -1,20 +1,20 @@
 import { findAddresses } from '../../markdown/addresses.ts'
 import { kindOfAddress } from './addresses.ts'
 
-/** A sentence that tells how to get into a call, as plain text. `url` is the link in it. */
+/** A sentence that explains how to join a video call, as plain text. `url` is the link in it. */
 export type Finding = { text: string; url?: string | undefined; isSure: boolean }
 
-/** What is known around a text. */
+/** The context that helps to decide whether a sentence has call details. */
 export type Clues = {
-  /** The links, hosts and codes of calls that were found in the same file. More are added. */
+  /** The call links, hosts and passcodes found so far in the same file. The search adds to this set. */
   secrets: Set<string>
   /** Whether the item has a call. */
   hasCall: boolean
-  /** For an event: whether it has a place. Without one, an invitation to join is about a call. */
+  /** Set only for events: whether it has a place. Without a place, an invitation to join refers to a call. */
   hasPlace?: boolean
   /** Whether the text is an invitation, so that a code anywhere in it belongs to its call. */
   isInvitation?: boolean
-  /** Whether the event is online and lacks a link, so that any link may be it. */
+  /** Whether the event is online but has no call link yet, so that any link could be the call's. */
   lacksLink?: boolean
 }
 
@@ -28,7 +28,10 @@ const mentionedCode = new RegExp(
   ].join('|'),
   'iu',
 )
-/** A line that is only a code with its name. Other lines with these words are prose, unless they are in an invitation. */
+/**
+ * Matches a line that is only a label and a passcode. Other lines with such words count as prose, except in
+ * invitations.
+ */
 const bareCode = new RegExp(
   String.raw`^\P{L}*(?:(?:the|y?our|wi-?fi|wlan|door|room|meeting)[ -]){0,2}(?!pin: \D)${codeWord}\s*[:：=#]`,
   'iu',
@@ -38,7 +41,7 @@ const callWord =
   /\b(?:zoom|jitsi|(?:ms|microsoft|on|via) teams|webex|bbb|bigbluebutton|google meet|hangout|visio(?:conf\S*)?|video ?(?:call|chat|konferenz|conference|llamada)|(?:meeting|call|video)[ -]?(?:link|url|room)|dial[ -]in|(?:the|our) call)\b|^\W*(?:call|meet|teams)\W*$/i
 const remoteWord = /\b(?:online|remote(?:ly)?|virtu\p{L}+|en ligne|en línea)/iu
 const joinWord = /\b(?:join|where|location|room|teiln|beitr|rejoi|particip|unirse)|^\W*link\W*$/i
-/** Words that say a link is something else, and labels of something other than a code. */
+/** Words that show a link is not a call link. `otherLabel` has the labels of values that are not passcodes. */
 const otherLink =
   /\b(?:agenda|slides?|record\w+|watch|rsvp|regist\w+|sign[ -]?up|tickets?|slack|discord|mailing list|newsletter|forum|blog|map|source|for more|learn more)\b/i
 const otherLabel =
@@ -46,14 +49,16 @@ const otherLabel =
 const dateOrAmount =
   /^(?:\d{1,2}[:.h]\d\d|\d{1,4}[./-]\d{1,2}[./-]\d{1,4}|(?:19|20)\d\d$|\d{1,3}\p{L}{0,3}$|\p{Sc}|.*\p{Sc}$)/u
 
-/** Within so many lines, a code belongs to a call. */
+/** A passcode belongs to a call if it is at most this many lines away. */
 const reach = 3
 
 type Sentence = { written: string; text: string; urls: string[]; line: Line; finding?: Finding }
-/** `row` counts only lines with text, and jumps at a heading. The top is the first lines before any heading. */
+/**
+ * `row` counts only non-empty lines, and jumps ahead at a heading. `isTop` marks the first lines before any heading.
+ */
 type Line = { at: number; start: string; sentences: Sentence[]; row: number; isCode: boolean; isTop: boolean }
 
-/** Takes the sentences that tell how to get into a call out of Markdown or plain text. Everything else stays as it is. */
+/** Removes the sentences that explain how to join a call from Markdown or plain text. Everything else is unchanged. */
 export function withoutCall(markdown: string, clues: Clues): { rest: string; findings: Finding[] } {
   const lines = linesOf(markdown)
   const sentences = lines.flatMap((line) => line.sentences)
@@ -66,7 +71,7 @@ export function withoutCall(markdown: string, clues: Clues): { rest: string; fin
       .filter(({ urls }) => urls.some((url) => kindOfAddress(url) === 'unknown'))
       .map(({ line }) => line.row + 1),
   )
-  // What one pass finds makes its neighbors suspect, also those before it.
+  // Scan forward, backward and forward again, since each finding makes the sentences around it suspect.
   for (const order of [sentences, sentences.toReversed(), sentences]) {
     for (const sentence of order.filter(({ finding, text }) => !finding && text)) {
       const { line } = sentence
@@ -82,7 +87,7 @@ export function withoutCall(markdown: string, clues: Clues): { rest: string; fin
     }
     if (rows.size === 0) return { rest: markdown, findings: [] }
   }
-  // A label such as "Join Zoom Meeting" goes with the line below it.
+  // A label such as "Join Zoom Meeting" is removed along with the call details below it.
   const filled = sentences.filter(({ text }) => text)
   for (const [at, sentence] of filled.entries()) {
     const { text, urls } = sentence
@@ -97,14 +102,14 @@ export function withoutCall(markdown: string, clues: Clues): { rest: string; fin
   return { rest: restOf(lines), findings: sentences.flatMap(({ finding }) => finding ?? []) }
 }
 
-/** Whether a finding is more than a password, which may be that of the Wi-Fi. */
+/** Whether a finding shows that there is a call. A password alone doesn't: it may be for the Wi-Fi. */
 export const isCall = ({ url, isSure }: Finding): boolean => isSure || url !== undefined
 
 const withoutAddresses = (text: string) => text.replace(/\S+/g, (word) => (/\/|www\./.test(word) ? '' : word))
 const hostOf = (url: string) => `host:${URL.parse(url)?.hostname}`
 const codesIn = (text: string) => text.replace(/(?<=\d)[ -](?=\d{3})/g, '').match(/\b(?=[a-z]*\d)[a-z\d]{6,}\b/gi) ?? []
 
-/** Notes a call's link and codes, so that they are known wherever else the file has them. */
+/** Adds a call's link, host and codes to `secrets`, so that they are recognized elsewhere in the file. */
 export function remember({ text, url, isSure }: Finding, secrets: Set<string>): void {
   if (url) secrets.add(url)
   if (url && (isSure || kindOfAddress(url) === 'room')) secrets.add(hostOf(url))
@@ -164,7 +169,7 @@ function linesOf(markdown: string): Line[] {
     const isFence = /^[\s>]*(?:```|~~~)/.test(whole)
     if (isFence) isCode = !isCode
     const start = isFence ? whole : (/^(?:[ \t>]|(?:[-*+]|\d+[.)]|#+|\[[ x]\]) )*/.exec(whole)?.[0] ?? '')
-    // A line above a list becomes a heading, even if it has the call's link.
+    // A heading with a URL starts no section: it may be the call's link, turned into a heading because a list follows.
     const beginsSection = start.includes('#') && !/https?:/.test(whole)
     if (whole.length > start.length) row += beginsSection ? reach + 1 : 1
     isTop &&= row < 15 && !beginsSection
@@ -177,7 +182,7 @@ function linesOf(markdown: string): Line[] {
   })
 }
 
-/** Splits a line after its sentences, but not within a link, emphasis or a table's row. */
+/** Splits a line into sentences, but not within a link, emphasis or a table row. */
 function sentencesOf(line: string): string[] {
   const sentences: string[] = []
   let isOpen = false
@@ -190,7 +195,7 @@ function sentencesOf(line: string): string[] {
   return sentences
 }
 
-/** Markdown as guests read it in plain text. A row of a table reads as a label and its value. */
+/** Converts Markdown to the plain text that guests will read. A table row becomes "label: value". */
 function plain(markdown: string): string {
   return markdown
     .replace(/!?\[([^[\]]{0,500})\]\(<?((?:[^\s()<>]|\([^\s()]*\)){1,2000})>?(?: "[^"]*")?\)/g, '$1 $2 ')
@@ -212,9 +217,9 @@ function restOf(lines: readonly Line[]): string {
     const isHeader = whole.startsWith('|') && /^\|[ :|-]+$/.test(lines[at + 1]?.sentences[0]?.written ?? '')
     if (open.length === sentences.length) kept.push(start + whole)
     else if (rest.trim()) kept.push(start + rest.trimEnd().replace(/\\?$/, whole.endsWith('\\') ? '\\' : ''))
-    // A table needs its header.
+    // A Markdown table needs its header row, so keep the row with empty cells.
     else if (isHeader) kept.push(start + whole.replace(/(?:\\\||[^|])+/g, ' '))
-    // The line before it ends the paragraph now.
+    // The previous line now ends the paragraph, so drop its hard line break.
     else if (!whole.endsWith('\\') && kept.at(-1)?.endsWith('\\')) kept.push(kept.pop()?.slice(0, -1) ?? '')
   }
   return kept

@@ -23,8 +23,9 @@ import { type CommunityPlan, type ExportPlan, keyOf } from './view.ts'
 type OnProgress = (progress: Progress) => void
 
 /**
- * Adds what an export holds and the site lacks, except in a dry run. It writes rows, not commands, because these things have
- * happened already: they keep their ids and dates, and no one is told. Idempotent. After a refusal, the caller must roll back.
+ * Adds everything in an export that the site lacks, except in a dry run. It inserts rows instead of running commands,
+ * so the records keep their ids and dates and no one is notified. Idempotent. After a refusal, the caller must roll
+ * back.
  */
 export async function importCommunity(
   tx: Tx,
@@ -50,7 +51,10 @@ export async function importCommunity(
   return ok({ verdicts, problems })
 }
 
-/** The addresses that were deleted or changed here. If the export has that hash too, its person had come back on their own. */
+/**
+ * The export's email addresses that were deleted or changed on this site. A retirement that the export also records
+ * doesn't count: that person had signed up again.
+ */
 async function retiredSince(tx: Tx, lists: Lists): Promise<Set<string>> {
   const before = new Map(lists['retired-emails'].map(({ hash, retiredAt }) => [hash, new Date(retiredAt)]))
   const retired = await findRetired(tx, [...emailsIn(lists)])
@@ -78,7 +82,7 @@ async function write(
     const { logo: _file, ...settings } = community.site
     await store.replaceSite(tx, settings)
     await saveLogo(tx, logo.value, new Date())
-    // A text that the community had left empty must not keep this site's default.
+    // Clear the texts that the export lacks, so that they don't keep this site's defaults.
     for (const key of siteTextKeys)
       if (!community.lists.texts.some((text) => text.key === key)) await saveText(tx, key, renderStored('', key))
   }
@@ -95,7 +99,10 @@ async function write(
   return ok(null)
 }
 
-/** The keys of what the site has, or had. Once it has events or a library, its settings and texts are its own. */
+/**
+ * The keys of the records that the site has or imported before. Once the site has events or a library, its settings and
+ * non-empty texts count as known too, so they are not replaced.
+ */
 async function findKnown(tx: Tx, { rows, peopleKey, lists }: CommunityPlan): Promise<Set<string>> {
   const known = await readImported(tx, [peopleKey, ...rows.map(({ key }) => key)])
   const present = await store.findPresent(tx, lists)
@@ -115,7 +122,10 @@ async function findKnown(tx: Tx, { rows, peopleKey, lists }: CommunityPlan): Pro
   return known.add(keyOf.site)
 }
 
-/** The lists with only what is new. What belongs to an event or series comes only with it, so its seats and edits stay. */
+/**
+ * Filters the lists to new records. RSVPs, notes and other child records are imported only with a new event or series,
+ * so existing ones keep their seats and edits.
+ */
 function chosen(lists: Lists, isNew: (key: string) => boolean): Lists {
   const ofNewEvents = <Row extends { eventId: string }>(rows: Row[]) =>
     rows.filter(({ eventId: id }) => isNew(keyOf.event({ id })))
@@ -146,7 +156,10 @@ function chosen(lists: Lists, isNew: (key: string) => boolean): Lists {
   }
 }
 
-/** People whom the site knows stay as they are. No one who unsubscribed, bounced or is blocked here gets a subscription. */
+/**
+ * Adds people and subscribers without changing existing ones. No one who unsubscribed, bounced or is blocked here gets
+ * a subscription.
+ */
 async function writePeople(tx: Tx, lists: Lists): Promise<void> {
   const standings = await readStandings(
     tx,
@@ -178,7 +191,7 @@ async function writePeople(tx: Tx, lists: Lists): Promise<void> {
 }
 
 async function writeLibrary(tx: Tx, lists: Lists, advance: (count: number) => void): Promise<void> {
-  // First, since a tag keeps the spelling that it had first.
+  // Tags come first, since a tag keeps the spelling it is first saved with.
   await describeTags(tx, lists.tags)
   await store.insertRows(tx, 'DeclinedAddress', lists['declined-links'])
   const resources = withFreeSlugs(lists.resources, await store.readSlugs(tx, 'Resource'))

@@ -54,7 +54,10 @@ export async function writeEvents(tx: Tx, lists: Lists, advance: (count: number)
   await restorePrivacy(tx, lists.boards)
 }
 
-/** An event's privacy, also from an export of 0.3.0. There, a check-in didn't open the notes of a board. */
+/**
+ * An event's privacy settings. An export of 0.3.0 stores them with the board, and a check-in didn't give access to the
+ * board's notes then.
+ */
 function privacyOf(
   event: Omit<RecordOf<'events'>, 'formerSlugs' | 'boundLinks'>,
   board: RecordOf<'boards'> | undefined,
@@ -63,7 +66,10 @@ function privacyOf(
   return { chathamHouse, notesHidden, checkInsRead: event.checkInsRead ?? !board }
 }
 
-/** The site's defaults apply to each new event (prisma/sql/privacy.sql). One that has a board gets its own settings back. */
+/**
+ * Restores the exported privacy settings of events with a board, since prisma/sql/privacy.sql applies the site's
+ * defaults to each new event.
+ */
 async function restorePrivacy(tx: Tx, boards: Lists['boards']): Promise<void> {
   for (const setting of ['chathamHouse', 'notesHidden'] as const) {
     const ids = boards.filter((board) => !board[setting]).map(({ eventId }) => eventId)
@@ -73,11 +79,11 @@ async function restorePrivacy(tx: Tx, boards: Lists['boards']): Promise<void> {
 
 async function writeGuests(tx: Tx, lists: Lists, now: Date): Promise<void> {
   const ids = await readPersonIds(tx)
-  // Someone who was deleted after an earlier import has no id.
+  // Skip people who were deleted after an earlier import, and so have no id.
   const withIds = <Row extends { email: string }>(rows: readonly Row[]) =>
     rows.flatMap(({ email, ...row }) => (ids.has(email) ? { ...row, personId: ids.get(email) } : []))
   const starts = new Map(lists.events.map(({ id, startsAt }) => [id, new Date(startsAt)]))
-  // A reminder that is due was the old site's to send.
+  // Mark due reminders as sent, since the old site was responsible for them.
   const reminded = (startsAt = now) =>
     Object.fromEntries(reminders.map((one) => [`${one}Reminder`, isReminderDue(one, startsAt, now) ? startsAt : null]))
   await insertRows(tx, 'Rsvp', withIds(lists.rsvps.map((rsvp) => ({ ...rsvp, ...reminded(starts.get(rsvp.eventId)) }))))
@@ -85,7 +91,7 @@ async function writeGuests(tx: Tx, lists: Lists, now: Date): Promise<void> {
   await insertRows(tx, 'EventModerator', withIds(lists.moderators))
   await insertRows(tx, 'EventRole', withIds(lists.roles))
   await insertRows(tx, 'SeriesRegular', withIds(lists.regulars))
-  // Seats that are held for someone must become free again. The job schedules itself for later offers.
+  // Schedule the job that frees a held seat when its offer expires. It reschedules itself for later offers.
   const offers = lists.rsvps.flatMap(({ eventId, offeredUntil }) =>
     offeredUntil ? { eventId, runAt: new Date(offeredUntil) } : [],
   )
@@ -93,7 +99,7 @@ async function writeGuests(tx: Tx, lists: Lists, now: Date): Promise<void> {
     await enqueueJob(tx, 'reconcile-seats', { eventId }, { key: `seats:${eventId}`, runAt })
 }
 
-/** Marks the events that subscribers were invited to, and those whose invitation is due, so that the import sets off none. */
+/** Marks events as announced if their invitation was sent or is due, so that the import triggers no invitations. */
 async function markAnnounced(tx: Tx, { events, subscribers }: Lists, now: Date): Promise<void> {
   const invited = Map.groupBy(
     subscribers.flatMap(({ invitedTo }) => invitedTo),
@@ -108,7 +114,10 @@ async function markAnnounced(tx: Tx, { events, subscribers }: Lists, now: Date):
   )
 }
 
-/** An export names no one on a board. So its words and votes belong to one participant, like those of someone who was deleted. Further ones keep the count of who came. */
+/**
+ * Writes boards. An export has no participants, so all texts and votes go to one nameless participant, as after a
+ * deletion. Further nameless participants preserve the attendance count.
+ */
 async function writeBoards(tx: Tx, { boards, topics, 'board-notes': lines }: Lists, now: Date): Promise<void> {
   const authorId = newId()
   const onBoard = <Row extends { eventId: string }>({ eventId, ...row }: Row) => ({
@@ -143,7 +152,7 @@ async function writeBoards(tx: Tx, { boards, topics, 'board-notes': lines }: Lis
   await insertRows(
     tx,
     'Topic',
-    // Exports of 0.3.0 have no `takenBack`, only the placeholder.
+    // Exports of 0.3.0 have no `takenBack`, so it is inferred from the placeholder title.
     topics.map(({ votes: _votes, takenBack, ...topic }) =>
       onBoard({ ...topic, takenBack: takenBack ?? (topic.title === takenBackTitle && topic.details === '') }),
     ),

@@ -9,7 +9,7 @@ import type { CommunityPlan } from './view.ts'
 
 type Picture = { bytes: Bytes; type: PictureType }
 
-/** A picture as the exporting site had stored it. It is checked but not converted, which would cost quality each time. */
+/** Reads and validates an exported picture. It is not re-encoded, which would lose quality with each import. */
 async function readStored(file: SourceFile, only?: PictureType): Promise<Result<Picture>> {
   const bytes = Uint8Array.from(await file.read())
   const type = pictureTypeOf(bytes)
@@ -23,7 +23,7 @@ export async function readLogoFile(file: SourceFile | null): Promise<Result<Pict
   return file ? readStored(file) : ok(null)
 }
 
-/** Stores pictures under the ids that texts know them by. Those that nothing uses are cleaned up later. */
+/** Stores pictures under their exported ids, which texts refer to. Unused ones are cleaned up later. */
 export async function writePictures(
   tx: Tx,
   pictures: CommunityPlan['pictures'],

@@ -6,7 +6,7 @@ import type { ImportOptions } from '../schema.ts'
 import { remarksOn } from './rules.ts'
 import type { ExportPlan } from './view.ts'
 
-/** The plan for the export in the folder `root`, and what else the organizer should know before importing it. */
+/** Plans the import of the export in the folder `root`, with warnings for the organizer. */
 export async function planExport(
   source: Source,
   root: string,

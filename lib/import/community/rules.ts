@@ -14,7 +14,7 @@ const row = (kind: ItemKind, key: string, title: string, ...details: (string | n
   detail: details.filter(Boolean).join(' · '),
 })
 
-/** The rows of the preview. Of the topics, it lists those that still wait for their event. */
+/** The rows of an export's preview. It lists only the open topics of boards that haven't started. */
 export function rowsOf(
   site: SiteRecord | null,
   lists: Lists,
@@ -54,7 +54,7 @@ export function rowsOf(
   ]
 }
 
-/** The different email addresses of an export's people and subscribers. */
+/** The distinct email addresses of an export's people and subscribers. */
 export function emailsIn({ people, subscribers }: Lists): Set<string> {
   return new Set([...people, ...subscribers].map(({ email }) => email))
 }
@@ -65,7 +65,7 @@ export function withoutPeople(lists: Lists, emails: ReadonlySet<string>): Lists 
   return Object.fromEntries(Object.entries(lists).map(([name, records]) => [name, records.filter(stays)])) as Lists
 }
 
-/** What the preview says about an export's people, of whom `retired` were taken out of the lists. */
+/** The preview's remarks about an export's people. `retired` is the number already removed from the lists. */
 export function remarksOn(lists: Lists, retired: number, file: string): Problem[] {
   const { size } = emailsIn(lists)
   const organizers = lists.people.filter(({ role }) => role === 'organizer').map(({ email }) => email)
@@ -76,7 +76,7 @@ export function remarksOn(lists: Lists, retired: number, file: string): Problem[
   ].flatMap((message) => (message ? { file, line: null, message } : []))
 }
 
-/** Fields, with spaces between, that no two records of a list share. */
+/** The unique keys of each list. The fields of a compound key are separated by spaces. */
 const unique: [ListName, string][] = [
   ['people', 'email'],
   ['subscribers', 'email'],
@@ -99,7 +99,7 @@ const unique: [ListName, string][] = [
   ['pages', 'slug'],
 ]
 
-/** Lists whose fields name a record of another list by these fields of it. */
+/** The foreign keys: `fields` in the lists `from` must match the fields `by` of a record in the list `to`. */
 const references: [from: ListName[], fields: string, to: ListName, by: string][] = [
   [['series', 'events'], 'coverId', 'pictures', 'id'],
   [['venues'], 'photoId', 'pictures', 'id'],
@@ -111,7 +111,7 @@ const references: [from: ListName[], fields: string, to: ListName, by: string][]
   [['board-notes'], 'eventId topicId', 'topics', 'eventId id'],
 ]
 
-/** The first record that repeats another, or names one that is missing. Null if the lists fit together. */
+/** Finds the first duplicate record or broken reference; null if the lists are consistent. */
 export function findFlaw(lists: Lists): { list: ListName; at: number; cause: string } | null {
   const valuesOf = (list: ListName, fields: string) =>
     lists[list].map((record: Record<string, unknown>) => {
@@ -135,8 +135,8 @@ export function findFlaw(lists: Lists): { list: ListName; at: number; cause: str
 }
 
 /**
- * The records with slugs that the site doesn't use yet: their own, or else with the start of their id. Earlier releases could
- * store `.` and `..`, which no browser can request.
+ * Appends the start of a record's id to its slug if the slug is taken, or is `.` or `..`. Earlier releases could store
+ * those two, which no browser can request.
  */
 export function withFreeSlugs<Named extends { id: string; slug: string }>(
   records: readonly Named[],

@@ -2,7 +2,7 @@ import type { Tx } from '../../db/client.ts'
 import { Prisma } from '../../db/generated/client.ts'
 import type { Lists, SiteRecord } from '../../export/community/schema.ts'
 
-/** Inserts rows whose fields are named like the columns. Keeps what is there. */
+/** Inserts rows whose fields are named like the columns. Skips rows that conflict with existing ones. */
 export async function insertRows(tx: Tx, table: Prisma.ModelName, rows: readonly object[]): Promise<void> {
   const name = Prisma.raw(`"${table}"`)
   const columns = Prisma.raw(
@@ -17,7 +17,7 @@ export async function insertRows(tx: Tx, table: Prisma.ModelName, rows: readonly
       ON CONFLICT DO NOTHING`
 }
 
-/** Until commit, none of these people can be deleted or change their address. They can do everything else. */
+/** Locks these people until commit, only against deletion and a change of email address. */
 export async function holdPeople(tx: Tx, emails: string[]): Promise<void> {
   await tx.$executeRaw`SELECT 1 FROM "Person" WHERE "email" IN (SELECT unnest(${emails}::text[])) ORDER BY "id" FOR KEY SHARE`
 }
@@ -29,7 +29,7 @@ export async function isBare(tx: Tx): Promise<boolean> {
   return row?.bare ?? false
 }
 
-/** The ids of those series, events, resources and pages that the site has, also under another id. */
+/** The ids of the exported series, events, resources and pages that the site already has, even under another id. */
 export async function findPresent(tx: Tx, { series, events, resources, pages }: Lists): Promise<Set<string>> {
   const given = (rows: readonly object[], fields: string[]) =>
     Prisma.sql`jsonb_to_recordset(${JSON.stringify(rows, fields)}::jsonb)
@@ -46,7 +46,7 @@ export async function findPresent(tx: Tx, { series, events, resources, pages }: 
   return new Set(rows.map(({ id }) => id))
 }
 
-/** The slugs that these tables use. */
+/** The slugs in use in these SQL tables. */
 export async function readSlugs(
   tx: Tx,
   ...tables: ('Event' | 'FormerSlug' | 'Resource' | 'Entry')[]
@@ -72,7 +72,7 @@ export async function readPersonIds(tx: Tx): Promise<Map<string, string>> {
   return new Map(people.map(({ id, email }) => [email, id]))
 }
 
-/** Replaces the settings. A site that no one had set up goes on with its first steps. */
+/** Replaces the site's settings. A site that was not set up yet moves on to the stage `starting`. */
 export async function replaceSite(tx: Tx, site: Omit<SiteRecord, 'logo'>): Promise<void> {
   await tx.site.upsert({
     where: { id: 1 },

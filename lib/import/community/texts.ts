@@ -4,7 +4,7 @@ import { type Rendered, renderMarkdown } from '../../markdown/render.ts'
 import { type SiteTextKey, siteTextKind } from '../../site/view.ts'
 import { giveWay } from '../pace.ts'
 
-/** Renders a text that a site had stored. One that is over today's limits is shown as it was typed. */
+/** Renders an exported text. A text over the current limits is shown as preformatted plain text. */
 export function renderStored(markdown: string, kind: SiteTextKey | 'page' | 'event'): Rendered {
   const rendered = kind === 'page' ? renderArticle(markdown) : renderMarkdown(markdown, siteTextKind(kind))
   return { markdown, tree: rendered.ok ? rendered.value.tree : h(null, h('pre', markdown)) }
@@ -12,7 +12,7 @@ export function renderStored(markdown: string, kind: SiteTextKey | 'page' | 'eve
 
 const step = 50
 
-/** Makes rows of records, a few at a time. Rendering is slow, so other requests get turns in between. */
+/** Converts records to rows in batches. Rendering is slow, so it yields to other requests after each record. */
 export async function* inSteps<From, To>(
   records: readonly From[],
   rowOf: (record: From) => To,

@@ -1,19 +1,22 @@
 import type { Lists, RecordOf, SiteRecord } from '../../export/community/schema.ts'
 import type { Exported, Problem, SourceFile, Verdict } from '../model.ts'
 
-/** A row of the preview. `detail` is its date, its address or the like. */
+/** A row of an export's preview. `detail` is a short description, such as a date or URL. */
 export type ExportRow = Exported & { detail: string }
 
-/** An export, with which of its rows the organizer wants. `remarks` are about its people, whatever the site has. */
+/**
+ * An export, and which of its rows the organizer selected. `remarks` describe its people before any comparison with the
+ * site.
+ */
 export type ExportPlan = { community: CommunityPlan; verdicts: Verdict<ExportRow>[]; file: string; remarks: Problem[] }
 
-/** What an export of this site holds, read and checked. */
+/** The parsed and validated contents of a Quorum export. */
 export type CommunityPlan = {
   /** What the preview lists. RSVPs, roles, notes and boards come with their event. */
   rows: ExportRow[]
-  /** The number of different email addresses. */
+  /** The number of distinct email addresses. */
   people: number
-  /** Stands for all its people, so that importing it again brings back no one who was deleted. */
+  /** One key for all the export's people, so that a second import doesn't restore anyone who was deleted. */
   peopleKey: string
   site: SiteRecord | null
   logo: SourceFile | null
@@ -21,7 +24,7 @@ export type CommunityPlan = {
   pictures: (RecordOf<'pictures'> & { large: SourceFile; small: SourceFile })[]
 }
 
-/** The keys of the rows. Ids stay the same from site to site, and so do these. */
+/** Builds the key of each kind of row. Keys are stable across sites, since exports keep their ids. */
 export const keyOf = {
   site: 'quorum site',
   text: ({ key }: RecordOf<'texts'>): string => `quorum text ${key}`,

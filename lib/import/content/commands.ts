@@ -12,7 +12,6 @@ import { findResources } from '../../resources/store-batch.ts'
 import { describeTags } from '../../resources/tags/store.ts'
 import { fail, ok, type Result } from '../../result.ts'
 import { lockSite } from '../../site/store.ts'
-import { saysGuestsSee } from '../calls/items.ts'
 import type { Item, ItemKind, PlannedEntry, Problem, Verdict } from '../model.ts'
 import { giveWay } from '../pace.ts'
 import type { Plan } from '../plan.ts'
@@ -37,7 +36,10 @@ function fresh<K extends ItemKind>(verdicts: readonly Verdict[], kind: K): Verdi
   )
 }
 
-/** Other files can bring another text for the same place, or a public link for a suggested one. */
+/**
+ * The key that records an item as imported. It includes a text's content and a resource's status, so that a later
+ * import can still bring a different text or publish a suggested link.
+ */
 function memoryOf(item: Item): string {
   if (item.kind === 'text') return `${item.key}:${item.text}`
   return item.kind === 'resource' && item.status ? `${item.key}:suggested` : item.key
@@ -51,7 +53,7 @@ export async function importItems(
   onProgress: (progress: Progress) => void,
 ): Promise<Result<Compared>> {
   const { dryRun, eventId = null } = options
-  // The transaction may be tried again, and needs the plan as it was.
+  // Work on a copy, since the transaction may be retried and needs the unchanged plan.
   const verdicts = plan.verdicts.map((verdict) => ({ ...verdict, item: { ...verdict.item } }))
   const problems: Problem[] = []
   const places = await compare(tx, verdicts, problems)
@@ -59,13 +61,13 @@ export async function importItems(
   const boards = fresh(verdicts, 'topic').length > 0 ? await store.listBoards(tx, eventId) : []
   const [board] = boards
   if (fresh(verdicts, 'topic').length > 0 && eventId && board?.id !== eventId) return noSuchEvent()
-  if (!board)
-    for (const verdict of fresh(verdicts, 'topic')) Object.assign(verdict, { outcome: 'unusable', note: noBoard })
+  const withoutBoard = board ? [] : fresh(verdicts, 'topic')
+  for (const verdict of withoutBoard) Object.assign(verdict, { outcome: 'unusable', note: noBoard })
   if (dryRun) {
     await compareTexts(tx, fresh(verdicts, 'text'), options.replaceTexts ?? false)
     return ok({ verdicts, boards, problems, withdrawn })
   }
-  const unplaced = verdicts.find(({ note }) => note === noBoard)
+  const [unplaced] = withoutBoard
   if (unplaced && !verdicts.some(({ outcome }) => outcome === 'new')) return fail('invalid', 'answer-needed', noBoard)
   if (unplaced) problems.push({ file: unplaced.item.file, line: null, message: noBoard })
 
@@ -80,7 +82,7 @@ export async function importItems(
     await giveWay()
   }
 
-  // Resources come first, so that the links in texts find them.
+  // Resources come first, so that links in texts can be bound to them.
   const resources = fresh(verdicts, 'resource')
   for (let at = 0; at < resources.length; at += batchSize) {
     const batch = resources.slice(at, at + batchSize)
@@ -106,7 +108,7 @@ export async function importItems(
     await advance(1)
   })
 
-  // The site and the board come last, since others wait while they are locked.
+  // The site and the board come last, since their locks block other requests.
   if (fresh(verdicts, 'text').length > 0) {
     await lockSite(tx)
     await compareTexts(tx, fresh(verdicts, 'text'), options.replaceTexts ?? false)
@@ -133,14 +135,14 @@ export async function importItems(
 
 const noBoard = 'Topics need the board of an upcoming event. Create the event first.'
 
-/** The plan's remarks that guests see a call, for events of which only the notes are saved. */
+/** The plan's "only guests see the call" remarks that no longer apply, since only those events' notes are saved. */
 function remarksOnUnusedCalls({ verdicts, problems }: Plan, places: Places): Set<Problem> {
   const keys = new Set([...places].flatMap(([{ key }, { isThere }]) => (isThere ? key : [])))
   const origins = new Set(verdicts.flatMap(({ item }) => (keys.has(item.key) ? placeOf(item) : [])))
-  return new Set(problems.filter((problem) => origins.has(placeOf(problem)) && saysGuestsSee(problem)))
+  return new Set(problems.filter((problem) => origins.has(placeOf(problem)) && problem.code === 'guests-only'))
 }
 
-/** Marks what was imported before, and what the site has anyway. */
+/** Marks items as `known` if they were imported before or the site already has them, and matches events. */
 async function compare(tx: Tx, verdicts: readonly Verdict[], problems: Problem[]): Promise<Places> {
   const imported = await store.readImported(
     tx,
@@ -155,7 +157,7 @@ async function compare(tx: Tx, verdicts: readonly Verdict[], problems: Problem[]
       own.title === title && own.startTime === startTime && patternOf(own.rule).weekday === pattern.weekday
     if (series.some(isSame)) verdict.outcome = 'known'
   }
-  // A series that is here has made its upcoming dates itself, and they may have been edited since.
+  // An existing series has already created its upcoming dates, and they may have been edited since.
   const ownSeries = new Map(
     verdicts.flatMap(({ item, outcome }) =>
       item.kind === 'series' && outcome === 'known' ? [[item.key, item.from]] : [],
@@ -213,7 +215,7 @@ async function writeEvents(
       ),
     )
   await writePlaces(writing, places, seriesIds, before)
-  // Otherwise the job for series would do it within the hour, with webhooks.
+  // Create the upcoming dates now. Otherwise the series job would do so within the hour, and trigger webhooks.
   for (const id of seriesIds.values()) {
     const locked = await lockWhole(tx, id)
     if (locked) await fillSeries(tx, locked.series, now)

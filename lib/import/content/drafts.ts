@@ -13,7 +13,9 @@ const privateFolder = /(?:^|\/)(_?(?:drafts?|private|internal|confidential))\//i
 
 const stampWord = '(?:draft|private?|confiden[tc]i[ae]l|internal|entwurf|vertraulich|brouillon|borrador|bozza)'
 
-/** A stamp such as "DRAFT", "[Private]" or "Confidential: do not share", in a name, a title, a tag or a first line. */
+/**
+ * Matches a marker such as "DRAFT", "[Private]" or "Confidential: do not share" in a name, title, tag or first line.
+ */
 const stamp = new RegExp(
   [
     String.raw`^\W{0,9}(?:(?:status|visibility|access): )?${stampWord}(?:\W{0,9}$|:| \p{Pd} |(?: use)? only\b)`,
@@ -23,12 +25,12 @@ const stamp = new RegExp(
   'iu',
 )
 
-/** Whether the name of a folder of bookmarks says that what it holds is private. */
+/** Whether a bookmark folder's name marks its links as private. */
 export const isPrivateName = (name: string): boolean => /^(?:private?|confidential)$/i.test(name)
 
 /**
- * Why a file isn't for the public, by its front matter or its first lines; null if it is. A value that we don't know counts as
- * private. Takes these values out of the front matter.
+ * Returns why a file is private, going by its front matter or first lines; null if it is public. An unknown value
+ * counts as private. Deletes the visibility keys from `data`.
  */
 export function takeDraft(data: FrontMatter, firstLines: readonly string[], now: Date): string | null {
   const says = (test: (key: string, value: string) => boolean) =>
@@ -36,7 +38,7 @@ export function takeDraft(data: FrontMatter, firstLines: readonly string[], now:
   const isPublished = says((key, value) => shows.test(key) && yes.test(value))
   const [key, reason] =
     says((key, value) => (hides.test(key) && !no.test(value)) || (shows.test(key) && !yes.test(value))) ??
-    // Hugo's ways to hold a page back.
+    // Hugo's settings for not publishing a page.
     says(
       (key, value) =>
         (/^(?:_?build|render)$/.test(key) && value === 'never') || (key === 'publishdate' && new Date(value) > now),
@@ -55,9 +57,9 @@ export function takeDraft(data: FrontMatter, firstLines: readonly string[], now:
 }
 
 /**
- * Keeps all that comes from a private file or entry from the public. Events and pages become drafts, and resources become
- * suggestions. Pictures are only as public as their text. Returns the items that have no such state, and so must be left out.
- * @param reasons - why files are private, by what they say
+ * Keeps the items of private files unpublished: events and pages become drafts, and resources become suggestions.
+ * Pictures are only as public as their text. Returns the items that can't be drafts, and so must be left out.
+ * @param reasons - why each file is private, by path
  * @param asDrafts - the organizer wants events and pages as drafts
  */
 export function holdBack(
@@ -67,7 +69,7 @@ export function holdBack(
   problems: Problem[],
 ): Set<Item> {
   const leftOut = new Set<Item>()
-  // No place on earth is a day ahead of this zone.
+  // This is the world's most advanced time zone, so a later day is in the future everywhere.
   const today = dayOf(now, 'Pacific/Kiritimati')
   for (const [file, own] of Map.groupBy(items, (item) => item.file)) {
     const page = own.find((item) => item.kind === 'entry')
@@ -77,7 +79,7 @@ export function holdBack(
       (folder && `is in the folder “${folder}”`) ??
       ((page?.day ?? '') > today && 'is dated in the future')
     if (reason) problems.push({ file, line: null, message: `This file ${reason}, so nothing of it becomes public.` })
-    // A page's tag and links have its words.
+    // The tag and links of a draft page quote its text, so they stay unpublished too.
     else if (!page || !(asDrafts || page.status)) continue
     for (const item of own)
       if (item.kind === 'event' || item.kind === 'entry' || item.kind === 'resource') item.status = 'draft'
@@ -87,7 +89,10 @@ export function holdBack(
   return leftOut
 }
 
-/** Minutes often link each attendee's name to their email address. A single one is more likely a contact. */
+/**
+ * Makes an event a draft if its notes have several email addresses, as minutes often list the attendees'. A single
+ * address is more likely a contact.
+ */
 function holdAddresses(event: PlannedEvent, problems: Problem[]): void {
   if (event.status || !event.notes?.includes('@')) return
   const words = event.notes.toLowerCase().split(/mailto:|[\s,;<>()[\]]/)

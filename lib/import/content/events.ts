@@ -18,12 +18,16 @@ import { type KnownEvent, listEventsOn } from '../store.ts'
 import { seriesAhead } from '../view.ts'
 import { accepted, inBatches, type Writing } from './writing.ts'
 
-/** The event that each planned one is saved as. With `isThere`, that event exists or comes earlier, and only gets the notes. */
+/**
+ * Maps each planned event to the event it is saved as. With `isThere`, that event already exists or is imported
+ * earlier, and only gets the notes.
+ */
 export type Places = Map<PlannedEvent, { id: string; isThere: boolean }>
 
 /**
- * Recognizes the events that the site has, or that a calendar among the files has. Notes rarely have the calendar's title, so
- * they go to the only event of their day that is not canceled. Adds to `problems` what else their files say, since that event stays as it is.
+ * Matches planned events with those on the site or in an imported calendar. Notes rarely have the calendar's title, so
+ * they go to the only uncanceled event of their day. That event stays as it is, so the rest of the notes' file is
+ * reported in `problems`.
  */
 export async function placeEvents(
   tx: Tx,
@@ -76,8 +80,8 @@ export async function placeEvents(
 }
 
 /**
- * Marks the notes that may not be published, and says why. Those of a new event may be about another event of that day, which
- * has notes already.
+ * Marks notes that must stay drafts, and reports why. The notes of a new event are also checked against the other
+ * events of that day, since they may be about one that already has notes.
  */
 async function holdNotes(tx: Tx, places: Places, byDay: Map<string, KnownEvent[]>, problems: Problem[]): Promise<void> {
   const noted = [...places].flatMap(([item, { id, isThere }]) => {
@@ -97,7 +101,7 @@ async function holdNotes(tx: Tx, places: Places, byDay: Map<string, KnownEvent[]
   }
 }
 
-/** Takes the description, the links and the call out of an event, and names them. */
+/** Removes an event's description, links and call details, and lists them for a message; empty if there were none. */
 function takeAllButNotes(event: PlannedEvent): string {
   const { summary, links, joinUrl, joinDetails = '' } = event
   Object.assign(event, { summary: '', links: [], joinUrl: undefined, joinDetails: undefined })
@@ -107,8 +111,8 @@ function takeAllButNotes(event: PlannedEvent): string {
 }
 
 /**
- * Creates a series, and returns its id. It invites no one.
- * @param leftOut - upcoming dates that were not imported, which it must not create either
+ * Creates a series that invites no one, and returns its id.
+ * @param leftOut - upcoming dates that were not imported, which the series must not create either
  */
 export async function writeSeries(
   { tx, draft }: Writing,
@@ -165,10 +169,10 @@ function rowsOf(
   const isDraft = draft || event.status === 'draft'
   const { mode = 'in-person', date, timeZone, notes } = event
   const row = accepted(event, toRow({ ...event, mode }))
-  // Dated back, so that feeds don't show old events and notes as news.
+  // Backdate the event, so that feeds don't show old events and notes as news.
   const at = new Date(Math.min(row.endsAt.getTime(), now.getTime()))
   const inSeries = seriesId && event.series && { seriesId, seriesDate: event.series.date }
-  // In a series, a canceled date that was a draft would come back when it's published.
+  // In a series, a canceled date stays canceled even in a draft import: publishing the draft would revive it.
   const state =
     event.status === 'cancelled' && (!isDraft || inSeries)
       ? ({ status: 'cancelled', updatedAt: at } as const)

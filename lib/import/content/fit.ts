@@ -6,7 +6,7 @@ import type { Gathering, Item, PlannedEvent } from '../model.ts'
 import { wholeSentences } from '../sentences.ts'
 import { limits } from '../view.ts'
 
-/** An item that the site can't take. */
+/** Thrown for an item that can't be brought within the site's limits. */
 class Unfit extends Error {}
 
 const anyText = prose('The text', Number.POSITIVE_INFINITY)
@@ -151,7 +151,7 @@ class Fitting {
         }
       }
       case 'topic': {
-        // The whole of a long title goes first in the details.
+        // A title that will be truncated is repeated in full at the start of the details.
         const details = item.title.length > 140 ? `${item.title}\n\n${item.details}` : item.details
         return {
           ...item,
@@ -163,7 +163,7 @@ class Fitting {
   }
 }
 
-/** An item as the site can take it, with what was changed for that; or why the site can't. */
+/** Brings an item within the site's limits and lists the changes, or returns why that is impossible. */
 export function fitToSite(item: Item, now: Date): { item: Item; changes: string[] } | { unfit: string } {
   const fitting = new Fitting()
   try {

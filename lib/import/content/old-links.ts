@@ -9,7 +9,7 @@ const form = { ours: 'sign-up page', path: paths.subscribe() }
 const board = { ours: 'board', path: paths.events() }
 const page = { ours: 'events page', path: paths.events() }
 
-/** What a community used before it had this site, by host and path. */
+/** The services that a community may have used before this site, matched by host and path. */
 const tools: readonly Tool[] = [
   { address: /^(?:forms\.gle|docs\.google\.com\/forms|goo\.gl\/forms)\//, name: 'Google Form', ...form },
   {
@@ -28,10 +28,12 @@ const link =
   /(?<!!)\[([^[\]\n]{1,300})\]\(<?(https?:[^\s()<>]+)>?(?: "[^"\n]*")?\)|<?(https?:\/\/[^\s<>()[\]]*[^\s<>()[\].,;:!?*_\\])>?/g
 const namesTool = /google|typeform|trello|luma|lu\.ma|meetup\.com|on meetup|eventbrite|^https?:/i
 
-/** Texts that tell people how to take part. Others, such as who runs this, link to other communities. */
+/**
+ * The site texts that tell people how to take part. Other texts, such as the credits, may link to other communities.
+ */
 const invites = /^(?:about|format|call)$/
 
-/** Points out links that send people to a form, board or event page that this site replaces. With `replaces`, changes them. */
+/** Reports links to a form, board or event page that this site replaces. With `replaces`, also changes them. */
 export function findOldLinks(items: readonly Item[], replaces: boolean, now: Date): Problem[] {
   return items.flatMap((item) => {
     const messages =
@@ -40,7 +42,8 @@ export function findOldLinks(items: readonly Item[], replaces: boolean, now: Dat
         : item.kind === 'event'
           ? inEvent(item, replaces, now)
           : []
-    return [...new Set(messages)].map((message) => ({ file: item.file, line: item.line, message }))
+    const code = !replaces && { code: 'old-link' as const }
+    return [...new Set(messages)].map((message) => ({ file: item.file, line: item.line, message, ...code }))
   })
 }
 
@@ -63,7 +66,10 @@ function inText(item: PlannedText, replaces: boolean): string[] {
   return messages
 }
 
-/** A calendar's past events all have such a link, and it does no harm. */
+/**
+ * Reports or removes an event's links to old event pages. Past calendar events are skipped: they all have one, and it
+ * is harmless.
+ */
 function inEvent(event: PlannedEvent, replaces: boolean, now: Date): string[] {
   if (event.fromCalendar && event.date < dayOf(now, event.timeZone)) return []
   const old = event.links.flatMap(({ url }) => {

@@ -8,7 +8,7 @@ import { plannedPicture } from '../markdown/tidy.ts'
 import type { Item, Problem, Source } from '../model.ts'
 import { changeTexts } from './titles.ts'
 
-/** Makes a function that saves the pictures in an item's texts, each once, and puts in their addresses. */
+/** Returns a function that stores each picture in an item's texts once, and rewrites the texts to the stored URLs. */
 export function pictureSaver(tx: Tx, source: Source, problems: Problem[]): (item: Item) => Promise<void> {
   const files = new Map(source.files.map((file) => [file.path, file]))
   const urls = new Map<string, string | null>()

@@ -20,25 +20,25 @@ import {
   tooManyBytes,
 } from '../view.ts'
 
-/** What readers need to know of the site. */
+/** What the format readers need to know about the site. */
 export type Surroundings = { now: Date; timeZone: string }
 
-/** What the readers made of all files. `pictures` were inside the texts. */
+/** The result of reading all files. `pictures` are those that were embedded in the texts. */
 export type Content = {
   items: Item[]
   problems: Problem[]
   questions: Question[]
   files: Report['files']
   pictures: Map<string, SourceFile>
-  /** Why files are private, by their paths. */
+  /** Why each private file is private, by path. */
   privateFiles: Map<string, string>
 }
 
-/** Files that belong to a repository, not to its community. */
+/** Matches repository files, such as a license or a template, that are not about the community. */
 const aboutRepository =
   /(?:^|\/)(?:(?:contributing|licen[cs]e|copying|changelog|\w*[-_]?template)\.\w+|(?:package|package-lock|tsconfig)\.json|robots\.txt)$|(?:^|\/)_?(?:templates|layouts|includes)\//i
 
-/** Whether a path is this file, or in this folder. The empty path is all of them. */
+/** Whether `file` is `path` itself or inside that folder. An empty `path` matches every file. */
 export function isWithin(file: string, path: string): boolean {
   return path === '' || file === path || file.startsWith(path.endsWith('/') ? path : `${path}/`)
 }
@@ -59,7 +59,7 @@ export async function readContent(
     privateFiles: new Map(),
   }
   const { texts, orders, zones } = await loadTexts(source, content)
-  // What one file leaves open, the others can settle, if they agree.
+  // If all files that show a date order or time zone agree, it also applies to the ambiguous files.
   const dayFirst = options.dates ? options.dates === 'day-first' : (onlyOne(orders) ?? null)
   const zone = options.timeZone ?? onlyOne(zones)
   const find = fileFinder(source.files.map(({ path }) => path))
@@ -111,7 +111,7 @@ export async function readContent(
 
 const onlyOne = <T>(values: ReadonlySet<T>) => (values.size === 1 ? [...values][0] : undefined)
 
-/** Decodes the files that a reader may take, and reports the others. Notes the orders of dates and the zones that they show. */
+/** Decodes the readable files and reports the others. Also collects the date orders and time zones that they use. */
 async function loadTexts(source: Source, { problems, pictures }: Content) {
   const wanted = source.files.filter(({ path: file, size }) => {
     const message = source.name === null ? null : reasonAgainst(file, size, source)
@@ -145,7 +145,7 @@ async function loadTexts(source: Source, { problems, pictures }: Content) {
   return { texts, orders, zones }
 }
 
-/** Why a file in a folder isn't read: null if it is, and empty for a picture, which a text can use. */
+/** Why a file in a folder is skipped; null if it is read. Empty for a picture, which a text may use. */
 function reasonAgainst(file: string, size: number, { vaults }: Source): string | null {
   if (pictureFile.test(file)) return ''
   if (/\.xlsx$/i.test(file)) return 'If this is a list of people, import it by itself, and say whether they agreed.'

@@ -11,7 +11,7 @@ export function resourceRow({ title, url, type, author, year, description, tags 
   return { title, url: url ?? null, kind, author: author ?? null, year: year ?? null, line: description, tags }
 }
 
-/** Leaves out what can't wait under Suggestions, which are approved and dismissed by their URL. */
+/** Excludes would-be suggestions without a valid URL, since suggestions are approved and dismissed by URL. */
 export function judgeSuggestions(verdicts: readonly Verdict<PlannedResource>[]): void {
   const note = 'It isn’t for the public yet, and a suggestion needs a web address of up to 500 characters.'
   for (const verdict of verdicts)
@@ -19,7 +19,7 @@ export function judgeSuggestions(verdicts: readonly Verdict<PlannedResource>[]):
       Object.assign(verdict, { outcome: 'excluded', note })
 }
 
-/** Adds resources to the library, and those with a status to its suggestions. */
+/** Adds resources to the library. Those with a `status` become suggestions instead. */
 export async function writeResources(tx: Tx, verdicts: readonly Verdict<PlannedResource>[]): Promise<void> {
   const { open = [], waiting = [] } = Object.groupBy(verdicts, ({ item }) => (item.status ? 'waiting' : 'open'))
   const rowsOf = (some: typeof verdicts) => some.map(({ item }) => resourceRow(item))

@@ -2,17 +2,15 @@ import type { PlannedEvent } from '../model.ts'
 
 const aboutText =
   /(?<!\p{L})(?:(?:meeting )?(?:agenda|minutes|notes)|recap|tagesordnung|protokoll)(?: (?:of|for|from))?(?!\p{L})/giu
-const madeUp = /^Meetup (?:on|in) \p{L}+ (?:\d+, )?\d{4}$/u
 
-/** What a title says of the meeting, without "Agenda" or "Minutes". Empty if we made it up. */
-const subjectOf = ({ title }: PlannedEvent) =>
-  title
-    .replace(madeUp, '')
+/** A title, normalized for comparison and without words like "Agenda" or "Minutes". Empty for a placeholder. */
+const subjectOf = ({ title, hasPlaceholderTitle }: PlannedEvent) =>
+  (hasPlaceholderTitle ? '' : title)
     .replace(aboutText, '')
     .replace(/[^\p{L}\p{N}]/gu, '')
     .toLowerCase()
 
-/** Whether two texts of one day can be about one meeting, as its agenda and its minutes are. */
+/** Whether two files of one day can be about the same meeting, such as its agenda and its minutes. */
 function agree(one: PlannedEvent, other: PlannedEvent): boolean {
   const [a, b] = [subjectOf(one), subjectOf(other)]
   const isPair = !one.notes !== !other.notes
@@ -20,10 +18,10 @@ function agree(one: PlannedEvent, other: PlannedEvent): boolean {
   return sameTime && ((a === b && (a !== '' || isPair)) || (isPair && (a === '' || b === '')))
 }
 
-/** So many texts of one day are compared with each other. */
+/** A day with more events than this is not searched for matches. */
 const mostOfDay = 20
 
-/** Gives one key to the texts about one meeting. A text that fits several meetings stays by itself. */
+/** Gives events the same key if they are about the same meeting. One that matches several meetings keeps its own. */
 export function matchMeetings(events: readonly PlannedEvent[]): void {
   const texts = events.filter(({ fromCalendar }) => !fromCalendar)
   for (const ofDay of Map.groupBy(texts, ({ date }) => date).values()) {
@@ -38,16 +36,17 @@ export function matchMeetings(events: readonly PlannedEvent[]): void {
   }
 }
 
-/** Adds to an event what another text says about it, besides its description and its notes. */
+/** Merges a duplicate's title, time, place, status and links into an event. The caller merges description and notes. */
 export function joinFacts(first: PlannedEvent, again: PlannedEvent): void {
-  if (!subjectOf(first) || (subjectOf(again) && again.title.length < first.title.length)) first.title = again.title
+  if (!subjectOf(first) || (subjectOf(again) && again.title.length < first.title.length))
+    Object.assign(first, { title: again.title, hasPlaceholderTitle: again.hasPlaceholderTitle })
   if (!first.startTime && again.startTime)
     Object.assign(first, { startTime: again.startTime, endTime: again.endTime, timeZone: again.timeZone })
   first.place ??= again.place
   first.mode ??= again.mode
   first.joinUrl ??= again.joinUrl
   first.joinDetails ||= again.joinDetails
-  // Private minutes must not become public through their agenda.
+  // A draft stays a draft, so that merging with a public agenda doesn't publish private minutes.
   first.status = again.status === 'draft' ? 'draft' : (first.status ?? again.status)
   const known = new Set(first.links.map(({ url }) => url))
   first.links = [...first.links, ...again.links.filter(({ url }) => !known.has(url))]

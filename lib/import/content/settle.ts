@@ -9,7 +9,7 @@ import { findOldLinks } from './old-links.ts'
 import { joinFacts, matchMeetings } from './same-meeting.ts'
 import { linkPages, namePages } from './titles.ts'
 
-/** Makes a function that says whether `skip` names an item: by its key, its kind, its file and line, its file, or a folder. */
+/** Returns a test for whether `skip` lists an item: by key, kind, file and line, file, or folder. */
 export function skipper(
   skip: readonly string[] = [],
 ): (item: Pick<Exported, 'file' | 'line'> & Partial<Exported>) => boolean {
@@ -22,7 +22,7 @@ export function skipper(
   }
 }
 
-/** Joins what several files say about one thing, and decides what can be imported. Adds what it changes to `problems`. */
+/** Merges duplicate items and decides which can be imported. Reports each change in `problems`. */
 export async function settle(
   all: Item[],
   options: ImportOptions,
@@ -42,7 +42,7 @@ export async function settle(
       isSkipped(item) || (item.kind !== 'text' && (options.draft || ('status' in item && item.status === 'draft'))),
   )
   const firsts = new Map<string, Item>()
-  // A README often describes only its folder, so a text from another file goes first. A resource goes before a suggestion.
+  // Of duplicates, the first wins. Sort READMEs last, as they often describe only their folder, and suggestions too.
   const rank = (item: Item) =>
     Number(item.kind === 'resource' ? Boolean(item.status) : item.kind === 'text' && /^readme\./i.test(item.file))
   const verdicts = all
@@ -89,7 +89,7 @@ export async function settle(
   return verdicts
 }
 
-/** Adds to an item what its repeat says besides. */
+/** Merges a duplicate's additional details into the first item. */
 function join(first: Item, again: Item): void {
   const both = (one = '', other = '') =>
     one.length > 100_000 || one.includes(other) ? one : `${one}\n\n${other}`.trim()

@@ -8,7 +8,7 @@ import { accepted, type Writing } from './writing.ts'
 
 const words = (text: string) => text.replace(/\s+/g, ' ').trim()
 
-/** Leaves out the texts that the site has its own words for, unless the organizer wants them replaced. */
+/** Excludes the texts that the site has already customized, unless the organizer wants them replaced. */
 export async function compareTexts(
   tx: Tx,
   verdicts: readonly Verdict<PlannedText>[],
@@ -22,11 +22,14 @@ export async function compareTexts(
     const isOwn = own !== '' && (isSetting || own !== words(firstTexts[field]))
     if (own === words(text)) verdict.outcome = 'known'
     else if (isOwn && replaces) verdict.note = 'Replaces yours.'
-    else if (isOwn) Object.assign(verdict, { outcome: 'excluded', note: 'You have your own, so we keep it.' })
+    else if (isOwn)
+      Object.assign(verdict, { outcome: 'excluded', note: 'You have your own, so we keep it.', siteHasOwn: true })
   }
 }
 
-/** Saves texts and settings as one edit, so that an open settings form notices it. The site must be locked. */
+/**
+ * Saves texts and settings as one revision, so that an open settings form detects the change. The site must be locked.
+ */
 export async function writeTexts({ tx, now }: Writing, items: readonly PlannedText[]): Promise<void> {
   await createSite(tx, { name: unnamedSite.name, stage: 'empty' })
   const {

@@ -5,10 +5,10 @@ import { wikiLink } from '../markdown/tidy.ts'
 import type { Item, PlannedEntry } from '../model.ts'
 import { giveWay } from '../pace.ts'
 
-/** Gives each page its key, and a title that no other has, since `[[links]]` go by title. */
+/** Gives each page a key and a unique title, since `[[links]]` refer to pages by title. */
 export function namePages(pages: readonly PlannedEntry[]): void {
   const ways = [
-    // Study notes give way to a page on the same subject.
+    // Study notes get the suffix, so that a page on the same subject keeps the plain title.
     (page: PlannedEntry) => (page.type === 'study-notes' ? entryKinds[page.type].toLowerCase() : ''),
     (page: PlannedEntry) => page.file.split('/').at(-2) ?? '',
     (page: PlannedEntry) => page.day ?? '',
@@ -28,8 +28,9 @@ export function namePages(pages: readonly PlannedEntry[]): void {
 }
 
 /**
- * Points links between files at the titles that these files got. A link to anything else keeps its words.
- * @param isHidden - whether visitors won't see an item. A public link to it keeps only its words, since the title is private too.
+ * Rewrites links between files as `[[links]]` to the imported titles. A link to any other file becomes plain text.
+ * @param isHidden - whether an item is hidden from visitors. A public link to it becomes plain text, since its title is
+ * private too.
  */
 export async function linkPages(items: readonly Item[], isHidden: (item: Item) => boolean): Promise<void> {
   const targets = items.filter((item) => item.kind === 'entry' || item.kind === 'event')
@@ -59,7 +60,7 @@ export async function linkPages(items: readonly Item[], isHidden: (item: Item) =
   }
 }
 
-/** Replaces each Markdown text of an item that can have links to files, or pictures. */
+/** Applies `change` to each of an item's Markdown texts that can have links to files or pictures. */
 export function changeTexts(item: Item, change: (markdown: string) => string): void {
   if (item.kind === 'entry') item.markdown = change(item.markdown)
   if (item.kind === 'text') item.text = change(item.text)

@@ -3,16 +3,16 @@ import type { Result } from '../../result.ts'
 import { Unreadable } from '../files/refusal.ts'
 import type { Item } from '../model.ts'
 
-/** What each part of the writer works with. */
+/** The context that all of an import's write functions share. */
 export type Writing = { tx: Tx; now: Date; draft: boolean }
 
-/** The value of a domain's answer. Its refusal ends the import, and names the item's file. */
+/** Unwraps a result. A refusal aborts the import with an error that names the item's file. */
 export function accepted<T>({ file, title }: Item, result: Result<T>): T {
   if (result.ok) return result.value
   throw new Unreadable(file, `We can’t import “${title}”. ${result.failure.message} Or leave it out.`)
 }
 
-/** A batch is serialized without a pause, so it must be small enough for a live board not to notice. */
+/** Serializing a batch blocks the event loop, so a batch must be small enough not to delay a live board. */
 const batchLimits = { items: 10, characters: 50_000 }
 
 /** Prepares items and writes them in batches, in order. The next batch is prepared while the database writes the last. */
@@ -33,7 +33,7 @@ export async function inBatches<From, To>(
     return batch
   }
   for (let batch = await prepareBatch(); batch.length > 0; ) {
-    // Both must have ended before an error rolls the transaction back.
+    // Wait for both to settle before an error rolls the transaction back.
     const [written, prepared] = await Promise.allSettled([steps.write(batch), prepareBatch()])
     if (written.status === 'rejected') throw written.reason
     if (prepared.status === 'rejected') throw prepared.reason

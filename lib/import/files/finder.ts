@@ -1,11 +1,11 @@
 import { posix } from 'node:path'
 
-/** Site generators and notes apps leave out a file's ending, or change it. */
+/** Extensions to try, since site generators and notes apps omit or change them in links. */
 const endings = ['', '.md', '.markdown', '.txt', '/README.md', '/index.md']
 
 /**
- * Makes a function that finds the file that a link leads to: beside the linking file, from the top, or anywhere by the end of
- * its path, as Obsidian does.
+ * Returns a function that resolves a link to a file: relative to the linking file, to the root, or, as Obsidian does,
+ * by the end of its path.
  */
 export function fileFinder(paths: readonly string[]): (target: string, from: string) => string | null {
   const byEnd = new Map<string, string>()

@@ -2,7 +2,7 @@ import type { Problem, Source, SourceFile } from '../model.ts'
 import { limits, megabytes } from '../view.ts'
 import { Unreadable } from './refusal.ts'
 
-/** What systems and programs leave in folders. */
+/** Matches hidden, temporary and generated files, which are ignored. */
 const litter = /(?:^|\/)(?:\.|~\$|(?:__MACOSX|node_modules|_site|Thumbs\.db|desktop\.ini)(?:\/|$))/i
 
 /** Collects the files of a folder or an archive, within the limits. */
@@ -17,7 +17,7 @@ export class Listing {
     this.#name = name
   }
 
-  /** Whether a file or folder is content. Remembers Obsidian's own folder, which marks a vault. */
+  /** Whether a file or folder should be imported. Also records `.obsidian` folders, which mark a vault. */
   wants(path: string): boolean {
     const vault = /^(?!__MACOSX)(.*\/)?\.obsidian(?:\/|$)/.exec(path)
     if (vault) this.#vaults.add((vault[1] ?? '').normalize())
@@ -31,11 +31,11 @@ export class Listing {
     if (this.#files.length >= limits.files) throw this.tooMany()
     const tooLarge = `This file is over ${megabytes(limits.fileBytes)}. Import the rest without it.`
     const refuse = () => Promise.reject(new Unreadable(path, tooLarge, 'import-too-large'))
-    // Macs write accents as separate characters.
+    // Normalize the path, since macOS writes accents as separate characters.
     this.#files.push({ path: path.normalize(), size, read: size > limits.fileBytes ? refuse : read })
   }
 
-  /** A link could lead to any file on the server. */
+  /** Reports and skips a symbolic link, which could point to any file on the server. */
   skipLink(file: string): void {
     if (this.#problems.length >= limits.files) throw this.tooMany()
     this.#problems.push({ file, line: null, message: 'This is a symbolic link, so we left it out.' })
@@ -49,7 +49,7 @@ export class Listing {
     return new Unreadable(this.#name, `${what} Split it, and import each part.`, 'import-too-large')
   }
 
-  /** @param unwraps - whether a single folder at the top stands for the whole, as in most archives */
+  /** @param unwraps - whether to treat a single top-level folder as the root, as most archives have one */
   source(unwraps: boolean): Source {
     const all = this.#files.toSorted((a, b) => (a.path < b.path ? -1 : 1))
     const top = /^[^/]+\//.exec(all[0]?.path ?? '')?.[0]

@@ -15,7 +15,7 @@ function oneFile(path: string, size: number, read: () => Promise<Buffer>): Resul
   return ok({ name: null, files: [{ path, size, read }], vaults: [], problems: [] })
 }
 
-/** An uploaded file or archive. Pasted text has no name. */
+/** Opens an uploaded file or archive. Pasted text has an empty name. */
 export function openUpload(name: string, bytes: Buffer): Promise<Result<Source>> {
   return orRefusal(async () => {
     const archive = isArchive(name, bytes) && (await openZip(name, bytes))
@@ -35,7 +35,7 @@ export function openPath(path: string): Promise<Result<Source>> {
     }
     const archive = stats.isFile() && isArchive(name, await startOf(path)) && (await openZip(name, path))
     if (archive) return ok(archive)
-    // A pipe can be read only once.
+    // Cache the bytes, since a pipe can be read only once.
     let bytes: Promise<Buffer> | undefined
     return oneFile(name, stats.size, () => (bytes ??= readFile(path).catch(denied(name))))
   })

@@ -11,8 +11,8 @@ const damaged = 'This archive is damaged. Make it again, or download it again.'
 const [fileType, symbolicLink] = [0o170000, 0o120000]
 
 /**
- * Lists a ZIP archive; null for an Office file, which is one too. Nothing is written to disk, and a file is unpacked only when
- * it's read, up to the size that it claims to have.
+ * Lists a ZIP archive; null for an Office file, which is also a ZIP. Nothing is written to disk, and a file is unpacked
+ * only when it is read, up to its declared size.
  * @param archive - its bytes, or its path
  */
 export async function openZip(name: string, archive: Buffer | string): Promise<Source | null> {
@@ -22,7 +22,7 @@ export async function openZip(name: string, archive: Buffer | string): Promise<S
     const zip = await (typeof archive === 'string'
       ? yauzl.openPromise(archive, options)
       : yauzl.fromBufferPromise(archive, options))
-    // Macs add a hidden twin for each file.
+    // Allow more entries than files, since macOS adds a hidden metadata entry for each file.
     if (zip.entryCount > 3 * limits.files) throw listing.tooMany()
     for await (const entry of zip.eachEntry()) {
       const path = pathOf(entry)
@@ -40,7 +40,7 @@ export async function openZip(name: string, archive: Buffer | string): Promise<S
   return listing.source(true)
 }
 
-/** Many programs write names in UTF-8 without saying so. */
+/** An entry's path. Many programs write names in UTF-8 without setting the UTF-8 flag. */
 function pathOf({ fileNameRaw: raw, generalPurposeBitFlag: flags, extraFields }: Entry): string {
   const name = isUtf8(raw) ? raw.toString() : yauzl.getFileNameLowLevel(flags, raw, extraFields, false)
   return name.replaceAll('\\', '/').replace(/^\.\//, '')

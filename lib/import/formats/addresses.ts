@@ -3,13 +3,16 @@ import { addressParser } from 'postal-mime'
 /** A name and an email address as someone wrote them. */
 export type Mailbox = { name: string; address: string }
 
-/** The addresses in one line, as email programs write them. Text without an address is returned as one, to be reported. */
+/**
+ * Parses the email addresses in a line, as email programs write them. Other text is returned as an address, to be
+ * reported as invalid.
+ */
 export function readAddresses(line: string): Mailbox[] {
   const text = line
     .replace(/mailto:/gi, '')
     .replace(/^\s*(?:[-*•]|\d+[.)])\s/, '')
     .replace(/[“”]/g, '"')
-  // Rather a typo in an address than a name before one, as in `ana lima@example.org`.
+  // Treat `ana lima@example.org` as one mistyped address, not as a name and an address.
   if (/^[a-z\d._-]+ [^\s<]+$/.test(text.trim())) return [{ name: '', address: text.trim() }]
   const parts = addressParser(withCommas(text), { flatten: true })
   const found: Mailbox[] = []
@@ -26,7 +29,7 @@ export function readAddresses(line: string): Mailbox[] {
   return found
 }
 
-/** Separates addresses that have only spaces between them. The parser would take all but one for a name. */
+/** Adds commas between addresses separated only by spaces. The parser would read all but one as a name. */
 function withCommas(line: string): string {
   if (line.indexOf('@') === line.lastIndexOf('@')) return line
   const words = line.split(/\s+/)

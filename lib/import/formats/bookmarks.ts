@@ -15,12 +15,15 @@ const chunkSize = 64 * 1024
 type Words = { text: string }
 type Bookmark = { line: number; attributes: Record<string, string>; folders: string[]; title: Words; note: Words }
 
-/** The links of a file of bookmarks. The folders around a link are its tags. */
+/** Reads the links in a bookmarks file. The folders that contain a link become its tags. */
 export async function readBookmarks(text: string, { file }: Reading): Promise<PlannedResource[]> {
   const bookmarks: Bookmark[] = []
   const folders: string[] = []
   let heading: Words = { text: '' }
-  /** Where text goes, and where it goes after a `<DD>`. The format leaves most tags open, so the next one ends a text. */
+  /**
+   * `into` collects the current text, and `noted` the text after a `<DD>`. The format leaves most tags unclosed, so the
+   * next tag ends a text.
+   */
   let [into, noted]: (Words | undefined)[] = []
   let [line, seen] = [1, 0]
   const parser = new Parser({

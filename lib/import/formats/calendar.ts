@@ -27,19 +27,19 @@ export async function readCalendar(text: string, reading: Reading): Promise<Item
     textIn(event, 'uid') || `${start.date}:${start.time}:${textIn(event, 'summary')}`
   for (const [id, all] of Map.groupBy(entries, idOf)) {
     await giveWay()
-    // The plan refuses this many.
+    // Stop early: an import with this many events is refused anyway.
     if (items.length > limits.items.event) break
     try {
       items.push(...(await readSameId(all, `event:${id}`, zones, reading)))
     } catch {
-      // The library reads a value only when it's asked for, and throws a plain error then.
+      // ical.js parses values lazily, and throws a plain Error for an invalid one.
       reading.warn(all[0]?.line ?? null, 'This event has a time or a rule that we can’t read, so we left it out.')
     }
   }
   return items
 }
 
-/** Entries with one UID are versions of an event, or changed dates of it. */
+/** Reads the entries that share a UID: versions of one event, or changes to single dates of it. */
 async function readSameId(all: Entry[], key: string, zones: Zones, reading: Reading): Promise<Item[]> {
   const { changes = [], versions = [] } = Object.groupBy(all, ({ event }) =>
     event.hasProperty('recurrence-id') ? 'changes' : 'versions',
@@ -56,7 +56,9 @@ async function readSameId(all: Entry[], key: string, zones: Zones, reading: Read
   return repeats ? readRepeating(main, changes, key, zones, reading) : [eventsOf(main, zones, reading)(main.start, key)]
 }
 
-/** Each component is parsed by itself, so that a damaged one has a line and costs no other. */
+/**
+ * Splits a calendar into components to parse separately, so that a damaged one has a line number and affects no other.
+ */
 function* componentsOf(text: string, reading: Reading): Generator<{ name: string; source: string; line: number }> {
   const lines = text.split('\n')
   let open: number | null = null
@@ -74,7 +76,7 @@ function* componentsOf(text: string, reading: Reading): Generator<{ name: string
     reading.warn(lines.length, 'The file ends too early. Events after this line are missing.')
 }
 
-/** iCloud writes bare line breaks in this property, which we don't use. */
+/** Matches a property that we don't use, and in which iCloud writes invalid line breaks. */
 const appleLocation = /^X-APPLE-STRUCTURED-LOCATION.*\n(?:(?![A-Z][A-Z-]+[:;]).*\n)*/gm
 
 function parse(source: string, line: number, reading: Reading): ical.Component | null {

@@ -1,7 +1,7 @@
 import { htmlFile, htmlStart, isHtmlPage } from '../markdown/document.ts'
 import { textFile } from '../markdown/tidy.ts'
-import type { Item, Reading } from '../model.ts'
-import { limits, megabytes, type TextKind } from '../view.ts'
+import type { Item, Reading, TextKind } from '../model.ts'
+import { limits, megabytes } from '../view.ts'
 import { bookmarksStart, readBookmarks } from './bookmarks.ts'
 import { readCalendar } from './calendar.ts'
 import { readLinkJson, readOpml } from './link-data.ts'
@@ -9,17 +9,17 @@ import { readLinkTable } from './link-table.ts'
 import { readMarkdown } from './markdown.ts'
 import { readTrello } from './trello.ts'
 
-/** `as` is what a text was read as, which the organizer can change. */
+/** `as` is the kind that a text was read as, which the organizer can override. */
 type Read = { items: Item[]; as?: TextKind }
 
 type Format = {
   endings?: RegExp
-  /** How its text begins. This counts before the ending, since names often mislead. */
+  /** Matches the start of the content. It takes precedence over the extension, since file names often mislead. */
   start?: RegExp
   read: (text: string, reading: Reading, chosen?: TextKind) => Promise<Read>
 }
 
-/** A note can lack an ending. So do CNAME, Makefile and scripts, whose names say so. */
+/** Matches a text file without an extension, except names like CNAME and Makefile, and scripts. */
 export const noEnding = /(?:^|\/)(?:README|(?![A-Z_-]+$|\w+file$)(?<!(?:^|\/)(?:bin|scripts?)\/)[^./]+)$/
 
 const formats: readonly Format[] = [
@@ -44,7 +44,7 @@ const formats: readonly Format[] = [
   { endings: noEnding, read: readText },
 ]
 
-/** Whether a file in a folder is worth opening. */
+/** Whether a file's extension is that of a format we can read. */
 export function hasKnownEnding(path: string): boolean {
   return /\.xml$/i.test(path) || formats.some(({ endings }) => endings?.test(path))
 }
@@ -68,7 +68,7 @@ async function readJson(text: string, reading: Reading): Promise<Read> {
   return { items: (await readTrello(json, reading)) ?? (await readLinkJson(json, reading)) }
 }
 
-/** Node names a position, or quotes the ten characters on each side of it. */
+/** The line of a JSON syntax error. Node's message gives a position, or quotes ten characters on each side of it. */
 function lineOfError(text: string, message: string): number | null {
   const lineAt = (offset: number) => text.slice(0, offset).split('\n').length
   const position = /position (\d+)/.exec(message)?.[1]

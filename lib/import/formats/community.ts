@@ -12,7 +12,7 @@ import { kindNamed } from './resource.ts'
 
 type Part = Exclude<PlannedText['field'], 'name'> | 'events' | 'resources'
 
-/** What headings and file names announce. The first match counts. */
+/** Maps headings and file names to parts of the site. The first match wins. */
 const parts: readonly [RegExp, Part][] = [
   [/^(?:code of )?conduct$|^coc$/i, 'conduct'],
   [/^privacy(?: policy)?$/i, 'privacy'],
@@ -33,7 +33,7 @@ const parts: readonly [RegExp, Part][] = [
   [/^about(?: us| the (?:group|meetup|community))?$|^who we are$|^welcome/i, 'about'],
 ]
 
-/** The part of a community's site that a heading or a file's name announces. */
+/** The part of a community's site that a heading or file name refers to; undefined if none. */
 export function partNamed(title: string): Part | undefined {
   const words = wordsOf([
     {
@@ -49,7 +49,7 @@ export function partNamed(title: string): Part | undefined {
 const howOften =
   /\b(?:(?:bi-?)?(?:weekly|monthly)|quarterly|fortnightly|(?:once|twice) a (?:week|month)|every (?:\w+ )?(?:weeks?|months?|\w+day))\b/i
 
-/** A community's README, or one page of its site: the site's texts, its books and problems, and its events. */
+/** Reads a community's README, or one page of its site, as site texts, resources and events. */
 export function readCommunity(document: Document, { dated, years }: Meetings): Item[] {
   const { root, data, reading } = document
   const { file } = reading
@@ -65,7 +65,7 @@ export function readCommunity(document: Document, { dated, years }: Meetings): I
   if (name) setting('name', name, top?.line ?? 1)
   const community = name || 'Meetup'
 
-  /** Takes what isn't text out of a block, and returns the rest. */
+  /** Extracts events, resources and topics from a block, and returns what remains as site text. */
   const sift = (block: RootContent, before: RootContent | undefined, section: Section, part: Part): RootContent[] => {
     const lines = linesIn(block, document)
     if (lines.length > 0 && lines.every(isPointer)) {
@@ -98,10 +98,10 @@ export function readCommunity(document: Document, { dated, years }: Meetings): I
   }
 
   const read = (section: Section, outer: Part): void => {
-    // A code of conduct has sections about many things.
+    // Don't interpret the subsections of a legal text: a code of conduct has headings about many things.
     const isWhole = /^(?:conduct|privacy|imprint)$/.test(outer)
     const said = isWhole ? undefined : dated.get(section)
-    // A line with a date doesn't make the whole README an event, nor a part such as About.
+    // A date in the body doesn't turn the whole README, or a part such as About, into an event.
     const isPart = () =>
       (section === top && isName) || (outer !== 'events' && (partNamed(section.title) ?? 'events') !== 'events')
     const event =
@@ -112,13 +112,13 @@ export function readCommunity(document: Document, { dated, years }: Meetings): I
     const often = part === 'frequency' && howOften.exec(section.blocks.map(textOf).join(' '))?.[0]
     if (often) setting('frequency', often.toLowerCase(), section.line)
     const sifted = section.blocks.map((block, at) => sift(block, section.blocks[at - 1], section, part))
-    // The sentence that introduces a list goes with it.
+    // Drop the sentence that introduces an extracted list.
     const introduces = (at: number) =>
       sifted[at + 1]?.length === 0 && /[:,]$/.test(sifted[at]?.map(textOf).join('').trim() ?? '')
     const kept = sifted.flatMap((blocks, at) => (introduces(at) ? [] : blocks))
     const field = part === 'events' || part === 'resources' || part === 'frequency' ? 'about' : part
     const all = texts.get(field) ?? []
-    // The site's page has a heading for each text.
+    // Drop the heading that only names the text, since the site's page has its own.
     const isLabel = (section === top && (isName || ofFile)) || (named === field && all.length === 0)
     const heading = section.heading && !isLabel && kept.length > 0 ? [section.heading] : []
     texts.set(field, all.concat(heading, kept))

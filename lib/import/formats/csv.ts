@@ -7,8 +7,8 @@ import { best, looksLikeAddress, mostRead, type Row, tooLong, unreadable } from 
 const chunkSize = 64 * 1024
 
 /**
- * The rows of a text with commas, semicolons, tabs or bars between its cells.
- * @param isKey - recognizes the cell that each row should have
+ * Parses text delimited by commas, semicolons, tabs or pipes into rows.
+ * @param isKey - recognizes the cell that each row should have, which helps to detect the delimiter
  */
 export async function readCsv(text: string, isKey = looksLikeAddress): Promise<Result<Row[]>> {
   const delimiter = delimiterOf(text.slice(0, chunkSize), isKey)
@@ -29,7 +29,7 @@ export async function readCsv(text: string, isKey = looksLikeAddress): Promise<R
       return null
     },
   })
-  // In chunks, so that the site answers other requests meanwhile.
+  // Parse in chunks, so that the server can answer other requests in between.
   async function* chunks(bytes: Buffer) {
     for (let at = 0; at < bytes.length && rows.length <= mostRead; at += chunkSize)
       yield await pause(bytes.subarray(at, at + chunkSize))
@@ -50,7 +50,7 @@ export async function readCsv(text: string, isKey = looksLikeAddress): Promise<R
 const openQuote = (line: number) =>
   unreadable(`A quotation mark in line ${line} is never closed. Delete it and try again.`)
 
-/** The delimiter that sets the most keys apart, or else the most frequent one. */
+/** Detects the delimiter: the one that yields the most key cells, or else the most frequent one. */
 function delimiterOf(sample: string, isKey: (cell: string) => boolean): string {
   const lines = sample.replaceAll('"', '').split('\n')
   const score = (delimiter: string) => {
@@ -60,7 +60,7 @@ function delimiterOf(sample: string, isKey: (cell: string) => boolean): string {
   return best([',', ';', '\t', '|'], score) ?? ','
 }
 
-/** Whether a stray quotation mark has made one cell of several rows, up to the next quotation mark. */
+/** Whether a stray quotation mark has merged several rows into one cell, up to the next quotation mark. */
 function holdsOtherRows({ cells }: Row, delimiter: string): boolean {
   const lines = cells.filter((cell) => cell.includes('\n')).flatMap((cell) => cell.split('\n'))
   return lines

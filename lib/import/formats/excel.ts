@@ -26,7 +26,10 @@ function asRow(values: readonly unknown[], at: number): Row[] {
   return cells.some(Boolean) ? [{ line: at + 1, cells }] : []
 }
 
-/** The parser has no limits: it unpacks everything, and fills each sheet up to its last cell. */
+/**
+ * Refuses a workbook that is too large. The parser has no limits: it unpacks everything and fills each sheet to its
+ * last cell.
+ */
 function checkSize(bytes: Buffer): Result<null> {
   let unpacked = 0
   const sheets = unzipSync(bytes, {

@@ -6,7 +6,7 @@ import type { Gathering } from '../model.ts'
 const online = /\b(?:virtual|online|remote|zoom|google meet|microsoft teams|jitsi|discord|webinar)\b/i
 const inPerson = /\b(?:in[ -]person|live meet|on-?site|offline|irl)\b/i
 
-/** How people met, if a title or a place says so. */
+/** The event mode (online, in person or hybrid) that a title or place names, if any. */
 export function modeIn(text: string): EventMode | undefined {
   if (/\bhybrid\b/i.test(text) || (online.test(text) && inPerson.test(text))) return 'hybrid'
   if (online.test(text)) return 'online'
@@ -14,8 +14,9 @@ export function modeIn(text: string): EventMode | undefined {
 }
 
 /**
- * Where an event happens. An address in its location is its call, unless it's known as a public page, such as a map.
- * @param conference - a link to the call that the file has apart from these texts
+ * Derives an event's mode, place and call link. A URL in `location` is the call link, unless it is a known public page
+ * such as a map.
+ * @param conference - a call link from a separate field of the file
  */
 export function whereOf(
   title: string,

@@ -9,7 +9,7 @@ const chunkSize = 64 * 1024
 
 const container = /^(?:items|links|children|entries|data|results|resources|bookmarks|roots)$/i
 
-/** The links of an OPML outline, such as the export of a feed reader. The outlines around a link are its tags. */
+/** Reads the links in an OPML outline, such as a feed reader's export. A link's parent outlines become its tags. */
 export async function readOpml(text: string, { file, warn }: Reading): Promise<PlannedResource[]> {
   const resources: PlannedResource[] = []
   const open: { title: string; line: number; before: number }[] = []
@@ -47,8 +47,8 @@ export async function readOpml(text: string, { file, warn }: Reading): Promise<P
 }
 
 /**
- * The links in JSON: objects with a URL, at any depth. Groups around them are their tags, whether they are objects with a name
- * or the keys of one.
+ * Reads the links in JSON: objects with a URL, at any depth. The names or keys of a link's parent objects become its
+ * tags.
  */
 export async function readLinkJson(json: unknown, { file, warn }: Reading): Promise<PlannedResource[]> {
   const resources: PlannedResource[] = []
@@ -67,7 +67,7 @@ export async function readLinkJson(json: unknown, { file, warn }: Reading): Prom
     const { title, url } = link
     const parts = Object.entries(value).filter(([, inner]) => typeof inner === 'object')
     const before = resources.length
-    // With a list of its own, it's a collection that has a URL too.
+    // An object with a URL and a list of children is a collection, not a link.
     if (url && !parts.some(([name]) => container.test(name))) {
       resources.push(resourceOf({ ...link, file, line: null, tags: [...groups, ...link.tags] }))
       for (const name of fields.keys()) used.add(name)

@@ -2,7 +2,7 @@ import { findYear } from '../dates.ts'
 import type { Reading } from '../model.ts'
 import { kindNamed, type Listed } from './resource.ts'
 
-/** What JSON, tables and bookmarks call the fields of a link. */
+/** The names that JSON, CSV and bookmark files use for each field of a link. */
 export const linkFields = {
   url: ['url', 'link', 'href', 'uri', 'website', 'homepage'],
   title: ['title', 'name', 'label', 'titel', 'titre', 'título'],
@@ -16,7 +16,7 @@ export const linkFields = {
 }
 const known = new Set(Object.values(linkFields).flat())
 
-/** The link that some fields describe. Their names are in lower case. */
+/** Builds a link from a record's fields, whose names must be in lower case. */
 export function linkOf(fields: ReadonlyMap<string, unknown>): Omit<Listed, 'file' | 'line'> {
   const texts = (wanted: readonly string[]) =>
     wanted.flatMap((name) => fields.get(name)).filter((text): text is string => typeof text === 'string' && text !== '')
@@ -44,7 +44,7 @@ export function linkOf(fields: ReadonlyMap<string, unknown>): Omit<Listed, 'file
   }
 }
 
-/** Names the fields that `linkOf` doesn't read. */
+/** Warns about the fields that `linkOf` doesn't read. */
 export function warnOfOtherFields(names: Iterable<string>, warn: Reading['warn']): void {
   const others = [...names].filter((name) => name && !known.has(name))
   if (others.length > 0)

@@ -4,10 +4,10 @@ import type { PlannedResource } from '../model.ts'
 import { giveWay } from '../pace.ts'
 import { kindNamed } from './resource.ts'
 
-/** Sections about the list itself. */
+/** Matches headings of sections about the list itself, such as its contents or license. */
 const housekeeping = /^(?:(?:table of )?contents|index|contribut.*|licen[cs]e|footnotes)$/i
 
-/** So many blocks are enough to tell. */
+/** How many blocks are sampled to detect a list of links. */
 const sampleSize = 60
 
 /** Whether most of a text is list items with links. */
@@ -23,12 +23,12 @@ export function isLinkList(document: Document): boolean {
   return links.length >= 2 && lengthOf(links) > (isAwesome ? 0.2 : 0.6) * lengthOf(lines)
 }
 
-/** The resources of a list such as an "awesome" list. The headings above a link are its tags. */
+/** Reads the resources in a list of links, such as an "awesome" list. The headings above a link become its tags. */
 export async function readLinkList(document: Document): Promise<PlannedResource[]> {
   const { warn } = document.reading
   const resources: PlannedResource[] = []
   const prose: number[] = []
-  // Above lists, a line of links is a menu or a row of badges.
+  // Paragraphs of links above the lists are menus or rows of badges, not resources.
   const intro = document.root.children.length === 1 ? document.root.children[0] : document.root
   const hasLists = intro?.children.flatMap(sectionsIn).some(({ blocks }) => blocks.some(({ type }) => type === 'list'))
   const menus = new Set(hasLists ? intro?.blocks.filter(({ type }) => type === 'paragraph') : [])

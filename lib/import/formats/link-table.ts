@@ -8,20 +8,22 @@ import { best, looksLikeAddress, type Row, topRows } from './rules.ts'
 const isUrl = (cell = '') => /^(?:https?:\/\/|www\.)[^\s"]+$/i.test(cell)
 const hasEmail = ({ cells }: Row) => cells.some((cell) => looksLikeAddress(cell) && !isUrl(cell))
 
-/** A list of members can have the addresses of their profiles, and no email address. */
+/** Matches headers of a member list, which can have profile URLs and no email addresses. */
 const aboutPeople = /\b(?:e-?mail|members?|guests?|attendees?|profile|rsvp|phone|linkedin|(?:first|last|full) ?name)\b/i
 const profile = /\/(?:members?|users?|profiles?|in)\/[^/]+\/?$/
 
-/** Words, and not one in lower case such as "unread". */
+/** Matches text with letters, except a single lowercase word such as "unread". */
 const likeTitle = /^(?![a-z_]+$).*\p{L}{2}/u
 
-/** So many characters are enough to tell. */
+/** How many characters are sampled to detect a table of links. */
 const sampleSize = 65_536
 
-/** `names` are the columns' headers in lower case, with `url` and `title` for the columns that hold these. */
+/** `names` are the lowercase column headers. The detected URL and title columns are named `url` and `title`. */
 type Table = { names: string[]; rows: Row[]; isOfPeople: boolean }
 
-/** Finds the columns by their values, since a header can be in any language, or missing. Null if none holds links. */
+/**
+ * Detects the columns by their values, since a header can be in any language, or missing. Null if no column has links.
+ */
 function tableOf(all: readonly Row[]): Table | null {
   const first = all.findIndex(({ cells }) => cells.some(isUrl))
   if (first < 0) return null
@@ -59,7 +61,7 @@ function tableOf(all: readonly Row[]): Table | null {
 /** Whether a CSV text lists links, and not people. */
 export async function isLinkTable(text: string): Promise<boolean> {
   if (!/https?:\/\/|www\./i.test(text.slice(0, sampleSize))) return false
-  // The cut can fall within quotation marks, and a quotation mark can be left open.
+  // Neutralize quoted cells, since the sample may end inside one, or a quotation mark may never be closed.
   const lines = text.slice(0, sampleSize).split('\n', 200).join('\n')
   const rows = await readCsv(
     lines.replace(/"[^"]*"?/g, (quoted) => (isUrl(quoted.slice(1, -1)) ? quoted : quoted.replace(/["\n,;|\t]/g, ' '))),

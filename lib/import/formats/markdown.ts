@@ -1,8 +1,8 @@
 import { dayOf } from '../../dates.ts'
 import { findYear } from '../dates.ts'
 import { type Document, nameOf, parseDocument, sectionsIn } from '../markdown/document.ts'
-import type { Item, Reading } from '../model.ts'
-import { type TextKind, textKindLabels } from '../view.ts'
+import type { Item, Reading, TextKind } from '../model.ts'
+import { textKindLabels } from '../view.ts'
 import { partNamed, readCommunity } from './community.ts'
 import { isLinkList, readLinkList } from './link-list.ts'
 import { isPlainTitle, readMeeting, readMeetings } from './meeting.ts'
@@ -20,7 +20,7 @@ import { isTopicPage, readTopicPage } from './topic-page.ts'
 const meetingFolder = /(?:^|[/_ -])(?:meet-?ups?|meetings?|minutes|events|sessions)(?:[_ -]\w+)?\//i
 const blogFolder = /(?:^|\/)_?(?:posts|blog|articles|news)\//i
 
-/** What a text most likely is. */
+/** Guesses the kind of a text from its path, front matter, headings and dates. */
 function guessKind(document: Document, { dated }: Meetings): TextKind {
   const { data, root, reading } = document
   const { file } = reading
@@ -31,7 +31,7 @@ function guessKind(document: Document, { dated }: Meetings): TextKind {
     return 'notes'
   if (isTopicPage(document)) return 'topic'
   const dates = [dateOfFile(document), ...dated.values()].map((said) => said?.written)
-  // Blogs and lists of links go by months too.
+  // Dates without a day don't prove a meeting: blogs and link lists are also organized by month.
   const onlyMonths = dates.every((date) => !date || date.onlyMonth)
   const goesByMonth = onlyMonths && (blogFolder.test(file) || isLinkList(document))
   const hasDate = dates[0] !== undefined && !goesByMonth
@@ -59,7 +59,7 @@ function guessKind(document: Document, { dated }: Meetings): TextKind {
   return inMeetingFolder && file.includes('/') ? 'notes' : 'page'
 }
 
-/** Notes without a date can't be an event. A page keeps their text. */
+/** Reads a text as meeting notes. Notes without a date can't be an event, so they become a page. */
 async function readNotes(document: Document, meetings: Meetings): Promise<Item[]> {
   const hasDay = (said?: Dated | null) => Boolean(said && !said.written.onlyMonth)
   const isInSection = meetings.dated.values().some(hasDay) && dateOfFile(document)?.written.onlyMonth
@@ -89,7 +89,7 @@ const readers: Record<TextKind, (document: Document, meetings: Meetings) => Item
   topic: readTopicPage,
 }
 
-/** Reads Markdown or plain text as the kind that was chosen, or else as what it seems to be. */
+/** Reads Markdown or plain text as the chosen kind, or else as the guessed kind. */
 export async function readMarkdown(
   text: string,
   reading: Reading,
@@ -103,7 +103,7 @@ export async function readMarkdown(
   return { as, items }
 }
 
-/** Says where dates suggest more meetings than we found. */
+/** Warns if a text's dates suggest more meetings than were found. */
 function warnOfMissedMeetings(
   document: Document,
   { dated, within }: Meetings,

@@ -12,7 +12,7 @@ import {
 import { blocksIn, type Document, lineOf, nameOf, type Section, sectionsIn, textOf } from '../markdown/document.ts'
 import { giveWay } from '../pace.ts'
 
-// Where a text says when a meeting was: for a whole file, and for each of its sections.
+// Finds the dates of meetings in a text: for the whole file, and for each of its sections.
 
 export type Said = { text: string; line: number | null }
 export type Dated = Said & { written: Written }
@@ -30,7 +30,7 @@ export const meetingWords =
   /\b(?:meet-?ups?|meetings?|minutes|coffee ?(?:chat|ops)|lean coffee|stammtisch|treffen|session \d)/i
 export const weekday = /\b(?:mon|tues?|wed(?:nes)?|thu(?:rs)?|fri|sat(?:ur)?|sun)(?:day)?\b\.?/i
 
-/** How a line begins whose date is that of another meeting, or of the file. */
+/** Matches the start of a line whose date is not this meeting's, such as "Next" or "Last edited". */
 const otherDate = /^(?:next|due|deadline|created|last (?:edited|updated|modified)|updated|modified)\b/i
 
 /** Labeled facts at the top of a text: in lines, list items or table rows such as "When: March 2, 2024". */
@@ -48,7 +48,7 @@ export function factsIn(blocks: readonly RootContent[]): Facts {
   return facts
 }
 
-/** The first lines with words, if they are short enough for a title. */
+/** A text's opening lines, if they are short enough to be a title. */
 export function openingOf(blocks: readonly RootContent[]): (Said & { block: RootContent })[] {
   return blocks
     .values()
@@ -72,14 +72,14 @@ function firstDated(candidates: readonly (Said | undefined)[], find: (text: stri
   return null
 }
 
-/** A month in a name, unless the name is about that month, as in "Plans for June 2024". */
+/** Finds the month in a name, unless the month is only its subject, as in "Plans for June 2024". */
 function monthOfName(name: string, year?: number): Written | null {
   const month = findMonth(name, year)
   const before = month ? name.slice(0, name.indexOf(month.text)) : ''
   return /(?:^\P{L}*|[(:,|–—] ?| - )$/u.test(before) || meetingWords.test(before) ? month : null
 }
 
-/** Where a whole file says its date: in its front matter, in its text, or in its path. Any day counts before a month. */
+/** Finds the date of a whole file in its front matter, text or path. A full date takes precedence over a month. */
 export function dateOfFile({ data, blocks, reading }: Document): Dated | null {
   const front = (...names: string[]) =>
     names.flatMap((name) => data.get(name) ?? []).map(({ values, line }) => ({ text: values.join(' '), line }))
@@ -89,7 +89,7 @@ export function dateOfFile({ data, blocks, reading }: Document): Dated | null {
   const ofPath = (written: Written | null | undefined) => written && { text: '', line: null, written }
   const year = findYear(reading.file)
   const path = reading.file.replace(/\.[a-z]+$/i, '')
-  // An archive's name often has the month in which it was made.
+  // Use the archive's name only for a README or index: its month is often just when the archive was made.
   const names = [path, ...path.split('/'), /^(?:readme|index)$/i.test(path) ? reading.root : '']
   return (
     firstDated(labeled, findLabeledDate) ??
@@ -105,7 +105,7 @@ export function dateOfFile({ data, blocks, reading }: Document): Dated | null {
   )
 }
 
-/** What a date without a year can go by: a year that stands above it, or else the date of the meeting before it. */
+/** The context for a date without a year: a year mentioned above it, or else the date of the previous meeting. */
 type Above = { year?: number | undefined; date?: string | undefined }
 
 const halfYear = 183 * 86_400_000
@@ -117,7 +117,7 @@ function dayBelow(text: string, { year, date }: Above): Written | null {
   return [0, -1, 1].map((step) => findDay(text, Number(date.slice(0, 4)) + step)).find(isNear) ?? null
 }
 
-/** A line that has nothing but a date and its times. */
+/** Whether a line has nothing but a date and times. */
 function isOnlyDate({ text, written }: Dated): boolean {
   const rest = text.replace(written.text, ' ').replace(weekday, ' ')
   return !/\p{L}{4}/u.test(rest.replace(findTimes(rest, '2000-01-01')?.text ?? '', ''))
@@ -142,16 +142,19 @@ function dateOfSection({ title, line, blocks }: Section, above: Above): Dated | 
   return day ?? (month && !listsDates() ? month : null)
 }
 
-/** The sections of a text that are meetings, and what else its dates say. */
+/** The sections of a text that are meetings, with further information about its dates. */
 export type Meetings = {
   dated: Map<Section, Dated>
-  /** The year that stands above a section. */
+  /** The year that applies to each section, from a heading or line above it. */
   years: Map<Section, number | undefined>
-  /** For a meeting, or for the root: how many sections within it have other dates, yet were not taken for meetings. */
+  /** For each meeting and the root: how many subsections have other dates, but were not treated as meetings. */
   within: Map<Section, number>
 }
 
-/** Finds the meetings of a text. A part with its own date is one meeting, unless most of it is sections with other dates. */
+/**
+ * Finds the meetings in a text. A dated section is one meeting, unless it consists mostly of subsections with other
+ * dates.
+ */
 export async function findMeetings(document: Document): Promise<Meetings> {
   const { root, data, reading } = document
   const { years, within }: Omit<Meetings, 'dated'> = { years: new Map(), within: new Map() }
@@ -180,7 +183,8 @@ export async function findMeetings(document: Document): Promise<Meetings> {
     return section === root ? [] : [[section, own]]
   }
 
-  // A date in the text belongs to a section, and a month in the path is that of a file with several meetings.
+  // The file's date applies to the root only if it comes before the first heading. A month in the path may cover
+  // several meetings.
   const ofFile = dateOfFile(document)
   const isOfAll = ofFile && (ofFile.line ?? 0) < (root.children[0]?.line ?? 0)
   const named = [data.get('year'), data.get('title')].map((value) => value?.values.join(' ') ?? '')
@@ -188,7 +192,7 @@ export async function findMeetings(document: Document): Promise<Meetings> {
   return { dated: new Map(await walk(root, isOfAll ? ofFile : null, { year })), years, within }
 }
 
-/** The headings that have a day and a month, for a text in which no year was found. */
+/** The headings with a day and month but no year. */
 export function headingsWithoutYear({ root }: Document): Section[] {
   return sectionsIn(root).filter(({ title }) => findDay(title, 2000) && !findDate(title))
 }

@@ -41,13 +41,13 @@ const saysAgenda = /(?<![a-z])(?:agendas?|tagesordnung)(?![a-z])/i
 /** Whether a title is one that any meeting could have, such as "Meeting notes". */
 export const isPlainTitle = (title: string): boolean => saysNothing.test(title)
 
-/** Whether a file says that it announces an event. Otherwise it holds the meeting’s notes. */
+/** Whether a file is the announcement of an event, rather than its notes. */
 function announces({ data, reading, root }: Document, hasPlace: boolean): boolean {
   const [top] = root.children
   // Notes often begin with the section "Agenda".
   const heading = root.children.length === 1 && !/^agenda$/i.test(top?.title ?? '') ? top?.title : ''
   const names = [nameOf(reading.file), `${data.get('title')?.values.join(' ') ?? ''} ${heading}`]
-  // The most specific name counts, since a folder of notes can hold agendas.
+  // The most specific name decides, since a folder of notes can hold agendas.
   const telling = [...names, ...reading.file.split('/').toReversed()].find(
     (name) => saysNotes.test(name) || saysAgenda.test(name),
   )
@@ -57,7 +57,7 @@ function announces({ data, reading, root }: Document, hasPlace: boolean): boolea
   return isEvent && hasPlace && data.has('title')
 }
 
-/** A file about one meeting. Null if it has no date. */
+/** Reads a file about one meeting; null if it has no date. */
 export function readMeeting(document: Document): PlannedEvent | null {
   const { data, blocks, reading, root } = document
   const said = dateOfFile(document)
@@ -93,13 +93,13 @@ export function readMeeting(document: Document): PlannedEvent | null {
         (first.text.includes(said.written.text) || (isHeading && meetingWords.test(first.text)))))
   const named = take(data, 'title', 'name')?.text
   const usesFirst = isTitle && (!named || named === first.text)
-  // A folder for each meeting has the title in its name.
+  // If each meeting has its own folder with a README, the folder's name is the title.
   const folder = /^(?:readme|index)$/i.test(nameOf(reading.file)) ? reading.file.split('/').at(-2) : undefined
   const fromName = (folder ?? nameOf(reading.file))
     .replace(said.written.text, '')
     .replace(inPath?.text ?? '', '')
     .replace(/[-_]+/g, ' ')
-  const title = titleOf(
+  const titled = titleOf(
     named ?? (usesFirst ? first.text : fromName.replace(/\p{L}/u, (letter) => letter.toUpperCase())),
     date,
     said.written,
@@ -108,7 +108,7 @@ export function readMeeting(document: Document): PlannedEvent | null {
   const isLabel = isOnlyTop && isPlainTitle(first.text)
   const rest = (usesFirst && isHeading) || isLabel ? blocks.filter((block) => block !== first.block) : blocks
   const event = eventOf(document, {
-    title,
+    ...titled,
     date,
     line: said.line,
     onlyMonth: said.written.onlyMonth,
@@ -142,10 +142,11 @@ const labelOf = (name: string) =>
     .replace(/^./, (letter) => letter.toUpperCase()) || 'Link'
 
 /**
- * A title without its date and time.
- * @param community - its name goes before a number, as in "03 Live Meet"
+ * Strips the date and time from a title. If only generic words remain, generates a title from the date.
+ * @param community - the name to put before a leading number, as in "03 Live Meet"
  */
-function titleOf(text: string, date: string, said: Written, community = ''): string {
+function titleOf(text: string, date: string, said: Written, community = ''): Title {
+  const name = community || 'Meetup'
   const written = findDate(text)?.text ?? (text.includes(said.text) && said.text)
   const rest = written ? text.replace(written, ' ') : text
   const bare = written ? rest.replace(findTimes(rest, date)?.text ?? '', ' ').replace(weekday, ' ') : rest
@@ -154,13 +155,14 @@ function titleOf(text: string, date: string, said: Written, community = ''): str
     .replaceAll(' ,', ',')
   const title = wordsOf([{ text: closed.replace(/(?:(?:^| )(?:on|of|for|from|in|at|@|am|vom))+$/i, '') }])
   const [, number, words] = /^#?(\d{1,3})\b[.:)\s\p{Pd}]*(.*)/u.exec(title) ?? []
-  if (number && (community || !words)) return `${community || 'Meetup'} #${number}${words ? `: ${words}` : ''}`
+  if (number && (community || !words)) return { title: `${name} #${number}${words ? `: ${words}` : ''}` }
   const when = said.onlyMonth ? `in ${monthInWords(date)}` : `on ${dateInWords(date)}`
-  return isPlainTitle(title) ? `${community || 'Meetup'} ${when}` : title
+  return isPlainTitle(title) ? { title: `${name} ${when}`, hasPlaceholderTitle: name === 'Meetup' } : { title }
 }
 
-type Draft = {
-  title: string
+type Title = Pick<PlannedEvent, 'title' | 'hasPlaceholderTitle'>
+
+type Draft = Title & {
   date: string
   line: number | null
   onlyMonth?: true | undefined
@@ -168,13 +170,13 @@ type Draft = {
   blocks: readonly RootContent[]
   /** Whether the text is the event’s description, and not its notes. */
   isAnnouncement: boolean
-  /** A line that became the title. */
+  /** The line that became the title, to be removed from the text. */
   without?: string
 }
 
 function eventOf(
   document: Document,
-  { title, date, line, onlyMonth, facts, blocks, isAnnouncement, without }: Draft,
+  { title, hasPlaceholderTitle, date, line, onlyMonth, facts, blocks, isAnnouncement, without }: Draft,
 ): PlannedEvent {
   const { reading } = document
   const when = whenOf(date, facts.time?.text ?? facts.date?.text ?? '', facts.time?.line ?? line, reading)
@@ -183,13 +185,13 @@ function eventOf(
       line,
       `“${title}” has only a month, so it becomes a draft on ${dateInWords(date)}. Set its day, then publish it.`,
     )
-  // Links at the top and at the end belong to the event, and those in between to its notes.
+  // Links at the top and at the end belong to the event; those in between stay in its notes.
   const heading = blocks.findIndex(({ type }) => type === 'heading')
   const last = blocks.findLastIndex(({ type }) => type !== 'paragraph' && type !== 'html')
   const edges = blocks.filter((_, at) => at < heading || heading < 0 || at > last + 1)
   const linked = new Map(edges.slice(0, 20).map((block) => [block, onlyLinkIn(block, document)]))
   const links = [...linked.values()].flatMap((link) => link ?? [])
-  // The label of a folded part, such as "Meeting Notes".
+  // Drop those links, and generic labels of collapsible sections such as "Meeting Notes".
   const text = blocks.filter(
     (block) =>
       !linked.get(block) && !(block.type === 'paragraph' && block.data?.isSummary && saysNothing.test(textOf(block))),
@@ -211,6 +213,7 @@ function eventOf(
     file: reading.file,
     line,
     title,
+    hasPlaceholderTitle,
     ...when,
     ...where,
     mode: where.mode ?? modeIn(links.map(({ label }) => label).join(' ')),
@@ -229,10 +232,10 @@ function onlyLinkIn(block: RootContent, document: Document): Link | null {
     : null
 }
 
-/** Lists of what could be discussed, or who was there. They are no topics. */
+/** Matches labels of lists that are not discussion topics, such as the agenda or the attendees. */
 const overview = /^(?:(?:all|proposed|other) topics|topics|agenda|attendees|participants|present|epiphanies)$/i
 
-/** In notes without headings, a line right above a list names its topic. */
+/** In notes without headings, turns each line right above a list into the heading of a topic. */
 function withHeadings(notes: string): string {
   if (/^#{1,6} /m.test(notes)) return notes
   return outsideCode(notes, (text) =>
@@ -250,7 +253,7 @@ function withHeadings(notes: string): string {
     .trim()
 }
 
-/** The meeting that a dated section describes. Null if there is no such day. */
+/** The meeting that a dated section describes; null if its date is invalid. */
 export function meetingOfSection(
   section: Section,
   said: Dated,
@@ -259,13 +262,13 @@ export function meetingOfSection(
 ): PlannedEvent | null {
   const date = settleDate(said.written, said.line, document.reading)
   if (!date) return null
-  // A rule at the end sets it apart from the next meeting.
+  // Drop trailing horizontal rules, which only separate this meeting from the next.
   const all = blocksIn(section)
   const blocks = all.slice(0, all.findLastIndex(({ type }) => type !== 'thematicBreak') + 1)
   const facts = factsIn(section.blocks)
   const hasTime = facts.date && findTimes(facts.date.text, date)
   const event = eventOf(document, {
-    title: titleOf(section.title, date, said.written, community),
+    ...titleOf(section.title, date, said.written, community),
     date,
     line: section.line,
     onlyMonth: said.written.onlyMonth,
@@ -283,8 +286,8 @@ export function meetingOfSection(
 }
 
 /**
- * The meeting that a list item or a table row stands for, if it has a date.
- * @param year - the one that stands above it
+ * The meeting that a list item or table row describes; null if it has no date.
+ * @param year - the year mentioned above it
  */
 export function meetingOfLine(item: Line, document: Document, community: string, year?: number): PlannedEvent | null {
   const text = wordsOf(item.runs)
@@ -294,7 +297,7 @@ export function meetingOfLine(item: Line, document: Document, community: string,
   if (!date) return null
   const { line } = item
   const event = eventOf(document, {
-    title: titleOf(text.replace(/https?:\S+/g, ''), date, written, community),
+    ...titleOf(text.replace(/https?:\S+/g, ''), date, written, community),
     date,
     line,
     facts: { date: { text, line } },
@@ -304,7 +307,7 @@ export function meetingOfLine(item: Line, document: Document, community: string,
   return { ...event, links: item.runs.flatMap((run) => (run.url ? { label: run.text, url: run.url } : [])) }
 }
 
-/** A file with a dated section for each meeting. */
+/** Reads a file that has a dated section for each meeting. */
 export async function readMeetings(
   document: Document,
   meetings: Meetings,

@@ -9,7 +9,7 @@ import { tidy } from '../markdown/tidy.ts'
 import type { Item, PlannedEntry } from '../model.ts'
 import { wholeSentences } from '../sentences.ts'
 
-/** A page shows its description above its text, so a text that begins with it goes on from there. */
+/** Removes `lead` from the start of a text, since a page already shows its description above the text. */
 export function afterLead(markdown: string, lead: string): string {
   const rest = markdown.startsWith(lead) ? markdown.slice(lead.length) : ''
   return (/^\s/.test(rest) && rest.trim()) || markdown
@@ -21,7 +21,7 @@ export function entryOf(file: string, type: PlannedEntry['type'], title: string,
   return { kind: 'entry', key: '', file, line: null, type, title, markdown, ...blank }
 }
 
-/** An article, or a note from a notes app. The links in a note that stands alone become resources too. */
+/** Reads an article, or a note from a notes app. The links in a note outside a vault also become resources. */
 export function readPage(document: Document): Item[] {
   const { data, blocks, root, reading } = document
   const { file, inVault } = reading
@@ -36,7 +36,7 @@ export function readPage(document: Document): Item[] {
   const text = tidy(heading === title ? blocks.slice(1) : blocks, document, isNote ? 'lines' : 'article')
   const entry: PlannedEntry = {
     ...entryOf(file, isNote ? 'study-notes' : 'article', title, ''),
-    // A note's first lines are rarely about all of it.
+    // A note gets no generated description, since its first lines rarely summarize it.
     description:
       take(data, 'description', 'summary', 'excerpt', 'subtitle')?.text ?? (isNote ? '' : descriptionOf(blocks)),
     author: take(data, 'author', 'authors')?.text,
@@ -54,10 +54,10 @@ export function readPage(document: Document): Item[] {
 
 const withoutWikiMarks = (text: string) => text.replace(/!?\[\[(?:[^[\]|]*\|)?([^[\]]*)\]\]/g, '$1')
 
-/** The end of a short line without a period, as in notes. The next line doesn't finish its sentence. */
+/** Matches the line break after a short line without a period, which the next line doesn't continue. */
 const afterFragment = /(?<=^.{0,58}[^.!?])\n(?=\p{Lu})/mu
 
-/** The first sentences of one of the first paragraphs. */
+/** Builds a description from the opening sentences of one of the first three paragraphs. */
 function descriptionOf(blocks: readonly RootContent[]): string {
   const paragraphs = blocks.slice(0, 20).filter(({ type }) => type === 'paragraph')
   const leads = paragraphs
@@ -67,7 +67,7 @@ function descriptionOf(blocks: readonly RootContent[]): string {
   return leads.find((lead) => lead.length >= 30) ?? leads[0] ?? ''
 }
 
-/** The first paragraph that says something. */
+/** The first paragraph or list with at least 30 characters, or else the very first. */
 function leadOf(blocks: readonly RootContent[]): string {
   const texts = blocks
     .slice(0, 20)
@@ -77,7 +77,7 @@ function leadOf(blocks: readonly RootContent[]): string {
   return plain.find((text) => text.length >= 30) ?? plain[0] ?? ''
 }
 
-/** A name such as 004_d1cb694f says nothing, so the first words of the text stand in. */
+/** A title from the file's name. For a meaningless name such as 004_d1cb694f, it uses the first words of the text. */
 function titleOfFile(file: string, lead: string): string {
   const own = /^(?:index|readme)$/i.test(nameOf(file)) ? (file.split('/').at(-2) ?? '') : nameOf(file)
   const words = own.replace(findDate(own)?.text ?? '', '').replace(/(?<![a-z])(?=[a-f]*\d)[a-f\d]{12,}/i, '')
@@ -99,7 +99,7 @@ function dayOfPage({ data, reading }: Document): string | undefined {
 function tagsIn(data: FrontMatter, inVault: boolean): string[] {
   const tags = take(data, 'tags', 'tag', 'keywords')?.values ?? []
   const categories = take(data, 'categories', 'category')?.values ?? []
-  // In Jekyll and Obsidian, a single value can be a list with spaces.
+  // In Jekyll and Obsidian, a single value can be a space-separated list.
   const split = (values: string[]) =>
     values.flatMap((value) =>
       value.split(value.includes(',') ? ',' : inVault || (data.has('layout') && values.length === 1) ? ' ' : ','),
@@ -117,7 +117,7 @@ function hashtagsIn(blocks: readonly RootContent[]): string[] {
   return [...prose.matchAll(/(?<!\S)#([\p{N}_/-]*\p{L}[\p{L}\p{M}\p{N}_/-]*)/gu)].map(([, tag = '']) => tag)
 }
 
-/** The questions below a line or heading that announces questions. */
+/** The questions listed below a line or heading such as "Open questions". */
 function questionsIn(blocks: readonly RootContent[]): string[] {
   const questions: string[] = []
   let isOpen = false

@@ -18,9 +18,9 @@ import { refusalAt } from '../files/refusal.ts'
 import type { Origin, SourceFile } from '../model.ts'
 import { giveWay } from '../pace.ts'
 
-// This site's own export. Only its folder private/ is read, since that has everything.
+// Reads the export of a Quorum site. Only its folder private/ is needed, since that has everything.
 
-/** The folder of an export among these paths: '' or with a slash at its end. Null if there is none. */
+/** Finds the root folder of an export among these paths: '' or a path with a trailing slash. Null if there is none. */
 export function findExport(paths: readonly string[]): string | null {
   const found = paths.find((path) => path === manifestFile || path.endsWith(`/${manifestFile}`))
   if (found === undefined) return null
@@ -29,7 +29,7 @@ export function findExport(paths: readonly string[]): string | null {
   return paths.includes(`${folder}site.json`) || root !== folder ? root : null
 }
 
-/** Thrown for the first thing that is wrong, since half a community is of no use. */
+/** Thrown at the first defect in an export, since a partial import of a community is useless. */
 class Damage extends Error {
   readonly origin: Origin
   constructor(origin: Origin, cause: string) {
@@ -38,7 +38,7 @@ class Damage extends Error {
   }
 }
 
-/** Reads and checks an export. Pictures are read when they are saved. */
+/** Reads and validates an export. Pictures are read later, when they are saved. */
 export async function readExport(files: readonly SourceFile[], root: string): Promise<Result<CommunityPlan>> {
   const folder = files.some(({ path }) => path === root + manifestFile) ? root : `${root}private/`
   const byPath = new Map(files.map((file) => [file.path, file]))
@@ -55,7 +55,7 @@ export async function readExport(files: readonly SourceFile[], root: string): Pr
   }
 }
 
-/** Stands in for a list that an earlier release didn't export. */
+/** An empty substitute for a list that earlier releases didn't export. */
 function emptyList(folder: string, name: string): SourceFile | undefined {
   if (!laterLists.some((list) => name === `${list}.json`)) return undefined
   return { path: folder + name, size: 2, read: async () => Buffer.from('[]') }
@@ -127,7 +127,7 @@ type List = { records: unknown[]; lineOf: (at: number) => number | null }
 async function readList(file: SourceFile, schema: z.ZodType): Promise<List> {
   const { text, value } = await readJson(file)
   if (!Array.isArray(value)) throw new Damage({ file: file.path, line: null }, 'This file must hold a list.')
-  // Each record has a line of its own, unless a program has formatted the file.
+  // Each record is on its own line, unless the file was reformatted.
   const hasLines = text.trimEnd().split('\n').length === value.length + 2
   const lineOf = (at: number) => (hasLines ? at + 2 : null)
   const list: unknown[] = []

@@ -13,7 +13,7 @@ const kinds: readonly [RegExp, ResourceKind][] = [
   [/^(?:web ?)?sites?$|^blogs$/i, 'site'],
 ]
 
-/** Headings and a browser's own folders, which say nothing about a subject. */
+/** Matches generic headings and default bookmark folders, which are useless as tags. */
 const vague =
   /^(?:(?:useful |other |more |miscellaneous )?(?:links|resources|references|reading|bookmarks)|(?:bookmarks?|favou?rites)[ _](?:bar|menu|toolbar)|(?:mobile|unsorted) bookmarks|favou?rites|toolbar|unfiled|unsorted|unread|archive|imported|misc\w*|others?|general|by \w+|.*\?)$/i
 
@@ -21,7 +21,7 @@ const person = String.raw`\p{Lu}[\p{L}.'’-]*(?: \p{Lu}[\p{L}.'’-]*){1,2}`
 const byAuthor = new RegExp(`^(.{3,}) by (${person}(?:(?:,| and| &) ${person})*)$`, 'u')
 const commaAuthor = new RegExp(`^(.{3,}), (${person})$`, 'u')
 
-/** What a list says about one of its links. */
+/** A link as a list or file describes it. */
 export type Listed = Origin & {
   title: string
   url?: string | undefined
@@ -30,11 +30,11 @@ export type Listed = Origin & {
   year?: number | undefined
   type?: ResourceKind | undefined
   status?: PlannedResource['status']
-  /** Also headings, of which "Books" and the like tell the kind. */
+  /** Includes the headings above the link. One such as "Books" sets the resource's kind. */
   tags: readonly string[]
 }
 
-/** Words that point at something without naming it. */
+/** Generic link words, such as "click here", that don't name their target. */
 const pointers = new Set(
   `a an the this that these my our it its one of for to and on at here there link links url source sources see click read watch
   more also original full official related another other example examples diagram picture image page site website home homepage
@@ -44,25 +44,28 @@ const pointers = new Set(
 
 const isAddress = (title: string) => /^(?:https?:\/\/|www\.)\S+$/i.test(title)
 
-/** Whether a title says nothing without the text around it. */
+/** Whether a title is meaningless without the text around it. */
 function isWeak(title: string): boolean {
-  // A number alone is a footnote's, and beside a word it tells two apart.
+  // A number alone is a footnote mark. Next to a word, a number makes the title specific.
   const words = title.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? []
   return isAddress(title) || /^\W*\d\d?\W*$/.test(title) || words.every((word) => pointers.has(word))
 }
 
-/** The words at the end of a URL, or else the URL. */
+/** A title from the hyphenated words at the end of a URL, or else the shortened URL. */
 function titleOfUrl(url: string): string {
   const words = /\/([a-z]+(?:-[a-z\d]+){2,})(?:\.html|\/)?$/.exec(url)?.[1]?.replaceAll('-', ' ')
   return words?.replace(/^./, (letter) => letter.toUpperCase()) ?? url.replace(/^https?:\/\/(?:www\.)?|\/$/g, '')
 }
 
-/** The kind of resources that a heading announces. */
+/** The resource kind that a heading such as "Books" names; undefined if none. */
 export function kindNamed(heading: string): ResourceKind | undefined {
   return kinds.find(([name]) => name.test(heading))?.[1]
 }
 
-/** A resource from any list of links. Takes year and author from a title such as "A talk by Ana Lima (2017)". A link with a weak title is only suggested. */
+/**
+ * Builds a resource from a link, taking the author and year from a title such as "A talk by Ana Lima (2017)". A link
+ * with a meaningless title becomes a suggestion.
+ */
 export function resourceOf({ title: written, description = '', tags, ...listed }: Listed): PlannedResource {
   const type = listed.type ?? tags.map(kindNamed).findLast(Boolean)
   const [, dated = written, year] = /^(.+) \(((?:19|20)\d\d)\)$/.exec(written) ?? []

@@ -4,7 +4,7 @@ import { mostRows, tooManyRows } from '../view.ts'
 /** A row that is not empty, with the line on which it starts. Its cells are trimmed. */
 export type Row = { line: number; cells: string[] }
 
-/** The header is among this many first rows. */
+/** How many rows at the top are searched for the header. */
 export const topRows = 30
 
 /** Readers stop after this many rows. */
@@ -26,7 +26,7 @@ export function looksLikeAddress(cell: string): boolean {
   return /^[^\s@,;|/]+@[^\s@,;|]+$/.test(address)
 }
 
-/** The item with the highest score, or the first of several. */
+/** The item with the highest score; the first one in a tie. */
 export function best<T>(items: readonly T[], score: (item: T) => number): T | undefined {
   return items.map((item) => ({ item, score: score(item) })).sort((a, b) => b.score - a.score)[0]?.item
 }

@@ -3,22 +3,22 @@ import { isUtf8 } from 'node:buffer'
 const windows = new TextDecoder('windows-1252')
 const windowsCharacters = windows.decode(Uint8Array.from({ length: 256 }, (_, byte) => byte))
 
-/** A text file in UTF-8, UTF-16 or Windows-1252, with `\n` as line end. Null if it is not text. */
+/** Decodes UTF-8, UTF-16 or Windows-1252, and normalizes line ends to LF. Null if the bytes are not text. */
 export function decodeText(bytes: Buffer): string | null {
   const text = decode(bytes).replace(/\r{1,2}\n?/g, (end) => (end === '\r\r' ? '\n\n' : '\n'))
-  // Joined files have byte order marks in the middle, and DOS programs end a file with Ctrl-Z.
+  // Concatenated files have byte order marks in the middle, and DOS programs end a file with Ctrl-Z.
   return text.includes('\0') ? null : repair(text).replaceAll('\uFEFF', '').replaceAll('\x1A', '')
 }
 
 function decode(bytes: Buffer): string {
   const mark = bytes.toString('hex', 0, 2)
-  // Without a byte order mark, UTF-16 shows in the zero byte of each ASCII character.
+  // Without a byte order mark, detect UTF-16 by the zero byte in each ASCII character.
   const start = bytes.subarray(0, 100)
   const zero = start.indexOf(0) === start.lastIndexOf(0) ? -1 : start.indexOf(0)
   if (mark === 'feff' || (mark !== 'fffe' && zero % 2 === 0)) return new TextDecoder('utf-16be').decode(bytes)
   if (mark === 'fffe' || zero > 0) return new TextDecoder('utf-16le').decode(bytes)
   if (isUtf8(bytes)) return bytes.toString()
-  // Calendars can wrap a line within a character.
+  // iCalendar can fold a line in the middle of a multi-byte character.
   const unwrapped = Buffer.from(
     bytes.toString('latin1').replace(/(?<=[\x80-\xF4])\r?\n[ \t](?=[\x80-\xBF])/g, ''),
     'latin1',
@@ -31,7 +31,7 @@ function repair(text: string): string {
   return text.replace(/[\xC2-\xF4][\x80-\u2122]{1,200}/g, (run) => {
     const codes = [...run].map((character) => windowsCharacters.indexOf(character))
     const bytes = Buffer.from(codes)
-    // Real words end in such pairs too, as in „Strauß“ and “JOSÉ”.
+    // Keep pairs of characters that also end real words, as in „Strauß“ and “JOSÉ”.
     return codes.includes(-1) || !isUtf8(bytes) || /^[É-ß].$/.test(run) ? run : bytes.toString()
   })
 }

@@ -16,7 +16,10 @@ export function isTopicPage({ body }: Document): boolean {
   return /^[#* ]{0,9}(?:(?:position|place) on the adoption curve|presentations about )/im.test(body)
 }
 
-/** A page about one subject: its definition becomes that of a tag, and its talks and interviews become resources with that tag. */
+/**
+ * Reads a page about one subject as a library page, a tag with its definition, and resources for its talks and
+ * interviews.
+ */
 export function readTopicPage(document: Document): Item[] {
   const { file, warn } = document.reading
   const lines = document.blocks.flatMap((block): Line[] =>
@@ -59,7 +62,7 @@ export function readTopicPage(document: Document): Item[] {
         ?.text.push(text.endsWith('?') && text.length < 200 ? `**${escapeMarkdown(whole)}**` : escapeMarkdown(whole))
   }
   const printed = interviews.filter(({ text }) => text.length > 0)
-  // An interview often has the title of a talk, and a link goes by title.
+  // An interview often shares its title with a talk. Make it unique, since `[[links]]` refer to titles.
   const others = new Set(resources.filter(({ type }) => type !== 'interview').map((resource) => resource.title))
   for (const { resource } of printed) if (others.has(resource.title)) resource.title += ' (interview)'
   const quoted = printed.flatMap(({ resource, title: words, text }) => [

@@ -1,13 +1,13 @@
 import { findDate } from '../dates.ts'
 import type { Reading } from '../model.ts'
 
-/** Fenced code, also within a list or a quotation, and code within a line. */
+/** Matches fenced code, also within a list or a quotation, and inline code. */
 export const codePattern = [
   String.raw`^[ \t>]{0,40}(?:[-*+] )?(?<fence>\`{3,}(?!.*\`)|~{3,})[\s\S]*?(?:^[ \t>]{0,40}\k<fence>|(?![\s\S]))`,
   '(?<![\\\\`])(?<ticks>`{1,3})[^`\\n].{0,500}?(?<!`)\\k<ticks>(?!`)',
 ].join('|')
 
-/** Changes a Markdown text, but not its code. `change` gets each part with the number of its first line. */
+/** Applies `change` to the parts of a Markdown text that are not code, each with the number of its first line. */
 export function outsideCode(markdown: string, change: (text: string, line: number) => string): string {
   let [changed, from, line] = ['', 0, 1]
   for (const { 0: code, index } of markdown.matchAll(new RegExp(codePattern, 'gm'))) {
@@ -21,7 +21,9 @@ export function outsideCode(markdown: string, change: (text: string, line: numbe
 const breaksOf = (text: string) => text.replace(/.+/g, '')
 const templateTag = /\{%[^%]{0,500}%\}|\{\{[<%][^{}]{0,500}[>%]\}\}/g
 
-/** Turns what site generators, notes apps and plain text have into Markdown. Each line stays where it is. */
+/**
+ * Converts the syntax of site generators, notes apps and plain text to standard Markdown. Line numbers are preserved.
+ */
 export function withoutDialects(text: string, reading: Reading): string {
   const fenced = text
     .replace(/^\{% ?highlight (\w+) [^%\n]*%\}$/gm, '```$1')
@@ -30,15 +32,15 @@ export function withoutDialects(text: string, reading: Reading): string {
     withoutTemplateTags(part, first, reading)
       .replace(/\{: ?[.#:\w][^{}\n]{0,100}\}|^\[\[?_?TOC_?\]\]?$/gim, '')
       .replace(/\] \((?=https?:)/g, '](')
-      // A parenthesis in a URL that is never closed.
+      // Escape a parenthesis in a URL that is never closed.
       .replace(/(\]\(https?:[^\s()]{1,500})\((?=[^\s()]{0,500}\)(?![^\s(]{0,500}\)))/g, '$1%28')
       .replace(/^[ \t]+(?=\n)|^\*\*$| \^[a-z\d]{6}$/gm, '')
       .replace(/^([ \t]{0,40})[•◦▪‣–][ \t]+/gm, '$1- ')
-      // The boxes of HackMD and Docusaurus.
+      // Convert the `:::` admonitions of HackMD and Docusaurus.
       .replace(/^:{3,9}(?: ?[a-z]+(?: ([^\n*]{1,200}))?)?$/gm, (_, title?: string) =>
         title ? `**${title.trim()}**` : '',
       )
-      // Obsidian's callouts, highlights, footnotes within a line, names of blocks, and links in tables.
+      // Convert Obsidian's callouts, highlights, inline footnotes, block ids, and links in tables.
       .replace(
         /^((?:> {0,3}){1,9})\[!([\w-]+)(?:\|[^\]\n]{0,100})?\][+-]? *(.*)/gm,
         (_, marks: string, kind: string, title: string) => `${marks}**${title.replaceAll('**', '').trim() || kind}**`,
@@ -51,11 +53,11 @@ export function withoutDialects(text: string, reading: Reading): string {
   return /^#{1,6} /m.test(markdown) ? markdown : withDatedHeadings(markdown)
 }
 
-/** How Jekyll and Hugo write the address of one of their own files. */
+/** Matches the template tags with which Jekyll and Hugo link to their own files. */
 const ownAddress =
   /\{\{ ?["']([^"'\n]{1,300})["'] ?\| ?(?:relative_url|absolute_url|prepend: ?site\.\w+) ?\}\}|\{%-? ?(?:post_url|link) (\S{1,300}) ?-?%\}|\{\{[<%] ?(?:rel)?ref "([^"\n]{1,300})" ?[>%]\}\}|\{\{ ?site\.(?:base)?url ?\}\}/g
 
-/** A text without the tags of a site generator. Those that stand for an address become it. */
+/** Removes a site generator's template tags. A tag that stands for a URL is replaced with that URL. */
 export function withoutTemplateTags(written: string, firstLine: number, reading: Reading): string {
   const text = written.replace(ownAddress, '$1$2$3')
   let [line, seen] = [firstLine, 0]
@@ -69,7 +71,7 @@ export function withoutTemplateTags(written: string, firstLine: number, reading:
   })
 }
 
-/** In plain text with the notes of several meetings, a short line with a date begins each of them. */
+/** In plain text with the notes of several meetings, turns each short line with a date into a heading. */
 function withDatedHeadings(text: string): string {
   const lines = text.split('\n')
   const begins = lines.map(

@@ -21,7 +21,7 @@ export type Section = {
   children: Section[]
 }
 
-/** A file of Markdown, plain text or HTML. Its blocks have no HTML, no comments and no references, and know their lines. */
+/** A parsed Markdown, text or HTML file. Its blocks have line numbers, and no HTML, comments or reference links. */
 export type Document = { data: FrontMatter; body: string; blocks: RootContent[]; root: Section; reading: Reading }
 
 export const htmlFile = /\.x?html?$/i
@@ -31,15 +31,15 @@ export const htmlStart = /^(?:<\?xml[^>]*>\s*)?(?:<!doctype html|<html[\s>])/i
 export const isHtmlPage = (file: string, text: string): boolean =>
   htmlFile.test(file) || htmlStart.test(text.slice(0, 500).trimStart())
 
-/** The parser takes quadratic time in places, and can't pause. So it gets pieces of about this length. */
+/** Text is parsed in pieces of about this length, since the parser can't yield and is quadratic on some input. */
 const pieceLength = 4000
 
-/** The target of reference links. A line such as "[Ana]: agreed" is none. */
+/** Matches the definition of a reference link, but not a line such as "[Ana]: agreed". */
 const definition = /^ {0,3}\[([^\]^\n]{1,200})\]:[ \t]{0,99}<?((?=\S*[./#])[^\s>]{1,2000})>?(?: +["'(].*)?$/gm
 
 /**
  * Parses a text of any length, in linear time.
- * @param partOf - the part of a community's site that a heading announces
+ * @param partOf - maps a heading to the part of a community's site that it names
  */
 export async function parseDocument(
   text: string,
@@ -75,7 +75,7 @@ export async function parseDocument(
   return { data, body, blocks, root: outline(blocks), reading }
 }
 
-/** Parses a short text from within another file, such as the description in a calendar. */
+/** Parses a short text embedded in another file, such as a description in a calendar. */
 export function parseField(text: string, reading: Reading): RootContent[] {
   const urls = new Map<string, string>()
   const body = withoutDefinitions(shownIn(text, reading, false), urls)
@@ -85,13 +85,13 @@ export function parseField(text: string, reading: Reading): RootContent[] {
 function shownIn(text: string, { warn }: Reading, isHtml: boolean): string {
   const { shown, lines } = withoutHidden(text, isHtml)
   if (lines[0]) warn(lines[0], `We left out a hidden comment${lines[1] ? `, and ${lines.length - 1} more` : ''}.`)
-  // Text from a web page has no-break spaces, also after # and -. One space at the end of a line means nothing.
+  // Replace no-break spaces, which web pages also put after # and -. Drop a single trailing space, which means nothing.
   return shown.replaceAll('\u00A0', ' ').replace(/(?<=\S)[ \t]$/gm, '')
 }
 
 function withoutDefinitions(text: string, urls: Map<string, string>): string {
   return outsideCode(text, (part) =>
-    // Browsers read an address without quotes, but the parser of Markdown doesn't.
+    // Quote bare `href` values: browsers accept them, but the Markdown parser doesn't.
     part.replace(/(?<=<a href=)https?:[^\s"<>]+/gi, '"$&"').replace(definition, (_, label: string, url: string) => {
       urls.set(labelOf(label), url.replace(/\\(?=\W|_)/g, ''))
       return ''
@@ -99,10 +99,10 @@ function withoutDefinitions(text: string, urls: Map<string, string>): string {
   )
 }
 
-/** A whole page of HTML, without its menus. Its title is the heading if it has no other. */
+/** Parses a whole HTML page, without its menus. Its `<title>` becomes the heading if it has no `<h1>`. */
 function blocksOfPage(html: string, reading: Reading): RootContent[] {
   const words = html.replace(/<(script|style|svg)\b[\s\S]*?(?:<\/\1>|$)|<[^<>]*>|\s/gi, '')
-  // It will be refused for its length.
+  // Skip parsing: a text this long is refused later.
   if (words.length > 4 * limits.text) return [unparsed({ text: html, line: 1 })]
   const menu = html.search(/<nav[\s>]/i)
   if (menu >= 0) reading.warn(html.slice(0, menu).split('\n').length, 'We left out the menus of this page.')
@@ -112,8 +112,8 @@ function blocksOfPage(html: string, reading: Reading): RootContent[] {
 }
 
 /**
- * Makes a function that says whether the next piece is worth parsing. A text that is far beyond the limit will be refused. After
- * that, only links or the start of another text can still give an item.
+ * Returns a test for whether the next piece must be parsed in full. A text far over the length limit is refused anyway,
+ * so past that point only links or the start of another text can yield an item.
  */
 function needOfPieces(partOf: (title: string) => string | undefined): (piece: Piece) => boolean {
   let [length, inList] = [0, false]
@@ -121,7 +121,7 @@ function needOfPieces(partOf: (title: string) => string | undefined): (piece: Pi
     const wasInList = inList
     for (const [line, title] of text.matchAll(/^#{1,6} (.{1,200})|^(?:.{1,200}(?=\n[=-]{3})|.*\d[\d./-]{3}.*)/gm)) {
       const part = partOf(title ?? line.slice(0, 200))
-      // Books and problems need no links.
+      // Always parse lists of resources and problems, since their items need no links.
       if (title || part) inList = part === 'resources' || part === 'problems' || (inList && line.startsWith('###'))
       if (part || (length > 0 && (findDate(line.slice(0, 300)) || findDate(`${title} 2000`) || findMonth(title ?? ''))))
         length = 0
@@ -139,7 +139,7 @@ function isMostlyLinks(text: string): boolean {
   return lines.filter((line) => linkLine.test(line)).length >= lines.length / 5
 }
 
-/** A piece with only its links, the lines that continue them, and the headings above them. */
+/** Reduces a piece to its lines with links, their continuation lines, and the headings above them. */
 function linksOf({ text, line }: Piece): Piece {
   const lines = text.split('\n')
   const hasLinks = linkLine.test(text)
@@ -153,12 +153,12 @@ function linksOf({ text, line }: Piece): Piece {
   return { text: kept.slice(first).join('\n').trimEnd(), line: line + first }
 }
 
-/** Cuts a text outside of code, before a heading, a bullet, or a paragraph. */
+/** Splits a text into pieces before a heading, bullet or paragraph, but never inside code. */
 function* piecesOf(body: string): Generator<Piece> {
   let [start, startLine, offset, fence, wasEmpty, inPre] = [0, 1, 0, '', false, false]
   for (const [at, line] of body.split('\n').entries()) {
     const beginsBlock = wasEmpty ? /^(?!\s)/.test(line) : /^(?:#+|[*+-]|\d+\.)\s/.test(line)
-    // A list can be nested under one bullet from start to end.
+    // Also split at a nested bullet, since a whole list can be nested under a single one.
     const mustCut = offset - start > 4 * pieceLength && /^ {1,3}[*+-]\s/.test(line)
     if (!fence && !inPre && ((beginsBlock && offset - start > pieceLength) || mustCut)) {
       yield { text: body.slice(start, offset), line: startLine }
@@ -199,7 +199,7 @@ export function blocksIn({ blocks, children }: Section): RootContent[] {
   return [...blocks, ...children.flatMap((child) => [...(child.heading ? [child.heading] : []), ...blocksIn(child)])]
 }
 
-/** A file's name without its folders and its ending. */
+/** A file's name without its folders and extension. */
 export function nameOf(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1).replace(/\.[a-z]+$/i, '')
 }

@@ -4,7 +4,9 @@ import { outsideCode } from './dialects.ts'
 
 const dataUrl = /(?<=\]\(<?|\]: {0,9}<?|src=["']?)data:image\/(\w+)[\w+.;=-]{0,60};base64,([\w+/=%]+)/gi
 
-/** Moves the pictures that are inside a text, as Google Docs exports them, to `files`. Their names take their place. */
+/**
+ * Moves pictures embedded as data URLs, as Google Docs exports them, to `files`, and puts their file names in the text.
+ */
 export function withoutEmbedded(text: string, files: Map<string, SourceFile>): string {
   if (!text.includes(';base64,')) return text
   return outsideCode(text, (part) =>

@@ -1,16 +1,16 @@
 import { parseDocument } from 'yaml'
 import type { Reading } from '../model.ts'
 
-/** The values at the top of a file by their names in lower case, each with its line. A single value is a list of one. */
+/** A file's front matter by lowercase key, each with its line. A single value is stored as a list of one. */
 export type FrontMatter = Map<string, { name: string; values: string[]; line: number }>
 
 const fenced = /^(\s{0,100})(---|\+\+\+)[ \t]*\n([\s\S]{0,20000}?)^(?:\2|\.\.\.)[ \t]*$/my
 
-/** Takes YAML, or Hugo's TOML, off the top of a text. Empty lines take its place, so that line numbers stay true. */
+/** Splits YAML or Hugo's TOML front matter from a text. Empty lines replace it, so that line numbers stay correct. */
 export function splitFrontMatter(text: string, reading: Reading): { data: FrontMatter; body: string } {
   const [all, before = '', fence, inside = ''] = new RegExp(fenced).exec(text) ?? []
   const source = fence === '+++' ? asYaml(inside) : inside
-  // Otherwise these are two rules around some text.
+  // Without a key, this is not front matter but text between two horizontal rules.
   if (!all || !/^(?:$|["']?[\p{L}_][^:\n]{0,40}:)/u.test(source.replace(/^#.*/gm, '').trim()))
     return { data: new Map(), body: text }
   const firstLine = before.split('\n').length + 1
@@ -37,7 +37,7 @@ export function splitFrontMatter(text: string, reading: Reading): { data: FrontM
   return { data, body: all.replace(/.+/g, '') + text.slice(all.length) }
 }
 
-/** Flat TOML. A name in a table, such as the title of a menu entry, doesn't replace an earlier one. */
+/** Converts flat TOML to YAML. A repeated key, such as `title` in a menu entry, doesn't replace the first one. */
 function asYaml(toml: string): string {
   const seen = new Set<string>()
   return toml.replace(/^\[.*/gm, '').replace(/^([\w-]+)[ \t]*=[ \t]*(.*)/gm, (_, name: string, value: string) => {
@@ -57,7 +57,7 @@ function textsIn(value: unknown, depth: number): string[] {
   return depth < 3 ? Object.values(value ?? {}).flatMap((inner) => textsIn(inner, depth + 1)) : []
 }
 
-/** Takes the first of these values that is there, so that what remains is what no one has used. */
+/** Removes and returns the first of these keys that exists, so that `data` ends up with only the unused keys. */
 export function take(
   data: FrontMatter,
   ...names: string[]
@@ -68,11 +68,11 @@ export function take(
   return found && { ...found, text: found.values.join(', ') }
 }
 
-/** Names that only steer a site generator or a notes app. */
+/** Matches keys that only configure a site generator or a notes app. */
 const technical =
   /^(?:layout|template|type|categor(?:y|ies)|permalink|slug|id|weight|order|toc|comments|lang(?:uage)?|cssclass(?:es)?|lastmod|updated|modified|(?:twitter|og|seo|nav|sidebar|redirect)[_:-].*)$/
 
-/** The values that no one has taken, as a Markdown list. */
+/** The unused front matter as a Markdown list, without technical keys. */
 export function listOfRest(data: FrontMatter): string {
   return [...data]
     .filter(([key]) => !technical.test(key))

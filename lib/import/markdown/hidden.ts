@@ -16,9 +16,9 @@ const hiddenElement =
 const openers = [hiddenElement.source, ...comments.map(([opens], at) => `(?<kind${at}>${opens.source})`)].join('|')
 
 /**
- * A text without its comments and hidden elements, and the lines on which they began. Each line stays where it is. Comments can
- * span blocks, so they go before parsing.
- * @param isHtml - HTML has no code in backticks
+ * Removes comments and hidden elements from a text, and returns the lines on which they began. Line numbers are
+ * preserved. This runs before parsing, since comments can span blocks.
+ * @param isHtml - if true, backticks don't mark code
  */
 export function withoutHidden(text: string, isHtml: boolean): { shown: string; lines: number[] } {
   const next = new RegExp(isHtml ? openers : `${codePattern}|${openers}`, 'gim')
@@ -35,7 +35,8 @@ export function withoutHidden(text: string, isHtml: boolean): { shown: string; l
       if (closer.test(text)) end = closer.lastIndex
       else neverClosed.add(closer)
     }
-    // Editors hide the rest of the file. Within a line, the mark is more likely meant as text.
+    // An unclosed comment hides the rest of the file, as in editors. In the middle of a line, it is more likely plain
+    // text.
     if (end === null && !/(?:^|\n)[ \t]*$/.test(text.slice(Math.max(0, index - 40), index))) continue
     end ??= text.length
     const [before, breaks] = [text.slice(from, index), text.slice(index, end).replace(/[^\n]+/g, '')]

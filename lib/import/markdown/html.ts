@@ -17,7 +17,7 @@ const known = new Set([...blockTags, ...otherTags])
 
 const deepest = 200
 
-/** The name of the tag of HTML that a text begins with; undefined if there is none, as in `<String>`. */
+/** The name of the HTML tag that a text begins with; undefined if it is no known tag, such as `<String>`. */
 export function tagAt(text: string): string | undefined {
   const name = /^\s*<\/?([\w-]+)(?=[\s/>]|$)/.exec(text)?.[1]?.toLowerCase()
   return name && known.has(name) ? name : undefined
@@ -27,15 +27,15 @@ const parser = unified().use(rehypeParse, { fragment: true }).freeze()
 const converter = unified().use(rehypeRemark, { newlines: true, document: false }).freeze()
 const blockConverter = unified().use(rehypeRemark, { newlines: true }).freeze()
 
-/** HTML as blocks of Markdown, since the site shows HTML as text. Null if it's too nested to read. */
+/** Converts HTML to Markdown blocks, since the site would show HTML as text. Null if it is nested too deeply. */
 export function blocksOfHtml(html: string): RootContent[] | null {
   return convert(`<div>${html}</div>`, blockConverter)
 }
 
-/** Converts the tags among the words of a paragraph, which the parser gives one by one. */
+/** Converts the inline HTML in a paragraph to Markdown nodes. The parser gives each tag as a separate node. */
 export function withoutTags(nodes: readonly RootContent[]): RootContent[] {
   const tags = nodes.flatMap((node) => (node.type === 'html' ? node.value : [])).join('')
-  // In "the <table> element", the tag is a word.
+  // In "the <table> element", the tag is meant as text.
   const isTag = (node: RootContent) => {
     const name = node.type === 'html' && tagAt(node.value)
     return (
@@ -44,7 +44,7 @@ export function withoutTags(nodes: readonly RootContent[]): RootContent[] {
   }
   const asText = (node: RootContent) => (node.type === 'html' ? textNode(node.value) : node)
   if (!nodes.some(isTag)) return nodes.map(asText)
-  // The Markdown between the tags goes through as numbered placeholders.
+  // Markdown nodes between the tags pass through the converter as numbered placeholders.
   const html = nodes.map((node, at) => {
     if (isTag(node)) return textOf(node)
     const isText = node.type === 'text' || node.type === 'html'
@@ -61,7 +61,7 @@ export function withoutTags(nodes: readonly RootContent[]): RootContent[] {
   }
   const converted = convert(`<span>\uFDD2${html.join('')}\uFDD2</span>`, converter)
   if (!converted) return nodes.map(asText)
-  // Positions count in the made-up HTML. The marks at both ends have kept the spaces there.
+  // Drop the positions, which refer to the generated HTML, and the markers that preserved the spaces at both ends.
   for (const node of converted.flatMap(nodesIn)) {
     node.position = undefined
     if ('value' in node) node.value = node.value.replaceAll('\uFDD2', '')
@@ -69,7 +69,7 @@ export function withoutTags(nodes: readonly RootContent[]): RootContent[] {
   return joinTexts(converted.flatMap(fill))
 }
 
-/** Blocks as lines of words, for a place that can't hold blocks. */
+/** Flattens blocks to inline nodes separated by line breaks, for a parent that can't hold blocks. */
 export function asWords(nodes: readonly RootContent[]): RootContent[] {
   return nodes.flatMap((node, at): RootContent[] => {
     if (node.type === 'thematicBreak') return []
@@ -79,7 +79,7 @@ export function asWords(nodes: readonly RootContent[]): RootContent[] {
   })
 }
 
-/** Whether a node can't stand among words. */
+/** Whether a node is a block rather than inline content. */
 export const isBlock = (node: RootContent | undefined): boolean =>
   /^(?:paragraph|heading|list|listItem|blockquote|code|table\w*|thematicBreak)$/.test(node?.type ?? '')
 
@@ -96,7 +96,7 @@ function convert(html: string, processor: typeof converter): RootContent[] | nul
   return children
 }
 
-/** The parser takes quadratic time for deep nesting, and the converter runs out of stack. */
+/** Whether HTML is nested so deeply that the parser would take quadratic time and the converter overflow the stack. */
 function isTooNested(html: string): boolean {
   let depth = 0
   const counter = new Parser({
@@ -126,7 +126,7 @@ function prepare(parent: Root | Element, summaries: Set<number | undefined>): vo
       return href ? [{ ...node, tagName: 'a', properties: { href }, children: [{ type: 'text', value }] }] : []
     }
     const inner = tagName === 'table' ? elementsIn(node) : []
-    // A table of Markdown has only a line in each cell. Other tables are there for the layout.
+    // A Markdown table cell holds only one line. Treat tables with block content as layout, and unwrap them.
     if (inner.some((one) => /^(?:table|ul|ol|li|h\d|pre|blockquote)$/.test(one.tagName)))
       for (const one of [node, ...inner]) if (/^t(?:able|head|body|foot|r|d|h)$/.test(one.tagName)) one.tagName = 'div'
     if (node.tagName === 'table' && !inner.some((one) => one.tagName === 'th'))
@@ -136,7 +136,7 @@ function prepare(parent: Root | Element, summaries: Set<number | undefined>): vo
     if (/^(?:caption|dialog)$/.test(tagName)) node.tagName = 'div'
     if (tagName === 'menu') node.tagName = 'ul'
     if (/^(?:u|math)$/.test(tagName) || (tagName === 'a' && !properties.href)) node.tagName = 'span'
-    // Google Docs wraps what was copied from it in bold type that isn't bold.
+    // Google Docs wraps copied text in a `<b>` that isn't bold.
     if (tagName === 'b' && /font-weight: ?normal/.test(String(properties.style))) node.tagName = 'span'
     const caption = inner.find((one) => one.tagName === 'caption' && node.children.includes(one))
     prepare(node, summaries)

@@ -6,10 +6,10 @@ import { wholeSentences } from '../sentences.ts'
 import { type Document, lineOf, textOf } from './document.ts'
 import { outerUrl } from './tidy.ts'
 
-/** Words, with the URL that they link to. The URL is empty if the link has none, or stays within the files. */
+/** A span of text and the URL it links to. The URL is empty if the link has none or points to an imported file. */
 type Run = { text: string; url?: string; target?: string }
 
-/** A list item, a table row or a line, which can stand for a resource. `under` are the items that it's nested in. */
+/** A list item, table row or line that may describe a resource. `under` has the texts of its parent list items. */
 export type Line = { line: number; runs: Run[]; under: string[]; listed: boolean }
 
 function runsOf(node: Nodes, document: Document): Run[] {
@@ -46,7 +46,7 @@ export function linesIn(node: RootContent, document: Document, under: string[] =
       if (at > 0) lines.push([])
       lines.at(-1)?.push({ ...run, text })
     }
-  // Otherwise it's prose, which happens to have links.
+  // A paragraph counts as a list if most lines are links. Otherwise it is prose that happens to have links.
   const listed = lines.filter((runs) => isOnlyLink({ runs })).length > lines.length / 2
   return lines.map((runs, at) => ({ line: lineOf(node) + at, runs, under, listed }))
 }
@@ -59,7 +59,7 @@ function isOnlyLink({ runs }: Pick<Line, 'runs'>): boolean {
 export const hasLink = ({ runs }: Pick<Line, 'runs'>): boolean => runs.some(({ url }) => url)
 const isBare = (text: string) => /^(?:https?:\/\/|www\.)\S+$/.test(text)
 
-/** The text of some runs, without the dashes and colons around it. */
+/** The text of these spans, without leading and trailing dashes and colons. */
 export function wordsOf(runs: readonly Run[]): string {
   const text = runs
     .map((run) => run.text)
@@ -69,7 +69,7 @@ export function wordsOf(runs: readonly Run[]): string {
   return text.replace(/^(?::\w+:|[\s\p{Pd}:|,·\p{Extended_Pictographic}]|\uFE0F|\.(?!\w))+|[\s\p{Pd}:|,·]{1,20}$/gu, '')
 }
 
-/** Whether a line only points to a place in its own file, or to other files, as a table of contents does. */
+/** Whether a line only links within its own file or to other files, as a table of contents does. */
 export function isPointer({ runs }: Line): boolean {
   const links = runs.filter(({ target }) => target !== undefined)
   const isInner = ({ target = '' }: Run) => target !== '' && !outerUrl(target)
@@ -79,11 +79,11 @@ export function isPointer({ runs }: Line): boolean {
 type Surrounding = {
   tags: string[]
   type?: ResourceKind | undefined
-  /** Whether the line also stays in a text. Its words were then not written as a title and a description. */
+  /** Whether the line also stays in a text, so that it was not written as a title and a description. */
   inText?: boolean
 }
 
-/** The resource that a line stands for. Without a link, its words are the title. */
+/** Builds the resource that a line describes. Without a link, the line's text is the title. */
 export function resourceIn(line: Line, { reading }: Document, { tags, type, inText }: Surrounding): PlannedResource {
   const { title, description, url, isAround } = partsOf(line, type)
   const common = { file: reading.file, line: line.line, type, title, url, tags: [...tags, ...line.under] }
@@ -92,10 +92,10 @@ export function resourceIn(line: Line, { reading }: Document, { tags, type, inTe
     const status = url && !type && /^\p{Ll}/u.test(title) ? 'suggested' : undefined
     return resourceOf({ ...common, status, description: isAround && !sentences.includes(title) ? '' : sentences })
   }
-  // As in "[Cups](…) [fr]".
+  // A label in brackets becomes a tag, as in "[Cups](…) [fr]".
   const label = /^\[([^[\]]{1,30})\]$/.exec(description)?.[1]
   if (label) return resourceOf({ ...common, tags: [...common.tags, label] })
-  // As in "[Cups](…) ([HN](…))".
+  // A description of only links is dropped with a warning, as in "[Cups](…) ([HN](…))".
   const [, second, ...others] = line.runs.filter((run) => /[\p{L}\p{N}]/u.test(run.text))
   if (!second?.url || isAround || second.url === url || !others.every((run) => run.url))
     return resourceOf({ ...common, description })
@@ -116,13 +116,13 @@ function partsOf({ runs }: Line, type: ResourceKind | undefined): Parts {
   }
   const { url } = link
   const before = runs.slice(0, at)
-  // A second link keeps its address, since a description is plain text.
+  // Spell out the URLs of further links, since a description is plain text.
   const spelled = runs
     .slice(at + 1)
     .map((run) => (run.url && !isBare(run.text) ? { text: `${run.text} (${run.url})` } : run))
   const [lead, after] = [wordsOf(before), wordsOf(spelled).replace(/^\(([^()]*)\)$/, '$1')]
   if (isBare(link.text)) return { url, title: lead || after, description: lead && after }
-  // As in "Two generals: [a video](…)".
+  // The text before the colon is the title, as in "Two generals: [a video](…)".
   if (type && /:\s*$/.test(before.at(-1)?.text ?? '')) return { url, title: lead, description: link.text }
   if (!lead) return { url, title: link.text, description: after }
   return { url, title: link.text, description: wordsOf([...before, link, ...spelled]), isAround: true }

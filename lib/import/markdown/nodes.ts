@@ -2,15 +2,15 @@ import type { Nodes, Parent, RootContent, Text } from 'mdast'
 
 declare module 'mdast' {
   interface TextData {
-    /** Written without escapes, as `[[links]]` are. */
+    /** Marks text that is written without escaping, such as `[[links]]`. */
     isRaw?: true
   }
   interface ListItemData {
-    /** Its number as it was typed. The site shows that one. */
+    /** The item's number as it was typed, which is what the site shows. */
     number?: number
   }
   interface ParagraphData {
-    /** The label of a folded part. */
+    /** Marks the label of a collapsible section (`<summary>`). */
     isSummary?: true
   }
 }
@@ -32,14 +32,14 @@ export function textOf(node: Nodes): string {
 
 export const lineOf = (node: Nodes): number => node.position?.start.line ?? 1
 
-/** A copy of a node with other children. The caller sees to it that they may stand there. */
+/** Copies a node with new children. The caller must ensure that they are valid there. */
 export const withChildren = <T extends Parent>(node: T, children: readonly RootContent[]): T => ({ ...node, children })
 
-/** Whether a node's children are words and links, and no blocks. */
+/** Whether a node's children are inline content rather than blocks. */
 export const holdsWords = ({ type }: Nodes): boolean =>
   /^(?:paragraph|heading|tableCell|strong|emphasis|delete|link|linkReference)$/.test(type)
 
-/** Joins neighboring texts. */
+/** Merges adjacent text nodes, and drops empty ones. */
 export function joinTexts(nodes: readonly RootContent[]): RootContent[] {
   const joined: RootContent[] = []
   for (const node of nodes) {

@@ -10,7 +10,7 @@ import { holdsWords, joinTexts, lineOf, nodesIn, textNode, textOf, withChildren 
 /** A part of a text, with the number of its first line. */
 export type Piece = { text: string; line: number }
 
-/** `urls` are those of reference links. `depth` counts how often Markdown was found within HTML. */
+/** `urls` maps reference labels to URLs. `depth` is how deeply this Markdown is nested within HTML. */
 type Context = { urls: ReadonlyMap<string, string>; warn: Reading['warn']; depth?: number }
 
 const parser = unified()
@@ -21,10 +21,10 @@ const parser = unified()
 
 const longestPiece = 40_000
 
-/** The name of a reference link, in the form that is looked up. */
+/** Normalizes the label of a reference link for lookup. */
 export const labelOf = (text: string): string => text.trim().replace(/\s+/g, ' ').toLowerCase()
 
-/** A piece that isn't parsed, as a block of code. */
+/** Wraps a piece that isn't parsed in a code block. */
 export function unparsed({ text, line }: Piece): RootContent {
   return { type: 'code', value: text.trimEnd(), position: { start: { line, column: 1 }, end: { line, column: 1 } } }
 }
@@ -34,7 +34,7 @@ function tooNested(piece: Piece, { warn }: Context): RootContent[] {
   return [unparsed(piece)]
 }
 
-/** Gives nodes the lines of the file. One without a position gets that of the node before it. */
+/** Shifts the nodes' line numbers to those of the file. A node without a position gets that of the previous node. */
 function placed(blocks: RootContent[], first: number): RootContent[] {
   let before = { line: first, column: 1 }
   for (const node of blocks.flatMap(nodesIn)) {
@@ -45,7 +45,7 @@ function placed(blocks: RootContent[], first: number): RootContent[] {
   return blocks
 }
 
-/** Parses HTML into the blocks that Markdown has. */
+/** Parses HTML into Markdown blocks. */
 export function parseHtml(piece: Piece, context: Context): RootContent[] {
   const blocks = blocksOfHtml(piece.text)
   return blocks ? placed(blocks, piece.line).flatMap(tidied) : tooNested(piece, context)
@@ -55,11 +55,11 @@ export function parseHtml(piece: Piece, context: Context): RootContent[] {
 export function parseMarkdown(piece: Piece, context: Context): RootContent[] {
   const { text, line } = piece
   if (text.length > longestPiece || costsTooMuch(text)) return tooNested(piece, context)
-  // A reference is a link only if its definition is in the same piece.
+  // Append placeholder definitions, since the parser sees a reference as a link only if the same piece defines it.
   const labels = [...text.matchAll(/\[([^[\]\n]{1,200})\]/g)].map(([, label = '']) => labelOf(label))
   const borrowed = [...new Set(labels)].filter((label) => context.urls.has(label)).map((label) => `\n\n[${label}]: #`)
   let blocks = parser.parse(text + borrowed.join('')).children.filter((node) => startOf(node) < text.length)
-  // Code or HTML that is never closed has swallowed the definitions.
+  // Remove the placeholder definitions from an unclosed code or HTML block at the end.
   const last = blocks.at(-1)
   if (last && 'value' in last && borrowed.length > 0) last.value = last.value.replace(borrowed.join(''), '')
   blocks = blocksOf(placed(blocks, line), text, context)
@@ -73,7 +73,7 @@ function blocksOf(nodes: readonly RootContent[], text: string, context: Context)
   const joined: RootContent[] = []
   for (const node of nodes) {
     const last = joined.at(-1)
-    // An empty line within HTML ends the block, and makes code of what is indented.
+    // Rejoin HTML that the parser split: an empty line ends the block, and indented HTML after it becomes code.
     const goesOn = node.type === 'html' || (node.type === 'code' && !/^[`~]/.test(sourceOf(node, text)))
     if (last?.type === 'html' && last.position && node.position && goesOn && tagAt(last.value) && tagAt(textOf(node))) {
       last.value += '\n'.repeat(lineOf(node) - last.position.end.line) + textOf(node)
@@ -83,7 +83,7 @@ function blocksOf(nodes: readonly RootContent[], text: string, context: Context)
   return joined.flatMap((node): RootContent[] => {
     const { position } = node
     if (node.type === 'html') return htmlBlock({ text: node.value, line: lineOf(node) }, context)
-    // A line such as "[Ana]: agreed".
+    // A remaining definition is really text, such as "[Ana]: agreed".
     if (node.type === 'definition') return [{ type: 'paragraph', position, children: [textNode(sourceOf(node, text))] }]
     if (node.type === 'listItem') {
       const number = Number.parseInt(sourceOf(node, text).slice(0, 10), 10)
@@ -105,7 +105,7 @@ function blocksOf(nodes: readonly RootContent[], text: string, context: Context)
   })
 }
 
-/** Lines of tags that only wrap or part what follows them. */
+/** Matches lines of HTML tags that only wrap or separate the content after them. */
 const wrappers =
   /^(?:[ \t]*(?:<\/?(?:aside|div|center|details|section|br|hr|img)\b[^<>]*>[ \t]*|<summary>.*<\/summary>){1,9}\n)+(?=[ \t]{0,3}[^<\s])/i
 
@@ -131,7 +131,7 @@ function wordsOf(nodes: readonly RootContent[], text: string, context: Context):
       if (node.type === 'imageReference') return [{ type: 'image', url, alt: node.alt, position }]
       return wordsOf([withChildren<Link>({ type: 'link', url, position, children: [] }, node.children)], text, context)
     }
-    // As in `handlers[i](event)`.
+    // Code such as `handlers[i](event)` is not a link.
     if (node.type === 'link' && /^\w+$/.test(node.url) && /\w/.test(text.charAt(startOf(node) - 1)))
       return [textNode(sourceOf(node, text))]
     if (node.type === 'link' && node.url.endsWith(textOf(node)) && /^[hw]/i.test(sourceOf(node, text)))
@@ -141,7 +141,7 @@ function wordsOf(nodes: readonly RootContent[], text: string, context: Context):
   return joinTexts(withoutTags(words))
 }
 
-/** In a bare address, the parser takes escapes for part of it, and a last underscore for none. */
+/** Repairs a bare URL, in which the parser keeps backslash escapes and drops trailing underscores. */
 function wholeAddress(link: Link, next: RootContent | undefined): Link {
   const end = (next?.type === 'text' && /^_+(?![^\s.,)])/.exec(next.value)?.[0]) || ''
   if (next?.type === 'text') next.value = next.value.slice(end.length)
@@ -149,7 +149,7 @@ function wholeAddress(link: Link, next: RootContent | undefined): Link {
   return { ...link, url: whole(link.url), children: [textNode(whole(textOf(link)))] }
 }
 
-/** A node without empty parts, links within links, and spaces around line breaks. */
+/** Removes empty nodes, links within links, and spaces around line breaks. */
 function tidied(node: RootContent): RootContent[] {
   if (!('children' in node)) return [node]
   let children = joinTexts(node.children.flatMap(tidied))
@@ -171,7 +171,7 @@ function tidied(node: RootContent): RootContent[] {
     const isEmpty = node.type === 'table' && !children.flatMap(nodesIn).some((one) => 'value' in one || 'url' in one)
     return isKept || (children.length > 0 && !isEmpty) ? [withChildren(node, children)] : []
   }
-  // Marks can't begin or end with a space or a break, so those move out of them.
+  // Emphasis and links can't begin or end with a space or line break, so move those outside.
   const [before, after] = [takeSpace(children, false), takeSpace(children, true)]
   const kept = isKept || children.length > 0 ? [withChildren(node, children)] : []
   return isBlock(node) ? kept : [...before, ...kept, ...after]

@@ -8,8 +8,8 @@ import { holdsWords, joinTexts, lineOf, textNode, textOf, withChildren } from '.
 import { writeBlock } from './write.ts'
 
 /**
- * What a line break means in the file, and where the text goes. The site keeps each line of a `text`, so wrapped lines are
- * joined, but not those of a `field`. It joins those of an `article`, so `lines` from a notes app get explicit breaks.
+ * How line breaks are treated. The site keeps the line breaks of a `text` and a `field`, so wrapped lines are joined
+ * here, except in a `field`. The site joins the lines of an `article`, so `lines` from a notes app get explicit breaks.
  */
 export type Style = 'text' | 'field' | 'article' | 'lines'
 
@@ -19,16 +19,16 @@ export const pictureFile = /\.(?:png|jpe?g|gif|webp)$/i
 export const textFile = /\.(?:md|markdown|mdown|mdx|txt|text)$/i
 const badge = /shields\.io|badge|travis-ci|creativecommons\.org|licensebuttons/i
 
-/** A picture among the files, until the writer has saved it. */
+/** Matches the placeholder for an imported picture, which is replaced once the picture is stored. */
 export const plannedPicture = /!\[([^\]\n]*)\]\(import:([^)\s]+)\)/g
 
 /**
- * Blocks as Markdown that the site shows as the author meant it. Headings begin at level 2. A link to another file becomes
- * `[[/its/path|words]]`, since its title isn't known yet.
+ * Writes blocks as Markdown that the site shows as the author meant it. Headings begin at level 2. A link to another
+ * file becomes `[[/its/path|words]]`, since that file's title isn't known yet.
  */
 export function tidy(blocks: readonly RootContent[], { reading }: { reading: Reading }, style: Style): string {
   const words = blocks.map(textOf).join('\n\n')
-  // It will be refused for its length.
+  // Skip the conversion: a text this long is refused later.
   if (words.length > 2 * limits.text) return words
   const top = blocks.reduce((least, node) => (node.type === 'heading' ? Math.min(least, node.depth) : least), 6)
   let markdown = ''
@@ -36,14 +36,14 @@ export function tidy(blocks: readonly RootContent[], { reading }: { reading: Rea
     const before = blocks[at - 1]
     const leveled = block.type === 'heading' ? { ...block, depth: Math.min(6, block.depth - top + 2) as 2 } : block
     const text = rewritten(leveled, { reading, style }, 1).map(writeBlock).join('\n\n')
-    // A long list was parsed in pieces.
+    // Rejoin a long list that was parsed in pieces.
     const goesOn = block.type === 'list' && before?.type === 'list' && before.ordered === block.ordered
     if (text.trim()) markdown += (goesOn ? '\n' : '\n\n') + text
   }
   return markdown.replace(/^\n+/, '')
 }
 
-/** A short text from within another file, as the site's Markdown. It can be plain, Markdown, HTML, or a mix. */
+/** Converts a short text embedded in another file to the site's Markdown. It can be plain, Markdown, HTML, or a mix. */
 export function tidyField(text: string, line: number | null, outer: Reading): string {
   if (/^\p{L}[\p{L}\p{N} ,.!?'’]*$/u.test(text)) return text.trim()
   const reading: Reading = { ...outer, find: () => null, warn: (_, message) => outer.warn(line, message) }
@@ -67,7 +67,7 @@ function rewritten(node: RootContent, context: Context, outerLine: number): Root
   return words.length > 0 || node.type === 'tableCell' ? [withChildren(node, words)] : []
 }
 
-/** Words without the spaces and breaks that a picture has left behind. */
+/** Trims the spaces and line breaks that a removed picture left among inline nodes. */
 function trimmed(nodes: readonly RootContent[]): RootContent[] {
   const says = (node: RootContent) => node.type !== 'break' && (node.type !== 'text' || node.value.trim() !== '')
   const words = nodes.slice(Math.max(0, nodes.findIndex(says)), nodes.findLastIndex(says) + 1)
@@ -96,9 +96,9 @@ export function fileAt(target: string, { reading }: { reading: Reading }): strin
   return /^[a-z]+:/i.test(target) ? null : reading.find(decoded(target))
 }
 
-/** The address of a link that leads out of the imported files. */
+/** The URL of an external link; null if the target is relative or looks like a text file's name. */
 export function outerUrl(target: string): string | null {
-  // Otherwise 2024.03.02.md would be a site in Moldova.
+  // Check for a file name first, or 2024.03.02.md would be read as a domain in Moldova.
   const url = textFile.test(target) && !target.includes('://') ? null : urlOf(target, false)
   return url && /^[a-z]+:/.test(url) ? url : null
 }
@@ -115,7 +115,7 @@ function linkOf(link: Link, line: number, context: Context): RootContent[] {
   }
   if (file && isPage(file))
     return [raw(`[[/${file}|${words.replace(/[[\]|]/g, '').replace(/\s+/g, ' ') || nameOf(file)}]]`)]
-  // The site links these by itself.
+  // The site turns these into links automatically.
   if (target === `mailto:${words}` || (words.startsWith('www.') && target === `http://${words}`))
     return [textNode(words)]
   if (url && !file) return [{ ...link, url }]
@@ -139,14 +139,14 @@ function pictureOf({ url: target, alt }: Image, line: number, context: Context):
   return url ? [{ type: 'image', alt: words, url }] : []
 }
 
-/** `[[name]]`, `[[name#heading|words]]`, and `![[name]]` for what Obsidian shows in place. In a table, the bar is escaped. */
+/** Matches `[[name]]`, `[[name#heading|words]]`, and Obsidian's embed `![[name]]`. In a table, the pipe is escaped. */
 export const wikiLink = /(!?)\[\[([^[\]|\n]{1,300}?)(?:(\\?\|)([^[\]\n]{0,300}))?\]\]/g
 
-/** What needs a node of its own in a text: a `[[link]]`, the mark of a footnote, an address, and a line break. */
+/** Matches what needs its own node in a text: a `[[link]]`, a footnote mark, a URL, or a line break. */
 const special = new RegExp(String.raw`${wikiLink.source}|\[\^[\w-]{1,50}\]|https?://[^\s<>"]+|\n`, 'g')
 
 function wordsOf(text: string, firstLine: number, context: Context): RootContent[] {
-  // Google Docs leaves a pair of stars around what was copied from it.
+  // Google Docs leaves a stray `**` around copied text.
   if (text === '**') return []
   const nodes: RootContent[] = []
   let [from, line] = [0, firstLine]
@@ -183,7 +183,7 @@ function wikiLinkOf(target: string, words: string, embeds: boolean, line: number
 /** Joins the lines of a paragraph that an editor wrapped in the middle of a sentence. */
 function unwrapped(nodes: readonly RootContent[]): RootContent[] {
   const lines = nodes.map(textOf).join('').split('\n')
-  // A link's address makes its line longer than its words are.
+  // A link's URL makes its source line longer than its visible text.
   const hasLinks = nodes.some((node) => node.type === 'link' && !node.url.endsWith(textOf(node)))
   let at = 0
   const wraps = (one = '', next = '') =>

@@ -7,11 +7,11 @@ import { parseStored } from '../../markdown/render.ts'
 
 const handlers: Options['handlers'] = {
   text({ value, data }: Text, _parent, state, info) {
-    // Two line breaks of HTML part paragraphs.
+    // Two consecutive line breaks from HTML separate paragraphs.
     if (!data?.isRaw) return state.safe(value, info).replace(/(?:&#xA;|\n){2}/g, '\n\n')
     return state.stack.includes('tableCell') ? value.replaceAll('|', '\\|') : value
   },
-  // The library's own handler would number the items anew.
+  // The default handler would renumber the items.
   listItem(item: ListItem, list: Parents | undefined, state, info) {
     const counted = list?.type === 'list' && list.ordered ? (list.start ?? 1) + list.children.indexOf(item) : null
     const mark = counted === null ? '-' : `${item.data?.number ?? counted}.`
@@ -29,7 +29,7 @@ const writer = unified()
   .use(remarkGfm, { singleTilde: false, tablePipeAlign: false })
   .freeze()
 
-/** A block as Markdown that is pleasant to edit. */
+/** Writes a block as Markdown with as few escapes as possible, so that it is easy to edit. */
 export function writeBlock(block: RootContent): string {
   return plainest(writer.stringify({ type: 'root', children: [block] }).trimEnd())
 }
@@ -40,7 +40,7 @@ const withBareAddresses = (markdown: string) =>
 const meaningOf = (markdown: string) =>
   JSON.stringify(parseStored(markdown), (key, value) => (key === 'position' ? undefined : value))
 
-/** The library escapes whatever could be markup. This drops the escapes without which the site reads the same. */
+/** Removes the escapes that don't change how the site parses the text. remark escapes anything that could be markup. */
 function plainest(markdown: string): string {
   const barest = withBareAddresses(markdown).replace(escaped, '$1')
   if (barest === markdown || costsTooMuch(barest) || costsTooMuch(markdown)) return markdown

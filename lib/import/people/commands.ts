@@ -11,7 +11,7 @@ import * as store from './store.ts'
 
 const isNew = ({ outcome }: Entry) => outcome === 'new'
 
-/** Compares people with the site and, except in a dry run, writes the new ones. Returns what became of each. */
+/** Compares people with the site and, except in a dry run, writes the new ones. Returns each person's outcome. */
 export async function importPeople(
   tx: Tx,
   listed: readonly Entry[],

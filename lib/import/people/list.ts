@@ -16,7 +16,7 @@ import type { StatusColumn } from './view.ts'
 /** The people in a file, before they are compared with the site. */
 export type PeopleList = { headers: string[]; columns: Columns; statusColumns: StatusColumn[]; entries: Entry[] }
 
-/** With `eventId`, it's a list of guests. */
+/** With `eventId`, the list is a guest list. Otherwise it is a list of subscribers. */
 export type ListOptions = Pick<ImportOptions, 'columns' | 'meanings' | 'eventId'>
 
 type Said = Pick<Entry, 'status' | 'note'>
@@ -25,7 +25,7 @@ type Written = Mailbox & Said & { line: number }
 const nothingSaid: Said = { status: 'yes', note: '' }
 const mostColumns = 500
 
-/** The people in a table. Chosen columns replace guessed ones. */
+/** Reads the people in a table. Columns that the organizer chose override the guessed ones. */
 export async function listFromTable(all: readonly Row[], options: ListOptions): Promise<Result<PeopleList>> {
   const header = findHeader(all)
   const below = header ? all.slice(all.indexOf(header) + 1) : all
@@ -39,7 +39,7 @@ export async function listFromTable(all: readonly Row[], options: ListOptions): 
   for (const kind of columnKinds) columns[kind] = options.columns?.[kind] ?? guessed[kind]
   const last = Math.max(...Object.values(columns), ...(options.meanings ?? []).map(({ column }) => column))
   if (last > width) return fail('invalid', 'no-such-column', `There’s no column ${last}. The last one is ${width}.`)
-  // Joined files repeat their header.
+  // Drop repeated header rows, which concatenated files have.
   const emailTitle = titles[columns.email - 1]
   const rows = below.filter(({ cells }) => !emailTitle || cells[columns.email - 1] !== emailTitle)
   const unread = [columns.email, columns.name, columns.lastName, columns.status === 0 ? guessed.status : 0]
@@ -64,7 +64,10 @@ const hasAt = ({ cells }: Row) => cells.some((cell) => cell.includes('@'))
 
 type ReadColumn = StatusColumn & ColumnStatuses
 
-/** The columns that could say who opted out or isn't coming. Those in `unread` count only if they are chosen or decided. */
+/**
+ * Finds the columns that may mark opt-outs or absences. Those in `unread` count only if the organizer chose them or
+ * gave them a meaning.
+ */
 async function readColumns(
   rows: readonly Row[],
   titles: readonly string[],
@@ -90,7 +93,7 @@ async function readColumns(
   return ok(found)
 }
 
-/** The status of a row, and the cell that it's from. */
+/** A row's status, with a note that quotes the deciding cell. */
 function saidIn(cells: readonly string[], columns: readonly ReadColumn[]): Said {
   return columns.reduce((said, { column, header, statuses }) => {
     const cell = cells[column - 1] ?? ''
@@ -107,11 +110,11 @@ const afterAddress = (line: string) =>
     .replace(/[()]/g, '')
     .trim()
 
-/** The people in lines of addresses. */
+/** Reads the people in plain lines of email addresses. */
 export async function listFromText(text: string, options: ListOptions): Promise<Result<PeopleList>> {
-  // An address can be its own name, and so appear twice.
+  // Allow two @ per person, since an address can also be given as the name.
   if (text.split('@', 2 * mostRows + 2).length > 2 * mostRows + 1) return tooLong()
-  // Such as `ana@example.org (unsubscribed)`.
+  // A line can carry a status, as in `ana@example.org (unsubscribed)`.
   const statusOf = (words: string) => statusIn(words, Boolean(options.eventId))
   const withStatus = ({ name, address }: Mailbox, remark: string): Mailbox & Said => {
     const mark = statusOf(name) ? name : remark
@@ -134,7 +137,7 @@ async function entriesOf(written: readonly Written[], { eventId }: ListOptions):
   const entries: Entry[] = []
   const firsts = new Map<string, Entry>()
   for (const one of written) {
-    // Lets the site answer other requests.
+    // Yield, so that the server can answer other requests.
     if (entries.length % 1000 === 999) await pause()
     const entry = entryOf(one)
     const first = firsts.get(entry.email)
@@ -152,15 +155,15 @@ const shorten = (text: string, most = 60) => (text.length > most ? `${text.slice
 const cleanName = prose('The name', 60, 'one').pipe(personName)
 
 function entryOf({ line, name: given, address, status, note: said }: Written): Entry {
-  // Other guests can see names, so an address must not become one.
+  // Other guests can see names, so drop a name that contains an email address.
   const name =
     !given || /\S@\S/.test(given)
       ? ''
       : (cleanName.safeParse(shorten(stripVTControlCharacters(given).replace(/[\s\p{Cc}]+/gu, ' '))).data ?? '')
-  // Outlook puts addresses in single quotes, and spreadsheets mark text with one.
+  // Strip quotes: Outlook puts them around addresses, and spreadsheets mark text with an apostrophe.
   const email = emailAddress.safeParse(address.slice(0, 300).replace(/^['‘“]|['’”.]$/g, '')).data
   const entry = { line, name, status }
   if (email) return { ...entry, email, outcome: 'new', note: said }
   const note = address ? `“${shorten(address)}” isn’t an email address.` : 'The email address is missing.'
-  return { ...entry, email: '', outcome: 'unusable', note }
+  return { ...entry, email: '', outcome: 'unusable', note, hasTypo: address.includes('@') }
 }

@@ -11,7 +11,7 @@ import { findHeader, isTable } from './rules-columns.ts'
 /** The people in a file. `warnings` are about the whole file. */
 type Read = { people: PeopleList; warnings: string[] }
 
-/** Reads a list of people. Its content decides the format, since names often mislead. */
+/** Reads a list of people. The format is detected from the content, since file names often mislead. */
 export async function readPeople(bytes: Buffer, options: ListOptions = {}): Promise<Result<Read>> {
   const isZip = bytes.toString('hex', 0, 4) === '504b0304'
   const read = await (isZip ? fromWorkbook : fromText)(bytes, options)
@@ -21,7 +21,7 @@ export async function readPeople(bytes: Buffer, options: ListOptions = {}): Prom
   const undecided = undecidedInWords(entries, people.statusColumns)
   if (options.columns?.email !== undefined || entries.some(({ email }) => email))
     return ok({ people, warnings: undecided ? [...warnings, undecided] : warnings })
-  const typo = entries.find(({ note }) => note.includes('@'))
+  const typo = entries.find(({ hasTypo }) => hasTypo)
   const advice = typo ? `Line ${typo.line}: ${typo.note}` : 'We need one for each person.'
   return fail('invalid', 'no-addresses', `We found no email addresses. ${advice}`)
 }
@@ -38,7 +38,10 @@ async function fromWorkbook(bytes: Buffer, options: ListOptions): Promise<Result
   return people.ok ? ok({ people: people.value, warnings }) : people
 }
 
-/** How PDF, RTF, HTML, XML, JSON, contacts and calendars begin. They can hold addresses, but are no lists of people. */
+/**
+ * Matches the start of PDF, RTF, HTML, XML, JSON, vCard and iCalendar. They can hold addresses, but are not lists of
+ * people.
+ */
 const otherStart = /^(?:%PDF|\{|\[\s*[{"]|<(?:!doctype|\?xml|html[ >]|table[ >])|BEGIN:V)/i
 
 async function fromText(bytes: Buffer, options: ListOptions): Promise<Result<Read>> {

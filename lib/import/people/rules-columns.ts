@@ -26,10 +26,10 @@ const mentionsEmail = (header: string) =>
 const widthOf = ({ cells }: Row) => cells.filter(Boolean).length
 const hasAddress = ({ cells }: Row) => cells.some(looksLikeAddress)
 
-/** The header, which may be below a title; undefined if there is none. */
+/** Finds the header row, which may be below a title row; undefined if there is none. */
 export function findHeader(rows: readonly Row[]): Row | undefined {
   const top = rows.slice(0, topRows)
-  // A title can name someone's address too, but is narrower than the header.
+  // A title row can contain an email address too, but has fewer cells than the header.
   const isAboveData = (row: Row, at: number) =>
     !hasAddress(row) &&
     top.slice(0, at).every((above) => !hasAddress(above) || (widthOf(above) < widthOf(row) && row.cells.some(isKnown)))
@@ -48,12 +48,12 @@ export function isTable(rows: readonly Row[]): boolean {
   const cells = data.flatMap((row) => row.cells.filter(Boolean))
   const addresses = cells.filter(looksLikeAddress)
   if (addresses.length === 0 || addresses.some((cell) => cell.includes('<'))) return false
-  // A remark beside only one address can say that its owner opted out.
+  // A remark beside even one address counts, since it may say that this person opted out.
   const hasRemark = addresses.length === data.length && cells.length > addresses.length
   return (places.size === 1 && hasRemark) || addresses.length / cells.length <= (places.size === 1 ? 1 / 2 : 1 / 3)
 }
 
-/** Guesses which column is what, from the headers if there are any, and from the values. */
+/** Guesses the email, name and status columns from the headers, if any, and from the values. */
 export function guessColumns(headers: readonly string[], rows: readonly Row[], width: number): Columns {
   const all = Array.from({ length: width }, (_, at) => at + 1)
   const count = (column: number, test: (cell: string) => boolean) =>
@@ -76,7 +76,7 @@ export function guessColumns(headers: readonly string[], rows: readonly Row[], w
   if (headers.some(isKnown)) return { email, name: 0, lastName: last, status }
   const varies = (column: number) =>
     new Set(rows.map(({ cells }) => cells[column - 1])).size > Math.min(12, rows.length / 2)
-  // A form can ask about several people. "Parent email" belongs with "Parent forename".
+  // A form can ask about several people, so pair "Parent email" with "Parent forename".
   const owner = /^(.{3,}?)e-?mail/i.exec(headers[email - 1] ?? '')?.[1]
   const owned = all.filter((column) => owner && column !== email && headers[column - 1]?.startsWith(owner))
   const [one = 0, next = 0] = (owned.length > 0 ? owned : all).filter(

@@ -1,7 +1,7 @@
 import { answerIn, doubtIn, type Reading, type Status, statusIn } from './rules-words.ts'
 import { anyDate, anyOther, type Decision, longestValue, type StatusValue } from './view.ts'
 
-/** A column with more unknown values lists them as one. */
+/** The most values that the preview lists for a column. Beyond that, unknown values are grouped as one. */
 const mostListed = 12
 
 const isBlank = (cell: string) => /^(?:|-|null|\\N|n\/a|0000-00-00.*)$/i.test(cell)
@@ -9,17 +9,17 @@ const isNo = (status: Status | undefined) => status === 'no' || status === 'unsu
 
 const dateForms = [
   /^\d{1,4}([-/.]) ?\w{1,3}\1 ?\d{1,4}(?!\d|\.\d)/,
-  // "June 18, 2025", "June 2025" and "2025年6月".
+  // Matches "June 18, 2025", "June 2025" and "2025年6月".
   /^\D{0,30}\d\d?\D{1,20}20\d\d\b|^\p{L}{3,12} 20\d\d\b|^20\d\d\D/u,
-  // A Unix time, and Excel's count of days.
+  // Matches a Unix timestamp or an Excel serial date.
   /^1\d{9}(?:\d{3})?$|^4\d{4}(?:\.\d+)?$/,
 ]
 const isDate = (cell: string) => cell.length <= 60 && dateForms.some((form) => form.test(cell))
 
-/** Not an address, JSON, a number or a code. */
+/** Whether a cell is ordinary text, rather than an address, JSON, a number or a code. */
 const isWords = (cell: string) => !/@|:\/\/|^[[{]/.test(cell) && !(/\d/.test(cell) && /^\P{L}*$|^\w*$/u.test(cell))
 
-/** Values that differ only in case are the same. */
+/** Normalizes a cell for comparison: lower case, and empty for blanks such as "n/a". */
 export function keyOf(cell: string): string {
   return isBlank(cell) ? '' : cell.slice(0, longestValue).toWellFormed().toLowerCase()
 }
@@ -37,7 +37,7 @@ function tally(cells: readonly string[]): Map<string, Tally> {
   return values
 }
 
-/** Whether a column could say who opted out or isn't coming, by its header or by the shape of its values. */
+/** Whether a column may mark opt-outs or absences, going by its header or the shape of its values. */
 function couldBeStatus({ asks, inverts }: Reading, values: Map<string, Tally>, forGuests: boolean): boolean {
   const filled = [...values.values()].filter(({ value }) => value)
   if (filled.length === 0 || asks === 'never') return false
@@ -48,13 +48,13 @@ function couldBeStatus({ asks, inverts }: Reading, values: Map<string, Tally>, f
   const statuses = filled.map(({ value }) => statusIn(value, forGuests))
   const isFew = filled.length <= mostListed
   if (isFew && statuses.some((status) => status && status !== 'yes')) return true
-  // A value that everyone has tells no one apart.
+  // A value that every row has doesn't distinguish anyone.
   const isMixed = values.size > 1
   if (isFew && mostly((value) => answerIn(value) !== undefined)) return isMixed || asks === 'if-any'
   if (asks === 'if-answers') return false
   if (mostly(isDate)) return values.has('') || inverts === true
   const rows = filled.reduce((sum, { count }) => sum + count, 0)
-  // In a short list, nothing has had the chance to repeat.
+  // In a short list, even status values may not repeat.
   const isShort = filled.length <= 3 && filled.some(({ value }) => value.length <= 25)
   const repeats = isFew && filled.length <= rows * 0.7
   // Databases often store a status as one digit.
@@ -62,10 +62,10 @@ function couldBeStatus({ asks, inverts }: Reading, values: Map<string, Tally>, f
   return (isMixed || inverts === true) && (((isShort || repeats) && mostly(isWords)) || isCoded)
 }
 
-/** What a value means without a decision, and the part of it that says so. Null if we don't know it. */
+/** A value's default meaning, and the part of the value that it comes from. Null if the value is not recognized. */
 function guess(value: string, reading: Reading, isStatus: boolean, forGuests: boolean): [Status, string] | null {
   if (!value) return [(isStatus && reading.empty) || 'yes', '']
-  // One of several tags can be enough.
+  // In a list of tags, a single negative tag decides.
   for (const part of value.split(/[,;|]/)) {
     const status = statusIn(part, forGuests)
     if (status && isNo(status)) return [status, part.trim()]
@@ -75,7 +75,7 @@ function guess(value: string, reading: Reading, isStatus: boolean, forGuests: bo
     return doubt ? ['unknown', doubt] : null
   }
   if (isDate(value)) return [reading.date ?? 'unknown', anyDate]
-  // Such as "Yes, see you there" below a question.
+  // Under a question, read only the start of an answer such as "Yes, see you there".
   const [start = ''] = reading.empty ? value.split(/[,!]/) : [value]
   const answer = answerIn(start)
   if (answer !== undefined) return [(answer ? reading.yes : reading.no) ?? 'unknown', start]
@@ -83,12 +83,12 @@ function guess(value: string, reading: Reading, isStatus: boolean, forGuests: bo
   return status && !reading.inverts ? [status, value] : null
 }
 
-/** The values of a column as the preview lists them, and the status of each by its key. */
+/** A column's values as the preview lists them, and the status for each normalized value. */
 export type ColumnStatuses = { values: StatusValue[]; statuses: Map<string, Status> }
 
 /**
- * Reads a column's cells. Null if it says nothing about who opted out or isn't coming.
- * @param decisions - those for this column; the last one counts
+ * Reads a column's cells as statuses. Null if the column says nothing about opt-outs or absences.
+ * @param decisions - the organizer's decisions for this column; the last one wins
  */
 export function readStatuses(
   cells: readonly string[],
@@ -119,17 +119,17 @@ export function readStatuses(
     statuses.set(key, status)
   }
   const values = [...listed.values()].sort((a, b) => b.count - a.count)
-  // A timestamp such as "Subscribed at" leaves nothing to decide.
+  // Skip a timestamp column such as "Subscribed at", which leaves nothing to decide.
   const isIdle = values.every(({ value, known, means }) => known && means === 'yes' && [anyDate, ''].includes(value))
   return isIdle && decisions.length === 0 ? null : { values, statuses }
 }
 
-/** The statuses of one line, by which counts first. */
+/** The precedence of statuses within one row, strongest first. */
 const inLine: Status[] = ['unsubscribed', 'no', 'unknown', 'unconfirmed', 'to-approve', 'waitlist', 'yes']
-/** The same for the lines of one guest, who may have canceled one ticket and kept another. */
+/** The precedence across several rows of one guest, who may have canceled one ticket and kept another. */
 const inTickets: Status[] = ['unsubscribed', 'yes', 'waitlist', 'to-approve', 'unconfirmed', 'no', 'unknown']
 
-/** Whether a status counts before another one of the same person. */
+/** Whether a status takes precedence over another status of the same person. */
 export function outweighs(one: Status, other: Status, amongTickets = false): boolean {
   const order = amongTickets ? inTickets : inLine
   return order.indexOf(one) < order.indexOf(other)

@@ -1,8 +1,9 @@
 import type { Meaning } from './view.ts'
 
-// The words that we know in headers and cells. They only spare the organizer a question: a missing word never lets someone in.
+// The known words in headers and cells. They only save the organizer a question: a word missing here never causes
+// someone to be imported.
 
-/** What a list says about someone. Unlike `no`, `unsubscribed` also outweighs a guest's valid ticket on another line. */
+/** A person's status in a list. Unlike `no`, `unsubscribed` also overrides a guest's valid ticket in another row. */
 export type Status = Meaning | 'unsubscribed' | 'unknown'
 
 /** Only the letters of a text, in lower case and without accents. */
@@ -10,7 +11,7 @@ export function lettersOf(text: string): string {
   return text.slice(0, 100).normalize('NFKD').toLowerCase().replace(/\P{L}/gu, '')
 }
 
-/** The letters of each word in a list with commas. */
+/** Splits a comma-separated list, and normalizes each entry with `lettersOf`. */
 export function words(list: string): string[] {
   return list.split(',').map(lettersOf)
 }
@@ -41,12 +42,12 @@ const statusWords = new Map<string, Status>([
   ),
 ])
 
-/** The status that a cell names in any column. */
+/** The status that a cell's word means, whatever its column; undefined if the word is unknown. */
 export function statusIn(cell: string, forGuests: boolean): Status | undefined {
   const word = /[\d?]/.test(cell) ? '' : lettersOf(cell)
   const status = statusWords.get(word)
   if (forGuests) return status
-  // Newsletter services say "pending" until someone confirms. A guest who waits for a seat did sign up.
+  // In a subscriber list, "pending" means unconfirmed, and someone who waits for a seat did sign up.
   return word === 'pending' ? 'unconfirmed' : status === 'waitlist' || status === 'to-approve' ? 'yes' : status
 }
 
@@ -61,7 +62,7 @@ export function answerIn(cell: string): boolean | undefined {
   return /[\d?]/.test(cell) ? undefined : answers.get(lettersOf(cell))
 }
 
-/** A test for the words in a list with spaces. `*` stands for any letters. */
+/** Builds a test for the words in a space-separated list. `*` is a wildcard. */
 function oneOf(list: string): (word: string) => boolean {
   const pattern = new RegExp(`^(?:${list.trim().replace(/\s+/g, '|').replaceAll('*', '.*')})$`)
   return (word) => pattern.test(word)
@@ -88,7 +89,7 @@ const isWaiting = oneOf('waitlist* warteliste')
 const isVague = oneOf('subscri* confirm* agree* permission gdpr dsgvo rgpd')
 const isCode = oneOf('id uuid ip url link token number no nr')
 const isOpenQuestion = oneOf('what whats which how where who why anything welche* wie woher woruber quel* cual como')
-/** Subjects that are harmless even in a long question with yes or no. */
+/** Matches subjects, such as diet or shirt size, whose yes or no never means an opt-out, even in a long question. */
 const isPersonal = oneOf('firsttime checkin vegetari* vegan diet* allerg* shirt photo* wheelchair speaker volunteer*')
 const isPlace =
   oneOf(`city town country region province zip postal postcode address location shipping billing home work stadt ort
@@ -100,22 +101,25 @@ const isDetail =
   feedback rating level experience track size created updated changed joined last expiry attended rsvped linkedin github twitter
   website firma unternehmen anrede telefon rolle entreprise societe telephone empresa telefono azienda bedrijf`)
 
-/** Columns of Substack, Mailchimp and our own export that sound like a status, but are about payment or the sign-up form. */
+/**
+ * Columns of Substack, Mailchimp and our export that sound like a status, but are about payment or the sign-up form.
+ */
 const misleading = words('active_subscription, OPTIN_TIME, confirmed from')
 
-/** How to read the cells below a header. */
+/** How to interpret a column's cells, going by its header. */
 export type Reading = {
   /**
-   * When unknown values need a decision. `if-mixed`: if they are yes and no, dates with gaps, or a few repeated words.
-   * `if-any`: also if all say yes, or all say no. `if-answers`: only for yes and no. `unless-codes`: not for "CA" and "NY".
+   * When the organizer is asked about unknown values. `if-mixed`: if they are a mix of yes and no, dates with gaps, or
+   * a few repeated words. `if-any`: also if all are yes, or all no. `if-answers`: only for yes and no. `unless-codes`:
+   * always, except for codes like "CA" and "NY".
    */
   asks: 'always' | 'if-any' | 'if-mixed' | 'if-answers' | 'unless-codes' | 'never'
-  /** What a yes, a no, a date and an empty cell mean. Empty cells are a yes by default. */
+  /** The status for a yes, a no, a date and an empty cell. An empty cell means `yes` by default. */
   yes?: Status
   no?: Status
   date?: Status
   empty?: Status
-  /** Words such as "confirmed" could mean the opposite here. */
+  /** The header is negative, so a value such as "confirmed" could mean the opposite. */
   inverts?: boolean
   isStatus?: boolean
 }
@@ -137,7 +141,7 @@ const saysLeft = oneOf(
   'unsub* optout canceled cancelled refunded removed withdrawn bounced abgemeldet storniert desabonn*',
 )
 
-/** The words in a remark or a tag that may say no, as in "asked to be removed". Undefined if it has none. */
+/** Finds words in a remark or tag that may mean an opt-out, as in "asked to be removed". Undefined if it has none. */
 export function doubtIn(cell: string, forGuests: boolean): string | undefined {
   const all = wordsOf(cell)
   const isRefused = (word: string) => isMail(word) || (!forGuests && isMarketing(word))
@@ -145,7 +149,10 @@ export function doubtIn(cell: string, forGuests: boolean): string | undefined {
   return all.find(saysLeft) ?? (at < 0 ? undefined : `${all[at - 1]} ${all[at]}`)
 }
 
-/** What a header says about its cells. A yes or no gets a meaning only if we know every word of the header. */
+/**
+ * Derives from a header how to interpret its cells. A yes or no gets a meaning only if every word of the header is
+ * known.
+ */
 export function readHeader(header: string, forGuests: boolean): Reading {
   const all = wordsOf(header)
   const namesCode = isCode(all.at(-1) ?? '') && all.at(-2) !== 'yes'
@@ -171,11 +178,11 @@ export function readHeader(header: string, forGuests: boolean): Reading {
   if (all.some(isPersonal) || (all.length <= 3 && !negated && (all.some(isDetail) || all.some(isPlace))))
     return { asks: 'never' }
   if (isOpenQuestion(all[0] ?? '')) return { asks: 'if-answers', inverts }
-  // A short header may be "Unsubscribed" in another language, above a list of only those people.
+  // A short header may mean "Unsubscribed" in another language, in a list where everyone has the same value.
   return { asks: all.length <= 2 ? 'if-any' : 'if-mixed', inverts }
 }
 
-/** The same for the column that an organizer chose as the status. */
+/** Like `readHeader`, for the column that the organizer chose as the status. */
 export function readAsStatus(header: string, forGuests: boolean): Reading {
   const usual = readHeader(header, forGuests)
   return usual.asks === 'always' || usual.inverts ? { ...usual, asks: 'always' } : readHeader('status', forGuests)

@@ -6,8 +6,12 @@ import { peopleCount, type ReportRow } from '../view.ts'
 import type { Status } from './rules-words.ts'
 import type { StatusColumn } from './view.ts'
 
-/** Someone in a file, and what becomes of them. At first, `note` quotes the cell that their status is from. */
-export type Entry = ReportRow & { status: Status }
+/** A person in a file, with their outcome. Initially, `note` quotes the cell that their status came from. */
+export type Entry = ReportRow & {
+  status: Status
+  /** The address has an @ but is invalid. */
+  hasTypo?: boolean
+}
 
 const verdicts = {
   blocked: ['excluded', 'Blocked'],
@@ -23,7 +27,7 @@ const verdicts = {
 /** Why the site does not import an address. */
 export type Standing = keyof typeof verdicts
 
-/** Who is imported. */
+/** What the people are imported as. */
 export type Target = 'subscribers' | 'guests' | 'past-guests'
 
 /** Refuses an import that does not say where the people are from, and whether they agreed. */
@@ -38,7 +42,7 @@ export function judgeConsent({ consent, source, message }: ImportOptions): Resul
 }
 
 /**
- * What becomes of someone, by what the site and the file say about them.
+ * Decides a person's outcome from their status in the file and their standing on the site.
  * @param asks - whether the import asks people to confirm
  */
 export function judgeEntry(entry: Entry, standing: Standing | undefined, target: Target, asks = false): Entry {
@@ -52,12 +56,14 @@ export function judgeEntry(entry: Entry, standing: Standing | undefined, target:
   return isOut ? as('excluded', entry.note) : entry
 }
 
-/** How many people have a value that no one has decided on. */
+/** How many people have a status value whose meaning the organizer hasn't decided yet. */
 export function countUndecided(entries: readonly Entry[]): number {
   return entries.filter(({ outcome, status }) => outcome === 'new' && status === 'unknown').length
 }
 
-/** Says who is left out until someone decides, and for which values. Null if no one is. */
+/**
+ * A message about how many people are left out until the organizer decides, and for which values. Null if no one is.
+ */
 export function undecidedInWords(entries: readonly Entry[], columns: readonly StatusColumn[]): string | null {
   const count = countUndecided(entries)
   if (count === 0) return null
@@ -68,7 +74,9 @@ export function undecidedInWords(entries: readonly Entry[], columns: readonly St
   return `We leave out ${peopleCount(count)} until you say what these values mean: ${places.join('; ')}.`
 }
 
-/** Gives the free seats to new guests, and returns the entries in that order: people on the file's waitlist come last. */
+/**
+ * Gives the free seats to new guests in list order, with the file's waitlist last. Returns the entries in that order.
+ */
 export function seatEntries(entries: readonly Entry[], free: number): Entry[] {
   const waits = ({ outcome, status }: Entry) => Number(outcome === 'new' && status === 'waitlist')
   let taken = 0

@@ -2,21 +2,21 @@ import type { Tx } from '../../db/client.ts'
 import { Prisma } from '../../db/generated/client.ts'
 import type { Entry, Standing } from './rules.ts'
 
-/** Locks those of these people who have an account. */
+/** Locks the accounts with these email addresses until commit. */
 export async function lockPeople(tx: Tx, emails: string[]): Promise<void> {
   await tx.$executeRaw`SELECT 1 FROM "Person" WHERE "email" IN (SELECT unnest(${emails}::text[])) ORDER BY "id" FOR NO KEY UPDATE`
 }
 
-/** Those of these addresses that have no account. */
+/** Filters email addresses to those without an account. */
 export async function withoutAccount(tx: Tx, emails: string[]): Promise<string[]> {
   const rows = await tx.$queryRaw<{ email: string }[]>`
     SELECT unnest(${emails}::text[]) AS "email" EXCEPT SELECT "email" FROM "Person"`
   return rows.map(({ email }) => email)
 }
 
-/** The hashes that these addresses left when their person was deleted or changed them. `hash` is in hex. */
+/** Finds the addresses that were retired because their person was deleted or changed address. `hash` is in hex. */
 export function findRetired(tx: Tx, emails: string[]): Promise<{ email: string; hash: string; retiredAt: Date }[]> {
-  // There is one key, and one more for each site whose export was imported.
+  // Try every hash key: this site has one, plus one for each site whose export was imported.
   return tx.$queryRaw`
     SELECT a."email", encode(r."hash", 'hex') AS "hash", r."retiredAt"
       FROM (SELECT DISTINCT "key" FROM "RetiredEmail") k, unnest(${emails}::text[]) a("email"),
@@ -24,8 +24,8 @@ export function findRetired(tx: Tx, emails: string[]): Promise<{ email: string; 
 }
 
 /**
- * The addresses that must not be imported, as subscribers or as guests of an event.
- * @param asks - whether the import asks people to confirm, which it does once
+ * The addresses that must not be imported as subscribers or as guests of an event, each with the reason.
+ * @param asks - whether the import asks people to confirm; no one is asked twice
  */
 export async function readStandings(
   tx: Tx,
@@ -56,12 +56,12 @@ export async function readStandings(
   )
 }
 
-/** The people as a table `a`, numbered from 1 in the column `place`. */
+/** The people as the SQL table `a`, numbered from 1 in the column `place`. */
 const tableOf = (people: readonly Entry[]) => Prisma.sql`
   unnest(${people.map(({ email }) => email)}::text[], ${people.map(({ name }) => name)}::text[],
     ${people.map(({ status }) => status)}::text[]) WITH ORDINALITY a("email", "name", "status", "place")`
 
-/** Subscribes people on an organizer's word. */
+/** Subscribes people as confirmed, because an organizer stated that they agreed. */
 export async function addSubscribers(tx: Tx, people: readonly Entry[], source: string): Promise<void> {
   await tx.$executeRaw`
     INSERT INTO "Subscription" ("id", "email", "name", "source", "importedFrom", "askedAt", "confirmedAt")

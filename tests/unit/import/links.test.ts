@@ -175,6 +175,18 @@ describe('links to a community’s old tools', () => {
     expect(all('text')[1]?.text).toContain('forms.gle')
   })
 
+  it('are flagged in the report until they are replaced, whatever other remarks say', async () => {
+    expect((await readFiles(files)).canReplaceLinks).toBe(true)
+    expect((await readFiles(files, { replaceLinks: true })).canReplaceLinks).toBe(false)
+    const other = await readFiles({
+      'a.md': '# It still sends people to the pub 2024-03-02\n\nhttps://zoom.us/j/5550100',
+    })
+    expect(other).toMatchObject({
+      canReplaceLinks: false,
+      said: [expect.stringContaining('still sends people to the')],
+    })
+  })
+
   it('are replaced if the organizer says so', async () => {
     const { all } = await readFiles(files, { replaceLinks: true })
     expect(all('text').map(({ text }) => text)).toEqual([

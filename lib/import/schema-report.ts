@@ -1,0 +1,80 @@
+import { z } from 'zod'
+import { outcomes, textKinds } from './model.ts'
+import { meanings } from './people/view.ts'
+
+const count = z.int().min(0)
+const text = z.string()
+const origin = { file: text, line: count.nullable().describe('Null for a whole file.') }
+const outcome = z.enum(outcomes).describe('Only `new` ones are imported.')
+const note = text.describe('Explains the outcome.')
+
+const added = z.strictObject({
+  text: count,
+  series: count,
+  event: count,
+  entry: count,
+  resource: count,
+  tag: count,
+  topic: count,
+})
+
+const itemText = z.strictObject({
+  label: text,
+  markdown: text,
+  kind: z.enum(['text', 'article']).describe('In a `text`, each line break is kept.'),
+})
+
+const item = z.strictObject({
+  ...origin,
+  key: text.describe('Identifies the item across imports, and in `skip`.'),
+  kind: added.keyof(),
+  title: text,
+  detail: text.describe('A short description, such as its date or URL.'),
+  outcome,
+  note,
+  texts: z.array(itemText).optional().describe('The texts of a new item, as people will read them.'),
+})
+
+const statusValue = z.strictObject({
+  value: text,
+  count,
+  known: z.boolean().describe('Whether the import recognizes the value without a decision in `meanings`.'),
+  means: z.enum(meanings).nullable().describe('Null for an unknown value until `meanings` decides it.'),
+})
+
+export const importReport = z
+  .strictObject({
+    found: z
+      .strictObject({ people: count, events: count, notes: count, resources: count, entries: count, topics: count })
+      .describe(
+        'What the files contain, without repeats, even if the site already has it. `entries` are library pages.',
+      ),
+    problems: z.array(z.strictObject({ ...origin, message: text })).describe('What was left out or changed, and why.'),
+    questions: z
+      .array(z.strictObject({ ...origin, message: text, name: z.enum(['dates', 'timeZone']) }))
+      .describe('What must be answered before the import, each with the option `name`.'),
+    items: z.array(item).describe('What the files contain, other than people.'),
+    added: added.describe('How many items of each kind are new.'),
+    files: z.array(z.strictObject({ file: text, as: z.enum(textKinds) })).describe('What each text file was read as.'),
+    boards: z
+      .array(z.strictObject({ id: text, title: text, date: text }))
+      .describe('The upcoming events, if the files have topics. The first event gets the topics.'),
+    isExport: z
+      .boolean()
+      .describe('Whether the files are the export of a Quorum site, which records what is published.'),
+    canReplaceTexts: z.boolean().describe('Whether `replaceTexts` would import a text that is now left out.'),
+    canReplaceLinks: z.boolean().describe('Whether `replaceLinks` would change a link that is now kept.'),
+    headers: z
+      .array(text)
+      .describe('Each column’s header, or else its first value. Empty for a plain list of addresses.'),
+    columns: z
+      .strictObject({ email: count, name: count, lastName: count, status: count })
+      .describe('The number of each column, from 1; 0 if there is none. With `lastName`, `name` is the first name.'),
+    statusColumns: z
+      .array(z.strictObject({ column: count, header: text, values: z.array(statusValue) }))
+      .describe('The columns that could say who opted out or isn’t coming.'),
+    undecided: count.describe('How many people are left out until `meanings` says what a value means.'),
+    counts: z.strictObject({ new: count, known: count, repeated: count, excluded: count, unusable: count }),
+    rows: z.array(z.strictObject({ line: count, email: text, name: text, outcome, note })),
+  })
+  .describe('What an import did, or what it would do after a dry run.')
