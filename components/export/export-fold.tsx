@@ -3,7 +3,7 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { FormFold } from '#components/ui/form-fold.tsx'
 import { paths } from '#lib/paths'
 
-/** The download of the whole community, on the settings page. */
+/** The collapsible section of the settings page that offers the whole community as a download. */
 export function ExportFold(): ReactNode {
   return (
     <FormFold title="Export" summary="Take everything with you">

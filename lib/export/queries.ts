@@ -49,7 +49,7 @@ export async function getGuestsFile(
     : list
 }
 
-/** The same for Excel, which opens a CSV file correctly only in some countries. */
+/** An event's guest list as an Excel workbook, since Excel opens CSV correctly only in some countries. */
 export async function getGuestsWorkbook(
   actor: Actor,
   eventId: string,

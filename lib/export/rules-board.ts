@@ -100,13 +100,13 @@ const columns = [
   ...[...Object.values(kinds), 'merged into', 'introduced by'],
 ]
 
-/** Such as "Measure it (Ana, 2026-12-01)". */
+/** A note with its owner and due date, such as "Measure it (Ana, 2026-12-01)". */
 function lineText({ text, owner, due }: TopicCopy['lines'][number]): string {
   const who = [owner, due].filter(Boolean).join(', ')
   return who ? `${text} (${who})` : text
 }
 
-/** The same format as the draft of the notes, under the event's title. */
+/** A board as Markdown, in the same format as the draft of the notes, under the event's title. */
 export function toMarkdown({ event, phase, topics, closing = [] }: BoardCopy): string {
   const drafts: DraftTopic[] = []
   for (const topic of topics) {

@@ -8,7 +8,7 @@ export const inCell = (at: Date): string => at.toISOString().slice(0, 19).replac
  * that would be a formula. Cells with a semicolon or tab are quoted too, since spreadsheets in many countries split there.
  */
 export function toSpreadsheet(rows: readonly Record<string, unknown>[], columns: readonly string[]): string {
-  // As arrays, because csv-stringify reads dots and brackets in a column's name as a path.
+  // Pass rows as arrays, because csv-stringify reads dots and brackets in a column's name as a path.
   const lines = [[...columns], ...rows.map((row) => columns.map((column) => row[column]))]
   return stringify(lines, { bom: true, escape_formulas: true, record_delimiter: 'windows', quoted_match: /[\r\n;\t]/ })
 }

@@ -3,7 +3,7 @@ import type { DeskGuest } from '../events/guests/view.ts'
 import { type Answer, answerTo, hasWording, type Question } from '../events/rules-questions.ts'
 import { inCell } from './rules-csv.ts'
 
-/** The states of RSVPs in spreadsheets. */
+/** The spreadsheet label of each RSVP state. */
 export const stateWords: Record<RsvpState, string> = {
   going: 'going',
   offered: 'offered',
@@ -38,11 +38,11 @@ export type GuestList = {
   walkIns: readonly { name: string; cameAt: Date }[]
 }
 
-/** A column for each question that the event asks, then for each earlier one that has an answer. */
+/** One column for each current question of the event, then one for each withdrawn question that has an answer. */
 function questionColumns({ questions, guests }: GuestList): Map<string, Question> {
   const read = [...new Set(guests.flatMap(({ answers }) => answers.map(({ question }) => question)))]
   const known = questions.filter((one) => !one.withdrawn || read.some((text) => hasWording(one, text)))
-  // Earlier releases kept no withdrawn questions, only their answers.
+  // Earlier releases stored only the answers to withdrawn questions, not the questions themselves.
   const forgotten = read
     .filter((text) => !known.some((one) => hasWording(one, text)))
     .map((text) => ({ text, choices: [], formerTexts: [], withdrawn: true }))
@@ -55,7 +55,7 @@ function questionColumns({ questions, guests }: GuestList): Map<string, Question
   return columns
 }
 
-/** An answer for its question's column. Says so if the guest read other words than the heading. */
+/** The cell for a guest's answer. If the question was reworded since, the cell quotes the wording the guest saw. */
 function answerCell(question: Question, answers: readonly Answer[]): string {
   const given = answerTo(question, answers)
   if (!given) return ''
@@ -71,7 +71,7 @@ export function guestRows(list: GuestList): Record<string, unknown>[] {
   const listed = guests.map(({ name, email, status, state, mode, plusOnes, answers, askedAt, cameAt }) => ({
     name,
     email,
-    // Programs rely on the few values of this column.
+    // Programs rely on this column's small set of values, so the finer ones go into `state`.
     status: stateWords[state === 'to-approve' ? state : status],
     state: stateWords[state],
     joins: mode ?? '',
@@ -91,7 +91,7 @@ export function guestRows(list: GuestList): Record<string, unknown>[] {
   return [...listed, ...others]
 }
 
-/** `short` says everything once, for people. Programs rely on `all`. */
+/** `short` omits redundant columns, for human readers. Programs rely on `all`. */
 export type GuestColumns = 'all' | 'short'
 
 /** The rows and columns of an exported guest list. */

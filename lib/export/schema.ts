@@ -19,27 +19,27 @@ const topic = z.strictObject({
   proposedBy: z.string().nullable(),
   introducedBy: z.string().nullable(),
   anonymous: z.boolean(),
-  votes: z.int().min(0).nullable(),
+  votes: z.int().min(0).nullable().describe('Null while the votes are hidden.'),
   yourVotes: z.int().min(0),
   status: z.enum(['open', 'discussing', 'discussed', 'parked', 'merged']),
-  order: z.int().min(1).nullable(),
+  order: z.int().min(1).nullable().describe('Its place in the discussion; null if it was not discussed.'),
   minutes: z.number().min(0),
   extensions: z.int().min(0),
   mergedInto: z.string().nullable(),
   lines: z.array(line),
 })
 
-/**
- * A board in an export, as one viewer may see it, with readable names. `votes` is null while they are hidden, `order` if the
- * topic was not discussed. Merged topics follow the topic that they were merged into.
- */
-export const boardCopy = z.strictObject({
-  event: z.strictObject({ title: z.string(), date: z.iso.date(), address: z.url() }),
-  phase: z.enum(['collecting', 'voting', 'discussing', 'closed']),
-  topics: z.array(topic),
-  /** The takeaways of the closing round. Missing if there are none. */
-  closing: z.array(line.pick({ text: true, by: true })).exactOptional(),
-})
+export const boardCopy = z
+  .strictObject({
+    event: z.strictObject({ title: z.string(), date: z.iso.date(), address: z.url() }),
+    phase: z.enum(['collecting', 'voting', 'discussing', 'closed']),
+    topics: z.array(topic).describe('A merged topic follows the topic that it was merged into.'),
+    closing: z
+      .array(line.pick({ text: true, by: true }))
+      .exactOptional()
+      .describe('The takeaways of the closing round. Missing if there are none.'),
+  })
+  .describe('A board as one viewer may see it, with readable names.')
 
 export type BoardCopy = z.infer<typeof boardCopy>
 export type TopicCopy = BoardCopy['topics'][number]

@@ -30,7 +30,7 @@ export async function exportAsZip(actor: Actor): Promise<Result<{ name: string; 
 /** Writes the whole community into a new or empty folder, for the command line. Returns the number of files. */
 export async function exportToFolder(folder: string, signal?: AbortSignal): Promise<Result<number>> {
   const saved = await saveFolder(folder, writeFiles, signal)
-  // The export is complete, and may be the rescue from a full disk.
+  // A failed audit entry must not fail a complete export, which may be how data is rescued from a full disk.
   if (saved.ok)
     await record(null).catch((error: unknown) => {
       if (!isOutage(error)) throw error
@@ -39,7 +39,7 @@ export async function exportToFolder(folder: string, signal?: AbortSignal): Prom
   return saved
 }
 
-/** Hands over the files of an export, one by one and all from the same moment. The same community gives the same bytes. */
+/** Passes each file of an export to `save`, all from one database snapshot. The same data gives the same bytes. */
 export function writeFiles(save: SaveFile): Promise<void> {
   return inSnapshot(async (tx) => {
     await save({ path: 'README.txt', content: readme })

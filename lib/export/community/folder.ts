@@ -4,16 +4,16 @@ import { livesAs, signature } from '../../db/embedded/processes.ts'
 import { fail, ok, type Result } from '../../result.ts'
 import type { SaveFile } from './view.ts'
 
-/** Where the files are until all are there. */
+/** The temporary subfolder that holds the files until the export is complete. */
 const unfinished = '.unfinished-export'
-/** What systems put into a folder by themselves. */
+/** Files that don't count when checking that a folder is empty: ours, and those that operating systems create. */
 const litter = [unfinished, '.DS_Store', 'Thumbs.db', 'desktop.ini', 'lost+found']
 
 const refuse = (message: string) => fail('conflict', 'folder-unusable', message)
 
 /**
- * Writes files into a new or empty folder, all or none. Returns how many. What a killed process left is removed by the next
- * one.
+ * Writes files into a new or empty folder, all or none, and returns their number. Removes the leftovers of a killed
+ * export first.
  */
 export async function saveFolder(
   folder: string,

@@ -28,7 +28,7 @@ export async function* privateFiles(tx: Tx): AsyncGenerator<ExportFile> {
     yield* batch.map((event) => draft(`event-${fileNameOf(event)}`, eventSheet(event, site?.hourCycle ?? 'h12')))
   for await (const batch of listPages(tx, 'drafts'))
     yield* batch.map((page) => draft(`page-${fileNameOf(page)}`, pageSheet(page)))
-  // Last, so that no one can import half an export.
+  // The manifest comes last, so that an incomplete export can't be imported.
   yield { path: manifestFile, content: pretty(manifest) }
 }
 
@@ -36,7 +36,7 @@ function draft(name: string, sheet: Sheet): ExportFile {
   return { path: `drafts/${name}.md`, content: markdownOf({ ...sheet, path: `drafts/${name}` }) }
 }
 
-/** The JSON lists, and the pictures that they use. One that was removed may still be stored, but is left out. */
+/** Yields the JSON lists and the pictures they use. A stored picture that no list refers to is left out. */
 async function* lists(tx: Tx): AsyncGenerator<ExportFile> {
   const unused = new Map((await Array.fromAsync(store.listRecords(tx, 'pictures'))).flat().map((one) => [one.id, one]))
   const all = [...unused.values()]
@@ -57,7 +57,10 @@ async function* lists(tx: Tx): AsyncGenerator<ExportFile> {
     }
 }
 
-/** A record with what SQL can't do: an event's first UID, and no comment that an import would make public. */
+/**
+ * Completes a record from SQL: fills in an event's default UID, and strips hidden comments that an import would
+ * publish.
+ */
 function finished({ shown, ...found }: store.Found<ListName>): object {
   const record: Record<string, unknown> = found
   if (record.uid === null) record.uid = `${record.id}@${calendarHost()}`

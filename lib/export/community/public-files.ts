@@ -62,7 +62,7 @@ export async function* publicFiles(tx: Tx): AsyncGenerator<ExportFile> {
   }
 }
 
-/** The files for the site's fixed addresses, and for resources by their id. */
+/** Maps the site's fixed paths, and the ids of resources, to their exported files. */
 function knownFiles(library: readonly Sheet[], { smallPrint }: Frame): Map<string, string> {
   const resources = library.flatMap(({ path, sections }) =>
     sections
@@ -81,7 +81,7 @@ function knownFiles(library: readonly Sheet[], { smallPrint }: Frame): Map<strin
   ])
 }
 
-/** A sheet whose `[[links]]` have the paths of what they are bound to. */
+/** Resolves the `[[links]]` in a page's texts to the paths of their targets. */
 async function withBoundLinks(tx: Tx, sheet: Sheet): Promise<Sheet> {
   const sections = await Array.fromAsync(sheet.sections, async (section) => {
     if (!('text' in section)) return section
@@ -92,7 +92,7 @@ async function withBoundLinks(tx: Tx, sheet: Sheet): Promise<Sheet> {
 
 const textsOf = ({ sections }: Sheet) => sections.flatMap((section) => ('text' in section ? section.text : []))
 
-/** The file for each link within the site that these sheets have. Only what is public is a target. */
+/** Maps each internal link in these pages to its exported file. Links to anything that isn't public are left out. */
 async function linkedFiles(
   tx: Tx,
   sheets: readonly Sheet[],
@@ -120,7 +120,9 @@ function pictureIdsOf(sheet: Sheet): string[] {
   return [sheet.cover, ...placed, ...inTexts].flatMap((picture) => picture?.id ?? [])
 }
 
-/** All events, with the UIDs that calendars know. Without the site's address, which the files may outlive. */
+/**
+ * All events as iCalendar, with their existing UIDs. It omits the site's URL, since the export may outlive the site.
+ */
 function calendarOf(name: string, events: readonly EventItem[]): AsyncGenerator<string> {
   async function* batches() {
     for (let at = 0; at < events.length; at += 100) yield nextTurn(events.slice(at, at + 100))

@@ -15,8 +15,8 @@ import { siteTextKeys } from '../../site/view.ts'
 import { storedSlug } from '../../slugs.ts'
 import { emailAddress as email, id, storable, storableUrl as url } from '../../text.ts'
 
-// The files in private/, which an import reads back. A field is named like its column, and a person is named by email
-// address. The limits are wider than those of forms, since older data must pass too.
+// Schemas of the files in private/, which an import reads back. Fields are named like their database columns, and
+// people are identified by email address. The limits are wider than in forms, since older data must pass too.
 
 /** Raise the version when an earlier release would misread an export. New fields need a default, for earlier exports. */
 export const manifest = { format: 'quorum-export', version: 1 } as const
@@ -27,18 +27,18 @@ const text = storable(200_000)
 const list = z.array(words).max(1000)
 const flag = z.boolean()
 const count = z.int32().min(0)
-// An event in the last year that forms take can end in the next one.
+// Allows years up to 3999, since an event in 2999, the last year that forms accept, can end in the next year.
 const instant = z.iso.datetime({ offset: true }).regex(/^[1-3]/)
 const day = z.iso.date().regex(/^[12]/)
 const time = z.iso.time({ precision: -1 })
 const timeZone = words.refine(isTimeZone, 'We don’t know this time zone.')
 const status = z.enum(['draft', 'published'])
 const rsvpStatus = z.enum(['going', 'waitlisted', 'cancelled'])
-/** What the links of a text are bound to: the id for each name, in the form in which links are compared. */
+/** A text's bindings: maps each normalized `[[name]]` to the id of its target. */
 const boundLinks = z.record(storable(600), id).default({})
 const seatMode = z.enum(seatModes).nullable()
 
-/** The settings that every export has. A later one gets its initial value if an export lacks it. */
+/** The event settings that every export has. Settings added since get their initial value if an export lacks them. */
 const firstSettings = [
   ...['place', 'joinUrl', 'joinDetails', 'capacity', 'separateSeats', 'onlineSeats', 'plusOnes', 'rsvpHours'],
   ...['approves', 'questions', 'wantedModerators', 'wantedNoteTakers', 'wantedHosts', 'wantedSpeakers'],
@@ -90,7 +90,7 @@ export const siteRecord = z.object({
 })
 export type SiteRecord = z.output<typeof siteRecord>
 
-/** The records of each list. `people` is in people.json, and so on. */
+/** The record schema of each list. The list `people` is in people.json, and so on. */
 export const records = {
   texts: z.object({ key: z.enum(siteTextKeys), markdown: text, boundLinks }),
   people: z.object({
@@ -177,7 +177,7 @@ export const records = {
     mutedReminders: list,
     inviteNote: text,
     boundLinks,
-    /** An earlier export lacks these three. It has the first two with the event's board. */
+    /** Older exports lack these three fields, and store the first two in the event's board record. */
     chathamHouse: flag.optional(),
     notesHidden: flag.optional(),
     checkInsRead: flag.optional(),
@@ -187,7 +187,7 @@ export const records = {
     status,
     markdown: text,
     boundLinks,
-    /** The ids and addresses of its topics, which links are bound to. */
+    /** The ids and slugs of the topics in the notes, which links can be bound to. */
     topics: z.array(z.object({ id, title: text, slug: words, formerSlugs: z.array(storedSlug) })).default([]),
     fromBoard: flag,
     photos: z.array(z.object({ url: words.regex(storedPictureUrl), alt: text, width: count, height: count })),
@@ -283,9 +283,9 @@ export const records = {
     year: count.nullable(),
     line: text,
     tags: list,
-    /** Earlier addresses and titles that still lead to it, in the form in which links are compared. */
+    /** Former URLs and titles that still lead to this resource, normalized for comparison. */
     formerKeys: z.array(text),
-    /** The same for the resources that were merged into it. */
+    /** The normalized URLs and titles of the resources that were merged into this one. */
     mergedKeys: z.array(text).default([]),
     createdAt: instant,
   }),
@@ -299,7 +299,7 @@ export const records = {
     description: text,
     author: words.nullable(),
     day,
-    /** The day that an import gave it for lack of a date. */
+    /** The day that an import assigned to a page without a date. */
     placeholderDay: day.nullable().default(null),
     markdown: text,
     boundLinks,
@@ -319,13 +319,13 @@ export type ListName = keyof typeof records
 export type RecordOf<Name extends ListName> = z.output<(typeof records)[Name]>
 export type Lists = { [Name in ListName]: RecordOf<Name>[] }
 
-/** Pictures come last, because an export holds only those that the other lists use. */
+/** The names of all lists. Pictures come last, because an export holds only those that the other lists use. */
 export const listNames = Object.keys(records) as ListName[]
 
 /** The lists that earlier exports lack. */
 export const laterLists: readonly ListName[] = ['retired-emails']
 
-/** The table of each list. */
+/** The SQL table of each list. */
 export const tables = {
   texts: 'SiteText',
   people: 'Person',

@@ -6,10 +6,10 @@ import { type ListName, type RecordOf, records, type SiteRecord, siteRecord, tab
 import { inBatches } from './store.ts'
 import type { PersonRow, RsvpRow } from './view-spreadsheets.ts'
 
-/** How to read a list from its table `t`. `fields` has the SQL of those that are no column of it. */
+/** How to query a list from its SQL table `t`. `fields` has the SQL for fields that are not plain columns of `t`. */
 type Source = { order: string; rest?: string; fields?: Record<string, string>; tree?: [text: string, tree: string] }
 
-// Byte order is the same in every database.
+// Sort in byte order, which is the same in every database.
 const byEmail = '"email" COLLATE "C"'
 const ofPerson = (order: string, fields: Source['fields'] = {}): Source => ({
   order: `${order}, p.${byEmail}`,
@@ -19,11 +19,11 @@ const ofPerson = (order: string, fields: Source['fields'] = {}): Source => ({
 
 const ofEvent = (column: string, id: string) => `(SELECT e."${column}" FROM "Event" e WHERE e."id" = t."${id}")`
 
-/** Whether moderators have left the topic `name` on its board, and the one that it is merged into. */
+/** SQL condition: neither the topic with the alias `name` nor the one it was merged into is hidden or removed. */
 const isShown = (name: string) => `NOT EXISTS (SELECT FROM "Topic" gone WHERE gone."boardId" = ${name}."boardId"
   AND gone."id" IN (${name}."id", ${name}."mergedInto") AND (gone."hidden" OR gone."status" = 'removed'))`
 
-// As `votesAreHidden`: what organizers can't see on the board yet, they don't see here.
+// The SQL version of `votesAreHidden`: votes that organizers can't see on the board yet are not exported.
 const isSecret = `(b."votesHidden" AND (b."stage" = 'running' AND b."voting" OR b."sealed" AND b."phase" IN ('collecting', 'voting')))`
 const votes = `CASE WHEN ${isSecret} OR t."status" = 'merged' THEN 0 ELSE t."paperVotes"
   + (SELECT coalesce(sum(v."votes"), 0) FROM "Vote" v WHERE v."boardId" = t."boardId" AND v."topicId" = t."id") END`
@@ -35,7 +35,7 @@ const notesTopics = `(SELECT coalesce(json_agg(json_build_object('id', "id", 'ti
 const keysOfRank = (rank: number) =>
   `ARRAY(SELECT k."key" FROM "LibraryKey" k WHERE k."resourceId" = t."id" AND k."rank" = ${rank} ORDER BY k."key" COLLATE "C")`
 
-// As on the mailing list.
+// As on the mailing list, the account's name takes precedence over the subscription's.
 const subscriberName = `coalesce((SELECT nullif(p."name", '') FROM "Person" p WHERE p."email" = t."email"), t."name")`
 
 const sources: Record<ListName, Source> = {
@@ -86,10 +86,10 @@ const sources: Record<ListName, Source> = {
     rest: `JOIN "Board" b ON b."id" = t."boardId" WHERE ${isShown('t')}`,
     fields: {
       eventId: 't."boardId"',
-      // Next to the time of an RSVP, it would name the author.
+      // Under the Chatham House Rule, hide the time: comparing it with RSVP times would reveal the author.
       proposedAt: `CASE WHEN ${ofEvent('chathamHouse', 'boardId')} THEN ${ofEvent('createdAt', 'boardId')} ELSE t."proposedAt" END`,
       status: `CASE t."status" WHEN 'discussing' THEN 'discussed' ELSE t."status" END`,
-      // Without their voters, early votes could be cast a second time. So they count as interest.
+      // Voters are not exported, so they could cast their early votes again. Export those votes as `interest`.
       votes: `CASE b."stage" WHEN 'before' THEN 0 ELSE ${votes} END`,
       interest: `t."interest" - CASE WHEN ${isSecret} THEN t."sealedInterest" ELSE 0 END
         + CASE b."stage" WHEN 'before' THEN ${votes} ELSE 0 END`,
@@ -114,7 +114,7 @@ const sources: Record<ListName, Source> = {
   pictures: { order: '"id"' },
 }
 
-/** A record. If its Markdown may have a hidden comment, `shown` names that field and has its tree. */
+/** An exported record. If its Markdown may contain a hidden comment, `shown` has that field's name and parsed tree. */
 export type Found<Name extends ListName> = RecordOf<Name> & { shown?: { field: string; tree: Root } | null }
 
 /**
@@ -140,7 +140,7 @@ export function listRecords<Name extends ListName>(
   return inBatches(tx, Prisma.raw(query), tree ? 50 : 500)
 }
 
-/** The settings without the logo; null if there are none yet. */
+/** The site's settings without the logo; null if there are none yet. */
 export async function readSiteRecord(tx: Tx): Promise<Omit<SiteRecord, 'logo'> | null> {
   const columns = Object.keys(siteRecord.omit({ logo: true }).shape).map((field) => `"${field}"`)
   const [site] = await tx.$queryRaw<{ row: Omit<SiteRecord, 'logo'> }[]>`
@@ -157,7 +157,7 @@ export function listPeople(tx: Tx): AsyncGenerator<PersonRow[]> {
   return inBatches(tx, query, 500)
 }
 
-/** All RSVPs with their people and events, and those who came without one. */
+/** All RSVPs with their people and events, plus the walk-ins. */
 export function listRsvps(tx: Tx): AsyncGenerator<RsvpRow[]> {
   const query = Prisma.sql`
     SELECT e."title", e."date", e."slug", g.* FROM "Event" e JOIN (

@@ -3,9 +3,9 @@ import { Prisma } from '../../db/generated/client.ts'
 import { inBatches, readAll } from './store.ts'
 import type { EventItem, EventRow, PageItem, PageRow, ResourceRow, TagRow } from './view-pages.ts'
 
-// Each query names its columns, so that a new one never becomes public by itself.
+// Each query names its columns, so that a new column never becomes public by accident.
 
-/** What visitors see, or what only organizers see yet. */
+/** Selects either published content or drafts. */
 export type Shown = 'published' | 'drafts'
 
 const eventColumns = Prisma.sql`e."id", e."slug", e."title", e."status", e."mode", e."date", e."startTime", e."startsAt", e."endsAt",
@@ -21,7 +21,7 @@ export function listEventItems(tx: Tx): Promise<EventItem[]> {
 }
 
 /**
- * Public events with their published notes, or the events and notes of which one is a draft.
+ * Lists public events with their published notes, or, for `drafts`, events where the event or its notes are a draft.
  * @param came - the SQL for how many people came to the event `e`
  */
 export function listEvents(tx: Tx, shown: Shown, came: Prisma.Sql): AsyncGenerator<EventRow[]> {
@@ -49,7 +49,7 @@ export function listPageItems(tx: Tx): Promise<PageItem[]> {
   )
 }
 
-/** Pages with their texts. */
+/** The published or draft library pages with their texts, in batches. */
 export function listPages(tx: Tx, shown: Shown): AsyncGenerator<PageRow[]> {
   const status = shown === 'published' ? Prisma.sql`'published'` : Prisma.sql`'draft'`
   const query = Prisma.sql`

@@ -1,15 +1,18 @@
 import { db, type Tx } from '../../db/client.ts'
 import { Prisma } from '../../db/generated/client.ts'
 
-/** For the whole export, which a slow download can make long. */
+/** The timeout of the export's transaction. It is long because a slow download keeps the transaction open. */
 const timeout = 60 * 60_000
 
-/** Runs the work on the database as it is at this moment, whatever others change meanwhile. It blocks no one. */
+/** Runs `work` on a consistent snapshot of the database, without blocking other transactions. */
 export function inSnapshot<T>(work: (tx: Tx) => Promise<T>): Promise<T> {
   return db().$transaction(work, { isolationLevel: 'RepeatableRead', timeout })
 }
 
-/** The rows of a query as JSON, a few at a time, so that they neither fill memory nor keep a board waiting. One query at a time. */
+/**
+ * Reads a query's rows as JSON in batches, to limit memory and keep live boards responsive. The cursor has a fixed
+ * name, so only one such query can run at a time in a transaction.
+ */
 export async function* inBatches<Row>(tx: Tx, query: Prisma.Sql, size: number): AsyncGenerator<Row[]> {
   await tx.$executeRaw`DECLARE export NO SCROLL CURSOR FOR SELECT row_to_json(found) AS "row" FROM (${query}) found`
   for (;;) {
@@ -20,7 +23,7 @@ export async function* inBatches<Row>(tx: Tx, query: Prisma.Sql, size: number): 
   await tx.$executeRaw`CLOSE export`
 }
 
-/** All rows of a query that has short ones. */
+/** Reads all rows of a query into memory. Use it only for small rows. */
 export async function readAll<Row>(tx: Tx, query: Prisma.Sql): Promise<Row[]> {
   return (await Array.fromAsync(inBatches<Row>(tx, query, 500))).flat()
 }

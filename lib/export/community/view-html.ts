@@ -7,19 +7,19 @@ import { filledSections, type Item, type Picture, type Section, type Sheet, upFr
 
 // Pages are built as trees and then written out, so that user text never becomes HTML (rule 11).
 
-/** What all pages share. `logo` is the name of its file. */
+/** The header and footer data of all pages. `logo` is a file name. */
 export type Frame = { name: string; logo: string | null; smallPrint: readonly Sheet[] }
 
-/** `files` has the file that each link within the site leads to, by `placeOf`. */
+/** `up` is the relative path to the top folder. `files` maps the path of each internal link to its exported file. */
 type Context = { up: string; files: ReadonlyMap<string, string> }
 
 const policy = "default-src 'none'; img-src 'self' file:; style-src 'self' file:"
 
-/** The path that a link within the site gives; null for links to other sites or within the page. */
+/** The path of an internal link; null for links to other sites or within the page. */
 export function placeOf(link: Element): string | null {
   const href = String(link.properties.href ?? '')
   if (/^(?:[a-z]+:|#)/.test(href)) return null
-  // A page links to its neighbors by their slug.
+  // A relative link is the slug of another library page.
   return (href.startsWith('/') ? href : `/resources/${href.replace(/^\.\//, '')}`).replace(/[?#].*/, '')
 }
 
@@ -30,7 +30,7 @@ export function picturesOf(node: Root | RootContent): Picture[] {
   return 'children' in node ? node.children.flatMap(picturesOf) : []
 }
 
-/** A sheet as a page that needs no server and no script. */
+/** Renders a page as static HTML that needs no server and no script. */
 export function htmlOf(sheet: Sheet, frame: Frame, files: Context['files']): string {
   const { title, lead, facts = [], cover } = sheet
   const up = upFrom(sheet)
@@ -105,7 +105,7 @@ const levelOf = (node: RootContent) =>
   node.type === 'element' && /^h[1-6]$/.test(node.tagName) ? Number(node.tagName[1]) : null
 const topLevelOf = ({ children }: Root) => Math.min(6, ...children.flatMap((node) => levelOf(node) ?? []))
 
-/** A node of a text with its headings below those of the page, and with links and pictures that lead to files. */
+/** Adapts a node for the static site: demotes its headings, and points its links and pictures at exported files. */
 function adapted(node: RootContent, shift: number, context: Context): ElementContent[] {
   if (node.type !== 'element') return node.type === 'text' ? [node] : []
   const children = node.children.flatMap((child) => adapted(child, shift, context))
@@ -116,6 +116,6 @@ function adapted(node: RootContent, shift: number, context: Context): ElementCon
   const place = node.tagName === 'a' ? placeOf(node) : null
   if (place === null) return [{ ...node, children }]
   const file = context.files.get(place)
-  // Boards, forms and drafts have no file, so only the words stay.
+  // Boards, forms and drafts have no exported file, so keep only the link's text.
   return file ? [h('a', { href: context.up + file }, children)] : children
 }

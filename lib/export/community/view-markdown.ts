@@ -7,7 +7,7 @@ import { filledSections, type Item, type Picture, type Section, type Sheet, upFr
 
 const label = (text: string) => text.replace(/\s+/g, ' ').replace(/[\\[\]*_`<&~]/g, '\\$&')
 
-/** A sheet as Markdown with front matter. Texts stay as they were typed, but their pictures lead to the files. */
+/** Renders a page as Markdown with front matter. Texts stay as typed, but pictures point at the exported files. */
 export function markdownOf(sheet: Sheet): string {
   const { title, lead = '', facts = [], data, cover } = sheet
   const up = upFrom(sheet)

@@ -10,9 +10,9 @@ import type { SiteTextKey, SiteTexts, SiteView } from '../../site/view.ts'
 import { counted } from '../../wording.ts'
 import type { RecordOf } from './schema.ts'
 
-// What the pages of the static site say. Each sheet becomes an HTML file and a Markdown file.
+// The content of the static site's pages. Each page becomes an HTML file and a Markdown file.
 
-/** A line of a list. It leads to a web address, to the `path` of another sheet, or nowhere. */
+/** A list item. It links to a `url`, to the `path` of another page, or to nothing. */
 export type Item = { id?: string; title: string; url?: string | null; path?: string; facts?: string; line?: string }
 export type Picture = { id: string; alt: string }
 export type Section = { heading?: string } & (
@@ -21,7 +21,7 @@ export type Section = { heading?: string } & (
   | { pictures: Picture[] }
 )
 
-/** `path` has no ending. `data` is the front matter of its Markdown. */
+/** A page of the static site. `path` has no file extension. `data` is the front matter of its Markdown. */
 export type Sheet = {
   path: string
   title: string
@@ -54,7 +54,7 @@ export type TagRow = RecordOf<'tags'>
 
 type Named = { id: string; slug: string }
 
-/** A name that every file system takes: the slug, or else the id. Windows reserves a few words. */
+/** A file name that is valid on every file system: the slug, or else the id. Windows reserves names such as `con`. */
 export function fileNameOf({ id, slug }: Named): string {
   return /^(?!(?:con|prn|aux|nul|com\d|lpt\d)$)[a-z\d_-]+$/.test(slug) ? slug : id
 }
@@ -68,7 +68,7 @@ const linkTo = ({ label, url }: { label: string; url: string | null }): Item => 
 
 const itemsPerSheet = 250
 
-/** A long list as several sheets, each of which leads to its neighbors. */
+/** Splits a long list into pages, with links to the next and previous page. */
 function inParts<Row>(
   path: string,
   title: string,
@@ -122,7 +122,7 @@ export function homeSheet(site: SiteView, texts: SiteTexts, events: readonly Eve
   }
 }
 
-/** The code of conduct, privacy and imprint, as far as organizers have written them. */
+/** The code of conduct, privacy and imprint pages, if organizers have written them. */
 export function smallPrintSheets(texts: SiteTexts): Sheet[] {
   const titles = [
     ['conduct', 'Code of conduct'],
@@ -240,7 +240,7 @@ export function filledSections({ sections }: Sheet): Section[] {
   })
 }
 
-/** The way from a sheet's file up to the top folder. */
+/** The relative path from a page's file to the top folder, such as `../`. */
 export function upFrom({ path }: Sheet): string {
   return '../'.repeat(path.split('/').length - 1)
 }

@@ -29,7 +29,7 @@ function stateOf({ removedAt, unsubscribed, bounced }: PersonRow): string {
   return bounced ? 'undeliverable' : 'active'
 }
 
-/** People, with who must get no emails. */
+/** People as CSV. The column `state` marks those who must get no emails. */
 export function peopleCsv(people: readonly PersonRow[]): string {
   const rows = people.map((person) => ({
     ...person,

@@ -1,10 +1,10 @@
-/** A file of an export. Its path has slashes. Long files come in pieces. */
+/** A file of an export. Its path uses forward slashes. Long files are streamed in chunks. */
 export type ExportFile = { path: string; content: string | Uint8Array | AsyncIterable<string> }
 
-/** Takes a file. It resolves once the content is read, and only then is the next file made. */
+/** Saves one file. It resolves once the content has been read, and only then is the next file generated. */
 export type SaveFile = (file: ExportFile) => Promise<void>
 
-/** The first file of an export, for whoever finds it years later. */
+/** The README.txt of an export, for someone who finds the export years later. */
 export const readme = `This is an export of a community's website, made by Quorum.
 
 public/   The website as files. Open index.html in a browser, or put the folder on any web server.
@@ -22,7 +22,9 @@ export function logoFile(type: string): string {
   return `logo.${type.replace('image/', '')}`
 }
 
-/** Joins the batches of a file that `write` makes as a whole, with a head and perhaps an end, which only come once. */
+/**
+ * Streams batches as one file. `write` renders a complete file, so its header and its footer `end` are kept only once.
+ */
 export async function* inPieces<Row>(
   batches: AsyncIterable<Row[]> | Iterable<Row[]>,
   write: (rows: Row[]) => string,

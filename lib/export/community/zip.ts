@@ -5,8 +5,8 @@ import { log } from '../../log.ts'
 import type { SaveFile } from './view.ts'
 
 /**
- * A ZIP file that is made as fast as it is read. The work begins with the first read, and ends if the reader leaves.
- * If the work fails, the stream fails before the archive's end, so that no one takes it for complete.
+ * Streams a ZIP file at the pace of its reader. `write` starts with the first read and stops if the reader disconnects.
+ * If `write` fails, the stream fails before the end of the archive, so that it never looks complete.
  */
 export async function* zipOf(write: (save: SaveFile) => Promise<void>): AsyncGenerator<Buffer> {
   const zip = new ZipFile()
