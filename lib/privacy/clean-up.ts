@@ -5,7 +5,7 @@ import { deleteUnusedPictures } from '../site/pictures/store.ts'
 import type { Kept } from './rules-retention.ts'
 import { retention } from './rules-retention.ts'
 
-/** Rows deleted per transaction, so that none takes long, even after a long time without cleanup. */
+/** Rows deleted per transaction, to keep each transaction short even after a long time without cleanup. */
 const atOnce = 5_000
 
 /**

@@ -39,8 +39,8 @@ export async function forgetMe(actor: Actor, wish: { email: string; words: boole
     if (person.email !== wish.email) return otherAddress('That’s not your email address. Type the one shown above.')
     return judgeLeaving(person, organizers)
   }
-  // Logged without an actor, who no longer exists. The record with the id is needed after a restore, to delete the person
-  // again.
+  // The audit entry has no actor, since the person no longer exists. Its subject id is needed to delete the person
+  // again after a restore.
   return forget(actor.id, wish.words, mayGo, visitor)
 }
 
@@ -81,7 +81,8 @@ async function forget(
 ): Promise<Result<null>> {
   const allowed = await transaction(mayGo)
   if (!allowed.ok) return allowed
-  // Copies that others carried over from their topics come first: later nothing would connect these to the person.
+  // First handle the copies that others carried over from the person's topics: later, nothing would link them to the
+  // person.
   const copies = Map.groupBy(words ? await copiesOf(db(), personId) : [], ({ boardId }) => boardId)
   for (const [boardId, topics] of copies)
     await transaction(async (tx) => {
@@ -103,11 +104,11 @@ async function forget(
     const still = await mayGo(tx)
     if (!still.ok) return still
     const person = still.value
-    // Their address may be the site's contact, and saving the settings locks the site before its events.
+    // Lock the site before any event, as saving the settings does. The person's address may be the site's contact.
     await lockSite(tx)
     const seats = await leaveEvents(tx, personId)
     await freeRoles(tx, person, { notOverAt: await clockTimestamp(tx) })
-    // Boards that they joined in the meantime.
+    // Also leave the boards that the person joined in the meantime.
     for (const boardId of await boardsOfPerson(tx, personId)) await leaveBoard(tx, boardId, personId, words)
     await store.deleteEverywhere(tx, person)
     await notify(tx, 'quorum_person', personId)
@@ -118,10 +119,10 @@ async function forget(
   })
 }
 
-/** Forgets a person on a board, and in the draft of the notes that was made from it. */
+/** Removes a person's data from a board, and from the draft of the notes that was generated from it. */
 async function leaveBoard(tx: Tx, boardId: string, personId: string, words: boolean, copies?: string[]): Promise<void> {
   await forgetOnBoard(tx, boardId, personId, words, copies)
-  // A job, because saving notes locks them before their board.
+  // Redraft in a job, since saving notes must lock the notes before the board, which is already locked here.
   if (await isUntouchedDraft(tx, boardId)) await enqueueJob(tx, 'redraft-notes', { boardId })
 }
 

@@ -14,7 +14,7 @@ export type OwnData = Record<string, unknown> & { about: string; profile: object
 
 type Payload = { reason?: string; note?: string; message?: string; source?: string; parts?: { payload: Payload }[] }
 
-/** What an organizer wrote in an email. All parts of an email about a series have the same note. */
+/** The parts of an email's payload that an organizer wrote. All parts of an email about a series have the same note. */
 function wordsIn({ reason, note, message, source, parts = [] }: Payload) {
   return { reason, message, source, note: note ?? parts.find(({ payload }) => payload.note)?.payload.note }
 }
@@ -104,7 +104,10 @@ export async function getOwnData(actor: Actor): Promise<Result<OwnData>> {
   })
 }
 
-/** Whether the actor may delete their account now, and if not, why. The command checks again. */
+/**
+ * What the page for deleting one's account needs: whether the sign-in is recent, and whether the actor is the last
+ * organizer or the contact. The command checks again.
+ */
 export async function getForgetting(
   actor: Actor,
 ): Promise<{ recent: boolean; lastOrganizer: boolean; isContact: boolean }> {

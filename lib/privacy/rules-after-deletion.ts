@@ -4,7 +4,10 @@
  */
 export type Lasting = { what: string; columns: readonly string[] }
 
-/** In the order of the privacy page. A column is `Table.column`, or `Table.*` for a whole table. */
+/**
+ * The data stored until deletion, in the privacy page's order. A column is `Table.column`, or `Table.*` for a whole SQL
+ * table.
+ */
 export const lasting: readonly Lasting[] = [
   {
     what: 'Your email address, your name, and your time zone if you chose one.',

@@ -10,11 +10,11 @@ export type Kept = {
   /** Retention in seconds, starting at `since`. */
   seconds: number
   table: string
-  /** Tables whose rows are deleted with it. */
+  /** SQL tables whose rows are deleted along with this table's. */
   dependents?: readonly string[]
   /** SQL expression over the table's columns: the start of the retention period; null if it has not started. */
   since: string
-  /** SQL condition, if it applies only to some rows. */
+  /** An SQL condition, if the rule applies only to some rows. */
   only?: string
 }
 
@@ -131,7 +131,7 @@ export const retention: readonly Kept[] = [
     since: '"createdAt"',
   },
   {
-    // A day longer than delivery records, because both addresses have a day to agree.
+    // A day longer than delivery records, because the old and the new address have a day to confirm.
     what: 'A change of your email address: the old one and the new one',
     why: 'so we can also delete the delivery records for the old one when you delete your account',
     seconds: 31 * day,
@@ -201,7 +201,9 @@ export const retention: readonly Kept[] = [
   },
 ]
 
-/** How many backups to keep of each kind: the worker's daily ones, those of the command, and those made before migrations. */
+/**
+ * How many backups to keep of each kind: daily ones, those made on the command line, and those made before migrations.
+ */
 export const keptBackups = 14
 
 const units: readonly [number, string][] = [

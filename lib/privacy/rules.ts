@@ -11,7 +11,7 @@ export function isRecent(signedInAt: Date, now: Date): boolean {
   return now.getTime() - signedInAt.getTime() < recentMinutes * 60_000
 }
 
-/** The refusal if the session is older. */
+/** The refusal for a session that is too old to delete the account. */
 export function signInAgain(): ReturnType<typeof fail> {
   return fail(
     'forbidden',
@@ -29,7 +29,9 @@ type Topic = {
   board: { stage: Stage; topicsHidden: boolean }
 }
 
-/** The title of a topic in a person's exported data. Only its author reads one that is hidden from others. */
+/**
+ * Returns a function that gives a topic's title for a person's data export. A hidden title is shown only to its author.
+ */
 export function titleFor(personId: string): (topic: Topic) => string {
   return ({ title, status, hidden, author, carriedTopicId, board }) => {
     if (author.personId === personId) return title

@@ -22,7 +22,7 @@ export async function readPerson(tx: Tx, personId: string) {
       regularAt: { select: { createdAt: true, series: { select: { title: true } } } },
       suggestions: { omit: { id: true, personId: true }, orderBy: { createdAt: 'asc' } },
       offerMessages: { select: { kind: true, createdAt: true }, orderBy: { createdAt: 'asc' } },
-      // All columns, so that a new one cannot be forgotten.
+      // Take all columns, so that a new one can't be forgotten.
       rsvps: {
         omit: { personId: true, eventId: true, participantId: true },
         include: { event },
@@ -32,7 +32,9 @@ export async function readPerson(tx: Tx, personId: string) {
   })
 }
 
-/** Requests and mails under a person's addresses. A subscription belongs to the current address. */
+/**
+ * The requests and emails stored under any of a person's addresses. The subscription is read only for the current one.
+ */
 export async function readByAddress(tx: Tx, current: string, addresses: readonly string[]) {
   const email = { in: [...addresses] }
   const byTime = { orderBy: { createdAt: 'asc' } } as const
@@ -155,7 +157,7 @@ export async function readMeetings(tx: Tx, ids: readonly string[]) {
   return new Map(rows.map(({ id, ...meeting }) => [id, meeting]))
 }
 
-/** A person's actions as an organizer. */
+/** The audit entries of a person's own actions as an organizer. */
 export async function readActs(tx: Tx, personId: string) {
   return tx.auditEntry.findMany({
     where: { actorId: personId },
@@ -164,7 +166,7 @@ export async function readActs(tx: Tx, personId: string) {
   })
 }
 
-/** Organizers' actions that concern a person, without their names. */
+/** The audit entries that concern a person, without the names of the organizers who acted. */
 export async function readActsAbout(tx: Tx, personId: string) {
   return tx.auditEntry.findMany({
     where: {
@@ -175,7 +177,7 @@ export async function readActsAbout(tx: Tx, personId: string) {
   })
 }
 
-/** The webhook messages about a person's RSVPs. The webhooks' URLs are secret. */
+/** The webhook messages about a person's RSVPs, without the webhooks' URLs, which are secret. */
 export async function readWebhookMessages(tx: Tx, personId: string) {
   const rows = await tx.webhookDelivery.findMany({
     where: { body: { contains: personId } },
@@ -193,7 +195,7 @@ export type BoardRecord = {
   votesForMergedTopics: { moved: number; released: number }[]
 }
 
-/** Topics that are not secret for this person; the same as `isSecret` (board/model/state.ts). */
+/** A filter for the topics that are not secret from this person. It mirrors `isSecret` (board/model/state.ts). */
 const readableBy = (personId: string) => ({
   OR: [
     { carriedTopicId: { not: null } },

@@ -59,7 +59,7 @@ export async function deleteEverywhere(tx: Tx, { id, email }: Person): Promise<v
   })
   await tx.textVersion.deleteMany({ where: { authorId: id, formId: { not: null } } })
   await tx.auditEntry.updateMany({ where: { actorId: id }, data: { actorId: null } })
-  // Last, because transactions that write a mail about them hold locks on the rows above.
+  // Delete emails last, because transactions that queue an email about the person hold locks on the rows above.
   await tx.outgoingMail.deleteMany({ where: { recipient: { in: addresses } } })
   await tx.$executeRaw`
     DELETE FROM "OutgoingMail" m USING "AddressChange" c
