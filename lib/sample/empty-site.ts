@@ -12,7 +12,7 @@ export async function createEmptySite(tx: Tx, name: string): Promise<boolean> {
   return true
 }
 
-/** Renders texts that come with Quorum. */
+/** Renders the default or sample site texts that ship with Quorum. */
 export function renderTexts(texts: Record<SiteTextKey, string>): SiteTexts {
   return Object.fromEntries(siteTextKeys.map((key) => [key, mustRender(flowing(texts[key]))])) as SiteTexts
 }

@@ -22,10 +22,10 @@ export async function ensureGuests(tx: Tx): Promise<Member[]> {
   return store.findPeople(tx, emails)
 }
 
-/** How many guests had been to an event by each month of the past year. The rest are new at the next one. */
+/** The cumulative number of guests by each month of the past year. The remaining guests are new at the next event. */
 const known = [4, 6, 9, 10, 13, 16, 17, 19, 23, 26, 28, 32]
 
-/** The guests of the nth month: its first-timers, and some who return, the earliest most often. */
+/** The guests of the nth month: its first-timers and some returning guests. The earliest guests return most often. */
 export function guestsOf(all: readonly Member[], nth: number): Member[] {
   const before = nth === 0 ? 0 : (known[nth - 1] ?? all.length)
   const returns = (at: number) => (at < 6 ? (at + nth) % 4 > 0 : (at * 7 + nth * 3) % 5 === 0)
@@ -40,7 +40,7 @@ export function seatOf(eventId: string, { id: personId }: Member, at: number, sa
 
 const ratings = [5, 4, 5, null, 4, 5, 3, null, 5, 4, 4]
 
-/** The RSVPs of the nth past event, with who came and their ratings. `members` always come. */
+/** The RSVPs of the nth past event, with check-ins and ratings. `members` always attend. */
 export function attendanceOf(
   { nth, ...event }: { id: string; nth: number; startsAt: Date; endsAt: Date; mode: string },
   members: readonly Member[],

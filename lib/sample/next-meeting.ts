@@ -18,7 +18,7 @@ import * as store from './store.ts'
 
 const timeZone = 'America/Los_Angeles'
 
-/** The id of the sample's series, the same on each site, so that it is created once. */
+/** The id of the sample's series. It is fixed, so that the series is created only once. */
 const seriesId = '2b1f4c60-6c1e-4d0e-9c0a-5f0c6e7a4d21'
 
 const summary = `One hour, no agenda. Add a topic here or at the table, then vote: the topic with the most votes goes first, five \
@@ -26,7 +26,7 @@ minutes each.
 
 ${madeUp}`
 
-/** The topics that the first guests have already voted for, by index. */
+/** For each of the first guests, the indexes of the topics they have already voted for. */
 const earlyVotes = [[2, 4], [0, 2], [0, 3, 4], [0], [2, 5], [0, 1], [2], [0, 4]]
 
 /** The minimum notice for the first event, so that it does not begin while someone tries the site. */
@@ -59,7 +59,7 @@ export async function ensureNextMeeting(now: Date = new Date()): Promise<void> {
   })
 }
 
-/** Gives guests seats, as far as there are any. */
+/** Adds RSVPs for as many of these guests as there are free seats. */
 async function addGuests(tx: Tx, event: Event, guests: readonly Member[]): Promise<void> {
   const { _count, _sum } = await tx.rsvp.aggregate({
     where: { eventId: event.id },

@@ -14,7 +14,7 @@ const dayMs = 86_400_000
 type Seed = Omit<SeedEvent, 'notes'>
 type Times = { id: string; startsAt: Date; endsAt: Date }
 
-/** Loads the past events that don’t exist yet, and returns them in order. */
+/** Creates the past events that don’t exist yet, and returns them in order. */
 export async function loadEvents<S extends Seed>(tx: Tx, seeds: readonly S[]): Promise<(S & Times)[]> {
   await lockSlugs(tx)
   const taken = await readTakenSlugs(tx)
@@ -40,7 +40,7 @@ function rowOf(event: Seed & Times): WholeEvent {
   }
 }
 
-/** Publishes the notes of events that were just loaded, as of their end. */
+/** Publishes the notes of newly created events, dated at each event's end. */
 export async function loadNotes(tx: Tx, events: readonly (Times & { notes: string | null })[]): Promise<void> {
   await putManyNotes(
     tx,

@@ -17,10 +17,10 @@ import * as store from './store.ts'
 
 const timeZone = 'America/Los_Angeles'
 
-/** The latest events, whose second action is still open. */
+/** How many of the latest events still have their second action item open. */
 const withOpenAction = 2
 
-/** The minutes of each topic. With proposing, voting and closing, they fill the hour. */
+/** The minutes spent on each topic. Together with proposing, voting and closing, they fill the hour. */
 const minutes = [18, 15, 13]
 
 /**
@@ -78,7 +78,7 @@ function eventOf({ month, theme, about, date }: SeedMeeting & { date: string }) 
   }
 }
 
-/** Runs the event from proposing to closing. Returns the id of the topic that it didn’t reach. */
+/** Simulates the meeting from proposing to closing. Returns the id of the topic that was not discussed. */
 function play(
   board: PlayedBoard,
   members: readonly [Member, ...Member[]],
@@ -124,7 +124,7 @@ function linesOf({ notes, takeaway, action, links }: SeedDiscussion): { kind: st
   ]
 }
 
-/** The draft after an organizer’s review: links have titles, and the first action is done, or all of them. */
+/** Edits a draft as an organizer would: gives links titles, and ticks off the first action, or all with `allDone`. */
 function reviewed(draft: string, allDone: boolean): string {
   const titled = draft.replace(/<(https:[^>]+)>/g, (link, address) => {
     const title = resources.find(({ url }) => url === address)?.title

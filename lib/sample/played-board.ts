@@ -19,7 +19,7 @@ export function runAs(ledger: Ledger, { id: personId, name, moderates = false }:
   return id
 }
 
-/** A new board with a clock of its own, so that a past event can be played in memory and saved at once. */
+/** A new board with a simulated clock, so that a past meeting can be run in memory and saved in one step. */
 export class PlayedBoard {
   readonly #id: string
   readonly #before: Board
@@ -28,7 +28,7 @@ export class PlayedBoard {
   #now: number
   #sources: Sources = new Map()
 
-  /** Creates the board of an event that no one else can see yet. */
+  /** Creates the board of an event that other transactions can't see yet. */
   static async open(tx: Tx, eventId: string, at: Date): Promise<PlayedBoard> {
     await ensureBoard(tx, eventId, true)
     const found = await readBoard(tx, eventId)
@@ -39,13 +39,13 @@ export class PlayedBoard {
   private constructor(id: string, board: Board, now: number) {
     this.#id = id
     this.#before = board
-    // The site’s own rules could refuse what the sample does.
+    // Override the site's board settings, which could refuse the sample's commands.
     const settings = { ...board.settings, votesEach: 3, selfVotes: true, admission: 'guests' as const }
     this.#board = { ...board, settings, lastAt: now }
     this.#now = now
   }
 
-  /** Adds topics of earlier boards that can be carried over. */
+  /** Sets the topics of earlier boards that can be carried over. */
   learn(sources: Sources): void {
     this.#sources = sources
   }
@@ -54,7 +54,7 @@ export class PlayedBoard {
     this.#now += minutes * 60_000
   }
 
-  /** Like `runAs`, at the board’s own time. */
+  /** Runs a command like `runAs`, at the simulated time. */
   run(member: Member, command: object): string {
     const ledger = new Ledger(this.#id, { board: this.#board, status: 'published', now: this.#now }, new Map())
     ledger.learn(this.#sources)
@@ -64,7 +64,7 @@ export class PlayedBoard {
     return id
   }
 
-  /** Saves the board without the jobs and emails that follow a real one. */
+  /** Saves the board without the jobs and emails that a real meeting triggers. */
   save(tx: Tx): Promise<void> {
     return saveBoard(tx, this.#id, this.#before, this.#board, this.#entries)
   }

@@ -20,9 +20,9 @@ import { readSite, saveLogo } from '../site/store.ts'
 import { createEmptySite } from './empty-site.ts'
 import type { NewCommunity } from './schema.ts'
 
-/** What starting a community involves. */
+/** What the form for starting a community needs to know. */
 export type Welcome = {
-  /** Null if the form asks for the organizer’s address. */
+  /** The signed-in organizer; null if the form must ask for the organizer’s address. */
   organizer: Member | null
   /** Where the sample is backed up; null if there is none to replace. */
   backupFolder: string | null
@@ -68,7 +68,7 @@ export async function startCommunity(
     await lockFirstOrganizer(tx)
     const still = await getWelcome(actor, local, tx)
     if (!still.ok) return still
-    // Both go on counting: browsers cache a logo by its version, and an open form names its revision.
+    // Carry both counters over: browsers cache a logo by its version, and an open form submits its revision.
     const { logoVersion = 0, revision = 0 } = (await tx.site.findFirst()) ?? {}
     if (backupFolder) await deleteEverything(tx)
 
