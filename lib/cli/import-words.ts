@@ -7,7 +7,6 @@ import {
   itemCount,
   itemKinds,
   listedRows,
-  oldLinkWords,
   outcomeLabels,
   peopleCount,
   placeOf,
@@ -61,7 +60,10 @@ function peopleLines({ found, problems, headers, columns, statusColumns, undecid
 }
 
 /** The report's lines about items. A dry run lists each new item; a real import lists only those with a note. */
-function itemLines({ items, added, problems, boards: [board] }: Report, { dryRun }: ImportOptions): string[] {
+function itemLines(
+  { canReplaceLinks, items, added, problems, boards: [board] }: Report,
+  { dryRun }: ImportOptions,
+): string[] {
   const listed = itemKinds.flatMap((kind) => {
     const shown = items.filter(
       (item) => item.kind === kind && item.outcome !== 'unusable' && (item.note || (dryRun && item.outcome === 'new')),
@@ -76,7 +78,7 @@ function itemLines({ items, added, problems, boards: [board] }: Report, { dryRun
       ...(dryRun && added[kind] > listedRows ? [`  These are the first ${listedRows}.`] : []),
     ]
   })
-  const offers = dryRun && problems.some(({ message }) => message.includes(oldLinkWords))
+  const offers = dryRun && canReplaceLinks
   const offer = offers ? ['Add --replace-links to link to this site’s own pages instead.'] : []
   return [...listed, '', ...problems.map((problem) => `${placeOf(problem)}: ${problem.message}`), ...offer]
 }

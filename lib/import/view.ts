@@ -68,9 +68,6 @@ export const textLabels: Record<PlannedText['field'], string> = {
   imprint: 'Imprint',
 }
 
-/** The phrase in each remark about a link that the option `replaceLinks` would change. */
-export const oldLinkWords = 'still sends people to the'
-
 /** The fields that a column can hold. If there is a `lastName` column, `name` is the first name. */
 export const columnKinds = ['email', 'name', 'lastName', 'status'] as const
 export type ColumnKind = (typeof columnKinds)[number]

@@ -1,7 +1,6 @@
 import { dayOf } from '../../dates.ts'
 import { paths } from '../../paths.ts'
 import type { Item, PlannedEvent, PlannedText, Problem } from '../model.ts'
-import { oldLinkWords } from '../view.ts'
 
 type Tool = { address: RegExp; name: string; ours: string; path: string }
 
@@ -58,7 +57,7 @@ function inText(item: PlannedText, replaces: boolean): string[] {
     messages.push(
       replaces
         ? `“${item.title}” now links to ${path} instead of ${url}.`
-        : `“${item.title}” ${oldLinkWords} ${tool.name} ${url}. This site has its own: ${path}.`,
+        : `“${item.title}” still sends people to the ${tool.name} ${url}. This site has its own: ${path}.`,
     )
     return `[${words && !namesTool.test(words) ? words : ours}](${path})`
   })
@@ -80,6 +79,6 @@ function inEvent(event: PlannedEvent, replaces: boolean, now: Date): string[] {
   return old.map(({ url, name }) =>
     replaces
       ? `“${event.title}” has its own page here, so we left out its link to ${url}.`
-      : `“${event.title}” ${oldLinkWords} ${name} ${url}. It gets its own page here.`,
+      : `“${event.title}” still sends people to the ${name} ${url}. It gets its own page here.`,
   )
 }
