@@ -148,6 +148,14 @@ describe('the checks', () => {
     expect(importCycles(files)).toEqual(['lib/a.ts -> lib/b.ts -> lib/a.ts'])
   })
 
+  it('find an import cycle through import()', () => {
+    const files = [
+      source('lib/a.ts', "const b = () => import('./b.ts')"),
+      source('lib/b.ts', "import { a } from './a.ts'"),
+    ]
+    expect(importCycles(files)).toEqual(['lib/a.ts -> lib/b.ts -> lib/a.ts'])
+  })
+
   it('refuse unknown file names', () => {
     for (const path of [
       'lib/events/helpers.ts',

@@ -40,8 +40,13 @@ export function importsOf({ path, text }: Source): Import[] {
   })
 }
 
+/** The files that a file loads with `import()`. */
+export function lazyImportsOf({ path, text }: Source): string[] {
+  return [...text.matchAll(/\bimport\(\s*'([^']+)'/g)].map(([, specifier = '']) => resolve(path, specifier))
+}
+
 function resolve(path: string, specifier: string): string {
   if (specifier.startsWith('.')) return normalize(join(dirname(path), specifier))
   if (!specifier.startsWith('#')) return specifier
-  return specifier.startsWith('#components/') ? specifier.slice(1) : `${specifier.slice(1)}.ts`
+  return /\.tsx?$/.test(specifier) ? specifier.slice(1) : `${specifier.slice(1)}.ts`
 }

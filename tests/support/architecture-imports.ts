@@ -1,5 +1,5 @@
 import { dirname } from 'node:path'
-import { type Import, importsOf, type Source } from '#tests/support/architecture-files'
+import { type Import, importsOf, lazyImportsOf, type Source } from '#tests/support/architecture-files'
 import {
   browserKernel,
   componentFolders,
@@ -134,7 +134,12 @@ function takesTx(name: string, text: string): boolean {
 
 /** Files that import each other in a circle, also if only for types. One line for each import that closes a circle. */
 export function importCycles(sources: readonly Source[]): string[] {
-  const imports = new Map(sources.map((source) => [source.path, importsOf(source).map(({ target }) => target)]))
+  const imports = new Map(
+    sources.map((source) => [
+      source.path,
+      [...importsOf(source).map(({ target }) => target), ...lazyImportsOf(source)],
+    ]),
+  )
   const visited = new Set<string>()
   const visit = (path: string, trail: readonly string[]): string[] => {
     if (trail.includes(path)) return [[...trail.slice(trail.indexOf(path)), path].join(' -> ')]

@@ -19,9 +19,3 @@ export const useModeration = onDemand(
   },
   ({ me }) => me?.moderator === true,
 )
-
-/** Lazily loads the components for a room that is split into tables. Null if the room is not split. */
-export const useTables = onDemand(
-  () => import('#components/board/tables/table-bar.tsx'),
-  ({ view }) => view.tables !== undefined,
-)

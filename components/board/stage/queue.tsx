@@ -7,7 +7,7 @@ import { useHourCycle } from '#components/ui/hour-cycle.tsx'
 import type { Instant } from '#lib/board/model/state'
 import { formatTime } from '#lib/date-format'
 import { sameItems } from '../live/index.ts'
-import { useTables } from '../parts/powers.ts'
+import { useTables } from '../tables/use-tables.ts'
 import { useFinishLine } from './use-finish-line.ts'
 
 /** The topics to discuss, with a line below the last one that there is probably time for. */
