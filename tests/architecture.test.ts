@@ -51,7 +51,7 @@ describe('the file tree', () => {
   it('queries the database only from server files in lib/', () => expect(all(check.strayQueries)).toEqual([]))
   it('never sets raw HTML', () => expect(all(check.dangerousHtml)).toEqual([]))
   it('documents the exported functions of lib/', () => expect(all(check.undocumented)).toEqual([]))
-  it('imports by name in app/, not by climbing out', () => expect(all(check.climbingImports)).toEqual([]))
+  it('has one style of imports', () => expect(all(check.otherImportStyles)).toEqual([]))
   it('has tests that wait for hydration and explain their skips', () =>
     expect(all(check.testsWithoutHelpers)).toEqual([]))
   it('decides by `overAt` whether an event is over', () => expect(all(check.comparedEnds)).toEqual([]))
@@ -187,7 +187,9 @@ describe('the checks', () => {
     [check.dangerousHtml, 'components/ui/a.tsx', '<p dangerouslySetInnerHTML={{ __html: text }} />'],
     [check.undocumented, 'lib/events/rules.ts', '/** Said. */\nexport function a() {}\n\nexport async function b() {}'],
     [check.undocumented, 'lib/events/rules.ts', 'export function a() {}'],
-    [check.climbingImports, 'app/a/b/page.tsx', "import { a } from '../../../components/a.ts'"],
+    [check.otherImportStyles, 'lib/events/store.ts', "import { a } from '../db/client.ts'"],
+    [check.otherImportStyles, 'lib/events/store.ts', "import { a } from './rsvp/store.ts'"],
+    [check.otherImportStyles, 'lib/events/store.ts', "import { a } from '#lib/events/rules'"],
     [check.testsWithoutHelpers, 'tests/e2e/a.spec.ts', "import { expect, test } from '@playwright/test'"],
     [check.testsWithoutHelpers, 'tests/unit/a.test.ts', "it.skipIf(!nginx)('proxies', () => {})"],
     [check.comparedEnds, 'lib/events/rules.ts', 'if (now >= event.endsAt) return'],

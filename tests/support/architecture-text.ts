@@ -1,4 +1,6 @@
+import { basename, dirname } from 'node:path'
 import type { Source } from '#tests/support/architecture-files'
+import { importsOf } from '#tests/support/architecture-files'
 import { isPure, placeOf } from '#tests/support/architecture-imports'
 import { mayName } from '#tests/support/architecture-layout'
 
@@ -53,10 +55,14 @@ export function barrels({ path, text }: Source): string[] {
   return /^export \* from/m.test(text) ? [`${path}: export *`] : []
 }
 
-/** Routes are nested deeply, so they must import by `#` alias instead of `../../../`. */
-export function climbingImports({ path, text }: Source): string[] {
-  if (!path.startsWith('app/')) return []
-  return (text.match(/'(?:\.\.\/){3}[^']*'/g) ?? []).map((specifier) => `${path}: ${specifier}`)
+/** A file imports from its own folder with `./`, and from any other with `#`. Only `.mjs` files have no alias. */
+export function otherImportStyles(source: Source): string[] {
+  const { path, text } = source
+  if (!/^(?:app|components|lib)\/.*\.tsx?$/.test(path)) return []
+  const relative = text.match(/(?<=(?:from |import\(|import )')\.\.?\/(?:[^']*\/)?[^'/]*\.tsx?(?=')/g) ?? []
+  const siblings = importsOf(source).filter(({ target }) => dirname(target) === dirname(path))
+  const byAlias = siblings.filter(({ target }) => !text.includes(`'./${basename(target)}'`)).map(({ target }) => target)
+  return [...relative.filter((one) => dirname(one) !== '.'), ...byAlias].map((one) => `${path}: ${one}`)
 }
 
 /** Browser tests must use our `test`, which waits for hydration, and other tests must say why they skip. */
