@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
+import { SampleNotice } from '#app/sample-notice.tsx'
 import { SiteShell } from '#components/layout/site-shell.tsx'
 import { currentActor, currentTheme } from '#lib/auth/current'
 import { currentSite } from '#lib/site/current'
-import { SampleNotice } from '../sample-notice.tsx'
 
 export default async function Layout({ children }: { children: ReactNode }): Promise<ReactNode> {
   return (

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react'
+import { SampleNotice } from '#app/sample-notice.tsx'
 import { EditorActionsProvider } from '#components/editor/editor-actions.tsx'
 import { SiteShell } from '#components/layout/site-shell.tsx'
 import { currentActor, currentTheme } from '#lib/auth/current'
 import { currentSite } from '#lib/site/current'
-import { SampleNotice } from '../sample-notice.tsx'
 import { autosave, findLinks, preview, upload } from './editor-actions.ts'
 
 export default async function Layout({ children }: { children: ReactNode }): Promise<ReactNode> {

@@ -2,14 +2,14 @@
 
 import { LayoutGrid, Settings } from 'lucide'
 import type { ReactNode } from 'react'
-import type { BoardEvent } from '#components/board/board-header.tsx'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { ClockFold } from '#components/board/stage/clock-fold.tsx'
+import { votesSeen } from '#components/board/voting/use-voting.ts'
 import { Button, ButtonLink } from '#components/ui/button.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import { paths } from '#lib/paths'
-import { votesSeen } from './voting/use-voting.ts'
+import type { BoardEvent } from './board-header.tsx'
 
 /** "Split into tables" is offered only for more people than this. */
 const oneTable = 10

@@ -1,11 +1,11 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import type { BoardEvent } from '#components/board/board-header.tsx'
 import { useBoard } from '#components/board/live/context.tsx'
+import type { BoardState } from '#components/board/live/store.ts'
 import { PhaseFact } from '#components/board/stage/hour-fact.tsx'
 import { counted } from '#lib/wording'
-import type { BoardState } from './live/store.ts'
+import type { BoardEvent } from './board-header.tsx'
 
 /**
  * Tells a participant what to do before the discussion. Empty for moderators, who get advice in the phase bar, and for

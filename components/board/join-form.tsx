@@ -2,12 +2,12 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
+import { apart, lengthText } from '#components/board/live/words.ts'
 import { NewcomerForm } from '#components/board/topics/newcomer-form.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { toNewcomer } from '#lib/board/decide/people'
 import type { BoardView } from '#lib/board/view/view'
 import { paths } from '#lib/paths'
-import { apart, lengthText } from './live/words.ts'
 
 /**
  * The join form, or the reason why joining is not possible. Renders nothing for participants. `scope` keeps ids unique

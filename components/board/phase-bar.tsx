@@ -1,21 +1,21 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import type { BoardEvent } from '#components/board/board-header.tsx'
-import { BoardTools } from '#components/board/board-tools.tsx'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { phaseMeant } from '#components/board/live/phase-meant.ts'
+import type { BoardState } from '#components/board/live/store.ts'
+import { waitingIn } from '#components/board/live/waiting.ts'
+import { apart, phaseNames } from '#components/board/live/words.ts'
 import { ActButton, useBusy } from '#components/board/parts/act-button.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { Said } from '#components/board/parts/said.tsx'
 import { UndoLast } from '#components/board/stage/undo-last.tsx'
+import { anyDiscussed } from '#components/board/voting/use-voting.ts'
 import { AtWork } from '#components/ui/at-work.tsx'
 import { Button } from '#components/ui/button.tsx'
 import type { Phase } from '#lib/board/model/state'
-import { phaseMeant } from './live/phase-meant.ts'
-import type { BoardState } from './live/store.ts'
-import { waitingIn } from './live/waiting.ts'
-import { apart, phaseNames } from './live/words.ts'
-import { anyDiscussed } from './voting/use-voting.ts'
+import type { BoardEvent } from './board-header.tsx'
+import { BoardTools } from './board-tools.tsx'
 
 const switches: Phase[] = ['collecting', 'voting', 'discussing']
 

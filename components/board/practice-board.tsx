@@ -1,13 +1,13 @@
 'use client'
 
 import { type ReactNode, useState } from 'react'
-import { Board } from '#components/board/board.tsx'
-import type { BoardEvent } from '#components/board/board-header.tsx'
+import { practiceServer } from '#components/board/live/practice-server.ts'
 import type { Instant, Settings } from '#lib/board/model/state'
 import { rehearsalBoard, rehearsingId } from '#lib/board/view/rehearsal'
 import { privateView, view } from '#lib/board/view/view'
 import { paths } from '#lib/paths'
-import { practiceServer } from './live/practice-server.ts'
+import { Board } from './board.tsx'
+import type { BoardEvent } from './board-header.tsx'
 
 const minutes = 15
 

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { privacyFacts } from '../site/privacy-words.ts'
+import { privacyFacts } from '#components/site/privacy-words.ts'
 
 /** Says whether the Chatham House Rule applies, and who reads the notes. */
 export function PrivacyNote(): ReactNode {

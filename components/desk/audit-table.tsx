@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react'
-import { DeskTime } from '#components/desk/desk-time.tsx'
 import { Empty } from '#components/ui/empty.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { AuditRow, AuditSubject } from '#lib/events/audit/view'
 import { paths } from '#lib/paths'
 import { auditWhat, auditWho } from './audit-words.ts'
+import { DeskTime } from './desk-time.tsx'
 import { mailKindLabel } from './mail-kinds.ts'
 
 /** The audit log, newest first. `of` is the kind of subject that the rows are filtered by, or null for all. */

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useRef, useState, useSyncExternalStore } from 'react'
 import { Button } from '#components/ui/button.tsx'
-import { cx } from '../ui/cx.ts'
+import { cx } from '#components/ui/cx.ts'
 
 const watchNothing = () => () => undefined
 

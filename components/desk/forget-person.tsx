@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
-import { ActionForm } from '#components/desk/action-form.tsx'
 import { Checkbox, TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { ActionForm } from './action-form.tsx'
 import type { FormAction } from './form-state.ts'
 
 /** Deletes a person’s data on their request. The organizer confirms by typing the person’s email address. */

@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react'
-import { DeskTime } from '#components/desk/desk-time.tsx'
-import { WithFace } from '#components/desk/with-face.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { Empty } from '#components/ui/empty.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import type { ListedPerson } from '#lib/people/view-organizers'
+import { DeskTime } from './desk-time.tsx'
+import { WithFace } from './with-face.tsx'
 
 /** The table of members and subscribers. A subscriber without an account links to their entry in the mailing list. */
 export function PeopleTable({

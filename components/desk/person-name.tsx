@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
-import { ActionForm } from '#components/desk/action-form.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { DeskPerson } from '#lib/people/view-organizers'
+import { ActionForm } from './action-form.tsx'
 import type { FormAction } from './form-state.ts'
 
 /** Hides an offensive name from others, or shows it again. */

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
-import { ActionForm } from '#components/desk/action-form.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import type { DeskPerson } from '#lib/people/view-organizers'
+import { ActionForm } from './action-form.tsx'
 import type { FormAction } from './form-state.ts'
 
 export function RoleForm({

@@ -1,10 +1,10 @@
 'use client'
 
 import { type ReactNode, useState } from 'react'
-import { ErrorSummary } from '#components/desk/error-summary.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { DeskPerson } from '#lib/people/view-organizers'
+import { ErrorSummary } from './error-summary.tsx'
 import type { FormAction } from './form-state.ts'
 import { useForm } from './use-form.ts'
 

@@ -1,10 +1,10 @@
 'use client'
 
 import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react'
+import { formValues } from '#components/desk/form-state.ts'
+import { autosaved } from '#components/ui/drafts.ts'
 import type { TextRef } from '#lib/notes/editor/schema'
 import { ok } from '#lib/result'
-import { formValues } from '../desk/form-state.ts'
-import { autosaved } from '../ui/drafts.ts'
 import { type AutosaveState, autosaver } from './autosaver.ts'
 import { useEditorAction } from './editor-actions.tsx'
 

@@ -2,10 +2,10 @@
 
 import type { Root } from 'hast'
 import { type ClipboardEvent, type DragEvent, type ReactNode, useEffect, useRef, useState } from 'react'
+import { cx } from '#components/ui/cx.ts'
 import { Field, type FieldProps, fieldId } from '#components/ui/field.tsx'
 import { pictureMarkdown } from '#lib/markdown/links'
 import type { TextRef } from '#lib/notes/editor/schema'
-import { cx } from '../ui/cx.ts'
 import { unreachable, useEditorAction } from './editor-actions.tsx'
 import { TextPreview } from './text-preview.tsx'
 import { useCodeMirror } from './use-code-mirror.ts'

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
+import { cx } from '#components/ui/cx.ts'
 import type { DiffBlock } from '#lib/site/versions/view'
-import { cx } from '../ui/cx.ts'
 
 const looks = {
   same: { Tag: 'span', sign: '', said: '', className: 'text-muted' },

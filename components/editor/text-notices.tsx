@@ -2,12 +2,12 @@
 
 import { type ReactNode, useEffect, useRef } from 'react'
 import { DeskTime } from '#components/desk/desk-time.tsx'
+import type { FormValues } from '#components/desk/form-state.ts'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import type { TextHistory } from '#lib/site/versions/view'
-import type { FormValues } from '../desk/form-state.ts'
 import { TextDiff } from './text-diff.tsx'
 import type { TextFormState } from './text-state.ts'
 import { VersionName } from './versions.tsx'

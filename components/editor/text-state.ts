@@ -1,8 +1,8 @@
 import type { Root } from 'hast'
+import type { FormState, FormValues } from '#components/desk/form-state.ts'
+import { openedWith } from '#components/desk/saved-values.ts'
 import type { Merge } from '#lib/notes/editor/queries'
 import type { DiffBlock, TextHistory, VersionItem } from '#lib/site/versions/view'
-import type { FormState, FormValues } from '../desk/form-state.ts'
-import { openedWith } from '../desk/saved-values.ts'
 
 /** The state that the form for notes or a page gets back from any submit other than a successful save. */
 export type TextFormState = Omit<FormState, 'confirmation'> & {

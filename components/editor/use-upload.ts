@@ -1,7 +1,7 @@
 import { type RefObject, useEffect, useState } from 'react'
+import { say } from '#components/ui/toasts.ts'
 import type { TextRef } from '#lib/notes/editor/schema'
 import { mostPictureBytes, pictureTooLarge } from '#lib/site/pictures/rules'
-import { say } from '../ui/toasts.ts'
 import { useEditorAction } from './editor-actions.tsx'
 
 /** The accepted picture types. HEIC is left out, so that iPhones convert their photos to JPEG. */

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
+import { cx } from '#components/ui/cx.ts'
 import { type CoveredEvent, tableOf, tableSize, tableUrl } from '#lib/events/pictures/view'
 import { tableColors } from '#lib/events/pictures/view-colors'
 import { type PictureView, sourcesOf } from '#lib/site/pictures/view'
-import { cx } from '../ui/cx.ts'
 
 // Every event has a picture: its uploaded cover, or else a generated one. `EventView` satisfies `CoveredEvent`.
 // Emails get the same picture, as the absolute URL of a JPEG or PNG, from `mailCover` in lib/events/pictures/mail.ts.

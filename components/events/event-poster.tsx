@@ -1,7 +1,7 @@
 import type { CSSProperties, ReactNode } from 'react'
-import { CoverTint, EventCover } from '#components/events/event-cover.tsx'
 import { cx } from '#components/ui/cx.ts'
 import type { EventView } from '#lib/events/view'
+import { CoverTint, EventCover } from './event-cover.tsx'
 
 /** Longer titles get a smaller font, so that more of the page fits above the fold. */
 const longTitle = 44

@@ -1,10 +1,10 @@
 import { MapPin, Video } from 'lucide'
 import type { ReactNode } from 'react'
-import { UploadedPicture } from '#components/events/uploaded-picture.tsx'
 import { IconTile } from '#components/ui/tile.tsx'
 import type { EventMode } from '#lib/events/schema'
 import { type EventAccess, mapUrl, splitWhere } from '#lib/events/venue/view'
 import type { PictureView } from '#lib/site/pictures/view'
+import { UploadedPicture } from './uploaded-picture.tsx'
 
 /** An event's location beside an icon. `words` is the text, which starts with the place. `map` adds a map link. */
 export function WhereRow({

@@ -1,6 +1,4 @@
 import type { ReactNode } from 'react'
-import { JoinDetails } from '#components/events/getting-there.tsx'
-import { When } from '#components/events/when.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
@@ -10,7 +8,9 @@ import type { JoinView } from '#lib/events/join/queries'
 import { cannotJoinWords } from '#lib/events/join/view'
 import { paths } from '#lib/paths'
 import type { Failure } from '#lib/result'
+import { JoinDetails } from './getting-there.tsx'
 import { LookAgain } from './look-again.tsx'
+import { When } from './when.tsx'
 
 /** The button to join the online meeting, or the reason why the guest can't join now. Works without JavaScript. */
 export function JoinCard({

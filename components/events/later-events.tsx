@@ -1,6 +1,4 @@
 import type { ReactNode } from 'react'
-import { EventCover } from '#components/events/event-cover.tsx'
-import { StatusMark } from '#components/events/past-events.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -10,6 +8,8 @@ import { seatsNote } from '#lib/events/seats/view'
 import { placeName } from '#lib/events/venue/view'
 import type { EventView } from '#lib/events/view'
 import { paths } from '#lib/paths'
+import { EventCover } from './event-cover.tsx'
+import { StatusMark } from './past-events.tsx'
 
 /** Upcoming events after the next one, as small cards. */
 export function LaterEvents({ events }: { events: readonly EventView[] }): ReactNode {

@@ -1,7 +1,4 @@
 import type { ReactNode } from 'react'
-import { EventCover } from '#components/events/event-cover.tsx'
-import { WhereRow } from '#components/events/getting-there.tsx'
-import { WhenRow } from '#components/events/when.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { EmptyCup } from '#components/ui/empty.tsx'
@@ -11,6 +8,9 @@ import type { Gathering } from '#lib/board/queries-gathering'
 import { seatsNote } from '#lib/events/seats/view'
 import { type EventView, placeInWords } from '#lib/events/view'
 import { paths } from '#lib/paths'
+import { EventCover } from './event-cover.tsx'
+import { WhereRow } from './getting-there.tsx'
+import { WhenRow } from './when.tsx'
 
 /**
  * The card for the next event, at the top of the home and Events pages. `children` are its buttons. In a narrow

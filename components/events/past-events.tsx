@@ -1,5 +1,4 @@
 import type { ReactNode } from 'react'
-import { EventCover } from '#components/events/event-cover.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -8,6 +7,7 @@ import type { EventView } from '#lib/events/view'
 import { cutAtWord } from '#lib/markdown/excerpt'
 import type { Teaser } from '#lib/notes/queries-highlights'
 import { paths } from '#lib/paths'
+import { EventCover } from './event-cover.tsx'
 
 /** Past events as cards, each with its first photo or else its cover. */
 export function PastEvents({

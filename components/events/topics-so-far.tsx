@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react'
-import { BoardLink } from '#components/events/board-link.tsx'
-import { type TopicLine, TopicNotes } from '#components/events/topic-notes.tsx'
 import { Section } from '#components/layout/page.tsx'
 import { Empty } from '#components/ui/empty.tsx'
 import { counted } from '#lib/wording'
+import { BoardLink } from './board-link.tsx'
+import { type TopicLine, TopicNotes } from './topic-notes.tsx'
 
 export type TopicsView = {
   stage: 'before' | 'running' | 'closed'

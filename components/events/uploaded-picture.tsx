@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
+import { cx } from '#components/ui/cx.ts'
 import { type PictureView, sourcesOf } from '#lib/site/pictures/view'
-import { cx } from '../ui/cx.ts'
 
 /** An uploaded picture, uncropped. Its space is reserved while it loads. */
 export function UploadedPicture({

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { LocalTime } from '#components/ui/local-time.tsx'
+import { sameTime } from '#components/ui/local-time-text.ts'
 import { DateTile } from '#components/ui/tile.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'
 import {
@@ -10,7 +11,6 @@ import {
   showsSameTime,
   timeForReader,
 } from '#lib/date-format'
-import { sameTime } from '../ui/local-time-text.ts'
 
 type Timed = { startsAt: string; endsAt: string; timeZone: string; hasTime: boolean }
 

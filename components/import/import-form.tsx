@@ -2,15 +2,15 @@
 
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { ErrorSummary } from '#components/desk/error-summary.tsx'
-import { Imported } from '#components/import/imported.tsx'
-import { Guesses, Publishing, Questions } from '#components/import/item-fields.tsx'
-import { chosenOf, NewItems, Remarks } from '#components/import/item-lists.tsx'
-import { ListFields } from '#components/import/list-fields.tsx'
-import { PeoplePreview } from '#components/import/people-preview.tsx'
 import { Button } from '#components/ui/button.tsx'
 import type { ImportOptions } from '#lib/import/schema'
 import { addedInWords, type Progress, peopleCount, type Report } from '#lib/import/view'
 import type { Failure } from '#lib/result'
+import { Imported } from './imported.tsx'
+import { Guesses, Publishing, Questions } from './item-fields.tsx'
+import { chosenOf, NewItems, Remarks } from './item-lists.tsx'
+import { ListFields } from './list-fields.tsx'
+import { PeoplePreview } from './people-preview.tsx'
 import { encodeFiles, sendImport, type Upload } from './send-import.ts'
 
 // Moves the focus to a new step, since each step removes the button that had it.

@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react'
-import { Remarks } from '#components/import/item-lists.tsx'
-import { Outcomes } from '#components/import/preview.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import type { ImportOptions } from '#lib/import/schema'
 import { addedInWords, peopleCount, type Report } from '#lib/import/view'
 import { paths } from '#lib/paths'
+import { Remarks } from './item-lists.tsx'
+import { Outcomes } from './preview.tsx'
 
 /** The summary of a finished import, with links to what it added. */
 export function Imported({

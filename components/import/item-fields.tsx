@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react'
-import { FoldedList } from '#components/import/item-lists.tsx'
 import { Checkbox, Select } from '#components/ui/field.tsx'
 import { cityOf, formatDay } from '#lib/date-format'
 import { type TextKind, textKinds } from '#lib/import/model'
 import type { ImportOptions } from '#lib/import/schema'
 import { placeOf, type Report, textKindLabels } from '#lib/import/view'
+import { FoldedList } from './item-lists.tsx'
 
 type Props = { report: Report; options: ImportOptions; onChange: (part: ImportOptions) => void }
 

@@ -10,7 +10,7 @@ import {
   type ReportItem,
 } from '#lib/import/view'
 
-const ItemText = lazy(() => import('#components/import/item-text.tsx'))
+const ItemText = lazy(() => import('./item-text.tsx'))
 
 /** A collapsible, scrollable list. */
 export function FoldedList({

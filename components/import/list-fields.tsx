@@ -1,8 +1,8 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react'
-import { Formats } from '#components/import/formats.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { DropZone } from '#components/ui/drop-zone.tsx'
 import { TextArea } from '#components/ui/field.tsx'
+import { Formats } from './formats.tsx'
 
 const peopleFiles = {
   hint: 'CSV or Excel, from Google Forms, Luma, Meetup, or Eventbrite. Up to 50,000 rows.',

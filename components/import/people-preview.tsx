@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react'
-import { ConsentFields } from '#components/import/consent-fields.tsx'
-import { MeaningFields } from '#components/import/meaning-fields.tsx'
-import { ColumnFields, Outcomes } from '#components/import/preview.tsx'
 import { Select } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import type { ImportOptions } from '#lib/import/schema'
 import type { Report } from '#lib/import/view'
+import { ConsentFields } from './consent-fields.tsx'
+import { MeaningFields } from './meaning-fields.tsx'
+import { ColumnFields, Outcomes } from './preview.tsx'
 
 /** The preview of a list of people. `onChange` also requests a new preview; `onText` only stores the options. */
 export function PeoplePreview({

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react'
-import { FoldedList } from '#components/import/item-lists.tsx'
 import { Select } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { outcomes } from '#lib/import/model'
 import { type ColumnChoice, columnKinds, columnLabels, listedRows, outcomeLabels, type Report } from '#lib/import/view'
+import { FoldedList } from './item-lists.tsx'
 
 /** Selects for the columns that hold the email address, name and status. Nothing for a list without columns. */
 export function ColumnFields({

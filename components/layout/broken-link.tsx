@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
-import { Page, PageHeader } from '#components/layout/page.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { paths } from '#lib/paths'
+import { Page, PageHeader } from './page.tsx'
 
 /** The page shown when a link from an email does not work. */
 export function BrokenLink({

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
-import { Page } from '#components/layout/page.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { EmptyCup } from '#components/ui/empty.tsx'
 import { paths } from '#lib/paths'
+import { Page } from './page.tsx'
 
 /**
  * The page for an internal error. `action` is the button to try again; `code` finds the error in the log. `typed` is the

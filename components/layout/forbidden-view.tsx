@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
-import { Page } from '#components/layout/page.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { EmptyCup } from '#components/ui/empty.tsx'
 import { paths } from '#lib/paths'
+import { Page } from './page.tsx'
 
 /** The page for a 403. `children` says who may see the requested page. */
 export function ForbiddenView({ children }: { children?: ReactNode }): ReactNode {

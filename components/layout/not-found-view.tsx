@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
-import { Page } from '#components/layout/page.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { EmptyCup } from '#components/ui/empty.tsx'
 import { paths } from '#lib/paths'
+import { Page } from './page.tsx'
 
 /** The page for a 404. `children` replaces the general explanation. */
 export function NotFoundView({ children }: { children?: ReactNode }): ReactNode {

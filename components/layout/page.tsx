@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { contentId } from '#components/layout/skip-link.tsx'
-import { cx } from '../ui/cx.ts'
+import { cx } from '#components/ui/cx.ts'
+import { contentId } from './skip-link.tsx'
 
 /**
  * The content between header and footer. Widths: `text` for reading, `narrow` for a form, `desk` for the organizers’ pages.

@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react'
-import { SubscribeForm } from '#components/layout/subscribe-form.tsx'
-import { type ThemeName, ThemeSwitch } from '#components/layout/theme-switch.tsx'
 import { CommunityLogo } from '#components/ui/community-logo.tsx'
 import { MailAddress } from '#components/ui/mail-address.tsx'
+import { halvesOf } from '#components/ui/mail-halves.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
-import { halvesOf } from '../ui/mail-halves.ts'
+import { SubscribeForm } from './subscribe-form.tsx'
+import { type ThemeName, ThemeSwitch } from './theme-switch.tsx'
 
 export function SiteFooter({
   name,

@@ -1,12 +1,12 @@
 import { Menu, Search } from 'lucide'
 import Link from 'next/link'
 import type { ReactNode } from 'react'
-import { AccountMenu } from '#components/layout/account-menu.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { CommunityLogo } from '#components/ui/community-logo.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import { LinkHint, NavLink } from '#components/ui/nav-link.tsx'
 import { paths } from '#lib/paths'
+import { AccountMenu } from './account-menu.tsx'
 
 const ownLinks = [
   { label: 'Your RSVPs', href: `${paths.settings()}#going` },

@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react'
-import { SiteFooter } from '#components/layout/site-footer.tsx'
-import { SiteHeader } from '#components/layout/site-header.tsx'
-import type { ThemeName } from '#components/layout/theme-switch.tsx'
 import { Toaster } from '#components/ui/toaster.tsx'
 import type { Actor } from '#lib/auth/actor'
 import { paths } from '#lib/paths'
+import { SiteFooter } from './site-footer.tsx'
+import { SiteHeader } from './site-header.tsx'
+import type { ThemeName } from './theme-switch.tsx'
 
 export function SiteShell({
   actor,

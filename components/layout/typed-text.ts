@@ -1,5 +1,5 @@
-import { type Control, draftAt, fill, isBox, keepDraft, markSent } from '../ui/drafts.ts'
-import { say } from '../ui/toasts.ts'
+import { type Control, draftAt, fill, isBox, keepDraft, markSent } from '#components/ui/drafts.ts'
+import { say } from '#components/ui/toasts.ts'
 
 // Restores the text of a form whose submission caused an error. The text is in this tab’s session storage, so that it
 // survives the error page and a reload. Signing out deletes it, like all drafts (components/ui/drafts.ts). Forms with

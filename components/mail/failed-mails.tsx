@@ -1,6 +1,8 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
 import { DeskTime } from '#components/desk/desk-time.tsx'
+import type { FormAction } from '#components/desk/form-state.ts'
+import { mailKindLabel } from '#components/desk/mail-kinds.ts'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { Empty } from '#components/ui/empty.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
@@ -8,8 +10,6 @@ import { Table } from '#components/ui/table.tsx'
 import { zoneName } from '#lib/date-format'
 import type { FailedMail } from '#lib/mail/queries'
 import { counted } from '#lib/wording'
-import type { FormAction } from '../desk/form-state.ts'
-import { mailKindLabel } from '../desk/mail-kinds.ts'
 
 /** A table of undeliverable emails, each with the reason and a Resend button. */
 export function FailedMails({

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
+import type { FormAction } from '#components/desk/form-state.ts'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { counted } from '#lib/wording'
-import type { FormAction } from '../desk/form-state.ts'
 
 /**
  * A warning that says why emails are waiting for a retry, with a button to retry now. Renders nothing if none are

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
-import { MailPreview } from '#components/mail/mail-preview.tsx'
+import { cx } from '#components/ui/cx.ts'
 import { Empty } from '#components/ui/empty.tsx'
-import { cx } from '../ui/cx.ts'
+import { MailPreview } from './mail-preview.tsx'
 
 export type LocalMailView = {
   id: string

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
+import { mailKindLabel } from '#components/desk/mail-kinds.ts'
 import { Table } from '#components/ui/table.tsx'
-import { mailKindLabel } from '../desk/mail-kinds.ts'
 
 type Count = { kind: string; sent: number; failed: number; dropped: number; waiting: number }
 

@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
 import { DeskTime } from '#components/desk/desk-time.tsx'
+import type { FormAction } from '#components/desk/form-state.ts'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { Table } from '#components/ui/table.tsx'
 import type { Suppressed } from '#lib/mail/queries'
-import type { FormAction } from '../desk/form-state.ts'
 
 /** The addresses that are blocked after a bounce, each with a button to allow it again. */
 export function SuppressedList({

@@ -2,6 +2,7 @@
 
 import { Check, Plus } from 'lucide'
 import { type ReactNode, useDeferredValue, useMemo, useState } from 'react'
+import type { FormValues } from '#components/desk/form-state.ts'
 import { typeInto } from '#components/editor/field-value.ts'
 import { Button } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
@@ -9,7 +10,6 @@ import { cx } from '#components/ui/cx.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import { isInNotes, type MissingItem, textOfOffer, withOffers } from '#lib/notes/rules-offers'
 import { counted, withAnd } from '#lib/wording'
-import type { FormValues } from '../desk/form-state.ts'
 import { useFormData } from './use-form-data.ts'
 
 const kinds = {

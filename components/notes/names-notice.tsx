@@ -1,11 +1,11 @@
 'use client'
 
 import { type ReactNode, useDeferredValue, useState } from 'react'
+import type { FormValues } from '#components/desk/form-state.ts'
 import { Notice } from '#components/ui/notice.tsx'
 import type { BoardRecord } from '#lib/notes/board-privacy'
 import { namesIn } from '#lib/notes/rules-names'
 import { withAnd } from '#lib/wording'
-import type { FormValues } from '../desk/form-state.ts'
 import { useFormData } from './use-form-data.ts'
 
 /** Under the Chatham House Rule, warns about participants' names in the notes and in the photos' alt texts. */

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { privacyFacts } from '#components/site/privacy-words.ts'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { Facts } from '#components/ui/facts.tsx'
@@ -12,7 +13,6 @@ import { placeLabel } from '#lib/events/view'
 import type { NotesEvent, NotesExtras } from '#lib/notes/view'
 import { paths } from '#lib/paths'
 import type { NextBoard } from '#lib/resources/mentions/view'
-import { privacyFacts } from '../site/privacy-words.ts'
 
 function NextTime({ next: { slug, startsAt, timeZone } }: { next: NextBoard }): ReactNode {
   return (

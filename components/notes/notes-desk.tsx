@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
-import { NotesForm } from '#components/notes/notes-form.tsx'
+import type { FormAction } from '#components/desk/form-state.ts'
+import type { TextFormAction } from '#components/editor/text-state.ts'
 import { Empty } from '#components/ui/empty.tsx'
 import { TextArea } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
@@ -11,8 +12,7 @@ import type { BoardRecord } from '#lib/notes/board-privacy'
 import type { DeskNotes } from '#lib/notes/view'
 import { paths } from '#lib/paths'
 import type { TextHistory } from '#lib/site/versions/view'
-import type { FormAction } from '../desk/form-state.ts'
-import type { TextFormAction } from '../editor/text-state.ts'
+import { NotesForm } from './notes-form.tsx'
 
 /** The editor for an event's notes, or a notice if they aren't started yet or can't be edited. */
 export function NotesDesk({

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import { EventCover } from '#components/events/event-cover.tsx'
+import { cx } from '#components/ui/cx.ts'
 import type { CoveredEvent } from '#lib/events/pictures/view'
 import { type PictureView, sourcesOf } from '#lib/site/pictures/view'
-import { cx } from '../ui/cx.ts'
 
 /** The photos of an event, the first one large, each a link to its full size. Without photos, its cover. */
 export function NotesPhotos({ photos, event }: { photos: readonly PictureView[]; event: CoveredEvent }): ReactNode {

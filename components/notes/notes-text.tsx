@@ -4,6 +4,7 @@ import type { ReactNode } from 'react'
 import { ItemFacts } from '#components/resources/item-list.tsx'
 import { EntryRow } from '#components/search/entry-row.tsx'
 import { Card } from '#components/ui/card.tsx'
+import { cx } from '#components/ui/cx.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import { Markdown, topHeading } from '#components/ui/markdown.tsx'
 import { mostDots, Pips } from '#components/ui/pips.tsx'
@@ -20,7 +21,6 @@ import {
 import { paths } from '#lib/paths'
 import { asTopic, type NextBoard } from '#lib/resources/mentions/view'
 import { itemPath } from '#lib/resources/view-library'
-import { cx } from '../ui/cx.ts'
 
 type Text = { tree: Root; known: KnownLinks }
 

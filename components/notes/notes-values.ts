@@ -1,7 +1,7 @@
+import type { FormValues } from '#components/desk/form-state.ts'
+import { type Conflict, conflictIn } from '#components/desk/saved-values.ts'
 import { pictureMarkdown } from '#lib/markdown/links'
 import type { DeskNotes } from '#lib/notes/view'
-import type { FormValues } from '../desk/form-state.ts'
-import { type Conflict, conflictIn } from '../desk/saved-values.ts'
 
 /** The form’s values for notes. Photos are Markdown, one per line. */
 export function notesValues({ markdown, revision, extras }: NonNullable<DeskNotes['notes']>): FormValues {

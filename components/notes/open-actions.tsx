@@ -1,14 +1,14 @@
 'use client'
 
 import type { ReactNode } from 'react'
+import type { FormAction } from '#components/desk/form-state.ts'
+import { useForm } from '#components/desk/use-form.ts'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { formatShortDay } from '#lib/date-format'
 import type { OpenAction } from '#lib/notes/actions/schema'
 import { paths } from '#lib/paths'
-import type { FormAction } from '../desk/form-state.ts'
-import { useForm } from '../desk/use-form.ts'
 
 /** A list with more actions than this starts collapsed. */
 const fewActions = 3

@@ -1,13 +1,13 @@
 'use client'
 
 import { type ReactNode, useEffect, useRef, useState } from 'react'
+import { typeInto, watchField } from '#components/editor/field-value.ts'
+import { pictureTypes, useUpload } from '#components/editor/use-upload.ts'
 import { Button } from '#components/ui/button.tsx'
 import { DropZone } from '#components/ui/drop-zone.tsx'
 import { type FieldProps, TextArea } from '#components/ui/field.tsx'
 import { pictureMarkdown, picturesIn } from '#lib/markdown/links'
 import type { TextRef } from '#lib/notes/editor/schema'
-import { typeInto, watchField } from '../editor/field-value.ts'
-import { pictureTypes, useUpload } from '../editor/use-upload.ts'
 
 type Photo = { url: string; alt: string }
 

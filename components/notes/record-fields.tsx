@@ -1,10 +1,10 @@
 'use client'
 
 import { type ReactNode, useState } from 'react'
+import type { FormValues } from '#components/desk/form-state.ts'
+import { chathamHouseBox, notesHiddenBox } from '#components/site/board-boxes.ts'
 import { Checkbox } from '#components/ui/field.tsx'
 import type { BoardRecord } from '#lib/notes/board-privacy'
-import type { FormValues } from '../desk/form-state.ts'
-import { chathamHouseBox, notesHiddenBox } from '../site/board-boxes.ts'
 import { useFormData } from './use-form-data.ts'
 
 /**

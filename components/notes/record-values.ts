@@ -1,5 +1,5 @@
+import type { FormValues } from '#components/desk/form-state.ts'
 import type { Privacy } from '#lib/board/model/state'
-import type { FormValues } from '../desk/form-state.ts'
 
 /**
  * The board's privacy settings that this save changes: only those that differ from the form's initial values, since a

@@ -2,10 +2,10 @@
 
 import type { ReactNode } from 'react'
 import { ErrorSummary } from '#components/desk/error-summary.tsx'
+import type { FormAction } from '#components/desk/form-state.ts'
+import { useForm } from '#components/desk/use-form.ts'
 import { TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import type { FormAction } from '../desk/form-state.ts'
-import { useForm } from '../desk/use-form.ts'
 
 const scope = 'organizer'
 

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
+import type { FormAction } from '#components/desk/form-state.ts'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import type { FormAction } from '../desk/form-state.ts'
 
 /** A button that toggles whether other members can find this person by name in the search. */
 export function FindableSwitch({ findable, action }: { findable: boolean; action: FormAction }): ReactNode {

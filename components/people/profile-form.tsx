@@ -1,13 +1,13 @@
 'use client'
 
 import type { ReactNode } from 'react'
+import { useForm } from '#components/desk/use-form.ts'
 import { TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SaidOnce } from '#components/ui/said-once.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { SuggestInput, type Suggestion } from '#components/ui/suggest-input.tsx'
 import type { Failure } from '#lib/result'
-import { useForm } from '../desk/use-form.ts'
 
 export type ProfileState = {
   saved: boolean

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
+import type { FormAction } from '#components/desk/form-state.ts'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import type { FormAction } from '../desk/form-state.ts'
 
 /** Blocks or unblocks a person, and explains what that means. */
 export function RemovalForm({

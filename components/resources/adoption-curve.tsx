@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react'
-import { TagLinks } from '#components/resources/tag-links.tsx'
+import { cx } from '#components/ui/cx.ts'
 import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import { type CurveStage, curveStages, stageOrder, type TagItem } from '#lib/resources/tags/view'
-import { cx } from '../ui/cx.ts'
+import { TagLinks } from './tag-links.tsx'
 
 /**
  * SVG points for one stage's part of the bell curve, in a 100 by 100 box. A stage is one standard deviation wide, and

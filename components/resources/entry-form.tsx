@@ -1,19 +1,19 @@
 'use client'
 
 import type { ReactNode } from 'react'
+import type { FormValues } from '#components/desk/form-state.ts'
+import { useForm } from '#components/desk/use-form.ts'
 import { Autosave } from '#components/editor/autosave.tsx'
 import { MarkdownEditor } from '#components/editor/markdown-editor.tsx'
 import { saveIntentOf, TextButtons } from '#components/editor/text-buttons.tsx'
 import { TextNotices } from '#components/editor/text-notices.tsx'
 import { TextPreview } from '#components/editor/text-preview.tsx'
+import { type TextFormAction, textValues } from '#components/editor/text-state.ts'
 import { Versions } from '#components/editor/versions.tsx'
 import { Select, TextArea, TextInput } from '#components/ui/field.tsx'
 import { entryRef } from '#lib/notes/editor/view'
 import { type EntryStatus, entryKinds } from '#lib/resources/view-entry'
 import type { TextHistory } from '#lib/site/versions/view'
-import type { FormValues } from '../desk/form-state.ts'
-import { useForm } from '../desk/use-form.ts'
-import { type TextFormAction, textValues } from '../editor/text-state.ts'
 
 const scope = 'entry'
 

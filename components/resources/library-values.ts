@@ -1,7 +1,7 @@
+import type { FormValues } from '#components/desk/form-state.ts'
+import { type Conflict, conflictIn } from '#components/desk/saved-values.ts'
 import type { SavedResource } from '#lib/resources/view'
 import type { DeskEntry } from '#lib/resources/view-entry'
-import type { FormValues } from '../desk/form-state.ts'
-import { type Conflict, conflictIn } from '../desk/saved-values.ts'
 
 /** The form’s values for an entry. Sources and questions are one per line. */
 export function entryValues(entry: DeskEntry): FormValues {

@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
+import type { FormAction } from '#components/desk/form-state.ts'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import { type DeskResource, resourceKinds } from '#lib/resources/view'
-import type { FormAction } from '../desk/form-state.ts'
 
 /** Lists the resources that resource `id` can be merged into, each with a Merge button. */
 export function MergeChoices({

@@ -2,15 +2,15 @@
 
 import type { ReactNode } from 'react'
 import { ErrorSummary } from '#components/desk/error-summary.tsx'
+import type { FormAction, FormValues } from '#components/desk/form-state.ts'
+import { openedWith } from '#components/desk/saved-values.ts'
+import { useForm } from '#components/desk/use-form.ts'
 import { Select, TextArea, TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import { paths } from '#lib/paths'
 import { kindOrder, resourceKinds } from '#lib/resources/view'
-import type { FormAction, FormValues } from '../desk/form-state.ts'
-import { openedWith } from '../desk/saved-values.ts'
-import { useForm } from '../desk/use-form.ts'
 
 const scope = 'resource'
 

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
+import type { FormAction } from '#components/desk/form-state.ts'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
@@ -8,7 +9,6 @@ import { paths } from '#lib/paths'
 import type { LooseLink } from '#lib/resources/mentions/view'
 import type { Suggestion } from '#lib/resources/suggestions/view'
 import { resourceKinds } from '#lib/resources/view'
-import type { FormAction } from '../desk/form-state.ts'
 
 const rows = 'border-line border-t'
 

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react'
-import { siteOf } from '#components/resources/item-list.tsx'
 import { EntryRow } from '#components/search/entry-row.tsx'
 import { formatMonth } from '#lib/date-format'
 import { paths } from '#lib/paths'
 import type { Discussion, TagView } from '#lib/resources/tags/view'
+import { siteOf } from './item-list.tsx'
 
 /** A tag's definition, which is plain text, and its source. */
 export function TagDefinition({ tag: { definition, source } }: { tag: TagView }): ReactNode {

@@ -1,6 +1,6 @@
+import type { FormValues } from '#components/desk/form-state.ts'
+import { type Conflict, conflictIn } from '#components/desk/saved-values.ts'
 import { curveStages, stageOf, type TagView } from '#lib/resources/tags/view'
-import type { FormValues } from '../desk/form-state.ts'
-import { type Conflict, conflictIn } from '../desk/saved-values.ts'
 
 export function tagValues({ key, definition, source, stage, revision }: TagView): FormValues {
   return { tag: key, definition, source: source ?? '', stage: stage ?? '', revision: String(revision) }

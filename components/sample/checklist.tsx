@@ -1,13 +1,13 @@
 import { CircleCheck } from 'lucide'
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
+import type { FormAction } from '#components/desk/form-state.ts'
 import { Card } from '#components/ui/card.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import type { FirstSteps } from '#lib/sample/first-steps'
-import type { FormAction } from '../desk/form-state.ts'
 
 const steps = [
   {

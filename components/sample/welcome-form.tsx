@@ -2,16 +2,16 @@
 
 import { type FormEvent, type ReactNode, startTransition, useSyncExternalStore } from 'react'
 import { ErrorSummary } from '#components/desk/error-summary.tsx'
+import type { FormAction } from '#components/desk/form-state.ts'
 import { PictureField } from '#components/desk/picture-field.tsx'
+import { useForm } from '#components/desk/use-form.ts'
 import { AccentField } from '#components/site/accent-field.tsx'
+import { notesHiddenBox } from '#components/site/board-boxes.ts'
 import { Checkbox, TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { SuggestInput, type Suggestion } from '#components/ui/suggest-input.tsx'
 import { currentZoneName } from '#lib/date-format'
-import type { FormAction } from '../desk/form-state.ts'
-import { useForm } from '../desk/use-form.ts'
-import { notesHiddenBox } from '../site/board-boxes.ts'
 
 const scope = 'welcome'
 const watchNothing = () => () => undefined

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { KindIcon, type ShownKind } from '#components/search/kind-icon.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
+import { KindIcon, type ShownKind } from './kind-icon.tsx'
 
 /** An item of a `ul.entry-rows` list: an icon, a title, one line of details and an optional short text. */
 export function EntryRow({

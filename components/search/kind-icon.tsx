@@ -20,10 +20,10 @@ import {
   Wrench,
 } from 'lucide'
 import type { ReactNode } from 'react'
+import { cx } from '#components/ui/cx.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import type { ResourceKind } from '#lib/resources/view'
 import type { ItemKind } from '#lib/search/rules-kinds'
-import { cx } from '../ui/cx.ts'
 
 /** The kinds of item that have an icon: resource kinds, other search result kinds and tags. */
 export type ShownKind = ResourceKind | Exclude<ItemKind, 'resource'> | 'tag'

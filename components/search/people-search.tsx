@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import { FilterLinks } from '#components/desk/filter-links.tsx'
-import { ListFilter } from '#components/search/list-filter.tsx'
 import { paths } from '#lib/paths'
 import { type PeopleShown, type PeopleWish, peopleShown } from '#lib/people/view-organizers'
+import { ListFilter } from './list-filter.tsx'
 
 const words: Record<PeopleShown, string> = {
   everybody: 'Everyone',

@@ -3,7 +3,7 @@
 import { type ReactNode, useEffect, useState } from 'react'
 import { opensSearch } from './search-key.ts'
 
-type Dialog = typeof import('#components/search/search-dialog.tsx')['SearchDialog']
+type Dialog = typeof import('./search-dialog.tsx')['SearchDialog']
 
 /** Opens the search dialog on Ctrl+K, on every page. The dialog's code is loaded on the first key press. */
 export function QuickSearch(): ReactNode {
@@ -14,7 +14,7 @@ export function QuickSearch(): ReactNode {
       if (!opensSearch(event, navigator.platform)) return
       event.preventDefault()
       // If loading the dialog fails, the next key press retries.
-      import('#components/search/search-dialog.tsx').then(
+      import('./search-dialog.tsx').then(
         ({ SearchDialog }) => {
           setDialog(() => SearchDialog)
           setOpen(true)

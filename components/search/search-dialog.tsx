@@ -1,12 +1,12 @@
 'use client'
 
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react'
-import { KindIcon } from '#components/search/kind-icon.tsx'
-import { factsOf, shownKindOf } from '#components/search/search-results.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { paths } from '#lib/paths'
 import { longestQuery } from '#lib/search/rules'
 import { counted } from '#lib/wording'
+import { KindIcon } from './kind-icon.tsx'
+import { factsOf, shownKindOf } from './search-results.tsx'
 import { type Suggestion, useSuggestions } from './use-suggestions.ts'
 
 /**

@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react'
-import { EntryRow } from '#components/search/entry-row.tsx'
-import type { ShownKind } from '#components/search/kind-icon.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { formatDay, formatMonth } from '#lib/date-format'
 import { kindOf } from '#lib/resources/view'
 import { kinds } from '#lib/search/rules-kinds'
 import type { Excerpt, SearchResult } from '#lib/search/schema'
 import { withAnd } from '#lib/wording'
+import { EntryRow } from './entry-row.tsx'
+import type { ShownKind } from './kind-icon.tsx'
 
 const labels: Readonly<Record<string, string>> = {
   cancelled: 'Canceled',

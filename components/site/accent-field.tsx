@@ -2,10 +2,10 @@
 
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { typeInto, watchField } from '#components/editor/field-value.ts'
+import { buttonClass } from '#components/ui/button-class.ts'
 import { Field, type FieldProps } from '#components/ui/field.tsx'
 import { Pips } from '#components/ui/pips.tsx'
 import { accentProperties, defaultAccent } from '#lib/site/rules-accent'
-import { buttonClass } from '../ui/button-class.ts'
 
 const swatches = {
   Cobalt: defaultAccent,

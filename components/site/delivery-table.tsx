@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
 import { DeskTime } from '#components/desk/desk-time.tsx'
+import type { FormAction } from '#components/desk/form-state.ts'
 import { Badge } from '#components/ui/badge.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { type DeliveryView, kindLabel, shortUrl } from '#lib/site/webhooks/view'
-import type { FormAction } from '../desk/form-state.ts'
 
 const states = {
   sent: <Badge tone="yes">Delivered</Badge>,

@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react'
 import { Section } from '#components/layout/page.tsx'
-import { AboutText } from '#components/site/about-text.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
+import { mailtoLink } from '#components/ui/mail-halves.ts'
 import { paths } from '#lib/paths'
 import type { SiteText } from '#lib/site/view'
-import { mailtoLink } from '../ui/mail-halves.ts'
+import { AboutText } from './about-text.tsx'
 
 /** The call for volunteers, speakers and hosts, with links to their forms. */
 export function JoinIn({ text, contactEmail }: { text: SiteText; contactEmail: string | null }): ReactNode {

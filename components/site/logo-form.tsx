@@ -2,14 +2,14 @@
 
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
+import type { FormAction } from '#components/desk/form-state.ts'
 import { PictureField } from '#components/desk/picture-field.tsx'
+import { useForm } from '#components/desk/use-form.ts'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { FormFold } from '#components/ui/form-fold.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { paths } from '#lib/paths'
-import type { FormAction } from '../desk/form-state.ts'
-import { useForm } from '../desk/use-form.ts'
 
 const scope = 'logo'
 

@@ -1,10 +1,10 @@
-import { admissionWords } from '#components/site/board-rule-fields.tsx'
+import type { FormValues } from '#components/desk/form-state.ts'
+import { type Conflict, conflictIn } from '#components/desk/saved-values.ts'
 import type { HourCycle } from '#lib/date-format'
 import { defaultAccent } from '#lib/site/rules-accent'
 import { type Admission, type SiteTexts, type SiteView, siteTextKeys } from '#lib/site/view'
-import type { FormValues } from '../desk/form-state.ts'
-import { type Conflict, conflictIn } from '../desk/saved-values.ts'
 import { boardBoxes } from './board-boxes.ts'
+import { admissionWords } from './board-rule-fields.tsx'
 import { boardRuleValues } from './board-rule-values.ts'
 
 /** The checkboxes of the form. Browsers send "on" for checked ones, and nothing for others. */

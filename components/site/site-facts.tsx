@@ -1,12 +1,12 @@
 import { CalendarDays, CircleDot, Coffee } from 'lucide'
 import type { ReactNode } from 'react'
-import { HostedBy } from '#components/site/hosted-by.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { IconTile } from '#components/ui/tile.tsx'
 import { zoneName } from '#lib/date-format'
 import type { SiteView } from '#lib/site/view'
 import { counted, withAnd } from '#lib/wording'
+import { HostedBy } from './hosted-by.tsx'
 
 function duration(seconds: number): string {
   if (seconds % 60 !== 0) return `${seconds} seconds`

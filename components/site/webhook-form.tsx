@@ -1,12 +1,12 @@
 'use client'
 
 import type { ReactNode } from 'react'
+import type { FormAction } from '#components/desk/form-state.ts'
+import { useForm } from '#components/desk/use-form.ts'
 import { Checkbox, Select, TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { formatLabels, kindLabel, webhookFormats, webhookKinds } from '#lib/site/webhooks/view'
-import type { FormAction } from '../desk/form-state.ts'
-import { useForm } from '../desk/use-form.ts'
 
 /** Adds a webhook. */
 export function WebhookForm({ action }: { action: FormAction }): ReactNode {

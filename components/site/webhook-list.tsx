@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
 import { CopyBox } from '#components/desk/copy-box.tsx'
+import type { FormAction } from '#components/desk/form-state.ts'
 import { Badge } from '#components/ui/badge.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { formatLabels, kindLabel, shortUrl, type WebhookView } from '#lib/site/webhooks/view'
-import type { FormAction } from '../desk/form-state.ts'
 
 /** The webhooks with their secrets, and buttons to test and remove each. */
 export function WebhookList({

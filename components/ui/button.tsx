@@ -1,8 +1,8 @@
 import Link from 'next/link'
 import type { ComponentProps, ReactNode } from 'react'
-import { LinkHint } from '#components/ui/nav-link.tsx'
 import { type ButtonLook, buttonClass } from './button-class.ts'
 import { cx } from './cx.ts'
+import { LinkHint } from './nav-link.tsx'
 
 type LinkProps = Pick<ComponentProps<'a'>, 'className' | 'children' | 'id' | 'aria-label' | 'aria-describedby'> & {
   href: string

@@ -1,9 +1,9 @@
 import { X } from 'lucide'
 import Link from 'next/link'
 import type { ReactNode } from 'react'
-import { Icon } from '#components/ui/icon.tsx'
-import { LinkHint } from '#components/ui/nav-link.tsx'
 import { cx } from './cx.ts'
+import { Icon } from './icon.tsx'
+import { LinkHint } from './nav-link.tsx'
 
 /** A list of `Chip`s. */
 export function Chips({

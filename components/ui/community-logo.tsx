@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { Logo } from '#components/ui/logo.tsx'
 import { cx } from './cx.ts'
+import { Logo } from './logo.tsx'
 
 /**
  * The community's logo, or Quorum's if it has none. It has no alt text, so put the name next to it. `className` sets

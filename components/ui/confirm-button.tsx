@@ -2,8 +2,8 @@
 
 import { type MouseEvent, type ReactNode, useId, useRef } from 'react'
 import { useFormStatus } from 'react-dom'
-import { AtWork } from '#components/ui/at-work.tsx'
-import { Button } from '#components/ui/button.tsx'
+import { AtWork } from './at-work.tsx'
+import { Button } from './button.tsx'
 import { type ButtonLook, buttonClass } from './button-class.ts'
 import { useLeaving } from './use-leaving.ts'
 

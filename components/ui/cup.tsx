@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { mostDots } from '#components/ui/pips.tsx'
-import { Ring } from '#components/ui/ring.tsx'
+import { mostDots } from './pips.tsx'
+import { Ring } from './ring.tsx'
 
 /**
  * Draws a head count as a full coffee cup seen from above, with one dot per person around it. `label` is the text for

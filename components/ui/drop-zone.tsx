@@ -2,8 +2,8 @@
 
 import { Upload } from 'lucide'
 import { type ComponentProps, type ReactNode, useEffect, useRef, useState } from 'react'
-import { Field, type FieldProps } from '#components/ui/field.tsx'
-import { Icon } from '#components/ui/icon.tsx'
+import { Field, type FieldProps } from './field.tsx'
+import { Icon } from './icon.tsx'
 
 type InputProps = Pick<ComponentProps<'input'>, 'accept' | 'multiple' | 'required' | 'disabled'>
 

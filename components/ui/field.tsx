@@ -1,7 +1,7 @@
 import { ChevronDown, CircleX } from 'lucide'
 import type { ComponentProps, ReactNode } from 'react'
-import { Icon } from '#components/ui/icon.tsx'
 import { cx } from './cx.ts'
+import { Icon } from './icon.tsx'
 
 export type FieldProps = {
   name: string

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { fieldId } from '#components/ui/field.tsx'
-import { Notice } from '#components/ui/notice.tsx'
+import { fieldId } from './field.tsx'
+import { Notice } from './notice.tsx'
 
 /** The errors of a refused form, with links to the fields. Renders nothing without errors. */
 export function FormErrors({

@@ -1,8 +1,8 @@
 'use client'
 
 import { type ReactNode, useSyncExternalStore } from 'react'
-import { useHourCycle } from '#components/ui/hour-cycle.tsx'
 import { timeForReader } from '#lib/date-format'
+import { useHourCycle } from './hour-cycle.tsx'
 import { sameTime } from './local-time-text.ts'
 
 const neverChanges = () => () => undefined

@@ -3,7 +3,7 @@
 import Link, { useLinkStatus } from 'next/link'
 import { usePathname } from 'next/navigation'
 import type { MouseEvent, ReactNode } from 'react'
-import { AtWork } from '#components/ui/at-work.tsx'
+import { AtWork } from './at-work.tsx'
 
 /** Shows a busy indicator inside a link while its page loads. The link needs `position: relative`. */
 export function LinkHint(): ReactNode {

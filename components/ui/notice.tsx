@@ -1,7 +1,7 @@
 import { CircleCheck, CircleX, Info, TriangleAlert } from 'lucide'
 import type { ReactNode } from 'react'
-import { Icon } from '#components/ui/icon.tsx'
 import { cx } from './cx.ts'
+import { Icon } from './icon.tsx'
 
 const icons = { info: Info, success: CircleCheck, warning: TriangleAlert, error: CircleX }
 

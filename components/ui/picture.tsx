@@ -1,6 +1,6 @@
 import type { CSSProperties, ReactElement, ReactNode } from 'react'
-import { logoDots } from '#components/ui/logo.tsx'
-import { mostDots } from '#components/ui/pips.tsx'
+import { logoDots } from './logo.tsx'
+import { mostDots } from './pips.tsx'
 
 // The light colors of tokens.css as hex codes: the image library supports neither oklch nor stylesheets.
 const colors = {

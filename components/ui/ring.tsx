@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { mostDots } from '#components/ui/pips.tsx'
+import { mostDots } from './pips.tsx'
 
 const radius = 88
 

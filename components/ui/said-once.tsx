@@ -1,8 +1,8 @@
 'use client'
 
 import { type ReactNode, useEffect, useState } from 'react'
-import { Notice } from '#components/ui/notice.tsx'
 import { forgetSent } from './drafts.ts'
+import { Notice } from './notice.tsx'
 import { say } from './toasts.ts'
 import { useHydrated } from './use-hydrated.ts'
 

@@ -2,7 +2,7 @@
 
 import type { ComponentProps, ReactNode } from 'react'
 import { useFormStatus } from 'react-dom'
-import { AtWork } from '#components/ui/at-work.tsx'
+import { AtWork } from './at-work.tsx'
 import { type ButtonLook, buttonClass } from './button-class.ts'
 import { cx } from './cx.ts'
 import { useLeaving } from './use-leaving.ts'

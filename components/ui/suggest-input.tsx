@@ -2,7 +2,7 @@
 
 import { Autocomplete } from '@base-ui/react/autocomplete'
 import { type ReactNode, useState } from 'react'
-import { Field, type FieldProps } from '#components/ui/field.tsx'
+import { Field, type FieldProps } from './field.tsx'
 import { useHydrated } from './use-hydrated.ts'
 
 const plain = (text: string): string =>

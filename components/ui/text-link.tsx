@@ -1,7 +1,7 @@
 import Link from 'next/link'
 import type { ReactNode } from 'react'
-import { LinkHint } from '#components/ui/nav-link.tsx'
 import { cx } from './cx.ts'
+import { LinkHint } from './nav-link.tsx'
 
 /** A link within the site that shows progress while its page loads. */
 export function TextLink({

@@ -1,7 +1,7 @@
 import type { IconNode } from 'lucide'
 import type { ReactNode } from 'react'
-import { Icon } from '#components/ui/icon.tsx'
 import { tileOf } from '#lib/date-format'
+import { Icon } from './icon.tsx'
 
 /** A small calendar tile with month and day. Screen readers skip it, so write the date beside it. */
 export function DateTile({ at, timeZone }: { at: Date; timeZone: string }): ReactNode {

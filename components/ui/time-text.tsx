@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { ByHourCycle } from '#components/ui/hour-cycle.tsx'
 import type { HourCycle } from '#lib/date-format'
+import { ByHourCycle } from './hour-cycle.tsx'
 
 /**
  * A text with a time in the reader's 12- or 24-hour format. The server doesn't know which, so it sends both versions.

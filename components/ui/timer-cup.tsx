@@ -1,8 +1,8 @@
 'use client'
 
 import { type ReactNode, useState } from 'react'
-import { mostDots } from '#components/ui/pips.tsx'
-import { Ring } from '#components/ui/ring.tsx'
+import { mostDots } from './pips.tsx'
+import { Ring } from './ring.tsx'
 
 /** Larger changes of the level, in thousandths, are animated. One second is less, even on a one-minute timer. */
 const jump = 50

@@ -3,7 +3,7 @@
 import { lazy, type ReactNode, Suspense, type SyntheticEvent, useState } from 'react'
 
 // Loaded when the first tooltip is needed.
-const TipPopup = lazy(() => import('#components/ui/tip-popup.tsx'))
+const TipPopup = lazy(() => import('./tip-popup.tsx'))
 
 const tipped = (target: EventTarget): HTMLElement | null =>
   target instanceof Element ? target.closest<HTMLElement>('[data-tip]') : null

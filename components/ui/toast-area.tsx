@@ -3,7 +3,7 @@
 import { Toast } from '@base-ui/react/toast'
 import { CircleCheck, X } from 'lucide'
 import { type ReactNode, useEffect, useRef } from 'react'
-import { Icon } from '#components/ui/icon.tsx'
+import { Icon } from './icon.tsx'
 import type { Said } from './toasts.ts'
 
 /** Renders toasts. Loaded on demand. */

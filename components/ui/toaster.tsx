@@ -4,7 +4,7 @@ import { lazy, type ReactNode, Suspense, useSyncExternalStore } from 'react'
 import { lastSaid, watchSaid } from './toasts.ts'
 
 // Loaded with the first toast.
-const ToastArea = lazy(() => import('#components/ui/toast-area.tsx'))
+const ToastArea = lazy(() => import('./toast-area.tsx'))
 const nothing = () => null
 
 /** Shows toasts. Use it once per page. */

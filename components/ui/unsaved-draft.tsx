@@ -1,9 +1,9 @@
 'use client'
 
 import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react'
-import { Notice } from '#components/ui/notice.tsx'
 import { buttonClass } from './button-class.ts'
 import { autosaved, type Control, draftAt, draftName, fill, isBox, keepDraft, markSent } from './drafts.ts'
+import { Notice } from './notice.tsx'
 
 type Values = Record<string, string>
 

@@ -1,7 +1,7 @@
 import { ArrowLeft } from 'lucide'
 import { Fragment, type ReactNode } from 'react'
-import { Icon } from '#components/ui/icon.tsx'
-import { TextLink } from '#components/ui/text-link.tsx'
+import { Icon } from './icon.tsx'
+import { TextLink } from './text-link.tsx'
 
 /** Breadcrumb links to the parent pages, outermost first. Pass it as the `kicker` of a `PageHeader`. */
 export function WayBack({ to }: { to: readonly (readonly [label: string, href: string])[] }): ReactNode {

@@ -1,5 +1,5 @@
 import { createHash, randomBytes } from 'node:crypto'
-import { db } from '../db/client.ts'
+import { db } from '#lib/db/client'
 import type { Actor } from './actor.ts'
 
 /** The beginning of every access token, so that people and secret scanners recognize one. */

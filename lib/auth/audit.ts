@@ -1,6 +1,6 @@
-import type { Tx } from '../db/client.ts'
-import { json } from '../db/json.ts'
-import { newId } from '../ids.ts'
+import type { Tx } from '#lib/db/client'
+import { json } from '#lib/db/json'
+import { newId } from '#lib/ids'
 import type { Actor } from './actor.ts'
 
 /** Every action that the audit log records, with the kind of its subject and the details that are stored. */

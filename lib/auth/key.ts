@@ -1,5 +1,5 @@
 import { createHmac, timingSafeEqual } from 'node:crypto'
-import { env } from '../env.ts'
+import { env } from '#lib/env'
 
 /** HMAC-SHA-256 with the site key. Each part is prefixed with its length, so `ab`, `c` differs from `a`, `bc`. */
 export function sign(purpose: string, ...parts: string[]): Buffer {

@@ -1,4 +1,4 @@
-import { readCookie, setCookie } from '../http/cookies.ts'
+import { readCookie, setCookie } from '#lib/http/cookies'
 import { sameBytes, sign } from './key.ts'
 
 const name = 'known'

@@ -1,5 +1,5 @@
 import type { OAuthConfig } from 'next-auth/providers/oauth'
-import type { SignInProvider } from '../env.ts'
+import type { SignInProvider } from '#lib/env'
 
 /** A person's profile from a provider, with the field names of OpenID Connect. */
 export type Profile = { sub: string; name?: string; email?: string; email_verified?: boolean | string }

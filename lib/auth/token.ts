@@ -1,4 +1,4 @@
-import { isId } from '../ids.ts'
+import { isId } from '#lib/ids'
 import { sameBytes, sign } from './key.ts'
 
 /**

@@ -1,9 +1,9 @@
 import { z } from 'zod'
-import { operation, type Refusals } from '../http/handler/operation.ts'
-import { statusOfKind } from '../result.ts'
-import { REFUSALS, type RefusalCode } from './model/refusals.ts'
-import { boardCommand, boardParams, participantBody } from './model/schema.ts'
-import { boardPage, earlierTopics } from './view/shape.ts'
+import { REFUSALS, type RefusalCode } from '#lib/board/model/refusals'
+import { boardCommand, boardParams, participantBody } from '#lib/board/model/schema'
+import { boardPage, earlierTopics } from '#lib/board/view/shape'
+import { operation, type Refusals } from '#lib/http/handler/operation'
+import { statusOfKind } from '#lib/result'
 
 const refusals: Partial<Record<keyof Refusals, string[]>> = {}
 for (const code of Object.keys(REFUSALS) as RefusalCode[]) {

@@ -1,9 +1,9 @@
-import type { Tx } from '../db/client.ts'
-import { newId } from '../ids.ts'
-import type { Id } from './model/state.ts'
-import { lockEvent } from './store/read.ts'
-import { runOnBoard } from './write/batch.ts'
-import { hashOf } from './write/intake.ts'
+import type { Id } from '#lib/board/model/state'
+import { lockEvent } from '#lib/board/store/read'
+import { runOnBoard } from '#lib/board/write/batch'
+import { hashOf } from '#lib/board/write/intake'
+import type { Tx } from '#lib/db/client'
+import { newId } from '#lib/ids'
 
 /** Clears the attendance and ratings on a board after its event was postponed. Idempotent. */
 export async function clearBoardAttendance(tx: Tx, boardId: Id): Promise<void> {

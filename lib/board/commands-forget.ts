@@ -1,9 +1,9 @@
-import type { Tx } from '../db/client.ts'
-import { newId } from '../ids.ts'
-import type { Id } from './model/state.ts'
-import { forgetInLog, mergedGuests, unlinkAnonymous } from './store/forget.ts'
-import { runOnBoard } from './write/batch.ts'
-import { hashOf } from './write/intake.ts'
+import type { Id } from '#lib/board/model/state'
+import { forgetInLog, mergedGuests, unlinkAnonymous } from '#lib/board/store/forget'
+import { runOnBoard } from '#lib/board/write/batch'
+import { hashOf } from '#lib/board/write/intake'
+import type { Tx } from '#lib/db/client'
+import { newId } from '#lib/ids'
 
 /**
  * Anonymizes a person on a board, in the caller's transaction. The caller has already locked person and event, in that

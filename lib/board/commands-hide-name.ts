@@ -1,12 +1,12 @@
-import { type Actor, isOrganizer } from '../auth/actor.ts'
-import { recordAct } from '../auth/audit.ts'
-import { db, transaction } from '../db/client.ts'
-import { newId } from '../ids.ts'
-import { lockPerson, setNameHidden } from '../people/store.ts'
-import { fail, ok, type Result } from '../result.ts'
-import { boardsOf } from './store/read.ts'
-import { runOnBoard } from './write/batch.ts'
-import { hashOf } from './write/intake.ts'
+import { type Actor, isOrganizer } from '#lib/auth/actor'
+import { recordAct } from '#lib/auth/audit'
+import { boardsOf } from '#lib/board/store/read'
+import { runOnBoard } from '#lib/board/write/batch'
+import { hashOf } from '#lib/board/write/intake'
+import { db, transaction } from '#lib/db/client'
+import { newId } from '#lib/ids'
+import { lockPerson, setNameHidden } from '#lib/people/store'
+import { fail, ok, type Result } from '#lib/result'
 
 /**
  * Hides a person's name on all their boards from everyone but moderators and themselves, or shows it again. Each board

@@ -1,11 +1,11 @@
-import type { Tx } from '../db/client.ts'
-import { newId } from '../ids.ts'
-import { ok, type Result } from '../result.ts'
-import type { Id } from './model/state.ts'
-import { ensureBoard } from './store/write.ts'
-import { runOnBoard } from './write/batch.ts'
-import { noSuchBoard } from './write/entrance.ts'
-import { hashOf } from './write/intake.ts'
+import type { Id } from '#lib/board/model/state'
+import { ensureBoard } from '#lib/board/store/write'
+import { runOnBoard } from '#lib/board/write/batch'
+import { noSuchBoard } from '#lib/board/write/entrance'
+import { hashOf } from '#lib/board/write/intake'
+import type { Tx } from '#lib/db/client'
+import { newId } from '#lib/ids'
+import { ok, type Result } from '#lib/result'
 
 /** Puts topics from another tool on an event's board. After a refusal, the caller must roll back. */
 export async function importTopics(

@@ -1,8 +1,8 @@
-import { sameBytes, sign } from '../auth/key.ts'
-import { claimedSession } from '../auth/session.ts'
-import { readCookie, setCookie } from '../http/cookies.ts'
-import { isId } from '../ids.ts'
-import type { Id } from './model/state.ts'
+import { sameBytes, sign } from '#lib/auth/key'
+import { claimedSession } from '#lib/auth/session'
+import type { Id } from '#lib/board/model/state'
+import { readCookie, setCookie } from '#lib/http/cookies'
+import { isId } from '#lib/ids'
 
 /**
  * Who a request claims to be, by its signed cookies: a session, a guest of this board, or both. Both are checked again

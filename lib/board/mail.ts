@@ -1,6 +1,6 @@
-import { db } from '../db/client.ts'
-import { isolate, type MailBlock } from '../mail/layout.ts'
-import { readWaiting } from './store/carry.ts'
+import { readWaiting } from '#lib/board/store/carry'
+import { db } from '#lib/db/client'
+import { isolate, type MailBlock } from '#lib/mail/layout'
 
 /** How many topics an email names. */
 const named = 3

@@ -1,11 +1,11 @@
-import type { Actor } from '../auth/actor.ts'
-import { db, type Tx } from '../db/client.ts'
-import { newId } from '../ids.ts'
-import type { Id, Privacy } from './model/state.ts'
-import { lockEvent } from './store/read.ts'
-import { ensureBoard } from './store/write.ts'
-import { runOnBoard } from './write/batch.ts'
-import { hashOf } from './write/intake.ts'
+import type { Actor } from '#lib/auth/actor'
+import type { Id, Privacy } from '#lib/board/model/state'
+import { lockEvent } from '#lib/board/store/read'
+import { ensureBoard } from '#lib/board/store/write'
+import { runOnBoard } from '#lib/board/write/batch'
+import { hashOf } from '#lib/board/write/intake'
+import { db, type Tx } from '#lib/db/client'
+import { newId } from '#lib/ids'
 
 /** An event's privacy settings. Returns the strictest ones if the event was just deleted. */
 export async function readPrivacy(tx: Tx, id: Id): Promise<Privacy> {

@@ -1,6 +1,6 @@
-import type { Actor } from '../auth/actor.ts'
-import { getGuestNames } from '../events/guests/queries.ts'
-import type { Privacy } from './model/state.ts'
+import type { Actor } from '#lib/auth/actor'
+import type { Privacy } from '#lib/board/model/state'
+import { getGuestNames } from '#lib/events/guests/queries'
 import { getPrivacy } from './privacy.ts'
 import { getTopicsOf, type OpenTopics } from './queries.ts'
 

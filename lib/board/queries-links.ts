@@ -1,9 +1,9 @@
-import type { Actor } from '../auth/actor.ts'
-import { db } from '../db/client.ts'
-import { getNewAddresses } from '../resources/queries-library.ts'
-import { ok, type Result } from '../result.ts'
-import { readLinesWithAddresses } from './store/links.ts'
-import { addressesOf } from './view/links.ts'
+import type { Actor } from '#lib/auth/actor'
+import { readLinesWithAddresses } from '#lib/board/store/links'
+import { addressesOf } from '#lib/board/view/links'
+import { db } from '#lib/db/client'
+import { getNewAddresses } from '#lib/resources/queries-library'
+import { ok, type Result } from '#lib/result'
 
 /** A web address from a line of notes, with its context. */
 export type PastedAddress = { url: string; text: string; topic: string; event: { slug: string; title: string } }

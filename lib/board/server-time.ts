@@ -1,4 +1,4 @@
-import { clockTimestamp, db } from '../db/client.ts'
+import { clockTimestamp, db } from '#lib/db/client'
 
 /** The difference between the database's clock and ours, in ms, and when it was measured. */
 type Clock = { leadMs: number; measuredAt: number; measuring: Promise<void> | null }

@@ -1,11 +1,11 @@
 import { resolve } from 'node:path'
+import { checkEnvironment, connectDatabase, insistOnSite, nameSite, whereIs } from '#lib/cli/serve/site'
 import { saveBackup } from '#lib/db/backup/file'
 import { recordBackup } from '#lib/db/backup/record'
 import { newClient } from '#lib/db/connection'
 import type { Env } from '#lib/env'
 import { backupFolder, home } from './data-folder.ts'
 import { Refusal } from './refusal.ts'
-import { checkEnvironment, connectDatabase, insistOnSite, nameSite, whereIs } from './serve/site.ts'
 import { runCommand, step } from './steps.ts'
 
 // npm run backup [-- FOLDER]: saves the whole database as one file, in FOLDER or the default backup folder.

@@ -1,4 +1,4 @@
-import { ensureBuild, ensureClient } from './serve/build.ts'
+import { ensureBuild, ensureClient } from '#lib/cli/serve/build'
 import { runCommand, step } from './steps.ts'
 
 // npm run build: builds for production, so that the next `npm start` does not have to. Needs no settings or database.

@@ -1,10 +1,10 @@
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { ensureClient } from '#lib/cli/serve/build'
 import { startEmbedded } from '#lib/db/embedded/start'
 import { diffSchema, writeMigration } from '#lib/db/migrate/diff'
 import { Refusal } from './refusal.ts'
-import { ensureClient } from './serve/build.ts'
 import { runCommand, step } from './steps.ts'
 
 // npm run db:diff -- name: writes a migration for the changes in prisma/schema and prisma/sql, and regenerates the Prisma client.

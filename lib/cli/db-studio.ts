@@ -1,5 +1,5 @@
+import { checkEnvironment, connectDatabase, insistOnSite } from '#lib/cli/serve/site'
 import { runTool } from './run.ts'
-import { checkEnvironment, connectDatabase, insistOnSite } from './serve/site.ts'
 import { runCommand } from './steps.ts'
 
 // npm run db:studio: opens the site's database in Prisma Studio. Options such as `-- --port 5555` go to Studio.

@@ -1,7 +1,7 @@
+import { checkEnvironment, connectDatabase, insistOnSite } from '#lib/cli/serve/site'
 import { newClient } from '#lib/db/connection'
 import { counted } from '#lib/wording'
 import { Refusal } from './refusal.ts'
-import { checkEnvironment, connectDatabase, insistOnSite } from './serve/site.ts'
 import { runCommand } from './steps.ts'
 
 // npm run db -- 'SELECT …': runs a read-only query on the site's database and prints the rows. Without a query, lists

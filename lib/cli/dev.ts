@@ -1,8 +1,8 @@
-import { ensureClient } from './serve/build.ts'
-import { fillSite } from './serve/fill.ts'
-import { trimFonts } from './serve/fonts.ts'
-import { serve } from './serve/serve.ts'
-import { checkEnvironment, checkPort, openDatabase } from './serve/site.ts'
+import { ensureClient } from '#lib/cli/serve/build'
+import { fillSite } from '#lib/cli/serve/fill'
+import { trimFonts } from '#lib/cli/serve/fonts'
+import { serve } from '#lib/cli/serve/serve'
+import { checkEnvironment, checkPort, openDatabase } from '#lib/cli/serve/site'
 import { runCommand } from './steps.ts'
 
 // npm run dev: runs the site without a build and with hot reload.

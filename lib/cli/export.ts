@@ -1,9 +1,9 @@
 import { join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
+import { ensureClient } from '#lib/cli/serve/build'
+import { checkEnvironment, insistOnSite, openDatabase } from '#lib/cli/serve/site'
 import { call, home, root } from './data-folder.ts'
 import { Refusal } from './refusal.ts'
-import { ensureClient } from './serve/build.ts'
-import { checkEnvironment, insistOnSite, openDatabase } from './serve/site.ts'
 import { runCommand, step } from './steps.ts'
 
 // npm run export -- FOLDER: writes the whole community as files. See docs/export.md.

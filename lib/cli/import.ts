@@ -115,9 +115,9 @@ async function runOnSite(
   options: ImportOptions,
   event?: string,
 ): Promise<Result<Report>> {
-  const { checkEnvironment, insistOnSite, openDatabase } = await import('./serve/site.ts')
+  const { checkEnvironment, insistOnSite, openDatabase } = await import('#lib/cli/serve/site')
   insistOnSite(await checkEnvironment())
-  await stops.open((await import('./serve/build.ts')).ensureClient)
+  await stops.open((await import('#lib/cli/serve/build')).ensureClient)
   await openDatabase(stops)
   const { findEventBySlug } = await import('#lib/events/store')
   const eventId = event === undefined || isId(event) ? event : (await findEventBySlug(event))?.id

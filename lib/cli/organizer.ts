@@ -1,8 +1,8 @@
+import { ensureClient } from '#lib/cli/serve/build'
+import { checkEnvironment, insistOnSite, openDatabase } from '#lib/cli/serve/site'
 import { emailAddress } from '#lib/text'
 import { call } from './data-folder.ts'
 import { Refusal } from './refusal.ts'
-import { ensureClient } from './serve/build.ts'
-import { checkEnvironment, insistOnSite, openDatabase } from './serve/site.ts'
 import { runCommand, step } from './steps.ts'
 
 // npm run organizer -- address: makes this person an organizer and prints a sign-in link. For sites without an organizer, or

@@ -1,10 +1,10 @@
 import { existsSync, globSync, lstatSync, mkdirSync, readFileSync, readlinkSync, rmSync, writeFileSync } from 'node:fs'
 import { stripTypeScriptTypes } from 'node:module'
 import { basename, dirname, join, posix } from 'node:path'
+import { addFolder, archiveOf, type Files } from '#lib/cli/package/archive'
+import { archiveFile, noteFile, type PackedNote, packageFolder } from '#lib/cli/package/packed'
+import { ensureBuild, ensureClient } from '#lib/cli/serve/build'
 import { root } from './data-folder.ts'
-import { addFolder, archiveOf, type Files } from './package/archive.ts'
-import { archiveFile, noteFile, type PackedNote, packageFolder } from './package/packed.ts'
-import { ensureBuild, ensureClient } from './serve/build.ts'
 import { runCommand, step } from './steps.ts'
 
 // Writes the npm package into .next/package; bootstrap-pack.mjs runs this before npm packs. The package is one archive

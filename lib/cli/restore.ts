@@ -1,9 +1,9 @@
 import { resolve } from 'node:path'
+import { checkEnvironment, connectDatabase } from '#lib/cli/serve/site'
 import { restoreBackup } from '#lib/db/backup/restore'
 import { counted } from '#lib/wording'
 import { call, home } from './data-folder.ts'
 import { Refusal } from './refusal.ts'
-import { checkEnvironment, connectDatabase } from './serve/site.ts'
 import { runCommand, step } from './steps.ts'
 
 // npm run restore -- file: restores a backup into an empty database, and migrates it to this version.

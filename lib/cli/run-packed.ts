@@ -1,10 +1,10 @@
 import { mkdirSync, rmSync, symlinkSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
+import { type PackedNote, readPacked, unpackSite } from '#lib/cli/package/packed'
+import { isBuilt, markServed, stampBuild } from '#lib/cli/serve/builds'
 import { withLock } from '#lib/db/embedded/lock'
 import { home, root } from './data-folder.ts'
-import { type PackedNote, readPacked, unpackSite } from './package/packed.ts'
-import { isBuilt, markServed, stampBuild } from './serve/builds.ts'
 
 // Runs a command of an installed package, from a copy in `.data/versions`. The copy is needed because npm replaces the
 // package while the site runs, and a site loads some files lazily. For an upgrade, the running site's supervisor starts

@@ -1,8 +1,8 @@
 import { parseArgs } from 'node:util'
+import { ensureClient } from '#lib/cli/serve/build'
+import { checkEnvironment, openDatabase } from '#lib/cli/serve/site'
 import { call } from './data-folder.ts'
 import { Refusal } from './refusal.ts'
-import { ensureClient } from './serve/build.ts'
-import { checkEnvironment, openDatabase } from './serve/site.ts'
 import { runCommand, step } from './steps.ts'
 
 // npm run seed: loads the sample community. npm run seed -- --empty "Name": creates an empty community.

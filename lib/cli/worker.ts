@@ -1,6 +1,6 @@
-import { ensureClient } from './serve/build.ts'
-import { openWorker, watch } from './serve/serve.ts'
-import { checkEnvironment, openDatabase } from './serve/site.ts'
+import { ensureClient } from '#lib/cli/serve/build'
+import { openWorker, watch } from '#lib/cli/serve/serve'
+import { checkEnvironment, openDatabase } from '#lib/cli/serve/site'
 import { runCommand, step } from './steps.ts'
 
 // npm run worker: runs the job queue's worker as a separate process. The server then needs WORKER=apart.

@@ -1,5 +1,5 @@
 import pg from 'pg'
-import { log } from '../log.ts'
+import { log } from '#lib/log'
 
 /** Idle time before TCP keepalive probes, which detect a dead connection within half a minute instead of two hours. */
 export const keepAliveMs = 10_000

@@ -1,4 +1,4 @@
-import type { Prisma } from './generated/client.ts'
+import type { Prisma } from '#lib/db/generated/client'
 
 /** Casts data for a JSON column. Types with fixed keys lack the index signature that Prisma's type requires. */
 export function json(data: object): Prisma.InputJsonObject {

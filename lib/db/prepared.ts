@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto'
 import pg from 'pg'
-import { Prisma } from './generated/client.ts'
+import { Prisma } from '#lib/db/generated/client'
 import { OneByOne } from './one-by-one.ts'
 import { PatientPool } from './patient-pool.ts'
 

@@ -1,13 +1,7 @@
 import { z } from 'zod'
-import { operation } from '../http/handler/operation.ts'
-import { slugParams } from '../slugs.ts'
-import { linkToken } from '../text.ts'
-import { feedbackBody } from './feedback/schema.ts'
-import { eventListQuery, eventModes, linkAgainBody, rsvpActionBody, rsvpBody } from './schema.ts'
-import { eachSetting, settingGroups } from './schema-settings.ts'
-import { eventView } from './schema-view.ts'
-import { repeats, weekdays } from './series/rules.ts'
-import { ownSettingNames } from './series/rules-settings.ts'
+import { feedbackBody } from '#lib/events/feedback/schema'
+import { repeats, weekdays } from '#lib/events/series/rules'
+import { ownSettingNames } from '#lib/events/series/rules-settings'
 import {
   newSeriesBody,
   seriesDateActionBody,
@@ -15,7 +9,13 @@ import {
   seriesParams,
   seriesPreviewBody,
   seriesStatusBody,
-} from './series/schema.ts'
+} from '#lib/events/series/schema'
+import { operation } from '#lib/http/handler/operation'
+import { slugParams } from '#lib/slugs'
+import { linkToken } from '#lib/text'
+import { eventListQuery, eventModes, linkAgainBody, rsvpActionBody, rsvpBody } from './schema.ts'
+import { eachSetting, settingGroups } from './schema-settings.ts'
+import { eventView } from './schema-view.ts'
 
 const count = z.int().min(0)
 

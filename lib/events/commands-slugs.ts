@@ -1,5 +1,5 @@
-import type { Tx } from '../db/client.ts'
-import { eventSlugOf, numberedSlug, slugDispenser } from '../slugs.ts'
+import type { Tx } from '#lib/db/client'
+import { eventSlugOf, numberedSlug, slugDispenser } from '#lib/slugs'
 import * as store from './store-slugs.ts'
 
 /** A slug from the date and the title, with a number added if another event has it or had it before. */

@@ -1,4 +1,4 @@
-import { type Actor, isOrganizer } from '../auth/actor.ts'
+import { type Actor, isOrganizer } from '#lib/auth/actor'
 
 /** Only organizers edit events. */
 export function mayEditEvents(actor: Actor): boolean {

@@ -1,4 +1,4 @@
-import { type Actor, isOrganizer } from '../auth/actor.ts'
+import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { nextTitle, numberIn } from './rules-copy.ts'
 import * as rows from './store-read.ts'
 import { type EventCursor, type EventsPage, type EventView, eventsPerPage } from './view.ts'

@@ -1,10 +1,10 @@
-import type { Actor } from '../auth/actor.ts'
-import { getDeskPerson } from '../people/queries.ts'
-import { countReaders } from '../people/reports/queries.ts'
-import type { DeskPerson } from '../people/view-organizers.ts'
-import { ok, type Result } from '../result.ts'
-import type { PastSeat } from './guests/store.ts'
-import { listPastSeats } from './guests/store.ts'
+import type { Actor } from '#lib/auth/actor'
+import type { PastSeat } from '#lib/events/guests/store'
+import { listPastSeats } from '#lib/events/guests/store'
+import { getDeskPerson } from '#lib/people/queries'
+import { countReaders } from '#lib/people/reports/queries'
+import type { DeskPerson } from '#lib/people/view-organizers'
+import { ok, type Result } from '#lib/result'
 import { listMyRsvps, type MyRsvp } from './store-read.ts'
 
 /** A person, their RSVPs to upcoming events, and their past ones. For organizers. */

@@ -1,6 +1,6 @@
-import { fail, ok, type Result } from '../result.ts'
-import { isCommonWord } from '../search/rules.ts'
-import { fold } from '../search/rules-words.ts'
+import { fail, ok, type Result } from '#lib/result'
+import { isCommonWord } from '#lib/search/rules'
+import { fold } from '#lib/search/rules-words'
 
 /** A question as an organizer wrote it. Without choices, guests answer in their own words. */
 export type WrittenQuestion = { text: string; choices: string[]; required?: true }

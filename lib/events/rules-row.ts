@@ -1,7 +1,7 @@
-import { clockTrouble, dayAfter, dayOf, instantOf } from '../dates.ts'
-import type { Event } from '../db/generated/client.ts'
-import { renderMarkdown } from '../markdown/render.ts'
-import { type Failure, fail, ok, type Result } from '../result.ts'
+import { clockTrouble, dayAfter, dayOf, instantOf } from '#lib/dates'
+import type { Event } from '#lib/db/generated/client'
+import { renderMarkdown } from '#lib/markdown/render'
+import { type Failure, fail, ok, type Result } from '#lib/result'
 import type { EventMode } from './schema.ts'
 import {
   type EventSettings,

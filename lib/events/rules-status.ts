@@ -1,4 +1,4 @@
-import { fail, ok, type Result } from '../result.ts'
+import { fail, ok, type Result } from '#lib/result'
 
 type Standing = { status: 'draft' | 'published' | 'cancelled'; endsAt: Date; overAt: Date }
 

@@ -1,7 +1,7 @@
-import type { TokenScope } from '../auth/token.ts'
-import { fail, ok, type Result } from '../result.ts'
-import { fold } from '../search/rules-words.ts'
-import { counted } from '../wording.ts'
+import type { TokenScope } from '#lib/auth/token'
+import { fail, ok, type Result } from '#lib/result'
+import { fold } from '#lib/search/rules-words'
+import { counted } from '#lib/wording'
 
 /** The refusal for an event that does not exist or that the actor may not see. */
 export function noSuchEvent(): ReturnType<typeof fail> {

@@ -1,7 +1,7 @@
 import { z } from 'zod'
-import { emailAddress, id, label, revisionNumber } from '../text.ts'
-import { choiceFields, emailChoices } from './changes/schema.ts'
-import { removalReason } from './guests/schema.ts'
+import { choiceFields, emailChoices } from '#lib/events/changes/schema'
+import { removalReason } from '#lib/events/guests/schema'
+import { emailAddress, id, label, revisionNumber } from '#lib/text'
 import { anyEventFields, cancelBody, hasBothTimes, seatWish, timeMissing, withoutUnusedFields } from './schema.ts'
 
 export const eventParams = z.object({ eventId: id })

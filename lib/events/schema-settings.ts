@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { label, optional, prose, storable, storableUrl, webAddress } from '../text.ts'
+import { label, optional, prose, storable, storableUrl, webAddress } from '#lib/text'
 import { troubleWithQuestions } from './rules-questions.ts'
 
 // The settings of events and series. CONTRIBUTING.md has the steps for a new one.

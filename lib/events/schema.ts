@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { isDate, timeZone } from '../dates.ts'
-import { choice, emailAddress, hasWords, id, label, optional, prose, webAddress } from '../text.ts'
+import { isDate, timeZone } from '#lib/dates'
+import { choice, emailAddress, hasWords, id, label, optional, prose, webAddress } from '#lib/text'
 import { eachSetting, plusOnes } from './schema-settings.ts'
 
 export const eventModes = ['in-person', 'online', 'hybrid'] as const

@@ -1,4 +1,4 @@
-import type { Tx } from '../db/client.ts'
+import type { Tx } from '#lib/db/client'
 
 /** Takes an advisory lock until commit, so that only one transaction at a time chooses a slug. */
 export async function lockSlugs(tx: Tx): Promise<void> {

@@ -1,13 +1,13 @@
 import type { Root } from 'hast'
-import { db, type Tx } from '../db/client.ts'
-import type { Event, Person, Rsvp } from '../db/generated/client.ts'
-import { json } from '../db/json.ts'
-import type { CoverColumns } from './pictures/store.ts'
+import { db, type Tx } from '#lib/db/client'
+import type { Event, Person, Rsvp } from '#lib/db/generated/client'
+import { json } from '#lib/db/json'
+import type { CoverColumns } from '#lib/events/pictures/store'
+import { type Pool, poolOf, type SeatPlan, type SeatStatus } from '#lib/events/seats/rules'
 import { attended } from './rules.ts'
 import type { Answer } from './rules-questions.ts'
 import type { EventMode, SeatMode } from './schema.ts'
 import type { EventSettings } from './schema-settings.ts'
-import { type Pool, poolOf, type SeatPlan, type SeatStatus } from './seats/rules.ts'
 import { isSlugFree } from './store-slugs.ts'
 
 /**

@@ -1,8 +1,8 @@
-import { type Actor, isOrganizer } from '../auth/actor.ts'
-import { db } from '../db/client.ts'
-import { prepared } from '../db/prepared.ts'
-import { notesAreQueued, waitingForNotes } from './feedback/store.ts'
-import { toApprove } from './guests/store-state.ts'
+import { type Actor, isOrganizer } from '#lib/auth/actor'
+import { db } from '#lib/db/client'
+import { prepared } from '#lib/db/prepared'
+import { notesAreQueued, waitingForNotes } from '#lib/events/feedback/store'
+import { toApprove } from '#lib/events/guests/store-state'
 
 /** An item on the organizers' to-do list. The first five kinds are about an event. */
 export type ToDo = {

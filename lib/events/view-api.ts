@@ -1,5 +1,5 @@
-import type { Event } from '../db/generated/client.ts'
-import { wantedFields } from './roles/rules.ts'
+import type { Event } from '#lib/db/generated/client'
+import { wantedFields } from '#lib/events/roles/rules'
 import { type AnsweredSettings, eventSettings, mapSettings, pick } from './schema-settings.ts'
 
 /** An event for the API, with the same field names as a request to edit it. Blank fields are left out. */

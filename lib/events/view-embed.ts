@@ -1,9 +1,9 @@
-import { formatDayAhead, formatTime, shortZoneName } from '../date-format.ts'
-import { escapeHtml } from '../html.ts'
-import { paths } from '../paths.ts'
-import { accentShades } from '../site/rules-accent.ts'
-import type { SiteView } from '../site/view.ts'
-import { tableOf, tableUrl } from './pictures/view.ts'
+import { formatDayAhead, formatTime, shortZoneName } from '#lib/date-format'
+import { tableOf, tableUrl } from '#lib/events/pictures/view'
+import { escapeHtml } from '#lib/html'
+import { paths } from '#lib/paths'
+import { accentShades } from '#lib/site/rules-accent'
+import type { SiteView } from '#lib/site/view'
 import { type EventView, placeInWords } from './view.ts'
 
 export const embeddedEvents = 3

@@ -1,6 +1,6 @@
-import { boardParams } from '../board/model/schema.ts'
-import { eventParams } from '../events/schema-organizers.ts'
-import { operation } from '../http/handler/operation.ts'
+import { boardParams } from '#lib/board/model/schema'
+import { eventParams } from '#lib/events/schema-organizers'
+import { operation } from '#lib/http/handler/operation'
 import { boardCopy, excelType, exportQuery, guestsExportQuery } from './schema.ts'
 
 export const exportBoard = operation({

@@ -1,6 +1,6 @@
-import type { RsvpState } from '../events/guests/rules.ts'
-import type { DeskGuest } from '../events/guests/view.ts'
-import { type Answer, answerTo, hasWording, type Question } from '../events/rules-questions.ts'
+import type { RsvpState } from '#lib/events/guests/rules'
+import type { DeskGuest } from '#lib/events/guests/view'
+import { type Answer, answerTo, hasWording, type Question } from '#lib/events/rules-questions'
 import { inCell } from './rules-csv.ts'
 
 /** The spreadsheet label of each RSVP state. */

@@ -1,4 +1,4 @@
-import { type Subscriber, sourceLabel } from '../people/subscriptions/view.ts'
+import { type Subscriber, sourceLabel } from '#lib/people/subscriptions/view'
 import { inCell, toSpreadsheet } from './rules-csv.ts'
 
 const columns = [

@@ -1,5 +1,5 @@
-import { type DeliveryCause, isServerWideFailure, type MailSetting } from '../mail/rules-delivery.ts'
-import { counted } from '../wording.ts'
+import { type DeliveryCause, isServerWideFailure, type MailSetting } from '#lib/mail/rules-delivery'
+import { counted } from '#lib/wording'
 
 /**
  * The health checks, most urgent first. The health API, the metrics, the To do list and the alert email all use this

@@ -1,8 +1,8 @@
-import { sameBytes, sign } from '../auth/key.ts'
-import { db, openPools } from '../db/client.ts'
-import { env } from '../env.ts'
-import { type Meters, meters } from '../metrics/meters.ts'
-import { openStreams } from '../realtime/streams.ts'
+import { sameBytes, sign } from '#lib/auth/key'
+import { db, openPools } from '#lib/db/client'
+import { env } from '#lib/env'
+import { type Meters, meters } from '#lib/metrics/meters'
+import { openStreams } from '#lib/realtime/streams'
 import { readHealth } from './queries.ts'
 import { checkNames } from './rules.ts'
 

@@ -1,7 +1,7 @@
-import { db, type Tx } from '../db/client.ts'
-import { type BackupState, Prisma } from '../db/generated/client.ts'
-import { attemptedMailIdsSql, queueStatsSql } from '../db/queue-tables.ts'
-import { livenessSpace } from '../jobs/liveness.ts'
+import { db, type Tx } from '#lib/db/client'
+import { type BackupState, Prisma } from '#lib/db/generated/client'
+import { attemptedMailIdsSql, queueStatsSql } from '#lib/db/queue-tables'
+import { livenessSpace } from '#lib/jobs/liveness'
 import type { Problem, Refusal } from './rules.ts'
 
 /**

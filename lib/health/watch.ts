@@ -1,5 +1,5 @@
-import { isOutage } from '../db/outage.ts'
-import { log } from '../log.ts'
+import { isOutage } from '#lib/db/outage'
+import { log } from '#lib/log'
 import { alertOrganizers } from './alerts.ts'
 import { backUpIfDue } from './daily-backup.ts'
 

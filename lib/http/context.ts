@@ -1,7 +1,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
 import type { ServerResponse } from 'node:http'
-import { isDiskFull } from '../db/disk.ts'
-import { outageChannel } from '../db/outage.ts'
+import { isDiskFull } from '#lib/db/disk'
+import { outageChannel } from '#lib/db/outage'
 
 /** Request data from our own server, set before Next runs. */
 export type RequestContext = {

@@ -1,4 +1,4 @@
-import { env } from '../env.ts'
+import { env } from '#lib/env'
 
 const secure = () => env().siteUrl.startsWith('https:')
 

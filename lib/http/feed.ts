@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { isOutage, outageMessage } from '../db/outage.ts'
+import { isOutage, outageMessage } from '#lib/db/outage'
 import { outageRetry } from './status.ts'
 
 /** A feed that programs poll, such as a calendar. `own` marks a personal feed, which shared caches must not store. */

@@ -1,4 +1,4 @@
-import { paths } from '../paths.ts'
+import { paths } from '#lib/paths'
 
 /**
  * The Content-Security-Policy of a page. Inline scripts and style elements need the nonce; style attributes are allowed,

@@ -1,8 +1,8 @@
-import { sameBytes, sign } from '../auth/key.ts'
-import { env } from '../env.ts'
-import { log } from '../log.ts'
-import { fail, ok, type Result } from '../result.ts'
-import { problem } from './handler/problem.ts'
+import { sameBytes, sign } from '#lib/auth/key'
+import { env } from '#lib/env'
+import { problem } from '#lib/http/handler/problem'
+import { log } from '#lib/log'
+import { fail, ok, type Result } from '#lib/result'
 
 /** How many bytes of a body are kept, far more than a reply or a bounce has. The rest is read and discarded. */
 const kept = 8 * 1024 * 1024

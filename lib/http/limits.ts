@@ -1,10 +1,10 @@
 import type pg from 'pg'
 import { RateLimiterPostgres, RateLimiterRes } from 'rate-limiter-flexible'
-import { sign } from '../auth/key.ts'
-import { newPool } from '../db/connection.ts'
-import { env } from '../env.ts'
-import { fail, ok, type Result } from '../result.ts'
-import { limitKey } from './server/address.ts'
+import { sign } from '#lib/auth/key'
+import { newPool } from '#lib/db/connection'
+import { env } from '#lib/env'
+import { limitKey } from '#lib/http/server/address'
+import { fail, ok, type Result } from '#lib/result'
 
 type Limiters = { pool: pg.Pool; of: Record<Limit, RateLimiterPostgres> }
 

@@ -1,5 +1,5 @@
-import { env } from '../env.ts'
-import { fail, ok, type Result } from '../result.ts'
+import { env } from '#lib/env'
+import { fail, ok, type Result } from '#lib/result'
 import { requestContext } from './context.ts'
 
 /** Allows a request only in local mode and from this machine, whatever HOST is; otherwise the route answers 404. */

@@ -1,6 +1,6 @@
 import { RateLimiterMemory, RateLimiterRes } from 'rate-limiter-flexible'
-import { fail, ok, type Result } from '../result.ts'
-import { limitKey } from './server/address.ts'
+import { limitKey } from '#lib/http/server/address'
+import { fail, ok, type Result } from '#lib/result'
 
 /** Lookups per person and minute; more than anyone types. */
 const person = { points: 120, duration: 60 }

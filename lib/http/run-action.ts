@@ -1,9 +1,9 @@
-import type { Actor } from '../auth/actor.ts'
-import { currentActor } from '../auth/current.ts'
-import { isDiskFull } from '../db/disk.ts'
-import { outageMessage } from '../db/outage.ts'
-import { log } from '../log.ts'
-import { fail, ok, type Result } from '../result.ts'
+import type { Actor } from '#lib/auth/actor'
+import { currentActor } from '#lib/auth/current'
+import { isDiskFull } from '#lib/db/disk'
+import { outageMessage } from '#lib/db/outage'
+import { log } from '#lib/log'
+import { fail, ok, type Result } from '#lib/result'
 import { limitActs, limitUploads } from './limits.ts'
 
 /**

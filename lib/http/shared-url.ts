@@ -1,5 +1,5 @@
 import { type NetworkInterfaceInfo, networkInterfaces } from 'node:os'
-import type { Env } from '../env.ts'
+import type { Env } from '#lib/env'
 
 /** The URL of a local-mode site on the LAN. Null if HOST does not open it to the network. */
 export function networkUrl(env: Env, networks: typeof networkInterfaces = networkInterfaces): string | null {

@@ -1,8 +1,8 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
+import { outagePage } from '#lib/http/server/outage-page'
+import { refusalFor } from '#lib/http/server/wait-page'
 import type { RequestContext } from './context.ts'
 import { isApi, isMultipart } from './request.ts'
-import { outagePage } from './server/outage-page.ts'
-import { refusalFor } from './server/wait-page.ts'
 
 /** The Retry-After during an outage, in seconds. */
 export const outageRetry = 5

@@ -3,8 +3,8 @@ import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { ImageResponse } from 'next/og'
 import type { ReactElement } from 'react'
-import { isKnown } from '../http/feed.ts'
-import { lruCache } from '../lru.ts'
+import { isKnown } from '#lib/http/feed'
+import { lruCache } from '#lib/lru'
 
 /** The size that other sites expect of a link preview. */
 export const pictureSize = { width: 1200, height: 630 }

@@ -1,6 +1,6 @@
 import * as chrono from 'chrono-node'
 import { Temporal } from 'temporal-polyfill'
-import { isDate, isTimeZone, readZone } from '../dates.ts'
+import { isDate, isTimeZone, readZone } from '#lib/dates'
 import type { PlannedEvent, Reading } from './model.ts'
 
 /**

@@ -1,9 +1,9 @@
-import type { EventMode } from '../events/schema.ts'
-import type { Pattern } from '../events/series/rules.ts'
-import type { CurveStage } from '../resources/tags/view.ts'
-import type { ResourceKind } from '../resources/view.ts'
-import type { EntryKind } from '../resources/view-entry.ts'
-import type { SiteTextKey } from '../site/view.ts'
+import type { EventMode } from '#lib/events/schema'
+import type { Pattern } from '#lib/events/series/rules'
+import type { CurveStage } from '#lib/resources/tags/view'
+import type { ResourceKind } from '#lib/resources/view'
+import type { EntryKind } from '#lib/resources/view-entry'
+import type { SiteTextKey } from '#lib/site/view'
 
 // The types that format readers produce and the import writes. They depend on no file format and no database.
 

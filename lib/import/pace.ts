@@ -1,6 +1,6 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
 import { setImmediate as pause } from 'node:timers/promises'
-import { fail, type Result } from '../result.ts'
+import { fail, type Result } from '#lib/result'
 
 /**
  * The longest time that an import blocks the event loop. It is short because a vote takes several turns of the loop.

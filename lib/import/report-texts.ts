@@ -1,8 +1,8 @@
 import { unescape as decode } from 'node:querystring'
-import { escapeMarkdown } from '../markdown/escape.ts'
-import { siteTextKind } from '../site/view.ts'
-import { clipped } from '../text.ts'
-import { plannedPicture } from './markdown/tidy.ts'
+import { plannedPicture } from '#lib/import/markdown/tidy'
+import { escapeMarkdown } from '#lib/markdown/escape'
+import { siteTextKind } from '#lib/site/view'
+import { clipped } from '#lib/text'
 import type { Item } from './model.ts'
 import type { ReportText } from './view.ts'
 

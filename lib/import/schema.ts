@@ -1,9 +1,9 @@
 import { z } from 'zod'
-import { timeZone } from '../dates.ts'
-import { seatModes } from '../events/schema.ts'
-import { id, label, optional, prose } from '../text.ts'
+import { timeZone } from '#lib/dates'
+import { seatModes } from '#lib/events/schema'
+import { longestValue, meanings } from '#lib/import/people/view'
+import { id, label, optional, prose } from '#lib/text'
 import { textKinds } from './model.ts'
-import { longestValue, meanings } from './people/view.ts'
 
 const column = z.int('Use the number of a column.').min(0).max(16_384).optional()
 

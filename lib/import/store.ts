@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import type { Tx } from '../db/client.ts'
+import type { Tx } from '#lib/db/client'
 
 const hashOf = (key: string) => createHash('sha256').update(key).digest('base64url')
 

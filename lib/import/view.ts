@@ -1,5 +1,5 @@
 import type { z } from 'zod'
-import { counted, withAnd } from '../wording.ts'
+import { counted, withAnd } from '#lib/wording'
 import type { ItemKind, Origin, Outcome, PlannedText, TextKind } from './model.ts'
 import type { importReport } from './schema-report.ts'
 

@@ -1,7 +1,7 @@
 import type pg from 'pg'
-import { newClient } from '../db/connection.ts'
-import { jobHoldersSql } from '../db/queue-tables.ts'
-import { log } from '../log.ts'
+import { newClient } from '#lib/db/connection'
+import { jobHoldersSql } from '#lib/db/queue-tables'
+import { log } from '#lib/log'
 
 /** First half of the advisory lock's key; the second is a hash of the worker's id. */
 export const livenessSpace = 0x71756f

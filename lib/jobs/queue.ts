@@ -1,5 +1,5 @@
-import type { Tx } from '../db/client.ts'
-import { makeRetriesDue } from '../db/queue-tables.ts'
+import type { Tx } from '#lib/db/client'
+import { makeRetriesDue } from '#lib/db/queue-tables'
 
 /** The tasks and their payloads. lib/wire.ts registers the function for each. */
 export type Tasks = {

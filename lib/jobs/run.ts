@@ -2,8 +2,8 @@ import { EventEmitter } from 'node:events'
 import { setTimeout as wait } from 'node:timers/promises'
 import { Logger, parseCronItems, run, type TaskList, type WorkerEvents } from 'graphile-worker'
 import type pg from 'pg'
-import { unlockJobsOf } from '../db/queue-tables.ts'
-import { log } from '../log.ts'
+import { unlockJobsOf } from '#lib/db/queue-tables'
+import { log } from '#lib/log'
 import type { LivenessLocks } from './liveness.ts'
 
 /** One run of graphile-worker. It ends when stopped, or when it loses the database. */

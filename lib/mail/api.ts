@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { operation } from '../http/handler/operation.ts'
+import { operation } from '#lib/http/handler/operation'
 
 const mail = z.strictObject({
   id: z.uuid(),

@@ -1,9 +1,9 @@
 import type { Root } from 'hast'
-import { escapeHtml } from '../html.ts'
-import { toMailHtml } from '../markdown/mail-html.ts'
-import { toPlainText } from '../markdown/plain.ts'
-import type { PictureView } from '../site/pictures/view.ts'
-import { accentShades, type Shades } from '../site/rules-accent.ts'
+import { escapeHtml } from '#lib/html'
+import { toMailHtml } from '#lib/markdown/mail-html'
+import { toPlainText } from '#lib/markdown/plain'
+import type { PictureView } from '#lib/site/pictures/view'
+import { accentShades, type Shades } from '#lib/site/rules-accent'
 import type { MailPicture, RenderedMail } from './kinds.ts'
 
 /** A link with a label. Bare URLs are not shown in HTML, since long ones make phones scroll sideways. */

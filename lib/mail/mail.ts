@@ -1,5 +1,5 @@
-import { visitor } from '../auth/actor.ts'
-import { getSite } from '../site/queries.ts'
+import { visitor } from '#lib/auth/actor'
+import { getSite } from '#lib/site/queries'
 import type { MailTemplates } from './kinds.ts'
 import { becauseOrganizer, isolate, layMail } from './layout.ts'
 

@@ -1,6 +1,6 @@
-import type { Tx } from '../db/client.ts'
-import { newId } from '../ids.ts'
-import { enqueueJob, enqueueJobs } from '../jobs/queue.ts'
+import type { Tx } from '#lib/db/client'
+import { newId } from '#lib/ids'
+import { enqueueJob, enqueueJobs } from '#lib/jobs/queue'
 import type { MailKind, MailPayloads } from './kinds.ts'
 
 /** The hourly limits per email address. Each is counted separately. */

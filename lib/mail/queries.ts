@@ -1,8 +1,8 @@
-import { type Actor, isOrganizer } from '../auth/actor.ts'
-import { db } from '../db/client.ts'
-import { env } from '../env.ts'
-import { isId } from '../ids.ts'
-import { fail, ok, organizersOnly, type Result } from '../result.ts'
+import { type Actor, isOrganizer } from '#lib/auth/actor'
+import { db } from '#lib/db/client'
+import { env } from '#lib/env'
+import { isId } from '#lib/ids'
+import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { fateOf, type MailFate, maySendAgain, type SenderRecord, senderOf, senderRecords } from './rules.ts'
 import {
   countLocalMail,

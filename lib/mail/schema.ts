@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { emailAddress, id } from '../text.ts'
+import { emailAddress, id } from '#lib/text'
 
 export const mailChoice = z.object({ mailId: id })
 export const addressChoice = z.object({ email: emailAddress })

@@ -1,5 +1,5 @@
-import { clockTimestamp, db, type Tx } from '../db/client.ts'
-import { isId } from '../ids.ts'
+import { clockTimestamp, db, type Tx } from '#lib/db/client'
+import { isId } from '#lib/ids'
 import type { FailedDelivery } from './rules-bounce.ts'
 import type { MailFailure } from './rules-delivery.ts'
 import { noFailure } from './store.ts'

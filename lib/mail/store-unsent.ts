@@ -1,4 +1,4 @@
-import type { Tx } from '../db/client.ts'
+import type { Tx } from '#lib/db/client'
 import type { MailKind, MailPart, MailPayloads } from './kinds.ts'
 
 /**

@@ -1,5 +1,5 @@
-import { db, type Tx } from '../db/client.ts'
-import { type OutgoingMail, Prisma } from '../db/generated/client.ts'
+import { db, type Tx } from '#lib/db/client'
+import { type OutgoingMail, Prisma } from '#lib/db/generated/client'
 import { signsIn } from './rules.ts'
 import type { MailFailure } from './rules-delivery.ts'
 

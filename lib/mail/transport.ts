@@ -1,5 +1,5 @@
 import { createTransport, type Transporter } from 'nodemailer'
-import { env } from '../env.ts'
+import { env } from '#lib/env'
 import type { RenderedMail } from './kinds.ts'
 import { mailboxOf } from './rules.ts'
 import type { MailSetting } from './rules-delivery.ts'

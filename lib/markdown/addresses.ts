@@ -1,4 +1,4 @@
-import { withoutTracking } from '../tracking.ts'
+import { withoutTracking } from '#lib/tracking'
 
 /** A web address found in a text: its offset, the text as typed, and the full URL. */
 export type Address = { at: number; typed: string; url: string }

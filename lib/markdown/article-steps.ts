@@ -1,6 +1,6 @@
 import GithubSlugger from 'github-slugger'
 import type { Element, Root, RootContent } from 'hast'
-import { clipped } from '../text.ts'
+import { clipped } from '#lib/text'
 import { textOf } from './excerpt.ts'
 
 // The most characters to highlight, per code block and per text. Code beyond these limits stays plain, because the

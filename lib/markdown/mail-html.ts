@@ -1,5 +1,5 @@
 import type { ElementContent, Root, RootContent } from 'hast'
-import { escapeHtml } from '../html.ts'
+import { escapeHtml } from '#lib/html'
 import { absoluteUrl } from './links.ts'
 
 const mono = "font-family:ui-monospace,Menlo,Consolas,'Courier New',monospace"

@@ -1,4 +1,4 @@
-import { paths } from '../paths.ts'
+import { paths } from '#lib/paths'
 import { findAddresses, shownAs } from './addresses.ts'
 
 /** A segment of text: plain text or a link. A `[[name#heading]]` link also has its `name` and optional `heading`. */

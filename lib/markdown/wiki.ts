@@ -1,6 +1,6 @@
 import type { Element, ElementContent, Root, RootContent } from 'hast'
-import { paths } from '../paths.ts'
-import { withoutTracking } from '../tracking.ts'
+import { paths } from '#lib/paths'
+import { withoutTracking } from '#lib/tracking'
 import { shownAs } from './addresses.ts'
 import { type Piece, piecesOf } from './pieces.ts'
 

@@ -1,5 +1,5 @@
 import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from '@prometheus-io/client'
-import type { Result } from '../result.ts'
+import type { Result } from '#lib/result'
 
 // Every label has a small, fixed set of values. None comes from a client, so none is personal.
 

@@ -1,7 +1,7 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import type { IncomingMessage, ServerResponse } from 'node:http'
-import { insideAddress } from '../http/inside.ts'
-import { isApi, pathOf } from '../http/request.ts'
+import { insideAddress } from '#lib/http/inside'
+import { isApi, pathOf } from '#lib/http/request'
 import { meters } from './meters.ts'
 
 /** The diagnostics channel on which Node publishes each request, before the server's listeners see it. */

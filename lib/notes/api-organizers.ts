@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { eventParams } from '../events/schema-organizers.ts'
-import { operation } from '../http/handler/operation.ts'
+import { eventParams } from '#lib/events/schema-organizers'
+import { operation } from '#lib/http/handler/operation'
 import { notesActionBody } from './schema.ts'
 
 export const readNotes = operation({

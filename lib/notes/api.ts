@@ -1,5 +1,5 @@
-import { boardParams } from '../board/model/schema.ts'
-import { operation } from '../http/handler/operation.ts'
+import { boardParams } from '#lib/board/model/schema'
+import { operation } from '#lib/http/handler/operation'
 import { similarQuery, similarTopics } from './schema-similar.ts'
 
 export const findSimilarTopics = operation({

@@ -1,8 +1,8 @@
-import { clockTimestamp, db, type Tx, transaction } from '../db/client.ts'
-import { notesAreQueued, takeThanks } from '../events/feedback/store.ts'
-import { enqueueJob } from '../jobs/queue.ts'
-import { enqueueMails, mailBatch } from '../mail/outbox.ts'
-import { sendRequestedNotes } from './requests/commands.ts'
+import { clockTimestamp, db, type Tx, transaction } from '#lib/db/client'
+import { notesAreQueued, takeThanks } from '#lib/events/feedback/store'
+import { enqueueJob } from '#lib/jobs/queue'
+import { enqueueMails, mailBatch } from '#lib/mail/outbox'
+import { sendRequestedNotes } from '#lib/notes/requests/commands'
 
 /**
  * The job `thank-guests`: emails the published notes once to the event's guests and to everyone who requested them.

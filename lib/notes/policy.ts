@@ -1,5 +1,5 @@
-import { type Actor, isOrganizer } from '../auth/actor.ts'
-import { maySeeEvent } from '../events/policy.ts'
+import { type Actor, isOrganizer } from '#lib/auth/actor'
+import { maySeeEvent } from '#lib/events/policy'
 
 type Moderated = { moderatorIds: readonly string[]; event: { status: string } }
 

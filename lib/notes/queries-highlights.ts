@@ -1,10 +1,10 @@
 import type { Root } from 'hast'
-import type { Actor } from '../auth/actor.ts'
-import { db } from '../db/client.ts'
-import { Prisma } from '../db/generated/client.ts'
-import { prepared } from '../db/prepared.ts'
-import type { PictureView } from '../site/pictures/view.ts'
-import { takeawaysOf } from './topics/view.ts'
+import type { Actor } from '#lib/auth/actor'
+import { db } from '#lib/db/client'
+import { Prisma } from '#lib/db/generated/client'
+import { prepared } from '#lib/db/prepared'
+import { takeawaysOf } from '#lib/notes/topics/view'
+import type { PictureView } from '#lib/site/pictures/view'
 
 // Excerpts of published notes for event pages. Drafts are never included, not even for organizers.
 

@@ -1,9 +1,9 @@
-import { type Actor, visitor } from '../auth/actor.ts'
-import { getTopicsOf } from '../board/queries.ts'
-import { getWaitingTopics } from '../board/queries-carry.ts'
-import { env } from '../env.ts'
-import { isolate, type MailBlock } from '../mail/layout.ts'
-import { paths } from '../paths.ts'
+import { type Actor, visitor } from '#lib/auth/actor'
+import { getTopicsOf } from '#lib/board/queries'
+import { getWaitingTopics } from '#lib/board/queries-carry'
+import { env } from '#lib/env'
+import { isolate, type MailBlock } from '#lib/mail/layout'
+import { paths } from '#lib/paths'
 import { getLastTime, type Highlights } from './queries-highlights.ts'
 
 /** Content from earlier events to show on an upcoming event's page. All of it is public and names no author. */

@@ -1,4 +1,4 @@
-import { formatDay, formatUpcomingDay } from '../date-format.ts'
+import { formatDay, formatUpcomingDay } from '#lib/date-format'
 import type { NotesEvent } from './view.ts'
 
 // These limits keep a post under LinkedIn's maximum of 3,000 characters.

@@ -1,9 +1,9 @@
-import { formatShortDay } from '../date-format.ts'
-import { isWebUrl } from '../markdown/addresses.ts'
-import { escapeAllMarkdown, escapeMarkdown } from '../markdown/escape.ts'
-import { costsTooMuch } from '../markdown/limits.ts'
-import { fail, ok, type Result } from '../result.ts'
-import { counted } from '../wording.ts'
+import { formatShortDay } from '#lib/date-format'
+import { isWebUrl } from '#lib/markdown/addresses'
+import { escapeAllMarkdown, escapeMarkdown } from '#lib/markdown/escape'
+import { costsTooMuch } from '#lib/markdown/limits'
+import { fail, ok, type Result } from '#lib/result'
+import { counted } from '#lib/wording'
 
 /** An entry under a topic. An action can have an owner and a due date (YYYY-MM-DD). */
 export type DraftLine = {

@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { longestTyped } from '../search/rules.ts'
-import { prose } from '../text.ts'
+import { longestTyped } from '#lib/search/rules'
+import { prose } from '#lib/text'
 
 export const similarQuery = z.object({ q: prose('Your search', longestTyped, 'one').default('') })
 

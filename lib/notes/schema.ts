@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { storedPictureUrl } from '../markdown/links.ts'
-import { prose, revisionNumber, webAddress } from '../text.ts'
+import { storedPictureUrl } from '#lib/markdown/links'
+import { prose, revisionNumber, webAddress } from '#lib/text'
 
 export const mostPhotos = 24
 

@@ -1,5 +1,5 @@
 import type { Root } from 'hast'
-import { db } from '../db/client.ts'
+import { db } from '#lib/db/client'
 
 /** Published notes for feeds, latest first. Leaves out the notes of unpublished events. */
 export async function listLatestNotes(limit: number): Promise<

@@ -1,7 +1,7 @@
-import type { Tx } from '../db/client.ts'
-import { Prisma } from '../db/generated/client.ts'
-import type { Talked } from '../search/rules.ts'
-import { isLike, lookUpByIndex, similarityOf } from '../search/store.ts'
+import type { Tx } from '#lib/db/client'
+import { Prisma } from '#lib/db/generated/client'
+import type { Talked } from '#lib/search/rules'
+import { isLike, lookUpByIndex, similarityOf } from '#lib/search/store'
 
 /** The status of a board’s event; null if there is none. */
 export async function readStatus(tx: Tx, boardId: string): Promise<'draft' | 'published' | 'cancelled' | null> {

@@ -1,11 +1,11 @@
 import type { Root } from 'hast'
-import type { Tx } from '../db/client.ts'
-import type { Prisma } from '../db/generated/client.ts'
-import { json } from '../db/json.ts'
-import type { EventMode } from '../events/schema.ts'
-import type { Rendered } from '../markdown/render.ts'
+import type { Tx } from '#lib/db/client'
+import type { Prisma } from '#lib/db/generated/client'
+import { json } from '#lib/db/json'
+import type { EventMode } from '#lib/events/schema'
+import type { Rendered } from '#lib/markdown/render'
+import { areTopicsPublic, keepTopics, topicRowsOf } from '#lib/notes/topics/store'
 import type { BoardNotes, Confidential, DraftTopic } from './rules.ts'
-import { areTopicsPublic, keepTopics, topicRowsOf } from './topics/store.ts'
 import type { NotesEvent, NotesExtras, NotesStatus } from './view.ts'
 
 const eventColumns = {

@@ -1,4 +1,4 @@
-import { escapeHtml } from '../html.ts'
+import { escapeHtml } from '#lib/html'
 
 /** An entry of the feed: an event, or the notes of one. */
 export type FeedItem = {

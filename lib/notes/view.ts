@@ -1,13 +1,13 @@
 import type { Root } from 'hast'
-import type { CoveredEvent } from '../events/pictures/view.ts'
-import type { EventView } from '../events/view.ts'
-import { textOf } from '../markdown/excerpt.ts'
-import type { PictureView } from '../site/pictures/view.ts'
+import type { CoveredEvent } from '#lib/events/pictures/view'
+import type { EventView } from '#lib/events/view'
+import { textOf } from '#lib/markdown/excerpt'
+import { sectionsOf } from '#lib/notes/topics/rules'
+import type { PictureView } from '#lib/site/pictures/view'
 import type { MissingItem } from './rules-offers.ts'
 import { quotedIn } from './rules-quotes.ts'
-import { sectionsOf } from './topics/rules.ts'
 
-export { excerptOf } from '../markdown/excerpt.ts'
+export { excerptOf } from '#lib/markdown/excerpt'
 
 export type NotesStatus = 'draft' | 'published'
 

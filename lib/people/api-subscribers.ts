@@ -1,7 +1,7 @@
 import { z } from 'zod'
-import { operation } from '../http/handler/operation.ts'
-import { subscriberActionBody, subscribersWish } from './subscriptions/schema.ts'
-import { subscriptionSources } from './subscriptions/view.ts'
+import { operation } from '#lib/http/handler/operation'
+import { subscriberActionBody, subscribersWish } from '#lib/people/subscriptions/schema'
+import { subscriptionSources } from '#lib/people/subscriptions/view'
 
 const count = z.int().min(0)
 const time = z.iso.datetime()

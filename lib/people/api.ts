@@ -1,7 +1,8 @@
 import { z } from 'zod'
-import { operation } from '../http/handler/operation.ts'
-import { offerBody, offerParams } from './offers/schema.ts'
-import { reportBody } from './reports/schema.ts'
+import { operation } from '#lib/http/handler/operation'
+import { offerBody, offerParams } from '#lib/people/offers/schema'
+import { reportBody } from '#lib/people/reports/schema'
+import { subscribeBody, subscriptionActionBody, subscriptionParams } from '#lib/people/subscriptions/schema'
 import {
   addressActionBody,
   providerBody,
@@ -11,7 +12,6 @@ import {
   signInCodeBody,
   signInLinkBody,
 } from './schema.ts'
-import { subscribeBody, subscriptionActionBody, subscriptionParams } from './subscriptions/schema.ts'
 
 const nothing = z.strictObject({})
 const refused = { 403: ['removed'], 422: ['name-needed'] } as const

@@ -1,8 +1,8 @@
-import type { Actor } from '../auth/actor.ts'
-import { db } from '../db/client.ts'
-import { openAddressLink } from './address/commands.ts'
-import { type AddressSide, isAgreed, isOpenChange } from './address/rules.ts'
-import { findOpenChange, isTaken } from './address/store.ts'
+import type { Actor } from '#lib/auth/actor'
+import { db } from '#lib/db/client'
+import { openAddressLink } from '#lib/people/address/commands'
+import { type AddressSide, isAgreed, isOpenChange } from '#lib/people/address/rules'
+import { findOpenChange, isTaken } from '#lib/people/address/store'
 import { isFindable, listSessions } from './store.ts'
 import { deviceOf, type SessionView, type WaitingAddress } from './view.ts'
 

@@ -1,5 +1,5 @@
-import { fail, ok, type Result } from '../result.ts'
-import { emailAddress } from '../text.ts'
+import { fail, ok, type Result } from '#lib/result'
+import { emailAddress } from '#lib/text'
 import { personName } from './schema.ts'
 
 /** A person's profile from a provider, not validated yet. */

@@ -1,5 +1,5 @@
-import type { TokenScope } from '../auth/token.ts'
-import { fail, ok, type Result } from '../result.ts'
+import type { TokenScope } from '#lib/auth/token'
+import { fail, ok, type Result } from '#lib/result'
 
 /** How long a sign-in email is valid, and how many wrong codes end the request. */
 export const signInMinutes = 10

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { emailAddress, id, label, optional, pageNumber, searchText, tagList } from '../text.ts'
+import { emailAddress, id, label, optional, pageNumber, searchText, tagList } from '#lib/text'
 import { peopleShown } from './view-organizers.ts'
 
 /** The query string of the list of people. Invalid values are ignored. */

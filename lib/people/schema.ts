@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { timeZone } from '../dates.ts'
-import { emailAddress, id, label, linkToken, optional } from '../text.ts'
+import { timeZone } from '#lib/dates'
+import { emailAddress, id, label, linkToken, optional } from '#lib/text'
 
 export const personName = label('Your name', 60).describe('The name that other people see.')
 

@@ -1,6 +1,6 @@
-import { db, type Tx } from '../db/client.ts'
-import { Prisma } from '../db/generated/client.ts'
-import { isPersonLike, isPersonNamed } from '../search/store.ts'
+import { db, type Tx } from '#lib/db/client'
+import { Prisma } from '#lib/db/generated/client'
+import { isPersonLike, isPersonNamed } from '#lib/search/store'
 import type { DeskPerson, ListedPerson, PeoplePage, PeopleShown, PeopleWish } from './view-organizers.ts'
 
 const pageSize = 50

@@ -1,9 +1,9 @@
-import { sessionSeconds } from '../auth/session-length.ts'
-import { db, type Tx } from '../db/client.ts'
-import type { Person, SignInRequest } from '../db/generated/client.ts'
-import { newId } from '../ids.ts'
-import { enqueueJob } from '../jobs/queue.ts'
-import { notify } from '../realtime/port.ts'
+import { sessionSeconds } from '#lib/auth/session-length'
+import { db, type Tx } from '#lib/db/client'
+import type { Person, SignInRequest } from '#lib/db/generated/client'
+import { newId } from '#lib/ids'
+import { enqueueJob } from '#lib/jobs/queue'
+import { notify } from '#lib/realtime/port'
 
 type Locked = { person: Person; isNew: boolean }
 

@@ -1,7 +1,7 @@
-import type { Tx } from '../db/client.ts'
-import { transaction } from '../db/client.ts'
-import { Prisma } from '../db/generated/client.ts'
-import { deleteUnusedPictures } from '../site/pictures/store.ts'
+import type { Tx } from '#lib/db/client'
+import { transaction } from '#lib/db/client'
+import { Prisma } from '#lib/db/generated/client'
+import { deleteUnusedPictures } from '#lib/site/pictures/store'
 import type { Kept } from './rules-retention.ts'
 import { retention } from './rules-retention.ts'
 

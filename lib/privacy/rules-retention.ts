@@ -1,5 +1,5 @@
-import { waitingDays } from '../notes/requests/rules.ts'
-import { askedDays } from '../people/subscriptions/rules.ts'
+import { waitingDays } from '#lib/notes/requests/rules'
+import { askedDays } from '#lib/people/subscriptions/rules'
 
 /**
  * Data that expires. The privacy page shows these entries and the hourly cleanup applies them, so that both always agree.

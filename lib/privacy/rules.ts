@@ -1,7 +1,7 @@
-import { isSecret, type Stage } from '../board/model/state.ts'
-import { HIDDEN_TEXT } from '../board/view/hidden.ts'
-import { SECRET_TEXT } from '../board/view/secret.ts'
-import { fail } from '../result.ts'
+import { isSecret, type Stage } from '#lib/board/model/state'
+import { HIDDEN_TEXT } from '#lib/board/view/hidden'
+import { SECRET_TEXT } from '#lib/board/view/secret'
+import { fail } from '#lib/result'
 
 /** How long after signing in a person may delete their account without signing in again. */
 export const recentMinutes = 15

@@ -1,4 +1,4 @@
-import type { Tx } from '../db/client.ts'
+import type { Tx } from '#lib/db/client'
 
 const event = { select: { title: true, date: true, slug: true } } as const
 

@@ -1,5 +1,5 @@
-import type { Tx } from '../db/client.ts'
-import type { Person } from '../db/generated/client.ts'
+import type { Tx } from '#lib/db/client'
+import type { Person } from '#lib/db/generated/client'
 
 /**
  * The person, locked until commit. The lock also blocks inserts that refer to them, so that no new data appears in the meantime.

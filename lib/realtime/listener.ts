@@ -1,7 +1,7 @@
 import type pg from 'pg'
-import { newClient } from '../db/connection.ts'
-import { env } from '../env.ts'
-import { log } from '../log.ts'
+import { newClient } from '#lib/db/connection'
+import { env } from '#lib/env'
+import { log } from '#lib/log'
 
 /** How long `caughtUp` waits for the database, in ms. */
 const patienceMs = 1_000

@@ -1,5 +1,5 @@
-import type { Tx } from '../db/client.ts'
-import { Prisma } from '../db/generated/client.ts'
+import type { Tx } from '#lib/db/client'
+import { Prisma } from '#lib/db/generated/client'
 import { listener } from './listener.ts'
 
 /**

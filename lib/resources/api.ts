@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { operation } from '../http/handler/operation.ts'
-import { id, label, revisionNumber, tagLimits } from '../text.ts'
+import { operation } from '#lib/http/handler/operation'
+import { id, label, revisionNumber, tagLimits } from '#lib/text'
 import { otherNames, resourceBody } from './schema.ts'
 import { librarySort } from './schema-library.ts'
 

@@ -1,4 +1,4 @@
-import { type Actor, isOrganizer } from '../auth/actor.ts'
+import { type Actor, isOrganizer } from '#lib/auth/actor'
 
 /** Only organizers edit the library. */
 export function mayEditLibrary(actor: Actor): boolean {

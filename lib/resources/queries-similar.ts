@@ -1,7 +1,7 @@
-import type { Actor } from '../auth/actor.ts'
-import { db, type Tx } from '../db/client.ts'
-import { Prisma } from '../db/generated/client.ts'
-import { isLike, similarityOf } from '../search/store.ts'
+import type { Actor } from '#lib/auth/actor'
+import { db, type Tx } from '#lib/db/client'
+import { Prisma } from '#lib/db/generated/client'
+import { isLike, similarityOf } from '#lib/search/store'
 
 /** Resources and published entries with a similar title. */
 export async function getSimilarInLibrary(_actor: Actor, words: string, limit: number): Promise<LibraryHit[]> {

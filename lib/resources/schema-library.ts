@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { checkbox, optional, pageNumber, searchText } from '../text.ts'
+import { checkbox, optional, pageNumber, searchText } from '#lib/text'
 import { type LibraryKind, type LibrarySort, type LibraryWish, libraryKindOrder, librarySorts } from './view-library.ts'
 
 export const librarySort = z.enum(Object.keys(librarySorts) as [LibrarySort])

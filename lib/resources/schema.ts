@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { asAddress } from '../markdown/addresses.ts'
-import { clipped, hasWords, label, optional, prose, tagList, webAddress } from '../text.ts'
+import { asAddress } from '#lib/markdown/addresses'
+import { clipped, hasWords, label, optional, prose, tagList, webAddress } from '#lib/text'
 import { kindOrder, type ResourceKind } from './view.ts'
 import { type EntryKind, entryKinds } from './view-entry.ts'
 

@@ -1,5 +1,5 @@
-import type { Tx } from '../db/client.ts'
-import { Prisma } from '../db/generated/client.ts'
+import type { Tx } from '#lib/db/client'
+import { Prisma } from '#lib/db/generated/client'
 import { kindOf } from './view.ts'
 import { isEntryKind } from './view-entry.ts'
 import type { LibraryItem, LibraryKind, LibrarySort, LibraryWish } from './view-library.ts'

@@ -1,8 +1,8 @@
-import type { Tx } from '../db/client.ts'
-import { Prisma } from '../db/generated/client.ts'
-import { newId } from '../ids.ts'
-import { paths } from '../paths.ts'
-import { isLike, lookUpByIndex, similarityOf } from '../search/store.ts'
+import type { Tx } from '#lib/db/client'
+import { Prisma } from '#lib/db/generated/client'
+import { newId } from '#lib/ids'
+import { paths } from '#lib/paths'
+import { isLike, lookUpByIndex, similarityOf } from '#lib/search/store'
 import { type DeskResource, kindOf, type ResourceFields, type SavedResource } from './view.ts'
 
 const columns = { slug: true, title: true, url: true, kind: true, author: true, year: true, line: true } as const

@@ -1,4 +1,4 @@
-import { paths } from '../paths.ts'
+import { paths } from '#lib/paths'
 import { type ResourceKind, resourceKinds } from './view.ts'
 import { type EntryKind, entryKinds } from './view-entry.ts'
 

@@ -1,9 +1,9 @@
+import type { Tx } from '#lib/db/client'
+import { mustRender } from '#lib/markdown/render'
+import { createSite, createTexts } from '#lib/site/store'
+import { type SiteTextKey, type SiteTexts, siteTextKeys } from '#lib/site/view'
+import { firstTexts } from '#lib/site/view-default-texts'
 import { flowing } from '#prisma/seed/flowing'
-import type { Tx } from '../db/client.ts'
-import { mustRender } from '../markdown/render.ts'
-import { createSite, createTexts } from '../site/store.ts'
-import { type SiteTextKey, type SiteTexts, siteTextKeys } from '../site/view.ts'
-import { firstTexts } from '../site/view-default-texts.ts'
 
 /** Creates the settings and default texts of a community. Returns false if there is one already. */
 export async function createEmptySite(tx: Tx, name: string): Promise<boolean> {

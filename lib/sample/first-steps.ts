@@ -1,6 +1,6 @@
-import { type Actor, isOrganizer } from '../auth/actor.ts'
-import { db } from '../db/client.ts'
-import { ok, organizersOnly, type Result } from '../result.ts'
+import { type Actor, isOrganizer } from '#lib/auth/actor'
+import { db } from '#lib/db/client'
+import { ok, organizersOnly, type Result } from '#lib/result'
 
 /** Which steps of a new community’s checklist are done. An event that was over when it was added doesn’t count. */
 export type FirstSteps = { event: boolean; people: boolean; email: boolean }

@@ -1,8 +1,8 @@
+import type { Tx } from '#lib/db/client'
+import { newId } from '#lib/ids'
+import { sampleGuestDomain } from '#lib/mail/rules'
+import { slugFrom } from '#lib/slugs'
 import { comments, guestNames } from '#prisma/seed/people'
-import type { Tx } from '../db/client.ts'
-import { newId } from '../ids.ts'
-import { sampleGuestDomain } from '../mail/rules.ts'
-import { slugFrom } from '../slugs.ts'
 import type { Member } from './played-board.ts'
 import * as store from './store.ts'
 

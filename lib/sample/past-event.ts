@@ -1,13 +1,13 @@
+import { instantOf } from '#lib/dates'
+import type { Tx } from '#lib/db/client'
+import { mergeSettings } from '#lib/events/rules-row'
+import { createEvents, type WholeEvent } from '#lib/events/store'
+import { lockSlugs, readTakenSlugs } from '#lib/events/store-slugs'
+import { newId } from '#lib/ids'
+import { mustRender } from '#lib/markdown/render'
+import { putManyNotes } from '#lib/notes/commands'
 import { flowing } from '#prisma/seed/flowing'
 import type { SeedEvent } from '#prisma/seed/types'
-import { instantOf } from '../dates.ts'
-import type { Tx } from '../db/client.ts'
-import { mergeSettings } from '../events/rules-row.ts'
-import { createEvents, type WholeEvent } from '../events/store.ts'
-import { lockSlugs, readTakenSlugs } from '../events/store-slugs.ts'
-import { newId } from '../ids.ts'
-import { mustRender } from '../markdown/render.ts'
-import { putManyNotes } from '../notes/commands.ts'
 
 const dayMs = 86_400_000
 

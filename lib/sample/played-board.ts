@@ -1,11 +1,11 @@
-import { boardCommand } from '../board/model/schema.ts'
-import type { Board } from '../board/model/state.ts'
-import type { Sources } from '../board/rules/carry.ts'
-import { readBoard } from '../board/store/read.ts'
-import { type Entry, ensureBoard, saveBoard } from '../board/store/write.ts'
-import { Ledger } from '../board/write/ledger.ts'
-import type { Tx } from '../db/client.ts'
-import { newId } from '../ids.ts'
+import { boardCommand } from '#lib/board/model/schema'
+import type { Board } from '#lib/board/model/state'
+import type { Sources } from '#lib/board/rules/carry'
+import { readBoard } from '#lib/board/store/read'
+import { type Entry, ensureBoard, saveBoard } from '#lib/board/store/write'
+import { Ledger } from '#lib/board/write/ledger'
+import type { Tx } from '#lib/db/client'
+import { newId } from '#lib/ids'
 
 /** A sample person on a board. */
 export type Member = { id: string; name: string; moderates?: boolean }

@@ -1,5 +1,5 @@
-import { db } from '../db/client.ts'
-import { readSite } from '../site/store.ts'
+import { db } from '#lib/db/client'
+import { readSite } from '#lib/site/store'
 
 /** Whether no community has been set up yet. */
 export async function isEmpty(): Promise<boolean> {

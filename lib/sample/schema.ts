@@ -1,8 +1,8 @@
 import { z } from 'zod'
-import { timeZone } from '../dates.ts'
-import { personName } from '../people/schema.ts'
-import { accent } from '../site/schema.ts'
-import { checkbox, emailAddress, label, optional } from '../text.ts'
+import { timeZone } from '#lib/dates'
+import { personName } from '#lib/people/schema'
+import { accent } from '#lib/site/schema'
+import { checkbox, emailAddress, label, optional } from '#lib/text'
 
 /** The form that starts a community. Someone who is already its organizer gives no `email`. */
 export const newCommunity = z.object({

@@ -1,6 +1,6 @@
+import type { Tx } from '#lib/db/client'
+import { newId } from '#lib/ids'
 import type { SeedPerson } from '#prisma/seed/types'
-import type { Tx } from '../db/client.ts'
-import { newId } from '../ids.ts'
 
 /** Creates people whose address does not exist yet. Existing ones are not changed. */
 export async function createPeople(tx: Tx, people: readonly SeedPerson[]): Promise<void> {

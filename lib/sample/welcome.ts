@@ -1,9 +1,9 @@
-import { type Actor, isOrganizer, type Member } from '../auth/actor.ts'
-import { recordAct } from '../auth/audit.ts'
-import { backups } from '../db/backup/port.ts'
-import { clockTimestamp, db, type Tx, transaction } from '../db/client.ts'
-import { Prisma } from '../db/generated/client.ts'
-import { log } from '../log.ts'
+import { type Actor, isOrganizer, type Member } from '#lib/auth/actor'
+import { recordAct } from '#lib/auth/audit'
+import { backups } from '#lib/db/backup/port'
+import { clockTimestamp, db, type Tx, transaction } from '#lib/db/client'
+import { Prisma } from '#lib/db/generated/client'
+import { log } from '#lib/log'
 import {
   createSession,
   lockFirstOrganizer,
@@ -11,12 +11,12 @@ import {
   markSignedIn,
   reinstateOrganizer,
   savePerson,
-} from '../people/store.ts'
-import { fail, ok, organizersOnly, type Result } from '../result.ts'
-import type { Bytes } from '../site/pictures/queries.ts'
-import { convertLogo } from '../site/queries-logo.ts'
-import { ownAccent } from '../site/rules-accent.ts'
-import { readSite, saveLogo } from '../site/store.ts'
+} from '#lib/people/store'
+import { fail, ok, organizersOnly, type Result } from '#lib/result'
+import type { Bytes } from '#lib/site/pictures/queries'
+import { convertLogo } from '#lib/site/queries-logo'
+import { ownAccent } from '#lib/site/rules-accent'
+import { readSite, saveLogo } from '#lib/site/store'
 import { createEmptySite } from './empty-site.ts'
 import type { NewCommunity } from './schema.ts'
 

@@ -1,4 +1,4 @@
-import { operation } from '../http/handler/operation.ts'
+import { operation } from '#lib/http/handler/operation'
 import { searchAnswer, searchQuery } from './schema.ts'
 
 export const search = operation({

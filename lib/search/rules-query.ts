@@ -1,4 +1,4 @@
-import { fail, ok, type Result } from '../result.ts'
+import { fail, ok, type Result } from '#lib/result'
 import { longestQuery } from './rules.ts'
 import { kindsNamed, withoutFiller } from './rules-filler.ts'
 import { type Calendar, type Time, takeTimes, timeHints } from './rules-time.ts'

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { pageNumber } from '../text.ts'
+import { pageNumber } from '#lib/text'
 import { itemKinds } from './rules-kinds.ts'
 
 /** The parameters of a search. Accepts any text; `parseSearchQuery` validates it. */

@@ -1,7 +1,7 @@
 // The fallback when no item has every word: it corrects typos, tries initials, and allows missing words.
 
-import type { Tx } from '../db/client.ts'
-import { Prisma } from '../db/generated/client.ts'
+import type { Tx } from '#lib/db/client'
+import { Prisma } from '#lib/db/generated/client'
 import type { Query } from './rules-query.ts'
 import { correctedTerm, corrections, initialsOf, type Term, withInitials } from './rules-words.ts'
 import { lookUpAsPlanned, lookUpByIndex } from './store.ts'

@@ -1,4 +1,4 @@
-import { paths } from '../paths.ts'
+import { paths } from '#lib/paths'
 import type { ItemKind } from './rules-kinds.ts'
 import { fold, unspacedScripts } from './rules-words.ts'
 import type { Excerpt, SearchResult } from './schema.ts'

@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { operation } from '../http/handler/operation.ts'
-import { themeBody } from '../http/themes.ts'
+import { operation } from '#lib/http/handler/operation'
+import { themeBody } from '#lib/http/themes'
 
 const seconds = z.int().min(0)
 

@@ -1,5 +1,5 @@
 import { cache } from 'react'
-import { visitor } from '../auth/actor.ts'
+import { visitor } from '#lib/auth/actor'
 import { getSite } from './queries.ts'
 import type { SiteView } from './view.ts'
 

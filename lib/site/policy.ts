@@ -1,4 +1,4 @@
-import { type Actor, isOrganizer } from '../auth/actor.ts'
+import { type Actor, isOrganizer } from '#lib/auth/actor'
 
 /** Only organizers change the site’s settings. */
 export function mayEditSite(actor: Actor): boolean {

@@ -1,7 +1,14 @@
 import type { Sharp, SharpConstructor } from 'sharp'
-import type { Actor } from '../auth/actor.ts'
-import { organizersOnly, type Result } from '../result.ts'
-import { type Bytes, convertPicture, copyPicture, darkPlate, measureInk, type PictureCopy } from './pictures/queries.ts'
+import type { Actor } from '#lib/auth/actor'
+import { organizersOnly, type Result } from '#lib/result'
+import {
+  type Bytes,
+  convertPicture,
+  copyPicture,
+  darkPlate,
+  measureInk,
+  type PictureCopy,
+} from '#lib/site/pictures/queries'
 import { mayEditSite } from './policy.ts'
 import { getLogo } from './queries.ts'
 

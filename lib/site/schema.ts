@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { timeZone } from '../dates.ts'
-import { checkbox, emailAddress, label, optional, prose, revisionNumber } from '../text.ts'
+import { timeZone } from '#lib/dates'
+import { checkbox, emailAddress, label, optional, prose, revisionNumber } from '#lib/text'
 import { defaultAccent } from './rules-accent.ts'
 import { boardRules, extensionsText, ladderText, mostTimeboxes } from './schema-board.ts'
 import { defaultBoard } from './view.ts'

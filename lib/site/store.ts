@@ -1,8 +1,8 @@
 import type { Root } from 'hast'
-import type { Tx } from '../db/client.ts'
-import { json } from '../db/json.ts'
-import { env } from '../env.ts'
-import { paths } from '../paths.ts'
+import type { Tx } from '#lib/db/client'
+import { json } from '#lib/db/json'
+import { env } from '#lib/env'
+import { paths } from '#lib/paths'
 import {
   type BoardDefaults,
   emptyText,

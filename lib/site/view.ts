@@ -1,5 +1,5 @@
 import type { Root } from 'hast'
-import type { HourCycle } from '../date-format.ts'
+import type { HourCycle } from '#lib/date-format'
 import type { BoardDefaults } from './schema-board.ts'
 
 export type { BoardDefaults } from './schema-board.ts'

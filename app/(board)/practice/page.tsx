@@ -4,7 +4,7 @@ import { PracticeBoard } from '#components/board/practice-board.tsx'
 import { currentActor } from '#lib/auth/current'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/current'
-import '#components/board/board.css'
+import '../../../components/board/board.css'
 
 export const metadata: Metadata = { title: 'Practice board', robots: { index: false } }
 

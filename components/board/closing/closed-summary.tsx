@@ -2,12 +2,8 @@
 
 import type { ReactNode } from 'react'
 import type { BoardEvent } from '#components/board/board-header.tsx'
-import { ClosingRound, useHasSay } from '#components/board/closing/closing-round.tsx'
-import { Outcomes } from '#components/board/closing/outcomes.tsx'
-import { RateHour } from '#components/board/closing/rate-hour.tsx'
-import { ClosedEarly, Reopen } from '#components/board/closing/reopen.tsx'
-import { WhatStayed } from '#components/board/closing/what-stayed.tsx'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { sameItems } from '#components/board/live/index.ts'
 import { DiscussedRing } from '#components/board/stage/discussed-ring.tsx'
 import { TopicList } from '#components/board/topics/list.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
@@ -17,7 +13,11 @@ import { hourMinutes } from '#components/ui/hour-ring.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import { counted } from '#lib/wording'
-import { sameItems } from '../live/index.ts'
+import { ClosingRound, useHasSay } from './closing-round.tsx'
+import { Outcomes } from './outcomes.tsx'
+import { RateHour } from './rate-hour.tsx'
+import { ClosedEarly, Reopen } from './reopen.tsx'
+import { WhatStayed } from './what-stayed.tsx'
 
 /** The closed board: takeaways, rating, next date and topics to carry over. `children` is the email offer. */
 export function ClosedSummary({ event, children }: { event: BoardEvent; children?: ReactNode }): ReactNode {

@@ -1,7 +1,6 @@
 'use client'
 
 import { type ReactNode, useRef, useState } from 'react'
-import { TakeawayForm, takeawayPlace } from '#components/board/closing/takeaway-form.tsx'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { ActButton } from '#components/board/parts/act-button.tsx'
 import { HiddenNote } from '#components/board/parts/hidden.tsx'
@@ -15,6 +14,7 @@ import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { closingRoundOpen } from '#lib/board/view/takeaways'
 import type { TakeawayView } from '#lib/board/view/view'
 import { counted } from '#lib/wording'
+import { TakeawayForm, takeawayPlace } from './takeaway-form.tsx'
 
 /** Whether the viewer can add or change a takeaway. */
 export function useHasSay(): boolean {

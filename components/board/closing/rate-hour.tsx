@@ -2,10 +2,10 @@
 
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { ratingText } from '#components/board/live/rating-words.ts'
 import { Said } from '#components/board/parts/said.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { RATING_MS } from '#lib/board/rules/end'
-import { ratingText } from '../live/rating-words.ts'
 
 const values = [1, 2, 3, 4, 5]
 const ends: Readonly<Record<number, string>> = { 1: 'Not really', 5: 'Definitely' }

@@ -4,9 +4,9 @@ import { type FormEvent, type ReactNode, useEffect, useId, useRef } from 'react'
 import { useBoardLive } from '#components/board/live/context.tsx'
 import { useBusy } from '#components/board/parts/act-button.tsx'
 import { SendButton } from '#components/board/parts/send-button.tsx'
+import { useDraft } from '#components/board/parts/use-draft.ts'
 import { WhoReads } from '#components/board/topics/who-reads.tsx'
 import { Button } from '#components/ui/button.tsx'
-import { useDraft } from '../parts/use-draft.ts'
 
 /** The key under which the error for a refused takeaway is stored and shown. */
 export const takeawayPlace = 'takeaway'

@@ -2,12 +2,12 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
+import { sameItems } from '#components/board/live/index.ts'
 import { ActButton } from '#components/board/parts/act-button.tsx'
 import { Said } from '#components/board/parts/said.tsx'
 import { stays } from '#lib/board/rules/end'
 import type { TopicView } from '#lib/board/view/view'
 import { counted } from '#lib/wording'
-import { sameItems } from '../live/index.ts'
 
 const byVotes = (a: TopicView, b: TopicView) => (b.votes ?? 0) - (a.votes ?? 0)
 

@@ -1,12 +1,12 @@
 'use client'
 
 import { type ReactNode, useEffect, useRef } from 'react'
+import { actText, undoneText } from '#components/board/live/act-words.ts'
 import { useBoard } from '#components/board/live/context.tsx'
 import { Said } from '#components/board/parts/said.tsx'
 import { UndoButton } from '#components/board/stage/undo-button.tsx'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'
 import { formatTime } from '#lib/date-format'
-import { actText, undoneText } from '../live/act-words.ts'
 
 /** The moderator log, newest first, visible to all. Moderators can undo the latest entry, and each table's latest. */
 export function ActLog({ timeZone }: { timeZone: string }): ReactNode {

@@ -2,12 +2,12 @@
 
 import { type ReactNode, useState } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
+import { withoutScheme } from '#components/board/live/words.ts'
 import { ActButton } from '#components/board/parts/act-button.tsx'
 import { Said } from '#components/board/parts/said.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { QrCode } from '#components/ui/qr-code.tsx'
 import { paths } from '#lib/paths'
-import { withoutScheme } from '../live/words.ts'
 
 const whoMayJoin = {
   guests: 'Anyone can join. All they need is a name.',

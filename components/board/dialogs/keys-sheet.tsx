@@ -2,8 +2,8 @@
 
 import { type ReactNode, useState } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
+import { runsStage } from '#components/board/live/runs.ts'
 import { Checkbox } from '#components/ui/field.tsx'
-import { runsStage } from '../live/runs.ts'
 import { boardKeys, keyCaps, keyGroups, keysAreOn, turnKeys } from './keys.ts'
 
 /** All keyboard shortcuts, and the switch that turns them off. */

@@ -1,10 +1,10 @@
 'use client'
 
 import { type FormEvent, type ReactNode, useState } from 'react'
+import { leaveBoard } from '#components/board/live/api.ts'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { TextInput } from '#components/ui/field.tsx'
-import { leaveBoard } from '../live/api.ts'
 
 /** Lets a guest correct their name, or leave the board so that someone else can join from this browser. */
 export function NameForm({ close }: { close: () => void }): ReactNode {

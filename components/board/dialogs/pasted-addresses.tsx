@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
+import type { FormAction } from '#components/desk/form-state.ts'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { PastedAddress } from '#lib/board/queries-links'
 import { paths } from '#lib/paths'
-import type { FormAction } from '../../desk/form-state.ts'
 
 /** Links from board notes that organizers can add to the library or dismiss. */
 export function PastedAddresses({

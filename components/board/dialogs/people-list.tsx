@@ -3,6 +3,7 @@
 import type { ReactNode } from 'react'
 import { GuestNameButton } from '#components/board/board-foot.tsx'
 import { useBoard } from '#components/board/live/context.tsx'
+import { apart } from '#components/board/live/words.ts'
 import { ActButton } from '#components/board/parts/act-button.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { HideButton } from '#components/board/parts/hide-button.tsx'
@@ -11,7 +12,6 @@ import { Said } from '#components/board/parts/said.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { Button } from '#components/ui/button.tsx'
 import type { PersonView } from '#lib/board/view/view'
-import { apart } from '../live/words.ts'
 
 /** The participants. Moderators can appoint moderators, remove people, and let them back in. */
 export function PeopleList(): ReactNode {

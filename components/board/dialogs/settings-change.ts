@@ -1,7 +1,7 @@
+import type { Refusal } from '#components/board/live/outbox.ts'
+import { boardBoxes } from '#components/site/board-boxes.ts'
 import type { Settings } from '#lib/board/model/state'
 import { LADDER_UNREAD, readLadder } from '#lib/site/rules-ladder'
-import { boardBoxes } from '../../site/board-boxes.ts'
-import type { Refusal } from '../live/outbox.ts'
 
 /** Errors by field name. Errors that belong to no single field are under `form`. */
 export type FieldErrors = Partial<Record<string, string[]>>

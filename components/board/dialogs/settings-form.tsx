@@ -4,9 +4,9 @@ import { type FormEvent, type ReactNode, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { useBusy } from '#components/board/parts/act-button.tsx'
 import { BoardRuleFields } from '#components/site/board-rule-fields.tsx'
+import { boardRuleValues } from '#components/site/board-rule-values.ts'
 import { AtWork } from '#components/ui/at-work.tsx'
 import { Button } from '#components/ui/button.tsx'
-import { boardRuleValues } from '../../site/board-rule-values.ts'
 import { type FieldErrors, judgeSettings, settingsChanged, settingsErrors } from './settings-change.ts'
 
 /** Changes the settings of this board. Sends only what was changed. */

@@ -1,6 +1,6 @@
+import type { BoardClock } from '#components/board/live/clock.ts'
+import { type Moment, marksOf } from '#components/board/live/signals.ts'
 import type { Id, Instant } from '#lib/board/model/state'
-import type { BoardClock } from '../live/clock.ts'
-import { type Moment, marksOf } from '../live/signals.ts'
 
 /** A timer. `endsAt` is null while it is paused. */
 export type Timed = { id: Id; endsAt: Instant | null; lengthMs: number }

@@ -2,10 +2,10 @@
 
 import { type ReactNode, useEffect, useRef } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { onGesture } from '../live/gestures.ts'
-import { keepScreenOn } from '../live/screen-on.ts'
-import { give, wakeSound } from '../live/signals.ts'
-import { useSignal } from '../live/use-signal.ts'
+import { onGesture } from '#components/board/live/gestures.ts'
+import { keepScreenOn } from '#components/board/live/screen-on.ts'
+import { give, wakeSound } from '#components/board/live/signals.ts'
+import { useSignal } from '#components/board/live/use-signal.ts'
 import { createCaller } from './signal-caller.ts'
 
 /** Plays the alerts for a topic's or a phase's timer, and keeps the screen on if enabled. Renders nothing. */

@@ -1,9 +1,9 @@
 'use client'
 
 import { type ReactNode, useState } from 'react'
+import { canGive, give, type Signal, signalIsOn, signals, turnSignal } from '#components/board/live/signals.ts'
 import { Button } from '#components/ui/button.tsx'
 import { Checkbox } from '#components/ui/field.tsx'
-import { canGive, give, type Signal, signalIsOn, signals, turnSignal } from '../live/signals.ts'
 
 const words: Record<Signal, { label: string; hint: string; cannot: string }> = {
   sound: {

@@ -1,6 +1,6 @@
+import { draftAt, draftName, keepDraft } from '#components/ui/drafts.ts'
 import type { Id } from '#lib/board/model/state'
 import type { BoardView } from '#lib/board/view/view'
-import { draftAt, draftName, keepDraft } from '../../ui/drafts.ts'
 import type { Gap, Left, Seen } from './missed.ts'
 
 export type SeenPort = { who(): Id | undefined; boardId: Id; view(): BoardView }

@@ -2,10 +2,10 @@
 
 import { type ComponentProps, type ReactNode, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import type { CommandDraft } from '#components/board/live/live-board.ts'
 import { AtWork } from '#components/ui/at-work.tsx'
 import { Button } from '#components/ui/button.tsx'
 import type { BoardCommand } from '#lib/board/model/schema'
-import type { CommandDraft } from '../live/live-board.ts'
 
 /** Whether a command sent from this place on the page is still unsaved. `matches` narrows which commands count. */
 export function useBusy(place: string, counts: (command: BoardCommand) => boolean = () => true): boolean {

@@ -3,8 +3,8 @@
 import { type ReactNode, useCallback, useRef, useState } from 'react'
 import type { BoardDialog } from '#components/board/dialogs/dialog.tsx'
 import { useBoardLive } from '#components/board/live/context.tsx'
-import { type DialogKind, OpenContext, VoiceContext } from '#components/board/parts/dialog-context.ts'
 import { contentId } from '#components/layout/skip-link.tsx'
+import { type DialogKind, OpenContext, VoiceContext } from './dialog-context.ts'
 
 /** Provides `useDialog` and renders the open dialog, one at a time. The dialog code is loaded on first use. */
 export function BoardDialogs({ children }: { children: ReactNode }): ReactNode {

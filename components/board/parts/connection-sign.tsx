@@ -1,9 +1,9 @@
 'use client'
 
 import type { ReactNode } from 'react'
+import type { LinkState } from '#components/board/live/connection.ts'
 import { useBoard } from '#components/board/live/context.tsx'
 import { counted } from '#lib/wording'
-import type { LinkState } from '../live/connection.ts'
 
 const names: Record<LinkState, string> = {
   connecting: 'Connecting',

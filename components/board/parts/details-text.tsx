@@ -1,8 +1,8 @@
 'use client'
 
 import { lazy, type ReactNode, Suspense } from 'react'
-import { LinkedText } from '#components/board/parts/linked-text.tsx'
-import { useOpened } from '../live/use-opened.ts'
+import { useOpened } from '#components/board/live/use-opened.ts'
+import { LinkedText } from './linked-text.tsx'
 
 /** Matches Markdown syntax. For text without any, the parser is not loaded. */
 const marks = /[*_`~#>|[\]\\]|^[ \t]*(?:[-+]|\d+[.)])[ \t]/m
@@ -10,7 +10,7 @@ const marks = /[*_`~#>|[\]\\]|^[ \t]*(?:[-+]|\d+[.)])[ \t]/m
 type Props = { details: string; plain: ReactNode }
 /** The fallback module if the parser cannot be loaded. It shows the plain text. */
 const asTyped = { default: ({ plain }: Props): ReactNode => plain }
-const Marked = lazy(() => import('#components/board/parts/details-markdown.tsx').catch(() => asTyped))
+const Marked = lazy(() => import('./details-markdown.tsx').catch(() => asTyped))
 
 /** A topic's details. Markdown is rendered after hydration by a lazily loaded parser, unless they are `folded`. */
 export function DetailsText({ details, folded = false }: { details: string; folded?: boolean }): ReactNode {

@@ -2,8 +2,8 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { ActButton } from '#components/board/parts/act-button.tsx'
 import type { Hideable, Id } from '#lib/board/model/state'
+import { ActButton } from './act-button.tsx'
 
 /** A moderator's button that hides a topic, note or name from participants, or restores it. */
 export function HideButton({

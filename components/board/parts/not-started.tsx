@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useOpened } from '../live/use-opened.ts'
+import { useOpened } from '#components/board/live/use-opened.ts'
 
 /**
  * A notice for when the board's scripts don't run. Hydration removes it; until then not-started.css decides when it

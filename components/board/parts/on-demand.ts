@@ -2,7 +2,7 @@
 
 import { use, useEffect, useSyncExternalStore } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import type { BoardState } from '../live/store.ts'
+import type { BoardState } from '#components/board/live/store.ts'
 
 const unreachable = {
   code: 'unreachable',

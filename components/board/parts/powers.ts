@@ -1,6 +1,6 @@
 'use client'
 
-import { runsStage } from '../live/runs.ts'
+import { runsStage } from '#components/board/live/runs.ts'
 import { onDemand } from './on-demand.ts'
 
 /** Lazily loads the buttons that run the discussion. Returns null for a viewer who may not use them. */

@@ -4,9 +4,9 @@ import { TriangleAlert } from 'lucide'
 import { type ReactNode, useEffect, useState } from 'react'
 import { createPortal } from 'react-dom'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { useVoicePlace } from '#components/board/parts/dialog-context.ts'
+import { createCrier } from '#components/board/live/crier.ts'
 import { Icon } from '#components/ui/icon.tsx'
-import { createCrier } from '../live/crier.ts'
+import { useVoicePlace } from './dialog-context.ts'
 
 /** Shows why the last command sent from this place on the page was refused. The live region announces it. */
 export function Said({ place, id }: { place: string; id?: string }): ReactNode {

@@ -3,7 +3,7 @@
 import type { ComponentProps, ReactNode } from 'react'
 import { AtWork } from '#components/ui/at-work.tsx'
 import { Button } from '#components/ui/button.tsx'
-import { useHydrated } from '../../ui/use-hydrated.ts'
+import { useHydrated } from '#components/ui/use-hydrated.ts'
 
 type Props = Pick<ComponentProps<typeof Button>, 'variant' | 'children'> & { busy: boolean }
 

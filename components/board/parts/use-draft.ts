@@ -2,8 +2,8 @@
 
 import { type RefObject, useEffect } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { draftAt, draftName, keepDraft } from '../../ui/drafts.ts'
-import { whoIsHere } from '../live/store.ts'
+import { whoIsHere } from '#components/board/live/store.ts'
+import { draftAt, draftName, keepDraft } from '#components/ui/drafts.ts'
 
 /** Stored value of a checked checkbox. */
 export const ticked = 'on'

@@ -1,13 +1,13 @@
 'use client'
 
 import { type ReactNode, useEffect, useRef } from 'react'
+import { clockWord } from '#components/board/live/clock-words.ts'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { SoundButton } from '#components/board/stage/sound-button.tsx'
+import { clockText, spokenTime } from '#components/board/live/words.ts'
 import { progressOf } from '#components/board/voting/voting-progress.tsx'
 import { TimerCup } from '#components/ui/timer-cup.tsx'
 import type { PhaseClock } from '#lib/board/model/state'
-import { clockWord } from '../live/clock-words.ts'
-import { clockText, spokenTime } from '../live/words.ts'
+import { SoundButton } from './sound-button.tsx'
 import { useSecondsLeft } from './use-countdown.ts'
 
 /**

@@ -2,8 +2,8 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
+import { sameItems } from '#components/board/live/index.ts'
 import { HourRing } from '#components/ui/hour-ring.tsx'
-import { sameItems } from '../live/index.ts'
 
 /** The discussed topics as a ring, each with the time that it took. */
 export function DiscussedRing({ event }: { event: { startsAt: string; endsAt: string } }): ReactNode {

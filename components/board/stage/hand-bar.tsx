@@ -2,13 +2,13 @@
 
 import { type ReactNode, useEffect, useRef } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { HandButton, ownId } from '#components/board/stage/hand-button.tsx'
-import { NoteButton } from '#components/board/stage/notes.tsx'
-import { ThumbBar } from '#components/board/stage/thumb-bar.tsx'
+import { runsStage } from '#components/board/live/runs.ts'
+import { useStageControls } from '#components/board/parts/powers.ts'
 import type { Current } from '#lib/board/model/state'
 import { counted } from '#lib/wording'
-import { runsStage } from '../live/runs.ts'
-import { useStageControls } from '../parts/powers.ts'
+import { HandButton, ownId } from './hand-button.tsx'
+import { NoteButton } from './notes.tsx'
+import { ThumbBar } from './thumb-bar.tsx'
 
 /**
  * The viewer's main buttons during a topic: below the cup, or at the bottom of a phone's screen. The bottom row never

@@ -3,11 +3,11 @@
 import { Hand } from 'lucide'
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
+import type { BoardState } from '#components/board/live/store.ts'
 import { ActButton } from '#components/board/parts/act-button.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import type { Id } from '#lib/board/model/state'
 import type { BoardView, PersonView } from '#lib/board/view/view'
-import type { BoardState } from '../live/store.ts'
 
 /** The people with a raised hand, in speaking order. People who haven't spoken yet come first. */
 export function handsOf({ people }: Pick<BoardView, 'people'>): PersonView[] {

@@ -2,9 +2,9 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
+import { phaseNames } from '#components/board/live/words.ts'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'
 import { formatTime } from '#lib/date-format'
-import { phaseNames } from '../live/words.ts'
 import { useMinute } from './use-countdown.ts'
 import { type MeetingEnd, useUntil } from './use-finish-line.ts'
 

@@ -2,12 +2,12 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { NotesWithheld } from '#components/board/stage/notes-withheld.tsx'
-import { TimeLeft } from '#components/board/stage/time-left.tsx'
 import { LineForm } from '#components/board/topics/line-form.tsx'
 import { TopicLines } from '#components/board/topics/lines.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
+import { NotesWithheld } from './notes-withheld.tsx'
+import { TimeLeft } from './time-left.tsx'
 
 const sectionId = 'stage-notes'
 

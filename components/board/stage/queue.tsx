@@ -2,12 +2,12 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
+import { sameItems } from '#components/board/live/index.ts'
+import { useTables } from '#components/board/tables/use-tables.ts'
 import { TopicList } from '#components/board/topics/list.tsx'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'
 import type { Instant } from '#lib/board/model/state'
 import { formatTime } from '#lib/date-format'
-import { sameItems } from '../live/index.ts'
-import { useTables } from '../tables/use-tables.ts'
 import { useFinishLine } from './use-finish-line.ts'
 
 /** The topics to discuss, with a line below the last one that there is probably time for. */

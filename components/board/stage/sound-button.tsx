@@ -2,10 +2,10 @@
 
 import { Volume2, VolumeX } from 'lucide'
 import type { ReactNode } from 'react'
+import { give, turnSignal } from '#components/board/live/signals.ts'
+import { useSignal } from '#components/board/live/use-signal.ts'
 import { Button } from '#components/ui/button.tsx'
 import { Icon } from '#components/ui/icon.tsx'
-import { give, turnSignal } from '../live/signals.ts'
-import { useSignal } from '../live/use-signal.ts'
 
 /** Turns the timer's sound on or off. The tap also unlocks audio, which browsers allow only after a user gesture. */
 export function SoundButton(): ReactNode {

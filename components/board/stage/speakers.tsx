@@ -2,12 +2,12 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
+import { sameItems } from '#components/board/live/index.ts'
 import { PersonFace, PersonMark, PersonName } from '#components/board/parts/person-name.tsx'
+import { useStageControls } from '#components/board/parts/powers.ts'
 import { Said } from '#components/board/parts/said.tsx'
-import { handsOf } from '#components/board/stage/hand-button.tsx'
 import type { Id } from '#lib/board/model/state'
-import { sameItems } from '../live/index.ts'
-import { useStageControls } from '../parts/powers.ts'
+import { handsOf } from './hand-button.tsx'
 
 /** Shows the current speaker and the raised hands. If there are none, it shows a hint on what to do. */
 export function Speakers({ topicId }: { topicId: Id }): ReactNode {

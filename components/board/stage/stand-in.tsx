@@ -2,9 +2,9 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
+import { apart } from '#components/board/live/words.ts'
 import { ActButton } from '#components/board/parts/act-button.tsx'
 import { Said } from '#components/board/parts/said.tsx'
-import { apart } from '../live/words.ts'
 
 /**
  * Names the acting moderator, and offers the role when no moderator has been connected for a minute: first to members

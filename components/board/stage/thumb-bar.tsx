@@ -2,8 +2,8 @@
 
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { askText, resultText } from '../live/round-words.ts'
-import { thumbs } from '../live/words.ts'
+import { askText, resultText } from '#components/board/live/round-words.ts'
+import { thumbs } from '#components/board/live/words.ts'
 import { useSecondsLeft, useSecondsTo } from './use-countdown.ts'
 
 /** The thumb vote buttons, fixed to the bottom of a phone's screen. Wider screens show them with the current topic. */

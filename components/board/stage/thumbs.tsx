@@ -2,12 +2,12 @@
 
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { answeredText, askText, decider, inSeconds, resultText, ruleText } from '#components/board/live/round-words.ts'
+import { runsStage } from '#components/board/live/runs.ts'
+import { thumbs } from '#components/board/live/words.ts'
 import { Said } from '#components/board/parts/said.tsx'
 import type { Id } from '#lib/board/model/state'
 import type { RoundView, Tally } from '#lib/board/view/view'
-import { answeredText, askText, decider, inSeconds, resultText, ruleText } from '../live/round-words.ts'
-import { runsStage } from '../live/runs.ts'
-import { thumbs } from '../live/words.ts'
 import { useSecondsTo } from './use-countdown.ts'
 
 /** The thumb vote: your choice, how many have voted, and the time left. Once it's closed, the result and the counts. */

@@ -3,8 +3,8 @@
 import { Pause } from 'lucide'
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
+import { clockText } from '#components/board/live/words.ts'
 import { Icon } from '#components/ui/icon.tsx'
-import { clockText } from '../live/words.ts'
 import { useSecondsLeft } from './use-countdown.ts'
 
 /**

@@ -1,11 +1,11 @@
 'use client'
 
 import { type ReactNode, useEffect, useRef } from 'react'
+import { clockWord } from '#components/board/live/clock-words.ts'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { clockText, spokenTime } from '#components/board/live/words.ts'
 import { TimerCup } from '#components/ui/timer-cup.tsx'
 import type { Current, Timebox } from '#lib/board/model/state'
-import { clockWord } from '../live/clock-words.ts'
-import { clockText, spokenTime } from '../live/words.ts'
 import { useSecondsLeft } from './use-countdown.ts'
 
 /** The topic's timer, drawn as a cup of coffee with one dot per person. Once time is up, the dots count the thumbs. */

@@ -1,11 +1,11 @@
 'use client'
 
 import type { ReactNode } from 'react'
+import { actText } from '#components/board/live/act-words.ts'
 import { useBoard } from '#components/board/live/context.tsx'
+import { runsStage } from '#components/board/live/runs.ts'
 import { Said } from '#components/board/parts/said.tsx'
-import { UndoButton } from '#components/board/stage/undo-button.tsx'
-import { actText } from '../live/act-words.ts'
-import { runsStage } from '../live/runs.ts'
+import { UndoButton } from './undo-button.tsx'
 import { useSecondsTo } from './use-countdown.ts'
 
 /** How long Undo is shown beside the timer. The moderator log offers it for longer. */

@@ -4,11 +4,11 @@ import { type ReactNode, useState } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { ActButton } from '#components/board/parts/act-button.tsx'
 import { Said } from '#components/board/parts/said.tsx'
+import { cx } from '#components/ui/cx.ts'
 import { QrCode } from '#components/ui/qr-code.tsx'
 import { MOST_TABLES } from '#lib/board/model/state'
 import { paths } from '#lib/paths'
 import { counted } from '#lib/wording'
-import { cx } from '../../ui/cx.ts'
 
 /** The suggested maximum of people per table, so that everyone gets to speak. */
 const goodSize = 8

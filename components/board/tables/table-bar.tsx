@@ -5,15 +5,15 @@
 import { ChevronDown } from 'lucide'
 import { type ReactNode, useEffect, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { sameItems } from '#components/board/live/index.ts'
 import { Said } from '#components/board/parts/said.tsx'
-import { needsDecision, TableList } from '#components/board/tables/table-list.tsx'
 import { TopicCard } from '#components/board/topics/card.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
+import { draftAt, draftName, keepDraft } from '#components/ui/drafts.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import { counted } from '#lib/wording'
-import { draftAt, draftName, keepDraft } from '../../ui/drafts.ts'
-import { sameItems } from '../live/index.ts'
+import { needsDecision, TableList } from './table-list.tsx'
 
 /** Asks which table the viewer is at. Once they have chosen, it shows their table and collapses the list. */
 export function TableBar(): ReactNode {

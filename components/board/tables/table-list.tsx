@@ -2,12 +2,12 @@
 
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { clockText } from '#components/board/live/words.ts'
+import { useSecondsLeft } from '#components/board/stage/use-countdown.ts'
+import { cx } from '#components/ui/cx.ts'
 import type { Current } from '#lib/board/model/state'
 import type { TableView } from '#lib/board/view/view'
 import { counted } from '#lib/wording'
-import { cx } from '../../ui/cx.ts'
-import { clockText } from '../live/words.ts'
-import { useSecondsLeft } from '../stage/use-countdown.ts'
 
 /** Whether someone must decide at this table, because its thumb vote won't take effect automatically. */
 export function needsDecision({ current, round }: TableView): boolean {

@@ -2,10 +2,10 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
+import { runsStage } from '#components/board/live/runs.ts'
 import { ActButton } from '#components/board/parts/act-button.tsx'
 import { VoteButton } from '#components/board/voting/vote-button.tsx'
 import type { TopicView } from '#lib/board/view/view'
-import { runsStage } from '../live/runs.ts'
 
 /** The buttons beside a topic's title: Vote, and also Start while no topic is being discussed. */
 export function TopicActs({ topic }: { topic: TopicView }): ReactNode {

@@ -2,16 +2,16 @@
 
 import { type ReactNode, useId, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { sameItems } from '#components/board/live/index.ts'
 import { isSecond, useBusy } from '#components/board/parts/act-button.tsx'
 import { DetailsText } from '#components/board/parts/details-text.tsx'
 import { Said } from '#components/board/parts/said.tsx'
-import { useEarlier } from '#components/board/topics/earlier.tsx'
-import { OriginWords } from '#components/board/topics/origin.tsx'
 import { AtWork } from '#components/ui/at-work.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { sourceKey } from '#lib/board/rules/carry'
 import type { EarlierTopic } from '#lib/board/view/carry'
-import { sameItems } from '../live/index.ts'
+import { useEarlier } from './earlier.tsx'
+import { OriginWords } from './origin.tsx'
 
 /** How many topics are shown before "Show more". The viewer's own come first, then those with the most votes. */
 const few = 4

@@ -1,11 +1,11 @@
 'use client'
 
 import { createContext, type ReactNode, use, useCallback, useEffect, useMemo, useState } from 'react'
+import { fetchEarlier } from '#components/board/live/api.ts'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { authorsAreHidden } from '#lib/board/model/state'
 import { sourceKey } from '#lib/board/rules/carry'
 import type { Earlier, EarlierTopic, Origin } from '#lib/board/view/carry'
-import { fetchEarlier } from '../live/api.ts'
 
 type Known = {
   waiting: readonly EarlierTopic[]

@@ -2,15 +2,15 @@
 
 import { type FormEvent, type ReactNode, useRef, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import type { Refusal } from '#components/board/live/outbox.ts'
 import { useBusy } from '#components/board/parts/act-button.tsx'
 import { SendButton } from '#components/board/parts/send-button.tsx'
-import { FrequentTopics } from '#components/board/topics/frequent-topics.tsx'
-import { SimilarCue, SimilarTopics } from '#components/board/topics/similar-topics.tsx'
+import { ticked, useDraft } from '#components/board/parts/use-draft.ts'
 import { Button } from '#components/ui/button.tsx'
 import { Checkbox, TextArea, TextInput } from '#components/ui/field.tsx'
 import type { Id } from '#lib/board/model/state'
-import type { Refusal } from '../live/outbox.ts'
-import { ticked, useDraft } from '../parts/use-draft.ts'
+import { FrequentTopics } from './frequent-topics.tsx'
+import { SimilarCue, SimilarTopics } from './similar-topics.tsx'
 import { useSimilar } from './use-similar.ts'
 
 /** Proposes a topic, or edits one. `scope` keeps ids unique if a page has two of these forms. Drafts survive a reload. */

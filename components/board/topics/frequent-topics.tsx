@@ -3,8 +3,8 @@
 import { type ReactNode, useMemo } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { isSecond } from '#components/board/parts/act-button.tsx'
-import { useFrequent } from '#components/board/topics/suggestions.tsx'
 import { isSameTopic } from '#lib/search/rules'
+import { useFrequent } from './suggestions.tsx'
 
 const most = 5
 

@@ -2,11 +2,11 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
+import type { BoardState } from '#components/board/live/store.ts'
+import { apart } from '#components/board/live/words.ts'
 import { ActButton } from '#components/board/parts/act-button.tsx'
 import { type Id, isSecret } from '#lib/board/model/state'
 import type { TopicView } from '#lib/board/view/view'
-import type { BoardState } from '../live/store.ts'
-import { apart } from '../live/words.ts'
 
 /** "Ana will introduce it" before the discussion, then "introduced by Ana". Empty if nobody has offered to. */
 export function introOf({ index, me }: BoardState, topicId: Id): string {

@@ -3,10 +3,10 @@
 import { ChevronDown } from 'lucide'
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
+import { assignedText } from '#components/board/live/words.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import type { Id } from '#lib/board/model/state'
 import type { LineView } from '#lib/board/view/view'
-import { assignedText } from '../live/words.ts'
 
 /** Fields for an action's owner and due date. */
 export function Assign({ ownerId, due }: { ownerId: Id | undefined; due: string | undefined }): ReactNode {

@@ -3,17 +3,17 @@
 import { ChevronDown, TriangleAlert } from 'lucide'
 import { type FormEvent, type ReactNode, useCallback, useEffect, useId, useRef, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { lineNames, lineToSend } from '#components/board/live/words.ts'
 import { useBusy } from '#components/board/parts/act-button.tsx'
 import { SendButton } from '#components/board/parts/send-button.tsx'
-import { Assign } from '#components/board/topics/line-assign.tsx'
-import { WhoReads } from '#components/board/topics/who-reads.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import type { Id, LineKind } from '#lib/board/model/state'
 import type { LineView } from '#lib/board/view/view'
 import { findAddresses, noAddress } from '#lib/markdown/addresses'
-import { lineNames, lineToSend } from '../live/words.ts'
 import { assignedIn } from './assigned.ts'
+import { Assign } from './line-assign.tsx'
 import { type LineDraft, useLineDraft } from './use-line-draft.ts'
+import { WhoReads } from './who-reads.tsx'
 
 const kinds = Object.keys(lineNames) as LineKind[]
 

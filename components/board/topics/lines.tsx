@@ -2,20 +2,20 @@
 
 import { memo, type ReactNode, useEffect, useRef, useState } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
+import { lineNames } from '#components/board/live/words.ts'
 import { HiddenNote } from '#components/board/parts/hidden.tsx'
 import { LinkedText } from '#components/board/parts/linked-text.tsx'
 import { PersonFace } from '#components/board/parts/person-name.tsx'
+import { useModeration } from '#components/board/parts/powers.ts'
 import { Said } from '#components/board/parts/said.tsx'
-import { LibraryOffer } from '#components/board/topics/library-offer.tsx'
-import { Assigned } from '#components/board/topics/line-assign.tsx'
-import { LineForm } from '#components/board/topics/line-form.tsx'
-import { RemoveLine } from '#components/board/topics/remove-line.tsx'
 import { Button } from '#components/ui/button.tsx'
 import type { Id } from '#lib/board/model/state'
 import { addressesOf } from '#lib/board/view/links'
 import type { LineView } from '#lib/board/view/view'
-import { lineNames } from '../live/words.ts'
-import { useModeration } from '../parts/powers.ts'
+import { LibraryOffer } from './library-offer.tsx'
+import { Assigned } from './line-assign.tsx'
+import { LineForm } from './line-form.tsx'
+import { RemoveLine } from './remove-line.tsx'
 
 const none: readonly LineView[] = []
 

@@ -2,13 +2,13 @@
 
 import { type FormEvent, type ReactNode, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { sameItems } from '#components/board/live/index.ts'
+import { apart } from '#components/board/live/words.ts'
 import { Said } from '#components/board/parts/said.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { Field } from '#components/ui/field.tsx'
 import type { Id } from '#lib/board/model/state'
 import { counted } from '#lib/wording'
-import { sameItems } from '../live/index.ts'
-import { apart } from '../live/words.ts'
 
 /** A list with more topics than this gets a search field. */
 const mostAtOnce = 7

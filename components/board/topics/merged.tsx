@@ -2,13 +2,13 @@
 
 import { type ReactNode, useEffect, useRef } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import type { BoardState } from '#components/board/live/store.ts'
+import { apart } from '#components/board/live/words.ts'
 import { ActButton } from '#components/board/parts/act-button.tsx'
 import { DetailsText } from '#components/board/parts/details-text.tsx'
 import type { Id } from '#lib/board/model/state'
 import type { Me, TopicView } from '#lib/board/view/view'
 import { counted } from '#lib/wording'
-import type { BoardState } from '../live/store.ts'
-import { apart } from '../live/words.ts'
 
 /** Lists the topics that were merged into this one, and any votes that the viewer got back because of that. */
 export function TopicMerged({

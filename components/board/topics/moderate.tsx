@@ -8,11 +8,11 @@ import { ActButton } from '#components/board/parts/act-button.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { HideButton } from '#components/board/parts/hide-button.tsx'
 import { More } from '#components/board/parts/more.tsx'
-import { MoveHandle } from '#components/board/topics/move-handle.tsx'
-import { Leave, OwnActs } from '#components/board/topics/own-acts.tsx'
 import { Button } from '#components/ui/button.tsx'
 import type { LineView, TopicView } from '#lib/board/view/view'
+import { MoveHandle } from './move-handle.tsx'
 import type { Move } from './moves.ts'
+import { Leave, OwnActs } from './own-acts.tsx'
 import { useMove } from './use-move.ts'
 
 const moves: { move: Move; words: string; name: (title: string) => string }[] = [

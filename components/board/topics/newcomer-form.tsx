@@ -2,10 +2,10 @@
 
 import { type FormEvent, type ReactNode, useEffect, useRef, useState, useSyncExternalStore } from 'react'
 import { useBoardLive } from '#components/board/live/context.tsx'
+import { apart } from '#components/board/live/words.ts'
 import { SendButton } from '#components/board/parts/send-button.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
-import { apart } from '../live/words.ts'
 
 const watchNothing = () => () => undefined
 

@@ -2,8 +2,8 @@
 
 import { type ReactNode, useState } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { TopicLines } from '#components/board/topics/lines.tsx'
 import type { Id } from '#lib/board/model/state'
+import { TopicLines } from './lines.tsx'
 
 /** A topic's notes in a collapsed section of its card. If there are none, only a discussed topic offers the form. */
 export function TopicNotes({ topicId, title, open }: { topicId: Id; title: string; open: boolean }): ReactNode {

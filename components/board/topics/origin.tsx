@@ -2,7 +2,7 @@
 
 import { Fragment, type ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { useEarlier } from '#components/board/topics/earlier.tsx'
+import { apart } from '#components/board/live/words.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { sourceKey } from '#lib/board/rules/carry'
 import type { Origin } from '#lib/board/view/carry'
@@ -11,7 +11,7 @@ import type { TopicView } from '#lib/board/view/view'
 import { formatShortDay } from '#lib/date-format'
 import { paths } from '#lib/paths'
 import { counted } from '#lib/wording'
-import { apart } from '../live/words.ts'
+import { useEarlier } from './earlier.tsx'
 
 /** Says where a carried-over topic came from. For a hidden topic, its earlier title is left out. */
 export function TopicOrigin({

@@ -2,10 +2,10 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
+import { apart } from '#components/board/live/words.ts'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { Button } from '#components/ui/button.tsx'
 import type { TopicView } from '#lib/board/view/view'
-import { apart } from '../live/words.ts'
 
 /** The Edit and Withdraw buttons for the viewer's own topic, shown until the topic is discussed. */
 export function OwnActs({ topic }: { topic: TopicView }): ReactNode {

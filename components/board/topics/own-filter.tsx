@@ -2,8 +2,8 @@
 
 import { type ReactNode, useState } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
+import { sameItems } from '#components/board/live/index.ts'
 import type { Id } from '#lib/board/model/state'
-import { sameItems } from '../live/index.ts'
 
 /** The filter is offered only for lists with more topics than this. */
 const few = 6

@@ -2,12 +2,12 @@
 
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { useBoardLive } from '#components/board/live/context.tsx'
+import { apart } from '#components/board/live/words.ts'
 import { useBusy } from '#components/board/parts/act-button.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { AtWork } from '#components/ui/at-work.tsx'
 import { Button } from '#components/ui/button.tsx'
 import type { LineView } from '#lib/board/view/view'
-import { apart } from '../live/words.ts'
 
 /** A second click within `confirmWindowMs` confirms, unless it is within `doubleClickMs` and so a double click. */
 const armedMs = 5_000

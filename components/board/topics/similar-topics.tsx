@@ -2,12 +2,12 @@
 
 import type { MouseEvent, ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import type { BoardState } from '#components/board/live/store.ts'
+import { apart } from '#components/board/live/words.ts'
+import { giveVote } from '#components/board/voting/use-voting.ts'
 import { Button } from '#components/ui/button.tsx'
 import { formatMonth } from '#lib/date-format'
 import type { SimilarTopics as Found } from '#lib/notes/schema-similar'
-import type { BoardState } from '../live/store.ts'
-import { apart } from '../live/words.ts'
-import { giveVote } from '../voting/use-voting.ts'
 
 type Here = Found['here'][number]
 type Ways = { onVoted: () => void; onLeave: (() => void) | undefined }

@@ -2,12 +2,12 @@
 
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { LineForm } from '#components/board/topics/line-form.tsx'
+import { whoIsHere } from '#components/board/live/store.ts'
+import { apart } from '#components/board/live/words.ts'
 import { Button } from '#components/ui/button.tsx'
+import { draftAt, draftName, keepDraft } from '#components/ui/drafts.ts'
 import type { Id } from '#lib/board/model/state'
-import { draftAt, draftName, keepDraft } from '../../ui/drafts.ts'
-import { whoIsHere } from '../live/store.ts'
-import { apart } from '../live/words.ts'
+import { LineForm } from './line-form.tsx'
 import { lineDraftIn } from './use-line-draft.ts'
 
 /** Shows a note that was still being typed when its topic ended and its form disappeared, so that it can be sent. */

@@ -1,9 +1,9 @@
 import { useEffect } from 'react'
+import { lineNames } from '#components/board/live/words.ts'
+import { useDraftName } from '#components/board/parts/use-draft.ts'
+import { draftAt, keepDraft } from '#components/ui/drafts.ts'
 import type { LineKind } from '#lib/board/model/state'
 import type { LineView } from '#lib/board/view/view'
-import { draftAt, keepDraft } from '../../ui/drafts.ts'
-import { lineNames } from '../live/words.ts'
-import { useDraftName } from '../parts/use-draft.ts'
 
 /** The form values of an unsent note. */
 export type LineDraft = { kind: LineKind; text: string } & Pick<LineView, 'ownerId' | 'due'>

@@ -1,8 +1,8 @@
 'use client'
 
 import { useBoardLive } from '#components/board/live/context.tsx'
+import { apart } from '#components/board/live/words.ts'
 import type { Id } from '#lib/board/model/state'
-import { apart } from '../live/words.ts'
 import { type Move, moveOf, waiting } from './moves.ts'
 
 /** Returns a function that moves an open topic and announces its new position. */

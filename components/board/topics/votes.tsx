@@ -2,12 +2,12 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
+import { sameItems } from '#components/board/live/index.ts'
+import { apart } from '#components/board/live/words.ts'
 import { ownVotes } from '#components/board/voting/vote-button.tsx'
 import { Pips } from '#components/ui/pips.tsx'
 import type { Id } from '#lib/board/model/state'
 import { counted } from '#lib/wording'
-import { sameItems } from '../live/index.ts'
-import { apart } from '../live/words.ts'
 
 /** Up to this many votes are drawn as dots. More don't fit on a card, so only the number is shown. */
 const mostPips = 12

@@ -2,9 +2,9 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
+import type { BoardState } from '#components/board/live/store.ts'
 import type { Id } from '#lib/board/model/state'
 import { counted } from '#lib/wording'
-import type { BoardState } from '../live/store.ts'
 
 /** The viewer's votes per topic, in the board's order. Null while voting is open, or if they cast none. */
 export function receiptOf({

@@ -2,10 +2,10 @@
 
 import { type FormEvent, type ReactNode, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { sameItems } from '#components/board/live/index.ts'
+import { paperTyped } from '#components/board/live/paper-orders.ts'
 import { Button } from '#components/ui/button.tsx'
 import { TextInput } from '#components/ui/field.tsx'
-import { sameItems } from '../live/index.ts'
-import { paperTyped } from '../live/paper-orders.ts'
 
 /** The form in which the moderator enters the votes of people without a phone. */
 export function PaperVotes({ close }: { close: () => void }): ReactNode {

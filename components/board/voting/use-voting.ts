@@ -2,9 +2,9 @@
 
 import { useEffect } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import type { BoardLive } from '#components/board/live/live-board.ts'
+import type { BoardState } from '#components/board/live/store.ts'
 import type { Id } from '#lib/board/model/state'
-import type { BoardLive } from '../live/live-board.ts'
-import type { BoardState } from '../live/store.ts'
 
 /**
  * Marks the viewer as done voting if they have no votes left. The browser does this, because on the server it would

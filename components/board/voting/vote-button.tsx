@@ -2,13 +2,13 @@
 
 import { type ReactNode, useId, useRef } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
+import type { BoardState } from '#components/board/live/store.ts'
 import { isSecond, useBusy } from '#components/board/parts/act-button.tsx'
 import { AtWork } from '#components/ui/at-work.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { REFUSALS } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Id } from '#lib/board/model/state'
-import type { BoardState } from '../live/store.ts'
 import { useVoting } from './use-voting.ts'
 
 /** The number of your own votes on a topic. */

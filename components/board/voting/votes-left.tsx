@@ -2,9 +2,9 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { DoneButton } from '#components/board/voting/voting-progress.tsx'
 import { Pips } from '#components/ui/pips.tsx'
 import { counted } from '#lib/wording'
+import { DoneButton } from './voting-progress.tsx'
 
 /** The viewer's remaining votes, always visible while voting is open: in the sidebar, or at the bottom on a phone. */
 export function VotesLeft(): ReactNode {

@@ -2,11 +2,11 @@
 
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import type { BoardState } from '#components/board/live/store.ts'
 import { isSecond, useBusy } from '#components/board/parts/act-button.tsx'
 import { Said } from '#components/board/parts/said.tsx'
 import { AtWork } from '#components/ui/at-work.tsx'
 import { Button } from '#components/ui/button.tsx'
-import type { BoardState } from '../live/store.ts'
 
 /** How many people are done voting, of those who are here. People who were done and have left still count. */
 export function progressOf({ view, present }: Pick<BoardState, 'view' | 'present'>): { done: number; people: number } {

@@ -2,17 +2,17 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
+import { sameItems } from '#components/board/live/index.ts'
+import { waitingIn } from '#components/board/live/waiting.ts'
 import { ClockCup, DoneCup } from '#components/board/stage/clock.tsx'
 import { progressOf } from '#components/board/voting/voting-progress.tsx'
-import { HowToJoin } from '#components/board/wall/join.tsx'
-import { Pages } from '#components/board/wall/pages.tsx'
+import { cx } from '#components/ui/cx.ts'
 import { Pips } from '#components/ui/pips.tsx'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { isSecret } from '#lib/board/model/state'
 import { counted } from '#lib/wording'
-import { cx } from '../../ui/cx.ts'
-import { sameItems } from '../live/index.ts'
-import { waitingIn } from '../live/waiting.ts'
+import { HowToJoin } from './join.tsx'
+import { Pages } from './pages.tsx'
 
 /** The wall while people propose and vote. It shows every topic as a sticky note. */
 export function Choosing({ address, table }: { address: string; table: number | undefined }): ReactNode {

@@ -3,12 +3,12 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { DiscussedRing } from '#components/board/stage/discussed-ring.tsx'
-import { HowToJoin } from '#components/board/wall/join.tsx'
-import { Pages } from '#components/board/wall/pages.tsx'
-import { PrivateNotes, useNotes } from '#components/board/wall/takeaways.tsx'
+import { useMinute } from '#components/board/stage/use-countdown.ts'
 import { closingRoundOpen, takeawaysOf } from '#lib/board/view/takeaways'
 import type { BoardView } from '#lib/board/view/view'
-import { useMinute } from '../stage/use-countdown.ts'
+import { HowToJoin } from './join.tsx'
+import { Pages } from './pages.tsx'
+import { PrivateNotes, useNotes } from './takeaways.tsx'
 
 /** A card on the closed wall: the takeaways of one topic, or one closing-round takeaway (without title and table). */
 type Card = { id: string; title?: string; table?: number | undefined; lines: { id: string; text: string }[] }

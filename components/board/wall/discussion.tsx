@@ -2,16 +2,16 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
+import { waitingIn } from '#components/board/live/waiting.ts'
 import { BoardTimer } from '#components/board/stage/timer.tsx'
-import { HowToJoin } from '#components/board/wall/join.tsx'
-import { WallQueue } from '#components/board/wall/queue.tsx'
-import { LatestTakeaways, latestTakeaways, PrivateNotes, useNotes } from '#components/board/wall/takeaways.tsx'
-import { ThumbVote } from '#components/board/wall/thumb-vote.tsx'
-import { WallTitle } from '#components/board/wall/title.tsx'
+import type { MeetingEnd } from '#components/board/stage/use-finish-line.ts'
 import { EmptyCup } from '#components/ui/empty.tsx'
 import { counted } from '#lib/wording'
-import { waitingIn } from '../live/waiting.ts'
-import type { MeetingEnd } from '../stage/use-finish-line.ts'
+import { HowToJoin } from './join.tsx'
+import { WallQueue } from './queue.tsx'
+import { LatestTakeaways, latestTakeaways, PrivateNotes, useNotes } from './takeaways.tsx'
+import { ThumbVote } from './thumb-vote.tsx'
+import { WallTitle } from './title.tsx'
 
 type Props = { event: MeetingEnd; address: string; table: number | undefined }
 

@@ -2,8 +2,8 @@
 
 import { type CSSProperties, Fragment, type ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
+import { withoutScheme } from '#components/board/live/words.ts'
 import { QrCode } from '#components/ui/qr-code.tsx'
-import { withoutScheme } from '../live/words.ts'
 
 /** A host or path with more characters than this may wrap. */
 const longestWhole = 22

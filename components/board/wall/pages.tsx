@@ -1,7 +1,7 @@
 'use client'
 
 import { type CSSProperties, type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react'
-import { cx } from '../../ui/cx.ts'
+import { cx } from '#components/ui/cx.ts'
 import { bestFit } from './fit.ts'
 
 /** How long each page shows, in ms. */

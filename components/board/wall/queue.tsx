@@ -2,13 +2,13 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { Pages } from '#components/board/wall/pages.tsx'
+import { sameItems } from '#components/board/live/index.ts'
+import { waitingIn } from '#components/board/live/waiting.ts'
+import { byHand } from '#components/board/live/words.ts'
+import { type MeetingEnd, useFinishLine, useUntil } from '#components/board/stage/use-finish-line.ts'
 import { Pips } from '#components/ui/pips.tsx'
 import { counted } from '#lib/wording'
-import { sameItems } from '../live/index.ts'
-import { waitingIn } from '../live/waiting.ts'
-import { byHand } from '../live/words.ts'
-import { type MeetingEnd, useFinishLine, useUntil } from '../stage/use-finish-line.ts'
+import { Pages } from './pages.tsx'
 
 /** How many topics are listed beside the timer, at a size that is readable from the back of the room. */
 const besideCup = 4

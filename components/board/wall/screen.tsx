@@ -2,19 +2,19 @@
 
 import { lazy, type ReactNode, useEffect } from 'react'
 import { BoardProvider, useBoard } from '#components/board/live/context.tsx'
+import type { FirstSight } from '#components/board/live/live-board.ts'
+import { keepScreenOn } from '#components/board/live/screen-on.ts'
 import { ConnectionSign } from '#components/board/parts/connection-sign.tsx'
 import { NotStarted } from '#components/board/parts/not-started.tsx'
 import { HourFact } from '#components/board/stage/hour-fact.tsx'
-import { Choosing } from '#components/board/wall/choosing.tsx'
-import { Closed } from '#components/board/wall/closed.tsx'
-import { Discussion } from '#components/board/wall/discussion.tsx'
+import { useMinute } from '#components/board/stage/use-countdown.ts'
+import { type MeetingEnd, useMeeting } from '#components/board/stage/use-finish-line.ts'
 import { contentId } from '#components/layout/skip-link.tsx'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'
 import { formatTime } from '#lib/date-format'
-import type { FirstSight } from '../live/live-board.ts'
-import { keepScreenOn } from '../live/screen-on.ts'
-import { useMinute } from '../stage/use-countdown.ts'
-import { type MeetingEnd, useMeeting } from '../stage/use-finish-line.ts'
+import { Choosing } from './choosing.tsx'
+import { Closed } from './closed.tsx'
+import { Discussion } from './discussion.tsx'
 
 export type WallEvent = MeetingEnd & { title: string; startsAt: string; next?: { when: string } | null }
 
@@ -23,7 +23,7 @@ const noTiles = {
   default: (_: { address: string }): ReactNode => <p className="wall-word">Reload this page to see the tables.</p>,
 }
 // There is no Suspense boundary around this, so that the server renders the tiles inline.
-const Tiles = lazy(() => import('#components/board/wall/tiles.tsx').catch(() => noTiles))
+const Tiles = lazy(() => import('./tiles.tsx').catch(() => noTiles))
 
 type Props = { event: WallEvent; address: string; table?: number | undefined }
 

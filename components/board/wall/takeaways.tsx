@@ -1,10 +1,10 @@
 'use client'
 
 import { type ReactNode, useEffect, useState } from 'react'
+import { fetchBoard } from '#components/board/live/api.ts'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { Pages } from '#components/board/wall/pages.tsx'
 import type { BoardView, LineView } from '#lib/board/view/view'
-import { fetchBoard } from '../live/api.ts'
+import { Pages } from './pages.tsx'
 
 /** How many takeaways fit between the next topics and the QR code. */
 const most = 2

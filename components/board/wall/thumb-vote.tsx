@@ -3,14 +3,14 @@
 import { ThumbsUp } from 'lucide'
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { Pages } from '#components/board/wall/pages.tsx'
+import { answeredText, askText, inSeconds, resultText, ruleText } from '#components/board/live/round-words.ts'
+import { spokenTime, thumbs } from '#components/board/live/words.ts'
+import { useSecondsTo } from '#components/board/stage/use-countdown.ts'
+import { cx } from '#components/ui/cx.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import { TimerCup } from '#components/ui/timer-cup.tsx'
 import type { RoundView } from '#lib/board/view/view'
-import { cx } from '../../ui/cx.ts'
-import { answeredText, askText, inSeconds, resultText, ruleText } from '../live/round-words.ts'
-import { spokenTime, thumbs } from '../live/words.ts'
-import { useSecondsTo } from '../stage/use-countdown.ts'
+import { Pages } from './pages.tsx'
 
 /** The thumb vote on the whole wall: the question and the three choices, then the result with the counts. */
 export function ThumbVote({ round, title }: { round: RoundView; title: string }): ReactNode {

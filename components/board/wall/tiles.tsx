@@ -2,19 +2,19 @@
 
 import type { CSSProperties, ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { HowToJoin } from '#components/board/wall/join.tsx'
-import { Pages } from '#components/board/wall/pages.tsx'
+import { outcomeText } from '#components/board/live/round-words.ts'
+import { waitingIn } from '#components/board/live/waiting.ts'
+import { clockText, spokenTime, thumbs } from '#components/board/live/words.ts'
+import { useSecondsLeft, useSecondsTo } from '#components/board/stage/use-countdown.ts'
+import { cx } from '#components/ui/cx.ts'
 import { EmptyCup } from '#components/ui/empty.tsx'
 import { TimerCup } from '#components/ui/timer-cup.tsx'
 import type { Current } from '#lib/board/model/state'
 import type { TableView } from '#lib/board/view/tables'
 import type { RoundView } from '#lib/board/view/view'
 import { counted } from '#lib/wording'
-import { cx } from '../../ui/cx.ts'
-import { outcomeText } from '../live/round-words.ts'
-import { waitingIn } from '../live/waiting.ts'
-import { clockText, spokenTime, thumbs } from '../live/words.ts'
-import { useSecondsLeft, useSecondsTo } from '../stage/use-countdown.ts'
+import { HowToJoin } from './join.tsx'
+import { Pages } from './pages.tsx'
 
 /** Up to this many tiles are shown in one row, which leaves room for a timer cup in each. */
 const oneRow = 3

@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { cx } from '../../ui/cx.ts'
+import { cx } from '#components/ui/cx.ts'
 
 /** The title lengths at which the font gets one step smaller, and two steps smaller. */
 const [long, longest] = [60, 150]

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
-import { CalendarSubscription } from '#components/events/calendar/calendar-subscription.tsx'
+import type { FormAction } from '#components/desk/form-state.ts'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { CalendarLinks } from '#lib/calendar/subscribe'
-import type { FormAction } from '../../desk/form-state.ts'
+import { CalendarSubscription } from './calendar-subscription.tsx'
 
 /** A member's own calendar, with a button that replaces its secret address. */
 export function OwnCalendar({ links, action }: { links: CalendarLinks; action: FormAction }): ReactNode {

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
+import type { FormAction } from '#components/desk/form-state.ts'
 import { Card } from '#components/ui/card.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
@@ -7,7 +8,6 @@ import { type DoorGuest, doorAction } from '#lib/events/check-in/view'
 import type { RsvpState } from '#lib/events/guests/rules'
 import { nameOf } from '#lib/events/guests/view'
 import { people } from '#lib/events/seats/view'
-import type { FormAction } from '../../desk/form-state.ts'
 
 const standing: Record<RsvpState, string> = {
   going: 'Has a seat.',

@@ -2,15 +2,15 @@
 
 import type { ReactNode } from 'react'
 import { ErrorSummary } from '#components/desk/error-summary.tsx'
-import { ConfirmChange } from '#components/events/edit/confirm-change.tsx'
+import type { FormAction } from '#components/desk/form-state.ts'
+import { useForm } from '#components/desk/use-form.ts'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { TextArea } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import type { Confirmation } from '#lib/events/changes/view'
 import { paths } from '#lib/paths'
-import type { FormAction } from '../../desk/form-state.ts'
-import { useForm } from '../../desk/use-form.ts'
+import { ConfirmChange } from './confirm-change.tsx'
 
 /** Asks for a reason and says who will get an email, before the event is canceled. */
 export function CancelForm({

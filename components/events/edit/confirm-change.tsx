@@ -1,11 +1,11 @@
 'use client'
 
 import { Fragment, type ReactNode, useEffect, useRef } from 'react'
+import type { FormState, FormValues } from '#components/desk/form-state.ts'
 import { Checkbox, Select, TextArea } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import type { Confirmation } from '#lib/events/changes/view'
 import { people } from '#lib/events/seats/view'
-import type { FormState, FormValues } from '../../desk/form-state.ts'
 
 /** Lists a change's consequences, and asks the organizer whom to email. Goes inside the form that saves the change. */
 export function ConfirmChange({

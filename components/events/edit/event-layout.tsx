@@ -2,17 +2,17 @@
 
 import { type ReactNode, useState } from 'react'
 import { ErrorSummary } from '#components/desk/error-summary.tsx'
+import type { FormValues } from '#components/desk/form-state.ts'
+import { formValues } from '#components/desk/form-state.ts'
 import { MarkdownEditor } from '#components/editor/markdown-editor.tsx'
-import { Choice } from '#components/events/edit/choice.tsx'
-import { EventOptions } from '#components/events/edit/event-options.tsx'
-import { PictureFields } from '#components/events/edit/picture-fields.tsx'
-import { ShuffleCover } from '#components/events/edit/shuffle-cover.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import type { SavedExtras } from '#lib/events/form/queries'
-import type { FormValues } from '../../desk/form-state.ts'
-import { formValues } from '../../desk/form-state.ts'
+import { Choice } from './choice.tsx'
+import { EventOptions } from './event-options.tsx'
 import type { Fields } from './form-fields.ts'
+import { PictureFields } from './picture-fields.tsx'
+import { ShuffleCover } from './shuffle-cover.tsx'
 
 const hidden =
   'id revision opened copyOf coverSeen placeSeen placeRevision coverAltWas photoAltWas directionsWas doorCodeWas'.split(

@@ -1,7 +1,5 @@
 import type { ReactNode } from 'react'
-import { Choice } from '#components/events/edit/choice.tsx'
-import { PictureFields } from '#components/events/edit/picture-fields.tsx'
-import { QuestionRows } from '#components/events/edit/question-rows.tsx'
+import type { FormValues } from '#components/desk/form-state.ts'
 import { RoleFields } from '#components/events/roles/role-fields.tsx'
 import { fieldId, TextArea, TextInput } from '#components/ui/field.tsx'
 import { FormFold } from '#components/ui/form-fold.tsx'
@@ -9,8 +7,10 @@ import { eventRoles, wantedFields } from '#lib/events/roles/rules'
 import { questionSlots } from '#lib/events/rules-questions'
 import type { PictureView } from '#lib/site/pictures/view'
 import { counted } from '#lib/wording'
-import type { FormValues } from '../../desk/form-state.ts'
+import { Choice } from './choice.tsx'
 import type { Fields } from './form-fields.ts'
+import { PictureFields } from './picture-fields.tsx'
+import { QuestionRows } from './question-rows.tsx'
 
 /** Joins the non-empty parts with commas, and capitalizes the result. */
 function summaryOf(parts: readonly (string | false | undefined)[], none = 'None'): string {

@@ -1,3 +1,5 @@
+import type { FormState, FormValues } from '#components/desk/form-state.ts'
+import { conflictIn } from '#components/desk/saved-values.ts'
 import { currentZoneName, formatTimeInput } from '#lib/date-format'
 import { questionRows } from '#lib/events/form/rules'
 import type { DeskEvent } from '#lib/events/queries'
@@ -6,8 +8,6 @@ import type { EventMode } from '#lib/events/schema'
 import { type EventSettings, eventSettings, mapSettings } from '#lib/events/schema-settings'
 import { type EventView, modeLabel } from '#lib/events/view'
 import type { Failure } from '#lib/result'
-import type { FormState, FormValues } from '../../desk/form-state.ts'
-import { conflictIn } from '../../desk/saved-values.ts'
 
 type Shared = Pick<DeskEvent, 'id' | 'revision' | 'title' | 'summary' | 'startTime' | 'endTime' | 'timeZone' | 'mode'>
 

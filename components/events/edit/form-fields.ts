@@ -1,7 +1,7 @@
+import type { FormState, FormValues } from '#components/desk/form-state.ts'
+import { openedWith } from '#components/desk/saved-values.ts'
+import type { useForm } from '#components/desk/use-form.ts'
 import { questionRows } from '#lib/events/form/rules'
-import type { FormState, FormValues } from '../../desk/form-state.ts'
-import { openedWith } from '../../desk/saved-values.ts'
-import type { useForm } from '../../desk/use-form.ts'
 
 /** The result of `useForm`, which the parts of an event or series form share. */
 export type Fields = ReturnType<typeof useForm<FormState>>

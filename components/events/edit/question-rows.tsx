@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
-import { Choice } from '#components/events/edit/choice.tsx'
 import { Checkbox, TextArea, TextInput } from '#components/ui/field.tsx'
 import { questionSlots } from '#lib/events/rules-questions'
+import { Choice } from './choice.tsx'
 import type { Fields } from './form-fields.ts'
 
 /** Fields for the RSVP questions, from number `slot` on. Blank rows expand one by one, also without JavaScript. */

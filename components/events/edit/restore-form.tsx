@@ -1,12 +1,12 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { ConfirmChange } from '#components/events/edit/confirm-change.tsx'
+import type { FormAction } from '#components/desk/form-state.ts'
+import { useForm } from '#components/desk/use-form.ts'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { Confirmation } from '#lib/events/changes/view'
-import type { FormAction } from '../../desk/form-state.ts'
-import { useForm } from '../../desk/use-form.ts'
+import { ConfirmChange } from './confirm-change.tsx'
 
 /** The form that restores a canceled event. It lists the consequences above its button. */
 export function RestoreForm({

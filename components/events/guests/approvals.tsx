@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
+import type { FormAction } from '#components/desk/form-state.ts'
 import { Section } from '#components/layout/page.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Face } from '#components/ui/face.tsx'
@@ -9,7 +10,6 @@ import type { DeskEvent } from '#lib/events/queries'
 import { people } from '#lib/events/seats/view'
 import { modeLabel } from '#lib/events/view'
 import { paths } from '#lib/paths'
-import type { FormAction } from '../../desk/form-state.ts'
 
 /** The RSVPs that an organizer still has to approve, oldest first. Read-only if `approve` is null. */
 export function Approvals({

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
 import { DeskTime } from '#components/desk/desk-time.tsx'
+import type { FormAction } from '#components/desk/form-state.ts'
 import { WithFace } from '#components/desk/with-face.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { Empty } from '#components/ui/empty.tsx'
@@ -13,7 +14,6 @@ import { people } from '#lib/events/seats/view'
 import { modeNames } from '#lib/events/view'
 import { paths } from '#lib/paths'
 import { counted } from '#lib/wording'
-import type { FormAction } from '../../desk/form-state.ts'
 
 /** One page of an event's guest list, as a table. */
 export function GuestTable({

@@ -1,16 +1,16 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
 import { DeskTime } from '#components/desk/desk-time.tsx'
-import { MessageForm } from '#components/events/messages/message-form.tsx'
-import { MessageOutcome } from '#components/events/messages/message-outcome.tsx'
-import { MessagePost } from '#components/events/messages/message-post.tsx'
+import type { FormAction, FormValues } from '#components/desk/form-state.ts'
 import { Section } from '#components/layout/page.tsx'
 import { MailPreview } from '#components/mail/mail-preview.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { zoneName } from '#lib/date-format'
 import type { MessageView } from '#lib/events/messages/queries'
-import type { FormAction, FormValues } from '../../desk/form-state.ts'
+import { MessageForm } from './message-form.tsx'
+import { MessageOutcome } from './message-outcome.tsx'
+import { MessagePost } from './message-post.tsx'
 
 /** A message's page: the form while it is a draft, and its recipients once it is sent. */
 export function MessageEditor({

@@ -2,12 +2,12 @@
 
 import type { ReactNode } from 'react'
 import { ErrorSummary } from '#components/desk/error-summary.tsx'
+import type { FormAction, FormValues } from '#components/desk/form-state.ts'
+import { useForm } from '#components/desk/use-form.ts'
 import { Checkbox, Select, TextArea, TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import { type Audience, audiences } from '#lib/events/messages/rules'
-import type { FormAction, FormValues } from '../../desk/form-state.ts'
-import { useForm } from '../../desk/use-form.ts'
 import { audienceWords } from './message-words.ts'
 
 const scope = 'message'

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
+import type { FormAction } from '#components/desk/form-state.ts'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'
@@ -7,7 +8,6 @@ import { formatTime, formatUpcomingDay, shortZoneName } from '#lib/date-format'
 import type { ReminderView } from '#lib/events/reminders/queries'
 import { paths } from '#lib/paths'
 import { counted } from '#lib/wording'
-import type { FormAction } from '../../desk/form-state.ts'
 
 const words = {
   week: { title: 'A week before', text: 'Reminds guests of the event and its topics.' },

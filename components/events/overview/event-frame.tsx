@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
-import { EventGlance } from '#components/events/overview/event-glance.tsx'
 import { EventNav, type EventRoom } from '#components/layout/desk-nav.tsx'
 import { Page } from '#components/layout/page.tsx'
 import type { DeskEvent } from '#lib/events/queries'
+import { EventGlance } from './event-glance.tsx'
 
 /** The layout of an event’s pages in Organize: navigation, title and status. The overview renders its own title. */
 export function EventFrame({

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { StatusBadge } from '#components/events/overview/status-badge.tsx'
+import { expectedOf, seatedPeople } from '#components/events/guests/expected.ts'
 import { Badge } from '#components/ui/badge.tsx'
 import { Pips } from '#components/ui/pips.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'
@@ -8,7 +8,7 @@ import type { DeskEvent } from '#lib/events/queries'
 import { seatModes } from '#lib/events/schema'
 import { seatsTaken } from '#lib/events/seats/view'
 import { modeNames } from '#lib/events/view'
-import { expectedOf, seatedPeople } from '../guests/expected.ts'
+import { StatusBadge } from './status-badge.tsx'
 
 /** One line with an event's status, time and, with `seats`, how full it is. */
 export function EventGlance({ event, now, seats = true }: { event: DeskEvent; now: Date; seats?: boolean }): ReactNode {

@@ -1,6 +1,8 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
+import type { FormAction } from '#components/desk/form-state.ts'
 import { RestoreForm } from '#components/events/edit/restore-form.tsx'
+import { expectedOf, expectedWords } from '#components/events/guests/expected.ts'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { Notice } from '#components/ui/notice.tsx'
@@ -9,8 +11,6 @@ import type { Confirmation } from '#lib/events/changes/view'
 import type { DeskEvent } from '#lib/events/queries'
 import { paths } from '#lib/paths'
 import type { Result } from '#lib/result'
-import type { FormAction } from '../../desk/form-state.ts'
-import { expectedOf, expectedWords } from '../guests/expected.ts'
 
 /** Whether an upcoming online or hybrid event has no link to join yet. */
 export function lacksLink(event: Pick<DeskEvent, 'mode' | 'joinUrl'>, past: boolean): boolean {

@@ -1,6 +1,7 @@
 import { Copy, Globe, Repeat, StickyNote } from 'lucide'
 import type { ReactNode } from 'react'
 import { CopyBox } from '#components/desk/copy-box.tsx'
+import { expectedOf, seatedPeople } from '#components/events/guests/expected.ts'
 import { Card } from '#components/ui/card.tsx'
 import { Faces } from '#components/ui/face.tsx'
 import { Facts } from '#components/ui/facts.tsx'
@@ -11,7 +12,6 @@ import { people } from '#lib/events/seats/view'
 import { modeLabel } from '#lib/events/view'
 import { isolate } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
-import { expectedOf, seatedPeople } from '../guests/expected.ts'
 
 /** The main facts of an event, with links to its pages. */
 export function EventSummary({

@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react'
 import { DeskTime } from '#components/desk/desk-time.tsx'
 import { EventCover } from '#components/events/event-cover.tsx'
-import { StatusBadge } from '#components/events/overview/status-badge.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'
@@ -9,6 +8,7 @@ import { formatTime, shortZoneName } from '#lib/date-format'
 import { seats } from '#lib/events/seats/view'
 import { type EventView, modeLabel } from '#lib/events/view'
 import { paths } from '#lib/paths'
+import { StatusBadge } from './status-badge.tsx'
 
 /** The table of events in Organize. Each row links to the page that organizers most likely need. */
 export function EventTable({

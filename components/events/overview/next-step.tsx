@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
+import { expectedOf } from '#components/events/guests/expected.ts'
 import { ButtonLink } from '#components/ui/button.tsx'
 import type { DeskEvent } from '#lib/events/queries'
 import { paths } from '#lib/paths'
-import { expectedOf } from '../guests/expected.ts'
 
 /** Suggests the organizer's next step, from when subscribers are invited until after the event. */
 export function NextStep({ event, edits, now }: { event: DeskEvent; edits: boolean; now: Date }): ReactNode {

@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
+import type { FormAction } from '#components/desk/form-state.ts'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { DeskEvent } from '#lib/events/queries'
 import { paths } from '#lib/paths'
-import type { FormAction } from '../../desk/form-state.ts'
 import { lacksLink } from './event-standing.tsx'
 
 /** A sticky notice that marks a draft's page as a preview. */

@@ -1,13 +1,13 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
-import { RoleForm } from '#components/events/roles/role-form.tsx'
+import type { FormAction } from '#components/desk/form-state.ts'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { nameOf } from '#lib/events/guests/view'
 import { type HolderView, neededWords, roleNames, roleWords } from '#lib/events/roles/view'
 import { paths } from '#lib/paths'
-import type { FormAction } from '../../desk/form-state.ts'
+import { RoleForm } from './role-form.tsx'
 
 /** Who has which role at an event, and which roles are still open. Read-only if `actions` is null. */
 export function EventRoles({

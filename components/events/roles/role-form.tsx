@@ -1,12 +1,12 @@
 'use client'
 
 import type { ReactNode } from 'react'
+import type { FormAction } from '#components/desk/form-state.ts'
+import { useForm } from '#components/desk/use-form.ts'
 import { Select, TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { eventRoles } from '#lib/events/roles/rules'
 import { roleNames } from '#lib/events/roles/view'
-import type { FormAction } from '../../desk/form-state.ts'
-import { useForm } from '../../desk/use-form.ts'
 
 /** Gives someone a role at an event. */
 export function RoleForm({ action, eventId }: { action: FormAction; eventId: string }): ReactNode {

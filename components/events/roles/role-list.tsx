@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
+import type { FormAction } from '#components/desk/form-state.ts'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Faces } from '#components/ui/face.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { type RoleView, roleNames, roleWords } from '#lib/events/roles/view'
 import { paths } from '#lib/paths'
-import type { FormAction } from '../../desk/form-state.ts'
 
 /** The server actions for a role: claim it, give it back, and show or hide the viewer's name. */
 export type RoleActs = { claim: FormAction; giveBack: FormAction; showName: FormAction }

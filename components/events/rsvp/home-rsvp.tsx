@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react'
 import type { BoardState } from '#components/events/board-link.tsx'
 import { dayOf, homeForm } from '#components/events/home-actions.tsx'
-import { RsvpForm } from '#components/events/rsvp/rsvp-form.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { Cup } from '#components/ui/cup.tsx'
 import { isFull, seatsInvite, seatsTaken } from '#lib/events/seats/view'
 import type { EventPageView } from '#lib/events/view'
 import { openingOf } from '#lib/markdown/plain'
+import { RsvpForm } from './rsvp-form.tsx'
 
 /** The RSVP form on the home page, beside a cup with a dot for each seat. Submitting leads to the event’s page. */
 export function HomeRsvp({ event, board }: { event: EventPageView; board: BoardState }): ReactNode {

@@ -1,8 +1,5 @@
 import type { ReactNode } from 'react'
 import { BoardLink, type BoardState } from '#components/events/board-link.tsx'
-import { InvitedSeat, NotYou } from '#components/events/rsvp/invited-seat.tsx'
-import { SeatFields, seatAct } from '#components/events/rsvp/seat-fields.tsx'
-import { ZoneField } from '#components/events/rsvp/zone-field.tsx'
 import { Seats } from '#components/events/seats.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
@@ -14,6 +11,9 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import type { InvitationView } from '#lib/events/announcements/view'
 import type { Draft } from '#lib/http/handler/drafts'
 import { paths } from '#lib/paths'
+import { InvitedSeat, NotYou } from './invited-seat.tsx'
+import { SeatFields, seatAct } from './seat-fields.tsx'
+import { ZoneField } from './zone-field.tsx'
 
 /** Says whom an invitation is for, and shows its RSVP form or status. Works without JavaScript. */
 export function InvitationCard({

@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react'
 import type { BoardState } from '#components/events/board-link.tsx'
-import { SeatFields, seatAct } from '#components/events/rsvp/seat-fields.tsx'
 import { Checkbox, TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { EventPageView } from '#lib/events/view'
 import type { Draft } from '#lib/http/handler/drafts'
 import { paths } from '#lib/paths'
+import { SeatFields, seatAct } from './seat-fields.tsx'
 
 /** The RSVP form for visitors, who confirm by email. Works without JavaScript. */
 export function RsvpForm({

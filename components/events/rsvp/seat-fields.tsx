@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react'
-import { ModeChoice } from '#components/events/rsvp/mode-choice.tsx'
-import { PartyField } from '#components/events/rsvp/party-field.tsx'
-import { QuestionFields } from '#components/events/rsvp/question-fields.tsx'
 import { isFull } from '#lib/events/seats/view'
 import type { EventPageView } from '#lib/events/view'
 import type { Draft } from '#lib/http/handler/drafts'
+import { ModeChoice } from './mode-choice.tsx'
+import { PartyField } from './party-field.tsx'
+import { QuestionFields } from './question-fields.tsx'
 
 /** The label of the button that makes an RSVP. */
 export function seatAct(event: EventPageView): string {

@@ -2,12 +2,12 @@
 
 import type { ReactNode } from 'react'
 import { ErrorSummary } from '#components/desk/error-summary.tsx'
+import type { FormAction } from '#components/desk/form-state.ts'
+import { useForm } from '#components/desk/use-form.ts'
 import { CheckFirst, ConfirmChange } from '#components/events/edit/confirm-change.tsx'
 import { TextArea, TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
-import type { FormAction } from '../../desk/form-state.ts'
-import { useForm } from '../../desk/use-form.ts'
 
 const scope = 'end'
 

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
 import { DeskTime } from '#components/desk/desk-time.tsx'
+import type { FormAction } from '#components/desk/form-state.ts'
 import { StatusBadge } from '#components/events/overview/status-badge.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
@@ -10,7 +11,6 @@ import { formatDay, formatShortDay } from '#lib/date-format'
 import { settingWords } from '#lib/events/series/rules-settings'
 import type { SeriesDate } from '#lib/events/series/view'
 import { paths } from '#lib/paths'
-import type { FormAction } from '../../desk/form-state.ts'
 
 /** The upcoming dates of a series: each with its event, or skipped. */
 export function SeriesDates({

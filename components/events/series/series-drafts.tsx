@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
+import type { FormAction } from '#components/desk/form-state.ts'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { SeriesDate } from '#lib/events/series/view'
 import { counted } from '#lib/wording'
-import type { FormAction } from '../../desk/form-state.ts'
 
 /** A notice with a button that publishes all drafts of a series. Renders nothing if there are none. */
 export function SeriesDrafts({

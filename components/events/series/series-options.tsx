@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react'
+import type { FormValues } from '#components/desk/form-state.ts'
 import { Choice } from '#components/events/edit/choice.tsx'
+import type { Fields } from '#components/events/edit/form-fields.ts'
 import { TextInput } from '#components/ui/field.tsx'
 import { mostAhead } from '#lib/events/series/rules'
-import type { FormValues } from '../../desk/form-state.ts'
-import type { Fields } from '../edit/form-fields.ts'
 
 /** The names of the fields in `SeriesOptions`. */
 export const seriesOptionNames = ['inviteDays', 'until', 'ahead', 'publishes']

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
+import type { FormAction } from '#components/desk/form-state.ts'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { RegularView } from '#lib/events/queries'
-import type { FormAction } from '../../desk/form-state.ts'
 
 /** Lists the community's series, each with a button that turns the member's automatic RSVPs on or off. */
 export function SeriesSwitches({ series, action }: { series: readonly RegularView[]; action: FormAction }): ReactNode {

@@ -1,3 +1,5 @@
+import type { FormState, FormValues } from '#components/desk/form-state.ts'
+import { copyValues, fieldWords, newValues, sharedValues } from '#components/events/edit/event-values.ts'
 import { dayAfter, dayOf } from '#lib/dates'
 import type { DeskEvent } from '#lib/events/queries'
 import type { DeskSeries } from '#lib/events/series/queries'
@@ -5,8 +7,6 @@ import type { Pattern } from '#lib/events/series/rules'
 import { patternAt, patternOf, repeats } from '#lib/events/series/rules'
 import type { SeriesPlan } from '#lib/events/series/view'
 import type { EventView } from '#lib/events/view'
-import type { FormState, FormValues } from '../../desk/form-state.ts'
-import { copyValues, fieldWords, newValues, sharedValues } from '../edit/event-values.ts'
 
 /** The state of the series form. `plan` previews what saving would do, for the organizer to confirm. */
 export type SeriesState = FormState & { plan?: SeriesPlan | null }

@@ -2,11 +2,11 @@
 
 import type { ReactNode } from 'react'
 import { CopyBox } from '#components/desk/copy-box.tsx'
+import { type FormState, untouched } from '#components/desk/form-state.ts'
+import { useForm } from '#components/desk/use-form.ts'
 import { TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import { type FormState, untouched } from '../../desk/form-state.ts'
-import { useForm } from '../../desk/use-form.ts'
 
 /** `token` is the new access token, which is shown only once. */
 export type TokenState = FormState & { token: string | null }

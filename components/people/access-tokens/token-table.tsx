@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
 import { DeskTime } from '#components/desk/desk-time.tsx'
+import type { FormAction } from '#components/desk/form-state.ts'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { Empty } from '#components/ui/empty.tsx'
 import { Table } from '#components/ui/table.tsx'
 import type { TokenView } from '#lib/people/access-tokens/view'
-import type { FormAction } from '../../desk/form-state.ts'
 
 /** The access tokens of all organizers, with their last use. */
 export function TokenTable({

@@ -2,11 +2,11 @@
 
 import type { ReactNode } from 'react'
 import { ErrorSummary } from '#components/desk/error-summary.tsx'
+import type { FormAction } from '#components/desk/form-state.ts'
+import { useForm } from '#components/desk/use-form.ts'
 import { TextArea } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
-import type { FormAction } from '../../desk/form-state.ts'
-import { useForm } from '../../desk/use-form.ts'
 
 /** The form that emails an answer to the person who made an offer. */
 export function OfferAnswer({

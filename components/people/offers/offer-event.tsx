@@ -1,12 +1,12 @@
 'use client'
 
 import type { ReactNode } from 'react'
+import type { FormAction } from '#components/desk/form-state.ts'
+import { useForm } from '#components/desk/use-form.ts'
 import { Select } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { OfferState } from '#lib/people/offers/view'
-import type { FormAction } from '../../desk/form-state.ts'
-import { useForm } from '../../desk/use-form.ts'
 
 /** The form that selects the event that an offer is planned for. */
 export function OfferEventForm({

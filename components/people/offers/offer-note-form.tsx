@@ -2,11 +2,11 @@
 
 import type { ReactNode } from 'react'
 import { ErrorSummary } from '#components/desk/error-summary.tsx'
+import type { FormAction } from '#components/desk/form-state.ts'
+import { useForm } from '#components/desk/use-form.ts'
 import { TextArea } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
-import type { FormAction } from '../../desk/form-state.ts'
-import { useForm } from '../../desk/use-form.ts'
 
 /** Adds a note that only organizers read. */
 export function OfferNoteForm({ who, id, action }: { who: string; id: string; action: FormAction }): ReactNode {

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
+import type { FormAction } from '#components/desk/form-state.ts'
 import { Badge } from '#components/ui/badge.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { type OfferState, offerStateNames, offerStates } from '#lib/people/offers/view'
-import type { FormAction } from '../../desk/form-state.ts'
 
 const tones = { new: 'now', talking: 'quiet', planned: 'yes', done: 'quiet', declined: 'quiet' } as const
 

@@ -1,12 +1,12 @@
 import { Fragment, type ReactNode } from 'react'
 import { DeskTime } from '#components/desk/desk-time.tsx'
-import { OfferNoun } from '#components/people/offers/offer-said.tsx'
 import { Empty } from '#components/ui/empty.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import type { ListedOffer } from '#lib/people/offers/view'
 import { inShort } from '#lib/people/offers/view-forms'
+import { OfferNoun } from './offer-said.tsx'
 
 export function OfferTable({
   caption,

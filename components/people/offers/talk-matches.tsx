@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
 import { DeskTime } from '#components/desk/desk-time.tsx'
+import type { FormAction } from '#components/desk/form-state.ts'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import type { MatchedTalk, TalkMatch } from '#lib/people/offers/view'
-import type { FormAction } from '../../desk/form-state.ts'
 
 /** Pairs of a person who wants to learn a topic and one who can explain it, each with a button that emails both. */
 export function TalkMatches({

@@ -1,12 +1,12 @@
 'use client'
 
 import type { ReactNode } from 'react'
+import type { FormAction } from '#components/desk/form-state.ts'
+import { useForm } from '#components/desk/use-form.ts'
 import { Section } from '#components/layout/page.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import type { FormAction } from '../../desk/form-state.ts'
-import { useForm } from '../../desk/use-form.ts'
 
 const places = {
   topic: {

@@ -2,16 +2,16 @@
 
 import type { ReactNode } from 'react'
 import { DeskTime } from '#components/desk/desk-time.tsx'
+import type { FormAction } from '#components/desk/form-state.ts'
+import { useForm } from '#components/desk/use-form.ts'
 import { Badge } from '#components/ui/badge.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { TextArea } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
+import { mailtoLink } from '#components/ui/mail-halves.ts'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import type { ReportView } from '#lib/people/reports/queries'
-import type { FormAction } from '../../desk/form-state.ts'
-import { useForm } from '../../desk/use-form.ts'
-import { mailtoLink } from '../../ui/mail-halves.ts'
 
 /** A code of conduct report, with a form for the organizers’ note. */
 export function ReportCard({

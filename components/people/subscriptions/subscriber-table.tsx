@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
 import { DeskTime } from '#components/desk/desk-time.tsx'
+import type { FormAction } from '#components/desk/form-state.ts'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { Empty } from '#components/ui/empty.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { type Subscriber, type SubscribersWish, sourceLabel } from '#lib/people/subscriptions/view'
-import type { FormAction } from '../../desk/form-state.ts'
 
 /** Subscribers with their proof of consent: when, in which form, and from which IP address. */
 export function SubscriberTable({

@@ -1,10 +1,9 @@
-import { ok, type Result } from '#lib/result'
-import { paperMoved } from '../evolve/merge.ts'
-import { undone } from '../evolve/rewind.ts'
-import type { BoardEvent } from '../model/events.ts'
-import { afterLast, votesWait } from '../model/order.ts'
-import { type RefusalCode, refuse } from '../model/refusals.ts'
-import type { BoardCommand } from '../model/schema.ts'
+import { paperMoved } from '#lib/board/evolve/merge'
+import { undone } from '#lib/board/evolve/rewind'
+import type { BoardEvent } from '#lib/board/model/events'
+import { afterLast, votesWait } from '#lib/board/model/order'
+import { type RefusalCode, refuse } from '#lib/board/model/refusals'
+import type { BoardCommand } from '#lib/board/model/schema'
 import {
   type Board,
   type Id,
@@ -14,12 +13,13 @@ import {
   rungSeconds,
   switchesOf,
   votesAreHidden,
-} from '../model/state.ts'
-import { onTable, runningOf, seatOf } from '../model/tables.ts'
-import { type Sources, toCarryIn, toReturn } from '../rules/carry.ts'
-import { isDeputy, isLooser, isPrivate } from '../rules/policy.ts'
-import { isLogged, refusal } from '../rules/rules.ts'
-import { toHiddenVotes } from '../rules/votes.ts'
+} from '#lib/board/model/state'
+import { onTable, runningOf, seatOf } from '#lib/board/model/tables'
+import { type Sources, toCarryIn, toReturn } from '#lib/board/rules/carry'
+import { isDeputy, isLooser, isPrivate } from '#lib/board/rules/policy'
+import { isLogged, refusal } from '#lib/board/rules/rules'
+import { toHiddenVotes } from '#lib/board/rules/votes'
+import { ok, type Result } from '#lib/result'
 import { acted, moderatorBack, toLastState, undoing } from './acts.ts'
 import { decideTimebox, finish, newTimebox, whenDue } from './discussion.ts'
 import { carriedIn, dropOrCarry, letGo, removeTakeaway, setTakeaway } from './end.ts'

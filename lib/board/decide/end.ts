@@ -1,11 +1,11 @@
+import type { BoardEvent } from '#lib/board/model/events'
+import { afterLast } from '#lib/board/model/order'
+import { refuse } from '#lib/board/model/refusals'
+import type { BoardCommand } from '#lib/board/model/schema'
+import { type Board, type Id, type Instant, takeawayBy, topicIn } from '#lib/board/model/state'
+import { type Sources, sourceKey } from '#lib/board/rules/carry'
+import { stays } from '#lib/board/rules/end'
 import { ok, type Result } from '#lib/result'
-import type { BoardEvent } from '../model/events.ts'
-import { afterLast } from '../model/order.ts'
-import { refuse } from '../model/refusals.ts'
-import type { BoardCommand } from '../model/schema.ts'
-import { type Board, type Id, type Instant, takeawayBy, topicIn } from '../model/state.ts'
-import { type Sources, sourceKey } from '../rules/carry.ts'
-import { stays } from '../rules/end.ts'
 import type { SystemCommand } from './people.ts'
 
 /** Adds a participant's takeaway to the closing round, or changes the one that they have. */

@@ -1,6 +1,6 @@
-import type { BoardEvent } from '../model/events.ts'
-import { mergedWith } from '../model/order.ts'
-import { type Board, type Id, type Instant, topicIn } from '../model/state.ts'
+import type { BoardEvent } from '#lib/board/model/events'
+import { mergedWith } from '#lib/board/model/order'
+import { type Board, type Id, type Instant, topicIn } from '#lib/board/model/state'
 
 /** The placeholder title of a topic whose author deleted their texts. */
 export const takenBackTitle = 'Taken back by its author'

@@ -1,9 +1,9 @@
+import type { BoardEvent } from '#lib/board/model/events'
+import { afterLast } from '#lib/board/model/order'
+import { refuse } from '#lib/board/model/refusals'
+import type { Board, Instant } from '#lib/board/model/state'
+import { overfull, shownOn } from '#lib/board/rules/caps'
 import { ok, type Result } from '#lib/result'
-import type { BoardEvent } from '../model/events.ts'
-import { afterLast } from '../model/order.ts'
-import { refuse } from '../model/refusals.ts'
-import type { Board, Instant } from '../model/state.ts'
-import { overfull, shownOn } from '../rules/caps.ts'
 import type { SystemCommand } from './people.ts'
 
 /** Adds a topic imported from another tool, without an author. Its old votes become its `interest`. */

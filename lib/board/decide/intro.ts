@@ -1,6 +1,6 @@
-import type { BoardEvent } from '../model/events.ts'
-import { introducerOf, mergedWith } from '../model/order.ts'
-import type { Board, Id, Instant } from '../model/state.ts'
+import type { BoardEvent } from '#lib/board/model/events'
+import { introducerOf, mergedWith } from '#lib/board/model/order'
+import type { Board, Id, Instant } from '#lib/board/model/state'
 
 /** Withdraws the offer to introduce a topic, whether it was made for this topic or for one merged into it. */
 export function withdrawIntro(board: Board, topicId: Id, at: Instant): BoardEvent[] {

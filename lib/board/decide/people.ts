@@ -1,6 +1,5 @@
-import { ok, type Result } from '#lib/result'
-import type { BoardEvent } from '../model/events.ts'
-import { type RefusalCode, refuse } from '../model/refusals.ts'
+import type { BoardEvent } from '#lib/board/model/events'
+import { type RefusalCode, refuse } from '#lib/board/model/refusals'
 import {
   type Board,
   type Hideable,
@@ -11,8 +10,9 @@ import {
   type Privacy,
   participantOf,
   type Settings,
-} from '../model/state.ts'
-import { takesGuests } from '../rules/caps.ts'
+} from '#lib/board/model/state'
+import { takesGuests } from '#lib/board/rules/caps'
+import { ok, type Result } from '#lib/result'
 
 /** Commands that only the site sends. `hidden`: an organizer has hidden the person's name. */
 export type SystemCommand =

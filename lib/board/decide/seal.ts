@@ -1,7 +1,7 @@
-import { evolve as happened } from '../evolve/evolve.ts'
-import { withFields } from '../model/entries.ts'
-import type { BoardEvent } from '../model/events.ts'
-import { type Board, type Instant, votesAreHidden, votingHasEnded } from '../model/state.ts'
+import { evolve as happened } from '#lib/board/evolve/evolve'
+import { withFields } from '#lib/board/model/entries'
+import type { BoardEvent } from '#lib/board/model/events'
+import { type Board, type Instant, votesAreHidden, votingHasEnded } from '#lib/board/model/state'
 
 // The first hidden vote sets `sealed`, which keeps vote counts hidden until voting ends. No other phase change, reset
 // or undo clears it.

@@ -1,5 +1,5 @@
-import { undoableAct } from '../evolve/rewind.ts'
-import { introducerOf, mergedWith } from '../model/order.ts'
+import { undoableAct } from '#lib/board/evolve/rewind'
+import { introducerOf, mergedWith } from '#lib/board/model/order'
 import {
   type Board,
   type Id,
@@ -10,12 +10,12 @@ import {
   topicIn,
   votesAreHidden,
   votesSpent,
-} from '../model/state.ts'
-import { roundAt, tableNumbers, tableOf } from '../model/tables.ts'
-import { linesLeft, shownOn, topicsLeft } from '../rules/caps.ts'
-import { stayedOf } from '../rules/end.ts'
-import { isDeputy } from '../rules/policy.ts'
-import type { Situation } from '../rules/situation.ts'
+} from '#lib/board/model/state'
+import { roundAt, tableNumbers, tableOf } from '#lib/board/model/tables'
+import { linesLeft, shownOn, topicsLeft } from '#lib/board/rules/caps'
+import { stayedOf } from '#lib/board/rules/end'
+import { isDeputy } from '#lib/board/rules/policy'
+import type { Situation } from '#lib/board/rules/situation'
 
 /** Collects the facts about a board that the rules need. */
 export function situationOf(board: Board, by: { id: Id; moderator: boolean }): Situation {

@@ -1,6 +1,6 @@
-import type { BoardEvent } from '../model/events.ts'
-import { countVotes, queueOf } from '../model/order.ts'
-import type { Board, Id } from '../model/state.ts'
+import type { BoardEvent } from '#lib/board/model/events'
+import { countVotes, queueOf } from '#lib/board/model/order'
+import type { Board, Id } from '#lib/board/model/state'
 import { evolveSealed as evolve } from './seal.ts'
 
 /**

@@ -1,7 +1,7 @@
-import { withEntry, withFields } from '../model/entries.ts'
-import type { BoardEvent } from '../model/events.ts'
-import type { Board, Current, Id, Instant, Round, Topic } from '../model/state.ts'
-import { runningOf, seatOf, tableOf, withTable } from '../model/tables.ts'
+import { withEntry, withFields } from '#lib/board/model/entries'
+import type { BoardEvent } from '#lib/board/model/events'
+import type { Board, Current, Id, Instant, Round, Topic } from '#lib/board/model/state'
+import { runningOf, seatOf, tableOf, withTable } from '#lib/board/model/tables'
 
 type DiscussionEvent = Extract<
   BoardEvent,

@@ -1,7 +1,7 @@
-import { withEntry, withFields, withoutEntry } from '../model/entries.ts'
-import type { BoardEvent } from '../model/events.ts'
-import { type Ballot, type Board, type Id, type Moved, votesSpent } from '../model/state.ts'
-import { paperRoom } from '../rules/votes.ts'
+import { withEntry, withFields, withoutEntry } from '#lib/board/model/entries'
+import type { BoardEvent } from '#lib/board/model/events'
+import { type Ballot, type Board, type Id, type Moved, votesSpent } from '#lib/board/model/state'
+import { paperRoom } from '#lib/board/rules/votes'
 
 /**
  * Merges a topic into another. Its votes move to the other topic as far as the rules allow, and the rest are given

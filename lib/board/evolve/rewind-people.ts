@@ -1,4 +1,4 @@
-import type { Act, Deputy, Id, Rewind } from '../model/state.ts'
+import type { Act, Deputy, Id, Rewind } from '#lib/board/model/state'
 
 /**
  * Reassigns a guest's votes in the undo data to the member, after the guest has signed in. Drops them if the member did

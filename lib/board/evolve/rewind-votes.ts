@@ -1,6 +1,6 @@
-import { withEntry, withFields, withoutEntry } from '../model/entries.ts'
-import type { Rewind } from '../model/state.ts'
-import { type Ballot, type Board, type Id, type Moved, topicIn, type votesSpent } from '../model/state.ts'
+import { withEntry, withFields, withoutEntry } from '#lib/board/model/entries'
+import type { Rewind } from '#lib/board/model/state'
+import { type Ballot, type Board, type Id, type Moved, topicIn, type votesSpent } from '#lib/board/model/state'
 import { merge, unmerge } from './merge.ts'
 import { GONE, withoutSay } from './votes.ts'
 

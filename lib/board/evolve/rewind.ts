@@ -1,7 +1,7 @@
-import { withEntry, withFields, withoutEntry } from '../model/entries.ts'
-import type { BoardEvent } from '../model/events.ts'
-import { type Act, type Board, type Id, type Rewind, votesSpent } from '../model/state.ts'
-import { standAgainst, votesCast } from '../rules/votes.ts'
+import { withEntry, withFields, withoutEntry } from '#lib/board/model/entries'
+import type { BoardEvent } from '#lib/board/model/events'
+import { type Act, type Board, type Id, type Rewind, votesSpent } from '#lib/board/model/state'
+import { standAgainst, votesCast } from '#lib/board/rules/votes'
 import { regrouped, settled, withinLimits } from './rewind-votes.ts'
 
 // A moderator's action is undone by restoring the fields that it changed. This works for every kind of action, and also

@@ -1,6 +1,6 @@
-import { withFields, withoutEntry } from '../model/entries.ts'
-import type { Board, Id } from '../model/state.ts'
-import { roundAt, seatOf, tableOf, withTable } from '../model/tables.ts'
+import { withFields, withoutEntry } from '#lib/board/model/entries'
+import type { Board, Id } from '#lib/board/model/state'
+import { roundAt, seatOf, tableOf, withTable } from '#lib/board/model/tables'
 import { keptOfMoved } from './rewind-people.ts'
 
 /** Sets the number of tables. A running topic continues at table 1. People at a removed table must choose again. */

@@ -1,6 +1,6 @@
-import { withEntry, withoutEntry } from '../model/entries.ts'
-import { queueOf } from '../model/order.ts'
-import { type Ballot, type Board, type Id, topicIn, votesAreHidden } from '../model/state.ts'
+import { withEntry, withoutEntry } from '#lib/board/model/entries'
+import { queueOf } from '#lib/board/model/order'
+import { type Ballot, type Board, type Id, topicIn, votesAreHidden } from '#lib/board/model/state'
 import { added, withBallot } from './merge.ts'
 import { withoutFloor, withoutThumb } from './tables.ts'
 

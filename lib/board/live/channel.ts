@@ -1,7 +1,7 @@
-import type { Board, Id } from '../model/state.ts'
-import { apiKind, type ViewKind } from '../rules/policy.ts'
-import { diff, LISTS, type ViewPatch } from '../view/patch.ts'
-import { type BoardView, view } from '../view/view.ts'
+import type { Board, Id } from '#lib/board/model/state'
+import { apiKind, type ViewKind } from '#lib/board/rules/policy'
+import { diff, LISTS, type ViewPatch } from '#lib/board/view/patch'
+import { type BoardView, view } from '#lib/board/view/view'
 import { placedFrame } from './frames.ts'
 
 /** A serialized patch. `about` has the ids of the items that it adds or changes. */

@@ -1,8 +1,8 @@
-import type { Instant, Meeting } from '../model/state.ts'
-import type { ViewKind } from '../rules/policy.ts'
-import type { ViewPatch } from '../view/patch.ts'
-import { placeText } from '../view/place.ts'
-import type { BoardView, Me } from '../view/view.ts'
+import type { Instant, Meeting } from '#lib/board/model/state'
+import type { ViewKind } from '#lib/board/rules/policy'
+import type { ViewPatch } from '#lib/board/view/patch'
+import { placeText } from '#lib/board/view/place'
+import type { BoardView, Me } from '#lib/board/view/view'
 
 /**
  * Why a stream ends. Clients reconnect after a random delay, except after `gone`: then there is nothing left to read.

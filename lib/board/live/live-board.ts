@@ -1,6 +1,6 @@
-import { boardDb } from '../../db/client.ts'
-import type { Board, EventStatus, Id, Meeting } from '../model/state.ts'
-import { readBoard } from '../store/read.ts'
+import type { Board, EventStatus, Id, Meeting } from '#lib/board/model/state'
+import { readBoard } from '#lib/board/store/read'
+import { boardDb } from '#lib/db/client'
 
 /** The latest state of a board in this process, and whether it may be outdated. Concurrent requests share one read. */
 export class LiveBoard {

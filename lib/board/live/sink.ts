@@ -1,4 +1,4 @@
-import type { Connection } from '../../http/connection.ts'
+import type { Connection } from '#lib/http/connection'
 import type { Sink } from './reader.ts'
 
 /** How many bytes a stream buffers before it applies backpressure. */

@@ -1,5 +1,5 @@
-import { limitKey } from '../../http/server/address.ts'
-import { fail, ok, type Result } from '../../result.ts'
+import { limitKey } from '#lib/http/server/address'
+import { fail, ok, type Result } from '#lib/result'
 import type { Viewer } from './reader.ts'
 
 /**

@@ -1,6 +1,6 @@
-import { db } from '../../db/client.ts'
-import type { Id } from '../model/state.ts'
-import { type Identity, readIdentities } from '../store/read.ts'
+import type { Id } from '#lib/board/model/state'
+import { type Identity, readIdentities } from '#lib/board/store/read'
+import { db } from '#lib/db/client'
 
 type Identify = (boardId: Id, sessionId: Id | null) => Promise<Identity | null>
 type Read = (boardId: Id, sessionIds: readonly Id[]) => Promise<ReadonlyMap<Id, Identity>>

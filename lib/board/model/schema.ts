@@ -1,8 +1,8 @@
 import { z } from 'zod'
-import { findAddresses, noAddress, withCleanAddresses } from '../../markdown/addresses.ts'
-import { costsTooMuch } from '../../markdown/limits.ts'
-import { boardRuleChanges, boardSeconds } from '../../site/schema-board.ts'
-import { hasWords, id, label, prose } from '../../text.ts'
+import { findAddresses, noAddress, withCleanAddresses } from '#lib/markdown/addresses'
+import { costsTooMuch } from '#lib/markdown/limits'
+import { boardRuleChanges, boardSeconds } from '#lib/site/schema-board'
+import { hasWords, id, label, prose } from '#lib/text'
 import { MOST_TABLES } from './state.ts'
 
 const title = label('The title', 140)

@@ -1,4 +1,4 @@
-import type { BoardDefaults } from '../../site/view.ts'
+import type { BoardDefaults } from '#lib/site/view'
 
 /** A UUID that the client made; unique on its board. */
 export type Id = string

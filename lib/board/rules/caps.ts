@@ -1,5 +1,5 @@
-import type { Board, Id } from '../model/state.ts'
-import { lineIn, topicIn } from '../model/state.ts'
+import type { Board, Id } from '#lib/board/model/state'
+import { lineIn, topicIn } from '#lib/board/model/state'
 
 type Amount = { topics: number; lines: number }
 

@@ -1,5 +1,5 @@
-import type { RefusalCode } from '../model/refusals.ts'
-import type { Board, Id } from '../model/state.ts'
+import type { RefusalCode } from '#lib/board/model/refusals'
+import type { Board, Id } from '#lib/board/model/state'
 
 /**
  * Limits on the topics that a board offers from earlier meetings: how many (newest first), and how many months back.

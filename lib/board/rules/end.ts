@@ -1,5 +1,5 @@
-import type { RefusalCode } from '../model/refusals.ts'
-import type { Id, Instant, TopicStatus } from '../model/state.ts'
+import type { RefusalCode } from '#lib/board/model/refusals'
+import type { Id, Instant, TopicStatus } from '#lib/board/model/state'
 import { overfull, overlong } from './caps.ts'
 import type { Situation } from './situation.ts'
 

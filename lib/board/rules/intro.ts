@@ -1,5 +1,5 @@
-import type { RefusalCode } from '../model/refusals.ts'
-import type { Id } from '../model/state.ts'
+import type { RefusalCode } from '#lib/board/model/refusals'
+import type { Id } from '#lib/board/model/state'
 import type { Situation } from './situation.ts'
 import { toShown } from './timebox.ts'
 import { toOpen } from './votes.ts'

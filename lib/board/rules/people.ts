@@ -1,6 +1,6 @@
-import type { RefusalCode } from '../model/refusals.ts'
-import type { BoardCommand } from '../model/schema.ts'
-import type { Id } from '../model/state.ts'
+import type { RefusalCode } from '#lib/board/model/refusals'
+import type { BoardCommand } from '#lib/board/model/schema'
+import type { Id } from '#lib/board/model/state'
 import type { Situation } from './situation.ts'
 import { tableWith, toOver, toRun } from './tables.ts'
 

@@ -1,4 +1,4 @@
-import type { Privacy, Settings, Stage } from '../model/state.ts'
+import type { Privacy, Settings, Stage } from '#lib/board/model/state'
 
 /** The views of a board. An onlooker has joined but has not taken part, and gets the participants' view without notes. */
 export type ViewKind = 'public' | 'onlooker' | 'participant' | 'moderator'

@@ -1,5 +1,5 @@
-import type { Board, Id, Outcome, Round, ThumbValue } from '../model/state.ts'
-import { runningOf, seatOf } from '../model/tables.ts'
+import type { Board, Id, Outcome, Round, ThumbValue } from '#lib/board/model/state'
+import { runningOf, seatOf } from '#lib/board/model/tables'
 
 /** How long a moderator can overrule the outcome of a Roman vote, in ms. */
 export const OVERRULE_MS = 5_000

@@ -1,4 +1,4 @@
-import type { Current, Id, Instant, Phase, Stage, TopicStatus } from '../model/state.ts'
+import type { Current, Id, Instant, Phase, Stage, TopicStatus } from '#lib/board/model/state'
 import type { Shown } from './caps.ts'
 
 /**

@@ -1,6 +1,6 @@
-import type { RefusalCode } from '../model/refusals.ts'
-import type { BoardCommand } from '../model/schema.ts'
-import type { Id, Instant } from '../model/state.ts'
+import type { RefusalCode } from '#lib/board/model/refusals'
+import type { BoardCommand } from '#lib/board/model/schema'
+import type { Id, Instant } from '#lib/board/model/state'
 import type { Situation, TableFacts } from './situation.ts'
 import { toOver, toRun } from './tables.ts'
 

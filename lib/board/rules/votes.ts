@@ -1,6 +1,6 @@
-import type { RefusalCode } from '../model/refusals.ts'
-import type { BoardCommand } from '../model/schema.ts'
-import { type Board, type Id, type Settings, topicIn, votesSpent } from '../model/state.ts'
+import type { RefusalCode } from '#lib/board/model/refusals'
+import type { BoardCommand } from '#lib/board/model/schema'
+import { type Board, type Id, type Settings, topicIn, votesSpent } from '#lib/board/model/state'
 import type { Situation } from './situation.ts'
 import { toShown } from './timebox.ts'
 

@@ -1,5 +1,5 @@
-import type { Tx } from '../../db/client.ts'
-import type { Id } from '../model/state.ts'
+import type { Id } from '#lib/board/model/state'
+import type { Tx } from '#lib/db/client'
 
 /** The boards that this person has joined, in id order for locking (rule 1). */
 export async function boardsOfPerson(tx: Tx, personId: Id): Promise<Id[]> {

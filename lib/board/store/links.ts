@@ -1,7 +1,6 @@
-import type { Tx } from '../../db/client.ts'
-
-import { addressSigns } from '../../markdown/addresses.ts'
-import { closingRound } from '../model/state.ts'
+import { closingRound } from '#lib/board/model/state'
+import type { Tx } from '#lib/db/client'
+import { addressSigns } from '#lib/markdown/addresses'
 
 /** A line that contains a web address, with its topic and event. */
 export type LineWithAddress = { kind: string; text: string; topic: string; event: { slug: string; title: string } }

@@ -1,7 +1,14 @@
-import type { Tx } from '../../db/client.ts'
-import { Prisma } from '../../db/generated/client.ts'
-import { prepared } from '../../db/prepared.ts'
-import { type Board, type EventStatus, type Id, type Instant, type Meeting, meetingHasEnded } from '../model/state.ts'
+import {
+  type Board,
+  type EventStatus,
+  type Id,
+  type Instant,
+  type Meeting,
+  meetingHasEnded,
+} from '#lib/board/model/state'
+import type { Tx } from '#lib/db/client'
+import { Prisma } from '#lib/db/generated/client'
+import { prepared } from '#lib/db/prepared'
 import { boardFrom, type FoundRow } from './shape.ts'
 import { actTable, boardColumns, jsonOf, lineTable, ms, participants, roundTable, topicColumns } from './tables.ts'
 

@@ -14,8 +14,8 @@ import type {
   TableState,
   ThumbValue,
   Topic,
-} from '../model/state.ts'
-import { IDLE_TABLES } from '../model/state.ts'
+} from '#lib/board/model/state'
+import { IDLE_TABLES } from '#lib/board/model/state'
 
 type InTables = 'topics' | 'ballots' | 'merged' | 'rounds' | 'lines' | 'participants' | 'acts'
 

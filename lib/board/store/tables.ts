@@ -1,6 +1,3 @@
-import type { Tx } from '../../db/client.ts'
-import { Prisma } from '../../db/generated/client.ts'
-import { prepared } from '../../db/prepared.ts'
 import type {
   Act,
   Board,
@@ -14,7 +11,10 @@ import type {
   Settings,
   ThumbValue,
   Topic,
-} from '../model/state.ts'
+} from '#lib/board/model/state'
+import type { Tx } from '#lib/db/client'
+import { Prisma } from '#lib/db/generated/client'
+import { prepared } from '#lib/db/prepared'
 import { type OwnFields, type Parts, partsOf } from './shape.ts'
 
 /** SQL types by column. */

@@ -1,7 +1,7 @@
-import type { Tx } from '../../db/client.ts'
-import { Prisma } from '../../db/generated/client.ts'
-import { changed } from '../model/entries.ts'
-import type { Board, Id } from '../model/state.ts'
+import { changed } from '#lib/board/model/entries'
+import type { Board, Id } from '#lib/board/model/state'
+import type { Tx } from '#lib/db/client'
+import { Prisma } from '#lib/db/generated/client'
 import { mergedTable, putRows, upsert, voteTable } from './tables.ts'
 
 type Nested<V> = ReadonlyMap<Id, ReadonlyMap<Id, V>>

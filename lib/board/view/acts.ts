@@ -1,5 +1,5 @@
-import { type Act, type Board, votesAreHidden } from '../model/state.ts'
-import type { ViewKind } from '../rules/policy.ts'
+import { type Act, type Board, votesAreHidden } from '#lib/board/model/state'
+import type { ViewKind } from '#lib/board/rules/policy'
 import type { ActView } from './shape.ts'
 
 export type { ActView } from './shape.ts'

@@ -1,5 +1,5 @@
-import type { Privacy } from '../model/state.ts'
-import { type Attendee, seesNames, type ViewKind, viewKind } from '../rules/policy.ts'
+import type { Privacy } from '#lib/board/model/state'
+import { type Attendee, seesNames, type ViewKind, viewKind } from '#lib/board/rules/policy'
 import { HIDDEN_NAME } from './hidden.ts'
 import type { Origin } from './shape.ts'
 

@@ -1,5 +1,5 @@
-import type { Board, Current, Id, Instant } from '../model/state.ts'
-import { runningOf, type Tables } from '../model/tables.ts'
+import type { Board, Current, Id, Instant } from '#lib/board/model/state'
+import { runningOf, type Tables } from '#lib/board/model/tables'
 
 /**
  * A table's next timer and when it fires: the end of the timebox, the end of the Roman vote, or its outcome taking

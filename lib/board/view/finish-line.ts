@@ -1,4 +1,4 @@
-import { type Current, type Id, type Instant, rungSeconds } from '../model/state.ts'
+import { type Current, type Id, type Instant, rungSeconds } from '#lib/board/model/state'
 import type { TopicView } from './view.ts'
 
 /**

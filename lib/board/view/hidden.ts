@@ -1,4 +1,4 @@
-import type { Board, Id, Line, Topic } from '../model/state.ts'
+import type { Board, Id, Line, Topic } from '#lib/board/model/state'
 import type { OwnHidden } from './shape.ts'
 
 /** The placeholders for texts and names that a moderator has hidden. */

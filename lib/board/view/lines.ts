@@ -1,5 +1,5 @@
-import { type Board, isSecret, lineIn, topicIn } from '../model/state.ts'
-import { seesNames, seesNotes, type ViewKind } from '../rules/policy.ts'
+import { type Board, isSecret, lineIn, topicIn } from '#lib/board/model/state'
+import { seesNames, seesNotes, type ViewKind } from '#lib/board/rules/policy'
 import { veiled } from './hidden.ts'
 import { SECRET_TEXT } from './secret.ts'
 import type { LineView, TakeawayView } from './shape.ts'

@@ -1,4 +1,4 @@
-import { findAddresses, isWebUrl } from '../../markdown/addresses.ts'
+import { findAddresses, isWebUrl } from '#lib/markdown/addresses'
 
 /** The URLs of the web addresses in a text, without duplicates or the punctuation around them. */
 export function addressesIn(text: string): string[] {

@@ -1,9 +1,16 @@
+import type { BoardCommand } from '#lib/board/model/schema'
+import {
+  authorsAreHidden,
+  type Hideable,
+  type Id,
+  type Instant,
+  isSecret,
+  type ThumbValue,
+} from '#lib/board/model/state'
+import { stayedOf } from '#lib/board/rules/end'
+import { type LoggedCommand, refusal } from '#lib/board/rules/rules'
+import type { Situation } from '#lib/board/rules/situation'
 import { ok, type Result } from '#lib/result'
-import type { BoardCommand } from '../model/schema.ts'
-import { authorsAreHidden, type Hideable, type Id, type Instant, isSecret, type ThumbValue } from '../model/state.ts'
-import { stayedOf } from '../rules/end.ts'
-import { type LoggedCommand, refusal } from '../rules/rules.ts'
-import type { Situation } from '../rules/situation.ts'
 import { withClosing } from './patch.ts'
 import { SECRET_TEXT } from './secret.ts'
 import type { BoardView, LineView, Me, RoundView, TopicView } from './view.ts'

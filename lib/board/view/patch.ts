@@ -1,4 +1,4 @@
-import type { Id } from '../model/state.ts'
+import type { Id } from '#lib/board/model/state'
 import type { ActView } from './acts.ts'
 import type { BoardView, LineView, PersonView, TableView, TakeawayView, TopicView } from './view.ts'
 

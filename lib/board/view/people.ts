@@ -1,6 +1,6 @@
-import { type Board, type Id, isRemoved, type Participant } from '../model/state.ts'
-import { seatOf } from '../model/tables.ts'
-import type { ViewKind } from '../rules/policy.ts'
+import { type Board, type Id, isRemoved, type Participant } from '#lib/board/model/state'
+import { seatOf } from '#lib/board/model/tables'
+import type { ViewKind } from '#lib/board/rules/policy'
 import { veiled } from './hidden.ts'
 import type { PersonView } from './shape.ts'
 

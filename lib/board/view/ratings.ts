@@ -1,4 +1,4 @@
-import type { Board } from '../model/state.ts'
+import type { Board } from '#lib/board/model/state'
 import type { Ratings } from './shape.ts'
 
 export type { Ratings } from './shape.ts'

@@ -1,6 +1,6 @@
-import { evolveSealed as evolve } from '../decide/seal.ts'
-import { queueOf } from '../model/order.ts'
-import type { BoardCommand } from '../model/schema.ts'
+import { evolveSealed as evolve } from '#lib/board/decide/seal'
+import { queueOf } from '#lib/board/model/order'
+import type { BoardCommand } from '#lib/board/model/schema'
 import {
   type Board,
   type Id,
@@ -10,8 +10,8 @@ import {
   type Settings,
   takeawayBy,
   votesSpent,
-} from '../model/state.ts'
-import { roundAt, seatOf, tableNumbers, tableOf } from '../model/tables.ts'
+} from '#lib/board/model/state'
+import { roundAt, seatOf, tableNumbers, tableOf } from '#lib/board/model/tables'
 
 type WithoutId<C> = C extends unknown ? Omit<C, 'id'> : never
 

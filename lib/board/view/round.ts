@@ -1,7 +1,7 @@
-import { type Board, type Round, topicIn } from '../model/state.ts'
-import { roundAt, seatOf } from '../model/tables.ts'
-import type { ViewKind } from '../rules/policy.ts'
-import { tallyOf } from '../rules/roman.ts'
+import { type Board, type Round, topicIn } from '#lib/board/model/state'
+import { roundAt, seatOf } from '#lib/board/model/tables'
+import type { ViewKind } from '#lib/board/rules/policy'
+import { tallyOf } from '#lib/board/rules/roman'
 import type { RoundView } from './shape.ts'
 
 /** A table's Roman vote as one kind of viewer sees it. */

@@ -1,4 +1,4 @@
-import { type Board, type Id, isSecret, type Topic } from '../model/state.ts'
+import { type Board, type Id, isSecret, type Topic } from '#lib/board/model/state'
 import type { OwnSecret } from './shape.ts'
 
 /** The placeholder for texts that so far only their author and moderators may read. */

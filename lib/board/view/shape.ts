@@ -1,7 +1,7 @@
 import { z } from 'zod'
-import { boardRules } from '../../site/schema-board.ts'
-import type { Carried, Current, PhaseClock } from '../model/state.ts'
-import type { Tally } from '../rules/roman.ts'
+import type { Carried, Current, PhaseClock } from '#lib/board/model/state'
+import type { Tally } from '#lib/board/rules/roman'
+import { boardRules } from '#lib/site/schema-board'
 
 // The schemas of the board's views, for the OpenAPI document, and the types that are inferred from them. Code that
 // runs in browsers must use `import type`, so that Zod stays out of its bundle.

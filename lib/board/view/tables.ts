@@ -1,7 +1,7 @@
-import { undoableAct } from '../evolve/rewind.ts'
-import type { Board } from '../model/state.ts'
-import { seatOf, tableNumbers, tableOf } from '../model/tables.ts'
-import type { ViewKind } from '../rules/policy.ts'
+import { undoableAct } from '#lib/board/evolve/rewind'
+import type { Board } from '#lib/board/model/state'
+import { seatOf, tableNumbers, tableOf } from '#lib/board/model/tables'
+import type { ViewKind } from '#lib/board/rules/policy'
 import { viewRound } from './round.ts'
 import type { TableView } from './shape.ts'
 

@@ -1,5 +1,5 @@
-import type { Id, Instant } from '../model/state.ts'
-import { toClosingRound } from '../rules/end.ts'
+import type { Id, Instant } from '#lib/board/model/state'
+import { toClosingRound } from '#lib/board/rules/end'
 import type { BoardView, LineView, TakeawayView } from './view.ts'
 
 /**

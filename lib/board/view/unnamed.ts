@@ -1,4 +1,4 @@
-import type { Board, Id } from '../model/state.ts'
+import type { Board, Id } from '#lib/board/model/state'
 import type { LineView, TopicView } from './shape.ts'
 
 // Under the Chatham House Rule the shared views name no one. People still need to know which items are theirs, so that

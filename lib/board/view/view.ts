@@ -1,8 +1,8 @@
-import { undoableAct } from '../evolve/rewind.ts'
-import { type Board, type Id, takeawayBy, votesAreHidden, votesSpent } from '../model/state.ts'
-import { roundAt, seatOf } from '../model/tables.ts'
-import { linesLeft, shownOn, topicsLeft } from '../rules/caps.ts'
-import { seesNotes, type ViewKind } from '../rules/policy.ts'
+import { undoableAct } from '#lib/board/evolve/rewind'
+import { type Board, type Id, takeawayBy, votesAreHidden, votesSpent } from '#lib/board/model/state'
+import { roundAt, seatOf } from '#lib/board/model/tables'
+import { linesLeft, shownOn, topicsLeft } from '#lib/board/rules/caps'
+import { seesNotes, type ViewKind } from '#lib/board/rules/policy'
 import { viewActs } from './acts.ts'
 import { ownHidden } from './hidden.ts'
 import { viewClosing, viewLines } from './lines.ts'
@@ -15,7 +15,7 @@ import { viewTables } from './tables.ts'
 import { viewTopics } from './topics.ts'
 import { ownUnnamed } from './unnamed.ts'
 
-export type { Tally } from '../rules/roman.ts'
+export type { Tally } from '#lib/board/rules/roman'
 export type { BoardView, LineView, Me, PersonView, RoundView, TableView, TakeawayView, TopicView } from './shape.ts'
 
 /**

@@ -1,10 +1,7 @@
-import { recordAct } from '../../auth/audit.ts'
-import type { Tx } from '../../db/client.ts'
-import { enqueueJob } from '../../jobs/queue.ts'
-import type { Result } from '../../result.ts'
-import { changed } from '../model/entries.ts'
-import type { Board, Id, Participant } from '../model/state.ts'
-import { lockSources } from '../store/carry.ts'
+import { recordAct } from '#lib/auth/audit'
+import { changed } from '#lib/board/model/entries'
+import type { Board, Id, Participant } from '#lib/board/model/state'
+import { lockSources } from '#lib/board/store/carry'
 import {
   type Answer,
   lockBoard,
@@ -17,8 +14,11 @@ import {
   readIdentities,
   readOffice,
   readRoom,
-} from '../store/read.ts'
-import { ensureBoard, saveBoard } from '../store/write.ts'
+} from '#lib/board/store/read'
+import { ensureBoard, saveBoard } from '#lib/board/store/write'
+import type { Tx } from '#lib/db/client'
+import { enqueueJob } from '#lib/jobs/queue'
+import type { Result } from '#lib/result'
 import { noSuchBoard } from './entrance.ts'
 import { type Intake, idOf, mayChangeEvent, sourcesOf } from './intake.ts'
 import { Ledger, type Locked } from './ledger.ts'

@@ -1,4 +1,4 @@
-import type { Board, Id } from '../model/state.ts'
+import type { Board, Id } from '#lib/board/model/state'
 
 /** Called with each new state of every board. */
 type Listener = (boardId: Id, board: Board) => void

@@ -1,7 +1,7 @@
-import { fail, type Result } from '../../result.ts'
-import type { Claim } from '../identity.ts'
-import type { EventStatus } from '../model/state.ts'
-import type { Identity } from '../store/read.ts'
+import type { Claim } from '#lib/board/identity'
+import type { EventStatus } from '#lib/board/model/state'
+import type { Identity } from '#lib/board/store/read'
+import { fail, type Result } from '#lib/result'
 
 /** Refuses if the event is canceled, or is a draft. Organizers may prepare a draft's board. */
 export function closedTo(status: EventStatus, who: Identity | null): Result<never> | null {

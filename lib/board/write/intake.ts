@@ -1,11 +1,11 @@
 import { createHash } from 'node:crypto'
-import type { SystemCommand } from '../decide/people.ts'
-import type { Claim } from '../identity.ts'
-import type { BoardCommand } from '../model/schema.ts'
-import type { Board, Hideable, Id } from '../model/state.ts'
-import { type Sources, sourceKey } from '../rules/carry.ts'
-import { headsAt } from '../rules/roman.ts'
-import type { Identity } from '../store/read.ts'
+import type { SystemCommand } from '#lib/board/decide/people'
+import type { Claim } from '#lib/board/identity'
+import type { BoardCommand } from '#lib/board/model/schema'
+import type { Board, Hideable, Id } from '#lib/board/model/state'
+import { type Sources, sourceKey } from '#lib/board/rules/carry'
+import { headsAt } from '#lib/board/rules/roman'
+import type { Identity } from '#lib/board/store/read'
 import { isAdmissionCode } from './admission.ts'
 
 /** A request to change a board: a command, joining, the sign-in of a guest, or a timer that is due. */

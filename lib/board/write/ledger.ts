@@ -1,18 +1,25 @@
-import { newId } from '../../ids.ts'
-import { fail, ok, type Result } from '../../result.ts'
-import { apply, type BoardActor, decide } from '../decide/decide.ts'
-import { attend, claimable, list, type SystemCommand } from '../decide/people.ts'
-import { sealEarlyVotes } from '../decide/seal.ts'
-import type { Claim } from '../identity.ts'
-import { strip } from '../model/events.ts'
-import { refuse } from '../model/refusals.ts'
-import type { BoardCommand } from '../model/schema.ts'
-import { type Board, type EventStatus, type Id, type Instant, type Participant, participantOf } from '../model/state.ts'
-import type { Sources } from '../rules/carry.ts'
-import { isPrivate, moderatesHere, tookPart } from '../rules/policy.ts'
-import { isCare } from '../rules/rules.ts'
-import type { Answer, Found, Identity, Remembered } from '../store/read.ts'
-import type { Entry } from '../store/write.ts'
+import { apply, type BoardActor, decide } from '#lib/board/decide/decide'
+import { attend, claimable, list, type SystemCommand } from '#lib/board/decide/people'
+import { sealEarlyVotes } from '#lib/board/decide/seal'
+import type { Claim } from '#lib/board/identity'
+import { strip } from '#lib/board/model/events'
+import { refuse } from '#lib/board/model/refusals'
+import type { BoardCommand } from '#lib/board/model/schema'
+import {
+  type Board,
+  type EventStatus,
+  type Id,
+  type Instant,
+  type Participant,
+  participantOf,
+} from '#lib/board/model/state'
+import type { Sources } from '#lib/board/rules/carry'
+import { isPrivate, moderatesHere, tookPart } from '#lib/board/rules/policy'
+import { isCare } from '#lib/board/rules/rules'
+import type { Answer, Found, Identity, Remembered } from '#lib/board/store/read'
+import type { Entry } from '#lib/board/store/write'
+import { newId } from '#lib/ids'
+import { fail, ok, type Result } from '#lib/result'
 import { closedTo, notAdmitted, signedOut } from './entrance.ts'
 import {
   type Care,

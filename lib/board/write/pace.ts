@@ -1,7 +1,7 @@
 import { RateLimiterMemory, RateLimiterRes } from 'rate-limiter-flexible'
-import { limitKey } from '../../http/server/address.ts'
-import { fail, ok, type Result } from '../../result.ts'
-import type { Id } from '../model/state.ts'
+import type { Id } from '#lib/board/model/state'
+import { limitKey } from '#lib/http/server/address'
+import { fail, ok, type Result } from '#lib/result'
 import type { Intake } from './intake.ts'
 
 /** The short-term limit for one participant. No one clicks that fast. */

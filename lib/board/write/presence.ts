@@ -1,6 +1,6 @@
-import { db } from '../../db/client.ts'
-import type { Id } from '../model/state.ts'
-import { type Sighting, touchPeople } from '../store/read.ts'
+import type { Id } from '#lib/board/model/state'
+import { type Sighting, touchPeople } from '#lib/board/store/read'
+import { db } from '#lib/db/client'
 
 /** How long a participant counts as connected after they were last seen, in ms. The same as in store/read.ts. */
 const presentMs = 20_000

@@ -1,8 +1,8 @@
-import { db, transaction } from '../../db/client.ts'
-import { newId } from '../../ids.ts'
-import { lockPerson } from '../../people/store.ts'
-import type { Id } from '../model/state.ts'
-import { boardsWithOldName } from '../store/read.ts'
+import type { Id } from '#lib/board/model/state'
+import { boardsWithOldName } from '#lib/board/store/read'
+import { db, transaction } from '#lib/db/client'
+import { newId } from '#lib/ids'
+import { lockPerson } from '#lib/people/store'
 import { runOnBoard } from './batch.ts'
 import { hashOf } from './intake.ts'
 

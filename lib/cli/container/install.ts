@@ -1,9 +1,9 @@
 import { chmodSync, cpSync, globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { root } from '#lib/cli/data-folder'
+import { noteFile, type PackedNote, packageFolder, unpackSite } from '#lib/cli/package/packed'
 import { wantedNode } from '../../programs/install.mjs'
 import { isFitNode } from '../bootstrap/node.mjs'
-import { root } from '../data-folder.ts'
-import { noteFile, type PackedNote, packageFolder, unpackSite } from '../package/packed.ts'
 
 // Unpacks the package into FOLDER while the image is built, so that a container starts without installing anything. The
 // Dockerfile runs it after `pack`: node lib/cli/container/install.ts FOLDER.

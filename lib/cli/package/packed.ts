@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { root } from '../data-folder.ts'
+import { root } from '#lib/cli/data-folder'
 import { unpack } from './archive.ts'
 
 /** The metadata that `npm pack` writes into the package. */

@@ -1,8 +1,8 @@
+import { backupFolder } from '#lib/cli/data-folder'
+import { step } from '#lib/cli/steps'
 import { saveBackup } from '#lib/db/backup/file'
 import { setBackups } from '#lib/db/backup/port'
 import type { Env } from '#lib/env'
-import { backupFolder } from '../data-folder.ts'
-import { step } from '../steps.ts'
 
 /**
  * Creates what a site needs at its start: the first organizer, if one is configured. In local mode also the sample community

@@ -1,8 +1,8 @@
 import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { dataFolder, home } from '#lib/cli/data-folder'
 import { livesAs, signature } from '#lib/db/embedded/processes'
 import { environmentNames, modeOf } from '#lib/env'
-import { dataFolder, home } from '../data-folder.ts'
 
 /** A running site: the signatures of its process and its supervisor (null if it cannot be upgraded), and its build. */
 export type RunningSite = { signature: string; keeper: string | null; build: string }

@@ -3,8 +3,8 @@ import { pipeline } from 'node:stream/promises'
 import { createGzip } from 'node:zlib'
 import type { Client } from 'pg'
 import { to as copyTo } from 'pg-copy-streams'
-import { newClient } from '../connection.ts'
-import { appliedMigrations } from '../migrate/migrate.ts'
+import { newClient } from '#lib/db/connection'
+import { appliedMigrations } from '#lib/db/migrate/migrate'
 
 // A backup is gzipped text: a line of JSON that describes it, then for each table a line with its name and columns, its
 // rows in COPY format and `\.`, and a last line with the sequences. `zcat` shows it, and a file without the last line

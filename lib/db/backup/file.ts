@@ -3,9 +3,9 @@ import { mkdir, open, readdir, rename, rm, stat } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { PassThrough, type Writable } from 'node:stream'
 import { finished, pipeline } from 'node:stream/promises'
-import { measureDisk } from '../disk.ts'
-import { withLock } from '../embedded/lock.ts'
-import { BackupError } from '../errors.ts'
+import { measureDisk } from '#lib/db/disk'
+import { withLock } from '#lib/db/embedded/lock'
+import { BackupError } from '#lib/db/errors'
 import { writeBackup } from './backup.ts'
 
 export type SavedBackup = { file: string; rows: number; bytes: number }

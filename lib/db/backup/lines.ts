@@ -1,6 +1,6 @@
 import { createReadStream } from 'node:fs'
 import { createGunzip } from 'node:zlib'
-import { BackupError } from '../errors.ts'
+import { BackupError } from '#lib/db/errors'
 import { type BackupEnd, type BackupHead, endOfRows, type TableHead } from './backup.ts'
 
 const newLine = 0x0a

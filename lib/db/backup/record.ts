@@ -1,4 +1,4 @@
-import { newClient } from '../connection.ts'
+import { newClient } from '#lib/db/connection'
 
 const hour = 3_600_000
 

@@ -1,6 +1,6 @@
 import { link, readFile, readlink, rename, rm, symlink, writeFile } from 'node:fs/promises'
 import { setTimeout as wait } from 'node:timers/promises'
-import { isDiskFull } from '../disk.ts'
+import { isDiskFull } from '#lib/db/disk'
 import { EmbeddedError } from './error.ts'
 import { livesAs, signature } from './processes.ts'
 

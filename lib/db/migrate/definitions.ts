@@ -1,8 +1,8 @@
 import { glob, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Client } from 'pg'
-import { newClient } from '../connection.ts'
-import { DatabaseError } from '../errors.ts'
+import { newClient } from '#lib/db/connection'
+import { DatabaseError } from '#lib/db/errors'
 
 /** A file's name and its SQL. */
 export type Script = readonly [name: string, sql: string]

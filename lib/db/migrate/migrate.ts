@@ -1,8 +1,8 @@
 import { hash } from 'node:crypto'
 import { Logger, runMigrations } from 'graphile-worker'
 import type { Client } from 'pg'
-import { defaultTimeZone, newClient, newPool } from '../connection.ts'
-import { DatabaseError } from '../errors.ts'
+import { defaultTimeZone, newClient, newPool } from '#lib/db/connection'
+import { DatabaseError } from '#lib/db/errors'
 import { migrationNames, readScript } from './migrations.ts'
 import { insistOnOwnSession, insistOnRights, warnOfPublicTables } from './preconditions.ts'
 

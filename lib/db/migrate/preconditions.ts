@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto'
 import type { Client } from 'pg'
-import { log } from '../../log.ts'
-import { adviseOnRights, explainFailure, type Rights } from '../advice.ts'
-import { newClient } from '../connection.ts'
-import { DatabaseError } from '../errors.ts'
+import { adviseOnRights, explainFailure, type Rights } from '#lib/db/advice'
+import { newClient } from '#lib/db/connection'
+import { DatabaseError } from '#lib/db/errors'
+import { log } from '#lib/log'
 
 /** The oldest major version that we support: the search needs `normalize()`. */
 const oldest = 13

@@ -5,7 +5,7 @@ import {
   type SqlMigrationAwareDriverAdapterFactory,
 } from '@prisma/driver-adapter-utils'
 import type pg from 'pg'
-import { connectionTo } from '../connection.ts'
+import { connectionTo } from '#lib/db/connection'
 
 /** Type ids of PostgreSQL's internal "char", which the catalog uses for flags, and of its array. */
 const INTERNAL_CHAR = 18

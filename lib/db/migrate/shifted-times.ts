@@ -1,8 +1,8 @@
 import type { Client } from 'pg'
-import { dayAfter, instantOf } from '../../dates.ts'
-import { log } from '../../log.ts'
-import { DatabaseError } from '../errors.ts'
-import { shiftedJobTimes } from '../queue-tables.ts'
+import { dayAfter, instantOf } from '#lib/dates'
+import { DatabaseError } from '#lib/db/errors'
+import { shiftedJobTimes } from '#lib/db/queue-tables'
+import { log } from '#lib/log'
 
 // Releases up to 0.2.0 sent times without an offset, so PostgreSQL read 06:00 UTC as 06:00 in its own time zone. Times
 // that came from the database's clock were stored correctly. This file works on the tables of those releases.

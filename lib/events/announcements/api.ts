@@ -1,9 +1,9 @@
 import { z } from 'zod'
-import { operation } from '../../http/handler/operation.ts'
-import { mailPreview } from '../../mail/schema.ts'
-import { slugParams } from '../../slugs.ts'
-import { linkToken } from '../../text.ts'
-import { eventParams } from '../schema-organizers.ts'
+import { eventParams } from '#lib/events/schema-organizers'
+import { operation } from '#lib/http/handler/operation'
+import { mailPreview } from '#lib/mail/schema'
+import { slugParams } from '#lib/slugs'
+import { linkToken } from '#lib/text'
 import { announcementBody, invitationBody } from './schema.ts'
 
 const count = z.int().min(0)

@@ -1,6 +1,6 @@
-import { fail, ok, type Result } from '../../result.ts'
-import { judgeInTime } from '../rules.ts'
-import { wrongField } from '../rules-row.ts'
+import { judgeInTime } from '#lib/events/rules'
+import { wrongField } from '#lib/events/rules-row'
+import { fail, ok, type Result } from '#lib/result'
 
 type Standing = { status: 'draft' | 'published' | 'cancelled'; overAt: Date }
 

@@ -1,7 +1,7 @@
 import { z } from 'zod'
-import { timeZone } from '../../dates.ts'
-import { label, optional, prose } from '../../text.ts'
-import { answers, seatWish } from '../schema.ts'
+import { timeZone } from '#lib/dates'
+import { answers, seatWish } from '#lib/events/schema'
+import { label, optional, prose } from '#lib/text'
 
 const daysError = 'Enter a number of days from 1 to 90.'
 

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
-import type { MailBlock } from '../../mail/layout.ts'
-import type { Teaser } from '../mail-parts.ts'
+import type { Teaser } from '#lib/events/mail-parts'
+import type { MailBlock } from '#lib/mail/layout'
 
 // Anyone can propose or reword a topic, even while emails are queued, so emails show only titles that an organizer has
 // previewed. The titles are stored as hashes, so that no copy remains if an author deletes a topic.

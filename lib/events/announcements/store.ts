@@ -1,6 +1,6 @@
-import { db, type Tx } from '../../db/client.ts'
-import type { Announcement } from '../../db/generated/client.ts'
-import { Prisma } from '../../db/generated/client.ts'
+import { db, type Tx } from '#lib/db/client'
+import type { Announcement } from '#lib/db/generated/client'
+import { Prisma } from '#lib/db/generated/client'
 
 /** A subscription and its email address. */
 export type Recipient = { id: string; email: string }

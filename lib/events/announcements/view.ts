@@ -1,4 +1,4 @@
-import type { EventPageView } from '../view.ts'
+import type { EventPageView } from '#lib/events/view'
 
 /** The data for an invitation's page. Invitations get forwarded, so `event` has only what visitors may see. */
 export type InvitationView = {

@@ -1,5 +1,5 @@
-import { db } from '../../db/client.ts'
-import { Prisma } from '../../db/generated/client.ts'
+import { db } from '#lib/db/client'
+import { Prisma } from '#lib/db/generated/client'
 import type { AuditRow, AuditSubject } from './view.ts'
 
 type Row = Omit<AuditRow, 'by'> & { actorId: string | null; actorName: string | null }

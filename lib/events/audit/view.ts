@@ -1,4 +1,4 @@
-import type { AuditAct, AuditActs } from '../../auth/audit.ts'
+import type { AuditAct, AuditActs } from '#lib/auth/audit'
 
 /** The filters of the audit log. */
 export const auditSubjects = [

@@ -1,8 +1,8 @@
 import type { Root } from 'hast'
-import { db } from '../../db/client.ts'
-import type { Prisma } from '../../db/generated/client.ts'
-import { guestState, type RsvpState } from '../guests/rules.ts'
-import { attended } from '../rules.ts'
+import { db } from '#lib/db/client'
+import type { Prisma } from '#lib/db/generated/client'
+import { guestState, type RsvpState } from '#lib/events/guests/rules'
+import { attended } from '#lib/events/rules'
 import type { FeedSpan } from './rules-feeds.ts'
 
 /** Leaves out `joinUrl` and `joinDetails`, so that a public feed cannot leak them. */

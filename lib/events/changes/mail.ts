@@ -1,11 +1,7 @@
-import { visitor } from '../../auth/actor.ts'
-import { db } from '../../db/client.ts'
-import type { EventBefore, MailPart, MailPayloads, MailTemplates, RenderedMail } from '../../mail/kinds.ts'
-import { isolate, layMail, type MailBlock } from '../../mail/layout.ts'
-import { readUnheard } from '../../mail/store-unsent.ts'
-import { getSite } from '../../site/queries.ts'
-import { eventUrl, manageLink } from '../calendar/queries.ts'
-import { guestState } from '../guests/rules.ts'
+import { visitor } from '#lib/auth/actor'
+import { db } from '#lib/db/client'
+import { eventUrl, manageLink } from '#lib/events/calendar/queries'
+import { guestState } from '#lib/events/guests/rules'
 import {
   becauseOfRsvp,
   eventCard,
@@ -17,13 +13,17 @@ import {
   upcomingLink,
   withWithdrawal,
   zoneOf,
-} from '../mail-parts.ts'
-import { findRoleHolder } from '../reminders/store-role-holders.ts'
-import { doingWords } from '../roles/view.ts'
-import { joinLink } from '../rules.ts'
-import { seriesName } from '../series/rules-titles.ts'
-import { findEvent } from '../store.ts'
-import { wayThere } from '../venue/mail.ts'
+} from '#lib/events/mail-parts'
+import { findRoleHolder } from '#lib/events/reminders/store-role-holders'
+import { doingWords } from '#lib/events/roles/view'
+import { joinLink } from '#lib/events/rules'
+import { seriesName } from '#lib/events/series/rules-titles'
+import { findEvent } from '#lib/events/store'
+import { wayThere } from '#lib/events/venue/mail'
+import type { EventBefore, MailPart, MailPayloads, MailTemplates, RenderedMail } from '#lib/mail/kinds'
+import { isolate, layMail, type MailBlock } from '#lib/mail/layout'
+import { readUnheard } from '#lib/mail/store-unsent'
+import { getSite } from '#lib/site/queries'
 import { readInvited } from './mail-invited.ts'
 import { changeWords } from './rules-notices.ts'
 

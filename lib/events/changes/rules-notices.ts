@@ -1,10 +1,10 @@
-import { formatEventTime, type HourCycle } from '../../date-format.ts'
-import type { EventBefore } from '../../mail/kinds.ts'
-import { isolate } from '../../mail/layout.ts'
-import { withAnd } from '../../wording.ts'
-import { attended, joinDetailsOf, joinLink } from '../rules.ts'
-import type { EventMode } from '../schema.ts'
-import { modeLabel } from '../view.ts'
+import { formatEventTime, type HourCycle } from '#lib/date-format'
+import { attended, joinDetailsOf, joinLink } from '#lib/events/rules'
+import type { EventMode } from '#lib/events/schema'
+import { modeLabel } from '#lib/events/view'
+import type { EventBefore } from '#lib/mail/kinds'
+import { isolate } from '#lib/mail/layout'
+import { withAnd } from '#lib/wording'
 
 /** The fields of an event that appear in emails and calendars. */
 export type Told = {

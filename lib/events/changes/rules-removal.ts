@@ -1,5 +1,5 @@
-import { type Failure, fail } from '../../result.ts'
-import { type OwnSetting, ownSettingsOf, settingWords } from '../series/rules-settings.ts'
+import { type OwnSetting, ownSettingsOf, settingWords } from '#lib/events/series/rules-settings'
+import { type Failure, fail } from '#lib/result'
 import type { Situation, Tie, Version } from './rules-situation.ts'
 
 /** The ways in which an event leaves the site. The first two make it a draft, and the others delete it. */

@@ -1,5 +1,5 @@
-import { attended } from '../rules.ts'
-import { admitInTurn, type Pool, poolOf, reconcile, type SeatPlan, waitlistCloses } from '../seats/rules.ts'
+import { attended } from '#lib/events/rules'
+import { admitInTurn, type Pool, poolOf, reconcile, type SeatPlan, waitlistCloses } from '#lib/events/seats/rules'
 import type { Guest, Situation, Version } from './rules-situation.ts'
 
 /** What a change does to seats. The lists hold the ids of RSVPs. */

@@ -1,5 +1,5 @@
-import type { Event, Rsvp } from '../../db/generated/client.ts'
-import type { EventRole } from '../roles/rules.ts'
+import type { Event, Rsvp } from '#lib/db/generated/client'
+import type { EventRole } from '#lib/events/roles/rules'
 
 /** An event before or after a change. */
 export type Version = Omit<Event, 'summaryTree'>

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { choice, optional, prose } from '../../text.ts'
+import { choice, optional, prose } from '#lib/text'
 
 /** The organizer's choice of who is emailed about a change. */
 export const emailChoices = {

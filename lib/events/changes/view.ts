@@ -1,7 +1,7 @@
-import type { HourCycle } from '../../date-format.ts'
-import { isolate } from '../../mail/layout.ts'
-import { counted, withAnd } from '../../wording.ts'
-import { people } from '../seats/view.ts'
+import type { HourCycle } from '#lib/date-format'
+import { people } from '#lib/events/seats/view'
+import { isolate } from '#lib/mail/layout'
+import { counted, withAnd } from '#lib/wording'
 import { asKnown, type Consequences, type Notice } from './rules.ts'
 import { beforeEdit, changeWords } from './rules-notices.ts'
 

@@ -1,7 +1,7 @@
 import { z } from 'zod'
-import { operation } from '../../http/handler/operation.ts'
-import { rsvpStates } from '../guests/rules.ts'
-import { eventParams } from '../schema-organizers.ts'
+import { rsvpStates } from '#lib/events/guests/rules'
+import { eventParams } from '#lib/events/schema-organizers'
+import { operation } from '#lib/http/handler/operation'
 import { checkInBody, walkInBody } from './schema.ts'
 
 const hosts = { 401: ['sign-in-first'], 403: ['organizers-only'] } as const

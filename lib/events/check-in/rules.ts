@@ -1,8 +1,8 @@
-import { fail, ok, type Result } from '../../result.ts'
-import { fold } from '../../search/rules-words.ts'
-import { isTurnedAway, type RsvpState } from '../guests/rules.ts'
-import { noSuchEvent } from '../rules.ts'
-import { waitlistCloses } from '../seats/rules.ts'
+import { isTurnedAway, type RsvpState } from '#lib/events/guests/rules'
+import { noSuchEvent } from '#lib/events/rules'
+import { waitlistCloses } from '#lib/events/seats/rules'
+import { fail, ok, type Result } from '#lib/result'
+import { fold } from '#lib/search/rules-words'
 
 /**
  * From this time on, check-in gives a seat even if the event is full. The waitlist has closed by then, so no one else

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { emailAddress, id, label, optional } from '../../text.ts'
+import { emailAddress, id, label, optional } from '#lib/text'
 
 /** Checks a guest in, or undoes that. `came` is a boolean in JSON, and text in a form. */
 export const checkInBody = z.object({

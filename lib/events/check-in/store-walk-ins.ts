@@ -1,7 +1,7 @@
-import { db, type Tx } from '../../db/client.ts'
-import { Prisma } from '../../db/generated/client.ts'
-import { newId } from '../../ids.ts'
-import type { SeatMode } from '../schema.ts'
+import { db, type Tx } from '#lib/db/client'
+import { Prisma } from '#lib/db/generated/client'
+import type { SeatMode } from '#lib/events/schema'
+import { newId } from '#lib/ids'
 
 /** In SQL: how many people came to the event `e` without an RSVP or email address. Each takes a seat in person. */
 export const walkIns: Prisma.Sql = Prisma.sql`(SELECT count(*)::int FROM "WalkIn" w WHERE w."eventId" = e."id")`

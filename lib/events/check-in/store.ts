@@ -1,7 +1,7 @@
-import type { Actor } from '../../auth/actor.ts'
-import { db, type Tx } from '../../db/client.ts'
-import { joinPerson } from '../guests/store-names.ts'
-import { stateOf } from '../guests/store-state.ts'
+import type { Actor } from '#lib/auth/actor'
+import { db, type Tx } from '#lib/db/client'
+import { joinPerson } from '#lib/events/guests/store-names'
+import { stateOf } from '#lib/events/guests/store-state'
 import type { DoorGuest } from './view.ts'
 
 /** The check-in list: everyone with an RSVP, and walk-ins. Guests with a seat come first, sorted by name. */

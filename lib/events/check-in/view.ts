@@ -1,5 +1,5 @@
-import type { RsvpState, RsvpStatus } from '../guests/rules.ts'
-import { stateNames } from '../guests/view.ts'
+import type { RsvpState, RsvpStatus } from '#lib/events/guests/rules'
+import { stateNames } from '#lib/events/guests/view'
 import { hasTyped, mayLetIn } from './rules.ts'
 
 /** A row of the check-in list. */

@@ -1,4 +1,4 @@
-import type { TokenScope } from '../../auth/token.ts'
+import type { TokenScope } from '#lib/auth/token'
 
 const day = 86_400_000
 

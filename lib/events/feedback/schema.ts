@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { prose } from '../../text.ts'
+import { prose } from '#lib/text'
 
 const wrong = 'Choose a number from 1 to 5.'
 

@@ -1,6 +1,6 @@
-import { db, type Tx } from '../../db/client.ts'
-import { type Event, Prisma } from '../../db/generated/client.ts'
-import { guestCame } from '../check-in/store-came.ts'
+import { db, type Tx } from '#lib/db/client'
+import { type Event, Prisma } from '#lib/db/generated/client'
+import { guestCame } from '#lib/events/check-in/store-came'
 import { type ThanksDue, thanksFor } from './rules.ts'
 
 const old = Prisma.sql`make_interval(secs => ${thanksFor / 1000})`

@@ -1,10 +1,10 @@
-import type { Actor } from '../../auth/actor.ts'
-import type { PictureView } from '../../site/pictures/view.ts'
-import { coverVersion } from '../../site/pictures/view.ts'
-import { getCovers, getDeskCover, getPhoto } from '../pictures/queries.ts'
-import type { CoverOwner } from '../pictures/schema.ts'
-import { type Table, tableOf } from '../pictures/view.ts'
-import { getVenue } from '../venue/queries.ts'
+import type { Actor } from '#lib/auth/actor'
+import { getCovers, getDeskCover, getPhoto } from '#lib/events/pictures/queries'
+import type { CoverOwner } from '#lib/events/pictures/schema'
+import { type Table, tableOf } from '#lib/events/pictures/view'
+import { getVenue } from '#lib/events/venue/queries'
+import type { PictureView } from '#lib/site/pictures/view'
+import { coverVersion } from '#lib/site/pictures/view'
 
 /** The saved cover and venue photo for an event's form, and the initial values of their fields. */
 export type SavedExtras = {

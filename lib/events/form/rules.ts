@@ -1,6 +1,6 @@
-import { ok, type Result } from '../../result.ts'
-import { lineOf, questionSlots, questionsIn } from '../rules-questions.ts'
-import { wrongField } from '../rules-row.ts'
+import { lineOf, questionSlots, questionsIn } from '#lib/events/rules-questions'
+import { wrongField } from '#lib/events/rules-row'
+import { ok, type Result } from '#lib/result'
 
 type Values = Readonly<Record<string, string>>
 

@@ -1,8 +1,8 @@
 import { z } from 'zod'
-import { choice, id, optional, revisionNumber } from '../../text.ts'
-import { altText } from '../pictures/schema.ts'
-import { largestSeed } from '../pictures/view.ts'
-import { venueBody } from '../venue/schema.ts'
+import { altText } from '#lib/events/pictures/schema'
+import { largestSeed } from '#lib/events/pictures/view'
+import { venueBody } from '#lib/events/venue/schema'
+import { choice, id, optional, revisionNumber } from '#lib/text'
 
 const badSeed = 'Shuffle the cover again.'
 const { directions, doorCode } = venueBody.shape

@@ -1,7 +1,7 @@
-import type { Actor } from '../../auth/actor.ts'
-import { db } from '../../db/client.ts'
-import { getSite } from '../../site/queries.ts'
-import { mayEditEvents } from '../policy.ts'
+import type { Actor } from '#lib/auth/actor'
+import { db } from '#lib/db/client'
+import { mayEditEvents } from '#lib/events/policy'
+import { getSite } from '#lib/site/queries'
 import { type NewStart, startsForGuests, type ZoneCount } from './rules-zones.ts'
 
 /** Describes the new start times of these events in their guests' time zones. Empty except for organizers. */

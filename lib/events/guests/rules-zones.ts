@@ -1,6 +1,6 @@
-import { cityOf, currentZoneName, formatTime, formatTimeInput, type HourCycle } from '../../date-format.ts'
-import { dayOf } from '../../dates.ts'
-import { counted } from '../../wording.ts'
+import { cityOf, currentZoneName, formatTime, formatTimeInput, type HourCycle } from '#lib/date-format'
+import { dayOf } from '#lib/dates'
+import { counted } from '#lib/wording'
 
 /** How many guests of an event are in a time zone. */
 export type ZoneCount = { timeZone: string; guests: number }

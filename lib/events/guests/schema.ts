@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { emailAddress, hasWords, id, label, optional, pageNumber, prose, searchText } from '../../text.ts'
-import { seatWish } from '../schema.ts'
+import { seatWish } from '#lib/events/schema'
+import { emailAddress, hasWords, id, label, optional, pageNumber, prose, searchText } from '#lib/text'
 import { guestSorts, guestsShown, mostToApprove } from './view.ts'
 
 /** The query string of a guest list. Invalid values are ignored. */

@@ -1,7 +1,7 @@
-import type { Actor } from '../../auth/actor.ts'
-import { db, type Tx } from '../../db/client.ts'
-import { Prisma } from '../../db/generated/client.ts'
-import { maySeeAddresses } from '../policy.ts'
+import type { Actor } from '#lib/auth/actor'
+import { db, type Tx } from '#lib/db/client'
+import { Prisma } from '#lib/db/generated/client'
+import { maySeeAddresses } from '#lib/events/policy'
 
 /**
  * SQL for the people who agreed to be named on an event's page. The one choice is stored with the RSVP and with each

@@ -1,4 +1,4 @@
-import { Prisma } from '../../db/generated/client.ts'
+import { Prisma } from '#lib/db/generated/client'
 
 /** The alias of the SQL table "Rsvp" in a query. */
 type Alias = 'r' | 'q' | 'mine'

@@ -1,5 +1,5 @@
-import type { Answer } from '../rules-questions.ts'
-import type { SeatMode } from '../schema.ts'
+import type { Answer } from '#lib/events/rules-questions'
+import type { SeatMode } from '#lib/events/schema'
 import type { RsvpState, RsvpStatus } from './rules.ts'
 
 /** The label of each RSVP state in lists. */

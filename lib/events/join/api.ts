@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { operation } from '../../http/handler/operation.ts'
-import { linkToken } from '../../text.ts'
+import { operation } from '#lib/http/handler/operation'
+import { linkToken } from '#lib/text'
 
 export const joinMeeting = operation({
   method: 'POST',

@@ -1,7 +1,7 @@
-import { makeToken } from '../../auth/token.ts'
-import { env } from '../../env.ts'
-import { paths } from '../../paths.ts'
-import { linkExpiry } from '../rules.ts'
+import { makeToken } from '#lib/auth/token'
+import { env } from '#lib/env'
+import { linkExpiry } from '#lib/events/rules'
+import { paths } from '#lib/paths'
 import { joinScope } from './rules.ts'
 
 /** The fields that a personal link to the meeting is built from. `event.mode` is how this guest attends. */

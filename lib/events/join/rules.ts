@@ -1,6 +1,6 @@
-import type { TokenScope } from '../../auth/token.ts'
-import { guestState, isExpected, type StateColumns } from '../guests/rules.ts'
-import { attended, joinLink } from '../rules.ts'
+import type { TokenScope } from '#lib/auth/token'
+import { guestState, isExpected, type StateColumns } from '#lib/events/guests/rules'
+import { attended, joinLink } from '#lib/events/rules'
 
 /** In ms: how long before the start of an event its meeting opens. */
 const early = 15 * 60_000

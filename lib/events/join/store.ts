@@ -1,4 +1,4 @@
-import { db, type Tx } from '../../db/client.ts'
+import { db, type Tx } from '#lib/db/client'
 
 /** An RSVP with its person and event, for a personal link; null if there is none. */
 export async function findJoining(tx: Tx, id: string) {

@@ -1,7 +1,7 @@
 import { z } from 'zod'
-import { operation } from '../../http/handler/operation.ts'
-import { mailPreview } from '../../mail/schema.ts'
-import { eventParams } from '../schema-organizers.ts'
+import { eventParams } from '#lib/events/schema-organizers'
+import { operation } from '#lib/http/handler/operation'
+import { mailPreview } from '#lib/mail/schema'
 import { messageActionBody, messageParams, messageQuery } from './schema.ts'
 
 const count = z.int().min(0)

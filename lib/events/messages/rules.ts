@@ -1,4 +1,4 @@
-import { fail, ok, type Result } from '../../result.ts'
+import { fail, ok, type Result } from '#lib/result'
 
 /** Who can get a message about an event. */
 export const audiences = ['going', 'waitlist', 'last', 'subscribers'] as const

@@ -1,7 +1,7 @@
 import { z } from 'zod'
-import { isDate } from '../../dates.ts'
-import { checkbox, choice, hasWords, id, label, optional, pageNumber, prose, revisionNumber } from '../../text.ts'
-import { hour, seatWish } from '../schema.ts'
+import { isDate } from '#lib/dates'
+import { hour, seatWish } from '#lib/events/schema'
+import { checkbox, choice, hasWords, id, label, optional, pageNumber, prose, revisionNumber } from '#lib/text'
 
 const text = {
   revision: revisionNumber.default(0),

@@ -1,9 +1,9 @@
 import type { Root } from 'hast'
-import { db, type Tx } from '../../db/client.ts'
-import { type EventStatus, type GuestMessage, Prisma } from '../../db/generated/client.ts'
-import { json } from '../../db/json.ts'
-import { hasCheckIns, knownVisits } from '../check-in/store-came.ts'
-import { onWaitlist } from '../guests/store-state.ts'
+import { db, type Tx } from '#lib/db/client'
+import { type EventStatus, type GuestMessage, Prisma } from '#lib/db/generated/client'
+import { json } from '#lib/db/json'
+import { hasCheckIns, knownVisits } from '#lib/events/check-in/store-came'
+import { onWaitlist } from '#lib/events/guests/store-state'
 import { chosenIn } from './rules.ts'
 
 /** Someone who gets a message, with the reason: an RSVP, a subscription, a tag, or none for guests of the last event. */

@@ -1,4 +1,4 @@
-import { type Actor, isOrganizer } from '../../auth/actor.ts'
+import { type Actor, isOrganizer } from '#lib/auth/actor'
 import * as store from './store.ts'
 
 /** The upcoming events that the actor moderates. */

@@ -1,5 +1,5 @@
-import { db, type Tx } from '../../db/client.ts'
-import type { Event } from '../../db/generated/client.ts'
+import { db, type Tx } from '#lib/db/client'
+import type { Event } from '#lib/db/generated/client'
 
 /** The email addresses of an event’s moderators, including invited ones who have not signed in yet. */
 export async function moderatorAddresses(tx: Tx, eventId: string): Promise<string[]> {

@@ -1,4 +1,4 @@
-import { db, type Tx } from '../../db/client.ts'
+import { db, type Tx } from '#lib/db/client'
 
 /** Invites someone without an account to moderate. Returns false if they already were invited. */
 export async function addInvitation(tx: Tx, eventId: string, email: string): Promise<boolean> {

@@ -1,7 +1,7 @@
 import { z } from 'zod'
-import { operation } from '../../http/handler/operation.ts'
-import { eventParams } from '../schema-organizers.ts'
-import { seriesParams } from '../series/schema.ts'
+import { eventParams } from '#lib/events/schema-organizers'
+import { seriesParams } from '#lib/events/series/schema'
+import { operation } from '#lib/http/handler/operation'
 import { coverBody, eventCoverBody } from './schema.ts'
 
 const shared = {

@@ -1,6 +1,6 @@
-import { env } from '../../env.ts'
-import { paths } from '../../paths.ts'
-import type { PictureView } from '../../site/pictures/view.ts'
+import { env } from '#lib/env'
+import { paths } from '#lib/paths'
+import type { PictureView } from '#lib/site/pictures/view'
 import { readCover } from './store.ts'
 import { tableSize } from './view.ts'
 

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { id, label } from '../../text.ts'
+import { id, label } from '#lib/text'
 
 /** The event or series that a cover picture belongs to. A series' events start with its cover. */
 export type CoverOwner = { of: 'event' | 'series'; id: string }

@@ -1,7 +1,7 @@
-import { clockTimestamp, db, type Tx } from '../../db/client.ts'
-import { Prisma } from '../../db/generated/client.ts'
-import { paths } from '../../paths.ts'
-import type { PictureView } from '../../site/pictures/view.ts'
+import { clockTimestamp, db, type Tx } from '#lib/db/client'
+import { Prisma } from '#lib/db/generated/client'
+import { paths } from '#lib/paths'
+import type { PictureView } from '#lib/site/pictures/view'
 import type { CoverOwner } from './schema.ts'
 import type { CoveredEvent } from './view.ts'
 

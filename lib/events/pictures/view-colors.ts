@@ -1,4 +1,4 @@
-import { defaultAccent } from '../../site/rules-accent.ts'
+import { defaultAccent } from '#lib/site/rules-accent'
 
 /** A color in OKLCH: lightness from 0 to 1, chroma, and hue in degrees. */
 type Oklch = readonly [lightness: number, chroma: number, hue: number]

@@ -1,7 +1,7 @@
-import { paths } from '../../paths.ts'
-import type { PictureView } from '../../site/pictures/view.ts'
-import { defaultAccent } from '../../site/rules-accent.ts'
-import { countedNumber } from '../rules-copy.ts'
+import { countedNumber } from '#lib/events/rules-copy'
+import { paths } from '#lib/paths'
+import type { PictureView } from '#lib/site/pictures/view'
+import { defaultAccent } from '#lib/site/rules-accent'
 
 /** The inputs of a generated cover, besides the title: the site's accent color, and a seed that Shuffle changes. */
 export type GeneratedCover = { accent: string | null; seed: number }

@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { operation } from '../../http/handler/operation.ts'
-import { eventParams } from '../schema-organizers.ts'
+import { eventParams } from '#lib/events/schema-organizers'
+import { operation } from '#lib/http/handler/operation'
 import { switchedMails } from './rules.ts'
 import { reminderBody } from './schema.ts'
 

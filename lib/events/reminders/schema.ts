@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { id } from '../../text.ts'
+import { id } from '#lib/text'
 import { switchedMails } from './rules.ts'
 
 /** Turns a reminder on or off for one event, or for all events if there is no `id`. */

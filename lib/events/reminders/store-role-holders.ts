@@ -1,7 +1,7 @@
-import { db, type Tx } from '../../db/client.ts'
-import type { Event } from '../../db/generated/client.ts'
-import type { EventRole } from '../roles/rules.ts'
-import { rolesOf } from '../roles/store.ts'
+import { db, type Tx } from '#lib/db/client'
+import type { Event } from '#lib/db/generated/client'
+import type { EventRole } from '#lib/events/roles/rules'
+import { rolesOf } from '#lib/events/roles/store'
 import { freshSeat, newDate, type Reminder, reminderTimes } from './rules.ts'
 import { isDue, ms } from './store.ts'
 

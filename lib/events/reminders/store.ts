@@ -1,5 +1,5 @@
-import { db, type Tx } from '../../db/client.ts'
-import { Prisma } from '../../db/generated/client.ts'
+import { db, type Tx } from '#lib/db/client'
+import { Prisma } from '#lib/db/generated/client'
 import { freshSeat, newDate, type Reminder, reminderTimes, type SwitchedMail } from './rules.ts'
 
 const columns = {

@@ -1,7 +1,7 @@
 import { z } from 'zod'
-import { operation } from '../../http/handler/operation.ts'
-import { slugParams } from '../../slugs.ts'
-import { eventParams } from '../schema-organizers.ts'
+import { eventParams } from '#lib/events/schema-organizers'
+import { operation } from '#lib/http/handler/operation'
+import { slugParams } from '#lib/slugs'
 import { eventRole, ownRoleBody, roleActionBody } from './schema.ts'
 
 const count = z.int().min(0)

@@ -1,7 +1,7 @@
-import type { Tx } from '../../db/client.ts'
-import type { Event, Rsvp } from '../../db/generated/client.ts'
-import { enqueueMail } from '../../mail/outbox.ts'
-import { organizerAddresses } from '../../people/reports/store.ts'
+import type { Tx } from '#lib/db/client'
+import type { Event, Rsvp } from '#lib/db/generated/client'
+import { enqueueMail } from '#lib/mail/outbox'
+import { organizerAddresses } from '#lib/people/reports/store'
 import type { EventRole } from './rules.ts'
 import { acceptHolder, addHolder, type Holding, removeHoldings, rolesToRestore } from './store.ts'
 

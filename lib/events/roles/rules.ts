@@ -1,4 +1,4 @@
-import { fail } from '../../result.ts'
+import { fail } from '#lib/result'
 
 /** What members can do at an event. Moderators run the board, note-takers edit the draft of the notes, hosts check guests in. */
 export const eventRoles = ['moderator', 'note-taker', 'host', 'speaker'] as const

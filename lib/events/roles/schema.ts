@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { choice, emailAddress, id } from '../../text.ts'
+import { choice, emailAddress, id } from '#lib/text'
 import { eventRoles } from './rules.ts'
 
 export const eventRole = z.enum(eventRoles, 'Choose a role.')

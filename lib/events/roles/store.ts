@@ -1,7 +1,7 @@
-import { db, type Tx } from '../../db/client.ts'
-import type { Event, Rsvp } from '../../db/generated/client.ts'
-import { prepared } from '../../db/prepared.ts'
-import { agreedToBeNamed, isPresentable } from '../guests/store-names.ts'
+import { db, type Tx } from '#lib/db/client'
+import type { Event, Rsvp } from '#lib/db/generated/client'
+import { prepared } from '#lib/db/prepared'
+import { agreedToBeNamed, isPresentable } from '#lib/events/guests/store-names'
 import { type EventRole, eventRoles, rolesLeft, type WantedRoles } from './rules.ts'
 
 /** Someone with a role at an event. */

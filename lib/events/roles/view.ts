@@ -1,4 +1,4 @@
-import { withAnd } from '../../wording.ts'
+import { withAnd } from '#lib/wording'
 import { type EventRole, eventRoles } from './rules.ts'
 
 /** The name of a role, with its plural. */

@@ -1,7 +1,7 @@
-import { Batcher } from '../../db/batcher.ts'
-import { allOrNothing, type Tx } from '../../db/client.ts'
-import { limitConcurrency } from '../../db/concurrency.ts'
-import { ok, type Result } from '../../result.ts'
+import { Batcher } from '#lib/db/batcher'
+import { allOrNothing, type Tx } from '#lib/db/client'
+import { limitConcurrency } from '#lib/db/concurrency'
+import { ok, type Result } from '#lib/result'
 
 /** Small enough that a batch holds the event's lock only briefly, also if everyone in it proposes a topic. */
 const batchSize = 32

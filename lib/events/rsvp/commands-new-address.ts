@@ -1,12 +1,12 @@
-import { type Tx, transaction } from '../../db/client.ts'
-import type { Person } from '../../db/generated/client.ts'
-import { enqueueMail } from '../../mail/outbox.ts'
-import { wasInvited } from '../../people/address/store.ts'
-import { lockPerson } from '../../people/store.ts'
-import { guestState } from '../guests/rules.ts'
-import { nextSequence } from '../rules.ts'
-import { listExpectedAt, setSequences } from '../seats/store-rsvps.ts'
-import { findRsvp, lockSeats } from '../store.ts'
+import { type Tx, transaction } from '#lib/db/client'
+import type { Person } from '#lib/db/generated/client'
+import { guestState } from '#lib/events/guests/rules'
+import { nextSequence } from '#lib/events/rules'
+import { listExpectedAt, setSequences } from '#lib/events/seats/store-rsvps'
+import { findRsvp, lockSeats } from '#lib/events/store'
+import { enqueueMail } from '#lib/mail/outbox'
+import { wasInvited } from '#lib/people/address/store'
+import { lockPerson } from '#lib/people/store'
 
 /**
  * The job `renew-invitations`. Links and calendar entries stop working when a guest changes their email address, so the new

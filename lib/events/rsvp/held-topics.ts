@@ -1,11 +1,11 @@
-import { type Tx, transaction } from '../../db/client.ts'
-import type { Person, Rsvp } from '../../db/generated/client.ts'
-import { newId } from '../../ids.ts'
-import { enqueueJob } from '../../jobs/queue.ts'
-import { lockPerson } from '../../people/store.ts'
-import { fail, ok, type Result } from '../../result.ts'
-import { guestState, isOnWaitlist } from '../guests/rules.ts'
-import { lockSeats } from '../store.ts'
+import { type Tx, transaction } from '#lib/db/client'
+import type { Person, Rsvp } from '#lib/db/generated/client'
+import { guestState, isOnWaitlist } from '#lib/events/guests/rules'
+import { lockSeats } from '#lib/events/store'
+import { newId } from '#lib/ids'
+import { enqueueJob } from '#lib/jobs/queue'
+import { lockPerson } from '#lib/people/store'
+import { fail, ok, type Result } from '#lib/result'
 
 type TopicRef = { boardId: string; topicId: string }
 type Proposal = { boardId: string; personId: string; name: string; nameHidden: boolean; going: boolean }

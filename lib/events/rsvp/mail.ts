@@ -1,11 +1,8 @@
-import { visitor } from '../../auth/actor.ts'
-import type { MailTemplates } from '../../mail/kinds.ts'
-import { layMail } from '../../mail/layout.ts'
-import { getSite } from '../../site/queries.ts'
-import { manageLink, withdrawalOf } from '../calendar/queries.ts'
-import { newsForRole } from '../changes/mail.ts'
-import { changeWords } from '../changes/rules-notices.ts'
-import { guestState } from '../guests/rules.ts'
+import { visitor } from '#lib/auth/actor'
+import { manageLink, withdrawalOf } from '#lib/events/calendar/queries'
+import { newsForRole } from '#lib/events/changes/mail'
+import { changeWords } from '#lib/events/changes/rules-notices'
+import { guestState } from '#lib/events/guests/rules'
 import {
   type Ask,
   becauseOfRsvp,
@@ -17,13 +14,16 @@ import {
   upcomingLink,
   withWithdrawal,
   zoneOf,
-} from '../mail-parts.ts'
-import { roleMails } from '../moderators/mail-roles.ts'
-import { eventRoles } from '../roles/rules.ts'
-import { doingWords } from '../roles/view.ts'
-import type { SeatMode } from '../schema.ts'
-import { deadlineWords, openedSeats } from '../seats/view.ts'
-import * as store from '../store.ts'
+} from '#lib/events/mail-parts'
+import { roleMails } from '#lib/events/moderators/mail-roles'
+import { eventRoles } from '#lib/events/roles/rules'
+import { doingWords } from '#lib/events/roles/view'
+import type { SeatMode } from '#lib/events/schema'
+import { deadlineWords, openedSeats } from '#lib/events/seats/view'
+import * as store from '#lib/events/store'
+import type { MailTemplates } from '#lib/mail/kinds'
+import { layMail } from '#lib/mail/layout'
+import { getSite } from '#lib/site/queries'
 import { findByAddress, mailDeclined, mailLink } from './link-again.ts'
 import { findRequestForMail } from './store.ts'
 

@@ -1,10 +1,10 @@
-import type { Actor } from '../../auth/actor.ts'
-import { db } from '../../db/client.ts'
-import type { Rsvp } from '../../db/generated/client.ts'
-import { rolesToRestore } from '../roles/store.ts'
-import { readmit } from '../seats/rules.ts'
-import { findRsvp, readSeats } from '../store.ts'
-import type { EventPageView } from '../view.ts'
+import type { Actor } from '#lib/auth/actor'
+import { db } from '#lib/db/client'
+import type { Rsvp } from '#lib/db/generated/client'
+import { rolesToRestore } from '#lib/events/roles/store'
+import { readmit } from '#lib/events/seats/rules'
+import { findRsvp, readSeats } from '#lib/events/store'
+import type { EventPageView } from '#lib/events/view'
 import type { UndoView } from './view-undo.ts'
 
 /** What undoing the cancellation of this RSVP would give now. Null if it is not canceled, or an organizer canceled it. */

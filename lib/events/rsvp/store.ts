@@ -1,10 +1,10 @@
-import { db, type Tx } from '../../db/client.ts'
-import type { Person, Rsvp, RsvpRequest } from '../../db/generated/client.ts'
-import { json } from '../../db/json.ts'
-import { newId } from '../../ids.ts'
-import type { Answer } from '../rules-questions.ts'
-import type { SeatMode } from '../schema.ts'
-import type { SeatStatus } from '../seats/rules.ts'
+import { db, type Tx } from '#lib/db/client'
+import type { Person, Rsvp, RsvpRequest } from '#lib/db/generated/client'
+import { json } from '#lib/db/json'
+import type { Answer } from '#lib/events/rules-questions'
+import type { SeatMode } from '#lib/events/schema'
+import type { SeatStatus } from '#lib/events/seats/rules'
+import { newId } from '#lib/ids'
 
 /** Saves a guest's answers to the event's questions. */
 export async function saveAnswers(tx: Tx, id: string, answers: readonly Answer[]): Promise<void> {

@@ -1,5 +1,5 @@
-import type { EventRole } from '../roles/rules.ts'
-import { doingWords } from '../roles/view.ts'
+import type { EventRole } from '#lib/events/roles/rules'
+import { doingWords } from '#lib/events/roles/view'
 
 /** What a guest gets back by undoing their cancellation. */
 export type UndoView = {

@@ -1,6 +1,6 @@
-import { formatTimeInput } from '../../date-format.ts'
-import { judgeOpen } from '../rules.ts'
-import type { SeatMode } from '../schema.ts'
+import { formatTimeInput } from '#lib/date-format'
+import { judgeOpen } from '#lib/events/rules'
+import type { SeatMode } from '#lib/events/schema'
 
 export type SeatStatus = 'going' | 'waitlisted'
 

@@ -1,8 +1,8 @@
-import type { Tx } from '../../db/client.ts'
-import { Prisma, type Rsvp } from '../../db/generated/client.ts'
-import { walkIns } from '../check-in/store-walk-ins.ts'
-import { onWaitlist } from '../guests/store-state.ts'
-import type { SeatMode } from '../schema.ts'
+import type { Tx } from '#lib/db/client'
+import { Prisma, type Rsvp } from '#lib/db/generated/client'
+import { walkIns } from '#lib/events/check-in/store-walk-ins'
+import { onWaitlist } from '#lib/events/guests/store-state'
+import type { SeatMode } from '#lib/events/schema'
 
 /** In SQL: whether the RSVP `q` waits for a seat. */
 export const isWaiting: Prisma.Sql = Prisma.sql`(${onWaitlist('q')} OR q."wantedMode" IS NOT NULL)`

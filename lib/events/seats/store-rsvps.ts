@@ -1,5 +1,5 @@
-import type { Tx } from '../../db/client.ts'
-import type { Rsvp } from '../../db/generated/client.ts'
+import type { Tx } from '#lib/db/client'
+import type { Rsvp } from '#lib/db/generated/client'
 
 /** An RSVP with the person’s email address. */
 export type Expected = Rsvp & { person: { email: string } }

@@ -1,15 +1,8 @@
-import {
-  cityOf,
-  formatTime,
-  formatUpcomingDay,
-  type HourCycle,
-  shortZoneName,
-  showsSameTime,
-} from '../../date-format.ts'
-import { counted } from '../../wording.ts'
-import { isExpected, type RsvpState } from '../guests/rules.ts'
-import type { SeatMode } from '../schema.ts'
-import type { Pools } from '../view.ts'
+import { cityOf, formatTime, formatUpcomingDay, type HourCycle, shortZoneName, showsSameTime } from '#lib/date-format'
+import { isExpected, type RsvpState } from '#lib/events/guests/rules'
+import type { SeatMode } from '#lib/events/schema'
+import type { Pools } from '#lib/events/view'
+import { counted } from '#lib/wording'
 
 type Seats = { going: number; capacity: number | null; offered?: number; pools?: Pools | null }
 

@@ -1,5 +1,5 @@
-import { dayOf } from '../../dates.ts'
-import { timesOf } from '../rules-row.ts'
+import { dayOf } from '#lib/dates'
+import { timesOf } from '#lib/events/rules-row'
 import { type Pattern, patternOf, repeats, ruleOf, weekdays } from './rules.ts'
 
 // Each event of a series belongs to a period: a month, or a week from Monday. The recurrence rule picks its day in that

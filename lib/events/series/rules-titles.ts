@@ -1,4 +1,4 @@
-import { countedNumber, numberIn, numbersLike, withNumber } from '../rules-copy.ts'
+import { countedNumber, numberIn, numbersLike, withNumber } from '#lib/events/rules-copy'
 
 /**
  * The title of an existing event in a series: the series' title with the event's own number.

@@ -1,5 +1,5 @@
-import type { EventMode } from '../schema.ts'
-import type { EventSettings } from '../schema-settings.ts'
+import type { EventMode } from '#lib/events/schema'
+import type { EventSettings } from '#lib/events/schema-settings'
 
 /** The most events that a series creates ahead of time. */
 export const mostAhead = 12

@@ -1,9 +1,9 @@
 import { z } from 'zod'
-import { isDate } from '../../dates.ts'
-import { id, optional, revisionNumber } from '../../text.ts'
-import { inviteDays } from '../announcements/schema.ts'
-import { type Choices, choiceFields, emailChoices } from '../changes/schema.ts'
-import { cancelBody, eventFields, hasPlace, placeMissing, withoutUnusedFields } from '../schema.ts'
+import { isDate } from '#lib/dates'
+import { inviteDays } from '#lib/events/announcements/schema'
+import { type Choices, choiceFields, emailChoices } from '#lib/events/changes/schema'
+import { cancelBody, eventFields, hasPlace, placeMissing, withoutUnusedFields } from '#lib/events/schema'
+import { id, optional, revisionNumber } from '#lib/text'
 import { mostAhead, repeats, weekdays } from './rules.ts'
 
 const day = z.string().refine(isDate, 'Enter the date as 2026-12-10.')

@@ -1,6 +1,6 @@
-import { db, type Tx } from '../../db/client.ts'
-import { ms } from '../reminders/store.ts'
-import type { Expected } from '../seats/store-rsvps.ts'
+import { db, type Tx } from '#lib/db/client'
+import { ms } from '#lib/events/reminders/store'
+import type { Expected } from '#lib/events/seats/store-rsvps'
 
 /** Adds a member to the regulars of a series. Returns false if they already were one. */
 export async function addRegular(tx: Tx, seriesId: string, personId: string): Promise<boolean> {

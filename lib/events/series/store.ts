@@ -1,7 +1,7 @@
-import { clockTimestamp, db, type Tx } from '../../db/client.ts'
-import type { Event, Series } from '../../db/generated/client.ts'
-import type { CoverColumns } from '../pictures/store.ts'
-import { isUpcoming } from '../store-read.ts'
+import { clockTimestamp, db, type Tx } from '#lib/db/client'
+import type { Event, Series } from '#lib/db/generated/client'
+import type { CoverColumns } from '#lib/events/pictures/store'
+import { isUpcoming } from '#lib/events/store-read'
 import type { SeriesFields } from './rules.ts'
 
 /** The columns of a series that organizers edit. */

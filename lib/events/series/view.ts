@@ -1,7 +1,7 @@
-import type { Series } from '../../db/generated/client.ts'
-import type { Confirmation } from '../changes/view.ts'
-import type { NewStart } from '../guests/rules-zones.ts'
-import { type AnsweredSettings, mapSettings, type SettingGroup } from '../schema-settings.ts'
+import type { Series } from '#lib/db/generated/client'
+import type { Confirmation } from '#lib/events/changes/view'
+import type { NewStart } from '#lib/events/guests/rules-zones'
+import { type AnsweredSettings, mapSettings, type SettingGroup } from '#lib/events/schema-settings'
 import { type Pattern, patternOf } from './rules.ts'
 import type { OwnSetting } from './rules-settings.ts'
 

@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { operation } from '../../http/handler/operation.ts'
-import { eventParams } from '../schema-organizers.ts'
+import { eventParams } from '#lib/events/schema-organizers'
+import { operation } from '#lib/http/handler/operation'
 import { placeBody } from './schema.ts'
 
 const count = z.int().min(0)

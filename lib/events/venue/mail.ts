@@ -1,8 +1,8 @@
-import { env } from '../../env.ts'
-import { qrPng } from '../../images/qr-png.ts'
-import type { MailBlock } from '../../mail/layout.ts'
-import { paths } from '../../paths.ts'
-import { joinDetailsOf } from '../rules.ts'
+import { env } from '#lib/env'
+import { joinDetailsOf } from '#lib/events/rules'
+import { qrPng } from '#lib/images/qr-png'
+import type { MailBlock } from '#lib/mail/layout'
+import { paths } from '#lib/paths'
 import { readVenue } from './store.ts'
 import { mapUrl } from './view.ts'
 

@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { checkbox, choice, id, label, optional, prose, revisionNumber } from '../../text.ts'
-import { altText, pictureFile } from '../pictures/schema.ts'
+import { altText, pictureFile } from '#lib/events/pictures/schema'
+import { checkbox, choice, id, label, optional, prose, revisionNumber } from '#lib/text'
 
 /** The form for the directions, door code and photo of an event's place. `id` is the event's id. */
 export const venueBody = z.object({

@@ -1,6 +1,6 @@
-import { db, type Tx } from '../../db/client.ts'
-import { prepared } from '../../db/prepared.ts'
-import { late } from '../join/rules.ts'
+import { db, type Tx } from '#lib/db/client'
+import { prepared } from '#lib/db/prepared'
+import { late } from '#lib/events/join/rules'
 import type { EventAccess, Venue } from './view.ts'
 
 /** A place's directions and door code; null if none were saved. */

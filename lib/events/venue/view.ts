@@ -1,6 +1,6 @@
-import { type GuestState, isExpected } from '../guests/rules.ts'
-import type { EventMode } from '../schema.ts'
-import { placeInWords, placeLabel } from '../view.ts'
+import { type GuestState, isExpected } from '#lib/events/guests/rules'
+import type { EventMode } from '#lib/events/schema'
+import { placeInWords, placeLabel } from '#lib/events/view'
 
 /** A place's directions and door code. Organizers edit both; only guests with a seat see the door code. */
 export type Venue = { directions: string; doorCode: string | null; revision: number }

@@ -1,7 +1,7 @@
 import { mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
-import { livesAs, signature } from '../../db/embedded/processes.ts'
-import { fail, ok, type Result } from '../../result.ts'
+import { livesAs, signature } from '#lib/db/embedded/processes'
+import { fail, ok, type Result } from '#lib/result'
 import type { SaveFile } from './view.ts'
 
 /** The temporary subfolder that holds the files until the export is complete. */

@@ -1,5 +1,5 @@
-import type { Tx } from '../../db/client.ts'
-import { Prisma } from '../../db/generated/client.ts'
+import type { Tx } from '#lib/db/client'
+import { Prisma } from '#lib/db/generated/client'
 import { inBatches, readAll } from './store.ts'
 import type { EventItem, EventRow, PageItem, PageRow, ResourceRow, TagRow } from './view-pages.ts'
 

@@ -1,5 +1,5 @@
-import { db, type Tx } from '../../db/client.ts'
-import { Prisma } from '../../db/generated/client.ts'
+import { db, type Tx } from '#lib/db/client'
+import { Prisma } from '#lib/db/generated/client'
 
 /** The timeout of the export's transaction. It is long because a slow download keeps the transaction open. */
 const timeout = 60 * 60_000

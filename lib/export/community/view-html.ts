@@ -1,7 +1,7 @@
 import type { Element, ElementContent, Root, RootContent } from 'hast'
 import { toHtml } from 'hast-util-to-html'
 import { h } from 'hastscript'
-import { pictureIdOf } from '../../markdown/links.ts'
+import { pictureIdOf } from '#lib/markdown/links'
 import { pictureFile } from './schema.ts'
 import { filledSections, type Item, type Picture, type Section, type Sheet, upFrom } from './view-pages.ts'
 

@@ -1,7 +1,7 @@
 import { stringify } from 'yaml'
-import { withoutHiddenComments } from '../../markdown/comments.ts'
-import { escapeMarkdown } from '../../markdown/escape.ts'
-import { pictureMarkdown } from '../../markdown/links.ts'
+import { withoutHiddenComments } from '#lib/markdown/comments'
+import { escapeMarkdown } from '#lib/markdown/escape'
+import { pictureMarkdown } from '#lib/markdown/links'
 import { pictureFile } from './schema.ts'
 import { filledSections, type Item, type Picture, type Section, type Sheet, upFrom } from './view-pages.ts'
 

@@ -1,8 +1,8 @@
-import { guestState } from '../../events/guests/rules.ts'
-import type { Subscriber } from '../../people/subscriptions/view.ts'
-import { inCell, toSpreadsheet } from '../rules-csv.ts'
-import { stateWords } from '../rules-guests.ts'
-import { subscribersCsv } from '../rules-subscribers.ts'
+import { guestState } from '#lib/events/guests/rules'
+import { inCell, toSpreadsheet } from '#lib/export/rules-csv'
+import { stateWords } from '#lib/export/rules-guests'
+import { subscribersCsv } from '#lib/export/rules-subscribers'
+import type { Subscriber } from '#lib/people/subscriptions/view'
 import type { RecordOf } from './schema.ts'
 
 export type PersonRow = Pick<RecordOf<'people'>, 'email' | 'name' | 'role' | 'tags' | 'createdAt' | 'removedAt'> & {

@@ -1,4 +1,4 @@
-import { accentShades } from '../../site/rules-accent.ts'
+import { accentShades } from '#lib/site/rules-accent'
 
 /** The stylesheet of the static site, in the community's color. It loads no fonts. */
 export function styleOf(accent: string | null): string {

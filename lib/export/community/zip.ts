@@ -1,7 +1,7 @@
 import { type PassThrough, Readable } from 'node:stream'
 import { finished } from 'node:stream/promises'
 import { ZipFile } from 'yazl'
-import { log } from '../../log.ts'
+import { log } from '#lib/log'
 import type { SaveFile } from './view.ts'
 
 /**

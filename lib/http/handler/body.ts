@@ -1,5 +1,5 @@
-import { log } from '../../log.ts'
-import { fail, ok, type Result } from '../../result.ts'
+import { log } from '#lib/log'
+import { fail, ok, type Result } from '#lib/result'
 
 /** Default size limit of a body, in bytes. */
 export const usualLimit = 64 * 1024

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
-import { db } from '../../db/client.ts'
-import { isId, newId } from '../../ids.ts'
-import type { Failure } from '../../result.ts'
+import { db } from '#lib/db/client'
+import { isId, newId } from '#lib/ids'
+import type { Failure } from '#lib/result'
 
 /** The values of a rejected form, and why it was rejected. */
 export type Draft = { values: Record<string, string>; failure: Failure }

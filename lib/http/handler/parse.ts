@@ -1,5 +1,5 @@
 import type { z } from 'zod'
-import { fail, ok, type Result } from '../../result.ts'
+import { fail, ok, type Result } from '#lib/result'
 
 /** Validates data with a schema. Errors are listed by field, with the schema's messages. */
 export function parse<S extends z.ZodType>(schema: S, data: unknown): Result<z.output<S>> {

@@ -1,4 +1,4 @@
-import { type Failure, statusOfKind } from '../../result.ts'
+import { type Failure, statusOfKind } from '#lib/result'
 
 export const problemType = 'application/problem+json'
 

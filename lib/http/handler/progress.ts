@@ -1,4 +1,4 @@
-import type { Result } from '../../result.ts'
+import type { Result } from '#lib/result'
 import { unexpected } from './handle.ts'
 import { problem } from './problem.ts'
 

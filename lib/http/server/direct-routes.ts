@@ -1,6 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
-import { usualLimit } from '../handler/body.ts'
-import type { Handler as Route } from '../handler/operation.ts'
+import { usualLimit } from '#lib/http/handler/body'
+import type { Handler as Route } from '#lib/http/handler/operation'
 import type { Handler } from './front.ts'
 
 // Next takes longer to reach a route's handler than a vote takes to process and save. So our request handler calls the

@@ -1,8 +1,8 @@
 import type { IncomingMessage } from 'node:http'
 import { posix } from 'node:path'
-import type { Env } from '../../env.ts'
-import { isOwnRequest, ownOrigins } from '../origin.ts'
-import { headerOf, isApi, isMultipart, pathOf } from '../request.ts'
+import type { Env } from '#lib/env'
+import { isOwnRequest, ownOrigins } from '#lib/http/origin'
+import { headerOf, isApi, isMultipart, pathOf } from '#lib/http/request'
 import { guardLocal, guardUrl, type Verdict } from './guard.ts'
 
 /** The site's settings that the checks need. `files` are the paths of the files in `public/`. */

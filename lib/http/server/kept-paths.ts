@@ -1,4 +1,4 @@
-import { isTrackingParameter } from '../../tracking.ts'
+import { isTrackingParameter } from '#lib/tracking'
 
 /** The pages that links from outside lead to: home, events, notes and the library. */
 const pagePaths = /^\/(?:(?:events|notes)(?:\/[^/]+)?|resources)?$/

@@ -1,8 +1,8 @@
 import { once } from 'node:events'
 import { get, type IncomingMessage } from 'node:http'
 import { buffer } from 'node:stream/consumers'
-import { insideHeaders, thisMachine } from '../inside.ts'
-import { themeCookie } from '../theme.ts'
+import { insideHeaders, thisMachine } from '#lib/http/inside'
+import { themeCookie } from '#lib/http/theme'
 import type { PageKey, Rendered } from './page-cache.ts'
 
 /** The response headers that come from Next and are cached. Our request handler sets the others for each response. */

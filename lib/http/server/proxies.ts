@@ -1,6 +1,6 @@
 import type { IncomingMessage } from 'node:http'
-import type { Env } from '../../env.ts'
-import { log } from '../../log.ts'
+import type { Env } from '#lib/env'
+import { log } from '#lib/log'
 import { isLoopback } from './address.ts'
 
 const forwarded = ['forwarded', 'x-forwarded-for', 'x-forwarded-host', 'x-forwarded-proto', 'x-real-ip', 'via']

@@ -1,10 +1,10 @@
 import type { IncomingMessage } from 'node:http'
-import { escapeHtml } from '../../html.ts'
-import type { Failure } from '../../result.ts'
-import { currentContext } from '../context.ts'
-import { problemText, problemType, statusOf } from '../handler/problem.ts'
-import type { HeaderOf } from '../origin.ts'
-import { headerOf, isApi } from '../request.ts'
+import { escapeHtml } from '#lib/html'
+import { currentContext } from '#lib/http/context'
+import { problemText, problemType, statusOf } from '#lib/http/handler/problem'
+import type { HeaderOf } from '#lib/http/origin'
+import { headerOf, isApi } from '#lib/http/request'
+import type { Failure } from '#lib/result'
 
 const later = (seconds: number) =>
   seconds < 90 ? 'in a minute' : seconds < 3_600 ? `in ${Math.ceil(seconds / 60)} minutes` : 'in an hour'

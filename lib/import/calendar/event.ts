@@ -1,9 +1,9 @@
 import type ical from 'ical.js'
-import { findAddresses, isWebUrl } from '../../markdown/addresses.ts'
-import { dateInWords } from '../dates.ts'
-import { whereOf } from '../formats/gathering.ts'
-import { tidyField } from '../markdown/tidy.ts'
-import type { PlannedEvent, Reading } from '../model.ts'
+import { dateInWords } from '#lib/import/dates'
+import { whereOf } from '#lib/import/formats/gathering'
+import { tidyField } from '#lib/import/markdown/tidy'
+import type { PlannedEvent, Reading } from '#lib/import/model'
+import { findAddresses, isWebUrl } from '#lib/markdown/addresses'
 import { type Moment, momentsOf, wallTimeOf, type Zones } from './moments.ts'
 
 /** A VEVENT, with the line on which it begins. */

@@ -1,7 +1,7 @@
 import ical from 'ical.js'
 import { Temporal } from 'temporal-polyfill'
-import { isDate, isTimeZone, readZone } from '../../dates.ts'
-import type { Reading } from '../model.ts'
+import { isDate, isTimeZone, readZone } from '#lib/dates'
+import type { Reading } from '#lib/import/model'
 
 /** A time as a calendar writes it. `time` is null for a whole day, and `zone` is empty if it has none. */
 export type Moment = { date: string; time: string | null; zone: string }

@@ -1,8 +1,8 @@
 import ical from 'ical.js'
-import { daysOf } from '../../calendar/recurrence.ts'
-import { type Pattern, patternAt, ruleOf } from '../../events/series/rules.ts'
-import { giveWay } from '../pace.ts'
-import { limits } from '../view.ts'
+import { daysOf } from '#lib/calendar/recurrence'
+import { type Pattern, patternAt, ruleOf } from '#lib/events/series/rules'
+import { giveWay } from '#lib/import/pace'
+import { limits } from '#lib/import/view'
 
 class Endless extends Error {}
 

@@ -1,4 +1,4 @@
-import { findAddresses } from '../../markdown/addresses.ts'
+import { findAddresses } from '#lib/markdown/addresses'
 import { kindOfAddress } from './addresses.ts'
 
 /** A sentence that explains how to join a video call, as plain text. `url` is the link in it. */

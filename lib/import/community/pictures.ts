@@ -1,10 +1,10 @@
-import type { Tx } from '../../db/client.ts'
-import { ok, type Result } from '../../result.ts'
-import { type Bytes, convertPicture } from '../../site/pictures/queries.ts'
-import { type PictureType, pictureTypeOf } from '../../site/pictures/rules.ts'
-import { createPicture, hasPicture } from '../../site/pictures/store.ts'
-import { refusalAt } from '../files/refusal.ts'
-import type { SourceFile } from '../model.ts'
+import type { Tx } from '#lib/db/client'
+import { refusalAt } from '#lib/import/files/refusal'
+import type { SourceFile } from '#lib/import/model'
+import { ok, type Result } from '#lib/result'
+import { type Bytes, convertPicture } from '#lib/site/pictures/queries'
+import { type PictureType, pictureTypeOf } from '#lib/site/pictures/rules'
+import { createPicture, hasPicture } from '#lib/site/pictures/store'
 import type { CommunityPlan } from './view.ts'
 
 type Picture = { bytes: Bytes; type: PictureType }

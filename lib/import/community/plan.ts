@@ -1,8 +1,8 @@
-import { fail, ok, type Result } from '../../result.ts'
-import { skipper } from '../content/settle.ts'
-import { readExport } from '../formats/quorum.ts'
-import type { Problem, Source } from '../model.ts'
-import type { ImportOptions } from '../schema.ts'
+import { skipper } from '#lib/import/content/settle'
+import { readExport } from '#lib/import/formats/quorum'
+import type { Problem, Source } from '#lib/import/model'
+import type { ImportOptions } from '#lib/import/schema'
+import { fail, ok, type Result } from '#lib/result'
 import { remarksOn } from './rules.ts'
 import type { ExportPlan } from './view.ts'
 

@@ -1,8 +1,8 @@
-import { patternOf, patternWords } from '../../events/series/rules.ts'
-import type { ListName, Lists, RecordOf, SiteRecord } from '../../export/community/schema.ts'
-import { dayInWords } from '../../export/community/view-pages.ts'
-import type { ItemKind, Origin, Problem } from '../model.ts'
-import { peopleCount, textLabels } from '../view.ts'
+import { patternOf, patternWords } from '#lib/events/series/rules'
+import type { ListName, Lists, RecordOf, SiteRecord } from '#lib/export/community/schema'
+import { dayInWords } from '#lib/export/community/view-pages'
+import type { ItemKind, Origin, Problem } from '#lib/import/model'
+import { peopleCount, textLabels } from '#lib/import/view'
 import { type ExportRow, keyOf } from './view.ts'
 
 const statusWords = { draft: 'Draft', cancelled: 'Canceled', published: null }

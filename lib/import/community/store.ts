@@ -1,6 +1,6 @@
-import type { Tx } from '../../db/client.ts'
-import { Prisma } from '../../db/generated/client.ts'
-import type { Lists, SiteRecord } from '../../export/community/schema.ts'
+import type { Tx } from '#lib/db/client'
+import { Prisma } from '#lib/db/generated/client'
+import type { Lists, SiteRecord } from '#lib/export/community/schema'
 
 /** Inserts rows whose fields are named like the columns. Skips rows that conflict with existing ones. */
 export async function insertRows(tx: Tx, table: Prisma.ModelName, rows: readonly object[]): Promise<void> {

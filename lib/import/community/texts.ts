@@ -1,8 +1,8 @@
 import { h } from 'hastscript'
-import { renderArticle } from '../../markdown/article.ts'
-import { type Rendered, renderMarkdown } from '../../markdown/render.ts'
-import { type SiteTextKey, siteTextKind } from '../../site/view.ts'
-import { giveWay } from '../pace.ts'
+import { giveWay } from '#lib/import/pace'
+import { renderArticle } from '#lib/markdown/article'
+import { type Rendered, renderMarkdown } from '#lib/markdown/render'
+import { type SiteTextKey, siteTextKind } from '#lib/site/view'
 
 /** Renders an exported text. A text over the current limits is shown as preformatted plain text. */
 export function renderStored(markdown: string, kind: SiteTextKey | 'page' | 'event'): Rendered {

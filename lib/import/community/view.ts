@@ -1,5 +1,5 @@
-import type { Lists, RecordOf, SiteRecord } from '../../export/community/schema.ts'
-import type { Exported, Problem, SourceFile, Verdict } from '../model.ts'
+import type { Lists, RecordOf, SiteRecord } from '#lib/export/community/schema'
+import type { Exported, Problem, SourceFile, Verdict } from '#lib/import/model'
 
 /** A row of an export's preview. `detail` is a short description, such as a date or URL. */
 export type ExportRow = Exported & { detail: string }

@@ -1,6 +1,6 @@
-import { dayOf } from '../../dates.ts'
-import type { FrontMatter } from '../markdown/front-matter.ts'
-import type { Item, PlannedEvent, Problem } from '../model.ts'
+import { dayOf } from '#lib/dates'
+import type { FrontMatter } from '#lib/import/markdown/front-matter'
+import type { Item, PlannedEvent, Problem } from '#lib/import/model'
 
 const no = /^(?:false|no|off|0)$/i
 const yes = /^(?:true|yes|on|1|public|everyone|all|\d{4}-.*|.*\b\d{4})$/i

@@ -1,10 +1,10 @@
-import { dayOf, isDate } from '../../dates.ts'
-import { timesOf } from '../../events/rules-row.ts'
-import { costsTooMuch } from '../../markdown/limits.ts'
-import { clipped, hasWords, prose, tagLimits, webAddress } from '../../text.ts'
-import type { Gathering, Item, PlannedEvent } from '../model.ts'
-import { wholeSentences } from '../sentences.ts'
-import { limits } from '../view.ts'
+import { dayOf, isDate } from '#lib/dates'
+import { timesOf } from '#lib/events/rules-row'
+import type { Gathering, Item, PlannedEvent } from '#lib/import/model'
+import { wholeSentences } from '#lib/import/sentences'
+import { limits } from '#lib/import/view'
+import { costsTooMuch } from '#lib/markdown/limits'
+import { clipped, hasWords, prose, tagLimits, webAddress } from '#lib/text'
 
 /** Thrown for an item that can't be brought within the site's limits. */
 class Unfit extends Error {}

@@ -1,6 +1,6 @@
-import { dayOf } from '../../dates.ts'
-import { paths } from '../../paths.ts'
-import type { Item, PlannedEvent, PlannedText, Problem } from '../model.ts'
+import { dayOf } from '#lib/dates'
+import type { Item, PlannedEvent, PlannedText, Problem } from '#lib/import/model'
+import { paths } from '#lib/paths'
 
 type Tool = { address: RegExp; name: string; ours: string; path: string }
 

@@ -1,11 +1,11 @@
 import { unescape as decode } from 'node:querystring'
-import type { Tx } from '../../db/client.ts'
-import { paths } from '../../paths.ts'
-import { preparePicture } from '../../site/pictures/queries.ts'
-import { mostPictureBytes } from '../../site/pictures/rules.ts'
-import { createPicture } from '../../site/pictures/store.ts'
-import { plannedPicture } from '../markdown/tidy.ts'
-import type { Item, Problem, Source } from '../model.ts'
+import type { Tx } from '#lib/db/client'
+import { plannedPicture } from '#lib/import/markdown/tidy'
+import type { Item, Problem, Source } from '#lib/import/model'
+import { paths } from '#lib/paths'
+import { preparePicture } from '#lib/site/pictures/queries'
+import { mostPictureBytes } from '#lib/site/pictures/rules'
+import { createPicture } from '#lib/site/pictures/store'
 import { changeTexts } from './titles.ts'
 
 /** Returns a function that stores each picture in an item's texts once, and rewrites the texts to the stored URLs. */

@@ -1,14 +1,14 @@
 import { stripVTControlCharacters } from 'node:util'
-import { ordersIn, zonesIn } from '../dates.ts'
-import { fileFinder } from '../files/finder.ts'
-import { Unreadable } from '../files/refusal.ts'
-import { formatOf, hasKnownEnding } from '../formats/choose.ts'
-import { decodeText } from '../formats/text.ts'
-import { withoutEmbedded } from '../markdown/embedded.ts'
-import { pictureFile, textFile } from '../markdown/tidy.ts'
-import type { Item, Problem, Question, Reading, Source, SourceFile } from '../model.ts'
-import { giveWay } from '../pace.ts'
-import type { ImportOptions } from '../schema.ts'
+import { ordersIn, zonesIn } from '#lib/import/dates'
+import { fileFinder } from '#lib/import/files/finder'
+import { Unreadable } from '#lib/import/files/refusal'
+import { formatOf, hasKnownEnding } from '#lib/import/formats/choose'
+import { decodeText } from '#lib/import/formats/text'
+import { withoutEmbedded } from '#lib/import/markdown/embedded'
+import { pictureFile, textFile } from '#lib/import/markdown/tidy'
+import type { Item, Problem, Question, Reading, Source, SourceFile } from '#lib/import/model'
+import { giveWay } from '#lib/import/pace'
+import type { ImportOptions } from '#lib/import/schema'
 import {
   itemKinds,
   kindNames,
@@ -18,7 +18,7 @@ import {
   type Progress,
   type Report,
   tooManyBytes,
-} from '../view.ts'
+} from '#lib/import/view'
 
 /** What the format readers need to know about the site. */
 export type Surroundings = { now: Date; timeZone: string }

@@ -1,9 +1,9 @@
-import type { Tx } from '../../db/client.ts'
-import { guessKind } from '../../resources/rules-kind.ts'
-import { addressBody } from '../../resources/schema.ts'
-import { addManyResources, type NewResource } from '../../resources/store-batch.ts'
-import { addManySuggestions, deleteSettledSuggestions } from '../../resources/suggestions/store.ts'
-import type { PlannedResource, Verdict } from '../model.ts'
+import type { Tx } from '#lib/db/client'
+import type { PlannedResource, Verdict } from '#lib/import/model'
+import { guessKind } from '#lib/resources/rules-kind'
+import { addressBody } from '#lib/resources/schema'
+import { addManyResources, type NewResource } from '#lib/resources/store-batch'
+import { addManySuggestions, deleteSettledSuggestions } from '#lib/resources/suggestions/store'
 
 /** A planned resource as the library takes it. */
 export function resourceRow({ title, url, type, author, year, description, tags }: PlannedResource): NewResource {

@@ -1,4 +1,4 @@
-import type { PlannedEvent } from '../model.ts'
+import type { PlannedEvent } from '#lib/import/model'
 
 const aboutText =
   /(?<!\p{L})(?:(?:meeting )?(?:agenda|minutes|notes)|recap|tagesordnung|protokoll)(?: (?:of|for|from))?(?!\p{L})/giu

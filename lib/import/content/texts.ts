@@ -1,9 +1,9 @@
-import type { Tx } from '../../db/client.ts'
-import { renderMarkdown } from '../../markdown/render.ts'
-import { createSite, readSite, readTexts, saveSite, saveText } from '../../site/store.ts'
-import { siteTextKind, unnamedSite } from '../../site/view.ts'
-import { firstTexts } from '../../site/view-default-texts.ts'
-import type { PlannedText, Verdict } from '../model.ts'
+import type { Tx } from '#lib/db/client'
+import type { PlannedText, Verdict } from '#lib/import/model'
+import { renderMarkdown } from '#lib/markdown/render'
+import { createSite, readSite, readTexts, saveSite, saveText } from '#lib/site/store'
+import { siteTextKind, unnamedSite } from '#lib/site/view'
+import { firstTexts } from '#lib/site/view-default-texts'
 import { accepted, type Writing } from './writing.ts'
 
 const words = (text: string) => text.replace(/\s+/g, ' ').trim()

@@ -1,9 +1,9 @@
-import { entryKinds } from '../../resources/view-entry.ts'
-import { clipped } from '../../text.ts'
-import { outsideCode } from '../markdown/dialects.ts'
-import { wikiLink } from '../markdown/tidy.ts'
-import type { Item, PlannedEntry } from '../model.ts'
-import { giveWay } from '../pace.ts'
+import { outsideCode } from '#lib/import/markdown/dialects'
+import { wikiLink } from '#lib/import/markdown/tidy'
+import type { Item, PlannedEntry } from '#lib/import/model'
+import { giveWay } from '#lib/import/pace'
+import { entryKinds } from '#lib/resources/view-entry'
+import { clipped } from '#lib/text'
 
 /** Gives each page a key and a unique title, since `[[links]]` refer to pages by title. */
 export function namePages(pages: readonly PlannedEntry[]): void {

@@ -1,7 +1,7 @@
-import type { Tx } from '../../db/client.ts'
-import type { Result } from '../../result.ts'
-import { Unreadable } from '../files/refusal.ts'
-import type { Item } from '../model.ts'
+import type { Tx } from '#lib/db/client'
+import { Unreadable } from '#lib/import/files/refusal'
+import type { Item } from '#lib/import/model'
+import type { Result } from '#lib/result'
 
 /** The context that all of an import's write functions share. */
 export type Writing = { tx: Tx; now: Date; draft: boolean }

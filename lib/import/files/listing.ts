@@ -1,5 +1,5 @@
-import type { Problem, Source, SourceFile } from '../model.ts'
-import { limits, megabytes } from '../view.ts'
+import type { Problem, Source, SourceFile } from '#lib/import/model'
+import { limits, megabytes } from '#lib/import/view'
 import { Unreadable } from './refusal.ts'
 
 /** Matches hidden, temporary and generated files, which are ignored. */

@@ -1,6 +1,6 @@
-import { type Failure, fail, type Result } from '../../result.ts'
-import type { Problem } from '../model.ts'
-import { placeOf } from '../view.ts'
+import type { Problem } from '#lib/import/model'
+import { placeOf } from '#lib/import/view'
+import { type Failure, fail, type Result } from '#lib/result'
 
 /** A refusal with the file and line that caused it. */
 export type Located = Failure & { problem?: Problem }

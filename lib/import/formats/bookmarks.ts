@@ -1,7 +1,7 @@
 import { Parser } from 'htmlparser2'
-import { isPrivateName } from '../content/drafts.ts'
-import type { PlannedResource, Reading } from '../model.ts'
-import { giveWay } from '../pace.ts'
+import { isPrivateName } from '#lib/import/content/drafts'
+import type { PlannedResource, Reading } from '#lib/import/model'
+import { giveWay } from '#lib/import/pace'
 import { linkOf } from './link-fields.ts'
 import { resourceOf } from './resource.ts'
 

@@ -1,10 +1,10 @@
 import ical from 'ical.js'
-import { type Entry, eventsOf, isPrivateEntry, textIn } from '../calendar/event.ts'
-import { momentsOf, Zones } from '../calendar/moments.ts'
-import { readRepeating } from '../calendar/series.ts'
-import type { Item, Reading } from '../model.ts'
-import { giveWay } from '../pace.ts'
-import { limits } from '../view.ts'
+import { type Entry, eventsOf, isPrivateEntry, textIn } from '#lib/import/calendar/event'
+import { momentsOf, Zones } from '#lib/import/calendar/moments'
+import { readRepeating } from '#lib/import/calendar/series'
+import type { Item, Reading } from '#lib/import/model'
+import { giveWay } from '#lib/import/pace'
+import { limits } from '#lib/import/view'
 
 /** The events and series of an iCalendar file (RFC 5545). Guests and alarms are not imported. */
 export async function readCalendar(text: string, reading: Reading): Promise<Item[]> {

@@ -1,7 +1,7 @@
 import { Readable } from 'node:stream'
 import { setImmediate as pause } from 'node:timers/promises'
 import { CsvError, parse } from 'csv-parse'
-import { ok, type Result } from '../../result.ts'
+import { ok, type Result } from '#lib/result'
 import { best, looksLikeAddress, mostRead, type Row, tooLong, unreadable } from './rules.ts'
 
 const chunkSize = 64 * 1024

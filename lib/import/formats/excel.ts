@@ -1,7 +1,7 @@
 import { unzipSync } from 'fflate'
 import readExcelFile from 'read-excel-file/node'
-import { fail, ok, type Result } from '../../result.ts'
-import { saveAs } from '../view.ts'
+import { saveAs } from '#lib/import/view'
+import { fail, ok, type Result } from '#lib/result'
 import { mostRead, type Row, tooLong, unreadable } from './rules.ts'
 
 export type Sheet = { name: string; rows: Row[] }

@@ -1,7 +1,7 @@
-import type { EventMode } from '../../events/schema.ts'
-import { findAddresses } from '../../markdown/addresses.ts'
-import { kindOfAddress } from '../calls/addresses.ts'
-import type { Gathering } from '../model.ts'
+import type { EventMode } from '#lib/events/schema'
+import { kindOfAddress } from '#lib/import/calls/addresses'
+import type { Gathering } from '#lib/import/model'
+import { findAddresses } from '#lib/markdown/addresses'
 
 const online = /\b(?:virtual|online|remote|zoom|google meet|microsoft teams|jitsi|discord|webinar)\b/i
 const inPerson = /\b(?:in[ -]person|live meet|on-?site|offline|irl)\b/i

@@ -1,6 +1,6 @@
 import { Parser } from 'htmlparser2'
-import type { PlannedResource, Reading } from '../model.ts'
-import { giveWay } from '../pace.ts'
+import type { PlannedResource, Reading } from '#lib/import/model'
+import { giveWay } from '#lib/import/pace'
 import { linkOf, warnOfOtherFields } from './link-fields.ts'
 import { resourceOf } from './resource.ts'
 

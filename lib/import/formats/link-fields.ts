@@ -1,5 +1,5 @@
-import { findYear } from '../dates.ts'
-import type { Reading } from '../model.ts'
+import { findYear } from '#lib/import/dates'
+import type { Reading } from '#lib/import/model'
 import { kindNamed, type Listed } from './resource.ts'
 
 /** The names that JSON, CSV and bookmark files use for each field of a link. */

@@ -1,7 +1,7 @@
-import { type Document, type Section, sectionsIn } from '../markdown/document.ts'
-import { hasLink, isPointer, linesIn, resourceIn, wordsOf } from '../markdown/links.ts'
-import type { PlannedResource } from '../model.ts'
-import { giveWay } from '../pace.ts'
+import { type Document, type Section, sectionsIn } from '#lib/import/markdown/document'
+import { hasLink, isPointer, linesIn, resourceIn, wordsOf } from '#lib/import/markdown/links'
+import type { PlannedResource } from '#lib/import/model'
+import { giveWay } from '#lib/import/pace'
 import { kindNamed } from './resource.ts'
 
 /** Matches headings of sections about the list itself, such as its contents or license. */

@@ -1,5 +1,5 @@
-import type { PlannedResource, Reading } from '../model.ts'
-import { giveWay } from '../pace.ts'
+import type { PlannedResource, Reading } from '#lib/import/model'
+import { giveWay } from '#lib/import/pace'
 import { readCsv } from './csv.ts'
 import { linkFields, linkOf, warnOfOtherFields } from './link-fields.ts'
 import { resourceOf } from './resource.ts'

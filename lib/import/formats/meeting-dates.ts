@@ -8,9 +8,17 @@ import {
   findTimes,
   findYear,
   type Written,
-} from '../dates.ts'
-import { blocksIn, type Document, lineOf, nameOf, type Section, sectionsIn, textOf } from '../markdown/document.ts'
-import { giveWay } from '../pace.ts'
+} from '#lib/import/dates'
+import {
+  blocksIn,
+  type Document,
+  lineOf,
+  nameOf,
+  type Section,
+  sectionsIn,
+  textOf,
+} from '#lib/import/markdown/document'
+import { giveWay } from '#lib/import/pace'
 
 // Finds the dates of meetings in a text: for the whole file, and for each of its sections.
 

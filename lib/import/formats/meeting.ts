@@ -1,5 +1,5 @@
 import type { RootContent } from 'mdast'
-import { dayOf } from '../../dates.ts'
+import { dayOf } from '#lib/dates'
 import {
   dateInWords,
   findDate,
@@ -11,16 +11,16 @@ import {
   settleDate,
   type Written,
   whenOf,
-} from '../dates.ts'
-import { coverOf } from '../markdown/cover.ts'
-import { outsideCode } from '../markdown/dialects.ts'
-import { blocksIn, type Document, lineOf, nameOf, nodesIn, type Section, textOf } from '../markdown/document.ts'
-import { listOfRest, take } from '../markdown/front-matter.ts'
-import { type Line, linesIn, wordsOf } from '../markdown/links.ts'
-import { tidy } from '../markdown/tidy.ts'
-import type { Link, PlannedEvent } from '../model.ts'
-import { giveWay } from '../pace.ts'
-import { limits } from '../view.ts'
+} from '#lib/import/dates'
+import { coverOf } from '#lib/import/markdown/cover'
+import { outsideCode } from '#lib/import/markdown/dialects'
+import { blocksIn, type Document, lineOf, nameOf, nodesIn, type Section, textOf } from '#lib/import/markdown/document'
+import { listOfRest, take } from '#lib/import/markdown/front-matter'
+import { type Line, linesIn, wordsOf } from '#lib/import/markdown/links'
+import { tidy } from '#lib/import/markdown/tidy'
+import type { Link, PlannedEvent } from '#lib/import/model'
+import { giveWay } from '#lib/import/pace'
+import { limits } from '#lib/import/view'
 import { modeIn, whereOf } from './gathering.ts'
 import {
   type Dated,

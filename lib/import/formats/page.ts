@@ -1,13 +1,13 @@
 import type { RootContent } from 'mdast'
-import { clipped } from '../../text.ts'
-import { findDate, findDateInPath, findLabeledDate, settleDate } from '../dates.ts'
-import { coverOf } from '../markdown/cover.ts'
-import { type Document, nameOf, textOf } from '../markdown/document.ts'
-import { type FrontMatter, listOfRest, take } from '../markdown/front-matter.ts'
-import { hasLink, linesIn, resourceIn, wordsOf } from '../markdown/links.ts'
-import { tidy } from '../markdown/tidy.ts'
-import type { Item, PlannedEntry } from '../model.ts'
-import { wholeSentences } from '../sentences.ts'
+import { findDate, findDateInPath, findLabeledDate, settleDate } from '#lib/import/dates'
+import { coverOf } from '#lib/import/markdown/cover'
+import { type Document, nameOf, textOf } from '#lib/import/markdown/document'
+import { type FrontMatter, listOfRest, take } from '#lib/import/markdown/front-matter'
+import { hasLink, linesIn, resourceIn, wordsOf } from '#lib/import/markdown/links'
+import { tidy } from '#lib/import/markdown/tidy'
+import type { Item, PlannedEntry } from '#lib/import/model'
+import { wholeSentences } from '#lib/import/sentences'
+import { clipped } from '#lib/text'
 
 /** Removes `lead` from the start of a text, since a page already shows its description above the text. */
 export function afterLead(markdown: string, lead: string): string {

@@ -10,13 +10,13 @@ import {
   pictureFile,
   records,
   siteRecord,
-} from '../../export/community/schema.ts'
-import { ok, type Result } from '../../result.ts'
-import { emailsIn, findFlaw, rowsOf } from '../community/rules.ts'
-import type { CommunityPlan } from '../community/view.ts'
-import { refusalAt } from '../files/refusal.ts'
-import type { Origin, SourceFile } from '../model.ts'
-import { giveWay } from '../pace.ts'
+} from '#lib/export/community/schema'
+import { emailsIn, findFlaw, rowsOf } from '#lib/import/community/rules'
+import type { CommunityPlan } from '#lib/import/community/view'
+import { refusalAt } from '#lib/import/files/refusal'
+import type { Origin, SourceFile } from '#lib/import/model'
+import { giveWay } from '#lib/import/pace'
+import { ok, type Result } from '#lib/result'
 
 // Reads the export of a Quorum site. Only its folder private/ is needed, since that has everything.
 

@@ -1,5 +1,5 @@
-import type { ResourceKind } from '../../resources/view.ts'
-import type { Origin, PlannedResource } from '../model.ts'
+import type { Origin, PlannedResource } from '#lib/import/model'
+import type { ResourceKind } from '#lib/resources/view'
 
 const kinds: readonly [RegExp, ResourceKind][] = [
   [/^(?:(?:recommended|e-?) ?)?books?$/i, 'book'],

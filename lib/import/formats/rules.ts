@@ -1,5 +1,5 @@
-import { fail } from '../../result.ts'
-import { mostRows, tooManyRows } from '../view.ts'
+import { mostRows, tooManyRows } from '#lib/import/view'
+import { fail } from '#lib/result'
 
 /** A row that is not empty, with the line on which it starts. Its cells are trimmed. */
 export type Row = { line: number; cells: string[] }

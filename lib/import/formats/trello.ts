@@ -1,10 +1,10 @@
 import { z } from 'zod'
-import { escapeMarkdown } from '../../markdown/escape.ts'
-import { textNode } from '../markdown/nodes.ts'
-import { tidyField } from '../markdown/tidy.ts'
-import { writeBlock } from '../markdown/write.ts'
-import type { PlannedTopic, Reading } from '../model.ts'
-import { giveWay } from '../pace.ts'
+import { textNode } from '#lib/import/markdown/nodes'
+import { tidyField } from '#lib/import/markdown/tidy'
+import { writeBlock } from '#lib/import/markdown/write'
+import type { PlannedTopic, Reading } from '#lib/import/model'
+import { giveWay } from '#lib/import/pace'
+import { escapeMarkdown } from '#lib/markdown/escape'
 
 const text = z.string().catch('')
 const number = z.coerce.number().catch(0)

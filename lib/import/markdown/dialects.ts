@@ -1,5 +1,5 @@
-import { findDate } from '../dates.ts'
-import type { Reading } from '../model.ts'
+import { findDate } from '#lib/import/dates'
+import type { Reading } from '#lib/import/model'
 
 /** Matches fenced code, also within a list or a quotation, and inline code. */
 export const codePattern = [

@@ -1,8 +1,8 @@
 import type { Nodes, RootContent } from 'mdast'
-import type { ResourceKind } from '../../resources/view.ts'
-import { resourceOf } from '../formats/resource.ts'
-import type { PlannedResource } from '../model.ts'
-import { wholeSentences } from '../sentences.ts'
+import { resourceOf } from '#lib/import/formats/resource'
+import type { PlannedResource } from '#lib/import/model'
+import { wholeSentences } from '#lib/import/sentences'
+import type { ResourceKind } from '#lib/resources/view'
 import { type Document, lineOf, textOf } from './document.ts'
 import { outerUrl } from './tidy.ts'
 

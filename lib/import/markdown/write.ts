@@ -2,8 +2,8 @@ import type { ListItem, Parents, RootContent, Text } from 'mdast'
 import remarkGfm from 'remark-gfm'
 import remarkStringify, { type Options } from 'remark-stringify'
 import { unified } from 'unified'
-import { costsTooMuch } from '../../markdown/limits.ts'
-import { parseStored } from '../../markdown/render.ts'
+import { costsTooMuch } from '#lib/markdown/limits'
+import { parseStored } from '#lib/markdown/render'
 
 const handlers: Options['handlers'] = {
   text({ value, data }: Text, _parent, state, info) {

@@ -1,5 +1,5 @@
-import { best, looksLikeAddress, type Row, topRows } from '../formats/rules.ts'
-import type { Columns } from '../view.ts'
+import { best, looksLikeAddress, type Row, topRows } from '#lib/import/formats/rules'
+import type { Columns } from '#lib/import/view'
 import { lettersOf, readHeader, statusIn, words } from './rules-words.ts'
 
 const emailWords = words(

@@ -1,8 +1,8 @@
-import { fail, ok, type Result } from '../../result.ts'
-import { withAnd } from '../../wording.ts'
-import type { Outcome } from '../model.ts'
-import type { ImportOptions } from '../schema.ts'
-import { peopleCount, type ReportRow } from '../view.ts'
+import type { Outcome } from '#lib/import/model'
+import type { ImportOptions } from '#lib/import/schema'
+import { peopleCount, type ReportRow } from '#lib/import/view'
+import { fail, ok, type Result } from '#lib/result'
+import { withAnd } from '#lib/wording'
 import type { Status } from './rules-words.ts'
 import type { StatusColumn } from './view.ts'
 

@@ -1,5 +1,5 @@
-import { type Actor, isOrganizer } from '../../auth/actor.ts'
-import { env } from '../../env.ts'
+import { type Actor, isOrganizer } from '#lib/auth/actor'
+import { env } from '#lib/env'
 import { findInboundHook } from './store.ts'
 import { type InboundStatus, refusalAdvice } from './view.ts'
 

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { bouncedMailIds } from '../rules-bounce.ts'
+import { bouncedMailIds } from '#lib/mail/rules-bounce'
 import { type BouncedMail, type InboundEmail, isEmail, type Part, readEmail } from './rules.ts'
 import type { InboundRefusal } from './view.ts'
 

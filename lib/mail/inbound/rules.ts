@@ -1,5 +1,5 @@
 import PostalMime from 'postal-mime'
-import { type Bounce, bouncedMailIds, readBounce } from '../rules-bounce.ts'
+import { type Bounce, bouncedMailIds, readBounce } from '#lib/mail/rules-bounce'
 
 /** A bounce, with the candidate ids of the email that it is about. */
 export type BouncedMail = Bounce & { ids: string[] }

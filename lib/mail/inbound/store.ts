@@ -1,5 +1,5 @@
-import { db, type Tx } from '../../db/client.ts'
-import type { InboundHook } from '../../db/generated/client.ts'
+import { db, type Tx } from '#lib/db/client'
+import type { InboundHook } from '#lib/db/generated/client'
 
 /** What the inbound hook last received; null if nothing yet. */
 export async function findInboundHook(): Promise<InboundHook | null> {

@@ -1,5 +1,5 @@
 import type { ListItem, Nodes } from 'mdast'
-import { parseStored } from '../../markdown/render.ts'
+import { parseStored } from '#lib/markdown/render'
 
 // Action items have no SQL table. They are list items in the notes' Markdown, so the notes always show what is done.
 

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { checkbox, id } from '../../text.ts'
+import { checkbox, id } from '#lib/text'
 
 /** An open action, with the event at which it was agreed. */
 export type OpenAction = { text: string; event: { id: string; slug: string; title: string; date: string } }

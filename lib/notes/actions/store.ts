@@ -1,5 +1,5 @@
 import type { Root } from 'hast'
-import type { Tx } from '../../db/client.ts'
+import type { Tx } from '#lib/db/client'
 import type { OpenAction } from './schema.ts'
 
 /** Enough for a year of weekly events. */

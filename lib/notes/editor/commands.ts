@@ -1,17 +1,17 @@
-import type { Actor } from '../../auth/actor.ts'
-import { clockTimestamp, db, transaction } from '../../db/client.ts'
-import { newId } from '../../ids.ts'
-import { paths } from '../../paths.ts'
-import { fail, ok, type Result } from '../../result.ts'
-import { type Bytes, preparePicture } from '../../site/pictures/queries.ts'
-import { createPicture } from '../../site/pictures/store.ts'
+import type { Actor } from '#lib/auth/actor'
+import { clockTimestamp, db, transaction } from '#lib/db/client'
+import { newId } from '#lib/ids'
+import { paths } from '#lib/paths'
+import { fail, ok, type Result } from '#lib/result'
+import { type Bytes, preparePicture } from '#lib/site/pictures/queries'
+import { createPicture } from '#lib/site/pictures/store'
 import {
   createAutosave,
   deleteAutosaves,
   hasVersion,
   type OwnAutosaves,
   setAutosavesAside,
-} from '../../site/versions/store.ts'
+} from '#lib/site/versions/store'
 import { getVersion, openText } from './queries.ts'
 import type { AutosaveInput, TextRef } from './schema.ts'
 

@@ -1,15 +1,17 @@
 import type { Root } from 'hast'
-import { type Actor, isOrganizer } from '../../auth/actor.ts'
-import { db, type Tx } from '../../db/client.ts'
-import { isId, newId } from '../../ids.ts'
-import { renderArticle } from '../../markdown/article.ts'
-import { renderMarkdown } from '../../markdown/render.ts'
-import { completeLink, resolveLinks } from '../../resources/mentions/queries.ts'
-import { mayEditLibrary } from '../../resources/policy.ts'
-import { readEntry } from '../../resources/store-entries.ts'
-import { fail, ok, organizersOnly, type Result } from '../../result.ts'
-import { getSite } from '../../site/queries.ts'
-import { compareTexts, mergeTexts } from '../../site/versions/rules.ts'
+import { type Actor, isOrganizer } from '#lib/auth/actor'
+import { db, type Tx } from '#lib/db/client'
+import { isId, newId } from '#lib/ids'
+import { renderArticle } from '#lib/markdown/article'
+import { renderMarkdown } from '#lib/markdown/render'
+import { openNotes } from '#lib/notes/commands'
+import { readBoardNotes, readHidden } from '#lib/notes/store'
+import { completeLink, resolveLinks } from '#lib/resources/mentions/queries'
+import { mayEditLibrary } from '#lib/resources/policy'
+import { readEntry } from '#lib/resources/store-entries'
+import { fail, ok, organizersOnly, type Result } from '#lib/result'
+import { getSite } from '#lib/site/queries'
+import { compareTexts, mergeTexts } from '#lib/site/versions/rules'
 import {
   listVersions,
   readBoardDrafts,
@@ -17,10 +19,8 @@ import {
   readUnsaved,
   readVersion,
   type VersionOwner,
-} from '../../site/versions/store.ts'
-import type { DiffBlock, TextHistory, VersionItem } from '../../site/versions/view.ts'
-import { openNotes } from '../commands.ts'
-import { readBoardNotes, readHidden } from '../store.ts'
+} from '#lib/site/versions/store'
+import type { DiffBlock, TextHistory, VersionItem } from '#lib/site/versions/view'
 import { type Withdrawn, withdrawnFrom } from './rules.ts'
 import type { TextRef } from './schema.ts'
 

@@ -1,5 +1,5 @@
-import { type BoardNotes, carriedOver, draftMarkdown, groups } from '../rules.ts'
-import { quotedIn } from '../rules-quotes.ts'
+import { type BoardNotes, carriedOver, draftMarkdown, groups } from '#lib/notes/rules'
+import { quotedIn } from '#lib/notes/rules-quotes'
 
 /** Filters that remove withdrawn board lines from earlier texts of the notes. Lines in the saved notes always stay. */
 export type Withdrawn = {

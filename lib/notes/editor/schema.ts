@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { id, optional, prose, revisionNumber } from '../../text.ts'
+import { id, optional, prose, revisionNumber } from '#lib/text'
 
 /** Identifies the text in an editor. A page has no id before its first save. `other` texts have no versions or id. */
 export const textRef = z.object({ textKind: z.enum(['notes', 'page', 'other']), textId: optional(id) })

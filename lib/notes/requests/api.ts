@@ -1,7 +1,7 @@
 import { z } from 'zod'
-import { operation } from '../../http/handler/operation.ts'
-import { slugParams } from '../../slugs.ts'
-import { choice, emailAddress, linkToken } from '../../text.ts'
+import { operation } from '#lib/http/handler/operation'
+import { slugParams } from '#lib/slugs'
+import { choice, emailAddress, linkToken } from '#lib/text'
 
 export const askForNotes = operation({
   method: 'POST',

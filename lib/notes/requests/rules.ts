@@ -1,4 +1,4 @@
-import type { TokenScope } from '../../auth/token.ts'
+import type { TokenScope } from '#lib/auth/token'
 
 /** How long a confirmed request waits for the notes, in days. */
 export const waitingDays = 90

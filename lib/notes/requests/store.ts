@@ -1,6 +1,6 @@
-import type { Tx } from '../../db/client.ts'
-import type { Event, NotesRequest } from '../../db/generated/client.ts'
-import { newId } from '../../ids.ts'
+import type { Tx } from '#lib/db/client'
+import type { Event, NotesRequest } from '#lib/db/generated/client'
+import { newId } from '#lib/ids'
 
 /** Creates an unconfirmed request and returns its id. */
 export async function createRequest(

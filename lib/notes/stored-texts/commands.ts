@@ -1,10 +1,10 @@
 import { isDeepStrictEqual } from 'node:util'
-import { type Tx, transaction } from '../../db/client.ts'
-import { renderArticle } from '../../markdown/article.ts'
-import { withoutHiddenComments } from '../../markdown/comments.ts'
-import { renderMarkdown } from '../../markdown/render.ts'
-import { siteTextKind } from '../../site/view.ts'
-import { keepTopics } from '../topics/store.ts'
+import { type Tx, transaction } from '#lib/db/client'
+import { renderArticle } from '#lib/markdown/article'
+import { withoutHiddenComments } from '#lib/markdown/comments'
+import { renderMarkdown } from '#lib/markdown/render'
+import { keepTopics } from '#lib/notes/topics/store'
+import { siteTextKind } from '#lib/site/view'
 import * as store from './store.ts'
 
 /**

@@ -1,6 +1,6 @@
 import type { Root } from 'hast'
-import { db, type Tx } from '../../db/client.ts'
-import { Prisma } from '../../db/generated/client.ts'
+import { db, type Tx } from '#lib/db/client'
+import { Prisma } from '#lib/db/generated/client'
 
 /**
  * The SQL tables and columns that store Markdown with its tree. Messages come first, since some are about to be sent.

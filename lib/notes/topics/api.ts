@@ -1,7 +1,7 @@
 import { z } from 'zod'
-import { operation } from '../../http/handler/operation.ts'
-import { storedSlug } from '../../slugs.ts'
-import { id, pageNumber } from '../../text.ts'
+import { operation } from '#lib/http/handler/operation'
+import { storedSlug } from '#lib/slugs'
+import { id, pageNumber } from '#lib/text'
 
 const pageQuery = z.object({ page: pageNumber.default(1) })
 const next = z.int().min(2).optional().describe('The number of the next page. Missing on the last page.')

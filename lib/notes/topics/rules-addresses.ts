@@ -1,4 +1,4 @@
-import { slugDispenser, topicSlugOf } from '../../slugs.ts'
+import { slugDispenser, topicSlugOf } from '#lib/slugs'
 import type { Section } from './rules.ts'
 
 /** A topic as it was saved. Its `formerSlugs` redirect to `slug`. */

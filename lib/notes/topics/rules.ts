@@ -1,7 +1,7 @@
 import type { Root, RootContent } from 'hast'
-import { textOf } from '../../markdown/excerpt.ts'
-import { actionsHeading } from '../actions/rules.ts'
-import { carriedOver } from '../rules.ts'
+import { textOf } from '#lib/markdown/excerpt'
+import { actionsHeading } from '#lib/notes/actions/rules'
+import { carriedOver } from '#lib/notes/rules'
 
 /** A topic's section in the notes. `firstBlock` (its heading) and `lastBlock` are indexes into the tree's children. */
 export type Section = { title: string; text: string; firstBlock: number; lastBlock: number }

@@ -1,6 +1,6 @@
 import type { Root, RootContent } from 'hast'
-import type { Tx } from '../../db/client.ts'
-import { Prisma } from '../../db/generated/client.ts'
+import type { Tx } from '#lib/db/client'
+import { Prisma } from '#lib/db/generated/client'
 import { matchesOf } from './rules-subject.ts'
 import type { TopicItem } from './view.ts'
 

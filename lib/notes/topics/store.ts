@@ -1,5 +1,5 @@
 import type { Root } from 'hast'
-import type { Tx } from '../../db/client.ts'
+import type { Tx } from '#lib/db/client'
 import { sectionsOf } from './rules.ts'
 import { addressTopics, type SavedTopic } from './rules-addresses.ts'
 

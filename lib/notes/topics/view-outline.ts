@@ -1,8 +1,8 @@
 import type { Element, ElementContent, Root, RootContent } from 'hast'
-import { textOf } from '../../markdown/excerpt.ts'
-import { linksIn } from '../../markdown/wiki.ts'
-import { bareUrlOf } from '../../resources/mentions/view-links.ts'
-import type { LibraryItem } from '../../resources/view-library.ts'
+import { textOf } from '#lib/markdown/excerpt'
+import { linksIn } from '#lib/markdown/wiki'
+import { bareUrlOf } from '#lib/resources/mentions/view-links'
+import type { LibraryItem } from '#lib/resources/view-library'
 import { sectionsOf } from './rules.ts'
 import { isElement, isList, kindNamed, type Part, partsOf, runsOf, takeawaysIn, wordsOf } from './view-parts.ts'
 

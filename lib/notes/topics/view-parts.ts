@@ -1,8 +1,8 @@
 import type { Element, ElementContent, RootContent } from 'hast'
-import { textOf } from '../../markdown/excerpt.ts'
-import { isHeading } from '../../markdown/headings.ts'
-import { actionsHeading } from '../actions/rules.ts'
-import { carriedOver } from '../rules.ts'
+import { textOf } from '#lib/markdown/excerpt'
+import { isHeading } from '#lib/markdown/headings'
+import { actionsHeading } from '#lib/notes/actions/rules'
+import { carriedOver } from '#lib/notes/rules'
 
 /**
  * A run of blocks of one kind in the notes. If `isTitled` is set, the first block is its title, such as "Decisions".

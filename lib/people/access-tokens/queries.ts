@@ -1,5 +1,5 @@
-import { type Actor, isOrganizer } from '../../auth/actor.ts'
-import { ok, organizersOnly, type Result } from '../../result.ts'
+import { type Actor, isOrganizer } from '#lib/auth/actor'
+import { ok, organizersOnly, type Result } from '#lib/result'
 import { listTokens } from './store.ts'
 import type { TokenView } from './view.ts'
 

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { id, label } from '../../text.ts'
+import { id, label } from '#lib/text'
 
 export const tokenBody = z.object({ name: label('The name', 60) })
 

@@ -1,5 +1,5 @@
-import { db, type Tx } from '../../db/client.ts'
-import { newId } from '../../ids.ts'
+import { db, type Tx } from '#lib/db/client'
+import { newId } from '#lib/ids'
 import type { TokenView } from './view.ts'
 
 /** All access tokens, the latest first. */

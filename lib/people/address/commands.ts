@@ -1,12 +1,12 @@
-import type { Actor } from '../../auth/actor.ts'
-import { checkToken, readToken } from '../../auth/token.ts'
-import { clockTimestamp, isDuplicate, type Tx, transaction } from '../../db/client.ts'
-import type { AddressChange } from '../../db/generated/client.ts'
-import { enqueueJob } from '../../jobs/queue.ts'
-import { enqueueMail } from '../../mail/outbox.ts'
-import { notify } from '../../realtime/port.ts'
-import { fail, ok, type Result, signInFirst } from '../../result.ts'
-import { deleteOtherSessions, lockPerson } from '../store.ts'
+import type { Actor } from '#lib/auth/actor'
+import { checkToken, readToken } from '#lib/auth/token'
+import { clockTimestamp, isDuplicate, type Tx, transaction } from '#lib/db/client'
+import type { AddressChange } from '#lib/db/generated/client'
+import { enqueueJob } from '#lib/jobs/queue'
+import { enqueueMail } from '#lib/mail/outbox'
+import { deleteOtherSessions, lockPerson } from '#lib/people/store'
+import { notify } from '#lib/realtime/port'
+import { fail, ok, type Result, signInFirst } from '#lib/result'
 import {
   type AddressSide,
   addressHours,

@@ -1,5 +1,5 @@
-import type { TokenScope } from '../../auth/token.ts'
-import { fail } from '../../result.ts'
+import type { TokenScope } from '#lib/auth/token'
+import { fail } from '#lib/result'
 
 /** How many hours the old and the new email address have to confirm a change. */
 export const addressHours = 24

@@ -1,8 +1,8 @@
-import { db, type Tx } from '../../db/client.ts'
-import type { AddressChange } from '../../db/generated/client.ts'
-import { newId } from '../../ids.ts'
-import type { MailKind } from '../../mail/kinds.ts'
-import { moveSubscription } from '../subscriptions/store.ts'
+import { db, type Tx } from '#lib/db/client'
+import type { AddressChange } from '#lib/db/generated/client'
+import { newId } from '#lib/ids'
+import type { MailKind } from '#lib/mail/kinds'
+import { moveSubscription } from '#lib/people/subscriptions/store'
 import type { AddressSide } from './rules.ts'
 
 /** Creates an email change and returns its id. */

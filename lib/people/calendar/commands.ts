@@ -1,6 +1,6 @@
-import type { Actor } from '../../auth/actor.ts'
-import { transaction } from '../../db/client.ts'
-import { ok, type Result, signInFirst } from '../../result.ts'
+import type { Actor } from '#lib/auth/actor'
+import { transaction } from '#lib/db/client'
+import { ok, type Result, signInFirst } from '#lib/result'
 import { raiseCalendarGeneration } from './store.ts'
 
 /** Gives the actor's personal calendar feed a new secret URL. The old one stops working. */

@@ -1,6 +1,6 @@
-import type { Actor } from '../../auth/actor.ts'
-import { checkToken, makeToken, readToken, type TokenScope } from '../../auth/token.ts'
-import { db, type Tx } from '../../db/client.ts'
+import type { Actor } from '#lib/auth/actor'
+import { checkToken, makeToken, readToken, type TokenScope } from '#lib/auth/token'
+import { db, type Tx } from '#lib/db/client'
 import { readCalendarGeneration } from './store.ts'
 
 /** The token in the secret URL of the actor's personal calendar feed. Null for visitors. */

@@ -1,4 +1,4 @@
-import type { Tx } from '../../db/client.ts'
+import type { Tx } from '#lib/db/client'
 
 /** How many times a person has replaced their calendar URL. Null if they don't exist or are blocked. */
 export async function readCalendarGeneration(tx: Tx, personId: string): Promise<number | null> {

@@ -1,5 +1,5 @@
-import type { TokenScope } from '../../auth/token.ts'
-import { editedMeanwhile, fail, ok, type Result } from '../../result.ts'
+import type { TokenScope } from '#lib/auth/token'
+import { editedMeanwhile, fail, ok, type Result } from '#lib/result'
 import { type StoredState, stateOf } from './rules-states.ts'
 import { asksForTalk } from './view-forms.ts'
 

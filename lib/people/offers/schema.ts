@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { checkbox, choice, emailAddress, id, label, linkToken, optional, pageNumber, prose } from '../../text.ts'
-import { personName } from '../schema.ts'
+import { personName } from '#lib/people/schema'
+import { checkbox, choice, emailAddress, id, label, linkToken, optional, pageNumber, prose } from '#lib/text'
 import { currentState } from './rules-states.ts'
 import { offerStates } from './view.ts'
 import { offerFilters, talkSides } from './view-forms.ts'

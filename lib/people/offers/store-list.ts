@@ -1,5 +1,5 @@
-import { db } from '../../db/client.ts'
-import { Prisma } from '../../db/generated/client.ts'
+import { db } from '#lib/db/client'
+import { Prisma } from '#lib/db/generated/client'
 import { type StoredState, stateOf, storedStates } from './rules-states.ts'
 import type { OfferFilter, OfferWish } from './schema.ts'
 import { learns } from './store-matches.ts'

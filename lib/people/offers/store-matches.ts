@@ -1,6 +1,6 @@
-import { db, type Tx } from '../../db/client.ts'
-import { Prisma } from '../../db/generated/client.ts'
-import { tellingWords, typosIn } from '../../search/store.ts'
+import { db, type Tx } from '#lib/db/client'
+import { Prisma } from '#lib/db/generated/client'
+import { tellingWords, typosIn } from '#lib/search/store'
 import type { TalkMatch } from './view.ts'
 
 /** How many of the latest talk offers, and of the latest talk requests, are compared. */

@@ -1,4 +1,4 @@
-import { db, type Tx } from '../../db/client.ts'
+import { db, type Tx } from '#lib/db/client'
 
 const mostShown = 30
 

@@ -1,4 +1,4 @@
-import { formatDay, formatShortDay } from '../../date-format.ts'
+import { formatDay, formatShortDay } from '#lib/date-format'
 
 export const offerKinds = ['volunteer', 'speaker', 'host'] as const
 export type OfferKind = (typeof offerKinds)[number]

@@ -1,8 +1,8 @@
-import { type Actor, isOrganizer } from '../../auth/actor.ts'
-import { recordAct } from '../../auth/audit.ts'
-import { clockTimestamp, transaction } from '../../db/client.ts'
-import { enqueueMail } from '../../mail/outbox.ts'
-import { editedMeanwhile, fail, ok, organizersOnly, type Result } from '../../result.ts'
+import { type Actor, isOrganizer } from '#lib/auth/actor'
+import { recordAct } from '#lib/auth/audit'
+import { clockTimestamp, transaction } from '#lib/db/client'
+import { enqueueMail } from '#lib/mail/outbox'
+import { editedMeanwhile, fail, ok, organizersOnly, type Result } from '#lib/result'
 import type { ReportAnswer, ReportBody } from './schema.ts'
 import * as store from './store.ts'
 

@@ -1,6 +1,6 @@
-import { type Actor, isOrganizer } from '../../auth/actor.ts'
-import { db } from '../../db/client.ts'
-import { ok, organizersOnly, type Result } from '../../result.ts'
+import { type Actor, isOrganizer } from '#lib/auth/actor'
+import { db } from '#lib/db/client'
+import { ok, organizersOnly, type Result } from '#lib/result'
 import { findReport, listReports, organizerAddresses } from './store.ts'
 
 export type ReportView = {

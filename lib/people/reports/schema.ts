@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { emailAddress, hasWords, id, optional, prose, revisionNumber } from '../../text.ts'
+import { emailAddress, hasWords, id, optional, prose, revisionNumber } from '#lib/text'
 
 /** A report under the code of conduct. */
 export const reportBody = z.object({

@@ -1,6 +1,6 @@
-import { db, type Tx } from '../../db/client.ts'
-import type { Report } from '../../db/generated/client.ts'
-import { newId } from '../../ids.ts'
+import { db, type Tx } from '#lib/db/client'
+import type { Report } from '#lib/db/generated/client'
+import { newId } from '#lib/ids'
 
 /** Creates a report and returns its id. */
 export async function createReport(

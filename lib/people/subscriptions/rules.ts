@@ -1,5 +1,5 @@
-import type { TokenScope } from '../../auth/token.ts'
-import { fail } from '../../result.ts'
+import type { TokenScope } from '#lib/auth/token'
+import { fail } from '#lib/result'
 
 /** Unconfirmed requests are deleted after this many days. */
 export const requestDays = 7

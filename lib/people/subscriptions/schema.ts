@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { emailAddress, id, linkToken, pageNumber, searchText } from '../../text.ts'
+import { emailAddress, id, linkToken, pageNumber, searchText } from '#lib/text'
 import { formSources, subscribersShown } from './view.ts'
 
 /** A request for emails about future events. */

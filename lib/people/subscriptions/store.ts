@@ -1,6 +1,6 @@
-import { clockTimestamp, db, type Tx } from '../../db/client.ts'
-import { type OptOut, Prisma, type Subscription, type SubscriptionRequest } from '../../db/generated/client.ts'
-import { newId } from '../../ids.ts'
+import { clockTimestamp, db, type Tx } from '#lib/db/client'
+import { type OptOut, Prisma, type Subscription, type SubscriptionRequest } from '#lib/db/generated/client'
+import { newId } from '#lib/ids'
 import type {
   Asked,
   FormSource,

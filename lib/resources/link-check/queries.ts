@@ -1,8 +1,8 @@
-import type { Actor } from '../../auth/actor.ts'
-import { db } from '../../db/client.ts'
-import { ok, type Result } from '../../result.ts'
-import { notYours } from '../commands-entries.ts'
-import { mayEditLibrary } from '../policy.ts'
+import type { Actor } from '#lib/auth/actor'
+import { db } from '#lib/db/client'
+import { notYours } from '#lib/resources/commands-entries'
+import { mayEditLibrary } from '#lib/resources/policy'
+import { ok, type Result } from '#lib/result'
 import * as store from './store.ts'
 import type { LinkReport } from './view.ts'
 

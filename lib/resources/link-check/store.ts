@@ -1,4 +1,4 @@
-import type { Tx } from '../../db/client.ts'
+import type { Tx } from '#lib/db/client'
 import { type DeadLink, deadProblems, type LinkProblem, type LinkReport } from './view.ts'
 
 /** Marks the URLs of all resources as not checked. */

@@ -1,8 +1,8 @@
 import { slug } from 'github-slugger'
 import type { Element, ElementContent, Root } from 'hast'
-import { textOf } from '../../markdown/excerpt.ts'
-import { wikiNameOf, withLinks } from '../../markdown/wiki.ts'
-import { topicSlugOf } from '../../slugs.ts'
+import { textOf } from '#lib/markdown/excerpt'
+import { wikiNameOf, withLinks } from '#lib/markdown/wiki'
+import { topicSlugOf } from '#lib/slugs'
 import { type LinkTarget, pathOf } from './view.ts'
 
 /** Points a tree's `[[links]]` at their targets. A broken link becomes plain text, or is marked with `markBroken`. */

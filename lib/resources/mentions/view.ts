@@ -1,5 +1,5 @@
-import { paths } from '../../paths.ts'
-import type { SavedResource } from '../view.ts'
+import { paths } from '#lib/paths'
+import type { SavedResource } from '#lib/resources/view'
 
 /** The target of a link within the site. For a topic, `slug` is its event's slug and `topic` is its own. */
 export type LinkTarget = {

@@ -1,5 +1,5 @@
 import { Parser } from 'htmlparser2'
-import { label, prose } from '../../text.ts'
+import { label, prose } from '#lib/text'
 
 /** A web page's metadata. Missing values are empty strings. */
 export type PageFacts = { title: string; author: string; year: string }

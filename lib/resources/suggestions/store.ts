@@ -1,9 +1,9 @@
-import type { Tx } from '../../db/client.ts'
-import type { Prisma } from '../../db/generated/client.ts'
-import { newId } from '../../ids.ts'
-import { withoutTracking } from '../../tracking.ts'
-import type { NewResource } from '../store-batch.ts'
-import { kindOf } from '../view.ts'
+import type { Tx } from '#lib/db/client'
+import type { Prisma } from '#lib/db/generated/client'
+import { newId } from '#lib/ids'
+import type { NewResource } from '#lib/resources/store-batch'
+import { kindOf } from '#lib/resources/view'
+import { withoutTracking } from '#lib/tracking'
 import type { Suggestion } from './view.ts'
 
 /** Waiting suggestions, oldest first. */

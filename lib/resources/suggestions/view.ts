@@ -1,4 +1,4 @@
-import type { DeskResource, ResourceKind } from '../view.ts'
+import type { DeskResource, ResourceKind } from '#lib/resources/view'
 
 /** A suggestion that waits for an organizer. `by` is the member's name, or null for an import. */
 export type Suggestion = Omit<DeskResource, 'slug' | 'url'> & { url: string; by: string | null }

@@ -1,8 +1,8 @@
-import type { Actor } from '../../auth/actor.ts'
-import { db } from '../../db/client.ts'
-import { searchText } from '../../text.ts'
-import { listItems } from '../store-library.ts'
-import { type LibraryKind, libraryKindOrder, libraryKinds } from '../view-library.ts'
+import type { Actor } from '#lib/auth/actor'
+import { db } from '#lib/db/client'
+import { listItems } from '#lib/resources/store-library'
+import { type LibraryKind, libraryKindOrder, libraryKinds } from '#lib/resources/view-library'
+import { searchText } from '#lib/text'
 import * as store from './store.ts'
 import type { TagItem, TagPage, TagView } from './view.ts'
 

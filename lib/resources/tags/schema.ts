@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { optional, prose, revisionNumber, webAddress } from '../../text.ts'
+import { optional, prose, revisionNumber, webAddress } from '#lib/text'
 import { type CurveStage, stageOrder } from './view.ts'
 
 /** The form that edits a tag's definition and its stage on the adoption curve. */

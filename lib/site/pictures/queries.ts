@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import type { Sharp, SharpConstructor } from 'sharp'
-import { lruCache } from '../../lru.ts'
-import { ok, type Result } from '../../result.ts'
+import { lruCache } from '#lib/lru'
+import { ok, type Result } from '#lib/result'
 import {
   brokenPicture,
   judgePicture,

@@ -1,6 +1,6 @@
-import type { Tx } from '../../db/client.ts'
-import { Prisma } from '../../db/generated/client.ts'
-import { newId } from '../../ids.ts'
+import type { Tx } from '#lib/db/client'
+import { Prisma } from '#lib/db/generated/client'
+import { newId } from '#lib/ids'
 import type { PictureSize } from './view.ts'
 
 /** A converted picture: two sizes in WebP, with the width and height of the large one. */

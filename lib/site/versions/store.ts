@@ -1,6 +1,6 @@
-import type { Tx } from '../../db/client.ts'
-import type { Prisma } from '../../db/generated/client.ts'
-import { newId } from '../../ids.ts'
+import type { Tx } from '#lib/db/client'
+import type { Prisma } from '#lib/db/generated/client'
+import { newId } from '#lib/ids'
 import type { VersionItem } from './view.ts'
 
 /** The notes or the page that versions belong to. Both ids are null for a page that was never saved. */

@@ -1,8 +1,8 @@
-import type { Actor } from '../../auth/actor.ts'
-import { webhookSecret } from '../../auth/webhook-key.ts'
-import { db } from '../../db/client.ts'
-import { ok, organizersOnly, type Result } from '../../result.ts'
-import { mayEditSite } from '../policy.ts'
+import type { Actor } from '#lib/auth/actor'
+import { webhookSecret } from '#lib/auth/webhook-key'
+import { db } from '#lib/db/client'
+import { ok, organizersOnly, type Result } from '#lib/result'
+import { mayEditSite } from '#lib/site/policy'
 import * as store from './store.ts'
 import { type DeliveryView, type WebhookView, webhookKinds } from './view.ts'
 

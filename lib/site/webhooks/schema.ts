@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { id, webAddress } from '../../text.ts'
+import { id, webAddress } from '#lib/text'
 import { type WebhookFormat, type WebhookKind, webhookFormats, webhookKinds } from './view.ts'
 
 /** The form of a new webhook: a checkbox for each kind, with the kind as its name. */

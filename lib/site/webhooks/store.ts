@@ -1,6 +1,6 @@
-import { db, type Tx } from '../../db/client.ts'
-import { newId } from '../../ids.ts'
-import { enqueueJob } from '../../jobs/queue.ts'
+import { db, type Tx } from '#lib/db/client'
+import { newId } from '#lib/ids'
+import { enqueueJob } from '#lib/jobs/queue'
 import type { DeliveryView, WebhookFormat, WebhookKind } from './view.ts'
 
 /** All webhooks, oldest first. */

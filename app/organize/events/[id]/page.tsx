@@ -1,6 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
+import { EventLead } from '#app/organize/event-lead.tsx'
 import { EventFrame } from '#components/events/overview/event-frame.tsx'
 import { CallOff, EventState } from '#components/events/overview/event-standing.tsx'
 import { EventSummary } from '#components/events/overview/event-summary.tsx'
@@ -12,7 +13,6 @@ import { mayEditEvents } from '#lib/events/policy'
 import { getDeskEvent } from '#lib/events/queries'
 import { paths } from '#lib/paths'
 import { getPlannedOffers } from '#lib/people/offers/queries'
-import { EventLead } from '../../event-lead.tsx'
 import { publish, remove, restore, withdraw } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: event', robots: { index: false } }

@@ -23,7 +23,7 @@ import { getFrequentTopics } from '#lib/notes/queries-similar'
 import { getNextDate } from '#lib/notes/requests/queries'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/current'
-import '#components/board/board.css'
+import '../../../../../components/board/board.css'
 import { checkOff } from '#app/actions'
 import { titled } from '#components/layout/head.ts'
 

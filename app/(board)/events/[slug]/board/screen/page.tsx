@@ -13,7 +13,7 @@ import { sharedUrl } from '#lib/http/shared-url'
 import { getNextDate } from '#lib/notes/requests/queries'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/current'
-import '#components/board/wall/screen.css'
+import '../../../../../../components/board/wall/screen.css'
 
 export const metadata: Metadata = { title: 'Big screen', robots: { index: false } }
 
