@@ -8,7 +8,7 @@ import { getNamedPath } from '#lib/resources/mentions/queries'
 export const metadata: Metadata = { robots: { index: false } }
 
 /** Follows a `[[link]]` from an email, a calendar or a board. If nothing has that name, searches for it. */
-export default async function NamedPage({ searchParams }: PageProps<'/go'>): Promise<ReactNode> {
+export default async function FollowLinkPage({ searchParams }: PageProps<'/go'>): Promise<ReactNode> {
   const { to, event } = await searchParams
   const name = ([to].flat()[0] ?? '').slice(0, 200).toWellFormed()
   redirect((await getNamedPath(await currentActor(), name, [event].flat()[0])) ?? paths.search(name))
