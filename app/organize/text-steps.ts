@@ -33,7 +33,11 @@ export async function finishText(text: TextRef, values: FormValues, path: string
 }
 
 /** Handles the buttons that save nothing: discard, preview, compare and restore. Null for any other button. */
-export async function textStep(text: TextRef, values: FormValues, path: string): Promise<TextFormState | null> {
+export async function handleEditorButton(
+  text: TextRef,
+  values: FormValues,
+  path: string,
+): Promise<TextFormState | null> {
   const { intent, compare, restore } = values
   if (intent === 'discard') {
     const ended = await endUnsaved(text, values)

@@ -3,7 +3,7 @@
 import { refresh } from 'next/cache'
 import { redirect } from 'next/navigation'
 import { z } from 'zod'
-import { afterConflict, afterUnpublishing, finishText, textStep } from '#app/organize/text-steps'
+import { afterConflict, afterUnpublishing, finishText, handleEditorButton } from '#app/organize/text-steps'
 import { runForm } from '#app/run-form'
 import { type FormState, type FormValues, formValues } from '#components/desk/form-state.ts'
 import type { TextFormState } from '#components/editor/text-state.ts'
@@ -33,7 +33,7 @@ export async function writeNotes(_before: TextFormState, form: FormData): Promis
   const { eventId } = which.value
   const text = { textKind: 'notes', textId: eventId } as const
   const { values, failure: badPhoto } = await withChosenPhotos(text, form)
-  const step = await textStep(text, values, paths.organizeNotes(eventId))
+  const step = await handleEditorButton(text, values, paths.organizeNotes(eventId))
   if (step) return { ...step, failure: step.failure ?? badPhoto }
 
   const intent = notesIntent.parse(values.intent)

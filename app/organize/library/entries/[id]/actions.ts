@@ -1,7 +1,7 @@
 'use server'
 
 import { refresh } from 'next/cache'
-import { afterConflict, afterUnpublishing, finishText, textStep } from '#app/organize/text-steps'
+import { afterConflict, afterUnpublishing, finishText, handleEditorButton } from '#app/organize/text-steps'
 import { type FormValues, formValues } from '#components/desk/form-state.ts'
 import type { TextFormState } from '#components/editor/text-state.ts'
 import { entryValues, libraryConflict } from '#components/resources/library-values.ts'
@@ -22,7 +22,7 @@ const done = { draft: 'saved', save: 'saved', publish: 'entry-published', withdr
 export async function writeEntry(_before: TextFormState, form: FormData): Promise<TextFormState> {
   const values = formValues(form)
   const id = values.id ?? ''
-  const step = await textStep(entryRef(id), values, paths.organizeEntry(id))
+  const step = await handleEditorButton(entryRef(id), values, paths.organizeEntry(id))
   if (step) return step
 
   const intent = entryIntent.parse(values.intent)
