@@ -22,7 +22,7 @@ type Author = { id: Id; name: string; nameHidden: boolean }
  * Carries a person's own topic over from an earlier board, in the caller's transaction. The caller has already locked
  * person and event, in that order (rule 1). Idempotent by `id`.
  */
-export async function bringForMember(
+export async function carryOverForMember(
   tx: Tx,
   { eventId, person, from, going, id }: { eventId: Id; person: Author; from: Ref; going: boolean; id: Id },
 ): Promise<Result<Answer>> {
@@ -60,4 +60,4 @@ export async function letGoForMember(
 }
 
 /** The callbacks with which an RSVP proposes, carries over or drops a topic. */
-export const guestTopics: GuestTopics = { propose: proposeForMember, bring: bringForMember, letGo: letGoForMember }
+export const guestTopics: GuestTopics = { propose: proposeForMember, bring: carryOverForMember, letGo: letGoForMember }
