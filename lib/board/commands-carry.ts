@@ -39,7 +39,7 @@ export async function carryOverForMember(
 }
 
 /** Drops a person's undiscussed topic on an earlier board, unless someone has carried it over. Idempotent. */
-export async function letGoForMember(
+export async function dropTopicForMember(
   tx: Tx,
   { eventId, personId, from }: { eventId: Id; personId: Id; from: Ref },
 ): Promise<Result<null>> {
@@ -60,4 +60,8 @@ export async function letGoForMember(
 }
 
 /** The callbacks with which an RSVP proposes, carries over or drops a topic. */
-export const guestTopics: GuestTopics = { propose: proposeForMember, bring: carryOverForMember, letGo: letGoForMember }
+export const guestTopics: GuestTopics = {
+  propose: proposeForMember,
+  bring: carryOverForMember,
+  letGo: dropTopicForMember,
+}
