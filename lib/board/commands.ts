@@ -75,7 +75,12 @@ export async function proposeForMember(
 }
 
 /** Merges a guest who has signed in with the member. Returns whether the board may have changed. */
-export async function claimIfGuest(claim: Claim, who: Identity | null, boardId: Id, board: Board): Promise<boolean> {
+export async function mergeSignedInGuest(
+  claim: Claim,
+  who: Identity | null,
+  boardId: Id,
+  board: Board,
+): Promise<boolean> {
   if (!who || !claimable(board, claim.guest, who.personId)) return false
   const claimed = await boardQueues().push(boardId, { type: 'claim', claim })
   return claimed.ok

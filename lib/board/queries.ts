@@ -14,7 +14,7 @@ import { localPeople } from '#lib/board/write/presence'
 import { settleStartOf, settleTimeOf } from '#lib/board/write/timers'
 import { db } from '#lib/db/client'
 import { ok, type Result } from '#lib/result'
-import { claimIfGuest } from './commands.ts'
+import { mergeSignedInGuest } from './commands.ts'
 import type { Claim } from './identity.ts'
 import { keepTime, serverNow } from './server-time.ts'
 
@@ -33,7 +33,7 @@ export async function getBoard(claim: Claim, boardId: Id): Promise<Result<BoardP
   ])
   const first = there ?? (await makeBoard(boardId, who?.organizer ?? false))
   if (!first || (first.status === 'draft' && !who?.organizer)) return noSuchBoard()
-  const claimed = await claimIfGuest(claim, who, boardId, first.board)
+  const claimed = await mergeSignedInGuest(claim, who, boardId, first.board)
   const settled =
     (await settleTimeOf(boardId, first.board, first.now)) || (await settleStartOf(boardId, first.board, first.meeting))
   const { board, status, joinCode, over } = claimed || settled ? ((await readBoard(db(), boardId)) ?? first) : first

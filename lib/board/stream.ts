@@ -11,7 +11,7 @@ import { db } from '#lib/db/client'
 import type { Connection } from '#lib/http/connection'
 import { trackStream } from '#lib/realtime/streams'
 import { ok, type Result } from '#lib/result'
-import { claimIfGuest } from './commands.ts'
+import { mergeSignedInGuest } from './commands.ts'
 import type { Claim } from './identity.ts'
 import { keepTime } from './server-time.ts'
 
@@ -58,7 +58,7 @@ async function tryToOpen(
   if (!board) central.forget(boardId)
   if (!board || !(await room.mayRead(organizer))) return noSuchBoard()
   // The room handles an ended timebox after this reader has entered, so that they count as present for the Roman vote.
-  if (await claimIfGuest(claim, who, boardId, board)) await room.live.ready()
+  if (await mergeSignedInGuest(claim, who, boardId, board)) await room.live.ready()
   if (signal.aborted) return ok(new ReadableStream({ start: (controller) => controller.close() }))
   if (who && (heard.has(null) || heard.has(who.personId))) return null
   const viewer = { sessionId: claim.sessionId, who, guest: claim.guest }
