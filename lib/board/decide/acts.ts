@@ -10,7 +10,7 @@ import type { SystemCommand } from './people.ts'
 import { evolveSealed as evolve } from './seal.ts'
 
 /** Prepends the event that adds a moderator's action to the log, with the data for undoing it. */
-export function acted(board: Board, command: Logged, by: Id, events: BoardEvent[], at: Instant): BoardEvent[] {
+export function withLogEntry(board: Board, command: Logged, by: Id, events: BoardEvent[], at: Instant): BoardEvent[] {
   if (events.length === 0) return events
   const kind = kindOf(command, board, events.reduce(evolve, board))
   const act = { kind, by: by || null, target: targetOf(command) }

@@ -20,7 +20,7 @@ import { isDeputy, isLooser, isPrivate } from '#lib/board/rules/policy'
 import { isLogged, refusal } from '#lib/board/rules/rules'
 import { toHiddenVotes } from '#lib/board/rules/votes'
 import { ok, type Result } from '#lib/result'
-import { acted, moderatorBack, toLastState, undoing } from './acts.ts'
+import { moderatorBack, toLastState, undoing, withLogEntry } from './acts.ts'
 import { decideTimebox, finish, newTimebox, whenDue } from './discussion.ts'
 import { carriedIn, dropOrCarry, letGo, removeTakeaway, setTakeaway } from './end.ts'
 import { forget, remove, removeTopic } from './forget.ts'
@@ -80,10 +80,10 @@ export function decide(
   const beyond =
     isDeputy(board, by.id) && !by.appointed && toDeputy(board, events.reduce(evolve, board), command, by.id)
   if (beyond) return refuse(beyond)
-  if (isLogged(command)) return ok(acted(board, command, by.id, events, at))
+  if (isLogged(command)) return ok(withLogEntry(board, command, by.id, events, at))
   // Authors may remove their own lines. If a moderator removes someone else's, that is logged.
   const removesOthers = command.type === 'remove-line' && events.some(({ type }) => type === 'line-taken')
-  return ok(removesOthers ? acted(board, command, by.id, events, at) : events)
+  return ok(removesOthers ? withLogEntry(board, command, by.id, events, at) : events)
 }
 
 /**
