@@ -19,14 +19,14 @@ export function withLogEntry(board: Board, command: Logged, by: Id, events: Boar
   // Closing the board finishes the topics at all tables, but is logged for the whole board.
   const [first] = events
   const table = command.type !== 'set-phase' && first && 'table' in first ? { table: first.table } : {}
-  return kept(board, { id: command.id, ...act, ...table }, events, at)
+  return withUndoableEntry(board, { id: command.id, ...act, ...table }, events, at)
 }
 
 /**
  * Prepends a log entry with the data for undo. Undo does not reopen a Roman vote, since everyone has seen the result.
  * After the undo, the vote's outcome no longer takes effect automatically: the moderator decides.
  */
-export function kept(board: Board, act: Kept, events: BoardEvent[], at: Instant): BoardEvent[] {
+export function withUndoableEntry(board: Board, act: Kept, events: BoardEvent[], at: Instant): BoardEvent[] {
   const undo = rewindOf(board, events.reduce(evolve, board))
     .filter(({ path: [key, , field], from }) => !(key === 'rounds' && field === 'closedAt' && from === null))
     .map((place) => (place.path.at(-1) === 'actsAt' ? { ...place, from: null } : place))

@@ -5,7 +5,7 @@ import { onTable, type Running, runningOf } from '#lib/board/model/tables'
 import { OVERRULE_MS, outcomeOf } from '#lib/board/rules/roman'
 import type { TimeboxCommand } from '#lib/board/rules/timebox'
 import { ok, type Result } from '#lib/result'
-import { kept } from './acts.ts'
+import { withUndoableEntry } from './acts.ts'
 import type { SystemCommand } from './people.ts'
 
 /** The events of an allowed command about a table's timebox. */
@@ -96,7 +96,7 @@ function outcome(board: Board, current: Running, round: Round, id: Id, at: Insta
   const continues = round.outcome === 'continue'
   const events = continues ? continueCurrent(board, current, id, at) : finish(board, [current], at)
   const kind = continues ? 'vote-continued' : 'vote-moved-on'
-  return kept(
+  return withUndoableEntry(
     board,
     { id, kind, by: null, target: current.topicId, ...onTable(board, current.table) },
     atItsTable(board, current, events),

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { type ActKind, kept } from '#lib/board/decide/acts'
+import { type ActKind, withUndoableEntry } from '#lib/board/decide/acts'
 import { apply } from '#lib/board/decide/decide'
 import { lastAct } from '#lib/board/evolve/rewind'
 import type { BoardEvent } from '#lib/board/model/events'
@@ -44,7 +44,7 @@ function withOwnUndo(board: Board, events: BoardEvent[]): BoardEvent[] {
   const [first, ...rest] = events
   if (first?.type !== 'acted' || !first.undo) return events
   const { actId: id, kind, by, target, at } = first
-  return kept(board, { id, kind: kind as ActKind, by, target }, rest, at)
+  return withUndoableEntry(board, { id, kind: kind as ActKind, by, target }, rest, at)
 }
 
 describe('hidden votes', () => {
