@@ -40,7 +40,7 @@ type Kept = { id: Id; kind: ActKind; by: Id | null; target: Id | null; table?: n
  * Ends a deputy's role because a moderator is back, also on a closed board. Refused if there is another deputy by now.
  * This log entry cannot be undone, and does not prevent undoing earlier entries.
  */
-export function moderatorBack(
+export function decideModeratorBack(
   board: Board,
   command: Extract<SystemCommand, { type: 'moderator-back' }>,
   at: Instant,

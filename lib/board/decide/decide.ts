@@ -20,7 +20,7 @@ import { isDeputy, isLooser, isPrivate } from '#lib/board/rules/policy'
 import { isLogged, refusal } from '#lib/board/rules/rules'
 import { toHiddenVotes } from '#lib/board/rules/votes'
 import { ok, type Result } from '#lib/result'
-import { moderatorBack, toLastState, undoing, withLogEntry } from './acts.ts'
+import { decideModeratorBack, toLastState, undoing, withLogEntry } from './acts.ts'
 import { decideTimebox, finish, newTimebox, whenDue } from './discussion.ts'
 import { carriedIn, dropOrCarry, letGo, removeTakeaway, setTakeaway } from './end.ts'
 import { forget, remove, removeTopic } from './forget.ts'
@@ -146,7 +146,7 @@ function ofTheSite(board: Board, command: SystemCommand, at: Instant): Result<Bo
     case 'list':
       return ok(list(board, command.participantId, at))
     case 'moderator-back':
-      return moderatorBack(board, command, at)
+      return decideModeratorBack(board, command, at)
     case 'meeting-started':
       return ok(sealEarlyVotes(board, at))
     case 'clear-attendance':
