@@ -55,7 +55,7 @@ export function decideModeratorBack(
 }
 
 /** Refuses an undo if the values that the action changed have changed again since. */
-export function toLastState(board: Board, command: BoardCommand): RefusalCode | null {
+export function checkUndoConflict(board: Board, command: BoardCommand): RefusalCode | null {
   if (command.type !== 'undo') return null
   const last = board.acts.get(command.actId)
   return last && mayUndo(board, last) ? null : 'changed-since'

@@ -20,7 +20,7 @@ import { isDeputy, isLooser, isPrivate } from '#lib/board/rules/policy'
 import { isLogged, refusal } from '#lib/board/rules/rules'
 import { toHiddenVotes } from '#lib/board/rules/votes'
 import { ok, type Result } from '#lib/result'
-import { decideModeratorBack, toLastState, undoing, withLogEntry } from './acts.ts'
+import { checkUndoConflict, decideModeratorBack, undoing, withLogEntry } from './acts.ts'
 import { decideTimebox, finish, newTimebox, whenDue } from './discussion.ts'
 import { carriedIn, dropOrCarry, letGo, removeTakeaway, setTakeaway } from './end.ts'
 import { forget, remove, removeTopic } from './forget.ts'
@@ -74,7 +74,7 @@ export function decide(
   if ('system' in by) return refuse('not-admitted')
   const refused = refusal(situationOf(board, by), command, at)
   if (refused) return refused
-  const hidden = toHiddenVotes(board, command) ?? toLastState(board, command) ?? toStored(board, command, by, at)
+  const hidden = toHiddenVotes(board, command) ?? checkUndoConflict(board, command) ?? toStored(board, command, by, at)
   if (hidden) return refuse(hidden)
   const events = eventsOf(board, command, by, at)
   const beyond =
