@@ -62,7 +62,7 @@ export function checkUndoConflict(board: Board, command: BoardCommand): RefusalC
 }
 
 /** The events that undo an action. If the undo reveals hidden votes, a `show-votes` entry is logged too. */
-export function undoing(board: Board, command: UndoCommand, by: Id, at: Instant): BoardEvent[] {
+export function decideUndo(board: Board, command: UndoCommand, by: Id, at: Instant): BoardEvent[] {
   const { actId } = command
   const last = board.acts.get(actId)
   const leftMs = last?.kind === 'pause-timebox' ? tableOf(board, seatOf(last)).current?.timebox.leftMs : null

@@ -20,7 +20,7 @@ import { isDeputy, isLooser, isPrivate } from '#lib/board/rules/policy'
 import { isLogged, refusal } from '#lib/board/rules/rules'
 import { toHiddenVotes } from '#lib/board/rules/votes'
 import { ok, type Result } from '#lib/result'
-import { checkUndoConflict, decideModeratorBack, undoing, withLogEntry } from './acts.ts'
+import { checkUndoConflict, decideModeratorBack, decideUndo, withLogEntry } from './acts.ts'
 import { decideTimebox, finish, newTimebox, whenDue } from './discussion.ts'
 import { carriedIn, dropOrCarry, letGo, removeTakeaway, setTakeaway } from './end.ts'
 import { forget, remove, removeTopic } from './forget.ts'
@@ -253,7 +253,7 @@ function eventsOf(board: Board, command: BoardCommand, by: Acting, at: Instant):
     case 'renew-code':
       return [{ type: 'code-renewed', at }]
     case 'undo':
-      return undoing(board, command, participantId, at)
+      return decideUndo(board, command, participantId, at)
 
     case 'set-tables':
       return command.count === board.tableCount ? [] : [{ type: 'tables-set', count: command.count, at }]
