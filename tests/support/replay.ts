@@ -1,4 +1,4 @@
-import { apply } from '#lib/board/decide/decide'
+import { applyEvents } from '#lib/board/decide/decide'
 import { type LoggedEvent, unstrip } from '#lib/board/model/events'
 import { type Board, type Instant, newBoard, type Settings } from '#lib/board/model/state'
 
@@ -7,7 +7,7 @@ export type LogRow = { at: Instant; events: readonly LoggedEvent[] }
 
 /** Rebuilds a board from its log, in order of version, with empty names and texts. */
 export function replay(settings: Settings, createdAt: Instant, rows: readonly LogRow[]): Board {
-  return rows.reduce((board, row) => apply(board, row.events.map(unstrip), row.at), newBoard(settings, createdAt))
+  return rows.reduce((board, row) => applyEvents(board, row.events.map(unstrip), row.at), newBoard(settings, createdAt))
 }
 
 /** Empties all names and texts, to compare a board with a replayed one. */

@@ -1,4 +1,4 @@
-import { apply, type BoardActor, decide } from '#lib/board/decide/decide'
+import { applyEvents, type BoardActor, decide } from '#lib/board/decide/decide'
 import type { SystemCommand } from '#lib/board/decide/people'
 import type { Frames } from '#lib/board/live/frames'
 import type { BoardCommand } from '#lib/board/model/schema'
@@ -37,7 +37,7 @@ export function practiceServer(first: Board): BoardServer {
     const decided = decide(board, command, by, now)
     if (!decided.ok) return decided
     const before = { view: view(board, 'moderator'), me: ownPart() }
-    board = apply(board, decided.value, now)
+    board = applyEvents(board, decided.value, now)
     tell('patch', diff(before.view, view(board, 'moderator')))
     const me = ownPart()
     if (JSON.stringify(me) !== JSON.stringify(before.me)) tell('me', { version: board.version, me })

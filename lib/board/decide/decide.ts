@@ -124,7 +124,7 @@ function toStored(
 }
 
 /** Applies the events of an accepted command. The version increases by one, even without events. */
-export function apply(board: Board, events: readonly BoardEvent[], now: Instant): Board {
+export function applyEvents(board: Board, events: readonly BoardEvent[], now: Instant): Board {
   const next = events.reduce(evolve, board)
   return { ...next, version: board.version + 1, lastAt: Math.max(board.lastAt, now) }
 }

@@ -1,4 +1,4 @@
-import { apply, type BoardActor, decide } from '#lib/board/decide/decide'
+import { applyEvents, type BoardActor, decide } from '#lib/board/decide/decide'
 import { attend, claimable, list, type SystemCommand } from '#lib/board/decide/people'
 import { sealEarlyVotes } from '#lib/board/decide/seal'
 import type { Claim } from '#lib/board/identity'
@@ -291,14 +291,14 @@ export class Ledger {
     const decided = decide(this.#board, command, by, this.#momentOf(command))
     if (!decided.ok) return decided
     const at = decided.value[0]?.at ?? Math.max(this.#now, this.#board.lastAt)
-    const next = apply(this.#board, decided.value, at)
+    const next = applyEvents(this.#board, decided.value, at)
     // Early votes are hidden in the same change, so that no vote from after the start is ever shown.
     const seal = this.#started && !('system' in by) ? sealEarlyVotes(next, at) : []
     const attended = isOwnAct && participantId && this.#isOn() ? attend(next, participantId, at) : []
     // A vote lists the participant, since it shows that they are present without revealing what they wrote.
     const listed = command.type === 'vote' && participantId && this.#isOn() ? list(next, participantId, at) : []
     const events = [...decided.value, ...seal, ...attended, ...listed]
-    this.#board = events.length > decided.value.length ? apply(this.#board, events, at) : next
+    this.#board = events.length > decided.value.length ? applyEvents(this.#board, events, at) : next
     const { version } = this.#board
     const answer = this.#answer(participantId)
     const { id: commandId, type } = command

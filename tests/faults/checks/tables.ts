@@ -1,4 +1,4 @@
-import { apply } from '#lib/board/decide/decide'
+import { applyEvents } from '#lib/board/decide/decide'
 import { type LoggedEvent, unstrip } from '#lib/board/model/events'
 import type { Board, Id, Instant } from '#lib/board/model/state'
 import { roundAt, runningOf, seatOf, tableNumbers, tableOf } from '#lib/board/model/tables'
@@ -14,7 +14,7 @@ export function tablesHold(start: Board, log: readonly LogLine[]): string[] {
   let board = start
   return log.flatMap(({ events, at, version, type, participantId }) => {
     const before = board
-    board = apply(board, events.map(unstrip), at)
+    board = applyEvents(board, events.map(unstrip), at)
     const found = [
       ...events.flatMap((event) => [...mayHappen(before, event), ...byOwnTable(before, participantId, event)]),
       ...topicsOf(board),

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { apply, decide } from '#lib/board/decide/decide'
+import { applyEvents, decide } from '#lib/board/decide/decide'
 import type { Board } from '#lib/board/model/state'
 import { view } from '#lib/board/view/view'
 import { withoutWords } from '#tests/support/replay'
@@ -42,7 +42,7 @@ describe('undo', () => {
             command.type === 'pause-timebox'
               ? act(after, p0, { type: 'resume-timebox', timeboxId: command.timeboxId }, now)
               : before
-          if (undone.ok) expect(bare(apply(after, undone.value, now))).toEqual(bare(as))
+          if (undone.ok) expect(bare(applyEvents(after, undone.value, now))).toEqual(bare(as))
           kinds.add(done.kind)
         }
       }),

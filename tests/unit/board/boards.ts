@@ -1,4 +1,4 @@
-import { apply, type BoardActor, decide } from '#lib/board/decide/decide'
+import { applyEvents, type BoardActor, decide } from '#lib/board/decide/decide'
 import type { SystemCommand } from '#lib/board/decide/people'
 import type { BoardEvent } from '#lib/board/model/events'
 import type { BoardCommand } from '#lib/board/model/schema'
@@ -63,7 +63,7 @@ export function answer(board: Board, who: BoardActor, order: CommandDraft, now: 
 export function act(board: Board, who: BoardActor, order: CommandDraft, now: Instant = noon): Board {
   const result = decide(board, command(board, order), who, now)
   if (!result.ok) throw new Error(`${order.type} was refused: ${result.failure.code}`)
-  return apply(board, result.value, now)
+  return applyEvents(board, result.value, now)
 }
 
 /** Ana has proposed Tea, Bo has proposed Naps. */

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type ActKind, withUndoableEntry } from '#lib/board/decide/acts'
-import { apply } from '#lib/board/decide/decide'
+import { applyEvents } from '#lib/board/decide/decide'
 import { lastAct } from '#lib/board/evolve/rewind'
 import type { BoardEvent } from '#lib/board/model/events'
 import { type Board, type Id, type Phase, type ThumbValue, topicIn, votesAreHidden } from '#lib/board/model/state'
@@ -29,7 +29,7 @@ function retold(steps: readonly Step[], shift: number): { told: Board; other: Bo
       return { told: after, other }
     }
     const moved = events.map((event) => (event.type === 'voted' && votesAreHidden(before) ? elsewhere(event) : event))
-    other = apply(other, withOwnUndo(other, moved), now)
+    other = applyEvents(other, withOwnUndo(other, moved), now)
     return { told: after, other }
 
     function elsewhere<E extends { topicId: Id }>(event: E): E {

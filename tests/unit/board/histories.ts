@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { apply, type BoardActor, decide } from '#lib/board/decide/decide'
+import { applyEvents, type BoardActor, decide } from '#lib/board/decide/decide'
 import { SYSTEM_COMMANDS, type SystemCommand } from '#lib/board/decide/people'
 import { type BoardEvent, strip } from '#lib/board/model/events'
 import { type BoardCommand, boardCommand } from '#lib/board/model/schema'
@@ -179,7 +179,7 @@ export function play({ settings, tries }: History): Played {
     const command = commandFor(board, attempt, `c${index}`)
     const by = ofTheSite.has(command.type) ? site : actorOf(board, attempt.who)
     const result = decide(board, command, by, now)
-    const after = result.ok ? apply(board, result.value, now) : board
+    const after = result.ok ? applyEvents(board, result.value, now) : board
     steps.push({ before: board, after, by, command, now, events: result.ok ? result.value : null })
     if (result.ok) log.push(JSON.parse(JSON.stringify({ at: after.lastAt, events: result.value.map(strip) })) as LogRow)
     board = after

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { apply, decide } from '#lib/board/decide/decide'
+import { applyEvents, decide } from '#lib/board/decide/decide'
 import {
   act,
   answer,
@@ -52,7 +52,7 @@ describe('a command for a topic that is over', () => {
   it('is accepted again once undo has restored the topic', () => {
     const next = { id: 'next-please', type: 'finish-topic', timeboxId: 'box' } as const
     const decided = decide(discussingTea(), next, mo, at(1))
-    const done = apply(discussingTea(), decided.ok ? decided.value : [], at(1))
+    const done = applyEvents(discussingTea(), decided.ok ? decided.value : [], at(1))
     const back = act(done, mo, { type: 'undo', actId: 'next-please' }, at(1))
     expect(answer(back, mo, { type: 'pause-timebox', timeboxId: 'box' }, at(1))).toHaveLength(1)
   })

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { apply, decide } from '#lib/board/decide/decide'
+import { applyEvents, decide } from '#lib/board/decide/decide'
 import type { Board, Id, Round } from '#lib/board/model/state'
 import { boardFrom, type FoundRow, partsOf } from '#lib/board/store/shape'
 import { privateView, view } from '#lib/board/view/view'
@@ -119,7 +119,7 @@ it('undoes acts of another process with the same result', () => {
         const undo = { type: 'undo', id: 'undo', actId: last.id } as const
         const [here, there] = [after, readBack(after)].map((board) => {
           const decided = decide(board, undo, { id: 'p0', moderator: true }, now)
-          return decided.ok ? withoutWords(apply(board, decided.value, now)) : decided.failure.code
+          return decided.ok ? withoutWords(applyEvents(board, decided.value, now)) : decided.failure.code
         })
         expect(there).toEqual(here)
         if (typeof here === 'object') undone += 1

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { apply, decide } from '#lib/board/decide/decide'
+import { applyEvents, decide } from '#lib/board/decide/decide'
 import type { BoardCommand } from '#lib/board/model/schema'
 import { type Board, votesSpent } from '#lib/board/model/state'
 import { nextDue } from '#lib/board/view/due'
@@ -32,7 +32,7 @@ function goOn(board: Board, turns: number, now: number, random = seeded(7)): Boa
     if (!wish) continue
     const decided = decide(next, { id: newId(), ...wish } as BoardCommand, { id, moderator: false }, now)
     expect(decided, JSON.stringify(wish)).toMatchObject({ ok: true })
-    if (decided.ok) next = apply(next, decided.value, now)
+    if (decided.ok) next = applyEvents(next, decided.value, now)
   }
   return next
 }

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { apply, type BoardActor, decide } from '#lib/board/decide/decide'
+import { applyEvents, type BoardActor, decide } from '#lib/board/decide/decide'
 import { type LoggedEvent, strip } from '#lib/board/model/events'
 import { newBoard } from '#lib/board/model/state'
 import { limitsHold, limitsOf } from '#tests/faults/checks/limits'
@@ -27,7 +27,7 @@ function logOf(orders: [BoardActor, CommandDraft][], force: LoggedEvent[] = []) 
   for (const [who, order] of orders) {
     const decided = decide(board, command(board, order), who, noon)
     if (!decided.ok) throw new Error(decided.failure.code)
-    board = apply(board, decided.value, noon)
+    board = applyEvents(board, decided.value, noon)
     add(order.type, decided.value.map(strip))
   }
   for (const event of force) add('forced', [event])

@@ -1,6 +1,6 @@
 import { afterEach, expect, it, vi } from 'vitest'
 import { createBoardLive } from '#components/board/live/live-board.ts'
-import { apply, decide } from '#lib/board/decide/decide'
+import { applyEvents, decide } from '#lib/board/decide/decide'
 import { type Board, type Id, participantOf } from '#lib/board/model/state'
 import { privateView, view } from '#lib/board/view/view'
 import { act, by, discussingTea, minutes, noon, seconds, site, votingOnTea, withTopics } from '#tests/unit/board/boards'
@@ -112,7 +112,7 @@ function behind(who: string, shown: Board, later: Board, at: number) {
     const decided = decide(site.board, body as Parameters<typeof decide>[1], by(who), at)
     site.codes.push(decided.ok ? 'accepted' : decided.failure.code)
     if (!decided.ok) return Response.json({ code: decided.failure.code }, { status: 409 })
-    site.board = apply(site.board, decided.value, at)
+    site.board = applyEvents(site.board, decided.value, at)
     return Response.json({ version: site.board.version })
   })
   const viewer = { member: { id: `person-${who}`, name: who }, moderator, going: true }
