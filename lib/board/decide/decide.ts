@@ -21,7 +21,7 @@ import { isLogged, refusal } from '#lib/board/rules/rules'
 import { toHiddenVotes } from '#lib/board/rules/votes'
 import { ok, type Result } from '#lib/result'
 import { checkUndoConflict, decideModeratorBack, decideUndo, withLogEntry } from './acts.ts'
-import { decideTimebox, finish, newTimebox, whenDue } from './discussion.ts'
+import { decideTimebox, decideTimerCommand, finish, newTimebox } from './discussion.ts'
 import { carriedIn, dropOrCarry, letGo, removeTakeaway, setTakeaway } from './end.ts'
 import { forget, remove, removeTopic } from './forget.ts'
 import { importTopic } from './import.ts'
@@ -138,7 +138,7 @@ function ofTheSite(board: Board, command: SystemCommand, at: Instant): Result<Bo
     case 'time-up':
     case 'round-up':
     case 'outcome-due':
-      return whenDue(board, command, at)
+      return decideTimerCommand(board, command, at)
     case 'join':
       return join(board, command, at)
     case 'attend':

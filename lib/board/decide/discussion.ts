@@ -58,7 +58,7 @@ type Due = Extract<SystemCommand, { type: 'time-up' | 'round-up' | 'outcome-due'
  * its outcome takes effect some seconds later. Several processes may send the same command, so each is idempotent. A
  * command is refused if it comes early or would override a moderator's decision.
  */
-export function whenDue(board: Board, command: Due, at: Instant): Result<BoardEvent[]> {
+export function decideTimerCommand(board: Board, command: Due, at: Instant): Result<BoardEvent[]> {
   // A Roman vote has the id of its timebox.
   const timeboxId = command.type === 'time-up' ? command.timeboxId : command.roundId
   const current = runningOf(board).find(({ timebox }) => timebox.id === timeboxId)
