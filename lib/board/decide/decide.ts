@@ -21,7 +21,7 @@ import { isLogged, refusal } from '#lib/board/rules/rules'
 import { toHiddenVotes } from '#lib/board/rules/votes'
 import { ok, type Result } from '#lib/result'
 import { checkUndoConflict, decideModeratorBack, decideUndo, withLogEntry } from './acts.ts'
-import { decideTimebox, decideTimerCommand, finish, newTimebox } from './discussion.ts'
+import { decideTimebox, decideTimerCommand, finishTopics, newTimebox } from './discussion.ts'
 import { carriedIn, dropOrCarry, letGo, removeTakeaway, setTakeaway } from './end.ts'
 import { forget, remove, removeTopic } from './forget.ts'
 import { importTopic } from './import.ts'
@@ -321,7 +321,7 @@ const lotAt = (at: Instant) => at % 2_147_483_647
  */
 function setPhase(board: Board, phase: Phase, at: Instant): BoardEvent[] {
   if (phase === board.phase) return []
-  const finished = phase === 'closed' ? finish(board, runningOf(board), at) : []
+  const finished = phase === 'closed' ? finishTopics(board, runningOf(board), at) : []
   const switches = switchesOf(phase, board.stage, board.settings)
   const lot = phase === 'discussing' ? { lot: lotAt(at) } : {}
   const after = { ...board, ...switches, phase }

@@ -41,7 +41,7 @@ function ofTimebox(
     case 'continue-topic':
       return continueCurrent(board, current, command.id, at)
     case 'finish-topic':
-      return finish(board, [current], at)
+      return finishTopics(board, [current], at)
     case 'hold-outcome':
       return roundId ? [{ type: 'outcome-held', roundId, at }] : []
     case 'thumb':
@@ -94,7 +94,7 @@ function closing(board: Board, { timebox, table }: Running, round: Round, at: In
 
 function outcome(board: Board, current: Running, round: Round, id: Id, at: Instant): BoardEvent[] {
   const continues = round.outcome === 'continue'
-  const events = continues ? continueCurrent(board, current, id, at) : finish(board, [current], at)
+  const events = continues ? continueCurrent(board, current, id, at) : finishTopics(board, [current], at)
   const kind = continues ? 'vote-continued' : 'vote-moved-on'
   return withUndoableEntry(
     board,
@@ -112,7 +112,7 @@ function continueCurrent(board: Board, { topicId, timebox }: Running, id: Id, at
 }
 
 /** The events that finish these running topics, each at its own table. */
-export function finish(board: Board, running: readonly Running[], at: Instant): BoardEvent[] {
+export function finishTopics(board: Board, running: readonly Running[], at: Instant): BoardEvent[] {
   let last = 0
   for (const topic of board.topics.values()) last = Math.max(last, topic.discussedOrder ?? 0)
   return running.map(({ topicId, table }, index) => ({
