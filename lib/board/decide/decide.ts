@@ -22,7 +22,7 @@ import { toHiddenVotes } from '#lib/board/rules/votes'
 import { ok, type Result } from '#lib/result'
 import { checkUndoConflict, decideModeratorBack, decideUndo, withLogEntry } from './acts.ts'
 import { decideTimebox, decideTimerCommand, finishTopics, newTimebox } from './discussion.ts'
-import { carriedIn, dropOrCarry, letGo, removeTakeaway, setTakeaway } from './end.ts'
+import { carriedIn, dropOrCarry, dropOwnTopic, removeTakeaway, setTakeaway } from './end.ts'
 import { forget, remove, removeTopic } from './forget.ts'
 import { importTopic } from './import.ts'
 import { withdrawIntro } from './intro.ts'
@@ -158,7 +158,7 @@ function ofTheSite(board: Board, command: SystemCommand, at: Instant): Result<Bo
     case 'import-topic':
       return importTopic(board, command, at)
     case 'let-go':
-      return letGo(board, command, at)
+      return dropOwnTopic(board, command, at)
     case 'set-privacy':
       return ok([{ type: 'settings-changed', settings: command.settings, at }])
     case 'hide-name':

@@ -36,7 +36,7 @@ export function dropOrCarry(board: Board, topicId: Id | null, drop: boolean, at:
 }
 
 /** Drops an undiscussed topic of a closed board at its author's request. Idempotent. */
-export function letGo(
+export function dropOwnTopic(
   board: Board,
   { topicId, participantId }: Extract<SystemCommand, { type: 'let-go' }>,
   at: Instant,
