@@ -22,7 +22,7 @@ import { toHiddenVotes } from '#lib/board/rules/votes'
 import { ok, type Result } from '#lib/result'
 import { checkUndoConflict, decideModeratorBack, decideUndo, withLogEntry } from './acts.ts'
 import { decideTimebox, decideTimerCommand, finishTopics, newTimebox } from './discussion.ts'
-import { carriedIn, dropOrCarry, dropOwnTopic, removeTakeaway, setTakeaway } from './end.ts'
+import { decideCarryIn, dropOrCarry, dropOwnTopic, removeTakeaway, setTakeaway } from './end.ts'
 import { forget, remove, removeTopic } from './forget.ts'
 import { importTopic } from './import.ts'
 import { withdrawIntro } from './intro.ts'
@@ -183,7 +183,7 @@ function eventsOf(board: Board, command: BoardCommand, by: Acting, at: Instant):
       return [{ type: 'topic-proposed', ...said, ...(anonymous && { anonymous }) }]
     }
     case 'carry-in':
-      return carriedIn(board, command, by, at)
+      return decideCarryIn(board, command, by, at)
     case 'edit-topic': {
       const { topicId, title, details } = command
       return [{ type: 'topic-edited', topicId, title, details, at }]

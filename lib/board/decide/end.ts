@@ -53,7 +53,7 @@ export function dropOwnTopic(
  * Copies a topic of an earlier board. The participant who carries it over becomes the author of the copy. The copy is
  * anonymous only if the original was, and its own author carries it over. An anonymous original author stays unknown.
  */
-export function carriedIn(
+export function decideCarryIn(
   board: Board,
   command: Extract<BoardCommand, { type: 'carry-in' }>,
   by: { id: Id; sources?: Sources },
