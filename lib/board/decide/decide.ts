@@ -23,7 +23,7 @@ import { ok, type Result } from '#lib/result'
 import { checkUndoConflict, decideModeratorBack, decideUndo, withLogEntry } from './acts.ts'
 import { decideTimebox, decideTimerCommand, finishTopics, newTimebox } from './discussion.ts'
 import { decideCarryIn, dropOrCarry, dropOwnTopic, removeTakeaway, setTakeaway } from './end.ts'
-import { forget, remove, removeTopic } from './forget.ts'
+import { forgetParticipants, remove, removeTopic } from './forget.ts'
 import { importTopic } from './import.ts'
 import { withdrawIntro } from './intro.ts'
 import {
@@ -154,7 +154,7 @@ function ofTheSite(board: Board, command: SystemCommand, at: Instant): Result<Bo
     case 'claim-guest':
       return claimGuest(board, command, at)
     case 'forget':
-      return ok(forget(board, command.participantIds, command.words, command.copies ?? [], at))
+      return ok(forgetParticipants(board, command.participantIds, command.words, command.copies ?? [], at))
     case 'import-topic':
       return importTopic(board, command, at)
     case 'let-go':
