@@ -23,7 +23,7 @@ import { ok, type Result } from '#lib/result'
 import { checkUndoConflict, decideModeratorBack, decideUndo, withLogEntry } from './acts.ts'
 import { decideTimebox, decideTimerCommand, finishTopics, newTimebox } from './discussion.ts'
 import { decideCarryIn, dropOrCarry, dropOwnTopic, removeTakeaway, setTakeaway } from './end.ts'
-import { forgetParticipants, remove, removeTopic } from './forget.ts'
+import { forgetParticipants, removeParticipant, removeTopic } from './forget.ts'
 import { importTopic } from './import.ts'
 import { withdrawIntro } from './intro.ts'
 import {
@@ -287,7 +287,7 @@ function eventsOf(board: Board, command: BoardCommand, by: Acting, at: Instant):
     }
 
     case 'remove-participant':
-      return remove(board, command.participantId, command.words === true, at)
+      return removeParticipant(board, command.participantId, command.words === true, at)
     case 'readmit-participant':
       return [{ type: 'participant-readmitted', participantId: command.participantId, at }]
     case 'make-moderator':

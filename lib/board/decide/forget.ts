@@ -55,7 +55,7 @@ export function removeTopic(
  * discussion. Anonymous topics, and all texts under the Chatham House Rule, stay: removing them would reveal the
  * author.
  */
-export function remove(board: Board, participantId: Id, words: boolean, at: Instant): BoardEvent[] {
+export function removeParticipant(board: Board, participantId: Id, words: boolean, at: Instant): BoardEvent[] {
   const removed: BoardEvent = { type: 'participant-removed', participantId, at }
   if (!words || board.settings.chathamHouse) return [removed]
   const gone = new Set<Id>()
