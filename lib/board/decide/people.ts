@@ -57,9 +57,9 @@ type Joining = {
   hidden?: boolean
   /** The participant is not shown as having opened the board (see `Participant.listed`). */
   unlisted?: boolean
-  welcome?: Welcome
+  welcome?: AdmissionFacts
 }
-export type Welcome = { moderator?: boolean; going?: boolean; checkedIn?: boolean; code?: 'right' | 'wrong' }
+export type AdmissionFacts = { moderator?: boolean; going?: boolean; checkedIn?: boolean; code?: 'right' | 'wrong' }
 
 /**
  * Adds a participant. A member who has joined before stays the same participant. A guest's id works only once: everyone
@@ -108,7 +108,7 @@ export function list(board: Board, participantId: Id, at: Instant): BoardEvent[]
 export function toNewcomer(
   board: Pick<Board, 'stage' | 'locked'> & { settings: Pick<Settings, 'admission'> },
   guest: boolean,
-  { moderator, going, checkedIn, code }: Welcome,
+  { moderator, going, checkedIn, code }: AdmissionFacts,
 ): RefusalCode | null {
   if (moderator) return null
   if (board.stage === 'closed') return checkedIn ? null : 'board-closed'
