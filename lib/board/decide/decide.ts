@@ -27,10 +27,10 @@ import { forgetParticipants, removeParticipant, removeTopic } from './forget.ts'
 import { importTopic } from './import.ts'
 import { withdrawIntro } from './intro.ts'
 import {
-  attend,
   claimGuest,
   join,
   list,
+  markAttended,
   rename,
   type StandIn,
   SYSTEM_COMMANDS,
@@ -142,7 +142,7 @@ function ofTheSite(board: Board, command: SystemCommand, at: Instant): Result<Bo
     case 'join':
       return join(board, command, at)
     case 'attend':
-      return ok(attend(board, command.participantId, at))
+      return ok(markAttended(board, command.participantId, at))
     case 'list':
       return ok(list(board, command.participantId, at))
     case 'moderator-back':

@@ -90,7 +90,7 @@ export function join(
 }
 
 /** Records that a participant attends the meeting. The caller has checked that it is in progress. Idempotent. */
-export function attend(board: Board, participantId: Id, at: Instant): BoardEvent[] {
+export function markAttended(board: Board, participantId: Id, at: Instant): BoardEvent[] {
   const known = board.participants.get(participantId)
   const isNew = known?.removedAt === null && !known.attended && board.stage !== 'closed'
   return isNew ? [{ type: 'attended', participantId, at }] : []
