@@ -29,8 +29,8 @@ import { withdrawIntro } from './intro.ts'
 import {
   claimGuest,
   join,
-  list,
   markAttended,
+  markListed,
   rename,
   type StandIn,
   SYSTEM_COMMANDS,
@@ -144,7 +144,7 @@ function ofTheSite(board: Board, command: SystemCommand, at: Instant): Result<Bo
     case 'attend':
       return ok(markAttended(board, command.participantId, at))
     case 'list':
-      return ok(list(board, command.participantId, at))
+      return ok(markListed(board, command.participantId, at))
     case 'moderator-back':
       return decideModeratorBack(board, command, at)
     case 'meeting-started':

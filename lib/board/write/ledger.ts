@@ -1,5 +1,5 @@
 import { applyEvents, type BoardActor, decide } from '#lib/board/decide/decide'
-import { claimable, list, markAttended, type SystemCommand } from '#lib/board/decide/people'
+import { claimable, markAttended, markListed, type SystemCommand } from '#lib/board/decide/people'
 import { sealEarlyVotes } from '#lib/board/decide/seal'
 import type { Claim } from '#lib/board/identity'
 import { strip } from '#lib/board/model/events'
@@ -296,7 +296,7 @@ export class Ledger {
     const seal = this.#started && !('system' in by) ? sealEarlyVotes(next, at) : []
     const attended = isOwnAct && participantId && this.#isOn() ? markAttended(next, participantId, at) : []
     // A vote lists the participant, since it shows that they are present without revealing what they wrote.
-    const listed = command.type === 'vote' && participantId && this.#isOn() ? list(next, participantId, at) : []
+    const listed = command.type === 'vote' && participantId && this.#isOn() ? markListed(next, participantId, at) : []
     const events = [...decided.value, ...seal, ...attended, ...listed]
     this.#board = events.length > decided.value.length ? applyEvents(this.#board, events, at) : next
     const { version } = this.#board
