@@ -5,7 +5,7 @@ import { useBoard } from '#components/board/live/context.tsx'
 import { apart, lengthText } from '#components/board/live/words.ts'
 import { NewcomerForm } from '#components/board/topics/newcomer-form.tsx'
 import { Notice } from '#components/ui/notice.tsx'
-import { toNewcomer } from '#lib/board/decide/people'
+import { checkAdmission } from '#lib/board/decide/people'
 import type { BoardView } from '#lib/board/view/view'
 import { paths } from '#lib/paths'
 
@@ -18,7 +18,7 @@ export function JoinForm({ slug, idea, scope = 'join' }: { slug: string; idea: s
   const signedOut = useBoard((state) => state.signedOut)
   const closed = useBoard((state) => state.view.stage === 'closed')
   const member = useBoard((state) => state.viewer.member)
-  const refused = useBoard(({ view, viewer }) => toNewcomer(view, viewer.member === null, viewer))
+  const refused = useBoard(({ view, viewer }) => checkAdmission(view, viewer.member === null, viewer))
   const lead = useBoard(({ view }) => leadOf(view, idea))
   // The page may have truncated `idea` in the middle of an emoji.
   const withIdea = paths.proposeIdea(slug, idea.toWellFormed())

@@ -1,5 +1,5 @@
 import { forgetDrafts } from '#components/ui/drafts.ts'
-import { toNewcomer } from '#lib/board/decide/people'
+import { checkAdmission } from '#lib/board/decide/people'
 import type { Frames } from '#lib/board/live/frames'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Id, Meeting } from '#lib/board/model/state'
@@ -295,7 +295,7 @@ export function createBoardStore(first: Snapshot, opened: Viewer, now: () => num
 /** A placeholder `Me` for a member who has not joined yet. Null for a visitor, or if the board would refuse them. */
 function standIn(view: BoardView, viewer: Viewer): Me | null {
   const { member, moderator } = viewer
-  if (!member || toNewcomer(view, false, viewer) !== null) return null
+  if (!member || checkAdmission(view, false, viewer) !== null) return null
   const votesLeft = view.settings.votesEach
   const { topics: topicsLeft, lines: linesLeft } = mostOf({ moderator, guest: false })
   return {

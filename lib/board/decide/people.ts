@@ -75,7 +75,7 @@ export function join(
   const here = personId === null ? sameId : (participantOf(board, personId) ?? sameId)
   if (here && here.removedAt !== null) return refuse('removed-from-board')
   if (here) return personId !== null && here.personId === personId ? ok([]) : refuse('id-taken')
-  const refused = toNewcomer(board, personId === null, command.welcome ?? {})
+  const refused = checkAdmission(board, personId === null, command.welcome ?? {})
   if (refused) return refuse(refused)
   if (personId === null && !takesGuests(board)) return refuse('too-many-guests')
   const joined: BoardEvent = {
@@ -105,7 +105,7 @@ export function markListed(board: Board, participantId: Id, at: Instant): BoardE
  * Why a new participant may not join, or null. Moderators may always join. People who were checked in may join a closed
  * board, for the closing round.
  */
-export function toNewcomer(
+export function checkAdmission(
   board: Pick<Board, 'stage' | 'locked'> & { settings: Pick<Settings, 'admission'> },
   guest: boolean,
   { moderator, going, checkedIn, code }: AdmissionFacts,
