@@ -130,7 +130,7 @@ export function checkAdmission(
  * The guest participant that a signed-in person can take over, or undefined if that has already happened. A removed
  * guest is returned only if the person has not joined as a member; the member is then removed, too.
  */
-export function claimable(board: Board, guestId: Id | null, personId: Id): Participant | undefined {
+export function claimableGuest(board: Board, guestId: Id | null, personId: Id): Participant | undefined {
   const guest = guestId === null ? undefined : board.participants.get(guestId)
   if (!guest || guest.personId !== null) return undefined
   const goesOn = guest.removedAt === null || (isRemoved(guest) && !participantOf(board, personId))
@@ -150,7 +150,7 @@ export function claimGuest(
   const guest = board.participants.get(guestId)
   if (!guest) return refuse('no-such-participant')
   if (guest.personId !== null && guest.personId !== personId) return refuse('not-a-guest')
-  if (!claimable(board, guestId, personId)) return ok([])
+  if (!claimableGuest(board, guestId, personId)) return ok([])
   const member = participantOf(board, personId)
   if (member) return ok([{ type: 'guest-merged', guestId, participantId: member.id, at }])
   const veiled = command.hidden ? veil(board, 'person', guestId, true, at) : []

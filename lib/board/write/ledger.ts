@@ -1,5 +1,5 @@
 import { applyEvents, type BoardActor, decide } from '#lib/board/decide/decide'
-import { claimable, markAttended, markListed, type SystemCommand } from '#lib/board/decide/people'
+import { claimableGuest, markAttended, markListed, type SystemCommand } from '#lib/board/decide/people'
 import { sealEarlyVotes } from '#lib/board/decide/seal'
 import type { Claim } from '#lib/board/identity'
 import { strip } from '#lib/board/model/events'
@@ -235,7 +235,7 @@ export class Ledger {
   }
 
   #claimGuest(who: Identity, claim: Claim): void {
-    const guest = claimable(this.#board, claim.guest, who.personId)
+    const guest = claimableGuest(this.#board, claim.guest, who.personId)
     if (!guest) return
     const member = this.#participant(who)
     const command: SystemCommand = {
