@@ -35,8 +35,8 @@ import {
   type StandIn,
   SYSTEM_COMMANDS,
   type SystemCommand,
+  setHidden,
   toStandIn,
-  veil,
 } from './people.ts'
 import { evolveSealed as evolve, sealEarlyVotes } from './seal.ts'
 import { situationOf } from './situation.ts'
@@ -163,7 +163,7 @@ function ofTheSite(board: Board, command: SystemCommand, at: Instant): Result<Bo
       return ok([{ type: 'settings-changed', settings: command.settings, at }])
     case 'hide-name':
     case 'restore-name':
-      return ok(veil(board, 'person', command.participantId, command.type === 'hide-name', at))
+      return ok(setHidden(board, 'person', command.participantId, command.type === 'hide-name', at))
     case 'rename':
       return ok(rename(board, command.participantId, command.name, at))
     default:
@@ -296,7 +296,7 @@ function eventsOf(board: Board, command: BoardCommand, by: Acting, at: Instant):
       return [{ type: 'moderator-ended', participantId: command.participantId, at }]
     case 'hide':
     case 'restore':
-      return veil(board, command.what, command.targetId, command.type === 'hide', at)
+      return setHidden(board, command.what, command.targetId, command.type === 'hide', at)
     default:
       return command satisfies never
   }

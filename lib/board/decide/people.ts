@@ -153,7 +153,7 @@ export function claimGuest(
   if (!claimableGuest(board, guestId, personId)) return ok([])
   const member = participantOf(board, personId)
   if (member) return ok([{ type: 'guest-merged', guestId, participantId: member.id, at }])
-  const veiled = command.hidden ? veil(board, 'person', guestId, true, at) : []
+  const veiled = command.hidden ? setHidden(board, 'person', guestId, true, at) : []
   return ok([{ type: 'guest-claimed', participantId: guestId, personId, name, at }, ...veiled])
 }
 
@@ -184,7 +184,7 @@ export function toStandIn(
 }
 
 /** Hides a text or a name, or shows it again. Idempotent. */
-export function veil(board: Board, what: Hideable, targetId: Id, hidden: boolean, at: Instant): BoardEvent[] {
+export function setHidden(board: Board, what: Hideable, targetId: Id, hidden: boolean, at: Instant): BoardEvent[] {
   const rows = { topic: board.topics, line: board.lines, person: board.participants }[what]
   const there = rows.get(targetId)
   if (!there || there.hidden === hidden) return []
