@@ -32,10 +32,10 @@ import {
   markAttended,
   markListed,
   rename,
-  type StandIn,
   SYSTEM_COMMANDS,
   type SystemCommand,
   setHidden,
+  type TakeOverFacts,
   toStandIn,
 } from './people.ts'
 import { evolveSealed as evolve, sealEarlyVotes } from './seal.ts'
@@ -54,7 +54,7 @@ type Acting = {
   moderator: boolean
   appointed?: boolean
   started?: boolean
-  standIn?: StandIn
+  standIn?: TakeOverFacts
   sources?: Sources
   office?: ReadonlySet<Id>
 }

@@ -166,11 +166,11 @@ export const LONG_AWAY_MS = 180_000
  * The facts that decide who may become deputy: a confirmed RSVP, and the time in ms since a moderator was last
  * connected (null before the meeting starts).
  */
-export type StandIn = { going: boolean; awayMs: number | null }
+export type TakeOverFacts = { going: boolean; awayMs: number | null }
 
 /** Why this participant may not become deputy, or null. */
 export function toStandIn(
-  { going, awayMs }: StandIn,
+  { going, awayMs }: TakeOverFacts,
   { deputy, participants }: Board,
   id: Id,
   at: Instant,
