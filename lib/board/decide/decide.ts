@@ -27,6 +27,7 @@ import { forgetParticipants, removeParticipant, removeTopic } from './forget.ts'
 import { importTopic } from './import.ts'
 import { withdrawIntro } from './intro.ts'
 import {
+  checkTakeOver,
   claimGuest,
   join,
   markAttended,
@@ -36,7 +37,6 @@ import {
   type SystemCommand,
   setHidden,
   type TakeOverFacts,
-  toStandIn,
 } from './people.ts'
 import { evolveSealed as evolve, sealEarlyVotes } from './seal.ts'
 import { situationOf } from './situation.ts'
@@ -108,7 +108,7 @@ function toStored(
 ): RefusalCode | null {
   switch (command.type) {
     case 'take-over':
-      return toStandIn(standIn ?? { going: false, awayMs: null }, board, id, at)
+      return checkTakeOver(standIn ?? { going: false, awayMs: null }, board, id, at)
     case 'remove-participant':
       return isDeputy(board, id) && office?.has(command.participantId) ? 'not-for-deputies' : null
     // The notes editor warns if notes contain a hidden name. After a rename it could no longer find that name.

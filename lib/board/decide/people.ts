@@ -169,7 +169,7 @@ export const LONG_AWAY_MS = 180_000
 export type TakeOverFacts = { going: boolean; awayMs: number | null }
 
 /** Why this participant may not become deputy, or null. */
-export function toStandIn(
+export function checkTakeOver(
   { going, awayMs }: TakeOverFacts,
   { deputy, participants }: Board,
   id: Id,
