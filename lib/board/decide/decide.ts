@@ -32,7 +32,7 @@ import {
   join,
   markAttended,
   markListed,
-  rename,
+  renameParticipant,
   SYSTEM_COMMANDS,
   type SystemCommand,
   setHidden,
@@ -165,7 +165,7 @@ function ofTheSite(board: Board, command: SystemCommand, at: Instant): Result<Bo
     case 'restore-name':
       return ok(setHidden(board, 'person', command.participantId, command.type === 'hide-name', at))
     case 'rename':
-      return ok(rename(board, command.participantId, command.name, at))
+      return ok(renameParticipant(board, command.participantId, command.name, at))
     default:
       return command satisfies never
   }

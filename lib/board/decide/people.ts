@@ -192,7 +192,7 @@ export function setHidden(board: Board, what: Hideable, targetId: Id, hidden: bo
 }
 
 /** Updates a person's name on the board. Idempotent. */
-export function rename(board: Board, participantId: Id, name: string, at: Instant): BoardEvent[] {
+export function renameParticipant(board: Board, participantId: Id, name: string, at: Instant): BoardEvent[] {
   const known = board.participants.get(participantId)
   if (!known?.personId || known.name === name) return []
   return [{ type: 'guest-claimed', participantId, personId: known.personId, name, at }]
