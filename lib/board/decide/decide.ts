@@ -29,7 +29,7 @@ import { withdrawIntro } from './intro.ts'
 import {
   checkTakeOver,
   claimGuest,
-  join,
+  joinParticipant,
   markAttended,
   markListed,
   renameParticipant,
@@ -140,7 +140,7 @@ function ofTheSite(board: Board, command: SystemCommand, at: Instant): Result<Bo
     case 'outcome-due':
       return decideTimerCommand(board, command, at)
     case 'join':
-      return join(board, command, at)
+      return joinParticipant(board, command, at)
     case 'attend':
       return ok(markAttended(board, command.participantId, at))
     case 'list':

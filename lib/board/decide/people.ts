@@ -65,7 +65,7 @@ export type AdmissionFacts = { moderator?: boolean; going?: boolean; checkedIn?:
  * Adds a participant. A member who has joined before stays the same participant. A guest's id works only once: everyone
  * on the board can see it, so it does not prove who they are.
  */
-export function join(
+export function joinParticipant(
   board: Board,
   command: Extract<SystemCommand, { type: 'join' }>,
   at: Instant,
