@@ -26,13 +26,13 @@ export function evolveSealed(board: Board, event: BoardEvent): Board {
 }
 
 /** Whether early votes are still public on a board that hides vote counts. That is allowed only before the meeting. */
-export function awaitsSeal({ stage, voting, sealed, settings }: Board): boolean {
+export function hasPublicEarlyVotes({ stage, voting, sealed, settings }: Board): boolean {
   return settings.votesHidden && stage === 'before' && voting && !sealed
 }
 
 /** Hides the counts of early votes. Call it once the meeting's start time has passed, in any phase. */
 export function sealEarlyVotes(board: Board, at: Instant): BoardEvent[] {
-  return awaitsSeal(board) ? [{ type: 'votes-sealed', at }] : []
+  return hasPublicEarlyVotes(board) ? [{ type: 'votes-sealed', at }] : []
 }
 
 const hasPaperVotes = ({ topics }: Board) => [...topics.values()].some(({ paperVotes }) => paperVotes > 0)

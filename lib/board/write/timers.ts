@@ -1,5 +1,5 @@
 import { sign } from '#lib/auth/key'
-import { awaitsSeal } from '#lib/board/decide/seal'
+import { hasPublicEarlyVotes } from '#lib/board/decide/seal'
 import type { Board, Deputy, Id, Instant, Meeting } from '#lib/board/model/state'
 import { serverNow } from '#lib/board/server-time'
 import { type NextDue, nextDue, nextDues, type Timed } from '#lib/board/view/due'
@@ -62,7 +62,7 @@ export async function settleTimeOf(boardId: Id, board: Board, now: Instant): Pro
  */
 export async function settleStartOf(boardId: Id, board: Board, { startsAt, endsAt }: Meeting): Promise<boolean> {
   const now = serverNow()
-  if (!awaitsSeal(board) || now < Date.parse(startsAt) || now >= Date.parse(endsAt)) return false
+  if (!hasPublicEarlyVotes(board) || now < Date.parse(startsAt) || now >= Date.parse(endsAt)) return false
   const id = identity('meeting-started', boardId, String(board.version), Date.parse(startsAt))
   await boardQueues().push(boardId, { type: 'due', command: { type: 'meeting-started', id } })
   return true
