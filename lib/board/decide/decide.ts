@@ -40,7 +40,7 @@ import {
 } from './people.ts'
 import { evolveSealed as evolve, sealEarlyVotes } from './seal.ts'
 import { situationOf } from './situation.ts'
-import { waitingAgain } from './votes.ts'
+import { requeueTopic } from './votes.ts'
 
 /**
  * The sender of a command: a participant, with their role as read under the lock, or the site itself. The optional
@@ -198,7 +198,7 @@ function eventsOf(board: Board, command: BoardCommand, by: Acting, at: Instant):
     case 'park-topic':
       return [{ type: 'topic-parked', topicId: command.topicId, at }]
     case 'unpark-topic':
-      return waitingAgain(board, { type: 'topic-unparked', topicId: command.topicId, at })
+      return requeueTopic(board, { type: 'topic-unparked', topicId: command.topicId, at })
     case 'move-topic':
       return [{ type: 'topic-moved', topicId: command.topicId, beforeId: command.beforeId, at }]
     case 'merge-topics': {
@@ -207,7 +207,7 @@ function eventsOf(board: Board, command: BoardCommand, by: Acting, at: Instant):
       return [{ type: 'topics-merged', topicId, intoId, ...(paperReleased > 0 && { paperReleased }), at }]
     }
     case 'unmerge-topic':
-      return waitingAgain(board, { type: 'topic-unmerged', topicId: command.topicId, whole: true, at })
+      return requeueTopic(board, { type: 'topic-unmerged', topicId: command.topicId, whole: true, at })
     case 'drop-topic':
     case 'carry-topic':
       return dropOrCarry(board, command.topicId, command.type === 'drop-topic', at)

@@ -7,7 +7,7 @@ import { evolveSealed as evolve } from './seal.ts'
  * Returns a topic to the queue. If the moderator has ordered the queue during the discussion, the topic goes before the
  * first one with fewer votes.
  */
-export function waitingAgain(board: Board, event: BoardEvent & { topicId: Id }): BoardEvent[] {
+export function requeueTopic(board: Board, event: BoardEvent & { topicId: Id }): BoardEvent[] {
   const after = evolve(board, event)
   const { topicId, at } = event
   const others = queueOf(after).filter((id) => id !== topicId)
