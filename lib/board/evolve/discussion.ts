@@ -28,7 +28,7 @@ export function park(board: Board, topicId: Id, at: Instant): Board {
 }
 
 /** Applies an event about a table's topic, its timebox or its Roman vote. */
-export function discuss(board: Board, event: DiscussionEvent): Board {
+export function applyDiscussionEvent(board: Board, event: DiscussionEvent): Board {
   const { at, table = 1 } = event
   const { current } = tableOf(board, table)
   if (!current) return board

@@ -2,7 +2,7 @@ import { withEntry, withFields, withoutEntry } from '#lib/board/model/entries'
 import type { BoardEvent } from '#lib/board/model/events'
 import { type Board, type Hideable, type Id, type Participant, switchesOf, type Topic } from '#lib/board/model/state'
 import { seatOf, withTable } from '#lib/board/model/tables'
-import { discuss, park, startTopic } from './discussion.ts'
+import { applyDiscussionEvent, park, startTopic } from './discussion.ts'
 import { merge, unmerge } from './merge.ts'
 import { keepAct, markUndone, undone } from './rewind.ts'
 import { keptOfDeparted, keptOfGuest } from './rewind-people.ts'
@@ -118,7 +118,7 @@ export function evolve(board: Board, event: BoardEvent): Board {
     case 'timebox-extended':
     case 'topic-continued':
     case 'topic-finished':
-      return discuss(board, event)
+      return applyDiscussionEvent(board, event)
     case 'hand-raised':
       return withParticipant(board, event.participantId, { handAt: event.at })
     case 'hand-lowered':
@@ -198,7 +198,7 @@ function undoAct(board: Board, event: Extract<BoardEvent, { type: 'undone' }>): 
   const { actId, by = null, endsAt, at, whole = false } = event
   if (endsAt === undefined) return undone(board, actId, whole, by)
   const table = seatOf(board.acts.get(actId))
-  return discuss(markUndone(board, actId, by), { type: 'timebox-resumed', endsAt, table, at })
+  return applyDiscussionEvent(markUndone(board, actId, by), { type: 'timebox-resumed', endsAt, table, at })
 }
 
 const UNTOUCHED = {
