@@ -21,7 +21,7 @@ export function startTopic(board: Board, event: Extract<BoardEvent, { type: 'top
 }
 
 /** Parks a topic. If a table is discussing it, that discussion ends. */
-export function park(board: Board, topicId: Id, at: Instant): Board {
+export function parkTopic(board: Board, topicId: Id, at: Instant): Board {
   const running = runningOf(board).find((one) => one.topicId === topicId)
   const left = running ? turnedTo(ended(board, running, at), running.table, null) : board
   return withTopic(left, topicId, { status: 'parked', rank: null })

@@ -2,7 +2,7 @@ import { withEntry, withFields, withoutEntry } from '#lib/board/model/entries'
 import type { BoardEvent } from '#lib/board/model/events'
 import { type Board, type Hideable, type Id, type Participant, switchesOf, type Topic } from '#lib/board/model/state'
 import { seatOf, withTable } from '#lib/board/model/tables'
-import { applyDiscussionEvent, park, startTopic } from './discussion.ts'
+import { applyDiscussionEvent, parkTopic, startTopic } from './discussion.ts'
 import { merge, unmerge } from './merge.ts'
 import { keepAct, markUndone, undone } from './rewind.ts'
 import { keptOfDeparted, keptOfGuest } from './rewind-people.ts'
@@ -84,7 +84,7 @@ export function evolve(board: Board, event: BoardEvent): Board {
     case 'topic-unmerged':
       return unmerge(board, event.topicId, event.whole === true)
     case 'topic-parked':
-      return park(board, event.topicId, event.at)
+      return parkTopic(board, event.topicId, event.at)
     case 'topic-unparked':
       return withTopic(board, event.topicId, { status: 'open' })
 
