@@ -7,7 +7,7 @@ import { paperRoom } from '#lib/board/rules/votes'
  * Merges a topic into another. Its votes move to the other topic as far as the rules allow, and the rest are given
  * back. `merged` records both, so that the topics can be separated.
  */
-export function merge(
+export function mergeTopics(
   board: Board,
   { topicId, intoId, paperReleased = 0 }: Omit<Extract<BoardEvent, { type: 'topics-merged' }>, 'type' | 'at'>,
 ): Board {

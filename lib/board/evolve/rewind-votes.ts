@@ -1,7 +1,7 @@
 import { withEntry, withFields, withoutEntry } from '#lib/board/model/entries'
 import type { Rewind } from '#lib/board/model/state'
 import { type Ballot, type Board, type Id, type Moved, topicIn, type votesSpent } from '#lib/board/model/state'
-import { merge, unmerge } from './merge.ts'
+import { mergeTopics, unmerge } from './merge.ts'
 import { GONE, withoutSay } from './votes.ts'
 
 // How undo restores votes. Ballots that have not changed since the action get their old values. The others are adjusted
@@ -16,7 +16,7 @@ export function regrouped(board: Board, undo: Rewind, asLeft: Rewind): { board: 
   for (const { path, from } of undo) {
     const [key, topicId = '', field] = path
     if (key !== 'topics' || field !== 'mergedInto') continue
-    next = from === null ? unmerge(next, topicId, true) : merge(next, { topicId, intoId: from as Id })
+    next = from === null ? unmerge(next, topicId, true) : mergeTopics(next, { topicId, intoId: from as Id })
   }
   const { ballots, merged } = next
   const touched = votersIn(undo)
