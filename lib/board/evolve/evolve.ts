@@ -3,7 +3,7 @@ import type { BoardEvent } from '#lib/board/model/events'
 import { type Board, type Hideable, type Id, type Participant, switchesOf, type Topic } from '#lib/board/model/state'
 import { seatOf, withTable } from '#lib/board/model/tables'
 import { applyDiscussionEvent, parkTopic, startTopic } from './discussion.ts'
-import { mergeTopics, unmerge } from './merge.ts'
+import { mergeTopics, unmergeTopic } from './merge.ts'
 import { keepAct, markUndone, undone } from './rewind.ts'
 import { keptOfDeparted, keptOfGuest } from './rewind-people.ts'
 import { setTables, sit } from './tables.ts'
@@ -82,7 +82,7 @@ export function evolve(board: Board, event: BoardEvent): Board {
     case 'topics-merged':
       return mergeTopics(board, event)
     case 'topic-unmerged':
-      return unmerge(board, event.topicId, event.whole === true)
+      return unmergeTopic(board, event.topicId, event.whole === true)
     case 'topic-parked':
       return parkTopic(board, event.topicId, event.at)
     case 'topic-unparked':

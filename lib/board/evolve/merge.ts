@@ -30,7 +30,7 @@ export function mergeTopics(
  * Separates a merged topic and moves its votes back, as far as they are still on the target topic. With `whole`,
  * participants who are still on the board also regain the votes that the merge released, within their limit.
  */
-export function unmerge(board: Board, topicId: Id, whole: boolean): Board {
+export function unmergeTopic(board: Board, topicId: Id, whole: boolean): Board {
   const intoId = board.topics.get(topicId)?.mergedInto ?? ''
   let { ballots } = board
   for (const [participantId, { moved, released }] of board.merged.get(topicId) ?? []) {

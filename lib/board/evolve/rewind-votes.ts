@@ -1,7 +1,7 @@
 import { withEntry, withFields, withoutEntry } from '#lib/board/model/entries'
 import type { Rewind } from '#lib/board/model/state'
 import { type Ballot, type Board, type Id, type Moved, topicIn, type votesSpent } from '#lib/board/model/state'
-import { mergeTopics, unmerge } from './merge.ts'
+import { mergeTopics, unmergeTopic } from './merge.ts'
 import { GONE, withoutSay } from './votes.ts'
 
 // How undo restores votes. Ballots that have not changed since the action get their old values. The others are adjusted
@@ -16,7 +16,7 @@ export function regrouped(board: Board, undo: Rewind, asLeft: Rewind): { board: 
   for (const { path, from } of undo) {
     const [key, topicId = '', field] = path
     if (key !== 'topics' || field !== 'mergedInto') continue
-    next = from === null ? unmerge(next, topicId, true) : mergeTopics(next, { topicId, intoId: from as Id })
+    next = from === null ? unmergeTopic(next, topicId, true) : mergeTopics(next, { topicId, intoId: from as Id })
   }
   const { ballots, merged } = next
   const touched = votersIn(undo)
@@ -43,7 +43,7 @@ const votersIn = (places: Rewind) =>
 export function settled(board: Board, undo: Rewind): Board {
   let next = board
   for (const { id, status, mergedInto } of board.topics.values())
-    if (status === 'merged' && !topicIn(board, mergedInto ?? '')) next = unmerge(next, id, true)
+    if (status === 'merged' && !topicIn(board, mergedInto ?? '')) next = unmergeTopic(next, id, true)
   for (const { path, from } of undo) {
     const [key, id = '', field] = path
     if (key !== 'participants' || field !== 'removedAt' || from === null) continue
