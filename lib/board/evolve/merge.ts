@@ -18,7 +18,7 @@ export function mergeTopics(
     if (votes === 0) continue
     const kept = Math.min(votes, roomFor(board, participantId, intoId))
     went.set(participantId, { moved: kept, released: votes - kept })
-    ballots = withBallot(ballots, participantId, added(added(ballot, topicId, -votes), intoId, kept))
+    ballots = withBallot(ballots, participantId, addVotes(addVotes(ballot, topicId, -votes), intoId, kept))
   }
   const paperVotes = paperMoved(board, topicId, intoId)
   const gone = { status: 'merged', mergedInto: intoId, rank: null, paperVotes, paperReleased } as const
@@ -36,7 +36,7 @@ export function unmergeTopic(board: Board, topicId: Id, whole: boolean): Board {
   for (const [participantId, { moved, released }] of board.merged.get(topicId) ?? []) {
     const ballot: Ballot = ballots.get(participantId) ?? new Map()
     const taken = Math.min(moved, ballot.get(intoId) ?? 0)
-    const left = { ...board, ballots: withBallot(ballots, participantId, added(ballot, intoId, -taken)) }
+    const left = { ...board, ballots: withBallot(ballots, participantId, addVotes(ballot, intoId, -taken)) }
     const here = board.participants.get(participantId)?.removedAt === null
     const free = Math.min(
       roomFor(left, participantId, topicId),
@@ -47,7 +47,7 @@ export function unmergeTopic(board: Board, topicId: Id, whole: boolean): Board {
       ballots = withBallot(
         left.ballots,
         participantId,
-        added(left.ballots.get(participantId) ?? new Map(), topicId, back),
+        addVotes(left.ballots.get(participantId) ?? new Map(), topicId, back),
       )
   }
   const { paperReleased = 0 } = board.topics.get(topicId) ?? {}
@@ -66,7 +66,7 @@ export function paperMoved(board: Board, topicId: Id, intoId: Id): number {
 }
 
 /** Adds votes on a topic to a ballot, or subtracts them; never below 0. */
-export function added(ballot: Ballot, topicId: Id, by: number): Ballot {
+export function addVotes(ballot: Ballot, topicId: Id, by: number): Ballot {
   const votes = (ballot.get(topicId) ?? 0) + by
   return votes > 0 ? withEntry(ballot, topicId, votes) : withoutEntry(ballot, topicId)
 }

@@ -1,7 +1,7 @@
 import { withEntry, withoutEntry } from '#lib/board/model/entries'
 import { queueOf } from '#lib/board/model/order'
 import { type Ballot, type Board, type Id, topicIn, votesAreHidden } from '#lib/board/model/state'
-import { added, withBallot } from './merge.ts'
+import { addVotes, withBallot } from './merge.ts'
 import { withoutFloor, withoutThumb } from './tables.ts'
 
 /** The parts of a board that hold votes. */
@@ -54,7 +54,7 @@ export function withoutOwn(board: Board, participantId: Id): Board['ballots'] {
 
 /** Adds a participant's votes on a topic; subtracts them if `by` is negative. */
 export function withVotes(board: Board, participantId: Id, topicId: Id, by: number): Board {
-  const ballot = added(board.ballots.get(participantId) ?? new Map(), topicId, by)
+  const ballot = addVotes(board.ballots.get(participantId) ?? new Map(), topicId, by)
   return { ...board, ballots: withBallot(board.ballots, participantId, ballot) }
 }
 
