@@ -1,4 +1,4 @@
-import { paperMoved } from '#lib/board/evolve/merge'
+import { paperVotesMoved } from '#lib/board/evolve/merge'
 import { undone } from '#lib/board/evolve/rewind'
 import type { BoardEvent } from '#lib/board/model/events'
 import { afterLast, votesWait } from '#lib/board/model/order'
@@ -203,7 +203,7 @@ function eventsOf(board: Board, command: BoardCommand, by: Acting, at: Instant):
       return [{ type: 'topic-moved', topicId: command.topicId, beforeId: command.beforeId, at }]
     case 'merge-topics': {
       const { topicId, intoId } = command
-      const paperReleased = (board.topics.get(topicId)?.paperVotes ?? 0) - paperMoved(board, topicId, intoId)
+      const paperReleased = (board.topics.get(topicId)?.paperVotes ?? 0) - paperVotesMoved(board, topicId, intoId)
       return [{ type: 'topics-merged', topicId, intoId, ...(paperReleased > 0 && { paperReleased }), at }]
     }
     case 'unmerge-topic':

@@ -20,7 +20,7 @@ export function mergeTopics(
     went.set(participantId, { moved: kept, released: votes - kept })
     ballots = withBallot(ballots, participantId, addVotes(addVotes(ballot, topicId, -votes), intoId, kept))
   }
-  const paperVotes = paperMoved(board, topicId, intoId)
+  const paperVotes = paperVotesMoved(board, topicId, intoId)
   const gone = { status: 'merged', mergedInto: intoId, rank: null, paperVotes, paperReleased } as const
   const topics = withPaper(withFields(board.topics, topicId, gone), intoId, paperVotes)
   return { ...board, ballots, topics, merged: withEntry(board.merged, topicId, went) }
@@ -59,7 +59,7 @@ export function unmergeTopic(board: Board, topicId: Id, whole: boolean): Board {
 }
 
 /** How many of a topic's paper votes move to the target topic in a merge. */
-export function paperMoved(board: Board, topicId: Id, intoId: Id): number {
+export function paperVotesMoved(board: Board, topicId: Id, intoId: Id): number {
   const votes = paperVotesOf(board, topicId)
   const room = board.settings.stacking ? votes : board.paperVoters - paperVotesOf(board, intoId)
   return Math.max(0, Math.min(votes, room))
