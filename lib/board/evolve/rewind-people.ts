@@ -4,7 +4,11 @@ import type { Act, Deputy, Id, Rewind } from '#lib/board/model/state'
  * Reassigns a guest's votes in the undo data to the member, after the guest has signed in. Drops them if the member did
  * not take over the guest's ballot, or has votes in the same log entry, since each person has one ballot.
  */
-export function keptOfGuest(acts: ReadonlyMap<Id, Act>, guestId: Id, memberId: Id | null): ReadonlyMap<Id, Act> {
+export function reassignGuestInUndo(
+  acts: ReadonlyMap<Id, Act>,
+  guestId: Id,
+  memberId: Id | null,
+): ReadonlyMap<Id, Act> {
   const about = ({ path: [key, id], from, to }: Place) =>
     (key === 'ballots' && id === guestId) || (key === 'merged' && (has(from, guestId) || has(to, guestId)))
   const kept = (act: Act) => (act.undo?.some(about) ? { ...act, undo: without(act.undo, guestId, memberId) } : act)
