@@ -5,7 +5,7 @@ import { seatOf, withTable } from '#lib/board/model/tables'
 import { applyDiscussionEvent, parkTopic, startTopic } from './discussion.ts'
 import { mergeTopics, unmergeTopic } from './merge.ts'
 import { keepAct, markUndone, undone } from './rewind.ts'
-import { keptOfDeparted, reassignGuestInUndo } from './rewind-people.ts'
+import { dropDepartedFromUndo, reassignGuestInUndo } from './rewind-people.ts'
 import { setTables, sit } from './tables.ts'
 import {
   type Ballots,
@@ -178,7 +178,7 @@ export function evolve(board: Board, event: BoardEvent): Board {
       )
       const apart = theirs.reduce(withoutAuthor, board)
       const left = withParticipant(withoutPart(apart, event.participantId), event.participantId, nameless)
-      return { ...left, acts: keptOfDeparted(left.acts, event.participantId) }
+      return { ...left, acts: dropDepartedFromUndo(left.acts, event.participantId) }
     }
     case 'moderator-made':
     case 'moderator-ended':
@@ -292,7 +292,7 @@ function mergeGuest(board: Board, guestId: Id, memberId: Id, at: number): Board 
     ...voting,
     topics: renamed(left.topics, ['authorId', 'introducerId'], guestId, memberId),
     lines: renamed(left.lines, ['authorId', 'ownerId'], guestId, memberId),
-    acts: reassignGuestInUndo(keptOfDeparted(left.acts, guestId), guestId, takes ? memberId : null),
+    acts: reassignGuestInUndo(dropDepartedFromUndo(left.acts, guestId), guestId, takes ? memberId : null),
   }
   return isFinal ? one : { ...one, ballots: withoutOwn(one, memberId) }
 }
