@@ -17,14 +17,14 @@ export function reassignGuestInUndo(
 
 /** Removes a departed person's roles and raised hand from the undo data, so that undo does not restore them. */
 export function dropDepartedFromUndo(acts: ReadonlyMap<Id, Act>, id: Id): ReadonlyMap<Id, Act> {
-  return keptExcept(keptOfMoved(acts, id), ({ path: [key, of, field = ''], from }) => {
+  return keptExcept(dropHandAndFloorFromUndo(acts, id), ({ path: [key, of, field = ''], from }) => {
     if (key === 'deputy') return (from as Deputy | null)?.id === id
     return key === 'participants' && of === id && ['removedAt', 'moderates'].includes(field)
   })
 }
 
 /** Removes a participant's raised hand and speaker role from the undo data, after they have left their table. */
-export function keptOfMoved(acts: ReadonlyMap<Id, Act>, id: Id): ReadonlyMap<Id, Act> {
+export function dropHandAndFloorFromUndo(acts: ReadonlyMap<Id, Act>, id: Id): ReadonlyMap<Id, Act> {
   return keptExcept(acts, ({ path, from }) =>
     path.at(-1) === 'speakerId' ? from === id : path[1] === id && path[2] === 'handAt',
   )

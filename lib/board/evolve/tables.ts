@@ -1,7 +1,7 @@
 import { withFields, withoutEntry } from '#lib/board/model/entries'
 import type { Board, Id } from '#lib/board/model/state'
 import { roundAt, seatOf, tableOf, withTable } from '#lib/board/model/tables'
-import { keptOfMoved } from './rewind-people.ts'
+import { dropHandAndFloorFromUndo } from './rewind-people.ts'
 
 /** Sets the number of tables. A running topic continues at table 1. People at a removed table must choose again. */
 export function setTables(board: Board, tableCount: number): Board {
@@ -18,7 +18,9 @@ export function setTables(board: Board, tableCount: number): Board {
  */
 export function sit(board: Board, id: Id, table: number | null): Board {
   const moves = seatOf(board.participants.get(id)) !== seatOf({ table })
-  const left = moves ? { ...withoutThumb(withoutFloor(board, id), id), acts: keptOfMoved(board.acts, id) } : board
+  const left = moves
+    ? { ...withoutThumb(withoutFloor(board, id), id), acts: dropHandAndFloorFromUndo(board.acts, id) }
+    : board
   return { ...left, participants: withFields(left.participants, id, moves ? { table, handAt: null } : { table }) }
 }
 
