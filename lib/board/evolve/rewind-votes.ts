@@ -11,7 +11,7 @@ import { GONE, withoutSay } from './votes.ts'
  * Reverses the merges and separations of an undone action, so that votes cast since then move with their topics.
  * Returns the new board and the changes that still have to be reverted.
  */
-export function regrouped(board: Board, undo: Rewind, asLeft: Rewind): { board: Board; places: Rewind } {
+export function revertMerges(board: Board, undo: Rewind, asLeft: Rewind): { board: Board; places: Rewind } {
   let next = board
   for (const { path, from } of undo) {
     const [key, topicId = '', field] = path
