@@ -40,7 +40,7 @@ const votersIn = (places: Rewind) =>
  * Cleans up after an undo: separates topics that are merged into removed ones, and deletes the votes of participants
  * who are removed again.
  */
-export function settled(board: Board, undo: Rewind): Board {
+export function cleanUpAfterUndo(board: Board, undo: Rewind): Board {
   let next = board
   for (const { id, status, mergedInto } of board.topics.values())
     if (status === 'merged' && !topicIn(board, mergedInto ?? '')) next = unmergeTopic(next, id, true)

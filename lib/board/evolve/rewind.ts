@@ -2,7 +2,7 @@ import { withEntry, withFields, withoutEntry } from '#lib/board/model/entries'
 import type { BoardEvent } from '#lib/board/model/events'
 import { type Act, type Board, type Id, type Rewind, votesSpent } from '#lib/board/model/state'
 import { standAgainst, votesCast } from '#lib/board/rules/votes'
-import { revertMerges, settled, withinLimits } from './rewind-votes.ts'
+import { cleanUpAfterUndo, revertMerges, withinLimits } from './rewind-votes.ts'
 
 // A moderator's action is undone by restoring the fields that it changed. This works for every kind of action, and also
 // detects whether those fields have changed since.
@@ -160,7 +160,7 @@ export function undone(board: Board, actId: Id, whole: boolean, by: Id | null = 
   if (!act?.undo) return board
   const asLeft = act.undo.filter((place) => !isVotes(place) || isAsLeft(board, place))
   const { board: base, places } = whole ? revertMerges(board, act.undo, asLeft) : { board, places: asLeft }
-  const back = whole ? settled(rewind(base, places), act.undo) : rewind(base, places)
+  const back = whole ? cleanUpAfterUndo(rewind(base, places), act.undo) : rewind(base, places)
   const returned = asLeft
     .filter(({ path, from, to }) => path[0] === 'topics' && to === 'removed' && !(whole && from === 'discussed'))
     .map(({ path }) => path[1] ?? '')
