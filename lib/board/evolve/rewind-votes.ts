@@ -57,7 +57,7 @@ export function cleanUpAfterUndo(board: Board, undo: Rewind): Board {
  * votes that were given back at its removal and spent elsewhere since.
  * @param spentBy - counts a participant's votes; for older logs, including those on discussed topics
  */
-export function withinLimits(board: Board, returned: readonly Id[], spentBy: typeof votesSpent): Board {
+export function enforceVoteLimits(board: Board, returned: readonly Id[], spentBy: typeof votesSpent): Board {
   let { ballots } = board
   for (const [participantId, ballot] of board.ballots) {
     let kept: Ballot = new Map(ballot)

@@ -2,7 +2,7 @@ import { withEntry, withFields, withoutEntry } from '#lib/board/model/entries'
 import type { BoardEvent } from '#lib/board/model/events'
 import { type Act, type Board, type Id, type Rewind, votesSpent } from '#lib/board/model/state'
 import { standAgainst, votesCast } from '#lib/board/rules/votes'
-import { cleanUpAfterUndo, revertMerges, withinLimits } from './rewind-votes.ts'
+import { cleanUpAfterUndo, enforceVoteLimits, revertMerges } from './rewind-votes.ts'
 
 // A moderator's action is undone by restoring the fields that it changed. This works for every kind of action, and also
 // detects whether those fields have changed since.
@@ -164,7 +164,7 @@ export function undone(board: Board, actId: Id, whole: boolean, by: Id | null = 
   const returned = asLeft
     .filter(({ path, from, to }) => path[0] === 'topics' && to === 'removed' && !(whole && from === 'discussed'))
     .map(({ path }) => path[1] ?? '')
-  return markUndone(withinLimits(back, returned, whole ? votesSpent : votesCast), actId, by)
+  return markUndone(enforceVoteLimits(back, returned, whole ? votesSpent : votesCast), actId, by)
 }
 
 /** Marks a log entry as undone, and drops its undo data. */
