@@ -1,4 +1,4 @@
-import { mayUndo, rewindOf } from '#lib/board/evolve/rewind'
+import { mayUndo, undoDataOf } from '#lib/board/evolve/rewind'
 import type { BoardEvent } from '#lib/board/model/events'
 import { type RefusalCode, refuse } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
@@ -27,7 +27,7 @@ export function withLogEntry(board: Board, command: Logged, by: Id, events: Boar
  * After the undo, the vote's outcome no longer takes effect automatically: the moderator decides.
  */
 export function withUndoableEntry(board: Board, act: Kept, events: BoardEvent[], at: Instant): BoardEvent[] {
-  const undo = rewindOf(board, events.reduce(evolve, board))
+  const undo = undoDataOf(board, events.reduce(evolve, board))
     .filter(({ path: [key, , field], from }) => !(key === 'rounds' && field === 'closedAt' && from === null))
     .map((place) => (place.path.at(-1) === 'actsAt' ? { ...place, from: null } : place))
   const { id: actId, ...done } = act

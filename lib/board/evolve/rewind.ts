@@ -28,7 +28,7 @@ const SCALARS = Object.keys({
 type Places = Record<string, unknown>
 
 /** The fields that differ between two states, with their old and new values. Leaves out texts and the log. */
-export function rewindOf(before: Board, after: Board): Rewind {
+export function undoDataOf(before: Board, after: Board): Rewind {
   const places: { path: string[]; from: unknown; to: unknown }[] = []
   const note = (path: string[], from: unknown, to: unknown) => {
     if (from !== to && JSON.stringify(from) !== JSON.stringify(to))
