@@ -4,7 +4,7 @@ import { type Board, type Hideable, type Id, type Participant, switchesOf, type 
 import { seatOf, withTable } from '#lib/board/model/tables'
 import { applyDiscussionEvent, parkTopic, startTopic } from './discussion.ts'
 import { mergeTopics, unmergeTopic } from './merge.ts'
-import { keepAct, markUndone, undone } from './rewind.ts'
+import { appendLogEntry, markUndone, undone } from './rewind.ts'
 import { dropDepartedFromUndo, reassignGuestInUndo } from './rewind-people.ts'
 import { setTables, sit } from './tables.ts'
 import {
@@ -23,7 +23,7 @@ import {
 export function evolve(board: Board, event: BoardEvent): Board {
   switch (event.type) {
     case 'acted':
-      return keepAct(board, event)
+      return appendLogEntry(board, event)
     case 'undone':
       return undoAct(board, event)
 

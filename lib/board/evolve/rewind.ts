@@ -129,7 +129,7 @@ function plain(value: unknown): unknown {
 const mapped = (field: string, value: unknown) => (field === 'thumbs' ? new Map(value as []) : value)
 
 /** Appends an entry to the moderator log, and drops the entries and undo data that exceed its limits. */
-export function keepAct(board: Board, event: Extract<BoardEvent, { type: 'acted' }>): Board {
+export function appendLogEntry(board: Board, event: Extract<BoardEvent, { type: 'acted' }>): Board {
   const { actId: id, kind, by, target, table = null, undo, at: when } = event
   const position = ([...board.acts.values()].at(-1)?.position ?? 0) + 1
   const acts = new Map(board.acts).set(id, {
