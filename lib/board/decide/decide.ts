@@ -1,5 +1,5 @@
 import { paperVotesMoved } from '#lib/board/evolve/merge'
-import { undone } from '#lib/board/evolve/rewind'
+import { withActUndone } from '#lib/board/evolve/rewind'
 import type { BoardEvent } from '#lib/board/model/events'
 import { afterLast, votesWait } from '#lib/board/model/order'
 import { type RefusalCode, refuse } from '#lib/board/model/refusals'
@@ -117,7 +117,7 @@ function toStored(
     case 'carry-in':
       return toCarryIn(board, { boardId: command.fromBoardId, topicId: command.fromTopicId }, sources)
     case 'undo':
-      return toReturn(board, undone(board, command.actId, true), sources)
+      return toReturn(board, withActUndone(board, command.actId, true), sources)
     default:
       return null
   }

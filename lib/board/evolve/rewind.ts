@@ -73,7 +73,7 @@ export function mayUndo(board: Board, act: Act): boolean {
   if (!act.undo) return false
   if (act.undo.some((place) => (!isVotes(place) || act.kind === 'fresh-ballots') && !isAsLeft(board, place)))
     return false
-  const back = undone(board, act.id, true)
+  const back = withActUndone(board, act.id, true)
   if (standAgainst(board, back.settings)) return false
   return ![...back.ballots.keys()].some((id) => votesSpent(back, id) > back.settings.votesEach)
 }
@@ -155,7 +155,7 @@ export function appendLogEntry(board: Board, event: Extract<BoardEvent, { type: 
  * The board as if the action had not happened; the log marks it as undone. Participants who have voted since keep their
  * votes. With `whole`, these votes follow the rules for merged topics and removed participants.
  */
-export function undone(board: Board, actId: Id, whole: boolean, by: Id | null = null): Board {
+export function withActUndone(board: Board, actId: Id, whole: boolean, by: Id | null = null): Board {
   const act = board.acts.get(actId)
   if (!act?.undo) return board
   const asLeft = act.undo.filter((place) => !isVotes(place) || isAsLeft(board, place))
