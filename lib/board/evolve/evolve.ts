@@ -6,7 +6,7 @@ import { applyDiscussionEvent, parkTopic, startTopic } from './discussion.ts'
 import { mergeTopics, unmergeTopic } from './merge.ts'
 import { appendLogEntry, markUndone, withActUndone } from './rewind.ts'
 import { dropDepartedFromUndo, reassignGuestInUndo } from './rewind-people.ts'
-import { setTables, sit } from './tables.ts'
+import { seatParticipant, setTables } from './tables.ts'
 import {
   type Ballots,
   GONE,
@@ -106,7 +106,7 @@ export function evolve(board: Board, event: BoardEvent): Board {
     case 'tables-set':
       return setTables(board, event.count)
     case 'sat':
-      return sit(board, event.participantId, event.table)
+      return seatParticipant(board, event.participantId, event.table)
     case 'topic-started':
       return startTopic(board, event)
     case 'round-opened':
@@ -285,7 +285,7 @@ function mergeGuest(board: Board, guestId: Id, memberId: Id, at: number): Board 
   const both = withParticipant(gone, memberId, { rating, attended: either('attended'), listed: either('listed') })
   const joined = isFinal && !takes ? withoutPart(both, guestId) : withoutSay(both, guestId)
   const table = board.participants.get(guestId)?.table
-  const left = table && memberIsHere ? sit(joined, memberId, table) : joined
+  const left = table && memberIsHere ? seatParticipant(joined, memberId, table) : joined
   const voting: Ballots = takes ? handedOver(left, board, guestId, memberId) : left
   const one = {
     ...left,

@@ -8,7 +8,7 @@ export function setTables(board: Board, tableCount: number): Board {
   const unseated = [...board.participants.values()].filter(
     ({ table }) => table !== null && (tableCount === 1 || table > tableCount),
   )
-  const left = unseated.reduce((next, { id }) => sit(next, id, null), board)
+  const left = unseated.reduce((next, { id }) => seatParticipant(next, id, null), board)
   return { ...left, tableCount, topics: withFields(board.topics, board.current?.topicId ?? '', { table: 1 }) }
 }
 
@@ -16,7 +16,7 @@ export function setTables(board: Board, tableCount: number): Board {
  * Moves a participant to a table. They lose their raised hand, speaker role and thumb in an open vote, even after an
  * undo.
  */
-export function sit(board: Board, id: Id, table: number | null): Board {
+export function seatParticipant(board: Board, id: Id, table: number | null): Board {
   const moves = seatOf(board.participants.get(id)) !== seatOf({ table })
   const left = moves
     ? { ...withoutThumb(withoutFloor(board, id), id), acts: dropHandAndFloorFromUndo(board.acts, id) }
