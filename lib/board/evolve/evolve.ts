@@ -9,9 +9,9 @@ import { dropDepartedFromUndo, reassignGuestInUndo } from './rewind-people.ts'
 import { seatParticipant, setTables } from './tables.ts'
 import {
   type Ballots,
-  GONE,
   handedOver,
   moved,
+  RESET_ON_LEAVING,
   renewed,
   withoutOwn,
   withoutPart,
@@ -165,14 +165,14 @@ export function evolve(board: Board, event: BoardEvent): Board {
       return mergeGuest(board, event.guestId, event.participantId, event.at)
     case 'participant-removed':
       return withoutSay(
-        withParticipant(board, event.participantId, { ...GONE, removedAt: event.at }),
+        withParticipant(board, event.participantId, { ...RESET_ON_LEAVING, removedAt: event.at }),
         event.participantId,
       )
     case 'participant-readmitted':
       return withParticipant(board, event.participantId, { removedAt: null })
     case 'participant-forgotten': {
       const removedAt = board.participants.get(event.participantId)?.removedAt ?? event.at
-      const nameless = { ...GONE, personId: null, name: '', removedAt, table: null }
+      const nameless = { ...RESET_ON_LEAVING, personId: null, name: '', removedAt, table: null }
       const theirs = [...board.topics.values()].filter(
         ({ anonymous, authorId }) => anonymous && authorId === event.participantId,
       )
@@ -279,7 +279,13 @@ function mergeGuest(board: Board, guestId: Id, memberId: Id, at: number): Board 
   const memberIsHere = board.participants.get(memberId)?.removedAt === null
   const isFinal = board.stage === 'closed'
   const takes = memberIsHere && !board.ballots.has(memberId)
-  const gone = withParticipant(board, guestId, { ...GONE, name: '', rating: null, attended: false, removedAt: at })
+  const gone = withParticipant(board, guestId, {
+    ...RESET_ON_LEAVING,
+    name: '',
+    rating: null,
+    attended: false,
+    removedAt: at,
+  })
   const rating = board.participants.get(memberId)?.rating ?? board.participants.get(guestId)?.rating ?? null
   const either = (field: 'attended' | 'listed') => [memberId, guestId].some((id) => board.participants.get(id)?.[field])
   const both = withParticipant(gone, memberId, { rating, attended: either('attended'), listed: either('listed') })

@@ -8,7 +8,7 @@ import { withoutFloor, withoutThumb } from './tables.ts'
 export type Ballots = Pick<Board, 'ballots' | 'merged'>
 
 /** The fields that are reset when a participant leaves or is removed. */
-export const GONE = { handAt: null, moderates: false } as const
+export const RESET_ON_LEAVING = { handAt: null, moderates: false } as const
 
 /** Takes the speaker and deputy roles from a participant who leaves. */
 export function withoutPart(board: Board, participantId: Id): Board {
