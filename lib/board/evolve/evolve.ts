@@ -14,7 +14,7 @@ import {
   RESET_ON_LEAVING,
   renewed,
   withoutOwn,
-  withoutPart,
+  withoutRoles,
   withoutSay,
   withVotes,
 } from './votes.ts'
@@ -177,7 +177,7 @@ export function evolve(board: Board, event: BoardEvent): Board {
         ({ anonymous, authorId }) => anonymous && authorId === event.participantId,
       )
       const apart = theirs.reduce(withoutAuthor, board)
-      const left = withParticipant(withoutPart(apart, event.participantId), event.participantId, nameless)
+      const left = withParticipant(withoutRoles(apart, event.participantId), event.participantId, nameless)
       return { ...left, acts: dropDepartedFromUndo(left.acts, event.participantId) }
     }
     case 'moderator-made':
@@ -289,7 +289,7 @@ function mergeGuest(board: Board, guestId: Id, memberId: Id, at: number): Board 
   const rating = board.participants.get(memberId)?.rating ?? board.participants.get(guestId)?.rating ?? null
   const either = (field: 'attended' | 'listed') => [memberId, guestId].some((id) => board.participants.get(id)?.[field])
   const both = withParticipant(gone, memberId, { rating, attended: either('attended'), listed: either('listed') })
-  const joined = isFinal && !takes ? withoutPart(both, guestId) : withoutSay(both, guestId)
+  const joined = isFinal && !takes ? withoutRoles(both, guestId) : withoutSay(both, guestId)
   const table = board.participants.get(guestId)?.table
   const left = table && memberIsHere ? seatParticipant(joined, memberId, table) : joined
   const voting: Ballots = takes ? handedOver(left, board, guestId, memberId) : left

@@ -11,14 +11,14 @@ export type Ballots = Pick<Board, 'ballots' | 'merged'>
 export const RESET_ON_LEAVING = { handAt: null, moderates: false } as const
 
 /** Takes the speaker and deputy roles from a participant who leaves. */
-export function withoutPart(board: Board, participantId: Id): Board {
+export function withoutRoles(board: Board, participantId: Id): Board {
   return { ...withoutFloor(board, participantId), deputy: board.deputy?.id === participantId ? null : board.deputy }
 }
 
 /** Removes a leaving participant's roles, their votes, and their thumb in an open Roman vote. */
 export function withoutSay(board: Board, participantId: Id): Board {
   const ballots = withoutEntry(board.ballots, participantId)
-  return withoutThumb({ ...withoutPart(board, participantId), ballots }, participantId)
+  return withoutThumb({ ...withoutRoles(board, participantId), ballots }, participantId)
 }
 
 /** Moves a guest's votes to the member after sign-in. */
