@@ -15,7 +15,7 @@ import {
   renewed,
   withoutOwn,
   withoutRoles,
-  withoutSay,
+  withoutRolesAndVotes,
   withVotes,
 } from './votes.ts'
 
@@ -164,7 +164,7 @@ export function evolve(board: Board, event: BoardEvent): Board {
     case 'guest-merged':
       return mergeGuest(board, event.guestId, event.participantId, event.at)
     case 'participant-removed':
-      return withoutSay(
+      return withoutRolesAndVotes(
         withParticipant(board, event.participantId, { ...RESET_ON_LEAVING, removedAt: event.at }),
         event.participantId,
       )
@@ -289,7 +289,7 @@ function mergeGuest(board: Board, guestId: Id, memberId: Id, at: number): Board 
   const rating = board.participants.get(memberId)?.rating ?? board.participants.get(guestId)?.rating ?? null
   const either = (field: 'attended' | 'listed') => [memberId, guestId].some((id) => board.participants.get(id)?.[field])
   const both = withParticipant(gone, memberId, { rating, attended: either('attended'), listed: either('listed') })
-  const joined = isFinal && !takes ? withoutRoles(both, guestId) : withoutSay(both, guestId)
+  const joined = isFinal && !takes ? withoutRoles(both, guestId) : withoutRolesAndVotes(both, guestId)
   const table = board.participants.get(guestId)?.table
   const left = table && memberIsHere ? seatParticipant(joined, memberId, table) : joined
   const voting: Ballots = takes ? handedOver(left, board, guestId, memberId) : left

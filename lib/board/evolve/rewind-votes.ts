@@ -2,7 +2,7 @@ import { withEntry, withFields, withoutEntry } from '#lib/board/model/entries'
 import type { Rewind } from '#lib/board/model/state'
 import { type Ballot, type Board, type Id, type Moved, topicIn, type votesSpent } from '#lib/board/model/state'
 import { mergeTopics, unmergeTopic } from './merge.ts'
-import { RESET_ON_LEAVING, withoutSay } from './votes.ts'
+import { RESET_ON_LEAVING, withoutRolesAndVotes } from './votes.ts'
 
 // How undo restores votes. Ballots that have not changed since the action get their old values. The others are adjusted
 // by the normal rules for merging and removing.
@@ -47,7 +47,7 @@ export function cleanUpAfterUndo(board: Board, undo: Rewind): Board {
   for (const { path, from } of undo) {
     const [key, id = '', field] = path
     if (key !== 'participants' || field !== 'removedAt' || from === null) continue
-    next = withoutSay({ ...next, participants: withFields(next.participants, id, RESET_ON_LEAVING) }, id)
+    next = withoutRolesAndVotes({ ...next, participants: withFields(next.participants, id, RESET_ON_LEAVING) }, id)
   }
   return next
 }

@@ -16,7 +16,7 @@ export function withoutRoles(board: Board, participantId: Id): Board {
 }
 
 /** Removes a leaving participant's roles, their votes, and their thumb in an open Roman vote. */
-export function withoutSay(board: Board, participantId: Id): Board {
+export function withoutRolesAndVotes(board: Board, participantId: Id): Board {
   const ballots = withoutEntry(board.ballots, participantId)
   return withoutThumb({ ...withoutRoles(board, participantId), ballots }, participantId)
 }
