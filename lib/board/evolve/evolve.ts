@@ -9,10 +9,10 @@ import { dropDepartedFromUndo, reassignGuestInUndo } from './rewind-people.ts'
 import { seatParticipant, setTables } from './tables.ts'
 import {
   type Ballots,
-  handedOver,
   moved,
   RESET_ON_LEAVING,
   renewed,
+  transferVotes,
   withoutOwn,
   withoutRoles,
   withoutRolesAndVotes,
@@ -292,7 +292,7 @@ function mergeGuest(board: Board, guestId: Id, memberId: Id, at: number): Board 
   const joined = isFinal && !takes ? withoutRoles(both, guestId) : withoutRolesAndVotes(both, guestId)
   const table = board.participants.get(guestId)?.table
   const left = table && memberIsHere ? seatParticipant(joined, memberId, table) : joined
-  const voting: Ballots = takes ? handedOver(left, board, guestId, memberId) : left
+  const voting: Ballots = takes ? transferVotes(left, board, guestId, memberId) : left
   const one = {
     ...left,
     ...voting,

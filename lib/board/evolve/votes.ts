@@ -22,7 +22,7 @@ export function withoutRolesAndVotes(board: Board, participantId: Id): Board {
 }
 
 /** Moves a guest's votes to the member after sign-in. */
-export function handedOver(now: Ballots, before: Ballots, guestId: Id, memberId: Id): Ballots {
+export function transferVotes(now: Ballots, before: Ballots, guestId: Id, memberId: Id): Ballots {
   const ballot = before.ballots.get(guestId)
   const merged = [...now.merged].map(([topicId, people]) => {
     const his = people.get(guestId)
