@@ -13,9 +13,9 @@ import {
   RESET_ON_LEAVING,
   renewed,
   transferVotes,
-  withoutOwn,
   withoutRoles,
   withoutRolesAndVotes,
+  withoutSelfVotes,
   withVotes,
 } from './votes.ts'
 
@@ -300,7 +300,7 @@ function mergeGuest(board: Board, guestId: Id, memberId: Id, at: number): Board 
     lines: renamed(left.lines, ['authorId', 'ownerId'], guestId, memberId),
     acts: reassignGuestInUndo(dropDepartedFromUndo(left.acts, guestId), guestId, takes ? memberId : null),
   }
-  return isFinal ? one : { ...one, ballots: withoutOwn(one, memberId) }
+  return isFinal ? one : { ...one, ballots: withoutSelfVotes(one, memberId) }
 }
 
 /** Replaces one participant id with another in these fields of all rows. */

@@ -36,7 +36,7 @@ export function transferVotes(now: Ballots, before: Ballots, guestId: Id, member
  * be one person may have voted for each other. Votes for anonymous topics stay, and all votes under the Chatham
  * House Rule, since the count would reveal the author.
  */
-export function withoutOwn(board: Board, participantId: Id): Board['ballots'] {
+export function withoutSelfVotes(board: Board, participantId: Id): Board['ballots'] {
   const ballot = board.ballots.get(participantId)
   if (!ballot || board.settings.selfVotes || board.settings.chathamHouse) return board.ballots
   const own = [...ballot.keys()].filter((id) => {
