@@ -11,7 +11,7 @@ import {
   type Ballots,
   moved,
   RESET_ON_LEAVING,
-  renewed,
+  resetVotes,
   transferVotes,
   withoutRoles,
   withoutRolesAndVotes,
@@ -93,7 +93,7 @@ export function evolve(board: Board, event: BoardEvent): Board {
     case 'unvoted':
       return withVotes(board, event.participantId, event.topicId, -1)
     case 'ballots-renewed':
-      return renewed(board)
+      return resetVotes(board)
     case 'votes-sealed':
       return { ...board, sealed: true }
     case 'paper-voters-set':

@@ -59,7 +59,7 @@ export function withVotes(board: Board, participantId: Id, topicId: Id, by: numb
 }
 
 /** Resets all votes. Each topic's count is added to its `interest`, and stays hidden there if the votes were hidden. */
-export function renewed(board: Board): Board {
+export function resetVotes(board: Board): Board {
   const hidden = votesAreHidden(board)
   const counts = new Map<Id, number>()
   for (const ballot of board.ballots.values())
