@@ -9,7 +9,7 @@ import { dropDepartedFromUndo, reassignGuestInUndo } from './rewind-people.ts'
 import { seatParticipant, setTables } from './tables.ts'
 import {
   type Ballots,
-  moved,
+  moveTopic,
   RESET_ON_LEAVING,
   resetVotes,
   transferVotes,
@@ -78,7 +78,7 @@ export function evolve(board: Board, event: BoardEvent): Board {
     case 'intro-withdrawn':
       return withTopic(board, event.topicId, { introducerId: null })
     case 'topic-moved':
-      return moved(board, event.topicId, event.beforeId)
+      return moveTopic(board, event.topicId, event.beforeId)
     case 'topics-merged':
       return mergeTopics(board, event)
     case 'topic-unmerged':

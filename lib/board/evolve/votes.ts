@@ -86,7 +86,7 @@ export function resetVotes(board: Board): Board {
 }
 
 /** Puts a topic before another one, or last. From now on, all open topics keep the moderator's order. */
-export function moved(board: Board, topicId: Id, beforeId: Id | null): Board {
+export function moveTopic(board: Board, topicId: Id, beforeId: Id | null): Board {
   const queue = queueOf(board).filter((id) => id !== topicId)
   const place = beforeId === null ? queue.length : queue.indexOf(beforeId)
   const order = queue.toSpliced(place < 0 ? queue.length : place, 0, topicId)
