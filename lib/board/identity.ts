@@ -23,7 +23,7 @@ export function guestCookie(boardId: Id, participantId: Id): string {
 }
 
 /** The Set-Cookie header that removes a guest's cookie, because the guest has signed in or left. */
-export function endGuestCookie(boardId: Id): string {
+export function clearGuestCookie(boardId: Id): string {
   return setCookie(cookieOf(boardId), '', 0)
 }
 

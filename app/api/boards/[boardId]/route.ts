@@ -1,5 +1,5 @@
 import { readBoard } from '#lib/board/api'
-import { claimOf, endGuestCookie } from '#lib/board/identity'
+import { claimOf, clearGuestCookie } from '#lib/board/identity'
 import { getBoard } from '#lib/board/queries'
 import { browserOf } from '#lib/http/browser'
 import { handle } from '#lib/http/handler/handle'
@@ -13,6 +13,6 @@ export const GET = handle(readBoard, async ({ request, params: { boardId } }) =>
   const headers = new Headers({ 'cache-control': 'no-store' })
   const { cookie } = browserOf(cookies)
   if (cookie) headers.append('set-cookie', cookie)
-  if (claim.guest !== null && board.value.me?.guest === false) headers.append('set-cookie', endGuestCookie(boardId))
+  if (claim.guest !== null && board.value.me?.guest === false) headers.append('set-cookie', clearGuestCookie(boardId))
   return Response.json(board.value, { headers })
 })
