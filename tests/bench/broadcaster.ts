@@ -1,5 +1,5 @@
 import { createServer, type ServerResponse } from 'node:http'
-import { gatherMs } from '#lib/board/live/frames'
+import { patchDelayMs } from '#lib/board/live/frames'
 import { answerParent } from '#tests/bench/child'
 import { monotonicMs } from '#tests/bench/numbers'
 
@@ -31,7 +31,7 @@ async function listen(bytes: number): Promise<number> {
       gathering = true
       const tell = () => {
         gathering = false
-        nextAt = monotonicMs() + gatherMs(readers.size, count - written)
+        nextAt = monotonicMs() + patchDelayMs(readers.size, count - written)
         written = count
         write(count, bytes)
       }

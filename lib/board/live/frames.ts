@@ -38,7 +38,7 @@ export const pulseMs = 2_000
  * readers, since sending each vote to every voter would take n² frames. With few readers it grows with the load, up to
  * 50 ms.
  */
-export function gatherMs(readers: number, changes: number): number {
+export function patchDelayMs(readers: number, changes: number): number {
   const least = Math.min(200, Math.max(10, readers / 10))
   return Math.max(least, Math.min(50, changes * least))
 }

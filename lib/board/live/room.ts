@@ -9,7 +9,7 @@ import { armDue, endDeputy, settleStartOf } from '#lib/board/write/timers'
 import { log } from '#lib/log'
 import { openStreams } from '#lib/realtime/streams'
 import { Channel } from './channel.ts'
-import { type ByeReason, type Frames, frame, gatherMs, pulseMs } from './frames.ts'
+import { type ByeReason, type Frames, frame, patchDelayMs, pulseMs } from './frames.ts'
 import { LiveBoard } from './live-board.ts'
 import { accessOf, isModerator, Reader, type Sink, type Viewer } from './reader.ts'
 
@@ -290,7 +290,7 @@ export class Room {
       else if (patch && !reader.send(patch)) this.leave(reader)
     }
     if (!voters) this.recount()
-    const gathers = gatherMs(this.readers.size, board.version - this.#flushedVersion)
+    const gathers = patchDelayMs(this.readers.size, board.version - this.#flushedVersion)
     this.#flushedVersion = board.version
     // However many readers there are, sending takes at most half of the time.
     this.#nextFlushAt = began + Math.max(gathers, 2 * (performance.now() - began))
