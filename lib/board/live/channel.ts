@@ -2,7 +2,7 @@ import type { Board, Id } from '#lib/board/model/state'
 import { apiKind, type ViewKind } from '#lib/board/rules/policy'
 import { diff, LISTS, type ViewPatch } from '#lib/board/view/patch'
 import { type BoardView, view } from '#lib/board/view/view'
-import { placedFrame } from './frames.ts'
+import { resumableFrame } from './frames.ts'
 
 /** A serialized patch. `about` has the ids of the items that it adds or changes. */
 type Patch = { from: number; about: ReadonlySet<Id>; bytes: Uint8Array }
@@ -37,7 +37,7 @@ export class Channel {
     if (board.version <= this.version) return null
     const next = view(board, this.kind, this.#cancelled)
     const patch = diff(this.#view, next)
-    const bytes = placedFrame('patch', patch, next.version, this.kind)
+    const bytes = resumableFrame('patch', patch, next.version, this.kind)
     this.#forget(lessShown(this.#view, next))
     this.#ring.push({ from: this.version, about: aboutOf(patch), bytes })
     if (this.#ring.length > ringSize) this.#ring.shift()
@@ -64,7 +64,12 @@ export class Channel {
 
   /** The whole view as a frame, serialized once per version. */
   snapshot(): Uint8Array {
-    this.#snapshot ??= placedFrame('snapshot', { kind: apiKind(this.kind), view: this.#view }, this.version, this.kind)
+    this.#snapshot ??= resumableFrame(
+      'snapshot',
+      { kind: apiKind(this.kind), view: this.#view },
+      this.version,
+      this.kind,
+    )
     return this.#snapshot
   }
 }

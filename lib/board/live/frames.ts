@@ -51,7 +51,7 @@ export function frame<N extends keyof Frames>(name: N, data: Frames[N]): Uint8Ar
 }
 
 /** Formats a frame with an id, from which a client can resume. */
-export function placedFrame<N extends 'snapshot' | 'patch'>(
+export function resumableFrame<N extends 'snapshot' | 'patch'>(
   name: N,
   data: Frames[N],
   version: number,
