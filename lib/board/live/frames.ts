@@ -28,7 +28,7 @@ export type Frames = {
 }
 
 /** The interval of the heartbeat that every reader gets, in ms. */
-export const beatMs = 15_000
+export const heartbeatMs = 15_000
 
 /** The interval of the faster heartbeat (`pulse`) during a meeting, in ms. */
 export const pulseMs = 2_000

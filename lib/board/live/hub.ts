@@ -5,7 +5,7 @@ import { type Presence, presence } from '#lib/board/write/presence'
 import { renameOnBoards } from '#lib/board/write/rename'
 import { log } from '#lib/log'
 import { listen } from '#lib/realtime/port'
-import { beatMs, frame, pulseMs } from './frames.ts'
+import { frame, heartbeatMs, pulseMs } from './frames.ts'
 import type { Reader } from './reader.ts'
 import { Room } from './room.ts'
 import { StreamLimits } from './stream-limits.ts'
@@ -43,7 +43,7 @@ export class Hub {
         (personId) => this.#onPerson(personId),
         () => this.#recheck(null),
       ),
-      every(beatMs, () => this.#beat()),
+      every(heartbeatMs, () => this.#beat()),
       every(pulseMs, () => this.#pulse()),
       every(presenceMs, () => void this.#keepPresence()),
       every(sessionsMs, () => this.#recheck(null)),

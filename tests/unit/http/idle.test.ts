@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { type AddressInfo, connect, type Socket } from 'node:net'
 import { afterEach, expect, it } from 'vitest'
-import { beatMs } from '#lib/board/live/frames'
+import { heartbeatMs } from '#lib/board/live/frames'
 import { makeServer } from '#lib/http/server/idle'
 
 const cleanUp: (() => void)[] = []
@@ -45,7 +45,7 @@ it('disconnects a client that never reads its response', async () => {
 
 it('allows several missed heartbeats on a quiet stream', async () => {
   const { response } = await asked()
-  expect(response.socket?.timeout).toBeGreaterThan(4 * beatMs)
+  expect(response.socket?.timeout).toBeGreaterThan(4 * heartbeatMs)
 })
 
 it('keeps idle connections longer than a proxy does', async () => {
