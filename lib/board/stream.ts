@@ -35,7 +35,7 @@ export async function openBoardStream(
   central: Hub = hub(),
 ): Promise<Result<ReadableStream<Uint8Array>>> {
   for (;;) {
-    const stream = await central.letIn((heard) => tryToOpen(opening, central, heard))
+    const stream = await central.trackChangesDuring((heard) => tryToOpen(opening, central, heard))
     if (stream) return stream
   }
 }

@@ -65,7 +65,7 @@ export class Hub {
    * Runs the callback that opens a stream. Until it returns, changes of sessions and roles can't reach the new reader,
    * so `changedPeople` collects the ids of the people affected. A null in it means that anyone may be affected.
    */
-  async letIn<T>(work: (heard: ReadonlySet<Id | null>) => Promise<T>): Promise<T> {
+  async trackChangesDuring<T>(work: (heard: ReadonlySet<Id | null>) => Promise<T>): Promise<T> {
     const heard = new Set<Id | null>()
     this.#arrivals.add(heard)
     try {
