@@ -92,7 +92,7 @@ export class Hub {
 
   #onNews(news: string): void {
     const [boardId = '', version] = news.split(':')
-    this.#rooms.get(boardId)?.hear(Number(version) || null)
+    this.#rooms.get(boardId)?.noteVersion(Number(version) || null)
   }
 
   /** Handles the notification that a person's sessions, role or name may have changed. */
@@ -102,7 +102,7 @@ export class Hub {
   }
 
   #onGap(): void {
-    for (const room of this.#rooms.values()) room.hear(null)
+    for (const room of this.#rooms.values()) room.noteVersion(null)
   }
 
   #beat(): void {
@@ -145,11 +145,12 @@ export class Hub {
       for (const { boardId, version, status, revision, hasNotes, awayMs } of await this.#presence.touch(boardIds)) {
         const room = this.#rooms.get(boardId)
         if (!room) continue
-        room.hear(version)
+        room.noteVersion(version)
         room.recount()
         room.hearAway(awayMs)
         const { live } = room
-        if (live.status !== status || live.revision !== revision || live.meeting?.hasNotes !== hasNotes) room.hear(null)
+        if (live.status !== status || live.revision !== revision || live.meeting?.hasNotes !== hasNotes)
+          room.noteVersion(null)
         else room.settleStart()
       }
     } catch (error) {

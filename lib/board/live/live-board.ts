@@ -39,7 +39,7 @@ export class LiveBoard {
   }
 
   /** Records that there is a later version. Null: notifications may have been missed. */
-  hear(version: number | null): void {
+  noteVersion(version: number | null): void {
     if (version === null) this.#stale = true
     else this.#wanted = Math.max(this.#wanted, version)
   }

@@ -89,7 +89,7 @@ export class Room {
    */
   async mayRead(organizer: boolean): Promise<boolean> {
     if (organizer || this.live.status !== 'draft') return true
-    this.live.hear(null)
+    this.live.noteVersion(null)
     await this.live.ready()
     return this.live.status !== 'draft'
   }
@@ -112,8 +112,8 @@ export class Room {
    * Records that there is a later version; null means that notifications may have been missed. Without readers, the
    * board is read when the next one enters.
    */
-  hear(version: number | null): void {
-    this.live.hear(version)
+  noteVersion(version: number | null): void {
+    this.live.noteVersion(version)
     if (this.readers.size > 0) this.#catchUpSoon()
   }
 

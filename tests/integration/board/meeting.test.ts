@@ -33,7 +33,7 @@ it('tells the first reader of a change that came while they were being let in', 
   const { central } = aHub()
   const admission = vi.spyOn(Room.prototype, 'mayRead').mockImplementationOnce(async function (this: Room) {
     await db().event.update({ where: { id: boardId }, data: { title: 'Meanwhile' } })
-    this.hear(null)
+    this.noteVersion(null)
     return true
   })
   onTestFinished(() => admission.mockRestore())
