@@ -101,7 +101,7 @@ export class Reader {
    * A `me` frame with the reader's private view, or null if it has not changed. Compares the view's inputs first, to
    * avoid computing it.
    */
-  news(boardId: Id, board: Board): Uint8Array | null {
+  privateViewFrame(boardId: Id, board: Board): Uint8Array | null {
     const id = this.access.participant?.id
     const { moderator } = this.access
     const round = roundAt(board, seatOf(this.access.participant))
