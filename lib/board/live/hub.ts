@@ -147,7 +147,7 @@ export class Hub {
         if (!room) continue
         room.noteVersion(version)
         room.recount()
-        room.hearAway(awayMs)
+        room.noteModeratorAway(awayMs)
         const { live } = room
         if (live.status !== status || live.revision !== revision || live.meeting?.hasNotes !== hasNotes)
           room.noteVersion(null)

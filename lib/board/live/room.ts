@@ -133,7 +133,7 @@ export class Room {
    * Records how long no moderator has been connected to any process, in ms; null before the meeting. Moderators in this
    * room count as connected.
    */
-  hearAway(awayMs: number | null): void {
+  noteModeratorAway(awayMs: number | null): void {
     const away = awayMs !== null && awayMs >= AWAY_MS && !this.readers.keys().some(isModerator)
     const longAway = away && awayMs >= LONG_AWAY_MS
     if (away === this.#away && longAway === this.#longAway) return
@@ -206,7 +206,7 @@ export class Room {
   /** If this reader is a moderator, ends the deputy's role and clears the notice that no moderator is connected. */
   #welcomeBack(reader: Reader, board: Board): void {
     if (!isModerator(reader)) return
-    this.hearAway(0)
+    this.noteModeratorAway(0)
     const { deputy } = board
     if (deputy && deputy.id !== reader.access.participant?.id) endDeputy(this.live.boardId, deputy)
   }

@@ -86,7 +86,7 @@ it('does not report a missing moderator while one is connected here', () => {
         .match(/(?<=event: presence\ndata: ).*/g)
         ?.at(-1) ?? '{}',
     ).away
-  room.hearAway(61_000)
+  room.noteModeratorAway(61_000)
   vi.advanceTimersByTime(1_000)
   expect(lastSaid()).toBe(true)
   const organizer = {
@@ -99,11 +99,11 @@ it('does not report a missing moderator while one is connected here', () => {
   }
   const olga = enter(room, null, null, organizer)
   vi.advanceTimersByTime(1_000)
-  room.hearAway(71_000)
+  room.noteModeratorAway(71_000)
   vi.advanceTimersByTime(1_000)
   expect([lastSaid(), olga.sent().includes('"away":true')]).toEqual([false, false])
   room.leave(olga.reader)
-  room.hearAway(81_000)
+  room.noteModeratorAway(81_000)
   vi.advanceTimersByTime(1_000)
   expect(lastSaid()).toBe(true)
   room.leave(ana.reader)
