@@ -151,7 +151,7 @@ export class Hub {
         const { live } = room
         if (live.status !== status || live.revision !== revision || live.meeting?.hasNotes !== hasNotes)
           room.noteVersion(null)
-        else room.settleStart()
+        else room.hideEarlyVotesIfStarted()
       }
     } catch (error) {
       log().warn({ err: error }, 'could not save who is connected')

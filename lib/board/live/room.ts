@@ -143,7 +143,7 @@ export class Room {
   }
 
   /** Hides the counts of early votes if the meeting has started. */
-  settleStart(): void {
+  hideEarlyVotesIfStarted(): void {
     const { boardId, board, meeting } = this.live
     if (!board || !meeting) return
     settleStartOf(boardId, board, meeting).catch((error: unknown) =>
