@@ -116,7 +116,7 @@ export class Hub {
 
   #pulse(): void {
     for (const room of this.#rooms.values()) {
-      room.noticeEnd()
+      room.refreshAccessIfEnded()
       room.pulse()
     }
   }

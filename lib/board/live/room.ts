@@ -166,7 +166,7 @@ export class Room {
   }
 
   /** Updates the readers' access if the meeting has ended since the last call, or has resumed. */
-  noticeEnd(): void {
+  refreshAccessIfEnded(): void {
     const over = this.#hasEnded()
     if (over !== this.#wasOver) this.refreshAccess()
     this.#wasOver = over
