@@ -14,7 +14,7 @@ const secondMs = 1_000
  * Batches session look-ups into one query per board. It waits longer under load: after a restart, 1,000 clients
  * reconnect within milliseconds.
  */
-export function gatherIdentities(read: Read): Identify {
+export function batchIdentityLookups(read: Read): Identify {
   const gathering = new Map<Id, Asked>()
   /** The time of each session's last look-up, oldest first. */
   const askedAt = new Map<Id, number>()
@@ -71,7 +71,7 @@ export function gatherIdentities(read: Read): Identify {
 
 // One per process, because bundles do not share modules.
 const shared = globalThis as { __quorumIdentify?: Identify }
-shared.__quorumIdentify ??= gatherIdentities((boardId, sessionIds) => readIdentities(db(), boardId, sessionIds))
+shared.__quorumIdentify ??= batchIdentityLookups((boardId, sessionIds) => readIdentities(db(), boardId, sessionIds))
 
 /** The member behind a session, with their role on this board, or null if the session has ended. */
 export const identify: Identify = shared.__quorumIdentify
