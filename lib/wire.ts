@@ -1,6 +1,6 @@
 import { clearBoardAttendance } from '#lib/board/commands-attendance'
 import { guestTopics } from '#lib/board/commands-carry'
-import { stillInterested } from '#lib/board/mail'
+import { stillInterestedBlocks } from '#lib/board/mail'
 import { transaction } from '#lib/db/client'
 import { writeAnnouncement } from '#lib/events/announcements/commands'
 import { announcementMails } from '#lib/events/announcements/mail'
@@ -59,7 +59,7 @@ export const mailTemplates: MailTemplates = {
   ...eventRoleMails,
   ...messageMails,
   ...approvalMails,
-  ...seatMails(stillInterested),
+  ...seatMails(stillInterestedBlocks),
   ...notesMails,
   ...thanksMails,
   ...notesRequestMails,
