@@ -1,5 +1,5 @@
 import { AWAY_MS, LONG_AWAY_MS } from '#lib/board/decide/people'
-import { changed } from '#lib/board/model/entries'
+import { diffMaps } from '#lib/board/model/entries'
 import { type Board, type EventStatus, type Id, meetingHasEnded } from '#lib/board/model/state'
 import type { ViewKind } from '#lib/board/rules/policy'
 import { serverNow } from '#lib/board/server-time'
@@ -360,6 +360,6 @@ export class Room {
 function votersBetween(before: Board, after: Board): ReadonlySet<Id> | null {
   const voted: Board = { ...before, version: after.version, lastAt: after.lastAt, ballots: after.ballots }
   if ((Object.keys(after) as (keyof Board)[]).some((key) => voted[key] !== after[key])) return null
-  const { put, gone } = changed(before.ballots, after.ballots)
+  const { put, gone } = diffMaps(before.ballots, after.ballots)
   return new Set([...put.map(([id]) => id), ...gone])
 }

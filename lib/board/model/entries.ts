@@ -1,7 +1,7 @@
 type Id = string
 
 /** Compares two maps by reference: the entries to write, and the keys to delete. */
-export function changed<V>(before: ReadonlyMap<Id, V>, after: ReadonlyMap<Id, V>): { put: [Id, V][]; gone: Id[] } {
+export function diffMaps<V>(before: ReadonlyMap<Id, V>, after: ReadonlyMap<Id, V>): { put: [Id, V][]; gone: Id[] } {
   const [put, gone]: [[Id, V][], Id[]] = [[], []]
   if (before === after) return { put, gone }
   // Iterates without copying, since every vote compares the ballots of all participants.

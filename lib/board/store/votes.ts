@@ -1,4 +1,4 @@
-import { changed } from '#lib/board/model/entries'
+import { diffMaps } from '#lib/board/model/entries'
 import type { Board, Id } from '#lib/board/model/state'
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
@@ -8,11 +8,11 @@ type Nested<V> = ReadonlyMap<Id, ReadonlyMap<Id, V>>
 
 /** Compares two maps of maps: the cells to write, and those to delete. */
 function changedCells<V>(before: Nested<V>, after: Nested<V>): { put: [Id, Id, V][]; gone: [Id, Id][] } {
-  const rows = changed(before, after)
+  const rows = diffMaps(before, after)
   const put: [Id, Id, V][] = []
   const gone: [Id, Id][] = []
   for (const id of [...rows.put.map(([key]) => key), ...rows.gone]) {
-    const cells = changed(before.get(id) ?? new Map<Id, V>(), after.get(id) ?? new Map<Id, V>())
+    const cells = diffMaps(before.get(id) ?? new Map<Id, V>(), after.get(id) ?? new Map<Id, V>())
     for (const [inner, value] of cells.put) put.push([id, inner, value])
     for (const inner of cells.gone) gone.push([id, inner])
   }

@@ -1,4 +1,4 @@
-import { changed } from '#lib/board/model/entries'
+import { diffMaps } from '#lib/board/model/entries'
 import type { LoggedEvent } from '#lib/board/model/events'
 import type { Board, Id, Instant, Privacy, Round, Topic } from '#lib/board/model/state'
 import type { Tx } from '#lib/db/client'
@@ -77,17 +77,17 @@ export async function saveBoard(
   entries: readonly Entry[],
 ): Promise<void> {
   // Parent rows are written before their children. Rows are sorted, so that two writers cannot deadlock.
-  await putRows(tx, participants, boardId, changed(before.participants, after.participants).put)
+  await putRows(tx, participants, boardId, diffMaps(before.participants, after.participants).put)
   await saveTopics(tx, boardId, before, after)
-  const rounds = changed(before.rounds, after.rounds)
+  const rounds = diffMaps(before.rounds, after.rounds)
   await putRows(tx, roundTable, boardId, rounds.put)
   const votes = await saveVotes(tx, boardId, before, after)
   await saveMerged(tx, boardId, before, after)
   await saveThumbs(tx, boardId, before, rounds.put)
-  const lines = changed(before.lines, after.lines)
+  const lines = diffMaps(before.lines, after.lines)
   await putRows(tx, lineTable, boardId, lines.put)
   await dropRows(tx, 'Line', boardId, lines.gone)
-  const acts = changed(before.acts, after.acts)
+  const acts = diffMaps(before.acts, after.acts)
   await dropRows(tx, 'BoardAct', boardId, acts.gone)
   await putRows(tx, actTable, boardId, acts.put)
   await savePrivacy(tx, boardId, before.settings, after.settings)
@@ -95,7 +95,7 @@ export async function saveBoard(
 }
 
 async function saveTopics(tx: Tx, boardId: Id, before: Board, after: Board): Promise<void> {
-  const { put } = changed(before.topics, after.topics)
+  const { put } = diffMaps(before.topics, after.topics)
   // Two tables may swap topics in one batch, but the unique key is checked row by row. So such topics are first saved
   // as open.
   const leaving = put.flatMap(([id, { status, table }]): [Id, Topic][] => {
@@ -115,7 +115,7 @@ async function savePrivacy(tx: Tx, id: Id, before: Privacy, { notesHidden, chath
 
 async function saveThumbs(tx: Tx, boardId: Id, before: Board, rounds: readonly [Id, Round][]): Promise<void> {
   for (const [roundId, round] of rounds) {
-    const { put, gone } = changed(before.rounds.get(roundId)?.thumbs ?? new Map(), round.thumbs)
+    const { put, gone } = diffMaps(before.rounds.get(roundId)?.thumbs ?? new Map(), round.thumbs)
     if (gone.length > 0)
       await tx.$executeRaw`
         DELETE FROM "Thumb" WHERE "boardId" = ${boardId}::uuid AND "roundId" = ${roundId}::uuid

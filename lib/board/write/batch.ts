@@ -1,5 +1,5 @@
 import { recordAct } from '#lib/auth/audit'
-import { changed } from '#lib/board/model/entries'
+import { diffMaps } from '#lib/board/model/entries'
 import type { Board, Id, Participant } from '#lib/board/model/state'
 import { lockSources } from '#lib/board/store/carry'
 import {
@@ -127,5 +127,5 @@ function draftTask(before: Board, after: Board): 'board-closed' | 'board-changed
     return was !== undefined && (was.name !== name || was.hidden !== hidden)
   }
   const differs = parts.some((part) => before[part] !== after[part])
-  return differs || changed(before.participants, after.participants).put.some(isRenamed) ? 'board-changed' : null
+  return differs || diffMaps(before.participants, after.participants).put.some(isRenamed) ? 'board-changed' : null
 }
