@@ -112,7 +112,7 @@ type WithoutWords<E> = E extends unknown ? Omit<E, Words> : never
 export type LoggedEvent = WithoutWords<BoardEvent>
 
 /** Removes names and texts from an event. */
-export function strip(event: BoardEvent): LoggedEvent {
+export function stripTexts(event: BoardEvent): LoggedEvent {
   const { name: _name, title: _title, details: _details, text: _text, ...rest } = { ...NO_WORDS, ...event }
   return rest as LoggedEvent
 }

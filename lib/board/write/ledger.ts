@@ -2,7 +2,7 @@ import { applyEvents, type BoardActor, decide } from '#lib/board/decide/decide'
 import { claimableGuest, markAttended, markListed, type SystemCommand } from '#lib/board/decide/people'
 import { sealEarlyVotes } from '#lib/board/decide/seal'
 import type { Claim } from '#lib/board/identity'
-import { strip } from '#lib/board/model/events'
+import { stripTexts } from '#lib/board/model/events'
 import { refuse } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
 import {
@@ -302,7 +302,7 @@ export class Ledger {
     const { version } = this.#board
     const answer = this.#answer(participantId)
     const { id: commandId, type } = command
-    this.entries.push({ version, commandId, participantId, type, bodyHash, answer, events: events.map(strip), at })
+    this.entries.push({ version, commandId, participantId, type, bodyHash, answer, events: events.map(stripTexts), at })
     this.#known.set(commandId, { participantId, bodyHash, answer, at })
     return ok(answer)
   }
