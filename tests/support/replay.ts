@@ -1,5 +1,5 @@
 import { applyEvents } from '#lib/board/decide/decide'
-import { type LoggedEvent, unstrip } from '#lib/board/model/events'
+import { type LoggedEvent, withEmptyTexts } from '#lib/board/model/events'
 import { type Board, type Instant, newBoard, type Settings } from '#lib/board/model/state'
 
 /** An accepted command in the log. `at` is the board's `lastAt` after it. */
@@ -7,7 +7,10 @@ export type LogRow = { at: Instant; events: readonly LoggedEvent[] }
 
 /** Rebuilds a board from its log, in order of version, with empty names and texts. */
 export function replay(settings: Settings, createdAt: Instant, rows: readonly LogRow[]): Board {
-  return rows.reduce((board, row) => applyEvents(board, row.events.map(unstrip), row.at), newBoard(settings, createdAt))
+  return rows.reduce(
+    (board, row) => applyEvents(board, row.events.map(withEmptyTexts), row.at),
+    newBoard(settings, createdAt),
+  )
 }
 
 /** Empties all names and texts, to compare a board with a replayed one. */

@@ -118,7 +118,7 @@ export function stripTexts(event: BoardEvent): LoggedEvent {
 }
 
 /** Restores a logged event for `evolve`, with empty names and texts. */
-export function unstrip(event: LoggedEvent): BoardEvent {
+export function withEmptyTexts(event: LoggedEvent): BoardEvent {
   return { ...NO_WORDS, ...event } as BoardEvent
 }
 

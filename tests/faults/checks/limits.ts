@@ -1,5 +1,5 @@
 import { applyEvents } from '#lib/board/decide/decide'
-import { unstrip } from '#lib/board/model/events'
+import { withEmptyTexts } from '#lib/board/model/events'
 import { type Board, type Id, topicIn, votesSpent } from '#lib/board/model/state'
 import { BOARD_HOLDS, mostOf, shownOn } from '#lib/board/rules/caps'
 import type { LogLine } from '#tests/faults/history'
@@ -18,7 +18,7 @@ export function limitsHold(start: Board, log: readonly LogLine[], turned: readon
   const breaches: string[] = []
   const forgotten = new Set<Id>()
   for (const { events, at, version, type } of log) {
-    board = applyEvents(board, events.map(unstrip), at)
+    board = applyEvents(board, events.map(withEmptyTexts), at)
     for (const event of events) if (event.type === 'participant-forgotten') forgotten.add(event.participantId)
     const found = [...limitsOf(board, forgotten), ...turned.flatMap((both) => overspent(board, both))]
     breaches.push(...found.map((what) => `after ${type} at version ${version}: ${what}`))

@@ -1,5 +1,5 @@
 import { applyEvents } from '#lib/board/decide/decide'
-import { type LoggedEvent, unstrip } from '#lib/board/model/events'
+import { type LoggedEvent, withEmptyTexts } from '#lib/board/model/events'
 import type { Board, Id, Instant } from '#lib/board/model/state'
 import { roundAt, runningOf, seatOf, tableNumbers, tableOf } from '#lib/board/model/tables'
 import { moderatesHere } from '#lib/board/rules/policy'
@@ -14,7 +14,7 @@ export function tablesHold(start: Board, log: readonly LogLine[]): string[] {
   let board = start
   return log.flatMap(({ events, at, version, type, participantId }) => {
     const before = board
-    board = applyEvents(board, events.map(unstrip), at)
+    board = applyEvents(board, events.map(withEmptyTexts), at)
     const found = [
       ...events.flatMap((event) => [...mayHappen(before, event), ...byOwnTable(before, participantId, event)]),
       ...topicsOf(board),
