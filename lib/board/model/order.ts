@@ -32,7 +32,7 @@ export function countVotes(board: Pick<Board, 'ballots' | 'participants' | 'topi
  * Open topics follow the moderator's order, then votes, if the discussion has begun and votes may be seen. Ties go to
  * authors who have not had a topic discussed, then by a random draw. Without votes, the order of proposal counts.
  */
-export function inOrder(
+export function sortTopics(
   topics: readonly Topic[],
   board: Pick<Board, 'phase' | 'lot' | 'topics'>,
   votes: ReadonlyMap<Id, Votes> | null,
@@ -60,7 +60,7 @@ export function votesWait(board: Board): boolean {
 /** The ids of the open topics, in order. */
 export function queueOf(board: Board): Id[] {
   const open = [...board.topics.values()].filter(({ status }) => status === 'open')
-  return inOrder(open, board, countVotes(board)).map(({ id }) => id)
+  return sortTopics(open, board, countVotes(board)).map(({ id }) => id)
 }
 
 /** The authors who have had a topic discussed. Anonymous topics do not count. */

@@ -1,4 +1,4 @@
-import { countVotes, inOrder, introducerOf, type Votes } from '#lib/board/model/order'
+import { countVotes, introducerOf, sortTopics, type Votes } from '#lib/board/model/order'
 import { authorsAreHidden, type Board, type Id, isSecret, type Topic, votesAreHidden } from '#lib/board/model/state'
 import { seesNames, type ViewKind } from '#lib/board/rules/policy'
 import { veiled } from './hidden.ts'
@@ -10,7 +10,7 @@ export function viewTopics(board: Board, kind: ViewKind, cancelled: boolean): To
   const votes = votesAreHidden(board) ? null : countVotes(board)
   const topics = [...board.topics.values()].filter(({ status }) => status !== 'removed' && status !== 'merged')
   const merged = mergedInto(board)
-  return inOrder(topics, board, votes).map((topic) => viewTopic(topic, board, { kind, cancelled, votes, merged }))
+  return sortTopics(topics, board, votes).map((topic) => viewTopic(topic, board, { kind, cancelled, votes, merged }))
 }
 
 type Around = {
