@@ -1,7 +1,7 @@
 import { paperVotesMoved } from '#lib/board/evolve/merge'
 import { withActUndone } from '#lib/board/evolve/rewind'
 import type { BoardEvent } from '#lib/board/model/events'
-import { afterLast, votesWait } from '#lib/board/model/order'
+import { afterLast, hasVotesOnOpenTopics } from '#lib/board/model/order'
 import { type RefusalCode, refuse } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
 import {
@@ -327,6 +327,6 @@ function setPhase(board: Board, phase: Phase, at: Instant): BoardEvent[] {
   const after = { ...board, ...switches, phase }
   const wasOpen = board.phase === 'voting' || board.stage === 'before' || votesAreHidden(board)
   const voteIsOver = phase !== 'voting' && wasOpen && !votesAreHidden(after)
-  const byVotes = voteIsOver && votesWait(board) ? { byVotes: true as const } : {}
+  const byVotes = voteIsOver && hasVotesOnOpenTopics(board) ? { byVotes: true as const } : {}
   return [...finished, { type: 'phase-set', phase, ...switches, ...lot, ...byVotes, at }]
 }

@@ -52,7 +52,7 @@ export function sortTopics(
 }
 
 /** Whether an open topic has votes, including paper votes. */
-export function votesWait(board: Board): boolean {
+export function hasVotesOnOpenTopics(board: Board): boolean {
   const votes = countVotes(board)
   return [...board.topics.values()].some(({ id, status }) => status === 'open' && votes.has(id))
 }
