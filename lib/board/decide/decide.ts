@@ -1,7 +1,7 @@
 import { paperVotesMoved } from '#lib/board/evolve/merge'
 import { withActUndone } from '#lib/board/evolve/rewind'
 import type { BoardEvent } from '#lib/board/model/events'
-import { afterLast, hasVotesOnOpenTopics } from '#lib/board/model/order'
+import { hasVotesOnOpenTopics, nextPosition } from '#lib/board/model/order'
 import { type RefusalCode, refuse } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
 import {
@@ -178,7 +178,7 @@ function eventsOf(board: Board, command: BoardCommand, by: Acting, at: Instant):
   switch (command.type) {
     case 'propose': {
       const { title, details, anonymous } = command
-      const position = afterLast(board.topics)
+      const position = nextPosition(board.topics)
       const said = { topicId: command.id, authorId: participantId, position, title, details, at }
       return [{ type: 'topic-proposed', ...said, ...(anonymous && { anonymous }) }]
     }
@@ -274,7 +274,7 @@ function eventsOf(board: Board, command: BoardCommand, by: Acting, at: Instant):
 
     case 'add-line': {
       const { id: lineId, topicId, kind, text, ownerId, due } = command
-      const line = { lineId, topicId, authorId: participantId, position: afterLast(board.lines), kind, text }
+      const line = { lineId, topicId, authorId: participantId, position: nextPosition(board.lines), kind, text }
       return [{ type: 'line-added', ...line, ...(ownerId && { ownerId }), ...(due && { due }), at }]
     }
     case 'edit-line': {

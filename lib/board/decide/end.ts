@@ -1,5 +1,5 @@
 import type { BoardEvent } from '#lib/board/model/events'
-import { afterLast } from '#lib/board/model/order'
+import { nextPosition } from '#lib/board/model/order'
 import { refuse } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
 import { type Board, type Id, type Instant, takeawayBy, topicIn } from '#lib/board/model/state'
@@ -18,7 +18,7 @@ export function setTakeaway(
   const said = { kind: 'takeaway', text, at } as const
   const own = takeawayBy(board, authorId)
   if (own) return [{ type: 'line-edited', lineId: own.id, ...said }]
-  return [{ type: 'line-added', lineId: id, topicId: null, authorId, position: afterLast(board.lines), ...said }]
+  return [{ type: 'line-added', lineId: id, topicId: null, authorId, position: nextPosition(board.lines), ...said }]
 }
 
 /** Removes a participant's takeaway. Returns no events if they have none. */
@@ -65,7 +65,7 @@ export function decideCarryIn(
   if (!source) return []
   const own = source.personId !== null && source.personId === board.participants.get(by.id)?.personId
   const { title, details } = source
-  const said = { topicId, authorId: by.id, position: afterLast(board.topics), title, details, at }
+  const said = { topicId, authorId: by.id, position: nextPosition(board.topics), title, details, at }
   const anonymous = own && source.anonymous
   return [{ type: 'topic-proposed', ...said, ...(anonymous && { anonymous }), carried: { ...from, own } }]
 }

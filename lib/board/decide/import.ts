@@ -1,5 +1,5 @@
 import type { BoardEvent } from '#lib/board/model/events'
-import { afterLast } from '#lib/board/model/order'
+import { nextPosition } from '#lib/board/model/order'
 import { refuse } from '#lib/board/model/refusals'
 import type { Board, Instant } from '#lib/board/model/state'
 import { overfull, shownOn } from '#lib/board/rules/caps'
@@ -14,7 +14,7 @@ export function importTopic(
 ): Result<BoardEvent[]> {
   const refused = board.stage === 'closed' ? 'board-closed' : overfull('topics', shownOn(board), false)
   if (refused) return refuse(refused)
-  const position = afterLast(board.topics)
+  const position = nextPosition(board.topics)
   return ok([
     { type: 'topic-proposed', topicId: id, authorId: id, anonymous: true, position, title, details, interest, at },
   ])

@@ -113,7 +113,7 @@ export function introducerOf(
 }
 
 /** The position for a new last row. */
-export function afterLast(rows: ReadonlyMap<Id, { position: number }>): number {
+export function nextPosition(rows: ReadonlyMap<Id, { position: number }>): number {
   let last = 0
   for (const { position } of rows.values()) if (position > last) last = position
   return last + 1
