@@ -1,5 +1,5 @@
 import type { BoardEvent } from '#lib/board/model/events'
-import { mergedWith } from '#lib/board/model/order'
+import { topicsMergedInto } from '#lib/board/model/order'
 import { type Board, type Id, type Instant, topicIn } from '#lib/board/model/state'
 
 /** The placeholder title of a topic whose author deleted their texts. */
@@ -42,7 +42,7 @@ export function removeTopic(
   at: Instant,
   goesToo: ReadonlySet<Id> = new Set(),
 ): BoardEvent[] {
-  const staying = mergedWith(board, topicId).filter((id) => !goesToo.has(id))
+  const staying = topicsMergedInto(board, topicId).filter((id) => !goesToo.has(id))
   // Removes the topic first, so that its votes are free for the separated topics.
   return [
     { type: 'topic-removed', topicId, withdrawn, at },

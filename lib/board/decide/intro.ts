@@ -1,10 +1,10 @@
 import type { BoardEvent } from '#lib/board/model/events'
-import { introducerOf, mergedWith } from '#lib/board/model/order'
+import { introducerOf, topicsMergedInto } from '#lib/board/model/order'
 import type { Board, Id, Instant } from '#lib/board/model/state'
 
 /** Withdraws the offer to introduce a topic, whether it was made for this topic or for one merged into it. */
 export function withdrawIntro(board: Board, topicId: Id, at: Instant): BoardEvent[] {
-  const topics = [topicId, ...mergedWith(board, topicId)].flatMap((id) => board.topics.get(id) ?? [])
+  const topics = [topicId, ...topicsMergedInto(board, topicId)].flatMap((id) => board.topics.get(id) ?? [])
   const [topic, ...merged] = topics
   const participantId = topic && introducerOf(board, topic, merged)
   return topics

@@ -1,5 +1,5 @@
 import { undoableAct } from '#lib/board/evolve/rewind'
-import { introducerOf, mergedWith } from '#lib/board/model/order'
+import { introducerOf, topicsMergedInto } from '#lib/board/model/order'
 import {
   type Board,
   type Id,
@@ -57,7 +57,7 @@ export function situationOf(board: Board, by: { id: Id; moderator: boolean }): S
       const topic = topicIn(board, id)
       if (!topic) return undefined
       const { status, hidden, mergedInto, dropped } = topic
-      const merged = mergedWith(board, id).flatMap((other) => board.topics.get(other) ?? [])
+      const merged = topicsMergedInto(board, id).flatMap((other) => board.topics.get(other) ?? [])
       const introducerId = introducerOf(board, topic, merged)
       const others = merged.length > 0
       return {

@@ -94,7 +94,7 @@ function compare(a: readonly number[], b: readonly number[]): number {
 }
 
 /** The topics that are merged into this one. */
-export function mergedWith(board: Pick<Board, 'topics'>, topicId: Id): Id[] {
+export function topicsMergedInto(board: Pick<Board, 'topics'>, topicId: Id): Id[] {
   const merged = [...board.topics.values()].filter((topic) => topic.status === 'merged' && topic.mergedInto === topicId)
   return merged.map(({ id }) => id)
 }
