@@ -6,7 +6,7 @@ import { ActButton } from '#components/board/parts/act-button.tsx'
 import { Said } from '#components/board/parts/said.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { QrCode } from '#components/ui/qr-code.tsx'
-import { MOST_TABLES } from '#lib/board/model/state'
+import { MAX_TABLES } from '#lib/board/model/state'
 import { paths } from '#lib/paths'
 import { counted } from '#lib/wording'
 
@@ -19,7 +19,7 @@ export function SplitForm({ slug, address }: { slug: string; address: string | n
   const tables = useBoard(({ view }) => view.tables?.length ?? 1)
   const people = useBoard(({ view }) => view.counts.people)
   const [count, choose] = useState(
-    tables > 1 ? tables : Math.min(MOST_TABLES, Math.max(2, Math.ceil(people / goodSize))),
+    tables > 1 ? tables : Math.min(MAX_TABLES, Math.max(2, Math.ceil(people / goodSize))),
   )
   return (
     <>
@@ -32,7 +32,7 @@ export function SplitForm({ slug, address }: { slug: string; address: string | n
           Number of tables · {counted(people, 'person', 'people')}, about {Math.max(1, Math.round(people / count))} at
           each
         </legend>
-        {numbersTo(MOST_TABLES).map((number) => (
+        {numbersTo(MAX_TABLES).map((number) => (
           <button
             key={number}
             type="button"

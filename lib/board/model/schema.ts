@@ -3,7 +3,7 @@ import { findAddresses, noAddress, withCleanAddresses } from '#lib/markdown/addr
 import { costsTooMuch } from '#lib/markdown/limits'
 import { boardRuleChanges, boardSeconds } from '#lib/site/schema-board'
 import { hasWords, id, label, prose } from '#lib/text'
-import { MOST_TABLES } from './state.ts'
+import { MAX_TABLES } from './state.ts'
 
 const title = label('The title', 140)
 const details = prose('The details', 2000)
@@ -81,8 +81,8 @@ const stayed = <T extends string>(type: T) =>
     topicId: id.nullable().describe('An undiscussed topic of a closed board, or null for all of them.'),
   })
 const paperCount = z.int('Enter a whole number.').min(0, 'Enter 0 or more.').max(500, 'Enter 500 or less.')
-const oneToTwelve = (error: string) => z.int(error).min(1, error).max(MOST_TABLES, error)
-const table = oneToTwelve(`Choose a table from 1 to ${MOST_TABLES}.`)
+const oneToTwelve = (error: string) => z.int(error).min(1, error).max(MAX_TABLES, error)
+const table = oneToTwelve(`Choose a table from 1 to ${MAX_TABLES}.`)
 const hideable = { id, targetId: id, what: z.enum(['topic', 'line', 'person'], 'Choose what to hide.') }
 
 /** Every command that a participant can send. `id` is made by the client (rule 2). Unknown keys are refused. */
@@ -133,7 +133,7 @@ export const boardCommand = z.discriminatedUnion(
     bare('renew-code'),
     z.strictObject({ id, type: z.literal('undo'), actId: id }),
 
-    z.strictObject({ id, type: z.literal('set-tables'), count: oneToTwelve(`Choose 1 to ${MOST_TABLES} tables.`) }),
+    z.strictObject({ id, type: z.literal('set-tables'), count: oneToTwelve(`Choose 1 to ${MAX_TABLES} tables.`) }),
     z.strictObject({ id, type: z.literal('sit'), table }),
     z.strictObject({
       ...topicRef,

@@ -26,11 +26,11 @@ export type Current = { topicId: Id; timebox: Timebox; clockStartedAt: Instant |
 export type TableState = { current: Current | null; speakerId: Id | null }
 
 /** The most tables that a board can be split into. */
-export const MOST_TABLES = 12
+export const MAX_TABLES = 12
 
 /** The initial state of tables 2 to 12. They always exist, because undo can't handle a row that an action created. */
 export const IDLE_TABLES: ReadonlyMap<Id, TableState> = new Map(
-  Array.from({ length: MOST_TABLES - 1 }, (_, at) => [String(at + 2), { current: null, speakerId: null }]),
+  Array.from({ length: MAX_TABLES - 1 }, (_, at) => [String(at + 2), { current: null, speakerId: null }]),
 )
 
 /** A countdown for proposing or voting. Nothing happens automatically at its end. */

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import type { RootContent } from 'hast'
 import { describe, expect, it } from 'vitest'
-import { MOST_TABLES } from '#lib/board/model/state'
+import { MAX_TABLES } from '#lib/board/model/state'
 import { textOf } from '#lib/markdown/excerpt'
 import { mustRender } from '#lib/markdown/render'
 import { draftMarkdown } from '#lib/notes/rules'
@@ -63,7 +63,7 @@ describe('the outline of a board’s draft', () => {
       {
         votes: fc.option(fc.nat(200_000)),
         spentMs: fc.oneof(fc.nat(120_000), fc.nat(2 ** 31 - 1)),
-        table: fc.integer({ min: 1, max: MOST_TABLES }),
+        table: fc.integer({ min: 1, max: MAX_TABLES }),
         merged: fc.constant(['Herds']),
       },
       { requiredKeys: ['votes', 'spentMs'] },
