@@ -1,4 +1,4 @@
-import type { Act, Deputy, Id, Rewind } from '#lib/board/model/state'
+import type { Act, Deputy, Id, UndoData } from '#lib/board/model/state'
 
 /**
  * Reassigns a guest's votes in the undo data to the member, after the guest has signed in. Drops them if the member did
@@ -35,12 +35,12 @@ function keptExcept(acts: ReadonlyMap<Id, Act>, about: (place: Place) => boolean
   return new Map([...acts].map(([actId, act]) => [actId, kept(act)]))
 }
 
-type Place = Rewind[number]
+type Place = UndoData[number]
 type People = [Id, unknown][]
 
 const has = (people: unknown, id: Id) => (people as People | null)?.some(([one]) => one === id) ?? false
 
-function without(undo: Rewind, guestId: Id, memberId: Id | null): Rewind {
+function without(undo: UndoData, guestId: Id, memberId: Id | null): UndoData {
   const ballotOf = (id: Id | null) => (place: Place) => place.path[0] === 'ballots' && place.path[1] === id
   const others = undo.filter((place) => !ballotOf(guestId)(place))
   if (memberId === null) return others

@@ -1,5 +1,5 @@
 import { withEntry, withFields, withoutEntry } from '#lib/board/model/entries'
-import type { Rewind } from '#lib/board/model/state'
+import type { UndoData } from '#lib/board/model/state'
 import { type Ballot, type Board, type Id, type Moved, topicIn, type votesSpent } from '#lib/board/model/state'
 import { mergeTopics, unmergeTopic } from './merge.ts'
 import { RESET_ON_LEAVING, withoutRolesAndVotes } from './votes.ts'
@@ -11,7 +11,7 @@ import { RESET_ON_LEAVING, withoutRolesAndVotes } from './votes.ts'
  * Reverses the merges and separations of an undone action, so that votes cast since then move with their topics.
  * Returns the new board and the changes that still have to be reverted.
  */
-export function revertMerges(board: Board, undo: Rewind, asLeft: Rewind): { board: Board; places: Rewind } {
+export function revertMerges(board: Board, undo: UndoData, asLeft: UndoData): { board: Board; places: UndoData } {
   let next = board
   for (const { path, from } of undo) {
     const [key, topicId = '', field] = path
@@ -33,14 +33,14 @@ export function revertMerges(board: Board, undo: Rewind, asLeft: Rewind): { boar
   return { board: { ...board, ballots, merged }, places }
 }
 
-const votersIn = (places: Rewind) =>
+const votersIn = (places: UndoData) =>
   new Set(places.flatMap(({ path: [key, id = ''] }) => (key === 'ballots' ? id : [])))
 
 /**
  * Cleans up after an undo: separates topics that are merged into removed ones, and deletes the votes of participants
  * who are removed again.
  */
-export function cleanUpAfterUndo(board: Board, undo: Rewind): Board {
+export function cleanUpAfterUndo(board: Board, undo: UndoData): Board {
   let next = board
   for (const { id, status, mergedInto } of board.topics.values())
     if (status === 'merged' && !topicIn(board, mergedInto ?? '')) next = unmergeTopic(next, id, true)

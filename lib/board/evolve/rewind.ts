@@ -1,6 +1,6 @@
 import { withEntry, withFields, withoutEntry } from '#lib/board/model/entries'
 import type { BoardEvent } from '#lib/board/model/events'
-import { type Act, type Board, type Id, type Rewind, votesSpent } from '#lib/board/model/state'
+import { type Act, type Board, type Id, type UndoData, votesSpent } from '#lib/board/model/state'
 import { standAgainst, votesCast } from '#lib/board/rules/votes'
 import { cleanUpAfterUndo, enforceVoteLimits, revertMerges } from './rewind-votes.ts'
 
@@ -28,7 +28,7 @@ const SCALARS = Object.keys({
 type Places = Record<string, unknown>
 
 /** The fields that differ between two states, with their old and new values. Leaves out texts and the log. */
-export function undoDataOf(before: Board, after: Board): Rewind {
+export function undoDataOf(before: Board, after: Board): UndoData {
   const places: { path: string[]; from: unknown; to: unknown }[] = []
   const note = (path: string[], from: unknown, to: unknown) => {
     if (from !== to && JSON.stringify(from) !== JSON.stringify(to))
@@ -78,7 +78,7 @@ export function mayUndo(board: Board, act: Act): boolean {
   return ![...back.ballots.keys()].some((id) => votesSpent(back, id) > back.settings.votesEach)
 }
 
-type Place = Rewind[number]
+type Place = UndoData[number]
 const isVotes = ({ path: [key = ''] }: Place) => (WHOLES as readonly string[]).includes(key)
 const isAsLeft = (board: Board, { path, to }: Place) => inOrder(at(board, path)) === inOrder(to)
 
@@ -106,7 +106,7 @@ function at(board: Board, [key = '', id, field]: readonly string[]): unknown {
 }
 
 /** Restores the values from before an action. */
-function rewind(board: Board, undo: Rewind): Board {
+function rewind(board: Board, undo: UndoData): Board {
   const next = { ...board } as unknown as Record<string, ReadonlyMap<Id, unknown>>
   for (const { path, from } of undo) {
     const [key = '', id, field] = path

@@ -7,11 +7,11 @@ import type {
   Outcome,
   Phase,
   PhaseClock,
-  Rewind,
   Settings,
   Stage,
   ThumbValue,
   Timebox,
+  UndoData,
 } from './state.ts'
 
 type Happening =
@@ -99,7 +99,7 @@ type LineWords = { kind: LineKind; text: string; ownerId?: Id | null; due?: stri
  * participants who are removed again lose theirs. `whole` and `by` are missing in older logs.
  */
 type Acted =
-  | { type: 'acted'; actId: Id; kind: string; by: Id | null; target: Id | null; table?: number; undo: Rewind | null }
+  | { type: 'acted'; actId: Id; kind: string; by: Id | null; target: Id | null; table?: number; undo: UndoData | null }
   | { type: 'undone'; actId: Id; by?: Id | null; endsAt?: Instant; whole?: true }
 
 /** What happened on a board, including the names and texts. `at` never decreases. */

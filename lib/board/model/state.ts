@@ -195,11 +195,11 @@ export type Act = {
   undone: boolean
   /** The participant who undid it; null if unknown. */
   undoneBy: Id | null
-  undo: Rewind | null
+  undo: UndoData | null
 }
 
 /** The data for undo: the fields that an action changed, with their old and new values. Contains no texts. */
-export type Rewind = readonly { path: readonly string[]; from: unknown; to: unknown }[]
+export type UndoData = readonly { path: readonly string[]; from: unknown; to: unknown }[]
 
 /**
  * A board as the database holds it. Immutable: unchanged parts keep their reference, so `diffMaps` finds the rows to
