@@ -1,6 +1,6 @@
 import { withEntry, withFields, withoutEntry } from '#lib/board/model/entries'
 import type { BoardEvent } from '#lib/board/model/events'
-import { type Ballot, type Board, type Id, type Moved, votesSpent } from '#lib/board/model/state'
+import { type Ballot, type Board, type Id, type MergedVotes, votesSpent } from '#lib/board/model/state'
 import { paperRoom } from '#lib/board/rules/votes'
 
 /**
@@ -11,7 +11,7 @@ export function mergeTopics(
   board: Board,
   { topicId, intoId, paperReleased = 0 }: Omit<Extract<BoardEvent, { type: 'topics-merged' }>, 'type' | 'at'>,
 ): Board {
-  const went = new Map<Id, Moved>()
+  const went = new Map<Id, MergedVotes>()
   let { ballots } = board
   for (const [participantId, ballot] of board.ballots) {
     const votes = ballot.get(topicId) ?? 0

@@ -1,6 +1,6 @@
 import { withEntry, withFields, withoutEntry } from '#lib/board/model/entries'
 import type { UndoData } from '#lib/board/model/state'
-import { type Ballot, type Board, type Id, type Moved, topicIn, type votesSpent } from '#lib/board/model/state'
+import { type Ballot, type Board, type Id, type MergedVotes, topicIn, type votesSpent } from '#lib/board/model/state'
 import { mergeTopics, unmergeTopic } from './merge.ts'
 import { RESET_ON_LEAVING, withoutRolesAndVotes } from './votes.ts'
 
@@ -27,7 +27,7 @@ export function revertMerges(board: Board, undo: UndoData, asLeft: UndoData): { 
     if (!went) return place
     // Participants who have not voted since get their recorded votes back. For the others, the new merge counts.
     const since = [...went].filter(([id]) => !back.has(id))
-    const was = (from as [Id, Moved][]).filter(([id]) => (touched.has(id) ? back.has(id) : !went.has(id)))
+    const was = (from as [Id, MergedVotes][]).filter(([id]) => (touched.has(id) ? back.has(id) : !went.has(id)))
     return { ...place, from: [...since, ...was] }
   })
   return { board: { ...board, ballots, merged }, places }

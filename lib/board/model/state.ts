@@ -151,7 +151,7 @@ export type Participant = {
 /** One participant's votes by topic. Entries are never 0. */
 export type Ballot = ReadonlyMap<Id, number>
 /** One participant's votes on a merged topic: `moved` count for the target topic, `released` were given back. */
-export type Moved = { moved: number; released: number }
+export type MergedVotes = { moved: number; released: number }
 
 /** A participant who moderates because no moderator is connected, and since when. */
 export type Deputy = { id: Id; at: Instant }
@@ -237,7 +237,7 @@ export type Board = {
   /** The ballots by participant id. Votes on removed topics remain, but do not count. */
   ballots: ReadonlyMap<Id, Ballot>
   /** What happened to the votes of merged topics, by topic id and participant id. */
-  merged: ReadonlyMap<Id, ReadonlyMap<Id, Moved>>
+  merged: ReadonlyMap<Id, ReadonlyMap<Id, MergedVotes>>
   rounds: ReadonlyMap<Id, Round>
   lines: ReadonlyMap<Id, Line>
   participants: ReadonlyMap<Id, Participant>

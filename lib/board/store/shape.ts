@@ -7,7 +7,7 @@ import type {
   Instant,
   Line,
   Meeting,
-  Moved,
+  MergedVotes,
   Participant,
   Round,
   Settings,
@@ -68,7 +68,7 @@ export type FoundRow = {
 export function boardFrom({ own, settings, parts, ...rows }: FoundRow): Board {
   const { topics, votes, merged, rounds, thumbs, lines, participants, acts } = rows
   const raised = nested<ThumbValue>(thumbs ?? [])
-  const moved = (merged ?? []).map(([topicId, participantId, count, released]): [Id, Id, Moved] => [
+  const moved = (merged ?? []).map(([topicId, participantId, count, released]): [Id, Id, MergedVotes] => [
     topicId,
     participantId,
     { moved: count, released },

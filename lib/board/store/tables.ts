@@ -4,7 +4,7 @@ import type {
   Id,
   Instant,
   Line,
-  Moved,
+  MergedVotes,
   Participant,
   Privacy,
   Round,
@@ -160,7 +160,7 @@ export const voteTable: Table<{ topicId: Id; participantId: Id; votes: number }>
   key: ['boardId', 'topicId', 'participantId'],
 }
 
-export const mergedTable: Table<Moved & { topicId: Id; participantId: Id }> = {
+export const mergedTable: Table<MergedVotes & { topicId: Id; participantId: Id }> = {
   name: 'MergedVote',
   columns: { topicId: 'uuid', participantId: 'uuid', moved: 'int', released: 'int' },
   key: ['boardId', 'topicId', 'participantId'],
