@@ -1,4 +1,4 @@
-import { authorsAreHidden, closingRound, isSecret } from '#lib/board/model/state'
+import { authorsAreHidden, closingRoundTitle, isSecret } from '#lib/board/model/state'
 import { veiled } from '#lib/board/view/hidden'
 import { withOwnTopics } from '#lib/board/view/own-topics'
 import type { BoardView, Me, TopicView } from '#lib/board/view/view'
@@ -91,7 +91,7 @@ export function toCsv({ topics, closing }: BoardCopy): string {
       'introduced by': topic.introducedBy,
     }
   })
-  const last = closing ? [{ details: closingRound, takeaways: closing.map(({ text }) => text).join('\n') }] : []
+  const last = closing ? [{ details: closingRoundTitle, takeaways: closing.map(({ text }) => text).join('\n') }] : []
   return toSpreadsheet([...rows, ...last], columns)
 }
 

@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { closingRound } from '#lib/board/model/state'
+import { closingRoundTitle } from '#lib/board/model/state'
 import { clockTimestamp, db, transaction } from '#lib/db/client'
 import { guestState } from '#lib/events/guests/rules'
 import { findUnsubscribedAt } from '#lib/people/subscriptions/store'
@@ -85,7 +85,7 @@ export async function getOwnData(actor: Actor): Promise<Result<OwnData>> {
           const from = meetings.get(carriedBoardId ?? '')
           return { ...topic, ...(from && { carriedOverFrom: from }) }
         }),
-        lines: lines.map(({ topic, ...line }) => ({ ...line, topic: topic ? titleOf(topic) : closingRound })),
+        lines: lines.map(({ topic, ...line }) => ({ ...line, topic: topic ? titleOf(topic) : closingRoundTitle })),
         votesForTopics: votes.map(({ topic }) => titleOf(topic)),
         thumbs: thumbs.map(({ value, round }) => ({ value, topic: titleOf(round.topic), at: round.openedAt })),
       })),

@@ -116,7 +116,7 @@ export type Line = {
 }
 
 /** The title shown instead of a topic's for a takeaway of the closing round. */
-export const closingRound = 'Closing round'
+export const closingRoundTitle = 'Closing round'
 
 export type Participant = {
   id: Id

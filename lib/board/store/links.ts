@@ -1,4 +1,4 @@
-import { closingRound } from '#lib/board/model/state'
+import { closingRoundTitle } from '#lib/board/model/state'
 import type { Tx } from '#lib/db/client'
 import { addressSigns } from '#lib/markdown/addresses'
 
@@ -29,7 +29,7 @@ export async function readLinesWithAddresses(tx: Tx, limit: number): Promise<Lin
   return lines.map(({ kind, text, topic, board }) => ({
     kind,
     text,
-    topic: topic?.title ?? closingRound,
+    topic: topic?.title ?? closingRoundTitle,
     event: board.event,
   }))
 }
