@@ -6,12 +6,12 @@ import { type RefusalCode, refuse } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
 import {
   type Board,
+  flagsOfPhase,
   type Id,
   type Instant,
   type Participant,
   type Phase,
   rungSeconds,
-  switchesOf,
   votesAreHidden,
 } from '#lib/board/model/state'
 import { onTable, runningOf, seatOf } from '#lib/board/model/tables'
@@ -309,7 +309,7 @@ function eventsOf(board: Board, command: BoardCommand, by: Acting, at: Instant):
 function reopened(board: Board, started: boolean, at: Instant): BoardEvent {
   const goesOn = started && [...board.topics.values()].some(({ discussedOrder }) => discussedOrder !== null)
   const phase = goesOn ? 'discussing' : 'collecting'
-  return { type: 'phase-set', phase, ...switchesOf(phase, 'before', board.settings), at }
+  return { type: 'phase-set', phase, ...flagsOfPhase(phase, 'before', board.settings), at }
 }
 
 /** Turns a timestamp into a tie-break seed that fits the int column. Any number works if no one can choose it. */
@@ -322,7 +322,7 @@ const lotAt = (at: Instant) => at % 2_147_483_647
 function setPhase(board: Board, phase: Phase, at: Instant): BoardEvent[] {
   if (phase === board.phase) return []
   const finished = phase === 'closed' ? finishTopics(board, runningOf(board), at) : []
-  const switches = switchesOf(phase, board.stage, board.settings)
+  const switches = flagsOfPhase(phase, board.stage, board.settings)
   const lot = phase === 'discussing' ? { lot: lotAt(at) } : {}
   const after = { ...board, ...switches, phase }
   const wasOpen = board.phase === 'voting' || board.stage === 'before' || votesAreHidden(board)

@@ -249,7 +249,7 @@ export type Board = {
 export function newBoard(settings: Settings, createdAt: Instant): Board {
   return {
     version: 0,
-    ...switchesOf('collecting', 'before', settings),
+    ...flagsOfPhase('collecting', 'before', settings),
     phase: 'collecting',
     sealed: false,
     settings,
@@ -279,7 +279,7 @@ export function newBoard(settings: Settings, createdAt: Instant): Board {
  * The stage of a phase, and whether it allows proposing and voting. Collecting keeps the current stage, and allows
  * voting only before the meeting.
  */
-export function switchesOf(
+export function flagsOfPhase(
   phase: Phase,
   stage: Stage,
   settings: Pick<Settings, 'earlyVoting' | 'topicsHidden'>,
