@@ -1,4 +1,4 @@
-import { type Outcome, rungSeconds } from '#lib/board/model/state'
+import { type Outcome, timeboxSeconds } from '#lib/board/model/state'
 import type { BoardView, RoundView } from '#lib/board/view/view'
 import { counted } from '#lib/wording'
 import { lengthText } from './words.ts'
@@ -60,7 +60,7 @@ export function resultText(
 
 /** Length of the next extension. */
 export function nextSeconds({ current, settings }: Pick<BoardView, 'current' | 'settings'>): number {
-  return rungSeconds(settings.ladder, (current?.timebox.number ?? 0) + 1)
+  return timeboxSeconds(settings.ladder, (current?.timebox.number ?? 0) + 1)
 }
 
 /** The label of the button that moves on: "Next topic", or "Finish topic" if no open topic is left. */

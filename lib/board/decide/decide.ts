@@ -11,7 +11,7 @@ import {
   type Instant,
   type Participant,
   type Phase,
-  rungSeconds,
+  timeboxSeconds,
   votesAreHidden,
 } from '#lib/board/model/state'
 import { onTable, runningOf, seatOf } from '#lib/board/model/tables'
@@ -260,7 +260,7 @@ function eventsOf(board: Board, command: BoardCommand, by: Acting, at: Instant):
     case 'sit':
       return [{ type: 'sat', participantId, table: command.table, at }]
     case 'start-topic': {
-      const timebox = newTimebox(command.id, 1, rungSeconds(board.settings.ladder, 1), at)
+      const timebox = newTimebox(command.id, 1, timeboxSeconds(board.settings.ladder, 1), at)
       return [{ type: 'topic-started', topicId: command.topicId, timebox, ...onTable(board, seatOf(command)), at }]
     }
     case 'raise-hand':

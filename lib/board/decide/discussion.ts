@@ -1,6 +1,6 @@
 import type { BoardEvent } from '#lib/board/model/events'
 import { refuse } from '#lib/board/model/refusals'
-import { type Board, type Id, type Instant, type Round, rungSeconds, type Timebox } from '#lib/board/model/state'
+import { type Board, type Id, type Instant, type Round, type Timebox, timeboxSeconds } from '#lib/board/model/state'
 import { onTable, type Running, runningOf } from '#lib/board/model/tables'
 import { OVERRULE_MS, outcomeOf } from '#lib/board/rules/roman'
 import type { TimeboxCommand } from '#lib/board/rules/timebox'
@@ -107,7 +107,7 @@ function outcome(board: Board, current: Running, round: Round, id: Id, at: Insta
 /** Starts the topic's next timebox, with the length from the board's settings. */
 function continueCurrent(board: Board, { topicId, timebox }: Running, id: Id, at: Instant): BoardEvent[] {
   const number = timebox.number + 1
-  const next = newTimebox(id, number, rungSeconds(board.settings.ladder, number), at)
+  const next = newTimebox(id, number, timeboxSeconds(board.settings.ladder, number), at)
   return [{ type: 'topic-continued', topicId, timebox: next, at }]
 }
 

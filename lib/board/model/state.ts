@@ -340,7 +340,7 @@ export function votesSpent(board: Pick<Board, 'ballots' | 'topics'>, participant
 }
 
 /** The length in seconds of a topic's timebox with this number, from 1. The last length in `ladder` repeats. */
-export function rungSeconds(ladder: readonly number[], number: number): number {
+export function timeboxSeconds(ladder: readonly number[], number: number): number {
   return ladder[Math.min(number, ladder.length) - 1] ?? 300
 }
 

@@ -1,4 +1,4 @@
-import { type Current, type Id, type Instant, rungSeconds } from '#lib/board/model/state'
+import { type Current, type Id, type Instant, timeboxSeconds } from '#lib/board/model/state'
 import type { TopicView } from './view.ts'
 
 /**
@@ -24,7 +24,7 @@ const NEAR_MS = 12 * 60 * 60 * 1000
 export function paceOf({ topics, settings: { ladder } }: Pick<Queue, 'topics' | 'settings'>): number {
   const taken = topics.filter(({ status, spentMs }) => status === 'discussed' && spentMs > 0)
   if (taken.length > 0) return taken.reduce((sum, { spentMs }) => sum + spentMs, 0) / taken.length
-  return (rungSeconds(ladder, 1) + rungSeconds(ladder, 2) / 2) * 1000
+  return (timeboxSeconds(ladder, 1) + timeboxSeconds(ladder, 2) / 2) * 1000
 }
 
 /**
