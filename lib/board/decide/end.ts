@@ -2,7 +2,7 @@ import type { BoardEvent } from '#lib/board/model/events'
 import { nextPosition } from '#lib/board/model/order'
 import { refuse } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
-import { type Board, type Id, type Instant, takeawayBy, topicIn } from '#lib/board/model/state'
+import { type Board, findTopic, type Id, type Instant, takeawayBy } from '#lib/board/model/state'
 import { type Sources, sourceKey } from '#lib/board/rules/carry'
 import { stays } from '#lib/board/rules/end'
 import { ok, type Result } from '#lib/result'
@@ -41,7 +41,7 @@ export function dropOwnTopic(
   { topicId, participantId }: Extract<SystemCommand, { type: 'let-go' }>,
   at: Instant,
 ): Result<BoardEvent[]> {
-  const topic = topicIn(board, topicId)
+  const topic = findTopic(board, topicId)
   if (!topic) return refuse('no-such-topic')
   if (topic.authorId !== participantId) return refuse('not-yours')
   if (board.stage !== 'closed') return refuse('not-closed')

@@ -1,6 +1,6 @@
 import type { BoardEvent } from '#lib/board/model/events'
 import { topicsMergedInto } from '#lib/board/model/order'
-import { type Board, type Id, type Instant, topicIn } from '#lib/board/model/state'
+import { type Board, findTopic, type Id, type Instant } from '#lib/board/model/state'
 
 /** The placeholder title of a topic whose author deleted their texts. */
 export const takenBackTitle = 'Taken back by its author'
@@ -60,7 +60,7 @@ export function removeParticipant(board: Board, participantId: Id, words: boolea
   if (!words || board.settings.chathamHouse) return [removed]
   const gone = new Set<Id>()
   for (const { id, authorId, anonymous, status } of board.topics.values())
-    if (authorId === participantId && !anonymous && topicIn(board, id) && status !== 'discussing') gone.add(id)
+    if (authorId === participantId && !anonymous && findTopic(board, id) && status !== 'discussing') gone.add(id)
   const lines = [...board.lines.values()].filter(
     (line) => line.authorId === participantId && !gone.has(line.topicId ?? ''),
   )

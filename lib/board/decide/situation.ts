@@ -2,12 +2,12 @@ import { undoableAct } from '#lib/board/evolve/rewind'
 import { introducerOf, topicsMergedInto } from '#lib/board/model/order'
 import {
   type Board,
+  findTopic,
   type Id,
   isRemoved,
   isSecret,
   lineIn,
   takeawayBy,
-  topicIn,
   votesAreHidden,
   votesSpent,
 } from '#lib/board/model/state'
@@ -54,7 +54,7 @@ export function situationOf(board: Board, by: { id: Id; moderator: boolean }): S
       : null,
     lastAct: undoableAct(board),
     topic: (id) => {
-      const topic = topicIn(board, id)
+      const topic = findTopic(board, id)
       if (!topic) return undefined
       const { status, hidden, mergedInto, dropped } = topic
       const merged = topicsMergedInto(board, id).flatMap((other) => board.topics.get(other) ?? [])

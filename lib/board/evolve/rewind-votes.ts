@@ -1,6 +1,6 @@
 import { withEntry, withFields, withoutEntry } from '#lib/board/model/entries'
 import type { UndoData } from '#lib/board/model/state'
-import { type Ballot, type Board, type Id, type MergedVotes, topicIn, type votesSpent } from '#lib/board/model/state'
+import { type Ballot, type Board, findTopic, type Id, type MergedVotes, type votesSpent } from '#lib/board/model/state'
 import { mergeTopics, unmergeTopic } from './merge.ts'
 import { RESET_ON_LEAVING, withoutRolesAndVotes } from './votes.ts'
 
@@ -43,7 +43,7 @@ const votersIn = (places: UndoData) =>
 export function cleanUpAfterUndo(board: Board, undo: UndoData): Board {
   let next = board
   for (const { id, status, mergedInto } of board.topics.values())
-    if (status === 'merged' && !topicIn(board, mergedInto ?? '')) next = unmergeTopic(next, id, true)
+    if (status === 'merged' && !findTopic(board, mergedInto ?? '')) next = unmergeTopic(next, id, true)
   for (const { path, from } of undo) {
     const [key, id = '', field] = path
     if (key !== 'participants' || field !== 'removedAt' || from === null) continue

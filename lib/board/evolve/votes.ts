@@ -1,6 +1,6 @@
 import { withEntry, withoutEntry } from '#lib/board/model/entries'
 import { queueOf } from '#lib/board/model/order'
-import { type Ballot, type Board, type Id, topicIn, votesAreHidden } from '#lib/board/model/state'
+import { type Ballot, type Board, findTopic, type Id, votesAreHidden } from '#lib/board/model/state'
 import { addVotes, withBallot } from './merge.ts'
 import { withoutFloor, withoutThumb } from './tables.ts'
 
@@ -92,7 +92,7 @@ export function moveTopic(board: Board, topicId: Id, beforeId: Id | null): Board
   const order = queue.toSpliced(place < 0 ? queue.length : place, 0, topicId)
   const topics = new Map(board.topics)
   for (const [index, id] of order.entries()) {
-    const topic = topicIn(board, id)
+    const topic = findTopic(board, id)
     if (topic && topic.rank !== index + 1) topics.set(id, { ...topic, rank: index + 1 })
   }
   return { ...board, topics }

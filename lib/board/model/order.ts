@@ -1,5 +1,5 @@
 import type { Board, Id, Topic } from './state.ts'
-import { topicIn } from './state.ts'
+import { findTopic } from './state.ts'
 
 /**
  * The votes on a topic: all of them, including paper votes, and how many are from guests. `voters` are in the order in
@@ -67,7 +67,7 @@ export function queueOf(board: Board): Id[] {
 function authorsHeard({ topics }: Pick<Board, 'topics'>): ReadonlySet<Id> {
   const heard = new Set<Id>()
   for (const { id, authorId, anonymous, status } of topics.values())
-    if (!anonymous && (status === 'discussed' || status === 'discussing') && topicIn({ topics }, id))
+    if (!anonymous && (status === 'discussed' || status === 'discussing') && findTopic({ topics }, id))
       heard.add(authorId)
   return heard
 }

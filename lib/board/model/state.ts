@@ -333,7 +333,7 @@ export function authorsAreHidden({ phase, settings }: Pick<Board, 'phase' | 'set
 export function votesSpent(board: Pick<Board, 'ballots' | 'topics'>, participantId: Id): number {
   let spent = 0
   for (const [topicId, votes] of board.ballots.get(participantId) ?? []) {
-    const topic = topicIn(board, topicId)
+    const topic = findTopic(board, topicId)
     if (topic && topic.status !== 'discussed') spent += votes
   }
   return spent
@@ -345,7 +345,7 @@ export function timeboxSeconds(ladder: readonly number[], number: number): numbe
 }
 
 /** A topic by id, unless it was removed. */
-export function topicIn(board: Pick<Board, 'topics'>, topicId: Id): Topic | undefined {
+export function findTopic(board: Pick<Board, 'topics'>, topicId: Id): Topic | undefined {
   const topic = board.topics.get(topicId)
   return topic?.status === 'removed' ? undefined : topic
 }
@@ -353,7 +353,7 @@ export function topicIn(board: Pick<Board, 'topics'>, topicId: Id): Topic | unde
 /** A line by id, unless it or its topic was removed. */
 export function lineIn(board: Pick<Board, 'topics' | 'lines'>, lineId: Id): Line | undefined {
   const line = board.lines.get(lineId)
-  return line && !line.removed && (line.topicId === null || topicIn(board, line.topicId)) ? line : undefined
+  return line && !line.removed && (line.topicId === null || findTopic(board, line.topicId)) ? line : undefined
 }
 
 // Cached per board state, since it is looked up for every connected client.

@@ -1,5 +1,5 @@
 import type { Board, Id } from '#lib/board/model/state'
-import { lineIn, topicIn } from '#lib/board/model/state'
+import { findTopic, lineIn } from '#lib/board/model/state'
 
 type Amount = { topics: number; lines: number }
 
@@ -67,7 +67,7 @@ function isGuest({ participants }: Pick<Board, 'participants'>, id: Id): boolean
 export function shownOn(board: Pick<Board, 'topics' | 'lines'>): Shown {
   const shown = { topics: 0, lines: 0, text: 0 }
   for (const { id, title, details } of board.topics.values()) {
-    if (!topicIn(board, id)) continue
+    if (!findTopic(board, id)) continue
     shown.topics += 1
     shown.text += title.length + details.length
   }

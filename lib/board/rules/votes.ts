@@ -1,6 +1,6 @@
 import type { RefusalCode } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
-import { type Board, type Id, type Settings, topicIn, votesSpent } from '#lib/board/model/state'
+import { type Board, findTopic, type Id, type Settings, votesSpent } from '#lib/board/model/state'
 import type { Situation } from './situation.ts'
 import { toShown } from './timebox.ts'
 
@@ -54,7 +54,7 @@ function paperFits(
 /** All votes of a participant, including those on discussed topics. */
 export function votesCast(board: Pick<Board, 'ballots' | 'topics'>, participantId: Id): number {
   let cast = 0
-  for (const [topicId, votes] of board.ballots.get(participantId) ?? []) if (topicIn(board, topicId)) cast += votes
+  for (const [topicId, votes] of board.ballots.get(participantId) ?? []) if (findTopic(board, topicId)) cast += votes
   return cast
 }
 

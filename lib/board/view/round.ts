@@ -1,4 +1,4 @@
-import { type Board, type Round, topicIn } from '#lib/board/model/state'
+import { type Board, findTopic, type Round } from '#lib/board/model/state'
 import { roundAt, seatOf } from '#lib/board/model/tables'
 import type { ViewKind } from '#lib/board/rules/policy'
 import { tallyOf } from '#lib/board/rules/roman'
@@ -7,7 +7,7 @@ import type { RoundView } from './shape.ts'
 /** A table's Roman vote as one kind of viewer sees it. */
 export function viewRound(board: Board, kind: ViewKind, table: number): RoundView | null {
   const last = lastRound(board, table)
-  if (!last || !topicIn(board, last.topicId)) return null
+  if (!last || !findTopic(board, last.topicId)) return null
   const { id, topicId, endsAt, headCount, outcome, actsAt } = last
   const open = last.closedAt === null
   const counts = !open || (kind === 'moderator' && endsAt === null)

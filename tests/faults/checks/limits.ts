@@ -1,6 +1,6 @@
 import { applyEvents } from '#lib/board/decide/decide'
 import { withEmptyTexts } from '#lib/board/model/events'
-import { type Board, type Id, topicIn, votesSpent } from '#lib/board/model/state'
+import { type Board, findTopic, type Id, votesSpent } from '#lib/board/model/state'
 import { BOARD_HOLDS, mostOf, shownOn } from '#lib/board/rules/caps'
 import type { LogLine } from '#tests/faults/history'
 import type { Person } from '#tests/faults/people'
@@ -41,7 +41,7 @@ function ballotsOf(board: Board): string[] {
     const spent = votesSpent(board, id)
     if (spent > votesEach) breaches.push(`${id} has spent ${spent} votes of ${votesEach}`)
     for (const [topicId, votes] of ballot) {
-      const topic = topicIn(board, topicId)
+      const topic = findTopic(board, topicId)
       if (votes > 1 && !stacking) breaches.push(`${id} has ${votes} votes on ${topicId}, where one is allowed`)
       // An anonymous topic keeps votes of its author that came from a merged topic or from a guest who signed in: dropping
       // them would reveal the author.

@@ -4,7 +4,7 @@ import { type ActKind, withUndoableEntry } from '#lib/board/decide/acts'
 import { applyEvents } from '#lib/board/decide/decide'
 import { lastAct } from '#lib/board/evolve/rewind'
 import type { BoardEvent } from '#lib/board/model/events'
-import { type Board, type Id, type Phase, type ThumbValue, topicIn, votesAreHidden } from '#lib/board/model/state'
+import { type Board, findTopic, type Id, type Phase, type ThumbValue, votesAreHidden } from '#lib/board/model/state'
 import { privateView, view } from '#lib/board/view/view'
 import { act, by, type CommandDraft, withTopics } from '#tests/unit/board/boards'
 import { aHistory, play, type Step } from '#tests/unit/board/histories'
@@ -33,7 +33,7 @@ function retold(steps: readonly Step[], shift: number): { told: Board; other: Bo
     return { told: after, other }
 
     function elsewhere<E extends { topicId: Id }>(event: E): E {
-      const topics = [...before.topics.keys()].filter((id) => topicIn(before, id))
+      const topics = [...before.topics.keys()].filter((id) => findTopic(before, id))
       return { ...event, topicId: topics[(topics.indexOf(event.topicId) + shift) % topics.length] ?? event.topicId }
     }
   })

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { decide } from '#lib/board/decide/decide'
 import type { BoardCommand } from '#lib/board/model/schema'
-import { type Board, type Settings, topicIn, votesSpent } from '#lib/board/model/state'
+import { type Board, findTopic, type Settings, votesSpent } from '#lib/board/model/state'
 import { roundAt, runningOf, seatOf, tableNumbers, tableOf } from '#lib/board/model/tables'
 import { viewKind } from '#lib/board/rules/policy'
 import { judge, project } from '#lib/board/view/optimism'
@@ -90,7 +90,7 @@ describe('after any history', () => {
     always(({ after }) => {
       for (const { id, status, mergedInto } of after.topics.values()) {
         if (status !== 'merged') continue
-        expect(topicIn(after, mergedInto ?? '')).toBeDefined()
+        expect(findTopic(after, mergedInto ?? '')).toBeDefined()
         for (const ballot of after.ballots.values()) expect(ballot.has(id)).toBe(false)
       }
     })
