@@ -2,11 +2,11 @@ import { undoableAct } from '#lib/board/evolve/rewind'
 import { introducerOf, topicsMergedInto } from '#lib/board/model/order'
 import {
   type Board,
+  findLine,
   findTopic,
   type Id,
   isRemoved,
   isSecret,
-  lineIn,
   takeawayBy,
   votesAreHidden,
   votesSpent,
@@ -72,7 +72,7 @@ export function situationOf(board: Board, by: { id: Id; moderator: boolean }): S
       }
     },
     line: (id) => {
-      const line = lineIn(board, id)
+      const line = findLine(board, id)
       return line && { mine: line.authorId === by.id, hidden: line.hidden, closing: line.topicId === null }
     },
     person: (id) => {

@@ -351,7 +351,7 @@ export function findTopic(board: Pick<Board, 'topics'>, topicId: Id): Topic | un
 }
 
 /** A line by id, unless it or its topic was removed. */
-export function lineIn(board: Pick<Board, 'topics' | 'lines'>, lineId: Id): Line | undefined {
+export function findLine(board: Pick<Board, 'topics' | 'lines'>, lineId: Id): Line | undefined {
   const line = board.lines.get(lineId)
   return line && !line.removed && (line.topicId === null || findTopic(board, line.topicId)) ? line : undefined
 }

@@ -1,5 +1,5 @@
 import type { Board, Id } from '#lib/board/model/state'
-import { findTopic, lineIn } from '#lib/board/model/state'
+import { findLine, findTopic } from '#lib/board/model/state'
 
 type Amount = { topics: number; lines: number }
 
@@ -72,7 +72,7 @@ export function shownOn(board: Pick<Board, 'topics' | 'lines'>): Shown {
     shown.text += title.length + details.length
   }
   for (const { id, text } of board.lines.values()) {
-    if (!lineIn(board, id)) continue
+    if (!findLine(board, id)) continue
     shown.lines += 1
     shown.text += text.length
   }
