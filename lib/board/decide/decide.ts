@@ -14,7 +14,7 @@ import {
   timeboxSeconds,
   votesAreHidden,
 } from '#lib/board/model/state'
-import { onTable, runningOf, seatOf } from '#lib/board/model/tables'
+import { onTable, runningOf, tableNumberOf } from '#lib/board/model/tables'
 import { type Sources, toCarryIn, toReturn } from '#lib/board/rules/carry'
 import { isDeputy, isLooser, isPrivate } from '#lib/board/rules/policy'
 import { isLogged, refusal } from '#lib/board/rules/rules'
@@ -261,14 +261,16 @@ function eventsOf(board: Board, command: BoardCommand, by: Acting, at: Instant):
       return [{ type: 'sat', participantId, table: command.table, at }]
     case 'start-topic': {
       const timebox = newTimebox(command.id, 1, timeboxSeconds(board.settings.ladder, 1), at)
-      return [{ type: 'topic-started', topicId: command.topicId, timebox, ...onTable(board, seatOf(command)), at }]
+      return [
+        { type: 'topic-started', topicId: command.topicId, timebox, ...onTable(board, tableNumberOf(command)), at },
+      ]
     }
     case 'raise-hand':
       return [{ type: 'hand-raised', participantId: command.participantId, at }]
     case 'lower-hand':
       return [{ type: 'hand-lowered', participantId: command.participantId, at }]
     case 'call-on': {
-      const table = onTable(board, seatOf(board.topics.get(command.topicId)))
+      const table = onTable(board, tableNumberOf(board.topics.get(command.topicId)))
       return [{ type: 'floor-given', participantId: command.participantId, ...table, at }]
     }
 

@@ -1,7 +1,7 @@
 import { withEntry, withFields } from '#lib/board/model/entries'
 import type { BoardEvent } from '#lib/board/model/events'
 import type { Board, Current, Id, Instant, Round, Topic } from '#lib/board/model/state'
-import { runningOf, seatOf, tableOf, withTable } from '#lib/board/model/tables'
+import { runningOf, tableNumberOf, tableOf, withTable } from '#lib/board/model/tables'
 
 type DiscussionEvent = Extract<
   BoardEvent,
@@ -108,7 +108,7 @@ function spend(board: Board, current: Omit<Current, 'roundId'>, at: Instant): Bo
 
 /** Sets a table's topic. Also lowers its raised hands and clears its speaker, which belonged to the previous topic. */
 function turnedTo(board: Board, table: number, current: Current | null): Board {
-  const up = [...board.participants.values()].filter((one) => one.handAt !== null && seatOf(one) === table)
+  const up = [...board.participants.values()].filter((one) => one.handAt !== null && tableNumberOf(one) === table)
   const participants = up.reduce((rows, { id }) => withFields(rows, id, { handAt: null }), board.participants)
   return withTable({ ...board, participants }, table, { current, speakerId: null })
 }

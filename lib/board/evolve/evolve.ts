@@ -1,7 +1,7 @@
 import { withEntry, withFields, withoutEntry } from '#lib/board/model/entries'
 import type { BoardEvent } from '#lib/board/model/events'
 import { type Board, flagsOfPhase, type Hideable, type Id, type Participant, type Topic } from '#lib/board/model/state'
-import { seatOf, withTable } from '#lib/board/model/tables'
+import { tableNumberOf, withTable } from '#lib/board/model/tables'
 import { applyDiscussionEvent, parkTopic, startTopic } from './discussion.ts'
 import { mergeTopics, unmergeTopic } from './merge.ts'
 import { appendLogEntry, markUndone, withActUndone } from './rewind.ts'
@@ -125,7 +125,7 @@ export function evolve(board: Board, event: BoardEvent): Board {
       return withParticipant(board, event.participantId, { handAt: null })
     case 'floor-given': {
       const spoke = (board.participants.get(event.participantId ?? '')?.spoke ?? 0) + 1
-      const speaking = withTable(board, seatOf(event), { speakerId: event.participantId })
+      const speaking = withTable(board, tableNumberOf(event), { speakerId: event.participantId })
       return event.participantId ? withParticipant(speaking, event.participantId, { handAt: null, spoke }) : speaking
     }
 
@@ -197,7 +197,7 @@ export function evolve(board: Board, event: BoardEvent): Board {
 function undoAct(board: Board, event: Extract<BoardEvent, { type: 'undone' }>): Board {
   const { actId, by = null, endsAt, at, whole = false } = event
   if (endsAt === undefined) return withActUndone(board, actId, whole, by)
-  const table = seatOf(board.acts.get(actId))
+  const table = tableNumberOf(board.acts.get(actId))
   return applyDiscussionEvent(markUndone(board, actId, by), { type: 'timebox-resumed', endsAt, table, at })
 }
 

@@ -1,6 +1,6 @@
 import { withFields, withoutEntry } from '#lib/board/model/entries'
 import type { Board, Id } from '#lib/board/model/state'
-import { roundAt, seatOf, tableOf, withTable } from '#lib/board/model/tables'
+import { roundAt, tableNumberOf, tableOf, withTable } from '#lib/board/model/tables'
 import { dropHandAndFloorFromUndo } from './rewind-people.ts'
 
 /** Sets the number of tables. A running topic continues at table 1. People at a removed table must choose again. */
@@ -17,7 +17,7 @@ export function setTables(board: Board, tableCount: number): Board {
  * undo.
  */
 export function seatParticipant(board: Board, id: Id, table: number | null): Board {
-  const moves = seatOf(board.participants.get(id)) !== seatOf({ table })
+  const moves = tableNumberOf(board.participants.get(id)) !== tableNumberOf({ table })
   const left = moves
     ? { ...withoutThumb(withoutFloor(board, id), id), acts: dropHandAndFloorFromUndo(board.acts, id) }
     : board
@@ -26,13 +26,13 @@ export function seatParticipant(board: Board, id: Id, table: number | null): Boa
 
 /** Clears the speaker of a participant's table, if they are the speaker. */
 export function withoutFloor(board: Board, id: Id): Board {
-  const table = seatOf(board.participants.get(id))
+  const table = tableNumberOf(board.participants.get(id))
   return tableOf(board, table).speakerId === id ? withTable(board, table, { speakerId: null }) : board
 }
 
 /** Removes a participant's thumb from an open Roman vote. A closed one keeps its result. */
 export function withoutThumb(board: Board, id: Id): Board {
-  const round = roundAt(board, seatOf(board.participants.get(id)))
+  const round = roundAt(board, tableNumberOf(board.participants.get(id)))
   if (round?.closedAt !== null || !round.thumbs.has(id)) return board
   return { ...board, rounds: withFields(board.rounds, round.id, { thumbs: withoutEntry(round.thumbs, id) }) }
 }

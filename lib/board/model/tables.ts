@@ -23,7 +23,7 @@ export function tableNumbers({ tableCount }: Pick<Board, 'tableCount'>): number[
 }
 
 /** The table number of a participant, topic or log entry; 1 if it has none. */
-export function seatOf(row: { table?: number | null } | undefined): number {
+export function tableNumberOf(row: { table?: number | null } | undefined): number {
   return row?.table ?? 1
 }
 

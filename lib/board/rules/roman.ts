@@ -1,5 +1,5 @@
 import type { Board, Id, Outcome, Round, ThumbValue } from '#lib/board/model/state'
-import { runningOf, seatOf } from '#lib/board/model/tables'
+import { runningOf, tableNumberOf } from '#lib/board/model/tables'
 
 /** How long a moderator can overrule the outcome of a Roman vote, in ms. */
 export const OVERRULE_MS = 5_000
@@ -10,7 +10,7 @@ export type Tally = Record<ThumbValue, number>
 export function headsAt(board: Board, timeboxId: Id, room: readonly Id[]): number {
   const table = runningOf(board).find(({ timebox }) => timebox.id === timeboxId)?.table
   const people = room.map((id) => board.participants.get(id))
-  return people.filter((one) => one?.removedAt === null && seatOf(one) === table).length
+  return people.filter((one) => one?.removedAt === null && tableNumberOf(one) === table).length
 }
 
 /** Counts the thumbs by value. */

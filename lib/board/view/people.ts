@@ -1,5 +1,5 @@
 import { type Board, type Id, isRemoved, type Participant } from '#lib/board/model/state'
-import { seatOf } from '#lib/board/model/tables'
+import { tableNumberOf } from '#lib/board/model/tables'
 import type { ViewKind } from '#lib/board/rules/policy'
 import { veiled } from './hidden.ts'
 import type { PersonView } from './shape.ts'
@@ -86,6 +86,9 @@ function handsOf(people: readonly Participant[]): ReadonlyMap<Id, number> {
     .filter(({ handAt }) => handAt !== null)
     .toSorted((a, b) => a.spoke - b.spoke || (a.handAt ?? 0) - (b.handAt ?? 0))
   return new Map(
-    up.map((one, at) => [one.id, up.slice(0, at + 1).filter((other) => seatOf(other) === seatOf(one)).length]),
+    up.map((one, at) => [
+      one.id,
+      up.slice(0, at + 1).filter((other) => tableNumberOf(other) === tableNumberOf(one)).length,
+    ]),
   )
 }

@@ -11,7 +11,7 @@ import {
   takeawayBy,
   votesSpent,
 } from '#lib/board/model/state'
-import { roundAt, seatOf, tableNumbers, tableOf } from '#lib/board/model/tables'
+import { roundAt, tableNumberOf, tableNumbers, tableOf } from '#lib/board/model/tables'
 
 type WithoutId<C> = C extends unknown ? Omit<C, 'id'> : never
 
@@ -96,7 +96,7 @@ export function nextAct(board: Board, id: Id, random: () => number): SimulatedAc
   if (!me || me.removedAt !== null) return null
   if (board.stage === 'closed') return onceClosed(board, id, random)
   if (board.tableCount > 1 && me.table === null) return { type: 'sit', table: emptiestTable(board) }
-  if (board.phase === 'discussing') return runTable(board, seatOf(me)) ?? whileDiscussing(board, id, random)
+  if (board.phase === 'discussing') return runTable(board, tableNumberOf(me)) ?? whileDiscussing(board, id, random)
   const wantsToVote = board.voting && (board.phase === 'voting' || random() < 0.3)
   return wantsToVote ? whileVoting(board, id, random) : proposal(board, id, random)
 }
@@ -143,7 +143,7 @@ function emptiestTable(board: Board): number {
 
 /** The next command that controls a table of simulated people. Null for the moderator's table. */
 function runTable(board: Board, table: number): SimulatedAct | null {
-  if (table === seatOf(board.participants.get(rehearsingId))) return null
+  if (table === tableNumberOf(board.participants.get(rehearsingId))) return null
   const { current } = tableOf(board, table)
   const round = roundAt(board, table)
   if (current) {
@@ -156,7 +156,7 @@ function runTable(board: Board, table: number): SimulatedAct | null {
 }
 
 function whileDiscussing(board: Board, id: Id, random: () => number): SimulatedAct | null {
-  const table = seatOf(board.participants.get(id))
+  const table = tableNumberOf(board.participants.get(id))
   const { current } = tableOf(board, table)
   if (!current) return null
   const round = roundAt(board, table)
@@ -170,7 +170,9 @@ function whileDiscussing(board: Board, id: Id, random: () => number): SimulatedA
   const chance = random()
   if (chance < 0.12 && under.length < mostLines) return aLine(board, current.topicId, random)
   const raised = board.participants.get(id)?.handAt != null
-  const hands = [...board.participants.values()].filter((one) => one.handAt !== null && seatOf(one) === table).length
+  const hands = [...board.participants.values()].filter(
+    (one) => one.handAt !== null && tableNumberOf(one) === table,
+  ).length
   return chance < 0.2 && !raised && hands < 3
     ? { type: 'raise-hand', topicId: current.topicId, participantId: id }
     : null

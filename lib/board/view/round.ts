@@ -1,5 +1,5 @@
 import { type Board, findTopic, type Round } from '#lib/board/model/state'
-import { roundAt, seatOf } from '#lib/board/model/tables'
+import { roundAt, tableNumberOf } from '#lib/board/model/tables'
 import type { ViewKind } from '#lib/board/rules/policy'
 import { tallyOf } from '#lib/board/rules/roman'
 import type { RoundView } from './shape.ts'
@@ -31,7 +31,7 @@ export function viewRound(board: Board, kind: ViewKind, table: number): RoundVie
 function lastRound(board: Board, table: number): Round | undefined {
   let last = roundAt(board, table)
   if (last) return last
-  const rounds = [...board.rounds.values()].filter(({ topicId }) => seatOf(board.topics.get(topicId)) === table)
+  const rounds = [...board.rounds.values()].filter(({ topicId }) => tableNumberOf(board.topics.get(topicId)) === table)
   for (const round of rounds)
     if (!last || round.openedAt > last.openedAt || (round.openedAt === last.openedAt && round.id > last.id))
       last = round

@@ -1,6 +1,6 @@
 import { undoableAct } from '#lib/board/evolve/rewind'
 import type { Board } from '#lib/board/model/state'
-import { seatOf, tableNumbers, tableOf } from '#lib/board/model/tables'
+import { tableNumberOf, tableNumbers, tableOf } from '#lib/board/model/tables'
 import type { ViewKind } from '#lib/board/rules/policy'
 import { viewRound } from './round.ts'
 import type { TableView } from './shape.ts'
@@ -16,7 +16,7 @@ export function viewTables(board: Board, kind: ViewKind): TableView[] {
       id: String(number),
       number,
       people: people.filter(({ table }) => table === number).length,
-      hands: people.filter((one) => one.handAt !== null && seatOf(one) === number).length,
+      hands: people.filter((one) => one.handAt !== null && tableNumberOf(one) === number).length,
       current,
       round: viewRound(board, kind, number),
       speakerId,

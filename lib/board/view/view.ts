@@ -1,6 +1,6 @@
 import { undoableAct } from '#lib/board/evolve/rewind'
 import { type Board, type Id, takeawayBy, votesAreHidden, votesSpent } from '#lib/board/model/state'
-import { roundAt, seatOf } from '#lib/board/model/tables'
+import { roundAt, tableNumberOf } from '#lib/board/model/tables'
 import { linesLeft, shownOn, topicsLeft } from '#lib/board/rules/caps'
 import { seesNotes, type ViewKind } from '#lib/board/rules/policy'
 import { viewActs } from './acts.ts'
@@ -84,7 +84,7 @@ export function privateView(board: Board, participantId: Id, moderator: boolean)
     topicsLeft: topicsLeft(board, participantId, moderator),
     linesLeft: linesLeft(board, participantId, moderator),
     topics: topics.filter((topic) => topic.authorId === participantId).map((topic) => topic.id),
-    thumb: roundAt(board, seatOf(participant))?.thumbs.get(participantId) ?? null,
+    thumb: roundAt(board, tableNumberOf(participant))?.thumbs.get(participantId) ?? null,
     rating: participant.rating,
     ...(takeaway && { takeaway: { id: takeaway.id, text: takeaway.text } }),
     ...(hidden && { hidden }),

@@ -1,7 +1,7 @@
 import { applyEvents } from '#lib/board/decide/decide'
 import { type LoggedEvent, withEmptyTexts } from '#lib/board/model/events'
 import type { Board, Id, Instant } from '#lib/board/model/state'
-import { roundAt, runningOf, seatOf, tableNumbers, tableOf } from '#lib/board/model/tables'
+import { roundAt, runningOf, tableNumberOf, tableNumbers, tableOf } from '#lib/board/model/tables'
 import { moderatesHere } from '#lib/board/rules/policy'
 import { nextDues } from '#lib/board/view/due'
 import type { LogLine } from '#tests/faults/history'
@@ -35,10 +35,12 @@ function mayHappen(board: Board, event: LoggedEvent): string[] {
     return status === 'open' ? [] : [`${event.topicId} was started while it was ${status}`]
   }
   if (event.type !== 'round-opened') return []
-  const table = seatOf(event)
+  const table = tableNumberOf(event)
   const { timebox, roundId } = tableOf(board, table).current ?? {}
   const isDue = timebox?.id === event.roundId && roundId === null && (timebox.endsAt ?? Infinity) <= event.at
-  const people = [...board.participants.values()].filter((one) => one.removedAt === null && seatOf(one) === table)
+  const people = [...board.participants.values()].filter(
+    (one) => one.removedAt === null && tableNumberOf(one) === table,
+  )
   // The room is read before a batch, so it may lack those who joined in it.
   const earlier = people.filter(({ joinedAt }) => joinedAt < event.at)
   const counts = event.headCount >= earlier.length && event.headCount <= people.length
@@ -52,13 +54,13 @@ function mayHappen(board: Board, event: LoggedEvent): string[] {
 function byOwnTable(board: Board, by: Id | null, event: LoggedEvent): string[] {
   const guest = board.participants.get(by ?? '')
   const table = 'table' in event && event.type !== 'sat' ? event.table : undefined
-  if (!table || guest?.personId !== null || moderatesHere(board, guest) || seatOf(guest) === table) return []
-  return [`guest ${by} at table ${seatOf(guest)} caused ${event.type} at table ${table}`]
+  if (!table || guest?.personId !== null || moderatesHere(board, guest) || tableNumberOf(guest) === table) return []
+  return [`guest ${by} at table ${tableNumberOf(guest)} caused ${event.type} at table ${table}`]
 }
 
 function topicsOf(board: Board): string[] {
   const topics = [...board.topics.values()].filter(({ status }) => status === 'discussing')
-  const discussed = topics.map((topic) => `${topic.id} at table ${seatOf(topic)}`).toSorted()
+  const discussed = topics.map((topic) => `${topic.id} at table ${tableNumberOf(topic)}`).toSorted()
   const current = runningOf(board)
     .map(({ topicId, table }) => `${topicId} at table ${table}`)
     .toSorted()
@@ -71,14 +73,14 @@ function topicsOf(board: Board): string[] {
 function peopleOf(board: Board): string[] {
   const people = [...board.participants.values()].filter(({ removedAt }) => removedAt === null)
   return people.flatMap((one) => {
-    const others = tableNumbers(board).filter((table) => table !== seatOf(one))
+    const others = tableNumbers(board).filter((table) => table !== tableNumberOf(one))
     const votesAt = others.filter((table) => {
       const round = roundAt(board, table)
       return round?.closedAt === null && round.thumbs.has(one.id)
     })
     return [
-      ...(seatOf(one) > board.tableCount ? [`${one.id} sits at table ${one.table} of ${board.tableCount}`] : []),
-      ...votesAt.map((table) => `${one.id} sits at table ${seatOf(one)}, and has a thumb at table ${table}`),
+      ...(tableNumberOf(one) > board.tableCount ? [`${one.id} sits at table ${one.table} of ${board.tableCount}`] : []),
+      ...votesAt.map((table) => `${one.id} sits at table ${tableNumberOf(one)}, and has a thumb at table ${table}`),
     ]
   })
 }

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { decide } from '#lib/board/decide/decide'
 import type { BoardCommand } from '#lib/board/model/schema'
 import { type Board, findTopic, type Settings, votesSpent } from '#lib/board/model/state'
-import { roundAt, runningOf, seatOf, tableNumbers, tableOf } from '#lib/board/model/tables'
+import { roundAt, runningOf, tableNumberOf, tableNumbers, tableOf } from '#lib/board/model/tables'
 import { viewKind } from '#lib/board/rules/policy'
 import { judge, project } from '#lib/board/view/optimism'
 import { applyPatch, diff } from '#lib/board/view/patch'
@@ -81,7 +81,7 @@ describe('after any history', () => {
       if (!events) return
       const [table = 1] = events.flatMap((event) => ('table' in event && event.table) || [])
       const about = 'topicId' in command ? before.topics.get(command.topicId ?? '') : undefined
-      const { current } = tableOf(before, about?.status === 'discussing' ? seatOf(about) : table)
+      const { current } = tableOf(before, about?.status === 'discussing' ? tableNumberOf(about) : table)
       expect(command).toMatchObject(aimsOf(command.type, { ...before, current }))
     })
   })
@@ -100,7 +100,7 @@ describe('after any history', () => {
     always(({ after }) => {
       const discussed = [...after.topics.values()].filter((topic) => topic.status === 'discussing')
       const running = runningOf(after)
-      expect(discussed.map((topic) => `${seatOf(topic)} ${topic.id}`).sort()).toEqual(
+      expect(discussed.map((topic) => `${tableNumberOf(topic)} ${topic.id}`).sort()).toEqual(
         running.map(({ table, topicId }) => `${table} ${topicId}`),
       )
       const pending = [...after.rounds.values()].filter(({ closedAt, actsAt }) => closedAt === null || actsAt !== null)
@@ -120,7 +120,7 @@ describe('after any history', () => {
         const people = [...open, tableOf(after, table).speakerId].flatMap(
           (id) => after.participants.get(id ?? '') ?? [],
         )
-        for (const one of people) if (one.removedAt === null) expect(seatOf(one)).toBe(table)
+        for (const one of people) if (one.removedAt === null) expect(tableNumberOf(one)).toBe(table)
         if (table > 1) thumbs += open.length
       }
     })
@@ -136,7 +136,7 @@ describe('after any history', () => {
           .filter((number) => number !== table)
           .map((number) => {
             const { current, speakerId } = tableOf(board, number)
-            const hands = [...board.participants.values()].filter((one) => seatOf(one) === number && one.handAt)
+            const hands = [...board.participants.values()].filter((one) => tableNumberOf(one) === number && one.handAt)
             return { current, speakerId, round: roundAt(board, number), hands: hands.map(({ id }) => id) }
           })
       expect(others(after)).toEqual(others(before))
