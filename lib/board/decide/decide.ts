@@ -14,7 +14,7 @@ import {
   timeboxSeconds,
   votesAreHidden,
 } from '#lib/board/model/state'
-import { onTable, runningOf, tableNumberOf } from '#lib/board/model/tables'
+import { runningOf, tableFieldOf, tableNumberOf } from '#lib/board/model/tables'
 import { type Sources, toCarryIn, toReturn } from '#lib/board/rules/carry'
 import { isDeputy, isLooser, isPrivate } from '#lib/board/rules/policy'
 import { isLogged, refusal } from '#lib/board/rules/rules'
@@ -262,7 +262,13 @@ function eventsOf(board: Board, command: BoardCommand, by: Acting, at: Instant):
     case 'start-topic': {
       const timebox = newTimebox(command.id, 1, timeboxSeconds(board.settings.ladder, 1), at)
       return [
-        { type: 'topic-started', topicId: command.topicId, timebox, ...onTable(board, tableNumberOf(command)), at },
+        {
+          type: 'topic-started',
+          topicId: command.topicId,
+          timebox,
+          ...tableFieldOf(board, tableNumberOf(command)),
+          at,
+        },
       ]
     }
     case 'raise-hand':
@@ -270,7 +276,7 @@ function eventsOf(board: Board, command: BoardCommand, by: Acting, at: Instant):
     case 'lower-hand':
       return [{ type: 'hand-lowered', participantId: command.participantId, at }]
     case 'call-on': {
-      const table = onTable(board, tableNumberOf(board.topics.get(command.topicId)))
+      const table = tableFieldOf(board, tableNumberOf(board.topics.get(command.topicId)))
       return [{ type: 'floor-given', participantId: command.participantId, ...table, at }]
     }
 

@@ -1,7 +1,7 @@
 import type { BoardEvent } from '#lib/board/model/events'
 import { refuse } from '#lib/board/model/refusals'
 import { type Board, type Id, type Instant, type Round, type Timebox, timeboxSeconds } from '#lib/board/model/state'
-import { onTable, type Running, runningOf } from '#lib/board/model/tables'
+import { type Running, runningOf, tableFieldOf } from '#lib/board/model/tables'
 import { OVERRULE_MS, outcomeOf } from '#lib/board/rules/roman'
 import type { TimeboxCommand } from '#lib/board/rules/timebox'
 import { ok, type Result } from '#lib/result'
@@ -15,7 +15,7 @@ export function decideTimebox(board: Board, command: TimeboxCommand, participant
 }
 
 const atItsTable = (board: Board, { table }: Running, events: BoardEvent[]): BoardEvent[] =>
-  events.map((event) => ({ ...event, ...onTable(board, table) }))
+  events.map((event) => ({ ...event, ...tableFieldOf(board, table) }))
 
 function ofTimebox(
   board: Board,
@@ -72,7 +72,7 @@ export function decideTimerCommand(board: Board, command: Due, at: Instant): Res
       const { romanVoteSeconds } = board.settings
       const endsAt = romanVoteSeconds > 0 ? at + romanVoteSeconds * 1000 : null
       const { topicId, table } = current
-      return ok([{ type: 'round-opened', roundId, topicId, headCount, endsAt, ...onTable(board, table), at }])
+      return ok([{ type: 'round-opened', roundId, topicId, headCount, endsAt, ...tableFieldOf(board, table), at }])
     }
     case 'round-up':
       if (round?.id !== command.roundId || round.endsAt !== command.endsAt) return refuse('timebox-gone')
@@ -89,7 +89,7 @@ export function decideTimerCommand(board: Board, command: Due, at: Instant): Res
 function closing(board: Board, { timebox, table }: Running, round: Round, at: Instant): BoardEvent {
   const outcome = outcomeOf(round, timebox.number >= board.settings.ladder.length)
   const actsAt = outcome === 'undecided' ? null : at + OVERRULE_MS
-  return { type: 'round-closed', roundId: round.id, outcome, actsAt, ...onTable(board, table), at }
+  return { type: 'round-closed', roundId: round.id, outcome, actsAt, ...tableFieldOf(board, table), at }
 }
 
 function outcome(board: Board, current: Running, round: Round, id: Id, at: Instant): BoardEvent[] {
@@ -98,7 +98,7 @@ function outcome(board: Board, current: Running, round: Round, id: Id, at: Insta
   const kind = continues ? 'vote-continued' : 'vote-moved-on'
   return withUndoableEntry(
     board,
-    { id, kind, by: null, target: current.topicId, ...onTable(board, current.table) },
+    { id, kind, by: null, target: current.topicId, ...tableFieldOf(board, current.table) },
     atItsTable(board, current, events),
     at,
   )
@@ -119,7 +119,7 @@ export function finishTopics(board: Board, running: readonly Running[], at: Inst
     type: 'topic-finished',
     topicId,
     discussedOrder: last + index + 1,
-    ...onTable(board, table),
+    ...tableFieldOf(board, table),
     at,
   }))
 }

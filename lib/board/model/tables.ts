@@ -44,6 +44,6 @@ export function roundAt(board: Tables & Pick<Board, 'rounds'>, table: number): R
 }
 
 /** The `table` field for an event. Empty unless the room is split, so that those events keep their old format. */
-export function onTable({ tableCount }: Pick<Board, 'tableCount'>, table: number): { table?: number } {
+export function tableFieldOf({ tableCount }: Pick<Board, 'tableCount'>, table: number): { table?: number } {
   return tableCount > 1 ? { table } : {}
 }
