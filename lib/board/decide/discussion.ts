@@ -1,7 +1,7 @@
 import type { BoardEvent } from '#lib/board/model/events'
 import { refuse } from '#lib/board/model/refusals'
 import { type Board, type Id, type Instant, type Round, type Timebox, timeboxSeconds } from '#lib/board/model/state'
-import { type Running, runningOf, tableFieldOf } from '#lib/board/model/tables'
+import { type RunningTopic, runningOf, tableFieldOf } from '#lib/board/model/tables'
 import { OVERRULE_MS, outcomeOf } from '#lib/board/rules/roman'
 import type { TimeboxCommand } from '#lib/board/rules/timebox'
 import { ok, type Result } from '#lib/result'
@@ -14,12 +14,12 @@ export function decideTimebox(board: Board, command: TimeboxCommand, participant
   return current ? atItsTable(board, current, ofTimebox(board, current, command, participantId, at)) : []
 }
 
-const atItsTable = (board: Board, { table }: Running, events: BoardEvent[]): BoardEvent[] =>
+const atItsTable = (board: Board, { table }: RunningTopic, events: BoardEvent[]): BoardEvent[] =>
   events.map((event) => ({ ...event, ...tableFieldOf(board, table) }))
 
 function ofTimebox(
   board: Board,
-  current: Running,
+  current: RunningTopic,
   command: TimeboxCommand,
   participantId: Id,
   at: Instant,
@@ -86,13 +86,13 @@ export function decideTimerCommand(board: Board, command: Due, at: Instant): Res
   }
 }
 
-function closing(board: Board, { timebox, table }: Running, round: Round, at: Instant): BoardEvent {
+function closing(board: Board, { timebox, table }: RunningTopic, round: Round, at: Instant): BoardEvent {
   const outcome = outcomeOf(round, timebox.number >= board.settings.ladder.length)
   const actsAt = outcome === 'undecided' ? null : at + OVERRULE_MS
   return { type: 'round-closed', roundId: round.id, outcome, actsAt, ...tableFieldOf(board, table), at }
 }
 
-function outcome(board: Board, current: Running, round: Round, id: Id, at: Instant): BoardEvent[] {
+function outcome(board: Board, current: RunningTopic, round: Round, id: Id, at: Instant): BoardEvent[] {
   const continues = round.outcome === 'continue'
   const events = continues ? continueCurrent(board, current, id, at) : finishTopics(board, [current], at)
   const kind = continues ? 'vote-continued' : 'vote-moved-on'
@@ -105,14 +105,14 @@ function outcome(board: Board, current: Running, round: Round, id: Id, at: Insta
 }
 
 /** Starts the topic's next timebox, with the length from the board's settings. */
-function continueCurrent(board: Board, { topicId, timebox }: Running, id: Id, at: Instant): BoardEvent[] {
+function continueCurrent(board: Board, { topicId, timebox }: RunningTopic, id: Id, at: Instant): BoardEvent[] {
   const number = timebox.number + 1
   const next = newTimebox(id, number, timeboxSeconds(board.settings.ladder, number), at)
   return [{ type: 'topic-continued', topicId, timebox: next, at }]
 }
 
 /** The events that finish these running topics, each at its own table. */
-export function finishTopics(board: Board, running: readonly Running[], at: Instant): BoardEvent[] {
+export function finishTopics(board: Board, running: readonly RunningTopic[], at: Instant): BoardEvent[] {
   let last = 0
   for (const topic of board.topics.values()) last = Math.max(last, topic.discussedOrder ?? 0)
   return running.map(({ topicId, table }, index) => ({

@@ -28,10 +28,10 @@ export function tableNumberOf(row: { table?: number | null } | undefined): numbe
 }
 
 /** A topic under discussion, and its table. */
-export type Running = Current & { table: number }
+export type RunningTopic = Current & { table: number }
 
 /** The topics under discussion, by table. */
-export function runningOf(board: Tables): Running[] {
+export function runningOf(board: Tables): RunningTopic[] {
   return tableNumbers(board).flatMap((table) => {
     const { current } = tableOf(board, table)
     return current ? { ...current, table } : []
