@@ -14,7 +14,7 @@ import {
   timeboxSeconds,
   votesAreHidden,
 } from '#lib/board/model/state'
-import { runningOf, tableFieldOf, tableNumberOf } from '#lib/board/model/tables'
+import { runningTopicsOf, tableFieldOf, tableNumberOf } from '#lib/board/model/tables'
 import { type Sources, toCarryIn, toReturn } from '#lib/board/rules/carry'
 import { isDeputy, isLooser, isPrivate } from '#lib/board/rules/policy'
 import { isLogged, refusal } from '#lib/board/rules/rules'
@@ -329,7 +329,7 @@ const lotAt = (at: Instant) => at % 2_147_483_647
  */
 function setPhase(board: Board, phase: Phase, at: Instant): BoardEvent[] {
   if (phase === board.phase) return []
-  const finished = phase === 'closed' ? finishTopics(board, runningOf(board), at) : []
+  const finished = phase === 'closed' ? finishTopics(board, runningTopicsOf(board), at) : []
   const switches = flagsOfPhase(phase, board.stage, board.settings)
   const lot = phase === 'discussing' ? { lot: lotAt(at) } : {}
   const after = { ...board, ...switches, phase }

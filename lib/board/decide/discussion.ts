@@ -1,7 +1,7 @@
 import type { BoardEvent } from '#lib/board/model/events'
 import { refuse } from '#lib/board/model/refusals'
 import { type Board, type Id, type Instant, type Round, type Timebox, timeboxSeconds } from '#lib/board/model/state'
-import { type RunningTopic, runningOf, tableFieldOf } from '#lib/board/model/tables'
+import { type RunningTopic, runningTopicsOf, tableFieldOf } from '#lib/board/model/tables'
 import { OVERRULE_MS, outcomeOf } from '#lib/board/rules/roman'
 import type { TimeboxCommand } from '#lib/board/rules/timebox'
 import { ok, type Result } from '#lib/result'
@@ -10,7 +10,7 @@ import type { SystemCommand } from './people.ts'
 
 /** The events of an allowed command about a table's timebox. */
 export function decideTimebox(board: Board, command: TimeboxCommand, participantId: Id, at: Instant): BoardEvent[] {
-  const current = runningOf(board).find(({ timebox }) => timebox.id === command.timeboxId)
+  const current = runningTopicsOf(board).find(({ timebox }) => timebox.id === command.timeboxId)
   return current ? atItsTable(board, current, ofTimebox(board, current, command, participantId, at)) : []
 }
 
@@ -61,7 +61,7 @@ type Due = Extract<SystemCommand, { type: 'time-up' | 'round-up' | 'outcome-due'
 export function decideTimerCommand(board: Board, command: Due, at: Instant): Result<BoardEvent[]> {
   // A Roman vote has the id of its timebox.
   const timeboxId = command.type === 'time-up' ? command.timeboxId : command.roundId
-  const current = runningOf(board).find(({ timebox }) => timebox.id === timeboxId)
+  const current = runningTopicsOf(board).find(({ timebox }) => timebox.id === timeboxId)
   if (!current) return refuse('timebox-gone')
   const round = current.roundId ? board.rounds.get(current.roundId) : undefined
   switch (command.type) {

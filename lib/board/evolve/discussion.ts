@@ -1,7 +1,7 @@
 import { withEntry, withFields } from '#lib/board/model/entries'
 import type { BoardEvent } from '#lib/board/model/events'
 import type { Board, Current, Id, Instant, Round, Topic } from '#lib/board/model/state'
-import { runningOf, tableNumberOf, tableOf, withTable } from '#lib/board/model/tables'
+import { runningTopicsOf, tableNumberOf, tableOf, withTable } from '#lib/board/model/tables'
 
 type DiscussionEvent = Extract<
   BoardEvent,
@@ -22,7 +22,7 @@ export function startTopic(board: Board, event: Extract<BoardEvent, { type: 'top
 
 /** Parks a topic. If a table is discussing it, that discussion ends. */
 export function parkTopic(board: Board, topicId: Id, at: Instant): Board {
-  const running = runningOf(board).find((one) => one.topicId === topicId)
+  const running = runningTopicsOf(board).find((one) => one.topicId === topicId)
   const left = running ? turnedTo(ended(board, running, at), running.table, null) : board
   return withTopic(left, topicId, { status: 'parked', rank: null })
 }

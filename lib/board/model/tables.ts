@@ -31,7 +31,7 @@ export function tableNumberOf(row: { table?: number | null } | undefined): numbe
 export type RunningTopic = Current & { table: number }
 
 /** The topics under discussion, by table. */
-export function runningOf(board: Tables): RunningTopic[] {
+export function runningTopicsOf(board: Tables): RunningTopic[] {
   return tableNumbers(board).flatMap((table) => {
     const { current } = tableOf(board, table)
     return current ? { ...current, table } : []

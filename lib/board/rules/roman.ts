@@ -1,5 +1,5 @@
 import type { Board, Id, Outcome, Round, ThumbValue } from '#lib/board/model/state'
-import { runningOf, tableNumberOf } from '#lib/board/model/tables'
+import { runningTopicsOf, tableNumberOf } from '#lib/board/model/tables'
 
 /** How long a moderator can overrule the outcome of a Roman vote, in ms. */
 export const OVERRULE_MS = 5_000
@@ -8,7 +8,7 @@ export type Tally = Record<ThumbValue, number>
 
 /** How many of the participants in `room` are at the table that has this timebox. */
 export function headsAt(board: Board, timeboxId: Id, room: readonly Id[]): number {
-  const table = runningOf(board).find(({ timebox }) => timebox.id === timeboxId)?.table
+  const table = runningTopicsOf(board).find(({ timebox }) => timebox.id === timeboxId)?.table
   const people = room.map((id) => board.participants.get(id))
   return people.filter((one) => one?.removedAt === null && tableNumberOf(one) === table).length
 }

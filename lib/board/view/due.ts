@@ -1,5 +1,5 @@
 import type { Board, Current, Id, Instant } from '#lib/board/model/state'
-import { runningOf, type Tables } from '#lib/board/model/tables'
+import { runningTopicsOf, type Tables } from '#lib/board/model/tables'
 
 /**
  * A table's next timer and when it fires: the end of the timebox, the end of the Roman vote, or its outcome taking
@@ -15,7 +15,7 @@ export type Timed = Tables & Pick<Board, 'rounds'>
 
 /** The next timer of each table, earliest first. */
 export function nextDues(board: Timed): NextDue[] {
-  return runningOf(board)
+  return runningTopicsOf(board)
     .flatMap((current) => dueAt(current, board) ?? [])
     .toSorted((a, b) => a.at - b.at)
 }

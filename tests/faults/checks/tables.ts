@@ -1,7 +1,7 @@
 import { applyEvents } from '#lib/board/decide/decide'
 import { type LoggedEvent, withEmptyTexts } from '#lib/board/model/events'
 import type { Board, Id, Instant } from '#lib/board/model/state'
-import { roundAt, runningOf, tableNumberOf, tableNumbers, tableOf } from '#lib/board/model/tables'
+import { roundAt, runningTopicsOf, tableNumberOf, tableNumbers, tableOf } from '#lib/board/model/tables'
 import { moderatesHere } from '#lib/board/rules/policy'
 import { nextDues } from '#lib/board/view/due'
 import type { LogLine } from '#tests/faults/history'
@@ -61,7 +61,7 @@ function byOwnTable(board: Board, by: Id | null, event: LoggedEvent): string[] {
 function topicsOf(board: Board): string[] {
   const topics = [...board.topics.values()].filter(({ status }) => status === 'discussing')
   const discussed = topics.map((topic) => `${topic.id} at table ${tableNumberOf(topic)}`).toSorted()
-  const current = runningOf(board)
+  const current = runningTopicsOf(board)
     .map(({ topicId, table }) => `${topicId} at table ${table}`)
     .toSorted()
   return discussed.join() === current.join()

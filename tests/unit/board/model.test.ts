@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { decide } from '#lib/board/decide/decide'
 import type { BoardCommand } from '#lib/board/model/schema'
 import { type Board, findTopic, type Settings, votesSpent } from '#lib/board/model/state'
-import { roundAt, runningOf, tableNumberOf, tableNumbers, tableOf } from '#lib/board/model/tables'
+import { roundAt, runningTopicsOf, tableNumberOf, tableNumbers, tableOf } from '#lib/board/model/tables'
 import { viewKind } from '#lib/board/rules/policy'
 import { judge, project } from '#lib/board/view/optimism'
 import { applyPatch, diff } from '#lib/board/view/patch'
@@ -99,7 +99,7 @@ describe('after any history', () => {
   it('each table discusses at most one topic, and no topic is at two tables', () => {
     always(({ after }) => {
       const discussed = [...after.topics.values()].filter((topic) => topic.status === 'discussing')
-      const running = runningOf(after)
+      const running = runningTopicsOf(after)
       expect(discussed.map((topic) => `${tableNumberOf(topic)} ${topic.id}`).sort()).toEqual(
         running.map(({ table, topicId }) => `${table} ${topicId}`),
       )

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { decide } from '#lib/board/decide/decide'
 import type { Board, Settings } from '#lib/board/model/state'
-import { roundAt, runningOf, tableOf } from '#lib/board/model/tables'
+import { roundAt, runningTopicsOf, tableOf } from '#lib/board/model/tables'
 import { headsAt } from '#lib/board/rules/roman'
 import { atTable, withTableQueue } from '#lib/board/view/at-table'
 import { nextDues } from '#lib/board/view/due'
@@ -36,7 +36,7 @@ const start = (topicId: string, table: number): CommandDraft => ({
 const finish = (topicId: string): CommandDraft => ({ type: 'finish-topic', timeboxId: `box-${topicId}` })
 const thumb = (topicId: string): CommandDraft => ({ type: 'thumb', timeboxId: `box-${topicId}`, value: 'up' })
 const hand = (topicId: string, participantId: string): CommandDraft => ({ type: 'raise-hand', topicId, participantId })
-const topicsRunning = (board: Board) => runningOf(board).map(({ table, topicId }) => [table, topicId])
+const topicsRunning = (board: Board) => runningTopicsOf(board).map(({ table, topicId }) => [table, topicId])
 const undoAt = (board: Board, table: number): CommandDraft => ({
   type: 'undo',
   actId: view(board, 'participant').tables?.[table - 1]?.undoable ?? 'none',
@@ -66,7 +66,7 @@ const talking = (board = ready()) => all(board, [ana, start('tea', 1)], [bo, sta
 /** Time is up at every table. */
 function thumbing(board = talking()): Board {
   const endsAt = noon + minutes(5)
-  return runningOf(board).reduce((next, { timebox: { id: timeboxId } }) => {
+  return runningTopicsOf(board).reduce((next, { timebox: { id: timeboxId } }) => {
     const headCount = headsAt(next, timeboxId, [...next.participants.keys()])
     return act(next, site, { type: 'time-up', timeboxId, endsAt, headCount }, endsAt)
   }, board)
@@ -123,7 +123,7 @@ describe('topics', () => {
       { id: 'cats', table: 3, discussedOrder: 3 },
     ])
     const back = act(closed, mo, undoOf(closed, 'phase-closed'))
-    expect(runningOf(back)).toEqual(runningOf(talking()))
+    expect(runningTopicsOf(back)).toEqual(runningTopicsOf(talking()))
     expect(view(back, 'public').tables?.map(({ people }) => people)).toEqual([1, 2, 1])
   })
 
@@ -184,7 +184,9 @@ describe('undo', () => {
   it('resumes the paused timer of its own table', () => {
     const paused = act(talking(), bo, { type: 'pause-timebox', timeboxId: 'box-naps' })
     const board = act(paused, bo, undoAt(paused, 2), noon + minutes(1))
-    expect(runningOf(board).map(({ timebox }) => timebox.endsAt)).toEqual([5, 6, 5].map((at) => noon + minutes(at)))
+    expect(runningTopicsOf(board).map(({ timebox }) => timebox.endsAt)).toEqual(
+      [5, 6, 5].map((at) => noon + minutes(at)),
+    )
   })
 
   it('waits for a later act on the whole board, which only moderators undo', () => {
