@@ -16,7 +16,7 @@ import type { Claim } from './identity.ts'
 import type { BoardPage } from './queries.ts'
 
 /** The topics of earlier boards that this viewer may see. */
-export async function getEarlier(claim: Claim, boardId: string): Promise<Result<Earlier>> {
+export async function getEarlierTopics(claim: Claim, boardId: string): Promise<Result<Earlier>> {
   const [found, who] = await Promise.all([readBoard(db(), boardId), identify(boardId, claim.sessionId)])
   if (!found || (found.status === 'draft' && !who?.organizer)) return noSuchBoard()
   const { board, status, over } = found

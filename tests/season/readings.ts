@@ -2,7 +2,7 @@ import { text as textOf } from 'node:stream/consumers'
 import type { Actor } from '#lib/auth/actor'
 import type { Claim } from '#lib/board/identity'
 import { type BoardPage, getBoard } from '#lib/board/queries'
-import { getEarlier } from '#lib/board/queries-carry'
+import { getEarlierTopics } from '#lib/board/queries-carry'
 import { getGathering } from '#lib/board/queries-gathering'
 import { getInvitation } from '#lib/events/announcements/invitation'
 import { getPublicCalendar } from '#lib/events/calendar/queries-feeds'
@@ -66,7 +66,7 @@ const sources: Record<string, Source> = {
     needsBoard: true,
   },
   'the board’s earlier topics': {
-    read: ({ claim, event }) => getEarlier(claim, event.id),
+    read: ({ claim, event }) => getEarlierTopics(claim, event.id),
     differsBy: onTheBoard,
     often: (is, event) => is.onBoard && event.board?.stage === 'before',
     needsBoard: true,

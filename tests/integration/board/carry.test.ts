@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { runBoardCommand } from '#lib/board/commands'
 import { carryOverForMember } from '#lib/board/commands-carry'
-import { getEarlier, getWaitingTopics } from '#lib/board/queries-carry'
+import { getEarlierTopics, getWaitingTopics } from '#lib/board/queries-carry'
 import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { forgetMe } from '#lib/privacy/commands'
@@ -38,7 +38,7 @@ async function twoMeetings(daysAgo = 30) {
   const bring = (who: typeof ana, topicId: string, onto = next) =>
     run(who.claim, onto, { type: 'carry-in', fromBoardId: old, fromTopicId: topicId })
   const waiting = async (claim = ana.claim, onto = next) =>
-    accepted(await getEarlier(claim, onto)).waiting.filter(of([old]))
+    accepted(await getEarlierTopics(claim, onto)).waiting.filter(of([old]))
   return { old, next, mo, ana, bo, tea, naps: naps.id, cats, bring, waiting }
 }
 
@@ -50,7 +50,7 @@ it('offers the topics with the most votes first, also those of an older meeting 
   accepted(await run(ana.claim, later, { type: 'vote', topicId: best }))
   accepted(await run(mo.claim, later, { type: 'set-phase', phase: 'closed' }))
   const offered = async () => {
-    const titles = accepted(await getEarlier(stranger, next)).waiting.map(({ title }) => title)
+    const titles = accepted(await getEarlierTopics(stranger, next)).waiting.map(({ title }) => title)
     expect((await getWaitingTopics(visitor, next)).map(({ title }) => title)).toEqual(titles)
     return titles
   }
@@ -84,7 +84,7 @@ it('does not show texts that a moderator has hidden on either board, nor votes t
   const edit = { type: 'edit-topic', topicId: here.id, title: 'Coffee' } as const
   accepted(await run(ana.claim, next, edit))
   const origin = async (claim = stranger) =>
-    accepted(await getEarlier(claim, next)).carried.find(({ topicId }) => topicId === tea)
+    accepted(await getEarlierTopics(claim, next)).carried.find(({ topicId }) => topicId === tea)
   expect(await origin()).toMatchObject({ title: 'Tea', meetings: [{ votes: 3 }] })
   for (const [boardId, targetId] of [
     [next, here.id],
@@ -110,7 +110,7 @@ it('offers a topic under its current title, whatever happened to the earlier one
   accepted(await run(mo.claim, next, { type: 'set-phase', phase: 'closed' }))
   accepted(await run(mo.claim, old, { type: 'hide', what: 'topic', targetId: tea }))
   const third = await on(await aBoard(), 36)
-  const { waiting } = accepted(await getEarlier(mo.claim, third))
+  const { waiting } = accepted(await getEarlierTopics(mo.claim, third))
   expect(waiting.find(({ topicId }) => topicId === here.id)).toMatchObject({ title: 'Coffee', by: 'Ana' })
   expect(JSON.stringify(waiting.filter(of([old, next])))).not.toContain('Tea')
 })
@@ -125,7 +125,7 @@ it('gives a topic to one of two people or boards that ask at the same time, and 
   expect(await db().topic.count({ where: { carriedBoardId: old, carriedTopicId: tea } })).toBe(1)
   expect(await waiting()).toHaveLength(1)
   // Ana sees no names if Bo was faster, because then she has not joined this board.
-  const { carried } = accepted(await getEarlier(mo.claim, next))
+  const { carried } = accepted(await getEarlierTopics(mo.claim, next))
   expect(carried.find(({ topicId }) => topicId === cats)).toMatchObject({ by: 'Cy', guest: true, title: 'Cats' })
 })
 
@@ -188,7 +188,7 @@ it('shows the history of a topic over several meetings', async () => {
   accepted(await run(mo.claim, next, { type: 'set-phase', phase: 'closed' }))
   const third = await on(await aBoard(), 35)
   accepted(await run(mo.claim, third, { type: 'propose', title: 'Something' }))
-  const { waiting } = accepted(await getEarlier(mo.claim, third))
+  const { waiting } = accepted(await getEarlierTopics(mo.claim, third))
   expect(waiting.filter(of([old, next])).map(({ topicId }) => topicId)).not.toContain(tea)
   expect(waiting.find(({ topicId }) => topicId === here.id)).toMatchObject({
     ...{ by: 'Ana', title: 'Tea', boardId: next },
@@ -199,7 +199,9 @@ it('shows the history of a topic over several meetings', async () => {
 it('offers topics for a year, from closed boards of meetings that took place before this one', async () => {
   const { old, next, waiting } = await twoMeetings()
   expect(await waiting()).toHaveLength(3)
-  expect(accepted(await getEarlier(stranger, await on(await aBoard(), -31))).waiting.filter(of([old]))).toEqual([])
+  expect(accepted(await getEarlierTopics(stranger, await on(await aBoard(), -31))).waiting.filter(of([old]))).toEqual(
+    [],
+  )
   await on(old, -360)
   expect(await waiting()).toEqual([])
   await on(old, -300)
@@ -209,7 +211,7 @@ it('offers topics for a year, from closed boards of meetings that took place bef
   await db().event.update({ where: { id: old }, data: { status: 'published' } })
   await db().board.update({ where: { id: old }, data: { stage: 'running' } })
   expect(await waiting()).toEqual([])
-  expect(accepted(await getEarlier(stranger, next)).carried).toEqual([])
+  expect(accepted(await getEarlierTopics(stranger, next)).carried).toEqual([])
 })
 
 it('keeps the text of an anonymous topic whose author is deleted, here and on boards that it was carried over to', async () => {
@@ -228,7 +230,7 @@ it('deletes name and texts of a deleted person on the next board, too, and lists
   const cy = await aMember('Dee')
   accepted(await run(cy.claim, next, { type: 'propose', title: 'Else' }))
   const originFor = async () =>
-    accepted(await getEarlier(bo.claim, next)).carried.find(({ topicId }) => topicId === tea)
+    accepted(await getEarlierTopics(bo.claim, next)).carried.find(({ topicId }) => topicId === tea)
   expect(await originFor()).toMatchObject({ by: 'Ana' })
   const email = `${ana.personId}@example.org`
   const actor = (who: typeof ana) =>

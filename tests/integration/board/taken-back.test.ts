@@ -3,7 +3,7 @@ import { visitor } from '#lib/auth/actor'
 import { forgetOnBoard } from '#lib/board/commands-forget'
 import { takenBackTitle as title } from '#lib/board/decide/forget'
 import { getTopicsOf } from '#lib/board/queries'
-import { getEarlier } from '#lib/board/queries-carry'
+import { getEarlierTopics } from '#lib/board/queries-carry'
 import { readBoard } from '#lib/board/store/read'
 import { db, transaction } from '#lib/db/client'
 import { migrationNames, readScript } from '#lib/db/migrate/migrations'
@@ -26,7 +26,7 @@ it('finds and carries over a topic with the placeholder as its title, until it i
   await db().event.update({ where: { id: next }, data: { startsAt: fromNow(7 * day) } })
   const topicId = await aTopic(ana.claim, old, title)
   accepted(await run(mo.claim, old, { type: 'set-phase', phase: 'closed' }))
-  const waiting = async () => accepted(await getEarlier(mo.claim, next)).waiting.map((topic) => topic.topicId)
+  const waiting = async () => accepted(await getEarlierTopics(mo.claim, next)).waiting.map((topic) => topic.topicId)
   expect([await found(), await waiting()]).toEqual([[topicId], [topicId]])
   await takeBack(old, ana.personId)
   expect([await found(), await waiting()]).toEqual([[], []])

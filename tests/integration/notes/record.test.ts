@@ -3,7 +3,7 @@ import { visitor } from '#lib/auth/actor'
 import { joinBoard } from '#lib/board/commands'
 import { setPrivacy } from '#lib/board/privacy'
 import { getBoard } from '#lib/board/queries'
-import { getEarlier } from '#lib/board/queries-carry'
+import { getEarlierTopics } from '#lib/board/queries-carry'
 import { db, transaction } from '#lib/db/client'
 import { getBoardFile } from '#lib/export/queries'
 import { newId } from '#lib/ids'
@@ -86,14 +86,14 @@ async function everythingOf({
   await deliver()
   const next = await aBoard()
   await db().event.update({ where: { id: next }, data: { startsAt: new Date('2026-02-01T18:00:00Z') } })
-  const waiting = accepted(await getEarlier(olga.claim, next))
+  const waiting = accepted(await getEarlierTopics(olga.claim, next))
   accepted(await run(olga.claim, next, { type: 'carry-in', fromBoardId: eventId, fromTopicId: left }))
   const found: Record<string, unknown> = {
     notes: await getNotes(visitor, slug),
     feed: await getFeed(visitor),
     emails: await db().localMail.findMany(),
     waiting,
-    carried: accepted(await getEarlier(olga.claim, next)).carried,
+    carried: accepted(await getEarlierTopics(olga.claim, next)).carried,
   }
   for (const [who, claim] of Object.entries({ visitor: stranger, participant: bo, moderator: olga.claim })) {
     const { topics, lines, acts } = accepted(await getBoard(claim, eventId))
