@@ -22,14 +22,14 @@ export async function getEarlierTopics(claim: Claim, boardId: string): Promise<R
   const { board, status, over } = found
   const { kind } = accessOf(board, { sessionId: claim.sessionId, who, guest: claim.guest }, over)
   const seen = view(board, kind, status === 'cancelled')
-  return ok(await getEarlierOf(claim, boardId, { ...seen, kind: apiKind(kind) }))
+  return ok(await getEarlierTopicsFor(claim, boardId, { ...seen, kind: apiKind(kind) }))
 }
 
 /**
  * Like `getEarlierTopics`, for a caller that has already read the board. This is not part of the live view, since names
  * and votes are read from the earlier boards.
  */
-export async function getEarlierOf(
+export async function getEarlierTopicsFor(
   claim: Claim,
   boardId: string,
   { kind, phase, settings, proposing, topics }: Pick<BoardPage, 'kind' | 'phase' | 'settings' | 'proposing' | 'topics'>,

@@ -10,7 +10,7 @@ import { isOrganizer } from '#lib/auth/actor'
 import { currentActor, currentCookies, currentDraft, currentTheme } from '#lib/auth/current'
 import { claimOf } from '#lib/board/identity'
 import { getBoard } from '#lib/board/queries'
-import { getEarlierOf } from '#lib/board/queries-carry'
+import { getEarlierTopicsFor } from '#lib/board/queries-carry'
 import { env } from '#lib/env'
 import { getRememberedSeat } from '#lib/events/announcements/invitation'
 import { getMyJoinPath } from '#lib/events/join/queries'
@@ -67,7 +67,7 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
   }
   const { idea, all, said, draft } = await searchParams
   const [earlier, frequent, { logoVersion }, callUrl, joinPath, next, kept, actions] = await Promise.all([
-    getEarlierOf(claim, event.id, { ...view, kind }),
+    getEarlierTopicsFor(claim, event.id, { ...view, kind }),
     view.proposing ? getFrequentTopics(actor, event.id) : [],
     currentSite(),
     getCallUrl(actor, event.id),
