@@ -4,7 +4,7 @@ import { GuestNames } from '#components/events/guests/guest-names.tsx'
 import { HostedBy } from '#components/site/hosted-by.tsx'
 import { Faces } from '#components/ui/face.tsx'
 import { Icon } from '#components/ui/icon.tsx'
-import type { Gathering } from '#lib/board/queries-gathering'
+import type { TopicsAndGuests } from '#lib/board/queries-gathering'
 import { people, rsvps } from '#lib/events/seats/view'
 import type { EventView } from '#lib/events/view'
 import type { SiteView } from '#lib/site/view'
@@ -18,7 +18,7 @@ export function EventPeople({
 }: {
   event: EventView
   site: SiteView
-  gathering: Pick<Gathering, 'names' | 'faces'>
+  gathering: Pick<TopicsAndGuests, 'names' | 'faces'>
   past: boolean
 }): ReactNode {
   const count = event.status === 'cancelled' ? '' : countOf(event, past)

@@ -4,7 +4,7 @@ import { Card } from '#components/ui/card.tsx'
 import { EmptyCup } from '#components/ui/empty.tsx'
 import { Faces } from '#components/ui/face.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import type { Gathering } from '#lib/board/queries-gathering'
+import type { TopicsAndGuests } from '#lib/board/queries-gathering'
 import { seatsNote } from '#lib/events/seats/view'
 import { type EventView, placeInWords } from '#lib/events/view'
 import { paths } from '#lib/paths'
@@ -23,7 +23,7 @@ export function NextEvent({
   children,
 }: {
   event: EventView
-  gathering: Gathering
+  gathering: TopicsAndGuests
   readerZone: string | null
   children: ReactNode
 }): ReactNode {

@@ -5,7 +5,7 @@ import { getPrivacy } from './privacy.ts'
 import { getTopicsOf, type OpenTopics } from './queries.ts'
 
 /** What pages show of an event's topics and people. */
-export type Gathering = {
+export type TopicsAndGuests = {
   /** Null until someone has opened the board. */
   board: OpenTopics | null
   privacy: Privacy
@@ -16,7 +16,7 @@ export type Gathering = {
 }
 
 /** The topics and guest names of an event. The caller has checked that the actor may see the event. */
-export async function getGathering(actor: Actor, eventId: string): Promise<Gathering> {
+export async function getGathering(actor: Actor, eventId: string): Promise<TopicsAndGuests> {
   const [board, privacy, names] = await Promise.all([
     getTopicsOf(actor, eventId),
     getPrivacy(actor, eventId),

@@ -7,7 +7,7 @@ import { NextEvent } from '#components/events/next-event.tsx'
 import { PastEvents } from '#components/events/past-events.tsx'
 import { TopicsSoFar, type TopicsView } from '#components/events/topics-so-far.tsx'
 import { WhenRow } from '#components/events/when.tsx'
-import type { Gathering } from '#lib/board/queries-gathering'
+import type { TopicsAndGuests } from '#lib/board/queries-gathering'
 import { placeName, splitWhere } from '#lib/events/venue/view'
 import { type EventView, missingNotes } from '#lib/events/view'
 import type { SiteView } from '#lib/site/view'
@@ -57,12 +57,12 @@ it('shows a past event with its first photo, or else its cover, and marks one th
 })
 
 const site = { name: 'Tea', hosts: 'Inês Carvalho and Bo Li', logoVersion: null } as SiteView
-const gathering = (names: string[], shown: boolean) => ({ board: null, names, faces: shown }) as Gathering
+const gathering = (names: string[], shown: boolean) => ({ board: null, names, faces: shown }) as TopicsAndGuests
 
 it('gives faces to hosts and named guests, only counts the others, and has none where faces may not show', () => {
   const event = anEvent({ going: 5 })
-  const onPage = (of: Gathering) => createElement(EventPeople, { event, site, gathering: of, past: false })
-  const onCard = (of: Gathering) =>
+  const onPage = (of: TopicsAndGuests) => createElement(EventPeople, { event, site, gathering: of, past: false })
+  const onCard = (of: TopicsAndGuests) =>
     NextEvent({ event, gathering: of, readerZone: null, children: null }) as ReactElement
   expect(faces(onPage(gathering(['Ana Rao'], true)))).toEqual(['IC', 'BL', 'AR', '+4'])
   expect(faces(onCard(gathering(['Ana Rao'], true)))).toEqual(['AR', '+4'])
