@@ -19,7 +19,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { readerZone } from '#lib/auth/actor'
 import { currentActor, currentCookies } from '#lib/auth/current'
 import { getWaitingTopics } from '#lib/board/queries-carry'
-import { getGathering } from '#lib/board/queries-gathering'
+import { getTopicsAndGuests } from '#lib/board/queries-gathering'
 import { zoneName } from '#lib/date-format'
 import { getRememberedSeat } from '#lib/events/announcements/invitation'
 import { isExpected } from '#lib/events/guests/rules'
@@ -45,7 +45,7 @@ export default async function HomePage(): Promise<ReactNode> {
   if (site.stage === 'empty' && mayEditSite(actor)) redirect(paths.welcome())
   const [teasers, gathering, later, waiting, remembered] = await Promise.all([
     getTeasers(actor, recent),
-    next && getGathering(actor, next.id),
+    next && getTopicsAndGuests(actor, next.id),
     next ? getLaterEvents(actor, next, 3) : [],
     next ? getWaitingTopics(actor, next.id) : [],
     next && getRememberedSeat(actor, await currentCookies(), next.id),

@@ -16,7 +16,7 @@ export type TopicsAndGuests = {
 }
 
 /** The topics and guest names of an event. The caller has checked that the actor may see the event. */
-export async function getGathering(actor: Actor, eventId: string): Promise<TopicsAndGuests> {
+export async function getTopicsAndGuests(actor: Actor, eventId: string): Promise<TopicsAndGuests> {
   const [board, privacy, names] = await Promise.all([
     getTopicsOf(actor, eventId),
     getPrivacy(actor, eventId),

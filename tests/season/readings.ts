@@ -3,7 +3,7 @@ import type { Actor } from '#lib/auth/actor'
 import type { Claim } from '#lib/board/identity'
 import { type BoardPage, getBoard } from '#lib/board/queries'
 import { getEarlierTopics } from '#lib/board/queries-carry'
-import { getGathering } from '#lib/board/queries-gathering'
+import { getTopicsAndGuests } from '#lib/board/queries-gathering'
 import { getInvitation } from '#lib/events/announcements/invitation'
 import { getPublicCalendar } from '#lib/events/calendar/queries-feeds'
 import { getDoor, getWalkIns } from '#lib/events/check-in/queries'
@@ -87,7 +87,7 @@ const sources: Record<string, Source> = {
     read: ({ actor, event }) =>
       Promise.all([
         getEvent(actor, event.slug),
-        getGathering(actor, event.id),
+        getTopicsAndGuests(actor, event.id),
         getEventRoles(actor, event.id),
         getWarmUp(actor, event.id),
         getHighlights(actor, event.id),

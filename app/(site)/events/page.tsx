@@ -14,7 +14,7 @@ import { buttonClass } from '#components/ui/button-class.ts'
 import { Card } from '#components/ui/card.tsx'
 import { readerZone } from '#lib/auth/actor'
 import { currentActor, currentCookies } from '#lib/auth/current'
-import { getGathering } from '#lib/board/queries-gathering'
+import { getTopicsAndGuests } from '#lib/board/queries-gathering'
 import { calendarLinks } from '#lib/calendar/subscribe'
 import { env } from '#lib/env'
 import { getRememberedSeat } from '#lib/events/announcements/invitation'
@@ -44,7 +44,7 @@ export default async function EventsPage({ searchParams }: PageProps<'/events'>)
   ])
   const [teasers, gathering, remembered] = await Promise.all([
     getTeasers(actor, past.events),
-    next && getGathering(actor, next.id),
+    next && getTopicsAndGuests(actor, next.id),
     next && getRememberedSeat(actor, await currentCookies(), next.id),
   ])
   const later = pastPage > 1 ? [] : ahead.events.filter(({ id }) => id !== next?.id)

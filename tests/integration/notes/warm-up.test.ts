@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { type Actor, visitor } from '#lib/auth/actor'
-import { getGathering } from '#lib/board/queries-gathering'
+import { getTopicsAndGuests } from '#lib/board/queries-gathering'
 import { db } from '#lib/db/client'
 import { announceEvent } from '#lib/events/announcements/commands'
 import { getAnnouncement } from '#lib/events/announcements/queries'
@@ -112,10 +112,10 @@ it('names only guests who agreed, gives topics no author, and shows no faces und
       data: { id: newId(), eventId: event.id, personId, status: 'going', named, queuedAt: new Date() },
     })
   }
-  expect(await getGathering(visitor, event.id)).toMatchObject({ names: ['Ana'], faces: true })
+  expect(await getTopicsAndGuests(visitor, event.id)).toMatchObject({ names: ['Ana'], faces: true })
   await db().event.update({ where: { id: event.id }, data: { chathamHouse: true } })
-  expect((await getGathering(visitor, event.id)).faces).toBe(false)
-  const { board } = await getGathering(await aMember('Olive', 'organizer'), eventId)
+  expect((await getTopicsAndGuests(visitor, event.id)).faces).toBe(false)
+  const { board } = await getTopicsAndGuests(await aMember('Olive', 'organizer'), eventId)
   expect(board?.topics.map((topic) => Object.keys(topic).join())).toEqual([
     'id,title,votes,mine',
     'id,title,votes,mine',

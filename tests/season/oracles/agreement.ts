@@ -1,6 +1,6 @@
 import { visitor } from '#lib/auth/actor'
 import { getPrivacy } from '#lib/board/privacy'
-import { getGathering } from '#lib/board/queries-gathering'
+import { getTopicsAndGuests } from '#lib/board/queries-gathering'
 import { getInvitation } from '#lib/events/announcements/invitation'
 import { getAnnouncementState } from '#lib/events/announcements/queries'
 import { getDeskEvent, getEvent } from '#lib/events/queries'
@@ -114,7 +114,7 @@ async function* privacy(world: World, event: StoredEvent): AsyncIterable<Breach>
 }
 
 async function* topics(world: World, event: StoredEvent): AsyncIterable<Breach> {
-  for (const { title } of (await getGathering(visitor, event.id)).board?.topics ?? [])
+  for (const { title } of (await getTopicsAndGuests(visitor, event.id)).board?.topics ?? [])
     if (wordsIn(world, title).length === 0)
       yield new Breach('Agreement: an event’s page lists only proposed topics', `${labelOf(event)} lists “${title}”`)
 }

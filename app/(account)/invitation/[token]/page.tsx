@@ -15,7 +15,7 @@ import { Markdown } from '#components/ui/markdown.tsx'
 import { readerZone } from '#lib/auth/actor'
 import { currentActor, currentDraft } from '#lib/auth/current'
 import { getWaitingTopics } from '#lib/board/queries-carry'
-import { getGathering } from '#lib/board/queries-gathering'
+import { getTopicsAndGuests } from '#lib/board/queries-gathering'
 import { getInvitation } from '#lib/events/announcements/invitation'
 import { isPast, placeInWords } from '#lib/events/view'
 import { markTokenPage } from '#lib/http/context'
@@ -43,7 +43,7 @@ export default async function InvitationPage({
   const showsTopics = found.value.state !== 'going'
   const [site, gathering, lastTime, waiting, draft] = await Promise.all([
     currentSite(),
-    getGathering(actor, event.id),
+    getTopicsAndGuests(actor, event.id),
     over ? null : getLastTime(actor, event.id),
     showsTopics && !over ? getWaitingTopics(actor, event.id) : [],
     currentDraft('invitation', (await searchParams).draft),

@@ -28,7 +28,7 @@ import { Markdown } from '#components/ui/markdown.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { isOrganizer, readerZone } from '#lib/auth/actor'
 import { currentActor, currentCookies, currentDraft } from '#lib/auth/current'
-import { getGathering } from '#lib/board/queries-gathering'
+import { getTopicsAndGuests } from '#lib/board/queries-gathering'
 import { env } from '#lib/env'
 import { getRememberedSeat } from '#lib/events/announcements/invitation'
 import { getMyJoinPath } from '#lib/events/join/queries'
@@ -112,7 +112,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
     highlights,
   ] = await Promise.all([
     currentSite(),
-    getGathering(actor, event.id),
+    getTopicsAndGuests(actor, event.id),
     getSubscribed(actor),
     currentDraft('rsvp', draft),
     currentDraft('rsvp-again', draft),
