@@ -109,7 +109,7 @@ async function makeBoard(boardId: Id, byOrganizer: boolean): Promise<Found | nul
 export type DiscussedTopic = { title: string; spentMs: number; continued: number }
 
 /** The discussed topics of a closed board, for the chart of how the time was spent. Null if there are none. */
-export async function getHourOf(actor: Actor, eventId: Id): Promise<DiscussedTopic[] | null> {
+export async function getDiscussedTopics(actor: Actor, eventId: Id): Promise<DiscussedTopic[] | null> {
   const found = await readBoard(db(), eventId)
   if (!found || (found.status === 'draft' && !isOrganizer(actor))) return null
   const { stage, topics } = view(found.board, 'public')

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { type Actor, visitor } from '#lib/auth/actor'
-import { getBoard, getHourOf } from '#lib/board/queries'
+import { getBoard, getDiscussedTopics } from '#lib/board/queries'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { aBoard, accepted, aMember as aMemberWith, aTopic, endTimebox, run } from '#tests/support/board'
@@ -35,9 +35,9 @@ async function aTalk(spent: Record<string, number>, proposed = Object.keys(spent
 
 it('lists the discussed topics of a closed board in order, with their minutes', async () => {
   const { boardId, close } = await aTalk({ Tea: 12, Naps: 5, Looks: 0 }, ['Looks', 'Never', 'Naps', 'Tea'])
-  expect(await getHourOf(visitor, boardId)).toBeNull()
+  expect(await getDiscussedTopics(visitor, boardId)).toBeNull()
   await close()
-  expect(await getHourOf(visitor, boardId)).toEqual([
+  expect(await getDiscussedTopics(visitor, boardId)).toEqual([
     { title: 'Tea', spentMs: 12 * minute, continued: 1 },
     { title: 'Naps', spentMs: 5 * minute, continued: 0 },
   ])
@@ -49,19 +49,21 @@ it('leaves out what a moderator has hidden', async () => {
   await close()
   const olga = await aMember('Olga', 'organizer')
   for (const actor of [visitor, olga] as Actor[]) {
-    expect(await getHourOf(actor, boardId)).toMatchObject([{ title: 'Hidden by a moderator', spentMs: 4 * minute }])
+    expect(await getDiscussedTopics(actor, boardId)).toMatchObject([
+      { title: 'Hidden by a moderator', spentMs: 4 * minute },
+    ])
   }
 })
 
 it('is null without a board or discussed topics, and for drafts unless an organizer asks', async () => {
-  expect(await getHourOf(visitor, newId())).toBeNull()
+  expect(await getDiscussedTopics(visitor, newId())).toBeNull()
   const idle = await aTalk({})
   await idle.close()
-  expect(await getHourOf(visitor, idle.boardId)).toBeNull()
+  expect(await getDiscussedTopics(visitor, idle.boardId)).toBeNull()
   const { boardId, close } = await aTalk({ Tea: 1 })
   await close()
   await db().event.update({ where: { id: boardId }, data: { status: 'draft' } })
-  expect(await getHourOf(visitor, boardId)).toBeNull()
-  expect(await getHourOf(await aMember('Ana'), boardId)).toBeNull()
-  expect(await getHourOf(await aMember('Olga', 'organizer'), boardId)).toHaveLength(1)
+  expect(await getDiscussedTopics(visitor, boardId)).toBeNull()
+  expect(await getDiscussedTopics(await aMember('Ana'), boardId)).toBeNull()
+  expect(await getDiscussedTopics(await aMember('Olga', 'organizer'), boardId)).toHaveLength(1)
 })

@@ -14,7 +14,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import { WayBack } from '#components/ui/way-back.tsx'
 import { currentActor } from '#lib/auth/current'
 import { getPrivacy } from '#lib/board/privacy'
-import { getHourOf } from '#lib/board/queries'
+import { getDiscussedTopics } from '#lib/board/queries'
 import { formatDay } from '#lib/date-format'
 import { getNotes } from '#lib/notes/queries'
 import { getLinkedNotes } from '#lib/notes/topics/queries'
@@ -53,7 +53,7 @@ export default async function NotesPage({ params, searchParams }: Props): Promis
   const { event, extras, status, mayEdit } = notes
   const [{ tree, backlinks }, hour, privacy, next] = await Promise.all([
     getLinkedNotes(actor, notes, pageNumber.parse((await searchParams).page)),
-    getHourOf(actor, event.id),
+    getDiscussedTopics(actor, event.id),
     getPrivacy(actor, event.id),
     getNextBoard(actor),
   ])
