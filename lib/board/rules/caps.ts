@@ -4,7 +4,7 @@ import { findLine, findTopic } from '#lib/board/model/state'
 type Amount = { topics: number; lines: number }
 
 /** The size of a board: how many topics and lines it shows, and the length of all texts in UTF-16 units. */
-export type Shown = Amount & { text: number }
+export type BoardSize = Amount & { text: number }
 
 /** The limits for a whole board, so that it stays readable and fast. */
 export const BOARD_HOLDS: Amount = { topics: 1_000, lines: 5_000 }
@@ -13,7 +13,7 @@ export const BOARD_HOLDS: Amount = { topics: 1_000, lines: 5_000 }
 const MOST_GUESTS = 2_000
 
 /** Guests cannot add to a board of this size, so a flood of fake guests still leaves room for members. */
-const GUESTS_FILL: Shown = { topics: 500, lines: 2_500, text: 200_000 }
+const GUESTS_FILL: BoardSize = { topics: 500, lines: 2_500, text: 200_000 }
 
 /** The limits for one member. Withdrawn topics count, removed lines do not. */
 const EACH: Amount = { topics: 30, lines: 300 }
@@ -35,13 +35,17 @@ export function takesGuests({ participants }: Pick<Board, 'participants'>): bool
 }
 
 /** Why another topic or line does not fit on the board, or null. */
-export function overfull(what: keyof Amount, shown: Shown, guest: boolean): 'board-full' | 'full-for-guests' | null {
+export function overfull(
+  what: keyof Amount,
+  shown: BoardSize,
+  guest: boolean,
+): 'board-full' | 'full-for-guests' | null {
   if (shown[what] >= BOARD_HOLDS[what]) return 'board-full'
   return guest && shown[what] >= GUESTS_FILL[what] ? 'full-for-guests' : overlong(shown, guest)
 }
 
 /** Why a guest may not add or edit text on a board with this much text, or null. */
-export function overlong(shown: Shown, guest: boolean): 'full-for-guests' | null {
+export function overlong(shown: BoardSize, guest: boolean): 'full-for-guests' | null {
   return guest && shown.text >= GUESTS_FILL.text ? 'full-for-guests' : null
 }
 
@@ -64,7 +68,7 @@ function isGuest({ participants }: Pick<Board, 'participants'>, id: Id): boolean
 }
 
 /** Measures the size of a board. Hidden texts count, removed ones do not. */
-export function shownOn(board: Pick<Board, 'topics' | 'lines'>): Shown {
+export function shownOn(board: Pick<Board, 'topics' | 'lines'>): BoardSize {
   const shown = { topics: 0, lines: 0, text: 0 }
   for (const { id, title, details } of board.topics.values()) {
     if (!findTopic(board, id)) continue

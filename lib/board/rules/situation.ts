@@ -1,5 +1,5 @@
 import type { Current, Id, Instant, Phase, Stage, TopicStatus } from '#lib/board/model/state'
-import type { Shown } from './caps.ts'
+import type { BoardSize } from './caps.ts'
 
 /**
  * The facts about a board that the rules need. The server takes them from the board, the browser from its view. The
@@ -20,7 +20,7 @@ export type Situation = {
   stayed: { carried: number; dropped: number }
   /** The tables in order. There is only one, unless the room is split. */
   tables: readonly TableFacts[]
-  shown: Shown
+  shown: BoardSize
   moderator: boolean
   me: Standing | null
   /** The last entry of the moderator log, if it can be undone. */
