@@ -12,7 +12,7 @@ import {
   votesSpent,
 } from '#lib/board/model/state'
 import { roundAt, tableNumbers, tableOf } from '#lib/board/model/tables'
-import { linesLeft, shownOn, topicsLeft } from '#lib/board/rules/caps'
+import { boardSizeOf, linesLeft, topicsLeft } from '#lib/board/rules/caps'
 import { stayedOf } from '#lib/board/rules/end'
 import { isDeputy } from '#lib/board/rules/policy'
 import type { Situation } from '#lib/board/rules/situation'
@@ -37,7 +37,7 @@ export function situationOf(board: Board, by: { id: Id; moderator: boolean }): S
         undoable: numbers.length > 1 ? undoableAct(board, number) : null,
       }
     }),
-    shown: shownOn(board),
+    shown: boardSizeOf(board),
     moderator: by.moderator,
     me: me
       ? {

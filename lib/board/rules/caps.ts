@@ -68,7 +68,7 @@ function isGuest({ participants }: Pick<Board, 'participants'>, id: Id): boolean
 }
 
 /** Measures the size of a board. Hidden texts count, removed ones do not. */
-export function shownOn(board: Pick<Board, 'topics' | 'lines'>): BoardSize {
+export function boardSizeOf(board: Pick<Board, 'topics' | 'lines'>): BoardSize {
   const shown = { topics: 0, lines: 0, text: 0 }
   for (const { id, title, details } of board.topics.values()) {
     if (!findTopic(board, id)) continue

@@ -1,7 +1,7 @@
 import { undoableAct } from '#lib/board/evolve/rewind'
 import { type Board, type Id, takeawayBy, votesAreHidden, votesSpent } from '#lib/board/model/state'
 import { roundAt, tableNumberOf } from '#lib/board/model/tables'
-import { linesLeft, shownOn, topicsLeft } from '#lib/board/rules/caps'
+import { boardSizeOf, linesLeft, topicsLeft } from '#lib/board/rules/caps'
 import { seesNotes, type ViewKind } from '#lib/board/rules/policy'
 import { viewActs } from './acts.ts'
 import { ownHidden } from './hidden.ts'
@@ -46,7 +46,7 @@ export function view(board: Board, kind: ViewKind, cancelled = false): BoardView
     cancelled,
     current: cancelled ? null : board.current,
     round: viewRound(board, kind, 1),
-    counts: { ...counts, topics: topics.length, text: shownOn(board).text },
+    counts: { ...counts, topics: topics.length, text: boardSizeOf(board).text },
     topics,
     lines: viewLines(board, kind),
     ...(closing.length > 0 && { closing }),

@@ -1,7 +1,7 @@
 import { applyEvents } from '#lib/board/decide/decide'
 import { withEmptyTexts } from '#lib/board/model/events'
 import { type Board, findTopic, type Id, votesSpent } from '#lib/board/model/state'
-import { BOARD_HOLDS, mostOf, shownOn } from '#lib/board/rules/caps'
+import { BOARD_HOLDS, boardSizeOf, mostOf } from '#lib/board/rules/caps'
 import type { LogLine } from '#tests/faults/history'
 import type { Person } from '#tests/faults/people'
 
@@ -79,7 +79,7 @@ function holdingsOf(board: Board): string[] {
   const { participants } = board
   const persons = [...participants.values()].flatMap(({ personId }) => personId ?? [])
   const breaches = new Set(persons).size === persons.length ? [] : ['a person is two participants']
-  const shown = shownOn(board)
+  const shown = boardSizeOf(board)
   for (const what of ['topics', 'lines'] as const) {
     if (shown[what] > BOARD_HOLDS[what]) breaches.push(`the board shows ${shown[what]} ${what}`)
     const authors: Id[] = [...board[what].values()].map(({ authorId }) => authorId)
