@@ -7,7 +7,7 @@ type Amount = { topics: number; lines: number }
 export type BoardSize = Amount & { text: number }
 
 /** The limits for a whole board, so that it stays readable and fast. */
-export const BOARD_HOLDS: Amount = { topics: 1_000, lines: 5_000 }
+export const BOARD_LIMITS: Amount = { topics: 1_000, lines: 5_000 }
 
 /** The limit is needed because every board page lists all participants. */
 const MOST_GUESTS = 2_000
@@ -40,7 +40,7 @@ export function overfull(
   shown: BoardSize,
   guest: boolean,
 ): 'board-full' | 'full-for-guests' | null {
-  if (shown[what] >= BOARD_HOLDS[what]) return 'board-full'
+  if (shown[what] >= BOARD_LIMITS[what]) return 'board-full'
   return guest && shown[what] >= GUESTS_FILL[what] ? 'full-for-guests' : overlong(shown, guest)
 }
 

@@ -1,7 +1,7 @@
 import { applyEvents } from '#lib/board/decide/decide'
 import { withEmptyTexts } from '#lib/board/model/events'
 import { type Board, findTopic, type Id, votesSpent } from '#lib/board/model/state'
-import { BOARD_HOLDS, boardSizeOf, mostOf } from '#lib/board/rules/caps'
+import { BOARD_LIMITS, boardSizeOf, mostOf } from '#lib/board/rules/caps'
 import type { LogLine } from '#tests/faults/history'
 import type { Person } from '#tests/faults/people'
 
@@ -81,7 +81,7 @@ function holdingsOf(board: Board): string[] {
   const breaches = new Set(persons).size === persons.length ? [] : ['a person is two participants']
   const shown = boardSizeOf(board)
   for (const what of ['topics', 'lines'] as const) {
-    if (shown[what] > BOARD_HOLDS[what]) breaches.push(`the board shows ${shown[what]} ${what}`)
+    if (shown[what] > BOARD_LIMITS[what]) breaches.push(`the board shows ${shown[what]} ${what}`)
     const authors: Id[] = [...board[what].values()].map(({ authorId }) => authorId)
     for (const [id, { length }] of Map.groupBy(authors, (id) => id)) {
       const guest = participants.get(id)?.personId === null
