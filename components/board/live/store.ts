@@ -3,7 +3,7 @@ import { checkAdmission } from '#lib/board/decide/people'
 import type { Frames } from '#lib/board/live/frames'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Id, Meeting } from '#lib/board/model/state'
-import { mostOf } from '#lib/board/rules/caps'
+import { participantLimitsOf } from '#lib/board/rules/caps'
 import { atTable, withTableQueue } from '#lib/board/view/at-table'
 import { judge, project, type Seen, tableChosen } from '#lib/board/view/optimism'
 import { withOwnTopics } from '#lib/board/view/own-topics'
@@ -297,7 +297,7 @@ function standIn(view: BoardView, viewer: Viewer): Me | null {
   const { member, moderator } = viewer
   if (!member || checkAdmission(view, false, viewer) !== null) return null
   const votesLeft = view.settings.votesEach
-  const { topics: topicsLeft, lines: linesLeft } = mostOf({ moderator, guest: false })
+  const { topics: topicsLeft, lines: linesLeft } = participantLimitsOf({ moderator, guest: false })
   return {
     id: '',
     name: member.name,

@@ -21,7 +21,7 @@ const EACH_GUEST: Amount = { topics: 10, lines: 100 }
 const EACH_MODERATOR: Amount = { topics: 300, lines: 1_200 }
 
 /** The limits for this participant: higher for moderators, who often write for others, and lower for guests. */
-export function mostOf({ moderator, guest }: { moderator: boolean; guest: boolean }): Amount {
+export function participantLimitsOf({ moderator, guest }: { moderator: boolean; guest: boolean }): Amount {
   if (moderator) return EACH_MODERATOR
   return guest ? EACH_GUEST : EACH
 }
@@ -51,13 +51,13 @@ export function overlong(shown: BoardSize, guest: boolean): 'full-for-guests' | 
 
 /** How many topics this participant may still propose. */
 export function topicsLeft(board: Holding<'topics'>, participantId: Id, moderator: boolean): number {
-  const { topics } = mostOf({ moderator, guest: isGuest(board, participantId) })
+  const { topics } = participantLimitsOf({ moderator, guest: isGuest(board, participantId) })
   return Math.max(0, topics - countOf(board.topics, participantId))
 }
 
 /** How many lines this participant may still write. Lines on removed topics count, removed lines do not. */
 export function linesLeft(board: Holding<'lines'>, participantId: Id, moderator: boolean): number {
-  const { lines } = mostOf({ moderator, guest: isGuest(board, participantId) })
+  const { lines } = participantLimitsOf({ moderator, guest: isGuest(board, participantId) })
   return Math.max(0, lines - countOf(board.lines, participantId))
 }
 

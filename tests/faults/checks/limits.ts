@@ -1,7 +1,7 @@
 import { applyEvents } from '#lib/board/decide/decide'
 import { withEmptyTexts } from '#lib/board/model/events'
 import { type Board, findTopic, type Id, votesSpent } from '#lib/board/model/state'
-import { BOARD_LIMITS, boardSizeOf, mostOf } from '#lib/board/rules/caps'
+import { BOARD_LIMITS, boardSizeOf, participantLimitsOf } from '#lib/board/rules/caps'
 import type { LogLine } from '#tests/faults/history'
 import type { Person } from '#tests/faults/people'
 
@@ -85,7 +85,7 @@ function holdingsOf(board: Board): string[] {
     const authors: Id[] = [...board[what].values()].map(({ authorId }) => authorId)
     for (const [id, { length }] of Map.groupBy(authors, (id) => id)) {
       const guest = participants.get(id)?.personId === null
-      const most = mostOf({ moderator: !guest, guest })[what]
+      const most = participantLimitsOf({ moderator: !guest, guest })[what]
       if (length > most) breaches.push(`${id} has ${length} ${what} of ${most}`)
     }
   }
