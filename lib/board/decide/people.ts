@@ -11,7 +11,7 @@ import {
   participantOf,
   type Settings,
 } from '#lib/board/model/state'
-import { takesGuests } from '#lib/board/rules/caps'
+import { hasRoomForGuest } from '#lib/board/rules/caps'
 import { ok, type Result } from '#lib/result'
 
 /** Commands that only the site sends. `hidden`: an organizer has hidden the person's name. */
@@ -77,7 +77,7 @@ export function joinParticipant(
   if (here) return personId !== null && here.personId === personId ? ok([]) : refuse('id-taken')
   const refused = checkAdmission(board, personId === null, command.welcome ?? {})
   if (refused) return refuse(refused)
-  if (personId === null && !takesGuests(board)) return refuse('too-many-guests')
+  if (personId === null && !hasRoomForGuest(board)) return refuse('too-many-guests')
   const joined: BoardEvent = {
     type: 'joined',
     participantId,

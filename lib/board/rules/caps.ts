@@ -27,7 +27,7 @@ export function participantLimitsOf({ moderator, guest }: { moderator: boolean; 
 }
 
 /** Whether another guest may join. */
-export function takesGuests({ participants }: Pick<Board, 'participants'>): boolean {
+export function hasRoomForGuest({ participants }: Pick<Board, 'participants'>): boolean {
   if (participants.size < MOST_GUESTS) return true
   let guests = 0
   for (const { personId, removedAt } of participants.values()) if (personId === null && removedAt === null) guests += 1
