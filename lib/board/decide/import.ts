@@ -2,7 +2,7 @@ import type { BoardEvent } from '#lib/board/model/events'
 import { nextPosition } from '#lib/board/model/order'
 import { refuse } from '#lib/board/model/refusals'
 import type { Board, Instant } from '#lib/board/model/state'
-import { boardSizeOf, overfull } from '#lib/board/rules/caps'
+import { boardSizeOf, checkBoardCapacity } from '#lib/board/rules/caps'
 import { ok, type Result } from '#lib/result'
 import type { SystemCommand } from './people.ts'
 
@@ -12,7 +12,7 @@ export function importTopic(
   { id, title, details, interest }: Extract<SystemCommand, { type: 'import-topic' }>,
   at: Instant,
 ): Result<BoardEvent[]> {
-  const refused = board.stage === 'closed' ? 'board-closed' : overfull('topics', boardSizeOf(board), false)
+  const refused = board.stage === 'closed' ? 'board-closed' : checkBoardCapacity('topics', boardSizeOf(board), false)
   if (refused) return refuse(refused)
   const position = nextPosition(board.topics)
   return ok([

@@ -35,7 +35,7 @@ export function hasRoomForGuest({ participants }: Pick<Board, 'participants'>): 
 }
 
 /** Why another topic or line does not fit on the board, or null. */
-export function overfull(
+export function checkBoardCapacity(
   what: keyof Amount,
   shown: BoardSize,
   guest: boolean,

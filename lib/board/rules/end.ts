@@ -1,6 +1,6 @@
 import type { RefusalCode } from '#lib/board/model/refusals'
 import type { Id, Instant, TopicStatus } from '#lib/board/model/state'
-import { overfull, overlong } from './caps.ts'
+import { checkBoardCapacity, overlong } from './caps.ts'
 import type { Situation } from './situation.ts'
 
 /** How long a meeting can be rated after its board closed, in ms. */
@@ -46,7 +46,7 @@ export function toSetTakeaway(situation: Situation, now: Instant): RefusalCode |
   const refused = toClosingRound(situation, now)
   if (refused || !me) return refused
   if (me.takeaway) return toOwnTakeaway(situation) ?? overlong(shown, me.guest)
-  return me.linesLeft > 0 ? overfull('lines', shown, me.guest) : 'too-many-lines'
+  return me.linesLeft > 0 ? checkBoardCapacity('lines', shown, me.guest) : 'too-many-lines'
 }
 
 /**

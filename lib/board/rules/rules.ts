@@ -2,7 +2,7 @@ import { type RefusalCode, refuse } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Hideable, Id, Instant } from '#lib/board/model/state'
 import { fail, type Result } from '#lib/result'
-import { overfull, overlong } from './caps.ts'
+import { checkBoardCapacity, overlong } from './caps.ts'
 import { stays, toOwnTakeaway, toRate, toSetTakeaway, toStay } from './end.ts'
 import { toOfferIntro, toWithdrawIntro } from './intro.ts'
 import { toCallOn, toEndModerator, toHand, toMakeModerator, toRemoveParticipant } from './people.ts'
@@ -247,7 +247,7 @@ function toHide({ topic, line, person }: Situation, what: Hideable, id: Id): Ref
 function toPropose({ proposing, me, shown }: Situation): RefusalCode | null {
   if (!proposing) return 'not-proposing'
   if ((me?.topicsLeft ?? 0) <= 0) return 'too-many-topics'
-  return overfull('topics', shown, me?.guest === true)
+  return checkBoardCapacity('topics', shown, me?.guest === true)
 }
 
 type LineCommand<T> = Extract<BoardCommand, { type: T }>
@@ -256,7 +256,7 @@ function toAddLine(situation: Situation, command: LineCommand<'add-line'>): Refu
   const { topic, me, shown } = situation
   if (!topic(command.topicId)) return 'no-such-topic'
   if ((me?.linesLeft ?? 0) <= 0) return 'too-many-lines'
-  return toOwner(situation, command.ownerId) ?? overfull('lines', shown, me?.guest === true)
+  return toOwner(situation, command.ownerId) ?? checkBoardCapacity('lines', shown, me?.guest === true)
 }
 
 function toOwner({ person }: Situation, ownerId: Id | null | undefined): RefusalCode | null {
