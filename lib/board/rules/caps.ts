@@ -41,11 +41,11 @@ export function checkBoardCapacity(
   guest: boolean,
 ): 'board-full' | 'full-for-guests' | null {
   if (shown[what] >= BOARD_LIMITS[what]) return 'board-full'
-  return guest && shown[what] >= GUESTS_FILL[what] ? 'full-for-guests' : overlong(shown, guest)
+  return guest && shown[what] >= GUESTS_FILL[what] ? 'full-for-guests' : checkTextCapacity(shown, guest)
 }
 
 /** Why a guest may not add or edit text on a board with this much text, or null. */
-export function overlong(shown: BoardSize, guest: boolean): 'full-for-guests' | null {
+export function checkTextCapacity(shown: BoardSize, guest: boolean): 'full-for-guests' | null {
   return guest && shown.text >= GUESTS_FILL.text ? 'full-for-guests' : null
 }
 

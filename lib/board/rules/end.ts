@@ -1,6 +1,6 @@
 import type { RefusalCode } from '#lib/board/model/refusals'
 import type { Id, Instant, TopicStatus } from '#lib/board/model/state'
-import { checkBoardCapacity, overlong } from './caps.ts'
+import { checkBoardCapacity, checkTextCapacity } from './caps.ts'
 import type { Situation } from './situation.ts'
 
 /** How long a meeting can be rated after its board closed, in ms. */
@@ -45,7 +45,7 @@ export function toSetTakeaway(situation: Situation, now: Instant): RefusalCode |
   const { me, shown } = situation
   const refused = toClosingRound(situation, now)
   if (refused || !me) return refused
-  if (me.takeaway) return toOwnTakeaway(situation) ?? overlong(shown, me.guest)
+  if (me.takeaway) return toOwnTakeaway(situation) ?? checkTextCapacity(shown, me.guest)
   return me.linesLeft > 0 ? checkBoardCapacity('lines', shown, me.guest) : 'too-many-lines'
 }
 

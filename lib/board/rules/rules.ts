@@ -2,7 +2,7 @@ import { type RefusalCode, refuse } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Hideable, Id, Instant } from '#lib/board/model/state'
 import { fail, type Result } from '#lib/result'
-import { checkBoardCapacity, overlong } from './caps.ts'
+import { checkBoardCapacity, checkTextCapacity } from './caps.ts'
 import { stays, toOwnTakeaway, toRate, toSetTakeaway, toStay } from './end.ts'
 import { toOfferIntro, toWithdrawIntro } from './intro.ts'
 import { toCallOn, toEndModerator, toHand, toMakeModerator, toRemoveParticipant } from './people.ts'
@@ -272,7 +272,7 @@ function toOwnTopic(situation: Situation, topicId: Id): RefusalCode | null {
 
 function toEditTopic(situation: Situation, topicId: Id): RefusalCode | null {
   const refused = toOwnTopic(situation, topicId) ?? toShown(situation.topic(topicId))
-  return refused ?? overlong(situation.shown, situation.me?.guest === true)
+  return refused ?? checkTextCapacity(situation.shown, situation.me?.guest === true)
 }
 
 function toRemoveTopic(situation: Situation, topicId: Id): RefusalCode | null {
@@ -305,5 +305,5 @@ function toLine(situation: Situation, command: LineCommand<'edit-line' | 'remove
   if (!line.mine && !mayRemove) return 'not-yours'
   if (command.type === 'remove-line') return null
   const refused = toShown(line) ?? toOwner(situation, command.ownerId)
-  return refused ?? overlong(situation.shown, situation.me?.guest === true)
+  return refused ?? checkTextCapacity(situation.shown, situation.me?.guest === true)
 }
