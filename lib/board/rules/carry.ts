@@ -4,7 +4,7 @@ import type { Board, Id } from '#lib/board/model/state'
 /**
  * Limits on the topics that a board offers from earlier meetings: how many (newest first), and how many months back.
  */
-export const EARLIER = { topics: 20, months: 12 } as const
+export const CARRY_OVER_LIMITS = { topics: 20, months: 12 } as const
 
 /**
  * A topic of an earlier board. `personId` is its author, null for guests. `stays`: it may be carried over. `taken`: it

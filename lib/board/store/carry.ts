@@ -1,5 +1,5 @@
 import type { Id } from '#lib/board/model/state'
-import { EARLIER, type Sources, sourceKey } from '#lib/board/rules/carry'
+import { CARRY_OVER_LIMITS, type Sources, sourceKey } from '#lib/board/rules/carry'
 import type { Step } from '#lib/board/view/carry'
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
@@ -21,7 +21,7 @@ const anonymous = Prisma.sql`(t."anonymous" OR e."chathamHouse") AS "anonymous"`
 
 /** SQL: topic `t` of board `b` and event `e` can be carried over to event `here`. */
 const waits = Prisma.sql`(b."stage" = 'closed' AND e."status" = 'published' AND e."startsAt" < here."startsAt"
-  AND e."startsAt" > here."startsAt" - make_interval(months => ${EARLIER.months}::int)
+  AND e."startsAt" > here."startsAt" - make_interval(months => ${CARRY_OVER_LIMITS.months}::int)
   AND t."status" IN ('open', 'parked') AND NOT t."dropped" AND NOT t."hidden" AND NOT t."takenBack")`
 
 /** SQL: the copies of topic `t` on later boards, except removed ones and those of canceled events. */
@@ -81,7 +81,7 @@ export async function readWaiting(tx: Tx, boardId: Id, of?: Id): Promise<Waiting
       JOIN "Topic" t ON t."boardId" = b."id"
       JOIN "Participant" p ON p."boardId" = t."boardId" AND p."id" = t."authorId"
     WHERE here."id" = ${boardId}::uuid AND ${waits} AND NOT EXISTS (SELECT 1 ${copies}) ${whose}
-    ORDER BY e."startsAt" DESC, e."id", "votes" DESC, t."position" LIMIT ${EARLIER.topics}`
+    ORDER BY e."startsAt" DESC, e."id", "votes" DESC, t."position" LIMIT ${CARRY_OVER_LIMITS.topics}`
   return latest.toSorted((a, b) => b.votes - a.votes)
 }
 
