@@ -15,7 +15,7 @@ import {
   votesAreHidden,
 } from '#lib/board/model/state'
 import { runningTopicsOf, tableFieldOf, tableNumberOf } from '#lib/board/model/tables'
-import { type Sources, toCarryIn, toReturn } from '#lib/board/rules/carry'
+import { checkCarryIn, type Sources, toReturn } from '#lib/board/rules/carry'
 import { isDeputy, isLooser, isPrivate } from '#lib/board/rules/policy'
 import { isLogged, refusal } from '#lib/board/rules/rules'
 import { toHiddenVotes } from '#lib/board/rules/votes'
@@ -115,7 +115,7 @@ function toStored(
     case 'change-name':
       return id !== null && board.participants.get(id)?.hidden ? 'name-hidden' : null
     case 'carry-in':
-      return toCarryIn(board, { boardId: command.fromBoardId, topicId: command.fromTopicId }, sources)
+      return checkCarryIn(board, { boardId: command.fromBoardId, topicId: command.fromTopicId }, sources)
     case 'undo':
       return toReturn(board, withActUndone(board, command.actId, true), sources)
     default:
