@@ -15,7 +15,7 @@ import {
   votesAreHidden,
 } from '#lib/board/model/state'
 import { runningTopicsOf, tableFieldOf, tableNumberOf } from '#lib/board/model/tables'
-import { checkCarryIn, type Sources, toReturn } from '#lib/board/rules/carry'
+import { checkCarryIn, checkRestoredCopies, type Sources } from '#lib/board/rules/carry'
 import { isDeputy, isLooser, isPrivate } from '#lib/board/rules/policy'
 import { isLogged, refusal } from '#lib/board/rules/rules'
 import { toHiddenVotes } from '#lib/board/rules/votes'
@@ -117,7 +117,7 @@ function toStored(
     case 'carry-in':
       return checkCarryIn(board, { boardId: command.fromBoardId, topicId: command.fromTopicId }, sources)
     case 'undo':
-      return toReturn(board, withActUndone(board, command.actId, true), sources)
+      return checkRestoredCopies(board, withActUndone(board, command.actId, true), sources)
     default:
       return null
   }

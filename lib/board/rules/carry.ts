@@ -40,7 +40,7 @@ export function checkCarryIn(
 }
 
 /** Refuses an undo that would restore a carried-over topic which has been carried over again since. */
-export function toReturn(
+export function checkRestoredCopies(
   before: Pick<Board, 'topics'>,
   after: Pick<Board, 'topics'>,
   sources: Sources,
