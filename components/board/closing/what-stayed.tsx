@@ -5,7 +5,7 @@ import { useBoard } from '#components/board/live/context.tsx'
 import { sameItems } from '#components/board/live/index.ts'
 import { ActButton } from '#components/board/parts/act-button.tsx'
 import { Said } from '#components/board/parts/said.tsx'
-import { stays } from '#lib/board/rules/end'
+import { isLeftover } from '#lib/board/rules/end'
 import type { TopicView } from '#lib/board/view/view'
 import { counted } from '#lib/wording'
 
@@ -15,7 +15,7 @@ const byVotes = (a: TopicView, b: TopicView) => (b.votes ?? 0) - (a.votes ?? 0)
 export function WhatStayed(): ReactNode {
   const moderator = useBoard((state) => state.me?.moderator === true || state.viewer.moderator)
   const cancelled = useBoard((state) => state.view.cancelled)
-  const topics = useBoard((state) => state.view.topics.filter(stays).toSorted(byVotes), sameItems)
+  const topics = useBoard((state) => state.view.topics.filter(isLeftover).toSorted(byVotes), sameItems)
   if (!moderator || cancelled || topics.length === 0) return null
   const going = topics.filter(({ dropped }) => !dropped).length
   return (

@@ -4,7 +4,7 @@ import { refuse } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
 import { type Board, findTopic, type Id, type Instant, takeawayBy } from '#lib/board/model/state'
 import { type Sources, sourceKey } from '#lib/board/rules/carry'
-import { stays } from '#lib/board/rules/end'
+import { isLeftover } from '#lib/board/rules/end'
 import { ok, type Result } from '#lib/result'
 import type { SystemCommand } from './people.ts'
 
@@ -31,7 +31,7 @@ export function removeTakeaway(board: Board, authorId: Id, at: Instant): BoardEv
 export function dropOrCarry(board: Board, topicId: Id | null, drop: boolean, at: Instant): BoardEvent[] {
   const type = drop ? 'topic-dropped' : 'topic-carried'
   return [...board.topics.values()]
-    .filter((topic) => (topicId === null || topic.id === topicId) && stays(topic) && topic.dropped !== drop)
+    .filter((topic) => (topicId === null || topic.id === topicId) && isLeftover(topic) && topic.dropped !== drop)
     .map(({ id }): BoardEvent => ({ type, topicId: id, at }))
 }
 
@@ -45,7 +45,7 @@ export function dropOwnTopic(
   if (!topic) return refuse('no-such-topic')
   if (topic.authorId !== participantId) return refuse('not-yours')
   if (board.stage !== 'closed') return refuse('not-closed')
-  if (!stays(topic)) return refuse('did-not-stay')
+  if (!isLeftover(topic)) return refuse('did-not-stay')
   return ok(topic.dropped ? [] : [{ type: 'topic-dropped', topicId, at }])
 }
 

@@ -10,14 +10,14 @@ export const RATING_MS = 7 * 86_400_000
 export const CLOSING_ROUND_MS = 86_400_000
 
 /** Whether a topic remains for the next meeting: it was not discussed, merged or removed. */
-export function stays({ status }: { status: TopicStatus }): boolean {
+export function isLeftover({ status }: { status: TopicStatus }): boolean {
   return status === 'open' || status === 'parked'
 }
 
 /** How many topics remained when the board closed, by whether they are carried over or dropped. */
 export function stayedOf(topics: readonly { status: TopicStatus; dropped?: boolean }[]): Situation['stayed'] {
   const stayed = { carried: 0, dropped: 0 }
-  for (const topic of topics) if (stays(topic)) stayed[topic.dropped ? 'dropped' : 'carried'] += 1
+  for (const topic of topics) if (isLeftover(topic)) stayed[topic.dropped ? 'dropped' : 'carried'] += 1
   return stayed
 }
 
@@ -65,6 +65,6 @@ export function toStay({ stage, stayed, topic }: Situation, drop: boolean, topic
   if (topicId === null) return (drop ? stayed.carried : stayed.dropped) > 0 ? null : already
   const one = topic(topicId)
   if (!one) return 'no-such-topic'
-  if (!stays(one)) return 'did-not-stay'
+  if (!isLeftover(one)) return 'did-not-stay'
   return one.dropped === drop ? already : null
 }

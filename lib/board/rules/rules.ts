@@ -3,7 +3,7 @@ import type { BoardCommand } from '#lib/board/model/schema'
 import type { Hideable, Id, Instant } from '#lib/board/model/state'
 import { fail, type Result } from '#lib/result'
 import { checkBoardCapacity, checkTextCapacity } from './caps.ts'
-import { stays, toOwnTakeaway, toRate, toSetTakeaway, toStay } from './end.ts'
+import { isLeftover, toOwnTakeaway, toRate, toSetTakeaway, toStay } from './end.ts'
 import { toOfferIntro, toWithdrawIntro } from './intro.ts'
 import { toCallOn, toEndModerator, toHand, toMakeModerator, toRemoveParticipant } from './people.ts'
 import type { Situation } from './situation.ts'
@@ -267,7 +267,7 @@ function toOwnTopic(situation: Situation, topicId: Id): RefusalCode | null {
   const topic = situation.topic(topicId)
   if (!topic) return 'no-such-topic'
   if (!topic.mine) return 'not-yours'
-  return stays(topic) ? null : 'topic-not-open'
+  return isLeftover(topic) ? null : 'topic-not-open'
 }
 
 function toEditTopic(situation: Situation, topicId: Id): RefusalCode | null {
