@@ -13,7 +13,7 @@ import {
 } from '#lib/board/model/state'
 import { roundAt, tableNumbers, tableOf } from '#lib/board/model/tables'
 import { boardSizeOf, linesLeft, topicsLeft } from '#lib/board/rules/caps'
-import { stayedOf } from '#lib/board/rules/end'
+import { countLeftovers } from '#lib/board/rules/end'
 import { isDeputy } from '#lib/board/rules/policy'
 import type { Situation } from '#lib/board/rules/situation'
 
@@ -25,7 +25,7 @@ export function situationOf(board: Board, by: { id: Id; moderator: boolean }): S
   const numbers = stage === 'closed' ? [1] : tableNumbers(board)
   return {
     ...{ stage, phase, proposing, voting, locked, clock, closedAt },
-    stayed: stayedOf([...board.topics.values()]),
+    stayed: countLeftovers([...board.topics.values()]),
     votesHidden: votesAreHidden(board),
     stacking: settings.stacking,
     selfVotes: settings.selfVotes,

@@ -15,7 +15,7 @@ export function isLeftover({ status }: { status: TopicStatus }): boolean {
 }
 
 /** How many topics remained when the board closed, by whether they are carried over or dropped. */
-export function stayedOf(topics: readonly { status: TopicStatus; dropped?: boolean }[]): Situation['stayed'] {
+export function countLeftovers(topics: readonly { status: TopicStatus; dropped?: boolean }[]): Situation['stayed'] {
   const stayed = { carried: 0, dropped: 0 }
   for (const topic of topics) if (isLeftover(topic)) stayed[topic.dropped ? 'dropped' : 'carried'] += 1
   return stayed

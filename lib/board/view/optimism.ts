@@ -7,7 +7,7 @@ import {
   isSecret,
   type ThumbValue,
 } from '#lib/board/model/state'
-import { stayedOf } from '#lib/board/rules/end'
+import { countLeftovers } from '#lib/board/rules/end'
 import { type LoggedCommand, refusal } from '#lib/board/rules/rules'
 import type { Situation } from '#lib/board/rules/situation'
 import { ok, type Result } from '#lib/result'
@@ -47,7 +47,7 @@ function situationSeen({ view, me }: Seen): Situation {
   const tables = view.tables ?? [{ ...view, undoable: null }]
   return {
     ...{ stage, phase, proposing, voting, votesHidden, locked, clock, closedAt },
-    stayed: stayedOf(view.topics),
+    stayed: countLeftovers(view.topics),
     stacking: settings.stacking,
     selfVotes: settings.selfVotes,
     tables: tables.map((table) => (table.round?.id === table.current?.roundId ? table : { ...table, round: null })),
