@@ -31,7 +31,7 @@ function toClosedWithin({ stage, closedAt }: Closing, now: Instant, ms: number, 
 }
 
 /** Why the meeting may not be rated now, or null. */
-export function toRate(board: Closing, now: Instant): RefusalCode | null {
+export function checkRate(board: Closing, now: Instant): RefusalCode | null {
   return toClosedWithin(board, now, RATING_MS, 'rating-over')
 }
 

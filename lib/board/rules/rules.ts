@@ -3,7 +3,7 @@ import type { BoardCommand } from '#lib/board/model/schema'
 import type { Hideable, Id, Instant } from '#lib/board/model/state'
 import { fail, type Result } from '#lib/result'
 import { checkBoardCapacity, checkTextCapacity } from './caps.ts'
-import { isLeftover, toOwnTakeaway, toRate, toSetTakeaway, toStay } from './end.ts'
+import { checkRate, isLeftover, toOwnTakeaway, toSetTakeaway, toStay } from './end.ts'
 import { toOfferIntro, toWithdrawIntro } from './intro.ts'
 import { toCallOn, toEndModerator, toHand, toMakeModerator, toRemoveParticipant } from './people.ts'
 import type { Situation } from './situation.ts'
@@ -163,7 +163,7 @@ function toCommand(situation: Situation, command: BoardCommand, now: Instant): R
     case 'carry-topic':
       return toStay(situation, command.type === 'drop-topic', command.topicId)
     case 'rate':
-      return toRate(situation, now)
+      return checkRate(situation, now)
     case 'set-takeaway':
       return toSetTakeaway(situation, now)
     case 'remove-takeaway':
