@@ -36,14 +36,14 @@ export function checkRate(board: Closing, now: Instant): RefusalCode | null {
 }
 
 /** Why the closing round is not open now, or null. */
-export function toClosingRound(board: Closing, now: Instant): RefusalCode | null {
+export function checkClosingRound(board: Closing, now: Instant): RefusalCode | null {
   return toClosedWithin(board, now, CLOSING_ROUND_MS, 'closing-round-over')
 }
 
 /** Why the sender may not add or change their takeaway, or null. */
 export function toSetTakeaway(situation: Situation, now: Instant): RefusalCode | null {
   const { me, shown } = situation
-  const refused = toClosingRound(situation, now)
+  const refused = checkClosingRound(situation, now)
   if (refused || !me) return refused
   if (me.takeaway) return toOwnTakeaway(situation) ?? checkTextCapacity(shown, me.guest)
   return me.linesLeft > 0 ? checkBoardCapacity('lines', shown, me.guest) : 'too-many-lines'

@@ -1,5 +1,5 @@
 import type { Id, Instant } from '#lib/board/model/state'
-import { toClosingRound } from '#lib/board/rules/end'
+import { checkClosingRound } from '#lib/board/rules/end'
 import type { BoardView, LineView, TakeawayView } from './view.ts'
 
 /**
@@ -26,5 +26,5 @@ export function takeawaysOf({
 
 /** Whether people can add a takeaway. `now` is the server's time. */
 export function closingRoundOpen(view: Pick<BoardView, 'stage' | 'closedAt' | 'cancelled'>, now: Instant): boolean {
-  return !view.cancelled && toClosingRound(view, now) === null
+  return !view.cancelled && checkClosingRound(view, now) === null
 }
