@@ -41,7 +41,7 @@ export function checkClosingRound(board: Closing, now: Instant): RefusalCode | n
 }
 
 /** Why the sender may not add or change their takeaway, or null. */
-export function toSetTakeaway(situation: Situation, now: Instant): RefusalCode | null {
+export function checkSetTakeaway(situation: Situation, now: Instant): RefusalCode | null {
   const { me, shown } = situation
   const refused = checkClosingRound(situation, now)
   if (refused || !me) return refused

@@ -3,7 +3,7 @@ import type { BoardCommand } from '#lib/board/model/schema'
 import type { Hideable, Id, Instant } from '#lib/board/model/state'
 import { fail, type Result } from '#lib/result'
 import { checkBoardCapacity, checkTextCapacity } from './caps.ts'
-import { checkRate, isLeftover, toOwnTakeaway, toSetTakeaway, toStay } from './end.ts'
+import { checkRate, checkSetTakeaway, isLeftover, toOwnTakeaway, toStay } from './end.ts'
 import { toOfferIntro, toWithdrawIntro } from './intro.ts'
 import { toCallOn, toEndModerator, toHand, toMakeModerator, toRemoveParticipant } from './people.ts'
 import type { Situation } from './situation.ts'
@@ -165,7 +165,7 @@ function toCommand(situation: Situation, command: BoardCommand, now: Instant): R
     case 'rate':
       return checkRate(situation, now)
     case 'set-takeaway':
-      return toSetTakeaway(situation, now)
+      return checkSetTakeaway(situation, now)
     case 'remove-takeaway':
       return toOwnTakeaway(situation)
     case 'change-name':
