@@ -45,7 +45,7 @@ export function checkSetTakeaway(situation: Situation, now: Instant): RefusalCod
   const { me, shown } = situation
   const refused = checkClosingRound(situation, now)
   if (refused || !me) return refused
-  if (me.takeaway) return toOwnTakeaway(situation) ?? checkTextCapacity(shown, me.guest)
+  if (me.takeaway) return checkOwnTakeaway(situation) ?? checkTextCapacity(shown, me.guest)
   return me.linesLeft > 0 ? checkBoardCapacity('lines', shown, me.guest) : 'too-many-lines'
 }
 
@@ -53,7 +53,7 @@ export function checkSetTakeaway(situation: Situation, now: Instant): RefusalCod
  * Why the sender may not change or remove their takeaway, or null. A hidden one can't be removed, since its author
  * could then add it again.
  */
-export function toOwnTakeaway({ me, line }: Situation): RefusalCode | null {
+export function checkOwnTakeaway({ me, line }: Situation): RefusalCode | null {
   if (!me?.takeaway) return 'no-such-line'
   return line(me.takeaway.id)?.hidden ? 'hidden-by-moderator' : null
 }

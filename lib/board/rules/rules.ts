@@ -3,7 +3,7 @@ import type { BoardCommand } from '#lib/board/model/schema'
 import type { Hideable, Id, Instant } from '#lib/board/model/state'
 import { fail, type Result } from '#lib/result'
 import { checkBoardCapacity, checkTextCapacity } from './caps.ts'
-import { checkRate, checkSetTakeaway, isLeftover, toOwnTakeaway, toStay } from './end.ts'
+import { checkOwnTakeaway, checkRate, checkSetTakeaway, isLeftover, toStay } from './end.ts'
 import { toOfferIntro, toWithdrawIntro } from './intro.ts'
 import { toCallOn, toEndModerator, toHand, toMakeModerator, toRemoveParticipant } from './people.ts'
 import type { Situation } from './situation.ts'
@@ -167,7 +167,7 @@ function toCommand(situation: Situation, command: BoardCommand, now: Instant): R
     case 'set-takeaway':
       return checkSetTakeaway(situation, now)
     case 'remove-takeaway':
-      return toOwnTakeaway(situation)
+      return checkOwnTakeaway(situation)
     case 'change-name':
       return situation.me?.guest ? null : 'guests-only'
 
