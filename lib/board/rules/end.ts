@@ -59,7 +59,11 @@ export function checkOwnTakeaway({ me, line }: Situation): RefusalCode | null {
 }
 
 /** Why a topic, or all of them if `topicId` is null, may not be dropped or carried over; otherwise null. */
-export function toStay({ stage, stayed, topic }: Situation, drop: boolean, topicId: Id | null): RefusalCode | null {
+export function checkDropOrCarry(
+  { stage, stayed, topic }: Situation,
+  drop: boolean,
+  topicId: Id | null,
+): RefusalCode | null {
   if (stage !== 'closed') return 'not-closed'
   const already = drop ? 'dropped-already' : 'carried-already'
   if (topicId === null) return (drop ? stayed.carried : stayed.dropped) > 0 ? null : already

@@ -3,7 +3,7 @@ import type { BoardCommand } from '#lib/board/model/schema'
 import type { Hideable, Id, Instant } from '#lib/board/model/state'
 import { fail, type Result } from '#lib/result'
 import { checkBoardCapacity, checkTextCapacity } from './caps.ts'
-import { checkOwnTakeaway, checkRate, checkSetTakeaway, isLeftover, toStay } from './end.ts'
+import { checkDropOrCarry, checkOwnTakeaway, checkRate, checkSetTakeaway, isLeftover } from './end.ts'
 import { toOfferIntro, toWithdrawIntro } from './intro.ts'
 import { toCallOn, toEndModerator, toHand, toMakeModerator, toRemoveParticipant } from './people.ts'
 import type { Situation } from './situation.ts'
@@ -161,7 +161,7 @@ function toCommand(situation: Situation, command: BoardCommand, now: Instant): R
       return toUnmerge(situation, command.topicId)
     case 'drop-topic':
     case 'carry-topic':
-      return toStay(situation, command.type === 'drop-topic', command.topicId)
+      return checkDropOrCarry(situation, command.type === 'drop-topic', command.topicId)
     case 'rate':
       return checkRate(situation, now)
     case 'set-takeaway':
