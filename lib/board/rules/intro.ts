@@ -5,7 +5,7 @@ import { toShown } from './timebox.ts'
 import { toOpen } from './votes.ts'
 
 /** Why this participant may not offer to introduce a topic, or null. */
-export function toOfferIntro(situation: Situation, topicId: Id): RefusalCode | null {
+export function checkOfferIntro(situation: Situation, topicId: Id): RefusalCode | null {
   const closed = toOpen(situation, topicId)
   if (closed) return closed
   const topic = situation.topic(topicId)

@@ -4,7 +4,7 @@ import type { Hideable, Id, Instant } from '#lib/board/model/state'
 import { fail, type Result } from '#lib/result'
 import { checkBoardCapacity, checkTextCapacity } from './caps.ts'
 import { checkDropOrCarry, checkOwnTakeaway, checkRate, checkSetTakeaway, isLeftover } from './end.ts'
-import { toOfferIntro, toWithdrawIntro } from './intro.ts'
+import { checkOfferIntro, toWithdrawIntro } from './intro.ts'
 import { toCallOn, toEndModerator, toHand, toMakeModerator, toRemoveParticipant } from './people.ts'
 import type { Situation } from './situation.ts'
 import { tableWith, toRun, toSetTables, toSit } from './tables.ts'
@@ -146,7 +146,7 @@ function toCommand(situation: Situation, command: BoardCommand, now: Instant): R
     case 'remove-topic':
       return toRemoveTopic(situation, command.topicId)
     case 'offer-intro':
-      return toOfferIntro(situation, command.topicId)
+      return checkOfferIntro(situation, command.topicId)
     case 'withdraw-intro':
       return toWithdrawIntro(situation, command.topicId)
     case 'park-topic':
