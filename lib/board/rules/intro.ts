@@ -15,7 +15,7 @@ export function checkOfferIntro(situation: Situation, topicId: Id): RefusalCode 
 }
 
 /** Why an offer to introduce a topic may not be withdrawn, or null. Moderators may withdraw anyone's. */
-export function toWithdrawIntro(situation: Situation, topicId: Id): RefusalCode | null {
+export function checkWithdrawIntro(situation: Situation, topicId: Id): RefusalCode | null {
   const closed = toOpen(situation, topicId)
   if (closed) return closed
   const introducerId = situation.topic(topicId)?.introducerId

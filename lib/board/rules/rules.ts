@@ -4,7 +4,7 @@ import type { Hideable, Id, Instant } from '#lib/board/model/state'
 import { fail, type Result } from '#lib/result'
 import { checkBoardCapacity, checkTextCapacity } from './caps.ts'
 import { checkDropOrCarry, checkOwnTakeaway, checkRate, checkSetTakeaway, isLeftover } from './end.ts'
-import { checkOfferIntro, toWithdrawIntro } from './intro.ts'
+import { checkOfferIntro, checkWithdrawIntro } from './intro.ts'
 import { toCallOn, toEndModerator, toHand, toMakeModerator, toRemoveParticipant } from './people.ts'
 import type { Situation } from './situation.ts'
 import { tableWith, toRun, toSetTables, toSit } from './tables.ts'
@@ -148,7 +148,7 @@ function toCommand(situation: Situation, command: BoardCommand, now: Instant): R
     case 'offer-intro':
       return checkOfferIntro(situation, command.topicId)
     case 'withdraw-intro':
-      return toWithdrawIntro(situation, command.topicId)
+      return checkWithdrawIntro(situation, command.topicId)
     case 'park-topic':
       return toPark(situation, command.topicId)
     case 'unpark-topic':
