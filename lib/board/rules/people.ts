@@ -7,7 +7,10 @@ import { tableWith, toOver, toRun } from './tables.ts'
 type CommandOf<T extends BoardCommand['type']> = Extract<BoardCommand, { type: T }>
 
 /** Why this participant may not be made the speaker, or null. A null `participantId` clears the speaker. */
-export function toCallOn(situation: Situation, { topicId, participantId }: CommandOf<'call-on'>): RefusalCode | null {
+export function checkCallOn(
+  situation: Situation,
+  { topicId, participantId }: CommandOf<'call-on'>,
+): RefusalCode | null {
   const table = tableWith(situation, topicId)
   if (!table) return toOver(situation)
   const refused = toRun(situation, table)

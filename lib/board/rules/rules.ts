@@ -5,7 +5,7 @@ import { fail, type Result } from '#lib/result'
 import { checkBoardCapacity, checkTextCapacity } from './caps.ts'
 import { checkDropOrCarry, checkOwnTakeaway, checkRate, checkSetTakeaway, isLeftover } from './end.ts'
 import { checkOfferIntro, checkWithdrawIntro } from './intro.ts'
-import { toCallOn, toEndModerator, toHand, toMakeModerator, toRemoveParticipant } from './people.ts'
+import { checkCallOn, toEndModerator, toHand, toMakeModerator, toRemoveParticipant } from './people.ts'
 import type { Situation } from './situation.ts'
 import { tableWith, toRun, toSetTables, toSit } from './tables.ts'
 import { toShown, toStart, toTimebox } from './timebox.ts'
@@ -209,7 +209,7 @@ function toCommand(situation: Situation, command: BoardCommand, now: Instant): R
     case 'lower-hand':
       return toHand(situation, command)
     case 'call-on':
-      return toCallOn(situation, command)
+      return checkCallOn(situation, command)
 
     case 'add-line':
       return toAddLine(situation, command)
