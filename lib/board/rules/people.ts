@@ -21,7 +21,7 @@ export function checkCallOn(
 }
 
 /** Why this participant may not be removed from the board, or null. */
-export function toRemoveParticipant(situation: Situation, id: Id): RefusalCode | null {
+export function checkRemoveParticipant(situation: Situation, id: Id): RefusalCode | null {
   const person = situation.person(id)
   if (!person) return 'no-such-participant'
   if (person.moderates && situation.me?.deputy) return 'not-for-deputies'

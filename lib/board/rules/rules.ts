@@ -5,7 +5,7 @@ import { fail, type Result } from '#lib/result'
 import { checkBoardCapacity, checkTextCapacity } from './caps.ts'
 import { checkDropOrCarry, checkOwnTakeaway, checkRate, checkSetTakeaway, isLeftover } from './end.ts'
 import { checkOfferIntro, checkWithdrawIntro } from './intro.ts'
-import { checkCallOn, toEndModerator, toHand, toMakeModerator, toRemoveParticipant } from './people.ts'
+import { checkCallOn, checkRemoveParticipant, toEndModerator, toHand, toMakeModerator } from './people.ts'
 import type { Situation } from './situation.ts'
 import { tableWith, toRun, toSetTables, toSit } from './tables.ts'
 import { toShown, toStart, toTimebox } from './timebox.ts'
@@ -218,7 +218,7 @@ function toCommand(situation: Situation, command: BoardCommand, now: Instant): R
       return toLine(situation, command)
 
     case 'remove-participant':
-      return toRemoveParticipant(situation, command.participantId)
+      return checkRemoveParticipant(situation, command.participantId)
     case 'readmit-participant':
       return situation.removed(command.participantId) ? null : 'not-removed'
     case 'make-moderator':
