@@ -29,7 +29,7 @@ export function checkRemoveParticipant(situation: Situation, id: Id): RefusalCod
 }
 
 /** Why this participant may not become a moderator, or null. */
-export function toMakeModerator(situation: Situation, id: Id): RefusalCode | null {
+export function checkMakeModerator(situation: Situation, id: Id): RefusalCode | null {
   if (situation.me?.deputy) return 'not-for-deputies'
   const person = situation.person(id)
   if (!person) return 'no-such-participant'

@@ -5,7 +5,7 @@ import { fail, type Result } from '#lib/result'
 import { checkBoardCapacity, checkTextCapacity } from './caps.ts'
 import { checkDropOrCarry, checkOwnTakeaway, checkRate, checkSetTakeaway, isLeftover } from './end.ts'
 import { checkOfferIntro, checkWithdrawIntro } from './intro.ts'
-import { checkCallOn, checkRemoveParticipant, toEndModerator, toHand, toMakeModerator } from './people.ts'
+import { checkCallOn, checkMakeModerator, checkRemoveParticipant, toEndModerator, toHand } from './people.ts'
 import type { Situation } from './situation.ts'
 import { tableWith, toRun, toSetTables, toSit } from './tables.ts'
 import { toShown, toStart, toTimebox } from './timebox.ts'
@@ -222,7 +222,7 @@ function toCommand(situation: Situation, command: BoardCommand, now: Instant): R
     case 'readmit-participant':
       return situation.removed(command.participantId) ? null : 'not-removed'
     case 'make-moderator':
-      return toMakeModerator(situation, command.participantId)
+      return checkMakeModerator(situation, command.participantId)
     case 'end-moderator':
       return toEndModerator(situation, command.participantId)
     case 'hide':
