@@ -38,7 +38,7 @@ export function checkMakeModerator(situation: Situation, id: Id): RefusalCode | 
 }
 
 /** Why this participant may not stop being a moderator, or null. */
-export function toEndModerator(situation: Situation, id: Id): RefusalCode | null {
+export function checkEndModerator(situation: Situation, id: Id): RefusalCode | null {
   if (situation.me?.deputy) return 'not-for-deputies'
   const person = situation.person(id)
   if (!person) return 'no-such-participant'

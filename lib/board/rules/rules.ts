@@ -5,7 +5,7 @@ import { fail, type Result } from '#lib/result'
 import { checkBoardCapacity, checkTextCapacity } from './caps.ts'
 import { checkDropOrCarry, checkOwnTakeaway, checkRate, checkSetTakeaway, isLeftover } from './end.ts'
 import { checkOfferIntro, checkWithdrawIntro } from './intro.ts'
-import { checkCallOn, checkMakeModerator, checkRemoveParticipant, toEndModerator, toHand } from './people.ts'
+import { checkCallOn, checkEndModerator, checkMakeModerator, checkRemoveParticipant, toHand } from './people.ts'
 import type { Situation } from './situation.ts'
 import { tableWith, toRun, toSetTables, toSit } from './tables.ts'
 import { toShown, toStart, toTimebox } from './timebox.ts'
@@ -224,7 +224,7 @@ function toCommand(situation: Situation, command: BoardCommand, now: Instant): R
     case 'make-moderator':
       return checkMakeModerator(situation, command.participantId)
     case 'end-moderator':
-      return toEndModerator(situation, command.participantId)
+      return checkEndModerator(situation, command.participantId)
     case 'hide':
     case 'restore':
       return toHide(situation, command.what, command.targetId)
