@@ -49,7 +49,7 @@ export function checkEndModerator(situation: Situation, id: Id): RefusalCode | n
  * Why a hand may not be raised or lowered, or null. Participants control their own hand. Those who control the table
  * may also do it for others, such as people without a device.
  */
-export function toHand(
+export function checkHand(
   situation: Situation,
   { type, topicId, participantId }: CommandOf<'raise-hand' | 'lower-hand'>,
 ): RefusalCode | null {

@@ -5,7 +5,7 @@ import { fail, type Result } from '#lib/result'
 import { checkBoardCapacity, checkTextCapacity } from './caps.ts'
 import { checkDropOrCarry, checkOwnTakeaway, checkRate, checkSetTakeaway, isLeftover } from './end.ts'
 import { checkOfferIntro, checkWithdrawIntro } from './intro.ts'
-import { checkCallOn, checkEndModerator, checkMakeModerator, checkRemoveParticipant, toHand } from './people.ts'
+import { checkCallOn, checkEndModerator, checkHand, checkMakeModerator, checkRemoveParticipant } from './people.ts'
 import type { Situation } from './situation.ts'
 import { tableWith, toRun, toSetTables, toSit } from './tables.ts'
 import { toShown, toStart, toTimebox } from './timebox.ts'
@@ -207,7 +207,7 @@ function toCommand(situation: Situation, command: BoardCommand, now: Instant): R
       return toStart(situation, command.topicId, command.table ?? 1)
     case 'raise-hand':
     case 'lower-hand':
-      return toHand(situation, command)
+      return checkHand(situation, command)
     case 'call-on':
       return checkCallOn(situation, command)
 
