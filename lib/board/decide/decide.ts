@@ -16,7 +16,7 @@ import {
 } from '#lib/board/model/state'
 import { runningTopicsOf, tableFieldOf, tableNumberOf } from '#lib/board/model/tables'
 import { checkCarryIn, checkRestoredCopies, type Sources } from '#lib/board/rules/carry'
-import { isDeputy, isLooser, isPrivate } from '#lib/board/rules/policy'
+import { isDeputy, isLessPrivate, isPrivate } from '#lib/board/rules/policy'
 import { isLogged, refusal } from '#lib/board/rules/rules'
 import { toHiddenVotes } from '#lib/board/rules/votes'
 import { ok, type Result } from '#lib/result'
@@ -90,7 +90,7 @@ export function decide(
  * Why a deputy may not make this change, or null. Compares the resulting state, so that undo can't bypass the check.
  */
 function toDeputy(before: Board, after: Board, command: BoardCommand, deputyId: Id): RefusalCode | null {
-  if (isLooser(before.settings, after.settings)) return 'stays-private'
+  if (isLessPrivate(before.settings, after.settings)) return 'stays-private'
   if (command.type === 'undo' && before.acts.get(command.actId)?.by === deputyId) return null
   if (before.stage === 'closed' && after.stage !== 'closed') return 'not-for-deputies'
   if (!isPrivate(before.settings)) return null

@@ -19,7 +19,7 @@ export function isPrivate({ notesHidden, chathamHouse }: Privacy): boolean {
 }
 
 /** Whether new settings let more people read a private meeting's notes or names. */
-export function isLooser(before: Settings, after: Settings): boolean {
+export function isLessPrivate(before: Settings, after: Settings): boolean {
   if ((before.chathamHouse && !after.chathamHouse) || (before.notesHidden && !after.notesHidden)) return true
   // These are the only changes of `admission` that can't let more people join.
   const admitsNoMore =
