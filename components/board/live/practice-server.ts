@@ -3,7 +3,7 @@ import type { SystemCommand } from '#lib/board/decide/people'
 import type { Frames } from '#lib/board/live/frames'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Board, Id } from '#lib/board/model/state'
-import { headsAt } from '#lib/board/rules/roman'
+import { headCountAt } from '#lib/board/rules/roman'
 import { nextDue } from '#lib/board/view/due'
 import { diff } from '#lib/board/view/patch'
 import { nextAct, rehearsingId, simulatedIds } from '#lib/board/view/rehearsal'
@@ -55,7 +55,7 @@ export function practiceServer(first: Board): BoardServer {
         const id = newId()
         const { at } = next
         if (next.type === 'time-up') {
-          const headCount = headsAt(board, next.timeboxId, [...board.participants.keys()])
+          const headCount = headCountAt(board, next.timeboxId, [...board.participants.keys()])
           act({ type: 'time-up', id, timeboxId: next.timeboxId, endsAt: at, headCount }, { system: true })
         } else if (next.type === 'round-up')
           act({ type: 'round-up', id, roundId: next.roundId, endsAt: at }, { system: true })

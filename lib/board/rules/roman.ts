@@ -7,7 +7,7 @@ export const OVERRULE_MS = 5_000
 export type Tally = Record<ThumbValue, number>
 
 /** How many of the participants in `room` are at the table that has this timebox. */
-export function headsAt(board: Board, timeboxId: Id, room: readonly Id[]): number {
+export function headCountAt(board: Board, timeboxId: Id, room: readonly Id[]): number {
   const table = runningTopicsOf(board).find(({ timebox }) => timebox.id === timeboxId)?.table
   const people = room.map((id) => board.participants.get(id))
   return people.filter((one) => one?.removedAt === null && tableNumberOf(one) === table).length

@@ -4,7 +4,7 @@ import type { Claim } from '#lib/board/identity'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Board, Hideable, Id } from '#lib/board/model/state'
 import { type Sources, sourceKey } from '#lib/board/rules/carry'
-import { headsAt } from '#lib/board/rules/roman'
+import { headCountAt } from '#lib/board/rules/roman'
 import type { Identity } from '#lib/board/store/read'
 import { isAdmissionCode } from './admission.ts'
 
@@ -116,7 +116,7 @@ export function hiddenName(who: Identity | null): { hidden?: true } {
 
 /** Adds the head count, if the command needs it. `room`: the participants who are at the meeting. */
 export function withHeads(command: DueCommand, board: Board, room: readonly Id[]): SystemCommand {
-  return command.type === 'time-up' ? { ...command, headCount: headsAt(board, command.timeboxId, room) } : command
+  return command.type === 'time-up' ? { ...command, headCount: headCountAt(board, command.timeboxId, room) } : command
 }
 
 /** The topics of earlier boards that these requests may carry over, or restore by undo. */

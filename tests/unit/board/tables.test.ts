@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { decide } from '#lib/board/decide/decide'
 import type { Board, Settings } from '#lib/board/model/state'
 import { roundAt, runningTopicsOf, tableOf } from '#lib/board/model/tables'
-import { headsAt } from '#lib/board/rules/roman'
+import { headCountAt } from '#lib/board/rules/roman'
 import { atTable, withTableQueue } from '#lib/board/view/at-table'
 import { nextDues } from '#lib/board/view/due'
 import { applyPatch, diff } from '#lib/board/view/patch'
@@ -67,7 +67,7 @@ const talking = (board = ready()) => all(board, [ana, start('tea', 1)], [bo, sta
 function thumbing(board = talking()): Board {
   const endsAt = noon + minutes(5)
   return runningTopicsOf(board).reduce((next, { timebox: { id: timeboxId } }) => {
-    const headCount = headsAt(next, timeboxId, [...next.participants.keys()])
+    const headCount = headCountAt(next, timeboxId, [...next.participants.keys()])
     return act(next, site, { type: 'time-up', timeboxId, endsAt, headCount }, endsAt)
   }, board)
 }
