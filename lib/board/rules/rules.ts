@@ -107,7 +107,7 @@ export function isLogged(command: BoardCommand): command is LoggedCommand {
 }
 
 /** Whether moderators may send this command at any time, also without joining the board. */
-export function isCare(type: CommandType): boolean {
+export function isAllowedAnytime(type: CommandType): boolean {
   return accessTo(type).care === true
 }
 

@@ -15,7 +15,7 @@ import {
 } from '#lib/board/model/state'
 import type { Sources } from '#lib/board/rules/carry'
 import { isPrivate, moderatesHere, tookPart } from '#lib/board/rules/policy'
-import { isCare } from '#lib/board/rules/rules'
+import { isAllowedAnytime } from '#lib/board/rules/rules'
 import type { Answer, Found, Identity, Remembered } from '#lib/board/store/read'
 import type { Entry } from '#lib/board/store/write'
 import { newId } from '#lib/ids'
@@ -114,7 +114,7 @@ export class Ledger {
     const hash = hashOf(command)
     const again = this.#recall(command.id, hash, this.#mine(who, claim))
     if (again) return again
-    const care = isCare(command.type) && who?.moderator === true
+    const care = isAllowedAnytime(command.type) && who?.moderator === true
     const closed = care && this.#status !== 'draft' ? null : closedTo(this.#status, who)
     if (closed) return closed
     if (who && !care) this.#claimGuest(who, claim)
