@@ -17,7 +17,7 @@ import {
 import { runningTopicsOf, tableFieldOf, tableNumberOf } from '#lib/board/model/tables'
 import { checkCarryIn, checkRestoredCopies, type Sources } from '#lib/board/rules/carry'
 import { isDeputy, isLessPrivate, isPrivate } from '#lib/board/rules/policy'
-import { isLogged, refusal } from '#lib/board/rules/rules'
+import { isLogged, refusalOfCommand } from '#lib/board/rules/rules'
 import { toHiddenVotes } from '#lib/board/rules/votes'
 import { ok, type Result } from '#lib/result'
 import { checkUndoConflict, decideModeratorBack, decideUndo, withLogEntry } from './acts.ts'
@@ -72,7 +72,7 @@ export function decide(
   const at = Math.max(now, board.lastAt)
   if (isOfTheSite(command)) return 'system' in by ? ofTheSite(board, command, at) : refuse('not-admitted')
   if ('system' in by) return refuse('not-admitted')
-  const refused = refusal(situationOf(board, by), command, at)
+  const refused = refusalOfCommand(situationOf(board, by), command, at)
   if (refused) return refused
   const hidden = toHiddenVotes(board, command) ?? checkUndoConflict(board, command) ?? toStored(board, command, by, at)
   if (hidden) return refuse(hidden)

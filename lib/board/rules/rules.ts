@@ -112,7 +112,7 @@ export function isAllowedAnytime(type: CommandType): boolean {
 }
 
 /** Why this command is refused now, or null. Server and browser use the same function. `now` is the server's time. */
-export function refusal(situation: Situation, command: BoardCommand, now: Instant): Result<never> | null {
+export function refusalOfCommand(situation: Situation, command: BoardCommand, now: Instant): Result<never> | null {
   const code = toAccess(situation, command.type) ?? toCommand(situation, command, now)
   if (code === 'topic-elsewhere' && command.type === 'start-topic')
     return fail('conflict', code, `Table ${tableWith(situation, command.topicId)} is already discussing this topic.`)

@@ -8,7 +8,7 @@ import {
   type ThumbValue,
 } from '#lib/board/model/state'
 import { countLeftovers } from '#lib/board/rules/end'
-import { type LoggedCommand, refusal } from '#lib/board/rules/rules'
+import { type LoggedCommand, refusalOfCommand } from '#lib/board/rules/rules'
 import type { Situation } from '#lib/board/rules/situation'
 import { ok, type Result } from '#lib/result'
 import { withClosing } from './patch.ts'
@@ -23,7 +23,7 @@ export type Seen = { view: BoardView; me: Me | null }
  * of the server's time.
  */
 export function judge(view: BoardView, me: Me | null, command: BoardCommand, now: Instant): Result<null> {
-  return refusal(situationSeen({ view, me }), command, now) ?? ok(null)
+  return refusalOfCommand(situationSeen({ view, me }), command, now) ?? ok(null)
 }
 
 /**
@@ -32,7 +32,7 @@ export function judge(view: BoardView, me: Me | null, command: BoardCommand, now
  */
 export function project(view: BoardView, me: Me | null, pending: readonly BoardCommand[], now: Instant): Seen {
   return pending.reduce<Seen>(
-    (seen, command) => (refusal(situationSeen(seen), command, now) ? seen : shownWith(seen, command)),
+    (seen, command) => (refusalOfCommand(situationSeen(seen), command, now) ? seen : shownWith(seen, command)),
     { view, me },
   )
 }
