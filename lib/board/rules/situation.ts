@@ -22,7 +22,7 @@ export type Situation = {
   tables: readonly TableFacts[]
   shown: BoardSize
   moderator: boolean
-  me: Standing | null
+  me: SenderFacts | null
   /** The last entry of the moderator log, if it can be undone. */
   lastAct: Id | null
   /** Looks up a topic. `others` is true if other topics are merged into it. */
@@ -59,7 +59,7 @@ export type TableFacts = {
 }
 
 /** The facts about the sender that the rules need. */
-export type Standing = {
+export type SenderFacts = {
   moderator: boolean
   /** The sender moderates only as a deputy. */
   deputy: boolean
