@@ -25,7 +25,7 @@ export function situationOf(board: Board, by: { id: Id; moderator: boolean }): S
   const numbers = stage === 'closed' ? [1] : tableNumbers(board)
   return {
     ...{ stage, phase, proposing, voting, locked, clock, closedAt },
-    stayed: countLeftovers([...board.topics.values()]),
+    leftovers: countLeftovers([...board.topics.values()]),
     votesHidden: votesAreHidden(board),
     stacking: settings.stacking,
     selfVotes: settings.selfVotes,

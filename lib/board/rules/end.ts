@@ -15,7 +15,7 @@ export function isLeftover({ status }: { status: TopicStatus }): boolean {
 }
 
 /** How many topics remained when the board closed, by whether they are carried over or dropped. */
-export function countLeftovers(topics: readonly { status: TopicStatus; dropped?: boolean }[]): Situation['stayed'] {
+export function countLeftovers(topics: readonly { status: TopicStatus; dropped?: boolean }[]): Situation['leftovers'] {
   const stayed = { carried: 0, dropped: 0 }
   for (const topic of topics) if (isLeftover(topic)) stayed[topic.dropped ? 'dropped' : 'carried'] += 1
   return stayed
@@ -60,7 +60,7 @@ export function checkOwnTakeaway({ me, line }: Situation): RefusalCode | null {
 
 /** Why a topic, or all of them if `topicId` is null, may not be dropped or carried over; otherwise null. */
 export function checkDropOrCarry(
-  { stage, stayed, topic }: Situation,
+  { stage, leftovers: stayed, topic }: Situation,
   drop: boolean,
   topicId: Id | null,
 ): RefusalCode | null {

@@ -17,7 +17,7 @@ export type Situation = {
   clock: { id: Id } | null
   closedAt: Instant | null
   /** How many topics remained when the board closed, by whether they are carried over or dropped. */
-  stayed: { carried: number; dropped: number }
+  leftovers: { carried: number; dropped: number }
   /** The tables in order. There is only one, unless the room is split. */
   tables: readonly TableFacts[]
   shown: BoardSize

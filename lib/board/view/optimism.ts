@@ -47,7 +47,7 @@ function situationSeen({ view, me }: Seen): Situation {
   const tables = view.tables ?? [{ ...view, undoable: null }]
   return {
     ...{ stage, phase, proposing, voting, votesHidden, locked, clock, closedAt },
-    stayed: countLeftovers(view.topics),
+    leftovers: countLeftovers(view.topics),
     stacking: settings.stacking,
     selfVotes: settings.selfVotes,
     tables: tables.map((table) => (table.round?.id === table.current?.roundId ? table : { ...table, round: null })),
