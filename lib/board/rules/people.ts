@@ -2,7 +2,7 @@ import type { RefusalCode } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Id } from '#lib/board/model/state'
 import type { Situation } from './situation.ts'
-import { tableWith, toOver, toRun } from './tables.ts'
+import { tableDiscussing, toOver, toRun } from './tables.ts'
 
 type CommandOf<T extends BoardCommand['type']> = Extract<BoardCommand, { type: T }>
 
@@ -11,7 +11,7 @@ export function checkCallOn(
   situation: Situation,
   { topicId, participantId }: CommandOf<'call-on'>,
 ): RefusalCode | null {
-  const table = tableWith(situation, topicId)
+  const table = tableDiscussing(situation, topicId)
   if (!table) return toOver(situation)
   const refused = toRun(situation, table)
   if (refused || participantId === null) return refused
@@ -54,7 +54,7 @@ export function checkHand(
   { type, topicId, participantId }: CommandOf<'raise-hand' | 'lower-hand'>,
 ): RefusalCode | null {
   const up = type === 'raise-hand'
-  const table = tableWith(situation, topicId)
+  const table = tableDiscussing(situation, topicId)
   if (!table) return toOver(situation)
   const person = situation.person(participantId)
   if (!person) return 'no-such-participant'

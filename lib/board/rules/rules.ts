@@ -7,7 +7,7 @@ import { checkDropOrCarry, checkOwnTakeaway, checkRate, checkSetTakeaway, isLeft
 import { checkOfferIntro, checkWithdrawIntro } from './intro.ts'
 import { checkCallOn, checkEndModerator, checkHand, checkMakeModerator, checkRemoveParticipant } from './people.ts'
 import type { Situation } from './situation.ts'
-import { tableWith, toRun, toSetTables, toSit } from './tables.ts'
+import { tableDiscussing, toRun, toSetTables, toSit } from './tables.ts'
 import { toShown, toStart, toTimebox } from './timebox.ts'
 import { toMerge, toOpen, toPark, toUnmerge, toUnpark, toUnvote, toVote } from './votes.ts'
 
@@ -115,7 +115,11 @@ export function isAllowedAnytime(type: CommandType): boolean {
 export function refusalOfCommand(situation: Situation, command: BoardCommand, now: Instant): Result<never> | null {
   const code = toAccess(situation, command.type) ?? toCommand(situation, command, now)
   if (code === 'topic-elsewhere' && command.type === 'start-topic')
-    return fail('conflict', code, `Table ${tableWith(situation, command.topicId)} is already discussing this topic.`)
+    return fail(
+      'conflict',
+      code,
+      `Table ${tableDiscussing(situation, command.topicId)} is already discussing this topic.`,
+    )
   return code === null ? null : refuse(code)
 }
 
@@ -277,7 +281,7 @@ function toEditTopic(situation: Situation, topicId: Id): RefusalCode | null {
 
 function toRemoveTopic(situation: Situation, topicId: Id): RefusalCode | null {
   if (!situation.topic(topicId)) return 'no-such-topic'
-  return tableWith(situation, topicId) ? 'topic-in-progress' : null
+  return tableDiscussing(situation, topicId) ? 'topic-in-progress' : null
 }
 
 function toSetPhase(
