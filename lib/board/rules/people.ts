@@ -2,7 +2,7 @@ import type { RefusalCode } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Id } from '#lib/board/model/state'
 import type { Situation } from './situation.ts'
-import { tableDiscussing, toOver, toRun } from './tables.ts'
+import { checkControlsTable, tableDiscussing, toOver } from './tables.ts'
 
 type CommandOf<T extends BoardCommand['type']> = Extract<BoardCommand, { type: T }>
 
@@ -13,7 +13,7 @@ export function checkCallOn(
 ): RefusalCode | null {
   const table = tableDiscussing(situation, topicId)
   if (!table) return toOver(situation)
-  const refused = toRun(situation, table)
+  const refused = checkControlsTable(situation, table)
   if (refused || participantId === null) return refused
   const person = situation.person(participantId)
   if (!person) return 'no-such-participant'
@@ -58,7 +58,7 @@ export function checkHand(
   if (!table) return toOver(situation)
   const person = situation.person(participantId)
   if (!person) return 'no-such-participant'
-  const refused = person.mine ? null : toRun(situation, table)
+  const refused = person.mine ? null : checkControlsTable(situation, table)
   if (refused) return refused
   if ((person.table ?? 1) !== table) return person.mine ? 'other-table' : 'sits-elsewhere'
   if (person.handUp === up) return up ? 'hand-is-up' : 'hand-is-down'

@@ -7,7 +7,7 @@ import { checkDropOrCarry, checkOwnTakeaway, checkRate, checkSetTakeaway, isLeft
 import { checkOfferIntro, checkWithdrawIntro } from './intro.ts'
 import { checkCallOn, checkEndModerator, checkHand, checkMakeModerator, checkRemoveParticipant } from './people.ts'
 import type { Situation } from './situation.ts'
-import { tableDiscussing, toRun, toSetTables, toSit } from './tables.ts'
+import { checkControlsTable, tableDiscussing, toSetTables, toSit } from './tables.ts'
 import { toShown, toStart, toTimebox } from './timebox.ts'
 import { toMerge, toOpen, toPark, toUnmerge, toUnpark, toUnvote, toVote } from './votes.ts'
 
@@ -132,7 +132,7 @@ function toAccess(situation: Situation, type: CommandType): RefusalCode | null {
   // Moderators who are removed as participants still moderate.
   if (moderator && by !== 'participants') return null
   if (removed) return 'removed-from-board'
-  if (by === 'table') return toRun(situation, situation.me.table ?? 1)
+  if (by === 'table') return checkControlsTable(situation, situation.me.table ?? 1)
   return by === 'moderators' ? 'not-moderator' : null
 }
 
@@ -297,7 +297,7 @@ function toSetPhase(
 function toUndo(situation: Situation, actId: Id): RefusalCode | null {
   const { tables, lastAct, stage, me } = situation
   const table = tables.findIndex(({ undoable }) => undoable === actId) + 1
-  if (table) return toRun(situation, table)
+  if (table) return checkControlsTable(situation, table)
   if (lastAct === actId) return me?.moderator ? null : 'not-moderator'
   return stage === 'closed' ? 'board-closed' : 'not-the-last-act'
 }

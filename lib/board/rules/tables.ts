@@ -11,7 +11,7 @@ export function tableDiscussing({ tables }: Situation, topicId: Id): number {
  * Why the sender may not control this table's discussion, or null. Moderators control every table; in a split room,
  * others control the one that they chose.
  */
-export function toRun({ me, tables }: Situation, table: number): RefusalCode | null {
+export function checkControlsTable({ me, tables }: Situation, table: number): RefusalCode | null {
   if (me?.moderator) return null
   if (tables.length === 1) return 'not-moderator'
   if (!me?.table) return 'no-table-yet'

@@ -2,7 +2,7 @@ import type { RefusalCode } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Id, Instant } from '#lib/board/model/state'
 import type { Situation, TableFacts } from './situation.ts'
-import { toOver, toRun } from './tables.ts'
+import { checkControlsTable, toOver } from './tables.ts'
 
 /** The most time that a timebox may have left. */
 export const LONGEST_TIMEBOX_MS = 60 * 60 * 1000
@@ -19,7 +19,7 @@ export function toTimebox(situation: Situation, command: TimeboxCommand, now: In
     return over === 'no-current-topic' && command.type === 'thumb' ? 'no-round' : over
   }
   const sitsThere = (situation.me?.table ?? 1) === table
-  const refused = command.type === 'thumb' ? (sitsThere ? null : 'other-table') : toRun(situation, table)
+  const refused = command.type === 'thumb' ? (sitsThere ? null : 'other-table') : checkControlsTable(situation, table)
   return refused ?? toCurrent(facts, facts.current, command, now)
 }
 
@@ -32,7 +32,7 @@ export function toShown(there: { hidden: boolean } | undefined): RefusalCode | n
 export function toStart(situation: Situation, topicId: Id, table: number): RefusalCode | null {
   const facts = situation.tables[table - 1]
   if (!facts) return 'no-such-table'
-  const refused = toRun(situation, table)
+  const refused = checkControlsTable(situation, table)
   if (refused) return refused
   if (situation.phase !== 'discussing') return 'not-discussing'
   if (facts.current) return 'topic-in-progress'
