@@ -19,7 +19,7 @@ export function checkControlsTable({ me, tables }: Situation, table: number): Re
 }
 
 /** Why the room may not have this many tables, or null. */
-export function toSetTables({ tables }: Situation, count: number): RefusalCode | null {
+export function checkSetTables({ tables }: Situation, count: number): RefusalCode | null {
   return tables.slice(count).some(({ current }) => current) ? 'table-in-use' : null
 }
 
