@@ -7,7 +7,7 @@ import { checkDropOrCarry, checkOwnTakeaway, checkRate, checkSetTakeaway, isLeft
 import { checkOfferIntro, checkWithdrawIntro } from './intro.ts'
 import { checkCallOn, checkEndModerator, checkHand, checkMakeModerator, checkRemoveParticipant } from './people.ts'
 import type { Situation } from './situation.ts'
-import { checkControlsTable, checkSetTables, tableDiscussing, toSit } from './tables.ts'
+import { checkControlsTable, checkSetTables, checkSit, tableDiscussing } from './tables.ts'
 import { toShown, toStart, toTimebox } from './timebox.ts'
 import { toMerge, toOpen, toPark, toUnmerge, toUnpark, toUnvote, toVote } from './votes.ts'
 
@@ -206,7 +206,7 @@ function toCommand(situation: Situation, command: BoardCommand, now: Instant): R
     case 'set-tables':
       return checkSetTables(situation, command.count)
     case 'sit':
-      return toSit(situation, command.table)
+      return checkSit(situation, command.table)
     case 'start-topic':
       return toStart(situation, command.topicId, command.table ?? 1)
     case 'raise-hand':

@@ -24,7 +24,7 @@ export function checkSetTables({ tables }: Situation, count: number): RefusalCod
 }
 
 /** Why no one may sit at this table, or null. */
-export function toSit({ tables }: Situation, table: number): RefusalCode | null {
+export function checkSit({ tables }: Situation, table: number): RefusalCode | null {
   return tables.length > 1 && table <= tables.length ? null : 'no-such-table'
 }
 
