@@ -2,7 +2,7 @@ import type { RefusalCode } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Id } from '#lib/board/model/state'
 import type { Situation } from './situation.ts'
-import { checkControlsTable, tableDiscussing, toOver } from './tables.ts'
+import { checkControlsTable, staleCommandRefusal, tableDiscussing } from './tables.ts'
 
 type CommandOf<T extends BoardCommand['type']> = Extract<BoardCommand, { type: T }>
 
@@ -12,7 +12,7 @@ export function checkCallOn(
   { topicId, participantId }: CommandOf<'call-on'>,
 ): RefusalCode | null {
   const table = tableDiscussing(situation, topicId)
-  if (!table) return toOver(situation)
+  if (!table) return staleCommandRefusal(situation)
   const refused = checkControlsTable(situation, table)
   if (refused || participantId === null) return refused
   const person = situation.person(participantId)
@@ -55,7 +55,7 @@ export function checkHand(
 ): RefusalCode | null {
   const up = type === 'raise-hand'
   const table = tableDiscussing(situation, topicId)
-  if (!table) return toOver(situation)
+  if (!table) return staleCommandRefusal(situation)
   const person = situation.person(participantId)
   if (!person) return 'no-such-participant'
   const refused = person.mine ? null : checkControlsTable(situation, table)

@@ -29,6 +29,6 @@ export function checkSit({ tables }: Situation, table: number): RefusalCode | nu
 }
 
 /** The refusal for a command about a timebox or topic that is no longer running at any table. */
-export function toOver({ tables, me }: Situation): 'moved-on' | 'no-current-topic' {
+export function staleCommandRefusal({ tables, me }: Situation): 'moved-on' | 'no-current-topic' {
   return tables[(me?.table ?? 1) - 1]?.current ? 'moved-on' : 'no-current-topic'
 }

@@ -2,7 +2,7 @@ import type { RefusalCode } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Id, Instant } from '#lib/board/model/state'
 import type { Situation, TableFacts } from './situation.ts'
-import { checkControlsTable, toOver } from './tables.ts'
+import { checkControlsTable, staleCommandRefusal } from './tables.ts'
 
 /** The most time that a timebox may have left. */
 export const LONGEST_TIMEBOX_MS = 60 * 60 * 1000
@@ -15,7 +15,7 @@ export function toTimebox(situation: Situation, command: TimeboxCommand, now: In
   const table = situation.tables.findIndex(({ current }) => current?.timebox.id === command.timeboxId) + 1
   const facts = situation.tables[table - 1]
   if (!facts?.current) {
-    const over = toOver(situation)
+    const over = staleCommandRefusal(situation)
     return over === 'no-current-topic' && command.type === 'thumb' ? 'no-round' : over
   }
   const sitsThere = (situation.me?.table ?? 1) === table
