@@ -8,7 +8,7 @@ import { checkOfferIntro, checkWithdrawIntro } from './intro.ts'
 import { checkCallOn, checkEndModerator, checkHand, checkMakeModerator, checkRemoveParticipant } from './people.ts'
 import type { Situation } from './situation.ts'
 import { checkControlsTable, checkSetTables, checkSit, tableDiscussing } from './tables.ts'
-import { toShown, toStart, toTimebox } from './timebox.ts'
+import { checkTimeboxCommand, toShown, toStart } from './timebox.ts'
 import { toMerge, toOpen, toPark, toUnmerge, toUnpark, toUnvote, toVote } from './votes.ts'
 
 type CommandType = BoardCommand['type']
@@ -138,7 +138,7 @@ function toAccess(situation: Situation, type: CommandType): RefusalCode | null {
 
 /** Checks the command's own rule, after access was checked. Returns why it is refused, or null. */
 function toCommand(situation: Situation, command: BoardCommand, now: Instant): RefusalCode | null {
-  if ('timeboxId' in command) return toTimebox(situation, command, now)
+  if ('timeboxId' in command) return checkTimeboxCommand(situation, command, now)
   switch (command.type) {
     case 'propose':
     case 'carry-in':

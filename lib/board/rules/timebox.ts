@@ -11,7 +11,7 @@ export const LONGEST_TIMEBOX_MS = 60 * 60 * 1000
 export type TimeboxCommand = Extract<BoardCommand, { timeboxId: Id }>
 
 /** Why a command about a table's timebox is refused, or null. */
-export function toTimebox(situation: Situation, command: TimeboxCommand, now: Instant): RefusalCode | null {
+export function checkTimeboxCommand(situation: Situation, command: TimeboxCommand, now: Instant): RefusalCode | null {
   const table = situation.tables.findIndex(({ current }) => current?.timebox.id === command.timeboxId) + 1
   const facts = situation.tables[table - 1]
   if (!facts?.current) {
