@@ -1,7 +1,7 @@
 import type { RefusalCode } from '#lib/board/model/refusals'
 import type { Id } from '#lib/board/model/state'
 import type { Situation } from './situation.ts'
-import { toShown } from './timebox.ts'
+import { checkNotHidden } from './timebox.ts'
 import { toOpen } from './votes.ts'
 
 /** Why this participant may not offer to introduce a topic, or null. */
@@ -11,7 +11,7 @@ export function checkOfferIntro(situation: Situation, topicId: Id): RefusalCode 
   const topic = situation.topic(topicId)
   // Only its author can read a secret topic, so an offer to introduce it would reveal the author.
   if (topic?.secret) return 'not-readable-yet'
-  return topic?.introducerId ? 'introduced-already' : toShown(topic)
+  return topic?.introducerId ? 'introduced-already' : checkNotHidden(topic)
 }
 
 /** Why an offer to introduce a topic may not be withdrawn, or null. Moderators may withdraw anyone's. */

@@ -8,7 +8,7 @@ import { checkOfferIntro, checkWithdrawIntro } from './intro.ts'
 import { checkCallOn, checkEndModerator, checkHand, checkMakeModerator, checkRemoveParticipant } from './people.ts'
 import type { Situation } from './situation.ts'
 import { checkControlsTable, checkSetTables, checkSit, tableDiscussing } from './tables.ts'
-import { checkTimeboxCommand, toShown, toStart } from './timebox.ts'
+import { checkNotHidden, checkTimeboxCommand, toStart } from './timebox.ts'
 import { toMerge, toOpen, toPark, toUnmerge, toUnpark, toUnvote, toVote } from './votes.ts'
 
 type CommandType = BoardCommand['type']
@@ -275,7 +275,7 @@ function toOwnTopic(situation: Situation, topicId: Id): RefusalCode | null {
 }
 
 function toEditTopic(situation: Situation, topicId: Id): RefusalCode | null {
-  const refused = toOwnTopic(situation, topicId) ?? toShown(situation.topic(topicId))
+  const refused = toOwnTopic(situation, topicId) ?? checkNotHidden(situation.topic(topicId))
   return refused ?? checkTextCapacity(situation.shown, situation.me?.guest === true)
 }
 
@@ -308,6 +308,6 @@ function toLine(situation: Situation, command: LineCommand<'edit-line' | 'remove
   const mayRemove = command.type === 'remove-line' && situation.me?.moderator === true
   if (!line.mine && !mayRemove) return 'not-yours'
   if (command.type === 'remove-line') return null
-  const refused = toShown(line) ?? toOwner(situation, command.ownerId)
+  const refused = checkNotHidden(line) ?? toOwner(situation, command.ownerId)
   return refused ?? checkTextCapacity(situation.shown, situation.me?.guest === true)
 }

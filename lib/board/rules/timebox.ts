@@ -24,7 +24,7 @@ export function checkTimeboxCommand(situation: Situation, command: TimeboxComman
 }
 
 /** Refuses a command about a topic or line that a moderator has hidden. */
-export function toShown(there: { hidden: boolean } | undefined): RefusalCode | null {
+export function checkNotHidden(there: { hidden: boolean } | undefined): RefusalCode | null {
   return there?.hidden ? 'hidden-by-moderator' : null
 }
 
@@ -39,7 +39,7 @@ export function toStart(situation: Situation, topicId: Id, table: number): Refus
   const topic = situation.topic(topicId)
   if (!topic) return 'no-such-topic'
   if (topic.status === 'discussing') return 'topic-elsewhere'
-  return topic.status === 'open' ? toShown(topic) : 'topic-not-open'
+  return topic.status === 'open' ? checkNotHidden(topic) : 'topic-not-open'
 }
 
 function toCurrent(

@@ -2,7 +2,7 @@ import type { RefusalCode } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
 import { type Board, findTopic, type Id, type Settings, votesSpent } from '#lib/board/model/state'
 import type { Situation } from './situation.ts'
-import { toShown } from './timebox.ts'
+import { checkNotHidden } from './timebox.ts'
 
 /**
  * Refuses a change that conflicts with existing votes. Server only, since the votes may be hidden. The refusal reveals
@@ -80,7 +80,7 @@ export function toVote(situation: Situation, topicId: Id): RefusalCode | null {
   if (closed) return closed
   if (!situation.selfVotes && situation.topic(topicId)?.mine) return 'own-topic'
   if (!situation.stacking && situation.votesFor(topicId) > 0) return 'already-voted'
-  return (situation.me?.votesLeft ?? 0) > 0 ? toShown(situation.topic(topicId)) : 'no-votes-left'
+  return (situation.me?.votesLeft ?? 0) > 0 ? checkNotHidden(situation.topic(topicId)) : 'no-votes-left'
 }
 
 /** Why this participant may not take back a vote on this topic, or null. */
