@@ -8,7 +8,7 @@ import { checkOfferIntro, checkWithdrawIntro } from './intro.ts'
 import { checkCallOn, checkEndModerator, checkHand, checkMakeModerator, checkRemoveParticipant } from './people.ts'
 import type { Situation } from './situation.ts'
 import { checkControlsTable, checkSetTables, checkSit, tableDiscussing } from './tables.ts'
-import { checkNotHidden, checkTimeboxCommand, toStart } from './timebox.ts'
+import { checkNotHidden, checkStartTopic, checkTimeboxCommand } from './timebox.ts'
 import { toMerge, toOpen, toPark, toUnmerge, toUnpark, toUnvote, toVote } from './votes.ts'
 
 type CommandType = BoardCommand['type']
@@ -208,7 +208,7 @@ function toCommand(situation: Situation, command: BoardCommand, now: Instant): R
     case 'sit':
       return checkSit(situation, command.table)
     case 'start-topic':
-      return toStart(situation, command.topicId, command.table ?? 1)
+      return checkStartTopic(situation, command.topicId, command.table ?? 1)
     case 'raise-hand':
     case 'lower-hand':
       return checkHand(situation, command)

@@ -29,7 +29,7 @@ export function checkNotHidden(there: { hidden: boolean } | undefined): RefusalC
 }
 
 /** Why this topic may not be discussed next at this table, or null. */
-export function toStart(situation: Situation, topicId: Id, table: number): RefusalCode | null {
+export function checkStartTopic(situation: Situation, topicId: Id, table: number): RefusalCode | null {
   const facts = situation.tables[table - 1]
   if (!facts) return 'no-such-table'
   const refused = checkControlsTable(situation, table)
