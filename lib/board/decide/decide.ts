@@ -18,7 +18,7 @@ import { runningTopicsOf, tableFieldOf, tableNumberOf } from '#lib/board/model/t
 import { checkCarryIn, checkRestoredCopies, type Sources } from '#lib/board/rules/carry'
 import { isDeputy, isLessPrivate, isPrivate } from '#lib/board/rules/policy'
 import { isLogged, refusalOfCommand } from '#lib/board/rules/rules'
-import { toHiddenVotes } from '#lib/board/rules/votes'
+import { checkAgainstVotes } from '#lib/board/rules/votes'
 import { ok, type Result } from '#lib/result'
 import { checkUndoConflict, decideModeratorBack, decideUndo, withLogEntry } from './acts.ts'
 import { decideTimebox, decideTimerCommand, finishTopics, newTimebox } from './discussion.ts'
@@ -74,7 +74,8 @@ export function decide(
   if ('system' in by) return refuse('not-admitted')
   const refused = refusalOfCommand(situationOf(board, by), command, at)
   if (refused) return refused
-  const hidden = toHiddenVotes(board, command) ?? checkUndoConflict(board, command) ?? toStored(board, command, by, at)
+  const hidden =
+    checkAgainstVotes(board, command) ?? checkUndoConflict(board, command) ?? toStored(board, command, by, at)
   if (hidden) return refuse(hidden)
   const events = eventsOf(board, command, by, at)
   const beyond =
