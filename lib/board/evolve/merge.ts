@@ -1,7 +1,7 @@
 import { withEntry, withFields, withoutEntry } from '#lib/board/model/entries'
 import type { BoardEvent } from '#lib/board/model/events'
 import { type Ballot, type Board, type Id, type MergedVotes, votesSpent } from '#lib/board/model/state'
-import { paperRoom } from '#lib/board/rules/votes'
+import { paperVotesAvailable } from '#lib/board/rules/votes'
 
 /**
  * Merges a topic into another. Its votes move to the other topic as far as the rules allow, and the rest are given
@@ -53,7 +53,7 @@ export function unmergeTopic(board: Board, topicId: Id, whole: boolean): Board {
   const { paperReleased = 0 } = board.topics.get(topicId) ?? {}
   const taken = Math.min(paperVotesOf(board, topicId), paperVotesOf(board, intoId))
   const topics = withPaper(board.topics, intoId, -taken)
-  const paperVotes = whole ? Math.min(taken + paperReleased, paperRoom({ ...board, topics })) : taken
+  const paperVotes = whole ? Math.min(taken + paperReleased, paperVotesAvailable({ ...board, topics })) : taken
   const back = { status: 'open', mergedInto: null, paperVotes, paperReleased: 0 } as const
   return { ...board, ballots, topics: withFields(topics, topicId, back), merged: withoutEntry(board.merged, topicId) }
 }

@@ -59,7 +59,7 @@ export function votesCast(board: Pick<Board, 'ballots' | 'topics'>, participantI
 }
 
 /** How many paper votes fit on a topic that has none yet. */
-export function paperRoom(board: Pick<Board, 'topics' | 'settings' | 'paperVoters'>): number {
+export function paperVotesAvailable(board: Pick<Board, 'topics' | 'settings' | 'paperVoters'>): number {
   const { settings, paperVoters } = board
   const given = [...paperVotesOf(board).values()].reduce((sum, votes) => sum + votes, 0)
   const left = Math.max(0, paperVoters * settings.votesEach - given)
