@@ -2,11 +2,11 @@ import type { RefusalCode } from '#lib/board/model/refusals'
 import type { Id } from '#lib/board/model/state'
 import type { Situation } from './situation.ts'
 import { checkNotHidden } from './timebox.ts'
-import { toOpen } from './votes.ts'
+import { checkTopicOpen } from './votes.ts'
 
 /** Why this participant may not offer to introduce a topic, or null. */
 export function checkOfferIntro(situation: Situation, topicId: Id): RefusalCode | null {
-  const closed = toOpen(situation, topicId)
+  const closed = checkTopicOpen(situation, topicId)
   if (closed) return closed
   const topic = situation.topic(topicId)
   // Only its author can read a secret topic, so an offer to introduce it would reveal the author.
@@ -16,7 +16,7 @@ export function checkOfferIntro(situation: Situation, topicId: Id): RefusalCode 
 
 /** Why an offer to introduce a topic may not be withdrawn, or null. Moderators may withdraw anyone's. */
 export function checkWithdrawIntro(situation: Situation, topicId: Id): RefusalCode | null {
-  const closed = toOpen(situation, topicId)
+  const closed = checkTopicOpen(situation, topicId)
   if (closed) return closed
   const introducerId = situation.topic(topicId)?.introducerId
   if (!introducerId) return 'not-introduced'

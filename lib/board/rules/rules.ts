@@ -9,7 +9,7 @@ import { checkCallOn, checkEndModerator, checkHand, checkMakeModerator, checkRem
 import type { Situation } from './situation.ts'
 import { checkControlsTable, checkSetTables, checkSit, tableDiscussing } from './tables.ts'
 import { checkNotHidden, checkStartTopic, checkTimeboxCommand } from './timebox.ts'
-import { toMerge, toOpen, toPark, toUnmerge, toUnpark, toUnvote, toVote } from './votes.ts'
+import { checkTopicOpen, toMerge, toPark, toUnmerge, toUnpark, toUnvote, toVote } from './votes.ts'
 
 type CommandType = BoardCommand['type']
 
@@ -158,7 +158,10 @@ function toCommand(situation: Situation, command: BoardCommand, now: Instant): R
     case 'unpark-topic':
       return toUnpark(situation, command.topicId)
     case 'move-topic':
-      return toOpen(situation, command.topicId) ?? (command.beforeId ? toOpen(situation, command.beforeId) : null)
+      return (
+        checkTopicOpen(situation, command.topicId) ??
+        (command.beforeId ? checkTopicOpen(situation, command.beforeId) : null)
+      )
     case 'merge-topics':
       return toMerge(situation, command.topicId, command.intoId)
     case 'unmerge-topic':
@@ -183,7 +186,7 @@ function toCommand(situation: Situation, command: BoardCommand, now: Instant): R
     case 'set-paper-voters':
       return situation.voting ? null : 'not-voting'
     case 'set-paper-votes':
-      return situation.voting ? toOpen(situation, command.topicId) : 'not-voting'
+      return situation.voting ? checkTopicOpen(situation, command.topicId) : 'not-voting'
 
     case 'set-phase':
       return toSetPhase(situation, command)

@@ -67,7 +67,7 @@ export function paperVotesAvailable(board: Pick<Board, 'topics' | 'settings' | '
 }
 
 /** Why this topic is not open, or null. */
-export function toOpen({ topic }: Situation, topicId: Id): RefusalCode | null {
+export function checkTopicOpen({ topic }: Situation, topicId: Id): RefusalCode | null {
   const found = topic(topicId)
   if (!found) return 'no-such-topic'
   return found.status === 'open' ? null : 'topic-not-open'
@@ -76,7 +76,7 @@ export function toOpen({ topic }: Situation, topicId: Id): RefusalCode | null {
 /** Why this participant may not vote for this topic, or null. */
 export function toVote(situation: Situation, topicId: Id): RefusalCode | null {
   if (!situation.voting) return 'not-voting'
-  const closed = toOpen(situation, topicId)
+  const closed = checkTopicOpen(situation, topicId)
   if (closed) return closed
   if (!situation.selfVotes && situation.topic(topicId)?.mine) return 'own-topic'
   if (!situation.stacking && situation.votesFor(topicId) > 0) return 'already-voted'
@@ -96,7 +96,7 @@ export function toUnvote(situation: Situation, topicId: Id): RefusalCode | null 
 export function toMerge(situation: Situation, topicId: Id, intoId: Id): RefusalCode | null {
   if (topicId === intoId) return 'same-topic'
   if (situation.topic(topicId)?.others) return 'holds-others'
-  return toOpen(situation, topicId) ?? toOpen(situation, intoId)
+  return checkTopicOpen(situation, topicId) ?? checkTopicOpen(situation, intoId)
 }
 
 /** Why a merged topic may not be separated, or null. */
