@@ -9,7 +9,7 @@ import { checkCallOn, checkEndModerator, checkHand, checkMakeModerator, checkRem
 import type { Situation } from './situation.ts'
 import { checkControlsTable, checkSetTables, checkSit, tableDiscussing } from './tables.ts'
 import { checkNotHidden, checkStartTopic, checkTimeboxCommand } from './timebox.ts'
-import { checkTopicOpen, toMerge, toPark, toUnmerge, toUnpark, toUnvote, toVote } from './votes.ts'
+import { checkTopicOpen, checkVote, toMerge, toPark, toUnmerge, toUnpark, toUnvote } from './votes.ts'
 
 type CommandType = BoardCommand['type']
 
@@ -179,7 +179,7 @@ function toCommand(situation: Situation, command: BoardCommand, now: Instant): R
       return situation.me?.guest ? null : 'guests-only'
 
     case 'vote':
-      return toVote(situation, command.topicId)
+      return checkVote(situation, command.topicId)
     case 'unvote':
       return toUnvote(situation, command.topicId)
     case 'set-done':

@@ -74,7 +74,7 @@ export function checkTopicOpen({ topic }: Situation, topicId: Id): RefusalCode |
 }
 
 /** Why this participant may not vote for this topic, or null. */
-export function toVote(situation: Situation, topicId: Id): RefusalCode | null {
+export function checkVote(situation: Situation, topicId: Id): RefusalCode | null {
   if (!situation.voting) return 'not-voting'
   const closed = checkTopicOpen(situation, topicId)
   if (closed) return closed
