@@ -9,7 +9,7 @@ import { checkCallOn, checkEndModerator, checkHand, checkMakeModerator, checkRem
 import type { Situation } from './situation.ts'
 import { checkControlsTable, checkSetTables, checkSit, tableDiscussing } from './tables.ts'
 import { checkNotHidden, checkStartTopic, checkTimeboxCommand } from './timebox.ts'
-import { checkTopicOpen, checkVote, toMerge, toPark, toUnmerge, toUnpark, toUnvote } from './votes.ts'
+import { checkTopicOpen, checkUnvote, checkVote, toMerge, toPark, toUnmerge, toUnpark } from './votes.ts'
 
 type CommandType = BoardCommand['type']
 
@@ -181,7 +181,7 @@ function toCommand(situation: Situation, command: BoardCommand, now: Instant): R
     case 'vote':
       return checkVote(situation, command.topicId)
     case 'unvote':
-      return toUnvote(situation, command.topicId)
+      return checkUnvote(situation, command.topicId)
     case 'set-done':
     case 'set-paper-voters':
       return situation.voting ? null : 'not-voting'

@@ -84,7 +84,7 @@ export function checkVote(situation: Situation, topicId: Id): RefusalCode | null
 }
 
 /** Why this participant may not take back a vote on this topic, or null. */
-export function toUnvote(situation: Situation, topicId: Id): RefusalCode | null {
+export function checkUnvote(situation: Situation, topicId: Id): RefusalCode | null {
   if (!situation.voting) return 'not-voting'
   const topic = situation.topic(topicId)
   if (!topic) return 'no-such-topic'
