@@ -9,7 +9,7 @@ import { checkCallOn, checkEndModerator, checkHand, checkMakeModerator, checkRem
 import type { Situation } from './situation.ts'
 import { checkControlsTable, checkSetTables, checkSit, tableDiscussing } from './tables.ts'
 import { checkNotHidden, checkStartTopic, checkTimeboxCommand } from './timebox.ts'
-import { checkTopicOpen, checkUnvote, checkVote, toMerge, toPark, toUnmerge, toUnpark } from './votes.ts'
+import { checkMerge, checkTopicOpen, checkUnvote, checkVote, toPark, toUnmerge, toUnpark } from './votes.ts'
 
 type CommandType = BoardCommand['type']
 
@@ -163,7 +163,7 @@ function toCommand(situation: Situation, command: BoardCommand, now: Instant): R
         (command.beforeId ? checkTopicOpen(situation, command.beforeId) : null)
       )
     case 'merge-topics':
-      return toMerge(situation, command.topicId, command.intoId)
+      return checkMerge(situation, command.topicId, command.intoId)
     case 'unmerge-topic':
       return toUnmerge(situation, command.topicId)
     case 'drop-topic':

@@ -93,7 +93,7 @@ export function checkUnvote(situation: Situation, topicId: Id): RefusalCode | nu
 }
 
 /** Why a topic may not be merged into another, or null. */
-export function toMerge(situation: Situation, topicId: Id, intoId: Id): RefusalCode | null {
+export function checkMerge(situation: Situation, topicId: Id, intoId: Id): RefusalCode | null {
   if (topicId === intoId) return 'same-topic'
   if (situation.topic(topicId)?.others) return 'holds-others'
   return checkTopicOpen(situation, topicId) ?? checkTopicOpen(situation, intoId)
