@@ -9,7 +9,7 @@ import { checkCallOn, checkEndModerator, checkHand, checkMakeModerator, checkRem
 import type { Situation } from './situation.ts'
 import { checkControlsTable, checkSetTables, checkSit, tableDiscussing } from './tables.ts'
 import { checkNotHidden, checkStartTopic, checkTimeboxCommand } from './timebox.ts'
-import { checkMerge, checkTopicOpen, checkUnvote, checkVote, toPark, toUnmerge, toUnpark } from './votes.ts'
+import { checkMerge, checkTopicOpen, checkUnmerge, checkUnvote, checkVote, toPark, toUnpark } from './votes.ts'
 
 type CommandType = BoardCommand['type']
 
@@ -165,7 +165,7 @@ function toCommand(situation: Situation, command: BoardCommand, now: Instant): R
     case 'merge-topics':
       return checkMerge(situation, command.topicId, command.intoId)
     case 'unmerge-topic':
-      return toUnmerge(situation, command.topicId)
+      return checkUnmerge(situation, command.topicId)
     case 'drop-topic':
     case 'carry-topic':
       return checkDropOrCarry(situation, command.type === 'drop-topic', command.topicId)

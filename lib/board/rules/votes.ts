@@ -100,7 +100,7 @@ export function checkMerge(situation: Situation, topicId: Id, intoId: Id): Refus
 }
 
 /** Why a merged topic may not be separated, or null. */
-export function toUnmerge({ topic }: Situation, topicId: Id): RefusalCode | null {
+export function checkUnmerge({ topic }: Situation, topicId: Id): RefusalCode | null {
   const merged = topic(topicId)
   if (!merged) return 'no-such-topic'
   if (!merged.mergedInto) return 'not-merged'
