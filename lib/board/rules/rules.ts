@@ -9,7 +9,7 @@ import { checkCallOn, checkEndModerator, checkHand, checkMakeModerator, checkRem
 import type { Situation } from './situation.ts'
 import { checkControlsTable, checkSetTables, checkSit, tableDiscussing } from './tables.ts'
 import { checkNotHidden, checkStartTopic, checkTimeboxCommand } from './timebox.ts'
-import { checkMerge, checkTopicOpen, checkUnmerge, checkUnvote, checkVote, toPark, toUnpark } from './votes.ts'
+import { checkMerge, checkPark, checkTopicOpen, checkUnmerge, checkUnvote, checkVote, toUnpark } from './votes.ts'
 
 type CommandType = BoardCommand['type']
 
@@ -154,7 +154,7 @@ function toCommand(situation: Situation, command: BoardCommand, now: Instant): R
     case 'withdraw-intro':
       return checkWithdrawIntro(situation, command.topicId)
     case 'park-topic':
-      return toPark(situation, command.topicId)
+      return checkPark(situation, command.topicId)
     case 'unpark-topic':
       return toUnpark(situation, command.topicId)
     case 'move-topic':
