@@ -9,7 +9,7 @@ import { checkCallOn, checkEndModerator, checkHand, checkMakeModerator, checkRem
 import type { Situation } from './situation.ts'
 import { checkControlsTable, checkSetTables, checkSit, tableDiscussing } from './tables.ts'
 import { checkNotHidden, checkStartTopic, checkTimeboxCommand } from './timebox.ts'
-import { checkMerge, checkPark, checkTopicOpen, checkUnmerge, checkUnvote, checkVote, toUnpark } from './votes.ts'
+import { checkMerge, checkPark, checkTopicOpen, checkUnmerge, checkUnpark, checkUnvote, checkVote } from './votes.ts'
 
 type CommandType = BoardCommand['type']
 
@@ -156,7 +156,7 @@ function toCommand(situation: Situation, command: BoardCommand, now: Instant): R
     case 'park-topic':
       return checkPark(situation, command.topicId)
     case 'unpark-topic':
-      return toUnpark(situation, command.topicId)
+      return checkUnpark(situation, command.topicId)
     case 'move-topic':
       return (
         checkTopicOpen(situation, command.topicId) ??

@@ -116,7 +116,7 @@ export function checkPark({ topic }: Situation, topicId: Id): RefusalCode | null
 }
 
 /** Why a parked topic may not be brought back, or null. */
-export function toUnpark({ topic }: Situation, topicId: Id): RefusalCode | null {
+export function checkUnpark({ topic }: Situation, topicId: Id): RefusalCode | null {
   const found = topic(topicId)
   if (!found) return 'no-such-topic'
   return found.status === 'parked' ? null : 'not-parked'
