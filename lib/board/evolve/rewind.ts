@@ -1,7 +1,7 @@
 import { withEntry, withFields, withoutEntry } from '#lib/board/model/entries'
 import type { BoardEvent } from '#lib/board/model/events'
 import { type Act, type Board, type Id, type UndoData, votesSpent } from '#lib/board/model/state'
-import { standAgainst, votesCast } from '#lib/board/rules/votes'
+import { votesCast, votesConflictWith } from '#lib/board/rules/votes'
 import { cleanUpAfterUndo, enforceVoteLimits, revertMerges } from './rewind-votes.ts'
 
 // A moderator's action is undone by restoring the fields that it changed. This works for every kind of action, and also
@@ -74,7 +74,7 @@ export function mayUndo(board: Board, act: Act): boolean {
   if (act.undo.some((place) => (!isVotes(place) || act.kind === 'fresh-ballots') && !isAsLeft(board, place)))
     return false
   const back = withActUndone(board, act.id, true)
-  if (standAgainst(board, back.settings)) return false
+  if (votesConflictWith(board, back.settings)) return false
   return ![...back.ballots.keys()].some((id) => votesSpent(back, id) > back.settings.votesEach)
 }
 

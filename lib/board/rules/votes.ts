@@ -25,7 +25,7 @@ export function checkAgainstVotes(board: Board, command: BoardCommand): RefusalC
 
 function toSettings(board: Board, change: Partial<Settings>): RefusalCode | null {
   const next = { ...board.settings, ...change }
-  if (standAgainst(board, next)) return 'votes-cast'
+  if (votesConflictWith(board, next)) return 'votes-cast'
   for (const id of board.ballots.keys()) if (votesSpent(board, id) > next.votesEach) return 'votes-spent'
   return paperFits(next, board.paperVoters, paperVotesOf(board)) ? null : 'votes-spent'
 }
@@ -126,7 +126,7 @@ export function checkUnpark({ topic }: Situation, topicId: Id): RefusalCode | nu
  * Whether existing votes conflict with these settings. The voting rules are fixed while there are votes on topics that
  * were not removed, or that would return if merged topics were separated.
  */
-export function standAgainst(
+export function votesConflictWith(
   board: Pick<Board, 'ballots' | 'merged' | 'topics' | 'settings' | 'paperVoters'>,
   next: Settings,
 ): boolean {
