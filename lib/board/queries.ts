@@ -16,7 +16,7 @@ import { db } from '#lib/db/client'
 import { ok, type Result } from '#lib/result'
 import { mergeSignedInGuest } from './commands.ts'
 import type { Claim } from './identity.ts'
-import { keepTime, serverNow } from './server-time.ts'
+import { serverNow, syncServerClock } from './server-time.ts'
 
 export type { BoardPage } from '#lib/board/view/shape'
 
@@ -29,7 +29,7 @@ export async function getBoard(claim: Claim, boardId: Id): Promise<Result<BoardP
     readBoard(db(), boardId),
     identify(boardId, claim.sessionId),
     readHere(db(), boardId, localPeople(boardId)),
-    keepTime(),
+    syncServerClock(),
   ])
   const first = there ?? (await makeBoard(boardId, who?.organizer ?? false))
   if (!first || (first.status === 'draft' && !who?.organizer)) return noSuchBoard()

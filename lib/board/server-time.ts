@@ -16,7 +16,7 @@ export function serverNow(): number {
 }
 
 /** Measures the offset to the database's clock, at most once a minute. Only the first call waits for the result. */
-export async function keepTime(): Promise<void> {
+export async function syncServerClock(): Promise<void> {
   if (performance.now() - clock.measuredAt < freshMs && clock.measuredAt > 0) return
   clock.measuring ??= measure().finally(() => {
     clock.measuring = null

@@ -13,7 +13,7 @@ import { trackStream } from '#lib/realtime/streams'
 import { ok, type Result } from '#lib/result'
 import { mergeSignedInGuest } from './commands.ts'
 import type { Claim } from './identity.ts'
-import { keepTime } from './server-time.ts'
+import { syncServerClock } from './server-time.ts'
 
 /** The parameters of a stream. */
 export type Opening = {
@@ -51,7 +51,7 @@ async function tryToOpen(
   const [there, who] = await Promise.all([
     room.live.ready(place?.version),
     identify(boardId, claim.sessionId),
-    keepTime(),
+    syncServerClock(),
   ])
   const organizer = who?.organizer ?? false
   const board = there ?? (await makeBoard(room, organizer))

@@ -1,5 +1,5 @@
 import { readTime } from '#lib/board/api'
-import { keepTime, serverNow } from '#lib/board/server-time'
+import { serverNow, syncServerClock } from '#lib/board/server-time'
 import { handle } from '#lib/http/handler/handle'
 import { ok } from '#lib/result'
 
@@ -7,6 +7,6 @@ export const dynamic = 'force-dynamic'
 
 /** The database's time, in ms since 1970. Timeboxes end by this clock. */
 export const GET = handle(readTime, async () => {
-  await keepTime()
+  await syncServerClock()
   return ok({ now: serverNow() })
 })

@@ -1,5 +1,5 @@
 import type { Id } from '#lib/board/model/state'
-import { keepTime, serverNow } from '#lib/board/server-time'
+import { serverNow, syncServerClock } from '#lib/board/server-time'
 import { onBoardChange } from '#lib/board/write/changes'
 import { type Presence, presence } from '#lib/board/write/presence'
 import { renameOnBoards } from '#lib/board/write/rename'
@@ -106,7 +106,7 @@ export class Hub {
   }
 
   #beat(): void {
-    keepTime().catch(() => undefined)
+    syncServerClock().catch(() => undefined)
     const bytes = frame('beat', { now: serverNow() })
     for (const [boardId, room] of this.#rooms) {
       room.broadcast(bytes)

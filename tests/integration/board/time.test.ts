@@ -3,7 +3,7 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { runBoardCommand } from '#lib/board/commands'
 import type { Board } from '#lib/board/model/state'
 import { getBoard } from '#lib/board/queries'
-import { keepTime } from '#lib/board/server-time'
+import { syncServerClock } from '#lib/board/server-time'
 import { readBoard } from '#lib/board/store/read'
 import { presence } from '#lib/board/write/presence'
 import { BoardQueues } from '#lib/board/write/queue'
@@ -86,7 +86,7 @@ it('catches up by the database’s clock if this process’s is behind', async (
   const { boardId } = await aDiscussion()
   // Measured now, so that no measurement sees the wrong clock.
   Object.assign(Reflect.get(globalThis, '__quorumClock'), { measuredAt: 0 })
-  await keepTime()
+  await syncServerClock()
   await endTimebox(boardId)
   const slow = vi.spyOn(Date, 'now').mockReturnValue(Date.now() - 60_000)
   onTestFinished(() => slow.mockRestore())
