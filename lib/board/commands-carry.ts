@@ -2,7 +2,7 @@ import { refuse } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Id } from '#lib/board/model/state'
 import { sourceKey } from '#lib/board/rules/carry'
-import { lockSources, type Ref, readWaiting } from '#lib/board/store/carry'
+import { lockSources, readWaiting, type TopicRef } from '#lib/board/store/carry'
 import type { Answer, Identity } from '#lib/board/store/read'
 import { runOnBoard } from '#lib/board/write/batch'
 import { noSuchBoard } from '#lib/board/write/entrance'
@@ -24,7 +24,7 @@ type Author = { id: Id; name: string; nameHidden: boolean }
  */
 export async function carryOverForMember(
   tx: Tx,
-  { eventId, person, from, going, id }: { eventId: Id; person: Author; from: Ref; going: boolean; id: Id },
+  { eventId, person, from, going, id }: { eventId: Id; person: Author; from: TopicRef; going: boolean; id: Id },
 ): Promise<Result<Answer>> {
   const command: BoardCommand = { id, type: 'carry-in', fromBoardId: from.boardId, fromTopicId: from.topicId }
   const { name, nameHidden } = person
@@ -41,7 +41,7 @@ export async function carryOverForMember(
 /** Drops a person's undiscussed topic on an earlier board, unless someone has carried it over. Idempotent. */
 export async function dropTopicForMember(
   tx: Tx,
-  { eventId, personId, from }: { eventId: Id; personId: Id; from: Ref },
+  { eventId, personId, from }: { eventId: Id; personId: Id; from: TopicRef },
 ): Promise<Result<null>> {
   const done = await runOnBoard(tx, from.boardId, [], async (ledger): Promise<Result<null>> => {
     const topic = ledger.board.topics.get(from.topicId)

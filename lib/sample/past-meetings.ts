@@ -1,4 +1,4 @@
-import { lockSources, type Ref } from '#lib/board/store/carry'
+import { lockSources, type TopicRef } from '#lib/board/store/carry'
 import { daysOf } from '#lib/calendar/recurrence'
 import { dayOf } from '#lib/dates'
 import type { Tx } from '#lib/db/client'
@@ -42,10 +42,10 @@ export async function loadPastMeetings(tx: Tx, now: Date): Promise<void> {
   )
   await tx.rsvp.createMany({ data: events.flatMap((event) => attendanceOf(event, members, guests)) })
   const noted = []
-  let left: Ref | null = null
+  let left: TopicRef | null = null
   for (const [at, event] of events.entries()) {
     const { meeting, nth } = event
-    const carried: Ref | null = events[at - 1]?.nth === nth - 1 ? left : null
+    const carried: TopicRef | null = events[at - 1]?.nth === nth - 1 ? left : null
     const board = await PlayedBoard.open(tx, event.id, event.startsAt)
     board.learn(await lockSources(tx, event.id, carried ? [carried] : []))
     const notReached = (dated[(nth + 1) % dated.length] ?? meeting).topics[2]
@@ -83,7 +83,7 @@ function play(
   board: PlayedBoard,
   members: readonly [Member, ...Member[]],
   { month, topics, closing = [] }: SeedMeeting,
-  carried: Ref | null,
+  carried: TopicRef | null,
   notReached: SeedDiscussion,
 ): string {
   const [moderator] = members

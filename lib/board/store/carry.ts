@@ -8,7 +8,7 @@ import type { Identity } from './read.ts'
 import { ms } from './tables.ts'
 
 /** A topic of an earlier board. */
-export type Ref = { boardId: Id; topicId: Id }
+export type TopicRef = { boardId: Id; topicId: Id }
 
 /** SQL for `authorsAreHidden` (model/state.ts). */
 const authorsAreHidden = Prisma.sql`(b."authorsHidden" AND b."phase" IN ('collecting', 'voting'))`
@@ -33,10 +33,10 @@ const copies = Prisma.sql`FROM "Topic" c JOIN "Event" ce ON ce."id" = c."boardId
 const votes = Prisma.sql`(t."paperVotes" + coalesce((SELECT sum(v."votes") FROM "Vote" v
   WHERE v."boardId" = t."boardId" AND v."topicId" = t."id"), 0))::int`
 
-const columns = (refs: readonly Ref[]) =>
+const columns = (refs: readonly TopicRef[]) =>
   Prisma.sql`unnest(${refs.map(({ boardId }) => boardId)}::uuid[], ${refs.map(({ topicId }) => topicId)}::uuid[])`
 
-type SourceRow = Ref & {
+type SourceRow = TopicRef & {
   title: string
   details: string
   anonymous: boolean
@@ -49,7 +49,7 @@ type SourceRow = Ref & {
  * Reads topics of earlier boards for the board that carries them over, and locks them until commit. A concurrent
  * request to carry one over to another board waits, and then finds it taken.
  */
-export async function lockSources(tx: Tx, boardId: Id, refs: readonly Ref[]): Promise<Sources> {
+export async function lockSources(tx: Tx, boardId: Id, refs: readonly TopicRef[]): Promise<Sources> {
   if (refs.length === 0) return new Map()
   await tx.$queryRaw`
     SELECT 1 FROM "Topic" t JOIN ${columns(refs)} AS r(board, topic) ON t."boardId" = r.board AND t."id" = r.topic
@@ -67,7 +67,7 @@ export async function lockSources(tx: Tx, boardId: Id, refs: readonly Ref[]): Pr
 }
 
 /** A topic that can be carried over. `personId` is its author. */
-export type WaitingRow = Ref & { title: string; details: string; personId: Id | null; anonymous: boolean }
+export type WaitingRow = TopicRef & { title: string; details: string; personId: Id | null; anonymous: boolean }
 
 /**
  * The topics of earlier boards that can be carried over to this one, most votes first. If there are too many, those of
@@ -121,7 +121,7 @@ const votesAreHidden = Prisma.sql`(b."votesHidden" AND (b."stage" = 'running' AN
  */
 export async function readSteps(
   tx: Tx,
-  refs: readonly Ref[],
+  refs: readonly TopicRef[],
   viewer: Pick<Identity, 'personId' | 'organizer'> | null,
 ): Promise<StepRow[]> {
   if (refs.length === 0) return []
@@ -157,8 +157,8 @@ export async function readSteps(
 }
 
 /** The copies of this person's non-anonymous topics on other boards, if their title has not been edited. */
-export async function copiesOf(tx: Tx, personId: Id): Promise<Ref[]> {
-  return tx.$queryRaw<Ref[]>`
+export async function copiesOf(tx: Tx, personId: Id): Promise<TopicRef[]> {
+  return tx.$queryRaw<TopicRef[]>`
     WITH RECURSIVE copy AS (
       SELECT t."boardId", t."id", t."title" FROM "Topic" t
         JOIN "Participant" p ON p."boardId" = t."boardId" AND p."id" = t."authorId"
