@@ -2,7 +2,7 @@ import { refuse } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Id } from '#lib/board/model/state'
 import { sourceKey } from '#lib/board/rules/carry'
-import { lockSources, readWaiting, type TopicRef } from '#lib/board/store/carry'
+import { lockSources, readWaitingTopics, type TopicRef } from '#lib/board/store/carry'
 import type { Answer, Identity } from '#lib/board/store/read'
 import { runOnBoard } from '#lib/board/write/batch'
 import { noSuchBoard } from '#lib/board/write/entrance'
@@ -49,7 +49,7 @@ export async function dropTopicForMember(
     if (!author || author.personId !== personId) return refuse('not-yours')
     if (topic?.dropped) return ok(null)
     await lockSources(tx, eventId, [from])
-    const waiting = await readWaiting(tx, eventId, personId)
+    const waiting = await readWaitingTopics(tx, eventId, personId)
     if (!waiting.some(({ topicId }) => topicId === from.topicId)) return refuse('taken-already')
     const id = newId()
     const command = { type: 'let-go' as const, id, topicId: from.topicId, participantId: author.id }

@@ -4,7 +4,7 @@ import { identify } from '#lib/board/live/viewers'
 import { authorsAreHidden } from '#lib/board/model/state'
 import { sourceKey } from '#lib/board/rules/carry'
 import { apiKind } from '#lib/board/rules/policy'
-import { hasJoined, readBrought, readSteps, readWaiting, type StepRow } from '#lib/board/store/carry'
+import { hasJoined, readBrought, readSteps, readWaitingTopics, type StepRow } from '#lib/board/store/carry'
 import { readBoard } from '#lib/board/store/read'
 import { type Earlier, type Origin, originOf } from '#lib/board/view/carry'
 import { HIDDEN_NAME } from '#lib/board/view/hidden'
@@ -35,7 +35,7 @@ export async function getEarlierTopicsFor(
   { kind, phase, settings, proposing, topics }: Pick<BoardPage, 'kind' | 'phase' | 'settings' | 'proposing' | 'topics'>,
 ): Promise<Earlier> {
   const [waiting, who] = await Promise.all([
-    proposing ? readWaiting(db(), boardId) : [],
+    proposing ? readWaitingTopics(db(), boardId) : [],
     identify(boardId, claim.sessionId),
   ])
   const here = topics.flatMap(({ carried, hidden }) => (carried ? { ...carried, hidden } : []))
@@ -77,7 +77,7 @@ export async function getCarryQuestions(
   _actor: Actor,
   { eventId, personId, speaks }: { eventId: string; personId: string; speaks: boolean },
 ): Promise<CarryQuestions> {
-  const waiting = await readWaiting(db(), eventId, personId)
+  const waiting = await readWaitingTopics(db(), eventId, personId)
   if (!speaks) return { count: waiting.length, waiting: [], brought: [] }
   const [brought, joined] = await Promise.all([
     readBrought(db(), eventId, personId),
@@ -102,5 +102,5 @@ export async function getCarryQuestions(
  * checked that the actor may see the event.
  */
 export async function getWaitingTopics(_actor: Actor, eventId: string): Promise<{ id: string; title: string }[]> {
-  return (await readWaiting(db(), eventId)).map(({ topicId, title }) => ({ id: topicId, title }))
+  return (await readWaitingTopics(db(), eventId)).map(({ topicId, title }) => ({ id: topicId, title }))
 }
