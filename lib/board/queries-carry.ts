@@ -4,7 +4,7 @@ import { identify } from '#lib/board/live/viewers'
 import { authorsAreHidden } from '#lib/board/model/state'
 import { sourceKey } from '#lib/board/rules/carry'
 import { apiKind } from '#lib/board/rules/policy'
-import { hasJoined, readBrought, readSteps, readWaitingTopics, type StepRow } from '#lib/board/store/carry'
+import { hasJoined, readCarriedTopics, readSteps, readWaitingTopics, type StepRow } from '#lib/board/store/carry'
 import { readBoard } from '#lib/board/store/read'
 import { type Earlier, type Origin, originOf } from '#lib/board/view/carry'
 import { HIDDEN_NAME } from '#lib/board/view/hidden'
@@ -80,7 +80,7 @@ export async function getCarryQuestions(
   const waiting = await readWaitingTopics(db(), eventId, personId)
   if (!speaks) return { count: waiting.length, waiting: [], brought: [] }
   const [brought, joined] = await Promise.all([
-    readBrought(db(), eventId, personId),
+    readCarriedTopics(db(), eventId, personId),
     hasJoined(db(), eventId, personId),
   ])
   return {

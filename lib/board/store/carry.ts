@@ -94,7 +94,7 @@ export async function hasJoined(tx: Tx, boardId: Id, personId: Id): Promise<bool
 export type BroughtRow = { id: Id; title: string; own: boolean; by: string | null; nameHidden: boolean }
 
 /** A person's topics from earlier boards that are on this one. */
-export async function readBrought(tx: Tx, boardId: Id, personId: Id): Promise<BroughtRow[]> {
+export async function readCarriedTopics(tx: Tx, boardId: Id, personId: Id): Promise<BroughtRow[]> {
   return tx.$queryRaw<BroughtRow[]>`
     SELECT c."id", c."title", c."carriedOwn" AS "own", w."hidden" AS "nameHidden",
       CASE WHEN w."removedAt" IS NULL AND NOT ${authorsAreHidden} AND NOT e."chathamHouse" THEN nullif(w."name", '') END AS "by"
