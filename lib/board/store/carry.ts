@@ -91,11 +91,11 @@ export async function hasJoined(tx: Tx, boardId: Id, personId: Id): Promise<bool
 }
 
 /** A person's topic from an earlier board, and who carried it over. `by` is null if they may not be named. */
-export type BroughtRow = { id: Id; title: string; own: boolean; by: string | null; nameHidden: boolean }
+export type CarriedTopicRow = { id: Id; title: string; own: boolean; by: string | null; nameHidden: boolean }
 
 /** A person's topics from earlier boards that are on this one. */
-export async function readCarriedTopics(tx: Tx, boardId: Id, personId: Id): Promise<BroughtRow[]> {
-  return tx.$queryRaw<BroughtRow[]>`
+export async function readCarriedTopics(tx: Tx, boardId: Id, personId: Id): Promise<CarriedTopicRow[]> {
+  return tx.$queryRaw<CarriedTopicRow[]>`
     SELECT c."id", c."title", c."carriedOwn" AS "own", w."hidden" AS "nameHidden",
       CASE WHEN w."removedAt" IS NULL AND NOT ${authorsAreHidden} AND NOT e."chathamHouse" THEN nullif(w."name", '') END AS "by"
     FROM "Topic" c JOIN "Topic" t ON t."boardId" = c."carriedBoardId" AND t."id" = c."carriedTopicId"
