@@ -4,7 +4,7 @@ import { identify } from '#lib/board/live/viewers'
 import { authorsAreHidden } from '#lib/board/model/state'
 import { sourceKey } from '#lib/board/rules/carry'
 import { apiKind } from '#lib/board/rules/policy'
-import { hasJoined, readCarriedTopics, readSteps, readWaitingTopics, type StepRow } from '#lib/board/store/carry'
+import { hasJoined, readCarriedTopics, readTopicHistory, readWaitingTopics, type StepRow } from '#lib/board/store/carry'
 import { readBoard } from '#lib/board/store/read'
 import { type Earlier, type Origin, originOf } from '#lib/board/view/carry'
 import { HIDDEN_NAME } from '#lib/board/view/hidden'
@@ -39,7 +39,7 @@ export async function getEarlierTopicsFor(
     identify(boardId, claim.sessionId),
   ])
   const here = topics.flatMap(({ carried, hidden }) => (carried ? { ...carried, hidden } : []))
-  const steps = Map.groupBy(await readSteps(db(), [...waiting, ...here], who), stepKey)
+  const steps = Map.groupBy(await readTopicHistory(db(), [...waiting, ...here], who), stepKey)
   const origin = (ref: { boardId: string; topicId: string }): Origin | null =>
     originOf(
       steps.get(sourceKey(ref)) ?? [],

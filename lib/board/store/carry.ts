@@ -119,7 +119,7 @@ const votesAreHidden = Prisma.sql`(b."votesHidden" AND (b."stage" = 'running' AN
  * The history of these topics, meeting by meeting, oldest first. Leaves out drafts, and what a board does not show:
  * hidden or removed titles, and hidden votes.
  */
-export async function readSteps(
+export async function readTopicHistory(
   tx: Tx,
   refs: readonly TopicRef[],
   viewer: Pick<Identity, 'personId' | 'organizer'> | null,
