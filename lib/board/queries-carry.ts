@@ -4,7 +4,13 @@ import { identify } from '#lib/board/live/viewers'
 import { authorsAreHidden } from '#lib/board/model/state'
 import { sourceKey } from '#lib/board/rules/carry'
 import { apiKind } from '#lib/board/rules/policy'
-import { hasJoined, readCarriedTopics, readTopicHistory, readWaitingTopics, type StepRow } from '#lib/board/store/carry'
+import {
+  hasJoined,
+  readCarriedTopics,
+  readTopicHistory,
+  readWaitingTopics,
+  type TopicHistoryRow,
+} from '#lib/board/store/carry'
 import { readBoard } from '#lib/board/store/read'
 import { type Earlier, type Origin, originOf } from '#lib/board/view/carry'
 import { HIDDEN_NAME } from '#lib/board/view/hidden'
@@ -61,7 +67,8 @@ export async function getEarlierTopicsFor(
   }
 }
 
-const stepKey = ({ fromBoardId, fromTopicId }: StepRow) => sourceKey({ boardId: fromBoardId, topicId: fromTopicId })
+const stepKey = ({ fromBoardId, fromTopicId }: TopicHistoryRow) =>
+  sourceKey({ boardId: fromBoardId, topicId: fromTopicId })
 
 /** What the page of a guest's RSVP link shows: their topics that can be carried over, and those that already were. */
 export type CarryQuestions = {

@@ -107,7 +107,7 @@ export async function readCarriedTopics(tx: Tx, boardId: Id, personId: Id): Prom
 }
 
 /** A meeting at which a topic was proposed or carried over. `step` 0 is the latest. */
-export type StepRow = Step & { fromBoardId: Id; fromTopicId: Id; step: number }
+export type TopicHistoryRow = Step & { fromBoardId: Id; fromTopicId: Id; step: number }
 
 const MOST_STEPS = 24
 
@@ -123,10 +123,10 @@ export async function readTopicHistory(
   tx: Tx,
   refs: readonly TopicRef[],
   viewer: Pick<Identity, 'personId' | 'organizer'> | null,
-): Promise<StepRow[]> {
+): Promise<TopicHistoryRow[]> {
   if (refs.length === 0) return []
   const viewerId = Prisma.sql`${viewer?.personId ?? null}::uuid`
-  return tx.$queryRaw<StepRow[]>`
+  return tx.$queryRaw<TopicHistoryRow[]>`
     WITH RECURSIVE chain AS (
       SELECT r.board AS "fromBoardId", r.topic AS "fromTopicId", 0 AS "step", r.board AS "boardId", r.topic AS "topicId"
       FROM ${columns(refs)} AS r(board, topic)
