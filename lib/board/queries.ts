@@ -4,7 +4,7 @@ import { accessOf } from '#lib/board/live/reader'
 import { identify } from '#lib/board/live/viewers'
 import { type Id, participantOf, type Stage } from '#lib/board/model/state'
 import { apiKind } from '#lib/board/rules/policy'
-import { type Found, findByJoinCode, readBoard, readHere } from '#lib/board/store/read'
+import { findByJoinCode, readBoard, readHere, type StoredBoard } from '#lib/board/store/read'
 import { ensureBoard } from '#lib/board/store/write'
 import type { BoardPage } from '#lib/board/view/shape'
 import { view } from '#lib/board/view/view'
@@ -100,7 +100,7 @@ export async function getTopicsOf(actor: Actor, eventId: Id): Promise<OpenTopics
   }
 }
 
-async function makeBoard(boardId: Id, byOrganizer: boolean): Promise<Found | null> {
+async function makeBoard(boardId: Id, byOrganizer: boolean): Promise<StoredBoard | null> {
   await ensureBoard(db(), boardId, byOrganizer)
   return readBoard(db(), boardId)
 }

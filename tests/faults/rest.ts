@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto'
 import { setTimeout as wait } from 'node:timers/promises'
 import { accessOf } from '#lib/board/live/reader'
 import type { Id } from '#lib/board/model/state'
-import { type Found, readBoard, readIdentities } from '#lib/board/store/read'
+import { readBoard, readIdentities, type StoredBoard } from '#lib/board/store/read'
 import { view } from '#lib/board/view/view'
 import { ownPart } from '#lib/board/write/admission'
 import { db } from '#lib/db/client'
@@ -59,7 +59,7 @@ async function allHold(clients: readonly Client[], boards: readonly Id[]): Promi
 
 /** For each client of a board: the state that it shows, and the one that it should show according to the database. */
 async function holdingsOf(boardId: Id, clients: readonly Client[]): Promise<Holding[]> {
-  const found = (await readBoard(db(), boardId)) as Found
+  const found = (await readBoard(db(), boardId)) as StoredBoard
   const sessions = clients.flatMap(({ sessionId }) => sessionId ?? [])
   const people = await readIdentities(db(), boardId, sessions)
   return clients.map(({ name, sessionId, person, follower }) => {

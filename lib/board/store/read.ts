@@ -13,7 +13,7 @@ import { boardFrom, type FoundRow } from './shape.ts'
 import { actTable, boardColumns, jsonOf, lineTable, ms, participants, roundTable, topicColumns } from './tables.ts'
 
 /** A board, its event's status and the database's time, all read in one statement. */
-export type Found = {
+export type StoredBoard = {
   board: Board
   status: EventStatus
   now: Instant
@@ -79,7 +79,7 @@ export async function findByJoinCode(tx: Tx, joinCode: string): Promise<{ slug: 
   return board?.event ?? null
 }
 
-type Versioned = Pick<Found, 'status' | 'now' | 'started' | 'over'> & { version: number; repeats: boolean }
+type Versioned = Pick<StoredBoard, 'status' | 'now' | 'started' | 'over'> & { version: number; repeats: boolean }
 
 /**
  * Locks a board without waiting, and reads its version, the event's state, the database's time, and whether any of
@@ -113,7 +113,7 @@ const NAME = { name: `coalesce((SELECT q."name" FROM "Person" q WHERE q."id" = "
  * Reads a whole board in one statement, so that it is consistent without the lock. Null if there is none. Topics and
  * lines are in order of position, participants in the order in which they joined.
  */
-export async function readBoard(tx: Tx, boardId: Id): Promise<Found | null> {
+export async function readBoard(tx: Tx, boardId: Id): Promise<StoredBoard | null> {
   const rows = await tx.$queryRaw<{ found: FoundRow }[]>`
     ${prepared} SELECT json_build_object(
       'status', e."status",

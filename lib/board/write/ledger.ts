@@ -16,7 +16,7 @@ import {
 import type { Sources } from '#lib/board/rules/carry'
 import { isPrivate, moderatesHere, tookPart } from '#lib/board/rules/policy'
 import { isAllowedAnytime } from '#lib/board/rules/rules'
-import type { Answer, Found, Identity, Remembered } from '#lib/board/store/read'
+import type { Answer, Identity, Remembered, StoredBoard } from '#lib/board/store/read'
 import type { Entry } from '#lib/board/store/write'
 import { newId } from '#lib/ids'
 import { fail, ok, type Result } from '#lib/result'
@@ -40,7 +40,7 @@ import {
 type Asked = { awayMs?: number | null; office?: ReadonlySet<Id>; room?: readonly Id[] }
 
 /** A board as it was read under the lock. */
-export type Locked = Pick<Found, 'board' | 'status' | 'now'> & Partial<Pick<Found, 'started' | 'over'>>
+export type Locked = Pick<StoredBoard, 'board' | 'status' | 'now'> & Partial<Pick<StoredBoard, 'started' | 'over'>>
 
 /**
  * Decides commands on a locked board in memory, one after another, each on the result of the previous one. Does no IO:

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { runBoardCommand } from '#lib/board/commands'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Board } from '#lib/board/model/state'
-import { type Found, lockBoard, readBoard } from '#lib/board/store/read'
+import { lockBoard, readBoard, type StoredBoard } from '#lib/board/store/read'
 import { settleBatch } from '#lib/board/write/batch'
 import type { Intake } from '#lib/board/write/intake'
 import { BoardQueues, boardQueues } from '#lib/board/write/queue'
@@ -24,7 +24,7 @@ import {
 } from '#tests/support/board'
 import { replay, withoutWords } from '#tests/support/replay'
 
-const found = async (boardId: string): Promise<Found> => {
+const found = async (boardId: string): Promise<StoredBoard> => {
   const there = await readBoard(db(), boardId)
   if (!there) throw new Error('There is no board.')
   return there
