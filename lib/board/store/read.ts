@@ -42,7 +42,7 @@ export type Identity = {
 }
 
 /** The stored record of an accepted command, from which a retry gets the same answer. */
-export type Remembered = { participantId: Id | null; bodyHash: string; answer: Answer; at: Instant }
+export type AcceptedCommand = { participantId: Id | null; bodyHash: string; answer: Answer; at: Instant }
 
 /**
  * The answer to an accepted command. `participantId` is the sender, null for the site itself. `joined` is set only in
@@ -184,9 +184,9 @@ export async function readCommands(
   tx: Tx,
   boardId: Id,
   commandIds: readonly Id[],
-): Promise<ReadonlyMap<Id, Remembered>> {
+): Promise<ReadonlyMap<Id, AcceptedCommand>> {
   if (commandIds.length === 0) return new Map()
-  const rows = await tx.$queryRaw<(Remembered & { commandId: Id })[]>`
+  const rows = await tx.$queryRaw<(AcceptedCommand & { commandId: Id })[]>`
     SELECT "commandId", "participantId", "bodyHash", "answer", (extract(epoch FROM "at") * 1000)::float8 AS "at"
     FROM "BoardCommand" WHERE "boardId" = ${boardId}::uuid AND "commandId" = ANY(${commandIds}::uuid[])`
   return new Map(rows.map(({ commandId, ...remembered }) => [commandId, remembered]))

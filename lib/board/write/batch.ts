@@ -3,11 +3,11 @@ import { diffMaps } from '#lib/board/model/entries'
 import type { Board, Id, Participant } from '#lib/board/model/state'
 import { lockSources } from '#lib/board/store/carry'
 import {
+  type AcceptedCommand,
   type Answer,
   lockBoard,
   lockEvent,
   lockIfFree,
-  type Remembered,
   readAway,
   readBoard,
   readCommands,
@@ -91,7 +91,7 @@ async function lockAndRead(
   cached: Board | null,
   ids: readonly Id[],
   organizerAsks: () => Promise<boolean>,
-): Promise<(Locked & { known: ReadonlyMap<Id, Remembered> }) | null> {
+): Promise<(Locked & { known: ReadonlyMap<Id, AcceptedCommand> }) | null> {
   const free = cached && (await lockIfFree(tx, boardId, ids))
   if (free && free.version === cached.version)
     return { ...free, board: cached, known: await readCommands(tx, boardId, free.repeats ? ids : []) }

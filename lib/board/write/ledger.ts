@@ -16,7 +16,7 @@ import {
 import type { Sources } from '#lib/board/rules/carry'
 import { isPrivate, moderatesHere, tookPart } from '#lib/board/rules/policy'
 import { isAllowedAnytime } from '#lib/board/rules/rules'
-import type { Answer, Identity, Remembered, StoredBoard } from '#lib/board/store/read'
+import type { AcceptedCommand, Answer, Identity, StoredBoard } from '#lib/board/store/read'
 import type { Entry } from '#lib/board/store/write'
 import { newId } from '#lib/ids'
 import { fail, ok, type Result } from '#lib/result'
@@ -56,7 +56,7 @@ export class Ledger {
   readonly #now: Instant
   readonly #started: boolean
   readonly #over: boolean
-  readonly #known: Map<Id, Remembered>
+  readonly #known: Map<Id, AcceptedCommand>
   #board: Board
   #sources: Sources = new Map()
 
@@ -67,7 +67,7 @@ export class Ledger {
   constructor(
     boardId: Id,
     { board, status, now, started = false, over = false }: Locked,
-    known: ReadonlyMap<Id, Remembered>,
+    known: ReadonlyMap<Id, AcceptedCommand>,
     asked: Asked = {},
   ) {
     this.#asked = asked
