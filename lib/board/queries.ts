@@ -4,7 +4,7 @@ import { accessOf } from '#lib/board/live/reader'
 import { identify } from '#lib/board/live/viewers'
 import { type Id, participantOf, type Stage } from '#lib/board/model/state'
 import { apiKind } from '#lib/board/rules/policy'
-import { findByJoinCode, readBoard, readHere, type StoredBoard } from '#lib/board/store/read'
+import { findByJoinCode, readBoard, readConnected, type StoredBoard } from '#lib/board/store/read'
 import { ensureBoard } from '#lib/board/store/write'
 import type { BoardPage } from '#lib/board/view/shape'
 import { view } from '#lib/board/view/view'
@@ -28,7 +28,7 @@ export async function getBoard(claim: Claim, boardId: Id): Promise<Result<BoardP
   const [there, who, here] = await Promise.all([
     readBoard(db(), boardId),
     identify(boardId, claim.sessionId),
-    readHere(db(), boardId, localPeople(boardId)),
+    readConnected(db(), boardId, localPeople(boardId)),
     syncServerClock(),
   ])
   const first = there ?? (await makeBoard(boardId, who?.organizer ?? false))

@@ -213,7 +213,7 @@ export async function boardsWithOldName(tx: Tx, personId: Id): Promise<{ boardId
  * The participants who are connected: seen by any process in the last 20 seconds, or in `here`. Sorted by id, because
  * the physical row order would reveal who acted last.
  */
-export async function readHere(tx: Tx, boardId: Id, here: readonly Id[]): Promise<Id[]> {
+export async function readConnected(tx: Tx, boardId: Id, here: readonly Id[]): Promise<Id[]> {
   const rows = await tx.$queryRaw<{ id: Id }[]>`
     SELECT "id" FROM "Participant" WHERE "boardId" = ${boardId}::uuid AND "removedAt" IS NULL
       AND ("seenAt" > clock_timestamp() - interval '20 seconds' OR "id" = ANY(${here}::uuid[])) ORDER BY "id"`
