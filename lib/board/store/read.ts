@@ -225,7 +225,7 @@ export async function readConnected(tx: Tx, boardId: Id, here: readonly Id[]): P
  * had the board open since half an hour before the meeting, or is in `here`. People who only voted days ago don't
  * count.
  */
-export async function readRoom(tx: Tx, boardId: Id, here: readonly Id[]): Promise<Id[]> {
+export async function readQuorumParticipants(tx: Tx, boardId: Id, here: readonly Id[]): Promise<Id[]> {
   const rows = await tx.$queryRaw<{ id: Id }[]>`
     SELECT p."id" FROM "Participant" p JOIN "Event" e ON e."id" = p."boardId"
     WHERE p."boardId" = ${boardId}::uuid AND (p."attended" OR p."id" = ANY(${here}::uuid[])

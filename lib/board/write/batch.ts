@@ -13,7 +13,7 @@ import {
   readCommands,
   readIdentities,
   readOffice,
-  readRoom,
+  readQuorumParticipants,
 } from '#lib/board/store/read'
 import { ensureBoard, saveBoard } from '#lib/board/store/write'
 import type { Tx } from '#lib/db/client'
@@ -51,7 +51,7 @@ export async function settleBatch(
   const people = await readIdentities(tx, boardId, [...new Set(sessions)])
   const timeUp = intakes.some((intake) => intake.type === 'due' && intake.command.type === 'time-up')
   const ledger = new Ledger(boardId, found, found.known, {
-    ...(timeUp && { room: await readRoom(tx, boardId, localPeople(boardId)) }),
+    ...(timeUp && { room: await readQuorumParticipants(tx, boardId, localPeople(boardId)) }),
     ...(asks('take-over') && { awayMs: await readAway(tx, boardId) }),
     ...(asks('remove-participant') && { office: await readOffice(tx, boardId) }),
   })
