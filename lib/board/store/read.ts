@@ -246,7 +246,7 @@ const awayMs = Prisma.sql`(
     AND (p."moderates" OR p."id" = b."deputyId" OR ${byOffice}))`
 
 /** How long no moderator has been connected to the board, in ms. Null before the meeting starts. */
-export async function readAway(tx: Tx, boardId: Id): Promise<number | null> {
+export async function readModeratorAwayMs(tx: Tx, boardId: Id): Promise<number | null> {
   const rows = await tx.$queryRaw<{ awayMs: number | null }[]>`
     SELECT ${awayMs} AS "awayMs" FROM "Board" b JOIN "Event" e ON e."id" = b."id" WHERE b."id" = ${boardId}::uuid`
   return rows[0]?.awayMs ?? null

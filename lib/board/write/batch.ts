@@ -8,10 +8,10 @@ import {
   lockBoard,
   lockEvent,
   lockIfFree,
-  readAway,
   readBoard,
   readCommands,
   readIdentities,
+  readModeratorAwayMs,
   readOffice,
   readQuorumParticipants,
 } from '#lib/board/store/read'
@@ -52,7 +52,7 @@ export async function settleBatch(
   const timeUp = intakes.some((intake) => intake.type === 'due' && intake.command.type === 'time-up')
   const ledger = new Ledger(boardId, found, found.known, {
     ...(timeUp && { room: await readQuorumParticipants(tx, boardId, localPeople(boardId)) }),
-    ...(asks('take-over') && { awayMs: await readAway(tx, boardId) }),
+    ...(asks('take-over') && { awayMs: await readModeratorAwayMs(tx, boardId) }),
     ...(asks('remove-participant') && { office: await readOffice(tx, boardId) }),
   })
   const refs = sourcesOf(intakes, found.board)

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { joinBoard } from '#lib/board/commands'
 import { Hub } from '#lib/board/live/hub'
 import { getBoard } from '#lib/board/queries'
-import { readAway } from '#lib/board/store/read'
+import { readModeratorAwayMs } from '#lib/board/store/read'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { aBoard, accepted, aMember, codeOf, run, watch } from '#tests/support/board'
@@ -28,11 +28,11 @@ const seenAgo = (boardId: string, personId: string, seconds: number) =>
 
 it('counts from when a moderator was last connected, or from the start of the meeting', async () => {
   const { boardId, mo } = await meeting()
-  expect(await readAway(db(), boardId)).toBeGreaterThan(599_000)
+  expect(await readModeratorAwayMs(db(), boardId)).toBeGreaterThan(599_000)
   await seenAgo(boardId, mo.personId, 30)
-  expect(await readAway(db(), boardId)).toBeLessThan(60_000)
+  expect(await readModeratorAwayMs(db(), boardId)).toBeLessThan(60_000)
   await db().event.update({ where: { id: boardId }, data: { startsAt: new Date(Date.now() + 60_000) } })
-  expect(await readAway(db(), boardId)).toBeNull()
+  expect(await readModeratorAwayMs(db(), boardId)).toBeNull()
 })
 
 it('lets a deputy start a meeting without a moderator, at its start time', async () => {
