@@ -8,11 +8,11 @@ import {
   lockBoard,
   lockEvent,
   lockIfFree,
+  readAppointedModerators,
   readBoard,
   readCommands,
   readIdentities,
   readModeratorAwayMs,
-  readOffice,
   readQuorumParticipants,
 } from '#lib/board/store/read'
 import { ensureBoard, saveBoard } from '#lib/board/store/write'
@@ -53,7 +53,7 @@ export async function settleBatch(
   const ledger = new Ledger(boardId, found, found.known, {
     ...(timeUp && { room: await readQuorumParticipants(tx, boardId, localPeople(boardId)) }),
     ...(asks('take-over') && { awayMs: await readModeratorAwayMs(tx, boardId) }),
-    ...(asks('remove-participant') && { office: await readOffice(tx, boardId) }),
+    ...(asks('remove-participant') && { office: await readAppointedModerators(tx, boardId) }),
   })
   const refs = sourcesOf(intakes, found.board)
   if (refs.length > 0) ledger.learn(await lockSources(tx, boardId, refs))
