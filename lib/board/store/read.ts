@@ -264,7 +264,7 @@ export async function readAppointedModerators(tx: Tx, boardId: Id): Promise<Read
 /**
  * The version of a board and the participants who are connected, for presence and for detecting missed notifications.
  */
-export type Sighting = {
+export type PresenceRow = {
   boardId: Id
   /** How long no moderator or deputy has been connected since the meeting started, in ms. Null before that. */
   awayMs: number | null
@@ -283,8 +283,8 @@ export async function touchPeople(
   tx: Tx,
   boardIds: readonly Id[],
   here: readonly { boardId: Id; participantId: Id }[],
-): Promise<Sighting[]> {
-  return tx.$queryRaw<Sighting[]>`
+): Promise<PresenceRow[]> {
+  return tx.$queryRaw<PresenceRow[]>`
     WITH here AS (
       SELECT p."boardId", p."id" FROM "Participant" p
       JOIN unnest(${here.map((person) => person.boardId)}::uuid[], ${here.map((person) => person.participantId)}::uuid[])
