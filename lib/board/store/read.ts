@@ -279,7 +279,7 @@ export type PresenceRow = {
  * Records that these participants are connected, and returns who else is, in one statement. Rows are locked in order,
  * so that two processes cannot deadlock.
  */
-export async function touchPeople(
+export async function recordPresence(
   tx: Tx,
   boardIds: readonly Id[],
   here: readonly { boardId: Id; participantId: Id }[],

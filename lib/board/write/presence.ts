@@ -1,5 +1,5 @@
 import type { Id } from '#lib/board/model/state'
-import { type PresenceRow, touchPeople } from '#lib/board/store/read'
+import { type PresenceRow, recordPresence } from '#lib/board/store/read'
 import { db } from '#lib/db/client'
 
 /** How long a participant counts as connected after they were last seen, in ms. The same as in store/read.ts. */
@@ -54,7 +54,7 @@ export class Presence {
   /** Records who is connected to these boards in one statement, and reads who is connected to other processes. */
   async touch(boardIds: readonly Id[]): Promise<PresenceRow[]> {
     const here = boardIds.flatMap((boardId) => this.here(boardId).map((participantId) => ({ boardId, participantId })))
-    const sightings = await touchPeople(db(), boardIds, here)
+    const sightings = await recordPresence(db(), boardIds, here)
     const now = performance.now()
     for (const { boardId, seen } of sightings) {
       const room = this.#rooms.get(boardId) ?? { here: new Map(), seenUntil: new Map() }
