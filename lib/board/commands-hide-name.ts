@@ -1,6 +1,6 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAct } from '#lib/auth/audit'
-import { boardsOf } from '#lib/board/store/read'
+import { boardsByNameHidden } from '#lib/board/store/read'
 import { runOnBoard } from '#lib/board/write/batch'
 import { hashOf } from '#lib/board/write/intake'
 import { db, transaction } from '#lib/db/client'
@@ -25,7 +25,7 @@ export async function hideName(actor: Actor, change: { personId: string; hidden:
   })
   if (!there) return fail('not-found', 'no-such-person', 'We can’t find that person.')
   const type = hidden ? 'hide-name' : 'restore-name'
-  for (const { boardId, participantId } of await boardsOf(db(), personId, !hidden))
+  for (const { boardId, participantId } of await boardsByNameHidden(db(), personId, !hidden))
     await transaction(async (tx) => {
       // Another organizer may have changed this in the meantime, so check the current value again.
       if ((await lockPerson(tx, personId))?.nameHidden !== hidden) return

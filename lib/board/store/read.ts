@@ -193,7 +193,11 @@ export async function readCommands(
 }
 
 /** The boards on which this person's name is hidden, or is not, in id order for locking (rule 1). */
-export async function boardsOf(tx: Tx, personId: Id, hidden: boolean): Promise<{ boardId: Id; participantId: Id }[]> {
+export async function boardsByNameHidden(
+  tx: Tx,
+  personId: Id,
+  hidden: boolean,
+): Promise<{ boardId: Id; participantId: Id }[]> {
   const rows = await tx.participant.findMany({
     where: { personId, hidden },
     select: { boardId: true, id: true },
