@@ -23,7 +23,7 @@ type InTables = 'topics' | 'ballots' | 'merged' | 'rounds' | 'lines' | 'particip
 export type OwnFields = Omit<Board, InTables | 'settings' | 'deputy' | 'clock' | 'current' | 'otherTables'>
 
 /** The deputy, clock and tables, as columns of the board's row. */
-export type Parts = CurrentParts & {
+export type FlattenedColumns = CurrentParts & {
   deputyId: Id | null
   deputyAt: Instant | null
   clockId: Id | null
@@ -48,7 +48,7 @@ type CurrentParts = {
 export type FoundRow = {
   own: OwnFields
   settings: Settings
-  parts: Parts
+  parts: FlattenedColumns
   status: EventStatus
   now: Instant
   joinCode: string | null
@@ -94,7 +94,7 @@ export function boardFrom({ own, settings, parts, ...rows }: FoundRow): Board {
 }
 
 /** The deputy, clock and tables of a board, as columns. */
-export function partsOf({ deputy, clock, current, otherTables }: Board): Parts {
+export function partsOf({ deputy, clock, current, otherTables }: Board): FlattenedColumns {
   const busy = [...otherTables].flatMap(([number, table]) =>
     table.current || table.speakerId
       ? [[number, { ...currentParts(table.current), speakerId: table.speakerId }] as const]
@@ -125,15 +125,15 @@ function currentParts(current: Current | null): CurrentParts {
   }
 }
 
-function deputyFrom({ deputyId: id, deputyAt: at }: Parts): Board['deputy'] {
+function deputyFrom({ deputyId: id, deputyAt: at }: FlattenedColumns): Board['deputy'] {
   return id === null || at === null ? null : { id, at }
 }
 
-function clockFrom({ clockId: id, clockLengthMs: lengthMs, clockEndsAt: endsAt }: Parts): Board['clock'] {
+function clockFrom({ clockId: id, clockLengthMs: lengthMs, clockEndsAt: endsAt }: FlattenedColumns): Board['clock'] {
   return id === null || lengthMs === null || endsAt === null ? null : { id, lengthMs, endsAt }
 }
 
-function otherTablesFrom({ otherTables }: Parts): Board['otherTables'] {
+function otherTablesFrom({ otherTables }: FlattenedColumns): Board['otherTables'] {
   const busy = Object.entries(otherTables ?? {}).map(([number, parts]): [Id, TableState] => [
     number,
     { current: currentFrom(parts), speakerId: parts.speakerId },

@@ -15,7 +15,7 @@ import type {
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { prepared } from '#lib/db/prepared'
-import { type OwnFields, type Parts, partsOf } from './shape.ts'
+import { type FlattenedColumns, type OwnFields, partsOf } from './shape.ts'
 
 /** SQL types by column. */
 type SqlTypes = Readonly<Record<string, string>>
@@ -218,7 +218,7 @@ export const boardColumns = {
     clockStartedAt: 'timestamptz',
     roundId: 'uuid',
     otherTables: 'jsonb',
-  } satisfies Columns<Parts, Prisma.BoardScalarFieldEnum>,
+  } satisfies Columns<FlattenedColumns, Prisma.BoardScalarFieldEnum>,
 }
 
 // Column and table names come only from the definitions above. User input is always passed as a parameter.
