@@ -94,7 +94,7 @@ export function boardFrom({ own, settings, parts, ...rows }: FoundRow): Board {
 }
 
 /** The deputy, clock and tables of a board, as columns. */
-export function partsOf({ deputy, clock, current, otherTables }: Board): FlattenedColumns {
+export function flattenedColumnsOf({ deputy, clock, current, otherTables }: Board): FlattenedColumns {
   const busy = [...otherTables].flatMap(([number, table]) =>
     table.current || table.speakerId
       ? [[number, { ...currentParts(table.current), speakerId: table.speakerId }] as const]

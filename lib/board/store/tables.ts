@@ -15,7 +15,7 @@ import type {
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { prepared } from '#lib/db/prepared'
-import { type FlattenedColumns, type OwnFields, partsOf } from './shape.ts'
+import { type FlattenedColumns, flattenedColumnsOf, type OwnFields } from './shape.ts'
 
 /** SQL types by column. */
 type SqlTypes = Readonly<Record<string, string>>
@@ -284,7 +284,7 @@ export function upsert<V extends object>(table: Table<V>, boardId: Id, put: read
 /** SQL: updates a board's own row. */
 export function boardUpdate(boardId: Id, board: Board): Prisma.Sql {
   const columns = { ...boardColumns.own, ...boardColumns.settings, ...boardColumns.parts }
-  const row = jsonRow(columns, { ...board, ...board.settings, ...partsOf(board) })
+  const row = jsonRow(columns, { ...board, ...board.settings, ...flattenedColumnsOf(board) })
   const updates = Object.keys(columns).map((name) => `"${name}" = r."${name}"`)
   return Prisma.sql`
     UPDATE "Board" SET ${Prisma.raw(updates.join(', '))}

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { applyEvents, decide } from '#lib/board/decide/decide'
 import type { Board, Id, Round } from '#lib/board/model/state'
-import { boardFrom, type FoundRow, partsOf } from '#lib/board/store/shape'
+import { boardFrom, type FoundRow, flattenedColumnsOf } from '#lib/board/store/shape'
 import { privateView, view } from '#lib/board/view/view'
 import { withoutWords } from '#tests/support/replay'
 import { act, by, votingOnTea, withTopics } from '#tests/unit/board/boards'
@@ -47,7 +47,7 @@ function readBack(board: Board): Board {
   const found: Omit<FoundRow, 'status' | 'now' | 'joinCode' | 'meeting' | 'revision'> = {
     own,
     settings,
-    parts: asJsonb(partsOf(board)) as FoundRow['parts'],
+    parts: asJsonb(flattenedColumnsOf(board)) as FoundRow['parts'],
     topics: byPosition(topics),
     votes: cells(ballots),
     merged: cells(merged).map(([topicId, id, { moved, released }]) => [topicId, id, moved, released]),
