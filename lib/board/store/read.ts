@@ -9,7 +9,7 @@ import {
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { prepared } from '#lib/db/prepared'
-import { boardFrom, type FoundRow } from './shape.ts'
+import { boardFrom, type StoredBoardRow } from './shape.ts'
 import { actTable, boardColumns, jsonOf, lineTable, ms, participants, roundTable, topicColumns } from './tables.ts'
 
 /** A board, its event's status and the database's time, all read in one statement. */
@@ -114,7 +114,7 @@ const NAME = { name: `coalesce((SELECT q."name" FROM "Person" q WHERE q."id" = "
  * lines are in order of position, participants in the order in which they joined.
  */
 export async function readBoard(tx: Tx, boardId: Id): Promise<StoredBoard | null> {
-  const rows = await tx.$queryRaw<{ found: FoundRow }[]>`
+  const rows = await tx.$queryRaw<{ found: StoredBoardRow }[]>`
     ${prepared} SELECT json_build_object(
       'status', e."status",
       'now', ${Prisma.raw(ms('clock_timestamp()'))},

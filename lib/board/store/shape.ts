@@ -45,7 +45,7 @@ type CurrentParts = {
 }
 
 /** The result of the statement in `readBoard`. */
-export type FoundRow = {
+export type StoredBoardRow = {
   own: OwnFields
   settings: Settings
   parts: FlattenedColumns
@@ -65,7 +65,7 @@ export type FoundRow = {
 }
 
 /** Builds a board from its rows. */
-export function boardFrom({ own, settings, parts, ...rows }: FoundRow): Board {
+export function boardFrom({ own, settings, parts, ...rows }: StoredBoardRow): Board {
   const { topics, votes, merged, rounds, thumbs, lines, participants, acts } = rows
   const raised = nested<ThumbValue>(thumbs ?? [])
   const moved = (merged ?? []).map(([topicId, participantId, count, released]): [Id, Id, MergedVotes] => [

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { applyEvents, decide } from '#lib/board/decide/decide'
 import type { Board, Id, Round } from '#lib/board/model/state'
-import { boardFrom, type FoundRow, flattenedColumnsOf } from '#lib/board/store/shape'
+import { boardFrom, flattenedColumnsOf, type StoredBoardRow } from '#lib/board/store/shape'
 import { privateView, view } from '#lib/board/view/view'
 import { withoutWords } from '#tests/support/replay'
 import { act, by, votingOnTea, withTopics } from '#tests/unit/board/boards'
@@ -44,10 +44,10 @@ function readBack(board: Board): Board {
   } = board
   const byPosition = <T extends { position: number }>(rows: ReadonlyMap<Id, T>) =>
     [...rows.values()].toSorted((a, b) => a.position - b.position)
-  const found: Omit<FoundRow, 'status' | 'now' | 'joinCode' | 'meeting' | 'revision'> = {
+  const found: Omit<StoredBoardRow, 'status' | 'now' | 'joinCode' | 'meeting' | 'revision'> = {
     own,
     settings,
-    parts: asJsonb(flattenedColumnsOf(board)) as FoundRow['parts'],
+    parts: asJsonb(flattenedColumnsOf(board)) as StoredBoardRow['parts'],
     topics: byPosition(topics),
     votes: cells(ballots),
     merged: cells(merged).map(([topicId, id, { moved, released }]) => [topicId, id, moved, released]),
@@ -60,7 +60,7 @@ function readBack(board: Board): Board {
     participants: [...participants.values()].toSorted((a, b) => a.joinedAt - b.joinedAt),
     acts: byPosition(acts).map((done) => ({ ...done, undo: asJsonb(done.undo) as typeof done.undo })),
   }
-  return boardFrom(JSON.parse(JSON.stringify(found)) as FoundRow)
+  return boardFrom(JSON.parse(JSON.stringify(found)) as StoredBoardRow)
 }
 
 /** What each viewer sees, in bytes. Private parts are sorted by participant, since their order does not matter. */
