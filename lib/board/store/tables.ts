@@ -30,7 +30,7 @@ type Columns<V, Column extends string, Elsewhere extends keyof V = never> = {
  * Describes an SQL table. Instants are `timestamptz` columns. `row` converts a value whose fields differ from the
  * columns.
  */
-export type Table<V> = {
+export type SqlTable<V> = {
   name: string
   columns: SqlTypes
   key: string[]
@@ -42,7 +42,7 @@ export type Table<V> = {
 /** Formats an instant as an ISO string for SQL. */
 export const time = (at: Instant | null) => (at === null ? null : new Date(at).toISOString())
 
-export const participants: Table<Participant> = {
+export const participants: SqlTable<Participant> = {
   name: 'Participant',
   columns: {
     id: 'uuid',
@@ -90,7 +90,7 @@ export const topicColumns = {
   table: 'int',
 } satisfies Columns<Topic, Prisma.TopicScalarFieldEnum, 'carried'>
 
-export const topics: Table<Topic> = {
+export const topics: SqlTable<Topic> = {
   name: 'Topic',
   columns: { ...topicColumns, carriedBoardId: 'uuid', carriedTopicId: 'uuid', carriedOwn: 'boolean' },
   key: ['boardId', 'id'],
@@ -105,7 +105,7 @@ export const topics: Table<Topic> = {
   turn: ({ status, carried }) => (status === 'discussing' ? 2 : carried && status !== 'removed' ? 1 : 0),
 }
 
-export const roundTable: Table<Round> = {
+export const roundTable: SqlTable<Round> = {
   name: 'Round',
   columns: {
     id: 'uuid',
@@ -120,7 +120,7 @@ export const roundTable: Table<Round> = {
   key: ['boardId', 'id'],
 }
 
-export const lineTable: Table<Line> = {
+export const lineTable: SqlTable<Line> = {
   name: 'Line',
   columns: {
     id: 'uuid',
@@ -137,7 +137,7 @@ export const lineTable: Table<Line> = {
   key: ['boardId', 'id'],
 }
 
-export const actTable: Table<Act> = {
+export const actTable: SqlTable<Act> = {
   name: 'BoardAct',
   columns: {
     id: 'uuid',
@@ -154,19 +154,19 @@ export const actTable: Table<Act> = {
   key: ['boardId', 'id'],
 }
 
-export const voteTable: Table<{ topicId: Id; participantId: Id; votes: number }> = {
+export const voteTable: SqlTable<{ topicId: Id; participantId: Id; votes: number }> = {
   name: 'Vote',
   columns: { topicId: 'uuid', participantId: 'uuid', votes: 'int' },
   key: ['boardId', 'topicId', 'participantId'],
 }
 
-export const mergedTable: Table<MergedVotes & { topicId: Id; participantId: Id }> = {
+export const mergedTable: SqlTable<MergedVotes & { topicId: Id; participantId: Id }> = {
   name: 'MergedVote',
   columns: { topicId: 'uuid', participantId: 'uuid', moved: 'int', released: 'int' },
   key: ['boardId', 'topicId', 'participantId'],
 }
 
-export const thumbTable: Table<{ roundId: Id; participantId: Id; value: ThumbValue }> = {
+export const thumbTable: SqlTable<{ roundId: Id; participantId: Id; value: ThumbValue }> = {
   name: 'Thumb',
   columns: { roundId: 'uuid', participantId: 'uuid', value: '"ThumbValue"' },
   key: ['boardId', 'roundId', 'participantId'],
@@ -259,7 +259,7 @@ export const ms = (column: string): string => `(extract(epoch FROM ${column}) * 
 /** Inserts or updates rows of one SQL table in one statement. */
 export async function putRows<V extends object>(
   tx: Tx,
-  table: Table<V>,
+  table: SqlTable<V>,
   boardId: Id,
   put: readonly [Id, V][],
 ): Promise<void> {
@@ -267,7 +267,7 @@ export async function putRows<V extends object>(
 }
 
 /** The SQL of `putRows`. */
-export function upsert<V extends object>(table: Table<V>, boardId: Id, put: readonly [Id, V][]): Prisma.Sql {
+export function upsert<V extends object>(table: SqlTable<V>, boardId: Id, put: readonly [Id, V][]): Prisma.Sql {
   const turnOf = (value: V) => table.turn?.(value) ?? 0
   const sorted = put.toSorted(([a, one], [b, other]) => turnOf(one) - turnOf(other) || (a < b ? -1 : 1))
   const rows = sorted.map(([, value]) => jsonRow(table.columns, table.row?.(value) ?? value))
