@@ -40,7 +40,7 @@ export type SqlTable<V> = {
 }
 
 /** Formats an instant as an ISO string for SQL. */
-export const time = (at: Instant | null) => (at === null ? null : new Date(at).toISOString())
+export const sqlTime = (at: Instant | null) => (at === null ? null : new Date(at).toISOString())
 
 export const participants: SqlTable<Participant> = {
   name: 'Participant',
@@ -228,7 +228,7 @@ const quoted = (name: string) => `"${name}"`
 /** A row as JSON, for `recordOf`. */
 function jsonRow(columns: SqlTypes, value: object): object {
   const entries = Object.entries(value).filter(([name]) => name in columns)
-  return Object.fromEntries(entries.map(([name, at]) => [name, columns[name] === 'timestamptz' ? time(at) : at]))
+  return Object.fromEntries(entries.map(([name, at]) => [name, columns[name] === 'timestamptz' ? sqlTime(at) : at]))
 }
 
 /** SQL: the column definitions with which `jsonb_to_record` reads a `jsonRow`. */

@@ -16,8 +16,8 @@ import {
   participants,
   putRows,
   roundTable,
+  sqlTime,
   thumbTable,
-  time,
   topics,
 } from './tables.ts'
 import { saveMerged, saveVotes } from './votes.ts'
@@ -141,7 +141,7 @@ async function saveRow(
   entries: readonly Entry[],
   votes: Prisma.Sql | null,
 ): Promise<void> {
-  const log = JSON.stringify(entries.map((entry) => ({ ...entry, at: time(entry.at) })))
+  const log = JSON.stringify(entries.map((entry) => ({ ...entry, at: sqlTime(entry.at) })))
   await tx.$executeRaw`
     ${prepared} WITH ${votes ? Prisma.sql`voted AS (${votes}),` : Prisma.empty} logged AS (
       INSERT INTO "BoardCommand" ("boardId", "version", "commandId", "participantId", "type", "bodyHash", "answer",
