@@ -5,7 +5,7 @@ import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { prepared } from '#lib/db/prepared'
 import type { Identity } from './read.ts'
-import { ms } from './tables.ts'
+import { epochMsSql } from './tables.ts'
 
 /** A topic of an earlier board. */
 export type TopicRef = { boardId: Id; topicId: Id }
@@ -148,7 +148,7 @@ export async function readTopicHistory(
           OR EXISTS (SELECT FROM "EventModerator" m WHERE m."eventId" = e."id" AND m."personId" = ${viewerId}),
         'checkedIn', e."checkInsRead"
           AND EXISTS (SELECT FROM "Rsvp" r WHERE r."eventId" = e."id" AND r."personId" = ${viewerId} AND r."cameAt" IS NOT NULL),
-        'participant', (SELECT json_build_object('attended', v."attended", 'removedAt', ${Prisma.raw(ms('v."removedAt"'))})
+        'participant', (SELECT json_build_object('attended', v."attended", 'removedAt', ${Prisma.raw(epochMsSql('v."removedAt"'))})
           FROM "Participant" v WHERE v."boardId" = e."id" AND v."personId" = ${viewerId})) AS "viewer"
     FROM chain c JOIN "Topic" t ON t."boardId" = c."boardId" AND t."id" = c."topicId"
       JOIN "Participant" p ON p."boardId" = t."boardId" AND p."id" = t."authorId"

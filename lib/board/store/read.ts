@@ -10,7 +10,16 @@ import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { prepared } from '#lib/db/prepared'
 import { boardFrom, type StoredBoardRow } from './shape.ts'
-import { actTable, boardColumns, jsonOf, lineTable, ms, participants, roundTable, topicColumns } from './tables.ts'
+import {
+  actTable,
+  boardColumns,
+  epochMsSql,
+  jsonOf,
+  lineTable,
+  participants,
+  roundTable,
+  topicColumns,
+} from './tables.ts'
 
 /** A board, its event's status and the database's time, all read in one statement. */
 export type StoredBoard = {
@@ -117,7 +126,7 @@ export async function readBoard(tx: Tx, boardId: Id): Promise<StoredBoard | null
   const rows = await tx.$queryRaw<{ found: StoredBoardRow }[]>`
     ${prepared} SELECT json_build_object(
       'status', e."status",
-      'now', ${Prisma.raw(ms('clock_timestamp()'))},
+      'now', ${Prisma.raw(epochMsSql('clock_timestamp()'))},
       'joinCode', b."joinCode",
       'revision', e."revision",
       'meeting', json_build_object('title', e."title", 'startsAt', e."startsAt", 'endsAt', e."endsAt",

@@ -247,14 +247,14 @@ const recordOf = (columns: SqlTypes) =>
 export function jsonOf(columns: SqlTypes, others: Record<string, string> = {}, from?: string): Prisma.Sql {
   const own = Object.entries(columns).map(([name, type]) => {
     const column = from ? `${from}.${quoted(name)}` : quoted(name)
-    return [name, type === 'timestamptz' ? ms(column) : column]
+    return [name, type === 'timestamptz' ? epochMsSql(column) : column]
   })
   const fields = Object.entries({ ...Object.fromEntries(own), ...others })
   return Prisma.raw(`json_build_object(${fields.map(([name, sql]) => `'${name}', ${sql}`).join(', ')})`)
 }
 
 /** SQL: an instant in milliseconds since 1970. */
-export const ms = (column: string): string => `(extract(epoch FROM ${column}) * 1000)::bigint`
+export const epochMsSql = (column: string): string => `(extract(epoch FROM ${column}) * 1000)::bigint`
 
 /** Inserts or updates rows of one SQL table in one statement. */
 export async function putRows<V extends object>(
