@@ -16,7 +16,7 @@ import {
   epochMsSql,
   jsonOf,
   lineTable,
-  participants,
+  participantTable,
   roundTable,
   topicColumns,
 } from './tables.ts'
@@ -146,7 +146,7 @@ export async function readBoard(tx: Tx, boardId: Id): Promise<StoredBoard | null
         FROM "Thumb" WHERE "boardId" = b."id"),
       'lines', (SELECT json_agg(${jsonOf(lineTable.columns)} ORDER BY "position")
         FROM "Line" WHERE "boardId" = b."id"),
-      'participants', (SELECT json_agg(${jsonOf(participants.columns, NAME)} ORDER BY "joinedAt", "id")
+      'participants', (SELECT json_agg(${jsonOf(participantTable.columns, NAME)} ORDER BY "joinedAt", "id")
         FROM "Participant" WHERE "boardId" = b."id"),
       'acts', (SELECT json_agg(${jsonOf(actTable.columns)} ORDER BY "position")
         FROM "BoardAct" WHERE "boardId" = b."id")

@@ -42,7 +42,7 @@ export type SqlTable<V> = {
 /** Formats an instant as an ISO string for SQL. */
 export const sqlTime = (at: Instant | null) => (at === null ? null : new Date(at).toISOString())
 
-export const participants: SqlTable<Participant> = {
+export const participantTable: SqlTable<Participant> = {
   name: 'Participant',
   columns: {
     id: 'uuid',

@@ -13,7 +13,7 @@ import {
   boardUpdate,
   dropRows,
   lineTable,
-  participants,
+  participantTable,
   putRows,
   roundTable,
   sqlTime,
@@ -77,7 +77,7 @@ export async function saveBoard(
   entries: readonly Entry[],
 ): Promise<void> {
   // Parent rows are written before their children. Rows are sorted, so that two writers cannot deadlock.
-  await putRows(tx, participants, boardId, diffMaps(before.participants, after.participants).put)
+  await putRows(tx, participantTable, boardId, diffMaps(before.participants, after.participants).put)
   await saveTopics(tx, boardId, before, after)
   const rounds = diffMaps(before.rounds, after.rounds)
   await putRows(tx, roundTable, boardId, rounds.put)
