@@ -90,7 +90,7 @@ export const topicColumns = {
   table: 'int',
 } satisfies Columns<Topic, Prisma.TopicScalarFieldEnum, 'carried'>
 
-export const topics: SqlTable<Topic> = {
+export const topicTable: SqlTable<Topic> = {
   name: 'Topic',
   columns: { ...topicColumns, carriedBoardId: 'uuid', carriedTopicId: 'uuid', carriedOwn: 'boolean' },
   key: ['boardId', 'id'],

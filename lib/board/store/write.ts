@@ -18,7 +18,7 @@ import {
   roundTable,
   sqlTime,
   thumbTable,
-  topics,
+  topicTable,
 } from './tables.ts'
 import { saveMerged, saveVotes } from './votes.ts'
 
@@ -104,8 +104,8 @@ async function saveTopics(tx: Tx, boardId: Id, before: Board, after: Board): Pro
       ? [[id, { ...was, status: 'open' }]]
       : []
   })
-  await putRows(tx, topics, boardId, leaving)
-  await putRows(tx, topics, boardId, put)
+  await putRows(tx, topicTable, boardId, leaving)
+  await putRows(tx, topicTable, boardId, put)
 }
 
 async function savePrivacy(tx: Tx, id: Id, before: Privacy, { notesHidden, chathamHouse }: Privacy): Promise<void> {
