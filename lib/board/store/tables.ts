@@ -257,7 +257,7 @@ export function jsonOf(columns: SqlTypes, others: Record<string, string> = {}, f
 export const epochMsSql = (column: string): string => `(extract(epoch FROM ${column}) * 1000)::bigint`
 
 /** Inserts or updates rows of one SQL table in one statement. */
-export async function putRows<V extends object>(
+export async function upsertRows<V extends object>(
   tx: Tx,
   table: SqlTable<V>,
   boardId: Id,
@@ -266,7 +266,7 @@ export async function putRows<V extends object>(
   if (put.length > 0) await tx.$executeRaw(upsert(table, boardId, put))
 }
 
-/** The SQL of `putRows`. */
+/** The SQL of `upsertRows`. */
 export function upsert<V extends object>(table: SqlTable<V>, boardId: Id, put: readonly [Id, V][]): Prisma.Sql {
   const turnOf = (value: V) => table.turn?.(value) ?? 0
   const sorted = put.toSorted(([a, one], [b, other]) => turnOf(one) - turnOf(other) || (a < b ? -1 : 1))

@@ -2,7 +2,7 @@ import { diffMaps } from '#lib/board/model/entries'
 import type { Board, Id } from '#lib/board/model/state'
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import { mergedTable, putRows, upsert, voteTable } from './tables.ts'
+import { mergedTable, upsert, upsertRows, voteTable } from './tables.ts'
 
 type Nested<V> = ReadonlyMap<Id, ReadonlyMap<Id, V>>
 
@@ -37,7 +37,7 @@ export async function saveMerged(tx: Tx, boardId: Id, before: Board, after: Boar
   const back = gone.map(([topicId, participantId]) => ({ participantId, topicId }))
   await dropCells(tx, 'MergedVote', boardId, back)
   const went = put.map(([topicId, participantId, counts]) => ({ topicId, participantId, ...counts }))
-  await putRows(tx, mergedTable, boardId, keyed(went))
+  await upsertRows(tx, mergedTable, boardId, keyed(went))
 }
 
 type Cell = { participantId: Id; topicId: Id }
@@ -52,7 +52,7 @@ async function dropCells(tx: Tx, table: 'Vote' | 'MergedVote', boardId: Id, cell
     WHERE v."boardId" = ${boardId}::uuid AND v."participantId" = t.participant AND v."topicId" = t.topic`
 }
 
-/** Adds the key by which `putRows` sorts. */
+/** Adds the key by which `upsertRows` sorts. */
 function keyed<T extends Cell>(rows: readonly T[]): [Id, T][] {
   return rows.map((row) => [`${row.topicId} ${row.participantId}`, row])
 }

@@ -14,11 +14,11 @@ import {
   dropRows,
   lineTable,
   participantTable,
-  putRows,
   roundTable,
   sqlTime,
   thumbTable,
   topicTable,
+  upsertRows,
 } from './tables.ts'
 import { saveMerged, saveVotes } from './votes.ts'
 
@@ -77,19 +77,19 @@ export async function saveBoard(
   entries: readonly Entry[],
 ): Promise<void> {
   // Parent rows are written before their children. Rows are sorted, so that two writers cannot deadlock.
-  await putRows(tx, participantTable, boardId, diffMaps(before.participants, after.participants).put)
+  await upsertRows(tx, participantTable, boardId, diffMaps(before.participants, after.participants).put)
   await saveTopics(tx, boardId, before, after)
   const rounds = diffMaps(before.rounds, after.rounds)
-  await putRows(tx, roundTable, boardId, rounds.put)
+  await upsertRows(tx, roundTable, boardId, rounds.put)
   const votes = await saveVotes(tx, boardId, before, after)
   await saveMerged(tx, boardId, before, after)
   await saveThumbs(tx, boardId, before, rounds.put)
   const lines = diffMaps(before.lines, after.lines)
-  await putRows(tx, lineTable, boardId, lines.put)
+  await upsertRows(tx, lineTable, boardId, lines.put)
   await dropRows(tx, 'Line', boardId, lines.gone)
   const acts = diffMaps(before.acts, after.acts)
   await dropRows(tx, 'BoardAct', boardId, acts.gone)
-  await putRows(tx, actTable, boardId, acts.put)
+  await upsertRows(tx, actTable, boardId, acts.put)
   await savePrivacy(tx, boardId, before.settings, after.settings)
   await saveRow(tx, boardId, after, entries, votes)
 }
@@ -104,8 +104,8 @@ async function saveTopics(tx: Tx, boardId: Id, before: Board, after: Board): Pro
       ? [[id, { ...was, status: 'open' }]]
       : []
   })
-  await putRows(tx, topicTable, boardId, leaving)
-  await putRows(tx, topicTable, boardId, put)
+  await upsertRows(tx, topicTable, boardId, leaving)
+  await upsertRows(tx, topicTable, boardId, put)
 }
 
 async function savePrivacy(tx: Tx, id: Id, before: Privacy, { notesHidden, chathamHouse }: Privacy): Promise<void> {
@@ -121,7 +121,7 @@ async function saveThumbs(tx: Tx, boardId: Id, before: Board, rounds: readonly [
         DELETE FROM "Thumb" WHERE "boardId" = ${boardId}::uuid AND "roundId" = ${roundId}::uuid
           AND "participantId" = ANY(${gone}::uuid[])`
     const rows = put.map(([participantId, value]) => [participantId, { roundId, participantId, value }] as const)
-    await putRows(
+    await upsertRows(
       tx,
       thumbTable,
       boardId,
