@@ -263,11 +263,11 @@ export async function upsertRows<V extends object>(
   boardId: Id,
   put: readonly [Id, V][],
 ): Promise<void> {
-  if (put.length > 0) await tx.$executeRaw(upsert(table, boardId, put))
+  if (put.length > 0) await tx.$executeRaw(upsertSql(table, boardId, put))
 }
 
 /** The SQL of `upsertRows`. */
-export function upsert<V extends object>(table: SqlTable<V>, boardId: Id, put: readonly [Id, V][]): Prisma.Sql {
+export function upsertSql<V extends object>(table: SqlTable<V>, boardId: Id, put: readonly [Id, V][]): Prisma.Sql {
   const turnOf = (value: V) => table.turn?.(value) ?? 0
   const sorted = put.toSorted(([a, one], [b, other]) => turnOf(one) - turnOf(other) || (a < b ? -1 : 1))
   const rows = sorted.map(([, value]) => jsonRow(table.columns, table.row?.(value) ?? value))

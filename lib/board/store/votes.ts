@@ -2,7 +2,7 @@ import { diffMaps } from '#lib/board/model/entries'
 import type { Board, Id } from '#lib/board/model/state'
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import { mergedTable, upsert, upsertRows, voteTable } from './tables.ts'
+import { mergedTable, upsertRows, upsertSql, voteTable } from './tables.ts'
 
 type Nested<V> = ReadonlyMap<Id, ReadonlyMap<Id, V>>
 
@@ -28,7 +28,7 @@ export async function saveVotes(tx: Tx, boardId: Id, before: Board, after: Board
   const taken = gone.map(([participantId, topicId]) => ({ participantId, topicId }))
   await dropCells(tx, 'Vote', boardId, taken)
   const given = put.map(([participantId, topicId, votes]) => ({ participantId, topicId, votes }))
-  return given.length > 0 ? upsert(voteTable, boardId, keyed(given)) : null
+  return given.length > 0 ? upsertSql(voteTable, boardId, keyed(given)) : null
 }
 
 /** Writes what differs in `merged` between two states of a board. */
