@@ -293,7 +293,12 @@ export function boardUpdate(boardId: Id, board: Board): Prisma.Sql {
 }
 
 /** Deletes rows of a board by id. */
-export async function dropRows(tx: Tx, table: 'Line' | 'BoardAct', boardId: Id, ids: readonly Id[]): Promise<void> {
+export async function deleteBoardRows(
+  tx: Tx,
+  table: 'Line' | 'BoardAct',
+  boardId: Id,
+  ids: readonly Id[],
+): Promise<void> {
   if (ids.length === 0) return
   await tx.$executeRaw`
     DELETE FROM ${Prisma.raw(`"${table}"`)} WHERE "boardId" = ${boardId}::uuid AND "id" = ANY(${ids}::uuid[])`

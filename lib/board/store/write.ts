@@ -11,7 +11,7 @@ import type { Answer } from './read.ts'
 import {
   actTable,
   boardUpdate,
-  dropRows,
+  deleteBoardRows,
   lineTable,
   participantTable,
   roundTable,
@@ -86,9 +86,9 @@ export async function saveBoard(
   await saveThumbs(tx, boardId, before, rounds.put)
   const lines = diffMaps(before.lines, after.lines)
   await upsertRows(tx, lineTable, boardId, lines.put)
-  await dropRows(tx, 'Line', boardId, lines.gone)
+  await deleteBoardRows(tx, 'Line', boardId, lines.gone)
   const acts = diffMaps(before.acts, after.acts)
-  await dropRows(tx, 'BoardAct', boardId, acts.gone)
+  await deleteBoardRows(tx, 'BoardAct', boardId, acts.gone)
   await upsertRows(tx, actTable, boardId, acts.put)
   await savePrivacy(tx, boardId, before.settings, after.settings)
   await saveRow(tx, boardId, after, entries, votes)
