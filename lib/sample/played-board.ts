@@ -2,7 +2,7 @@ import { boardCommand } from '#lib/board/model/schema'
 import type { Board } from '#lib/board/model/state'
 import type { Sources } from '#lib/board/rules/carry'
 import { readBoard } from '#lib/board/store/read'
-import { type Entry, ensureBoard, saveBoard } from '#lib/board/store/write'
+import { type CommandLogEntry, ensureBoard, saveBoard } from '#lib/board/store/write'
 import { Ledger } from '#lib/board/write/ledger'
 import type { Tx } from '#lib/db/client'
 import { newId } from '#lib/ids'
@@ -23,7 +23,7 @@ export function runAs(ledger: Ledger, { id: personId, name, moderates = false }:
 export class PlayedBoard {
   readonly #id: string
   readonly #before: Board
-  readonly #entries: Entry[] = []
+  readonly #entries: CommandLogEntry[] = []
   #board: Board
   #now: number
   #sources: Sources = new Map()

@@ -23,7 +23,7 @@ import {
 import { saveMerged, saveVotes } from './votes.ts'
 
 /** An accepted command, as it is logged. */
-export type Entry = {
+export type CommandLogEntry = {
   version: number
   commandId: Id
   participantId: Id | null
@@ -74,7 +74,7 @@ export async function saveBoard(
   boardId: Id,
   before: Board,
   after: Board,
-  entries: readonly Entry[],
+  entries: readonly CommandLogEntry[],
 ): Promise<void> {
   // Parent rows are written before their children. Rows are sorted, so that two writers cannot deadlock.
   await upsertRows(tx, participantTable, boardId, diffMaps(before.participants, after.participants).put)
@@ -138,7 +138,7 @@ async function saveRow(
   tx: Tx,
   boardId: Id,
   board: Board,
-  entries: readonly Entry[],
+  entries: readonly CommandLogEntry[],
   votes: Prisma.Sql | null,
 ): Promise<void> {
   const log = JSON.stringify(entries.map((entry) => ({ ...entry, at: sqlTime(entry.at) })))

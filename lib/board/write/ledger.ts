@@ -17,7 +17,7 @@ import type { Sources } from '#lib/board/rules/carry'
 import { isPrivate, moderatesHere, tookPart } from '#lib/board/rules/policy'
 import { isAllowedAnytime } from '#lib/board/rules/rules'
 import type { AcceptedCommand, Answer, Identity, StoredBoard } from '#lib/board/store/read'
-import type { Entry } from '#lib/board/store/write'
+import type { CommandLogEntry } from '#lib/board/store/write'
 import { newId } from '#lib/ids'
 import { fail, ok, type Result } from '#lib/result'
 import { closedTo, notAdmitted, signedOut } from './entrance.ts'
@@ -48,7 +48,7 @@ export type Locked = Pick<StoredBoard, 'board' | 'status' | 'now'> & Partial<Pic
  */
 export class Ledger {
   readonly before: Board
-  readonly entries: Entry[] = []
+  readonly entries: CommandLogEntry[] = []
   readonly care: Care[] = []
   readonly #boardId: Id
   readonly #asked: Asked
