@@ -16,7 +16,7 @@ import type { Claim } from './identity.ts'
 import { syncServerClock } from './server-time.ts'
 
 /** The parameters of a stream. */
-export type Opening = {
+export type StreamRequest = {
   claim: Claim
   boardId: Id
   address: string
@@ -31,7 +31,7 @@ export type Opening = {
  * viewer's session or role changes while it opens.
  */
 export async function openBoardStream(
-  opening: Opening,
+  opening: StreamRequest,
   central: Hub = hub(),
 ): Promise<Result<ReadableStream<Uint8Array>>> {
   for (;;) {
@@ -42,7 +42,7 @@ export async function openBoardStream(
 
 /** Opens the stream. Returns null if the viewer's session or role has changed meanwhile. */
 async function tryToOpen(
-  opening: Opening,
+  opening: StreamRequest,
   central: Hub,
   heard: ReadonlySet<Id | null>,
 ): Promise<Result<ReadableStream<Uint8Array>> | null> {
@@ -75,7 +75,7 @@ async function makeBoard(room: Room, byOrganizer: boolean): Promise<Board | null
 function streamOf(
   room: Room,
   viewer: Viewer,
-  { place, signal, connection }: Opening,
+  { place, signal, connection }: StreamRequest,
   countOff: () => void,
 ): ReadableStream<Uint8Array> {
   let finish: () => void = () => undefined
