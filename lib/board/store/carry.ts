@@ -1,6 +1,6 @@
 import type { Id } from '#lib/board/model/state'
 import { CARRY_OVER_LIMITS, type Sources, sourceKey } from '#lib/board/rules/carry'
-import type { Step } from '#lib/board/view/carry'
+import type { TopicHistoryStep } from '#lib/board/view/carry'
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { prepared } from '#lib/db/prepared'
@@ -107,7 +107,7 @@ export async function readCarriedTopics(tx: Tx, boardId: Id, personId: Id): Prom
 }
 
 /** A meeting at which a topic was proposed or carried over. `step` 0 is the latest. */
-export type TopicHistoryRow = Step & { fromBoardId: Id; fromTopicId: Id; step: number }
+export type TopicHistoryRow = TopicHistoryStep & { fromBoardId: Id; fromTopicId: Id; step: number }
 
 const MOST_STEPS = 24
 

@@ -6,7 +6,7 @@ import type { Origin } from './shape.ts'
 export type { Earlier, EarlierTopic, Origin } from './shape.ts'
 
 /** One meeting in a topic's history. `title` is null if that board no longer shows it. */
-export type Step = {
+export type TopicHistoryStep = {
   title: string | null
   anonymous: boolean
   votes: number
@@ -28,7 +28,7 @@ export type Step = {
  * this board and on the original one, and never if the topic is anonymous or the author has left. Anything hidden on
  * the original board stays hidden, since this board's moderators may not moderate that one.
  */
-export function originOf(steps: readonly Step[], kind: ViewKind): Origin | null {
+export function originOf(steps: readonly TopicHistoryStep[], kind: ViewKind): Origin | null {
   const [first] = steps
   if (!first) return null
   const { title, anonymous, gone, name, guest, nameHidden } = first
