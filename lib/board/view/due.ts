@@ -5,7 +5,7 @@ import { runningTopicsOf, type Tables } from '#lib/board/model/tables'
  * A table's next timer and when it fires: the end of the timebox, the end of the Roman vote, or its outcome taking
  * effect.
  */
-export type NextDue =
+export type NextTimer =
   | { type: 'time-up'; at: Instant; timeboxId: Id }
   | { type: 'round-up'; at: Instant; roundId: Id }
   | { type: 'outcome-due'; at: Instant; roundId: Id }
@@ -14,18 +14,18 @@ export type NextDue =
 export type Timed = Tables & Pick<Board, 'rounds'>
 
 /** The next timer of each table, earliest first. */
-export function nextDues(board: Timed): NextDue[] {
+export function nextDues(board: Timed): NextTimer[] {
   return runningTopicsOf(board)
     .flatMap((current) => dueAt(current, board) ?? [])
     .toSorted((a, b) => a.at - b.at)
 }
 
 /** The board's earliest timer, or null. */
-export function nextDue(board: Timed): NextDue | null {
+export function nextDue(board: Timed): NextTimer | null {
   return nextDues(board)[0] ?? null
 }
 
-function dueAt({ timebox, roundId }: Current, { rounds }: Timed): NextDue | null {
+function dueAt({ timebox, roundId }: Current, { rounds }: Timed): NextTimer | null {
   const round = roundId === null ? undefined : rounds.get(roundId)
   if (!round) return timebox.endsAt === null ? null : { type: 'time-up', at: timebox.endsAt, timeboxId: timebox.id }
   const { closedAt, endsAt, actsAt } = round
