@@ -11,21 +11,21 @@ export type NextTimer =
   | { type: 'outcome-due'; at: Instant; roundId: Id }
 
 /** The parts of a board that its timers depend on. */
-export type Timed = Tables & Pick<Board, 'rounds'>
+export type TimerState = Tables & Pick<Board, 'rounds'>
 
 /** The next timer of each table, earliest first. */
-export function nextDues(board: Timed): NextTimer[] {
+export function nextDues(board: TimerState): NextTimer[] {
   return runningTopicsOf(board)
     .flatMap((current) => dueAt(current, board) ?? [])
     .toSorted((a, b) => a.at - b.at)
 }
 
 /** The board's earliest timer, or null. */
-export function nextDue(board: Timed): NextTimer | null {
+export function nextDue(board: TimerState): NextTimer | null {
   return nextDues(board)[0] ?? null
 }
 
-function dueAt({ timebox, roundId }: Current, { rounds }: Timed): NextTimer | null {
+function dueAt({ timebox, roundId }: Current, { rounds }: TimerState): NextTimer | null {
   const round = roundId === null ? undefined : rounds.get(roundId)
   if (!round) return timebox.endsAt === null ? null : { type: 'time-up', at: timebox.endsAt, timeboxId: timebox.id }
   const { closedAt, endsAt, actsAt } = round

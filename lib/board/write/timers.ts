@@ -2,7 +2,7 @@ import { sign } from '#lib/auth/key'
 import { hasPublicEarlyVotes } from '#lib/board/decide/seal'
 import type { Board, Deputy, Id, Instant, Meeting } from '#lib/board/model/state'
 import { serverNow } from '#lib/board/server-time'
-import { type NextTimer, nextDue, nextDues, type Timed } from '#lib/board/view/due'
+import { type NextTimer, nextDue, nextDues, type TimerState } from '#lib/board/view/due'
 import { log } from '#lib/log'
 import type { Result } from '#lib/result'
 import type { DueCommand } from './intake.ts'
@@ -20,7 +20,7 @@ export type Due = { at: Instant; command: DueCommand }
  * The board's next timer command. Its id is a hash, so that it runs once even if several processes send it. The hash
  * includes the site key, so that no client can use the id first.
  */
-export function dueOf(boardId: Id, board: Timed): Due | null {
+export function dueOf(boardId: Id, board: TimerState): Due | null {
   const due = nextDue(board)
   return due && asCommand(boardId, due)
 }
