@@ -14,7 +14,7 @@ export type NextTimer =
 export type TimerState = Tables & Pick<Board, 'rounds'>
 
 /** The next timer of each table, earliest first. */
-export function nextDues(board: TimerState): NextTimer[] {
+export function nextTimers(board: TimerState): NextTimer[] {
   return runningTopicsOf(board)
     .flatMap((current) => dueAt(current, board) ?? [])
     .toSorted((a, b) => a.at - b.at)
@@ -22,7 +22,7 @@ export function nextDues(board: TimerState): NextTimer[] {
 
 /** The board's earliest timer, or null. */
 export function nextDue(board: TimerState): NextTimer | null {
-  return nextDues(board)[0] ?? null
+  return nextTimers(board)[0] ?? null
 }
 
 function dueAt({ timebox, roundId }: Current, { rounds }: TimerState): NextTimer | null {

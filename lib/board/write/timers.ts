@@ -2,7 +2,7 @@ import { sign } from '#lib/auth/key'
 import { hasPublicEarlyVotes } from '#lib/board/decide/seal'
 import type { Board, Deputy, Id, Instant, Meeting } from '#lib/board/model/state'
 import { serverNow } from '#lib/board/server-time'
-import { type NextTimer, nextDue, nextDues, type TimerState } from '#lib/board/view/due'
+import { type NextTimer, nextDue, nextTimers, type TimerState } from '#lib/board/view/due'
 import { log } from '#lib/log'
 import type { Result } from '#lib/result'
 import type { DueCommand } from './intake.ts'
@@ -46,7 +46,7 @@ function identity(type: string, boardId: Id, about: Id, at: Instant): Id {
 
 /** Sends the timer commands of all tables that are due at `now` together, so that they share a batch. */
 function sendDue(boardId: Id, board: Board, now: Instant): Promise<Result<unknown>[]> {
-  const dues = nextDues(board).filter(({ at }) => at <= now)
+  const dues = nextTimers(board).filter(({ at }) => at <= now)
   const push = (due: NextTimer) =>
     boardQueues().push(boardId, { type: 'due', command: asCommand(boardId, due).command })
   return Promise.all(dues.map(push))

@@ -3,7 +3,7 @@ import { type LoggedEvent, withEmptyTexts } from '#lib/board/model/events'
 import type { Board, Id, Instant } from '#lib/board/model/state'
 import { roundAt, runningTopicsOf, tableNumberOf, tableNumbers, tableOf } from '#lib/board/model/tables'
 import { moderatesHere } from '#lib/board/rules/policy'
-import { nextDues } from '#lib/board/view/due'
+import { nextTimers } from '#lib/board/view/due'
 import type { LogLine } from '#tests/faults/history'
 
 /**
@@ -26,7 +26,7 @@ export function tablesHold(start: Board, log: readonly LogLine[]): string[] {
 
 /** No table waits for a step of its clock. */
 export function nothingIsOverdue(board: Board, now: Instant): string[] {
-  return nextDues(board).flatMap(({ type, at }) => (at < now ? `${type} is ${now - at} ms overdue` : []))
+  return nextTimers(board).flatMap(({ type, at }) => (at < now ? `${type} is ${now - at} ms overdue` : []))
 }
 
 function mayHappen(board: Board, event: LoggedEvent): string[] {

@@ -4,7 +4,7 @@ import type { Board, Settings } from '#lib/board/model/state'
 import { roundAt, runningTopicsOf, tableOf } from '#lib/board/model/tables'
 import { headCountAt } from '#lib/board/rules/roman'
 import { atTable, withTableQueue } from '#lib/board/view/at-table'
-import { nextDues } from '#lib/board/view/due'
+import { nextTimers } from '#lib/board/view/due'
 import { applyPatch, diff } from '#lib/board/view/patch'
 import { privateView, view } from '#lib/board/view/view'
 import {
@@ -130,7 +130,7 @@ describe('topics', () => {
   it('run on when their author moves or is removed, and when their table empties', () => {
     const board = all(talking(), [bo, sit(1)], [mo, { type: 'remove-participant', participantId: 'cy', words: true }])
     expect(topicsRunning(board)).toEqual(topicsRunning(talking()))
-    expect(nextDues(board)).toHaveLength(3)
+    expect(nextTimers(board)).toHaveLength(3)
     const round = roundAt(thumbing(board), 3)
     expect(round).toMatchObject({ headCount: 0 })
     const endsAt = round?.endsAt ?? 0
