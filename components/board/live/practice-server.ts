@@ -4,7 +4,7 @@ import type { Frames } from '#lib/board/live/frames'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Board, Id } from '#lib/board/model/state'
 import { headCountAt } from '#lib/board/rules/roman'
-import { nextDue } from '#lib/board/view/due'
+import { nextTimer } from '#lib/board/view/due'
 import { diff } from '#lib/board/view/patch'
 import { nextAct, rehearsingId, simulatedIds } from '#lib/board/view/rehearsal'
 import { privateView, view } from '#lib/board/view/view'
@@ -48,7 +48,7 @@ export function practiceServer(first: Board): BoardServer {
   /** Sets a timer for the next due command. Timers may fire a little early, so it may be set again. */
   function arm(): void {
     clearTimeout(due)
-    const next = nextDue(board)
+    const next = nextTimer(board)
     if (!next || !listeners) return
     due = setTimeout(
       () => {
@@ -60,7 +60,7 @@ export function practiceServer(first: Board): BoardServer {
         } else if (next.type === 'round-up')
           act({ type: 'round-up', id, roundId: next.roundId, endsAt: at }, { system: true })
         else act({ type: 'outcome-due', id, roundId: next.roundId, actsAt: at }, { system: true })
-        if (nextDue(board)?.at === at) arm()
+        if (nextTimer(board)?.at === at) arm()
       },
       Math.max(0, next.at - Date.now()),
     )

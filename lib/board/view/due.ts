@@ -21,7 +21,7 @@ export function nextTimers(board: TimerState): NextTimer[] {
 }
 
 /** The board's earliest timer, or null. */
-export function nextDue(board: TimerState): NextTimer | null {
+export function nextTimer(board: TimerState): NextTimer | null {
   return nextTimers(board)[0] ?? null
 }
 

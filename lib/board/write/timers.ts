@@ -2,7 +2,7 @@ import { sign } from '#lib/auth/key'
 import { hasPublicEarlyVotes } from '#lib/board/decide/seal'
 import type { Board, Deputy, Id, Instant, Meeting } from '#lib/board/model/state'
 import { serverNow } from '#lib/board/server-time'
-import { type NextTimer, nextDue, nextTimers, type TimerState } from '#lib/board/view/due'
+import { type NextTimer, nextTimer, nextTimers, type TimerState } from '#lib/board/view/due'
 import { log } from '#lib/log'
 import type { Result } from '#lib/result'
 import type { DueCommand } from './intake.ts'
@@ -21,7 +21,7 @@ export type Due = { at: Instant; command: DueCommand }
  * includes the site key, so that no client can use the id first.
  */
 export function dueOf(boardId: Id, board: TimerState): Due | null {
-  const due = nextDue(board)
+  const due = nextTimer(board)
   return due && asCommand(boardId, due)
 }
 
@@ -74,7 +74,7 @@ export async function settleStartOf(boardId: Id, board: Board, { startsAt, endsA
  * a function that cancels the timer. Call this again for each new state of the board.
  */
 export function armDue(boardId: Id, board: Board): () => void {
-  const due = nextDue(board)
+  const due = nextTimer(board)
   if (!due) return () => undefined
   let timer: NodeJS.Timeout
   let disarmed = false

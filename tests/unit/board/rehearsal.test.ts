@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { applyEvents, decide } from '#lib/board/decide/decide'
 import type { BoardCommand } from '#lib/board/model/schema'
 import { type Board, votesSpent } from '#lib/board/model/state'
-import { nextDue } from '#lib/board/view/due'
+import { nextTimer } from '#lib/board/view/due'
 import { nextAct, rehearsalBoard, rehearsingId, simulatedIds } from '#lib/board/view/rehearsal'
 import { newId } from '#lib/ids'
 import { defaultBoard } from '#lib/site/view'
@@ -60,7 +60,7 @@ describe('simulated participants', () => {
     board = goOn(moderate(board, { type: 'start-topic', topicId }), 300, start)
     expect(board.lines.size).toBeGreaterThan(0)
     expect([...board.participants.values()].some(({ handAt }) => handAt !== null)).toBe(true)
-    const due = nextDue(board)
+    const due = nextTimer(board)
     expect(due?.at).toBe(start + 60_000)
     if (due?.type !== 'time-up') throw new Error('No time is up.')
     const timeUp = { type: 'time-up', timeboxId: due.timeboxId, endsAt: due.at, headCount: 13 } as const
