@@ -21,7 +21,7 @@ const NEAR_MS = 12 * 60 * 60 * 1000
  * The expected time per topic, in ms: the mean of the discussed ones. Before there are any, the first timebox and half
  * of the second, since about half of all topics are continued.
  */
-export function paceOf({ topics, settings: { ladder } }: Pick<Queue, 'topics' | 'settings'>): number {
+export function expectedMsPerTopic({ topics, settings: { ladder } }: Pick<Queue, 'topics' | 'settings'>): number {
   const taken = topics.filter(({ status, spentMs }) => status === 'discussed' && spentMs > 0)
   if (taken.length > 0) return taken.reduce((sum, { spentMs }) => sum + spentMs, 0) / taken.length
   return (timeboxSeconds(ladder, 1) + timeboxSeconds(ladder, 2) / 2) * 1000
@@ -33,7 +33,7 @@ export function paceOf({ topics, settings: { ladder } }: Pick<Queue, 'topics' | 
  */
 export function finishLine(queue: Queue, now: Instant, until: Instant | null): FinishLine | null {
   if (until === null || Math.abs(until - now) > NEAR_MS) return null
-  const perTopicMs = paceOf(queue)
+  const perTopicMs = expectedMsPerTopic(queue)
   const waiting = queue.topics.filter(({ status, hidden, elsewhere }) => status === 'open' && !hidden && !elsewhere)
   const leftMs = until - now - atHand(queue, perTopicMs, now)
   const count = Math.max(0, Math.floor(leftMs / perTopicMs))

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { finishLine, paceOf, type Queue } from '#lib/board/view/finish-line'
+import { expectedMsPerTopic, finishLine, type Queue } from '#lib/board/view/finish-line'
 import { view } from '#lib/board/view/view'
 import { act, by, discussingTea, minutes, noon, seconds } from '#tests/unit/board/boards'
 
@@ -24,10 +24,10 @@ const talking = (spent: number, left: number, topics: Topic[]): Queue => ({
 
 describe('the expected time per topic', () => {
   it('comes from the ladder, and from the mean once topics have been discussed', () => {
-    expect(paceOf(queue(...waiting))).toBe(minutes(7))
-    expect(paceOf(queue(discussed('x', 4), discussed('y', 10), open('a')))).toBe(minutes(7))
-    expect(paceOf(queue(discussed('x', 12), discussed('nothing', 0)))).toBe(minutes(12))
-    expect(paceOf({ topics: [], settings: { ladder: [300] } })).toBe(minutes(7.5))
+    expect(expectedMsPerTopic(queue(...waiting))).toBe(minutes(7))
+    expect(expectedMsPerTopic(queue(discussed('x', 4), discussed('y', 10), open('a')))).toBe(minutes(7))
+    expect(expectedMsPerTopic(queue(discussed('x', 12), discussed('nothing', 0)))).toBe(minutes(12))
+    expect(expectedMsPerTopic({ topics: [], settings: { ladder: [300] } })).toBe(minutes(7.5))
   })
 })
 
