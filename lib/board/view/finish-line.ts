@@ -31,7 +31,7 @@ export function expectedMsPerTopic({ topics, settings: { ladder } }: Pick<Queue,
  * Which open topics can still be discussed before the meeting ends. The current topic takes at least the time left on
  * its clock. Null far from the meeting, or if its end is unknown.
  */
-export function finishLine(queue: Queue, now: Instant, until: Instant | null): FinishLine | null {
+export function estimateFinishLine(queue: Queue, now: Instant, until: Instant | null): FinishLine | null {
   if (until === null || Math.abs(until - now) > NEAR_MS) return null
   const perTopicMs = expectedMsPerTopic(queue)
   const waiting = queue.topics.filter(({ status, hidden, elsewhere }) => status === 'open' && !hidden && !elsewhere)
