@@ -1,5 +1,5 @@
 import { authorsAreHidden, closingRoundTitle, isSecret } from '#lib/board/model/state'
-import { veiled } from '#lib/board/view/hidden'
+import { maskIfHidden } from '#lib/board/view/hidden'
 import { withOwnTopics } from '#lib/board/view/own-topics'
 import type { BoardView, Me, TopicView } from '#lib/board/view/view'
 import { escapeMarkdown } from '#lib/markdown/escape'
@@ -13,7 +13,9 @@ type Seen = Pick<BoardView, 'stage' | 'phase' | 'settings' | 'topics' | 'lines' 
 
 /** The exported copy of a board. Hidden content is left out even for moderators, because files are passed on. */
 export function boardCopyOf(seen: Seen, event: BoardCopy['event']): BoardCopy {
-  const names = new Map(seen.people.map((person) => [person.id, veiled(person, person.hidden === true, false).name]))
+  const names = new Map(
+    seen.people.map((person) => [person.id, maskIfHidden(person, person.hidden === true, false).name]),
+  )
   const nameOf = (id: string | undefined) => names.get(id ?? '') || null
   const lines = Map.groupBy(seen.lines, ({ topicId }) => topicId)
   const own = new Set(seen.me?.topics)
@@ -22,17 +24,17 @@ export function boardCopyOf(seen: Seen, event: BoardCopy['event']): BoardCopy {
   )
   const unnamed = authorsAreHidden(seen)
   const topics = readable.flatMap((one): TopicCopy[] => {
-    const topic = veiled(one, one.hidden === true, false)
+    const topic = maskIfHidden(one, one.hidden === true, false)
     const under = (lines.get(topic.id) ?? []).map((line) => {
-      const { kind, text, authorId, ownerId, due } = veiled(line, line.hidden === true, false)
+      const { kind, text, authorId, ownerId, due } = maskIfHidden(line, line.hidden === true, false)
       return { kind, text, by: nameOf(authorId), owner: nameOf(ownerId), due: due ?? null }
     })
-    const merged = (topic.merged ?? []).map((other) => mergedCopy(veiled(other, 'hidden' in other, false), topic))
+    const merged = (topic.merged ?? []).map((other) => mergedCopy(maskIfHidden(other, 'hidden' in other, false), topic))
     const named = { proposedBy: unnamed ? null : nameOf(topic.authorId), introducedBy: nameOf(topic.introducerId) }
     return [{ ...topicCopy(topic, seen.me), ...named, lines: under }, ...merged]
   })
   const closing = seen.closing?.map((line) => ({
-    text: veiled(line, line.hidden === true, false).text,
+    text: maskIfHidden(line, line.hidden === true, false).text,
     by: nameOf(line.authorId),
   }))
   return { event, phase: seen.phase, topics, ...(closing && { closing }) }

@@ -9,7 +9,7 @@ type Words = 'title' | 'details' | 'text' | 'name'
 const SHOWN = { title: HIDDEN_TEXT, details: '', text: HIDDEN_TEXT, name: HIDDEN_NAME } as const
 
 /** Replaces the texts of a hidden item with placeholders. Moderators still get the texts, marked as hidden. */
-export function veiled<T extends object>(item: T, hidden: boolean, moderator: boolean): T & { hidden?: true } {
+export function maskIfHidden<T extends object>(item: T, hidden: boolean, moderator: boolean): T & { hidden?: true } {
   if (!hidden) return item
   if (moderator) return { ...item, hidden: true }
   const shown: Record<string, unknown> = { ...item, hidden: true }

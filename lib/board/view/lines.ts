@@ -1,6 +1,6 @@
 import { type Board, findLine, findTopic, isSecret } from '#lib/board/model/state'
 import { seesNames, seesNotes, type ViewKind } from '#lib/board/rules/policy'
-import { veiled } from './hidden.ts'
+import { maskIfHidden } from './hidden.ts'
 import { SECRET_TEXT } from './secret.ts'
 import type { LineView, TakeawayView } from './shape.ts'
 
@@ -20,7 +20,7 @@ export function viewLines(board: Board, kind: ViewKind): LineView[] {
     if (named) line.authorId = authorId
     if (ownerId && named) line.ownerId = ownerId
     if (due) line.due = due
-    shown.push(veiled(line, hidden, kind === 'moderator'))
+    shown.push(maskIfHidden(line, hidden, kind === 'moderator'))
   }
   return shown
 }
@@ -32,6 +32,6 @@ export function viewClosing(board: Board, kind: ViewKind): TakeawayView[] {
   return [...board.lines.values()]
     .filter(({ topicId, removed }) => topicId === null && !removed)
     .map(({ id, text, authorId, hidden }) =>
-      veiled({ id, text, ...(named && { authorId }) }, hidden, kind === 'moderator'),
+      maskIfHidden({ id, text, ...(named && { authorId }) }, hidden, kind === 'moderator'),
     )
 }

@@ -1,7 +1,7 @@
 import { type Board, type Id, isRemoved, type Participant } from '#lib/board/model/state'
 import { tableNumberOf } from '#lib/board/model/tables'
 import type { ViewKind } from '#lib/board/rules/policy'
-import { veiled } from './hidden.ts'
+import { maskIfHidden } from './hidden.ts'
 import type { PersonView } from './shape.ts'
 
 type People = {
@@ -51,7 +51,7 @@ function peopleOf(participants: readonly Participant[], kind: ViewKind, seated: 
       ...(hand > 0 && { hand }),
       ...(seated && table !== null && { table }),
     }
-    return veiled(person, hidden, kind === 'moderator')
+    return maskIfHidden(person, hidden, kind === 'moderator')
   }
   const guests = people.filter((participant) => participant.personId === null)
   return {

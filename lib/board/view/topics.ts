@@ -1,7 +1,7 @@
 import { countVotes, introducerOf, sortTopics, type Votes } from '#lib/board/model/order'
 import { authorsAreHidden, type Board, type Id, isSecret, type Topic, votesAreHidden } from '#lib/board/model/state'
 import { seesNames, type ViewKind } from '#lib/board/rules/policy'
-import { veiled } from './hidden.ts'
+import { maskIfHidden } from './hidden.ts'
 import { SECRET_TEXT } from './secret.ts'
 import type { TopicView } from './shape.ts'
 
@@ -28,7 +28,7 @@ function viewTopic(topic: Topic, board: Board, { kind, cancelled, votes, merged 
   const unnamed = board.settings.chathamHouse || (!moderator && (secret || authorsAreHidden(board)))
   const status = cancelled && topic.status === 'discussing' ? 'open' : topic.status
   const all = { id, ...wordsOf(topic, secret), status, position, spentMs, continued, discussedOrder }
-  const shown: TopicView = veiled(all, topic.hidden, moderator)
+  const shown: TopicView = maskIfHidden(all, topic.hidden, moderator)
   if (secret) shown.secret = true
   if (topic.anonymous) shown.anonymous = true
   else if (named && !unnamed) shown.authorId = topic.authorId
@@ -45,7 +45,7 @@ function viewTopic(topic: Topic, board: Board, { kind, cancelled, votes, merged 
   if (topic.carried) shown.carried = unnamed ? { ...topic.carried, own: false } : topic.carried
   if (others.length > 0)
     shown.merged = others.map((other) =>
-      veiled({ id: other.id, ...wordsOf(other, !moderator && isSecret(board, other)) }, other.hidden, moderator),
+      maskIfHidden({ id: other.id, ...wordsOf(other, !moderator && isSecret(board, other)) }, other.hidden, moderator),
     )
   if (topic.paperVotes > 0 && (votes || moderator)) shown.paperVotes = topic.paperVotes
   if (!votes) return shown
