@@ -3,7 +3,7 @@ import { roundAt, tableNumberOf } from '#lib/board/model/tables'
 import { linesLeft, removedCount, topicsLeft } from '#lib/board/rules/caps'
 import { moderatesHere, type ViewKind, viewKind } from '#lib/board/rules/policy'
 import type { Identity } from '#lib/board/store/read'
-import { hiddenMark } from '#lib/board/view/hidden'
+import { hiddenTextsKey } from '#lib/board/view/hidden'
 import { secretMark } from '#lib/board/view/secret'
 import { ownUnnamed } from '#lib/board/view/unnamed'
 import { ownPart } from '#lib/board/write/admission'
@@ -110,7 +110,7 @@ export class Reader {
       ? [
           topicsLeft(board, id, moderator),
           linesLeft(board, id, moderator),
-          hiddenMark(board, id),
+          hiddenTextsKey(board, id),
           secretMark(board, id),
           ownUnnamed(board, id).join(),
           takeawayBy(board, id),

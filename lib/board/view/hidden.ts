@@ -32,7 +32,7 @@ export function ownHidden(board: Pick<Board, 'topics' | 'lines'>, participantId:
  * A cache key that changes whenever a participant's hidden texts may have changed. It is cheaper to compare than the
  * texts.
  */
-export function hiddenMark(board: Pick<Board, 'topics' | 'lines'>, participantId: Id): string {
+export function hiddenTextsKey(board: Pick<Board, 'topics' | 'lines'>, participantId: Id): string {
   const { topics, lines } = hiddenBy(board)
   const ids = [...(topics.get(participantId) ?? []), ...(lines.get(participantId) ?? [])].map(({ id }) => id)
   return ids.join(' ')
