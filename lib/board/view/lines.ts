@@ -26,7 +26,7 @@ export function viewLines(board: Board, kind: ViewKind): LineView[] {
 }
 
 /** The takeaways of the closing round, oldest first. Only viewers who may read the notes get them. */
-export function viewClosing(board: Board, kind: ViewKind): TakeawayView[] {
+export function viewClosingRound(board: Board, kind: ViewKind): TakeawayView[] {
   if (!seesNotes(board, kind)) return []
   const named = seesNames(board, kind)
   return [...board.lines.values()]

@@ -5,7 +5,7 @@ import { boardSizeOf, linesLeft, topicsLeft } from '#lib/board/rules/caps'
 import { seesNotes, type ViewKind } from '#lib/board/rules/policy'
 import { viewActs } from './acts.ts'
 import { ownHidden } from './hidden.ts'
-import { viewClosing, viewLines } from './lines.ts'
+import { viewClosingRound, viewLines } from './lines.ts'
 import { viewPeople } from './people.ts'
 import { viewRatings } from './ratings.ts'
 import { viewRound } from './round.ts'
@@ -27,7 +27,7 @@ export function view(board: Board, kind: ViewKind, cancelled = false): BoardView
   const split = board.tableCount > 1 && !over
   const { people, removed, counts, done } = viewPeople(board, kind, split)
   const topics = viewTopics(board, kind, cancelled)
-  const closing = viewClosing(board, kind)
+  const closing = viewClosingRound(board, kind)
   return {
     version: board.version,
     stage: cancelled ? 'closed' : board.stage,
