@@ -1,11 +1,11 @@
 import type { Id } from '#lib/board/model/state'
-import { nameAmong } from '#lib/board/view/namesakes'
+import { displayNameAmong } from '#lib/board/view/namesakes'
 import type { BoardView, LineView, PersonView, TopicView } from '#lib/board/view/view'
 
 /** Lookup maps by id for a board view. Unchanged entries keep their identity, so that cards do not re-render. */
 export type BoardIndex = {
   topics: ReadonlyMap<Id, TopicView>
-  /** The participants, each with the display name that `nameAmong` gives them. */
+  /** The participants, each with the display name that `displayNameAmong` gives them. */
   people: ReadonlyMap<Id, PersonView>
   linesOf: ReadonlyMap<Id, readonly LineView[]>
 }
@@ -20,7 +20,7 @@ export function indexBoard(view: BoardView, last?: { view: BoardView; index: Boa
 }
 
 function named(person: PersonView, { people }: BoardView): PersonView {
-  const name = nameAmong(person, people)
+  const name = displayNameAmong(person, people)
   return name === person.name ? person : { ...person, name }
 }
 

@@ -6,7 +6,7 @@ import { apart } from '#components/board/live/words.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { sourceKey } from '#lib/board/rules/carry'
 import type { Origin } from '#lib/board/view/carry'
-import { nameAmong } from '#lib/board/view/namesakes'
+import { displayNameAmong } from '#lib/board/view/namesakes'
 import type { TopicView } from '#lib/board/view/view'
 import { formatShortDay } from '#lib/date-format'
 import { paths } from '#lib/paths'
@@ -37,7 +37,7 @@ export function TopicOrigin({
  */
 export function OriginWords({ origin, title }: { origin: Origin; title: string }): ReactNode {
   const { by, guest, anonymous, meetings, title: first = title } = origin
-  const name = useBoard(({ view }) => by && nameAmong({ name: by, guest }, view.people))
+  const name = useBoard(({ view }) => by && displayNameAmong({ name: by, guest }, view.people))
   const who = anonymous ? ' anonymously' : name ? ` by ${apart(name)}` : ''
   const as = first === title ? '' : ` as “${apart(first)}”`
   return meetings.map(({ slug, title: meeting, date, votes, notes }, at) => {

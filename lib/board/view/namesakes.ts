@@ -13,7 +13,7 @@ function plain(name: string): string {
 }
 
 /** The name to show for someone. Adds "(guest)" only if a guest has the name of a member among `people`. */
-export function nameAmong({ name, guest, hidden }: Named, people: readonly Named[]): string {
+export function displayNameAmong({ name, guest, hidden }: Named, people: readonly Named[]): string {
   if (!guest || hidden) return name
   const members =
     known.get(people) ?? new Set(people.filter((one) => !one.guest && !one.hidden).map((one) => plain(one.name)))

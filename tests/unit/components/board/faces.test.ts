@@ -6,7 +6,7 @@ import { Stage } from '#components/board/stage/stage.tsx'
 import { TopicCard } from '#components/board/topics/card.tsx'
 import { paperOf } from '#components/ui/paper.ts'
 import type { Board } from '#lib/board/model/state'
-import { nameAmong } from '#lib/board/view/namesakes'
+import { displayNameAmong } from '#lib/board/view/namesakes'
 import { aBoard, act, by, discussingTea, site, withTopics } from '#tests/unit/board/boards'
 import { drawn, wordsOf } from './drawn.ts'
 
@@ -70,6 +70,6 @@ describe('“(guest)”', () => {
     // The mark would reveal the hidden name.
     ['Sam', { name: 'Sam', guest: false, hidden: true }, 'Sam'],
   ] as const)('for %s beside %o gives %s', (name, other, shown) => {
-    expect(nameAmong({ name, guest: true }, [other])).toBe(shown)
+    expect(displayNameAmong({ name, guest: true }, [other])).toBe(shown)
   })
 })
