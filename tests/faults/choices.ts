@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import type { Id } from '#lib/board/model/state'
-import type { Seen } from '#lib/board/view/optimism'
+import type { ClientState } from '#lib/board/view/optimism'
 import type { Earlier } from '#tests/faults/people'
 import type { Garble, Step } from '#tests/faults/plan'
 import { type Choices, commandFor } from '#tests/unit/board/tries'
@@ -9,7 +9,7 @@ import { type Choices, commandFor } from '#tests/unit/board/tries'
 const SELF = 1_000
 
 /** The items that a command can refer to: those that the client sees. */
-function choicesIn({ view }: Seen): Choices {
+function choicesIn({ view }: ClientState): Choices {
   const merged = view.topics.flatMap((topic) =>
     (topic.merged ?? []).map(({ id }) => ({ id, status: 'merged' as const })),
   )
@@ -29,7 +29,7 @@ function choicesIn({ view }: Seen): Choices {
 
 /** Creates a step's command for the board that this client sees, malformed if the step says so. */
 export function commandOf(
-  seen: Seen,
+  seen: ClientState,
   { attempt, garble }: Step,
   isModerator: boolean,
   earlier: Earlier,

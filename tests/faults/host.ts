@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Id } from '#lib/board/model/state'
-import type { Seen } from '#lib/board/view/optimism'
+import type { ClientState } from '#lib/board/view/optimism'
 import type { BoardView } from '#lib/board/view/view'
 import { db } from '#lib/db/client'
 import type { Client } from '#tests/faults/client'
@@ -93,7 +93,7 @@ function ordersFor({ stage, phase, tables, topics, removed }: BoardView, bell: b
 }
 
 /** What a guest does next at their table. All want the first open topic, so tables compete for it. */
-function turnOf({ view, me }: Seen, look: number): Order[] {
+function turnOf({ view, me }: ClientState, look: number): Order[] {
   if (!view.tables) return []
   const table = view.people.find(({ id }) => id === me?.id)?.table
   if (!table || look % LOOKS_A_MOVE === 0) return [{ type: 'sit', table: ((table ?? look) % view.tables.length) + 1 }]

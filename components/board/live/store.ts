@@ -5,7 +5,7 @@ import type { BoardCommand } from '#lib/board/model/schema'
 import type { Id, Meeting } from '#lib/board/model/state'
 import { participantLimitsOf } from '#lib/board/rules/caps'
 import { atTable, withTableQueue } from '#lib/board/view/at-table'
-import { judge, project, type Seen, tableChosen } from '#lib/board/view/optimism'
+import { type ClientState, judge, project, tableChosen } from '#lib/board/view/optimism'
 import { withOwnTopics } from '#lib/board/view/own-topics'
 import { applyPatch, type ViewPatch } from '#lib/board/view/patch'
 import { withOwnNames } from '#lib/board/view/unnamed'
@@ -93,12 +93,12 @@ export type Snapshot = { view: BoardView; me: Me | null; present: number }
 export function createBoardStore(first: Snapshot, opened: Viewer, now: () => number, fixedTable?: number) {
   let viewer = opened
   const listeners = new Set<() => void>()
-  let server: Seen = { view: first.view, me: first.me }
+  let server: ClientState = { view: first.view, me: first.me }
 
-  const tableOf = (seen: Seen) => (seen.view.tables && fixedTable) ?? tableChosen(seen)
+  const tableOf = (seen: ClientState) => (seen.view.tables && fixedTable) ?? tableChosen(seen)
   const atOwnTable = (view: BoardView) => atTable(view, tableOf({ view, me: server.me }) ?? 1)
 
-  function forPage(seen: Seen): Pick<BoardState, 'view' | 'table'> {
+  function forPage(seen: ClientState): Pick<BoardState, 'view' | 'table'> {
     const table = tableOf(seen)
     const view = atTable(withOwnTopics(seen.view, seen.me), table ?? 1)
     // Before the discussion, a viewer without a table sees all topics, not one table's queue.
@@ -171,13 +171,13 @@ export function createBoardStore(first: Snapshot, opened: Viewer, now: () => num
     return holding.length === missed.length ? missed : holding
   }
 
-  function verdictOn(command: BoardCommand, { view, me }: Seen): string | null {
+  function verdictOn(command: BoardCommand, { view, me }: ClientState): string | null {
     const verdict = judge(view, me, command, now())
     return verdict.ok ? null : verdict.failure.code
   }
 
   /** Removes the refusals that no longer apply, because the board would now answer their command differently. */
-  function standing(shown: Seen, refusals: BoardState['refusals']): BoardState['refusals'] {
+  function standing(shown: ClientState, refusals: BoardState['refusals']): BoardState['refusals'] {
     const over = Object.entries(refusals).filter(([place, { code }]) => {
       const about = refused.get(place)
       if (!about) return false
@@ -212,7 +212,7 @@ export function createBoardStore(first: Snapshot, opened: Viewer, now: () => num
       else if (untold) set({})
     },
     /** The server's latest view, without pending commands. */
-    server: (): Seen => server,
+    server: (): ClientState => server,
     /** The server's latest view, narrowed to the viewer's table. */
     atTable: (): BoardView => atOwnTable(server.view),
     subscribe(told: () => void): () => void {

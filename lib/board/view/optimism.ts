@@ -16,7 +16,7 @@ import { SECRET_TEXT } from './secret.ts'
 import type { BoardView, LineView, Me, RoundView, TopicView } from './view.ts'
 
 /** A browser's state: the view for its kind of viewer, and its private view (null before joining). */
-export type Seen = { view: BoardView; me: Me | null }
+export type ClientState = { view: BoardView; me: Me | null }
 
 /**
  * Whether the server would accept this command, as far as the browser can tell, by the same rules. `now` is an estimate
@@ -30,19 +30,19 @@ export function judge(view: BoardView, me: Me | null, command: BoardCommand, now
  * Applies pending commands to the server's view, in order. Skips those that would be refused and those that the view
  * already contains. Timers and phases wait for the server.
  */
-export function project(view: BoardView, me: Me | null, pending: readonly BoardCommand[], now: Instant): Seen {
-  return pending.reduce<Seen>(
+export function project(view: BoardView, me: Me | null, pending: readonly BoardCommand[], now: Instant): ClientState {
+  return pending.reduce<ClientState>(
     (seen, command) => (refusalOfCommand(situationSeen(seen), command, now) ? seen : shownWith(seen, command)),
     { view, me },
   )
 }
 
 /** The table that the viewer chose, or null. */
-export function tableChosen({ view, me }: Seen): number | null {
+export function tableChosen({ view, me }: ClientState): number | null {
   return (view.tables && view.people.find(({ id }) => id === me?.id)?.table) ?? null
 }
 
-function situationSeen({ view, me }: Seen): Situation {
+function situationSeen({ view, me }: ClientState): Situation {
   const { stage, phase, proposing, voting, votesHidden, settings, locked, clock, closedAt } = view
   const tables = view.tables ?? [{ ...view, undoable: null }]
   return {
@@ -105,7 +105,7 @@ function situationSeen({ view, me }: Seen): Situation {
   }
 }
 
-function shownWith(seen: Seen, command: BoardCommand): Seen {
+function shownWith(seen: ClientState, command: BoardCommand): ClientState {
   const { view, me } = seen
   if (!me) return seen
   switch (command.type) {
@@ -197,10 +197,10 @@ function shownWith(seen: Seen, command: BoardCommand): Seen {
 
 /** The commands without an optimistic update. Those of participants otherwise show at once, also offline. */
 type Awaited = LoggedCommand['type'] | 'carry-in' | 'undo' | 'call-on' | 'change-name'
-const unchanged = (seen: Seen, _command: { type: Awaited }): Seen => seen
+const unchanged = (seen: ClientState, _command: { type: Awaited }): ClientState => seen
 
 /** Changes the participant's takeaway in its place, or adds it last. */
-function withTakeaway(view: BoardView, me: Me, command: { id: Id; text: string }): Seen {
+function withTakeaway(view: BoardView, me: Me, command: { id: Id; text: string }): ClientState {
   const takeaway = { id: me.takeaway?.id ?? command.id, text: command.text }
   const next = { ...me, takeaway, linesLeft: me.linesLeft - (me.takeaway ? 0 : 1) }
   if (view.notesWithheld) return { me: next, view }
@@ -278,7 +278,7 @@ function withPlace(view: BoardView, topicId: Id, beforeId: Id | null): BoardView
 }
 
 /** Removes the topic with its lines and its Roman vote, and gives back the participant's own votes. */
-function withdrawn(view: BoardView, me: Me, topicId: Id): Seen {
+function withdrawn(view: BoardView, me: Me, topicId: Id): ClientState {
   const votes = me.votes.filter((id) => id !== topicId)
   const votesLeft = me.votesLeft + me.votes.length - votes.length
   const lines = view.lines.filter((line) => line.topicId === topicId)
@@ -348,7 +348,7 @@ function withRounds(view: BoardView, change: (round: RoundView) => RoundView | n
 }
 
 /** Sets the viewer's thumb at their table, or takes it back. */
-function withThumb(view: BoardView, me: Me, value: ThumbValue | null): Seen {
+function withThumb(view: BoardView, me: Me, value: ThumbValue | null): ClientState {
   const own = (view.tables?.[(tableChosen({ view, me }) ?? 1) - 1] ?? view).round
   const counted = (round: RoundView): RoundView => {
     const thumbs = round.thumbs + (value ? 1 : 0) - (me.thumb ? 1 : 0)
@@ -364,7 +364,7 @@ function withThumb(view: BoardView, me: Me, value: ThumbValue | null): Seen {
 /**
  * Moves the viewer to a table, which lowers their hand and removes their thumb. The tables' counts wait for the server.
  */
-function seated(view: BoardView, me: Me, table: number): Seen {
+function seated(view: BoardView, me: Me, table: number): ClientState {
   const moves = (tableChosen({ view, me }) ?? 1) !== table
   const left = moves ? withThumb(withHand(view, me.id, false), me, null) : { view, me }
   const people = left.view.people.map((person) => (person.id === me.id ? { ...person, table } : person))
