@@ -5,7 +5,7 @@ import type { BoardCommand } from '#lib/board/model/schema'
 import type { Id, Meeting } from '#lib/board/model/state'
 import { participantLimitsOf } from '#lib/board/rules/caps'
 import { atTable, withTableQueue } from '#lib/board/view/at-table'
-import { type ClientState, judge, project, tableChosen } from '#lib/board/view/optimism'
+import { applyPending, type ClientState, judge, tableChosen } from '#lib/board/view/optimism'
 import { withOwnTopics } from '#lib/board/view/own-topics'
 import { applyPatch, type ViewPatch } from '#lib/board/view/patch'
 import { withOwnNames } from '#lib/board/view/unnamed'
@@ -153,7 +153,7 @@ export function createBoardStore(first: Snapshot, opened: Viewer, now: () => num
       return
     }
     const commands = pending.map(({ command }) => command)
-    const shown = project(
+    const shown = applyPending(
       withOwnNames(server.view, server.me),
       server.me ?? standIn(server.view, viewer),
       commands,

@@ -30,7 +30,12 @@ export function judge(view: BoardView, me: Me | null, command: BoardCommand, now
  * Applies pending commands to the server's view, in order. Skips those that would be refused and those that the view
  * already contains. Timers and phases wait for the server.
  */
-export function project(view: BoardView, me: Me | null, pending: readonly BoardCommand[], now: Instant): ClientState {
+export function applyPending(
+  view: BoardView,
+  me: Me | null,
+  pending: readonly BoardCommand[],
+  now: Instant,
+): ClientState {
   return pending.reduce<ClientState>(
     (seen, command) => (refusalOfCommand(situationSeen(seen), command, now) ? seen : shownWith(seen, command)),
     { view, me },

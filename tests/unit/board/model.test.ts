@@ -5,7 +5,7 @@ import type { BoardCommand } from '#lib/board/model/schema'
 import { type Board, findTopic, type Settings, votesSpent } from '#lib/board/model/state'
 import { roundAt, runningTopicsOf, tableNumberOf, tableNumbers, tableOf } from '#lib/board/model/tables'
 import { viewKind } from '#lib/board/rules/policy'
-import { judge, project } from '#lib/board/view/optimism'
+import { applyPending, judge } from '#lib/board/view/optimism'
 import { applyPatch, diff } from '#lib/board/view/patch'
 import { withOwnNames } from '#lib/board/view/unnamed'
 import { type BoardView, privateView, view } from '#lib/board/view/view'
@@ -234,7 +234,7 @@ describe('the browser', () => {
       if (!seen || 'system' in by || !step.events) return
       // If a removed topic has others merged into it, the browser waits for the server to separate them.
       if (step.events.some(({ type }) => type === 'topic-unmerged')) return
-      const shown = project(seen.shown, seen.me, [command as BoardCommand], step.now)
+      const shown = applyPending(seen.shown, seen.me, [command as BoardCommand], step.now)
       if (shown.view === seen.shown && shown.me === seen.me) {
         expect(AT_ONCE).not.toContain(command.type)
         return
@@ -257,8 +257,8 @@ describe('the browser', () => {
     const step = play({ settings, tries }).steps.at(-1) as Step
     const seen = seenBy(step)
     const [line] = view(step.after, 'participant').lines
-    const shown = project(seen?.shown as BoardView, seen?.me ?? null, [step.command as BoardCommand], step.now).view
-      .lines
+    const shown = applyPending(seen?.shown as BoardView, seen?.me ?? null, [step.command as BoardCommand], step.now)
+      .view.lines
     expect(shown.map(({ text }) => text)).toEqual([line?.text])
   })
 

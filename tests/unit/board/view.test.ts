@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { BoardCommand } from '#lib/board/model/schema'
-import { project } from '#lib/board/view/optimism'
+import { applyPending } from '#lib/board/view/optimism'
 import { applyPatch, diff } from '#lib/board/view/patch'
 import { privateView, view } from '#lib/board/view/view'
 import {
@@ -36,7 +36,7 @@ describe('a view', () => {
     for (const order of [naps, { type: 'propose', title: 'Late' }] as CommandDraft[])
       for (const status of [running, voted])
         expect(
-          project(view(status, 'participant', true), privateView(status, 'ana', false), pending(order), noon).view,
+          applyPending(view(status, 'participant', true), privateView(status, 'ana', false), pending(order), noon).view,
         ).toEqual(view(status, 'participant', true))
   })
 
@@ -123,7 +123,7 @@ describe('pending commands', () => {
 
   it('are shown on top, in order', () => {
     const propose: CommandDraft = { type: 'propose', id: 'new', title: 'New', details: '' }
-    const both = project(shown, me, pending(propose, { type: 'vote', topicId: 'new' }), noon)
+    const both = applyPending(shown, me, pending(propose, { type: 'vote', topicId: 'new' }), noon)
     expect(both.view.topics.at(-1)).toMatchObject({ id: 'new', pending: true, votes: 1 })
     expect(both.me).toMatchObject({ votes: ['naps', 'new'], votesLeft: 1 })
     expect(shown.topics).toHaveLength(2)
@@ -134,26 +134,29 @@ describe('pending commands', () => {
       { type: 'propose', id: 'tea', title: 'Tea', details: '' },
       { type: 'thumb', value: 'up' },
     ]
-    expect(project(shown, me, pending(...orders), noon)).toEqual({ view: shown, me })
-    expect(project(shown, null, pending({ type: 'vote', topicId: 'tea' }), noon)).toEqual({ view: shown, me: null })
+    expect(applyPending(shown, me, pending(...orders), noon)).toEqual({ view: shown, me })
+    expect(applyPending(shown, null, pending({ type: 'vote', topicId: 'tea' }), noon)).toEqual({
+      view: shown,
+      me: null,
+    })
   })
   it("remove a topic's Roman vote with the topic", () => {
     const at = noon + minutes(5)
     const parked = act(votingOnTea(), by('mo'), { type: 'park-topic', topicId: 'tea' }, at)
     const gone: CommandDraft = { type: 'withdraw-topic', topicId: 'tea' }
-    const withdrawn = project(view(parked, 'participant'), privateView(parked, 'ana', false), pending(gone), at)
+    const withdrawn = applyPending(view(parked, 'participant'), privateView(parked, 'ana', false), pending(gone), at)
     expect(view(parked, 'participant').round).toMatchObject({ topicId: 'tea', open: false })
     expect(withdrawn.view.round).toBe(view(act(parked, by('ana'), gone, at), 'participant').round)
   })
   it('move a thumb in the tally that moderators see', () => {
     const up = untilDecided(act(votingOnTea(), mo, { type: 'thumb', value: 'up' }, noon + minutes(5)))
     const down = pending({ type: 'thumb', value: 'down' })
-    const seen = project(view(up, 'moderator'), privateView(up, 'mo', true), down, noon + minutes(5))
+    const seen = applyPending(view(up, 'moderator'), privateView(up, 'mo', true), down, noon + minutes(5))
     expect(seen.view.round).toMatchObject({ thumbs: 1, tally: { up: 0, sideways: 0, down: 1 } })
     expect(seen.me?.thumb).toBe('down')
   })
   it('do not change counts while votes are hidden', () => {
-    const hidden = project(view(running, 'participant'), me, pending({ type: 'vote', topicId: 'tea' }), noon)
+    const hidden = applyPending(view(running, 'participant'), me, pending({ type: 'vote', topicId: 'tea' }), noon)
     expect(hidden.me?.votes).toContain('tea')
     for (const topic of hidden.view.topics) expect(topic).not.toHaveProperty('votes')
   })

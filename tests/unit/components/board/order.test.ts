@@ -6,7 +6,7 @@ import { MoveHandle } from '#components/board/topics/move-handle.tsx'
 import { type Move, moveOf, waiting } from '#components/board/topics/moves.ts'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Board } from '#lib/board/model/state'
-import { project } from '#lib/board/view/optimism'
+import { applyPending } from '#lib/board/view/optimism'
 import { privateView, view } from '#lib/board/view/view'
 import { aBoard, act, by, noon, withTopics } from '#tests/unit/board/boards'
 import { shownTo, wordsOf } from './cards.ts'
@@ -59,7 +59,7 @@ it("announces a moved topic's place, and shows it there before the server answer
           const found = moveOf(ids(board), topicId, { beside: ids(board)[to] ?? '', side })
           if (!found) continue
           const command: BoardCommand = { id: 'c', ...found.order }
-          const shown = project(view(board, 'moderator'), privateView(board, 'mo', true), [command], noon)
+          const shown = applyPending(view(board, 'moderator'), privateView(board, 'mo', true), [command], noon)
           board = act(board, by('mo'), found.order)
           expect(shown.view.topics).toEqual(view(board, 'moderator').topics)
           expect(ids(board).indexOf(topicId) + 1).toBe(found.place)
