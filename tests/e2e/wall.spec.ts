@@ -1,6 +1,6 @@
 import { type CDPSession, expect, type Page } from '@playwright/test'
 import type { Board, ThumbValue } from '#lib/board/model/state'
-import { diff, type ViewPatch } from '#lib/board/view/patch'
+import { diffViews, type ViewPatch } from '#lib/board/view/patch'
 import { type BoardView, view } from '#lib/board/view/view'
 import { newId } from '#lib/ids'
 import { test } from '#tests/support/browser'
@@ -274,7 +274,7 @@ test('a real wall follows a split, and shows private takeaways only to a moderat
 test('a projector screen does not leak memory', async ({ page }) => {
   test.setTimeout(900_000)
   const views = anHour(Date.now()).map((seen, version) => ({ ...seen, version }))
-  const patches = views.map((seen, at) => diff(seen, views[(at + 1) % views.length] ?? seen))
+  const patches = views.map((seen, at) => diffViews(seen, views[(at + 1) % views.length] ?? seen))
   await openWall(page, views[0])
 
   const session = await page.context().newCDPSession(page)

@@ -5,7 +5,7 @@ import type { BoardCommand } from '#lib/board/model/schema'
 import type { Board, Id } from '#lib/board/model/state'
 import { headCountAt } from '#lib/board/rules/roman'
 import { nextTimer } from '#lib/board/view/due'
-import { diff } from '#lib/board/view/patch'
+import { diffViews } from '#lib/board/view/patch'
 import { nextAct, rehearsingId, simulatedIds } from '#lib/board/view/rehearsal'
 import { privateView, view } from '#lib/board/view/view'
 import { newId } from '#lib/ids'
@@ -38,7 +38,7 @@ export function practiceServer(first: Board): BoardServer {
     if (!decided.ok) return decided
     const before = { view: view(board, 'moderator'), me: ownPart() }
     board = applyEvents(board, decided.value, now)
-    tell('patch', diff(before.view, view(board, 'moderator')))
+    tell('patch', diffViews(before.view, view(board, 'moderator')))
     const me = ownPart()
     if (JSON.stringify(me) !== JSON.stringify(before.me)) tell('me', { version: board.version, me })
     arm()

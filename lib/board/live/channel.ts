@@ -1,6 +1,6 @@
 import type { Board, Id } from '#lib/board/model/state'
 import { apiKind, type ViewKind } from '#lib/board/rules/policy'
-import { diff, LISTS, type ViewPatch } from '#lib/board/view/patch'
+import { diffViews, LISTS, type ViewPatch } from '#lib/board/view/patch'
 import { type BoardView, view } from '#lib/board/view/view'
 import { resumableFrame } from './frames.ts'
 
@@ -36,7 +36,7 @@ export class Channel {
   advance(board: Board): Uint8Array | null {
     if (board.version <= this.version) return null
     const next = view(board, this.kind, this.#cancelled)
-    const patch = diff(this.#view, next)
+    const patch = diffViews(this.#view, next)
     const bytes = resumableFrame('patch', patch, next.version, this.kind)
     this.#forget(lessShown(this.#view, next))
     this.#ring.push({ from: this.version, about: aboutOf(patch), bytes })

@@ -33,7 +33,7 @@ export type ViewPatch = {
 } & { [L in keyof Lists]?: ListPatch<Lists[L]> }
 
 /** Compares two views of one kind: `applyPatch(before, diff(before, after))` equals `after`. */
-export function diff(before: BoardView, after: BoardView): ViewPatch {
+export function diffViews(before: BoardView, after: BoardView): ViewPatch {
   const patch: ViewPatch = { from: before.version, to: after.version }
   const set = changedFields(withoutLists(before), withoutLists(after))
   if (set) patch.set = set

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { boardCommand } from '#lib/board/model/schema'
 import type { Board, Settings } from '#lib/board/model/state'
 import { CLOSING_ROUND_MS } from '#lib/board/rules/end'
-import { diff } from '#lib/board/view/patch'
+import { diffViews } from '#lib/board/view/patch'
 import { closingRoundOpen, takeawaysOf } from '#lib/board/view/takeaways'
 import { privateView, view } from '#lib/board/view/view'
 import { boardCopyOf, toCsv, toMarkdown } from '#lib/export/rules-board'
@@ -42,7 +42,7 @@ describe('the closing round', () => {
 
   it('sends readers only the takeaway that changed', () => {
     const one = say(closed(), 'ana', 'Brew')
-    expect(JSON.stringify(diff(view(one, 'public'), view(say(one, 'bo', 'Nap'), 'public')))).not.toContain('Brew')
+    expect(JSON.stringify(diffViews(view(one, 'public'), view(say(one, 'bo', 'Nap'), 'public')))).not.toContain('Brew')
   })
 
   it('lasts for a day after closing; taking back has no limit', () => {

@@ -6,7 +6,7 @@ import { type Board, findTopic, type Settings, votesSpent } from '#lib/board/mod
 import { roundAt, runningTopicsOf, tableNumberOf, tableNumbers, tableOf } from '#lib/board/model/tables'
 import { viewKind } from '#lib/board/rules/policy'
 import { applyPending, judge } from '#lib/board/view/optimism'
-import { applyPatch, diff } from '#lib/board/view/patch'
+import { applyPatch, diffViews } from '#lib/board/view/patch'
 import { withOwnNames } from '#lib/board/view/unnamed'
 import { type BoardView, privateView, view } from '#lib/board/view/view'
 import { replay, withoutWords } from '#tests/support/replay'
@@ -270,10 +270,10 @@ describe('the browser', () => {
         const before = views[from ?? 0]
         const after = views[to ?? 0]
         if (!before || !after) return
-        expect(applyPatch(before, JSON.parse(JSON.stringify(diff(before, after))))).toEqual(after)
+        expect(applyPatch(before, JSON.parse(JSON.stringify(diffViews(before, after))))).toEqual(after)
         const stepwise = views.slice(from, (to ?? 0) + 1).reduce((held, next, index, all) => {
           const last = all[index - 1]
-          const reached = last ? applyPatch(held, diff(last, next)) : held
+          const reached = last ? applyPatch(held, diffViews(last, next)) : held
           if (reached === 'gap') throw new Error('a gap')
           return reached
         })

@@ -5,7 +5,7 @@ import { roundAt, runningTopicsOf, tableOf } from '#lib/board/model/tables'
 import { headCountAt } from '#lib/board/rules/roman'
 import { atTable, withTableQueue } from '#lib/board/view/at-table'
 import { nextTimers } from '#lib/board/view/due'
-import { applyPatch, diff } from '#lib/board/view/patch'
+import { applyPatch, diffViews } from '#lib/board/view/patch'
 import { privateView, view } from '#lib/board/view/view'
 import {
   aBoard,
@@ -229,7 +229,7 @@ describe('the number of tables', () => {
     const before = view(seated(), 'participant')
     const after = view(act(seated(), mo, tables(1)), 'participant')
     expect(JSON.stringify(after)).not.toContain('"table')
-    expect(applyPatch(before, JSON.parse(JSON.stringify(diff(before, after))))).toStrictEqual(after)
+    expect(applyPatch(before, JSON.parse(JSON.stringify(diffViews(before, after))))).toStrictEqual(after)
   })
 })
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { BoardCommand } from '#lib/board/model/schema'
 import { applyPending } from '#lib/board/view/optimism'
-import { applyPatch, diff } from '#lib/board/view/patch'
+import { applyPatch, diffViews } from '#lib/board/view/patch'
 import { privateView, view } from '#lib/board/view/view'
 import {
   aBoard,
@@ -166,16 +166,19 @@ describe('patches', () => {
   it('are small: one vote is one field', () => {
     const before = view(withTopics(), 'public')
     const after = view(act(withTopics(), ana, naps), 'public')
-    expect(diff(before, after)).toEqual({ from: 5, to: 6, topics: { edit: [{ id: 'naps', votes: 1 }] } })
+    expect(diffViews(before, after)).toEqual({ from: 5, to: 6, topics: { edit: [{ id: 'naps', votes: 1 }] } })
     const hidden = act(running, ana, { type: 'vote', topicId: 'tea' })
-    expect(diff(view(running, 'public'), view(hidden, 'public'))).toEqual({ from: running.version, to: hidden.version })
+    expect(diffViews(view(running, 'public'), view(hidden, 'public'))).toEqual({
+      from: running.version,
+      to: hidden.version,
+    })
   })
   it('are contiguous, and an old one changes nothing', () => {
     const [first, second, third] = [aBoard(), withTopics(), voted].map((board) => view(board, 'public'))
     if (!first || !second || !third) throw new Error('three views')
-    expect(applyPatch(first, diff(second, third))).toBe('gap')
-    expect(applyPatch(third, diff(first, second))).toBe(third)
-    expect(applyPatch(second, diff(first, third))).toBe('gap')
-    expect(applyPatch(second, diff(second, third))).toEqual(third)
+    expect(applyPatch(first, diffViews(second, third))).toBe('gap')
+    expect(applyPatch(third, diffViews(first, second))).toBe(third)
+    expect(applyPatch(second, diffViews(first, third))).toBe('gap')
+    expect(applyPatch(second, diffViews(second, third))).toEqual(third)
   })
 })

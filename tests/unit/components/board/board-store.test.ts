@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from 'vitest'
 import type { Pending } from '#components/board/live/outbox.ts'
 import { createBoardStore, type Viewer } from '#components/board/live/store.ts'
 import type { Board } from '#lib/board/model/state'
-import { diff } from '#lib/board/view/patch'
+import { diffViews } from '#lib/board/view/patch'
 import { privateView, view } from '#lib/board/view/view'
 import { aBoard, act, by, discussingTea, noon, site, withTopics } from '#tests/unit/board/boards'
 
@@ -41,7 +41,7 @@ describe('the board store', () => {
     const seen: unknown[] = []
     store.subscribe(() => seen.push(store.get().index.topics.get('tea')?.votes))
     store.batch(() => {
-      store.takePatch(diff(view(early, 'participant'), view(mine, 'participant')))
+      store.takePatch(diffViews(view(early, 'participant'), view(mine, 'participant')))
       store.takeMe(privateView(mine, 'ana', false))
     })
     expect(seen).toEqual([1])
@@ -104,7 +104,7 @@ describe('the board store', () => {
   it('keeps unchanged cards, so that a vote only renders one', () => {
     const store = aStore(early, 'ana')
     const { index } = store.get()
-    store.takePatch(diff(view(early, 'participant'), view(voted, 'participant')))
+    store.takePatch(diffViews(view(early, 'participant'), view(voted, 'participant')))
     expect(store.get().index.topics.get('naps')).toBe(index.topics.get('naps'))
     expect(store.get().index.topics.get('tea')).not.toBe(index.topics.get('tea'))
     expect(store.get().index.linesOf).toBe(index.linesOf)
@@ -113,7 +113,7 @@ describe('the board store', () => {
   it('reports a patch that does not start at the current version', () => {
     const later = act(voted, by('ana'), { type: 'vote', topicId: 'naps' })
     const store = aStore(early, 'ana')
-    expect(store.takePatch(diff(view(voted, 'participant'), view(later, 'participant')))).toBe(false)
+    expect(store.takePatch(diffViews(view(voted, 'participant'), view(later, 'participant')))).toBe(false)
     expect(store.get().view.version).toBe(early.version)
   })
 
@@ -134,7 +134,7 @@ describe('the board store', () => {
   it('announces what everyone should hear, but no votes', () => {
     const store = aStore(early, 'ana')
     const told = vi.fn()
-    store.takePatch(diff(view(early, 'participant'), view(voted, 'participant')))
+    store.takePatch(diffViews(view(early, 'participant'), view(voted, 'participant')))
     expect(store.get().news.text).toBe('')
     const started = discussingTea(voted)
     const up = act(
