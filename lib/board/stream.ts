@@ -5,7 +5,7 @@ import { highWaterMark, sinkOf } from '#lib/board/live/sink'
 import { identify } from '#lib/board/live/viewers'
 import type { Board, Id } from '#lib/board/model/state'
 import { ensureBoard } from '#lib/board/store/write'
-import type { Place } from '#lib/board/view/place'
+import type { StreamPosition } from '#lib/board/view/place'
 import { noSuchBoard } from '#lib/board/write/entrance'
 import { db } from '#lib/db/client'
 import type { Connection } from '#lib/http/connection'
@@ -20,7 +20,7 @@ export type StreamRequest = {
   claim: Claim
   boardId: Id
   address: string
-  place: Place | null
+  place: StreamPosition | null
   signal: AbortSignal
   connection: Connection | null
 }

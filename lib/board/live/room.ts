@@ -3,7 +3,7 @@ import { diffMaps } from '#lib/board/model/entries'
 import { type Board, type EventStatus, type Id, meetingHasEnded } from '#lib/board/model/state'
 import type { ViewKind } from '#lib/board/rules/policy'
 import { serverNow } from '#lib/board/server-time'
-import type { Place } from '#lib/board/view/place'
+import type { StreamPosition } from '#lib/board/view/place'
 import type { Presence } from '#lib/board/write/presence'
 import { armDue, endDeputy, settleStartOf } from '#lib/board/write/timers'
 import { log } from '#lib/log'
@@ -54,7 +54,7 @@ export class Room {
    * Adds a reader. Sends the changes since `position` or the whole view, and then every further change. The board must
    * have been read before.
    */
-  enter(viewer: Viewer, sink: Sink, place: Place | null): Reader {
+  enter(viewer: Viewer, sink: Sink, place: StreamPosition | null): Reader {
     const { board } = this.live
     if (!board) throw new Error('The board must be read before a reader can enter.')
     const reader = new Reader(viewer, accessOf(board, viewer, this.#hasEnded()), sink)

@@ -1,8 +1,8 @@
 /** A reader's position in a stream: the version and the kind of view. Each frame has it as its id. */
-export type Place = { version: number; kind: string }
+export type StreamPosition = { version: number; kind: string }
 
 /** Formats a position as a frame's id. */
-export function placeText({ version, kind }: Place): string {
+export function placeText({ version, kind }: StreamPosition): string {
   return `${version}.${kind}`
 }
 
@@ -10,7 +10,7 @@ export function placeText({ version, kind }: Place): string {
  * Parses a frame's id, from `?since=` or Last-Event-ID. Null if it is invalid; the reader then starts from the whole
  * view.
  */
-export function readPlace(text: string | null): Place | null {
+export function readPlace(text: string | null): StreamPosition | null {
   const [, version, kind] = /^(\d{1,9})\.([a-z]{1,20})$/.exec(text ?? '') ?? []
   return version !== undefined && kind !== undefined ? { version: Number(version), kind } : null
 }

@@ -3,7 +3,7 @@ import type { Reader } from '#lib/board/live/reader'
 import { Room } from '#lib/board/live/room'
 import type { Board, Id } from '#lib/board/model/state'
 import type { Identity } from '#lib/board/store/read'
-import type { Place } from '#lib/board/view/place'
+import type { StreamPosition } from '#lib/board/view/place'
 import { Presence } from '#lib/board/write/presence'
 import { aBoard, act, by, minutes, noon, site, withTopics } from '#tests/unit/board/boards'
 
@@ -22,7 +22,7 @@ function roomWith(board: Board): Room {
 function enter(
   room: Room,
   guest: Id | null,
-  place: Place | null = null,
+  place: StreamPosition | null = null,
   who: Identity | null = null,
 ): { reader: Reader; sent: () => string } {
   const parts: string[] = []
@@ -44,7 +44,7 @@ describe('a kind of view without readers', () => {
   const hidden = act(withTopics(before), by('mo'), { type: 'hide', what: 'topic', targetId: 'tea' })
   const more = act(hidden, by('bo'), { type: 'propose', id: 'cats', title: 'Cats', details: '' })
 
-  function switchedOn(place: Place | null): { ana: string; wall: string } {
+  function switchedOn(place: StreamPosition | null): { ana: string; wall: string } {
     const room = roomWith(before)
     const ana = enter(room, 'ana')
     const wall = enter(room, null)
