@@ -3,7 +3,7 @@ import { type BoardStore, createBoardStore } from '#components/board/live/store.
 import type { Frames } from '#lib/board/live/frames'
 import type { Id } from '#lib/board/model/state'
 import type { BoardPage } from '#lib/board/queries'
-import { placeText } from '#lib/board/view/place'
+import { formatStreamPosition } from '#lib/board/view/place'
 import { paths } from '#lib/paths'
 import type { Arrival } from '#tests/faults/history'
 import { type OpenSource, openSource } from '#tests/faults/source'
@@ -29,7 +29,7 @@ export class Follower {
     this.store = createBoardStore({ view, me, present }, viewer, Date.now)
     this.arrivals.push({ kind: 'snapshot', version: view.version })
     this.#connection = createConnection({
-      place: placeText({ version: view.version, kind }),
+      place: formatStreamPosition({ version: view.version, kind }),
       open: (since) => {
         const port = ports[this.#opened++ % ports.length] ?? 0
         this.#source = openSource(port, paths.api.boardStream(boardId, { since }), cookie())

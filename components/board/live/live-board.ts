@@ -4,7 +4,7 @@ import type { Id } from '#lib/board/model/state'
 import type { BoardPage } from '#lib/board/queries'
 import { viewKind } from '#lib/board/rules/policy'
 import { judge } from '#lib/board/view/optimism'
-import { placeText } from '#lib/board/view/place'
+import { formatStreamPosition } from '#lib/board/view/place'
 import { newId } from '#lib/ids'
 import { tabStorage } from './browser-storage.ts'
 import { createClock } from './clock.ts'
@@ -70,7 +70,7 @@ export function createBoardLive(
   const participant = me && { removedAt: me.removed ? now : null, attended: !view.notesWithheld }
   const held = viewKind(view, { moderator: viewer.moderator, participant, checkedIn: false })
   const connection = createConnection({
-    place: placeText({ version: view.version, kind: held }),
+    place: formatStreamPosition({ version: view.version, kind: held }),
     open: (since) => {
       // Canceling an event changes the view but not its version, so a canceled board always asks for a snapshot.
       const whole = since === null || store.server().view.cancelled

@@ -1,7 +1,7 @@
 import type { Instant, Meeting } from '#lib/board/model/state'
 import type { ViewKind } from '#lib/board/rules/policy'
 import type { ViewPatch } from '#lib/board/view/patch'
-import { placeText } from '#lib/board/view/place'
+import { formatStreamPosition } from '#lib/board/view/place'
 import type { BoardView, Me } from '#lib/board/view/view'
 
 /**
@@ -57,7 +57,7 @@ export function resumableFrame<N extends 'snapshot' | 'patch'>(
   version: number,
   kind: ViewKind,
 ): Uint8Array {
-  return encode(name, JSON.stringify(data), placeText({ version, kind }))
+  return encode(name, JSON.stringify(data), formatStreamPosition({ version, kind }))
 }
 
 function encode(name: string, json: string, id: string | null): Uint8Array {

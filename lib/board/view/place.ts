@@ -2,7 +2,7 @@
 export type StreamPosition = { version: number; kind: string }
 
 /** Formats a position as a frame's id. */
-export function placeText({ version, kind }: StreamPosition): string {
+export function formatStreamPosition({ version, kind }: StreamPosition): string {
   return `${version}.${kind}`
 }
 
