@@ -10,7 +10,7 @@ export function formatStreamPosition({ version, kind }: StreamPosition): string 
  * Parses a frame's id, from `?since=` or Last-Event-ID. Null if it is invalid; the reader then starts from the whole
  * view.
  */
-export function readPlace(text: string | null): StreamPosition | null {
+export function parseStreamPosition(text: string | null): StreamPosition | null {
   const [, version, kind] = /^(\d{1,9})\.([a-z]{1,20})$/.exec(text ?? '') ?? []
   return version !== undefined && kind !== undefined ? { version: Number(version), kind } : null
 }

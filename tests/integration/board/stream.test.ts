@@ -3,7 +3,7 @@ import { hub } from '#lib/board/live/hub'
 import { getBoard } from '#lib/board/queries'
 import { openBoardStream } from '#lib/board/stream'
 import { applyPatch, type ViewPatch } from '#lib/board/view/patch'
-import { readPlace } from '#lib/board/view/place'
+import { parseStreamPosition } from '#lib/board/view/place'
 import type { BoardView } from '#lib/board/view/view'
 import { BoardQueues } from '#lib/board/write/queue'
 import { boardDb, db } from '#lib/db/client'
@@ -93,7 +93,7 @@ it('resumes after the last frame, or starts again if it cannot', async () => {
   await caughtUp(first, boardId)
   first.close()
 
-  const place = readPlace(snapshot.id)
+  const place = parseStreamPosition(snapshot.id)
   if (!place) throw new Error('A snapshot has a place.')
   const resumed = await watch(stranger, boardId, { since: place })
   await resumed.until((frame) => frame.event === 'presence')
@@ -126,7 +126,7 @@ it('tells readers immediately that their meeting is canceled, or takes place aft
   const called = (await reader.until(shows(true))).data.view as BoardView
   expect(called).toMatchObject({ stage: 'closed', proposing: false, voting: false, topics: [{ title: 'Tea' }] })
   expect(called).toEqual(await viewIn(event.id))
-  const back = await watch(stranger, event.id, { since: readPlace(id) ?? { version: 0, kind: 'public' } })
+  const back = await watch(stranger, event.id, { since: parseStreamPosition(id) ?? { version: 0, kind: 'public' } })
   await back.until(shows(true))
 
   reader.seen.length = 0

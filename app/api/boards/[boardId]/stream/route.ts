@@ -1,7 +1,7 @@
 import { watchBoard } from '#lib/board/api'
 import { claimOf } from '#lib/board/identity'
 import { openBoardStream } from '#lib/board/stream'
-import { readPlace } from '#lib/board/view/place'
+import { parseStreamPosition } from '#lib/board/view/place'
 import { browserOf } from '#lib/http/browser'
 import { connectionOf } from '#lib/http/connection'
 import { requestContext } from '#lib/http/context'
@@ -29,7 +29,7 @@ export const GET = handle(watchBoard, async ({ request, params, query, address }
     claim: query.as === 'public' ? { sessionId: null, guest: null } : await claimOf(cookies, params.boardId),
     boardId: params.boardId,
     address,
-    place: readPlace(query.since ?? request.headers.get('last-event-id')),
+    place: parseStreamPosition(query.since ?? request.headers.get('last-event-id')),
     signal: request.signal,
     connection: connectionOf(requestContext().response),
   })
