@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { averageOf, FEWEST_RATINGS, type Ratings } from '#lib/board/view/ratings'
+import { averageOf, MIN_RATINGS, type Ratings } from '#lib/board/view/ratings'
 import { seatModes } from '#lib/events/schema'
 import { type EventView, modeLabel } from '#lib/events/view'
 import { counted } from '#lib/wording'
@@ -54,7 +54,5 @@ function rated(ratings: Ratings | null): Figure {
   if (!ratings) return ['rating', small('none yet')]
   const average = averageOf(ratings)
   const given = counted(ratings.count, 'rating')
-  return average === null
-    ? [`${given} so far`, small(`needs ${FEWEST_RATINGS}`)]
-    : [`from ${given}`, average.toFixed(1)]
+  return average === null ? [`${given} so far`, small(`needs ${MIN_RATINGS}`)] : [`from ${given}`, average.toFixed(1)]
 }

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { Card } from '#components/ui/card.tsx'
 import { Table } from '#components/ui/table.tsx'
-import { FEWEST_RATINGS } from '#lib/board/view/ratings'
+import { MIN_RATINGS } from '#lib/board/view/ratings'
 import { formatTimestamp } from '#lib/date-format'
 import type { Turnout } from '#lib/notes/turnout'
 import { EventName } from './event-table.tsx'
@@ -77,7 +77,7 @@ export function TurnoutTable({ events, children }: { events: readonly Turnout[];
             check-ins. The first event with a count has no such number if others came before it.
           </li>
           <li>People who deleted their account still count only if they took part on the board.</li>
-          <li>A rating shows once {FEWEST_RATINGS} people have given one.</li>
+          <li>A rating shows once {MIN_RATINGS} people have given one.</li>
         </ul>
       </details>
     </Card>

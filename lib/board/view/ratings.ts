@@ -4,7 +4,7 @@ import type { Ratings } from './shape.ts'
 export type { Ratings } from './shape.ts'
 
 /** Fewer ratings than this are not shown: with two, each person could work out the other's. */
-export const FEWEST_RATINGS = 3
+export const MIN_RATINGS = 3
 
 /** The ratings of a meeting, as everyone sees them. */
 export function viewRatings({ participants }: Pick<Board, 'participants'>): Ratings {
@@ -17,7 +17,7 @@ export function viewRatings({ participants }: Pick<Board, 'participants'>): Rati
 /** Builds the ratings from how often each value from 1 to 5 was given. `values` is null if too few people rated. */
 export function shownRatings(values: number[]): Ratings {
   const count = values.reduce((sum, often) => sum + often, 0)
-  return { count, values: count < FEWEST_RATINGS ? null : values }
+  return { count, values: count < MIN_RATINGS ? null : values }
 }
 
 /** The mean rating, or null if ratings are not shown. */
