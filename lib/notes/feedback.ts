@@ -1,7 +1,7 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { checkToken, readToken } from '#lib/auth/token'
 import { claimedGuest } from '#lib/board/identity'
-import { type Ratings, shownRatings } from '#lib/board/view/ratings'
+import { type Ratings, ratingsFromCounts } from '#lib/board/view/ratings'
 import { formatEventTime } from '#lib/date-format'
 import { clockTimestamp, db, type Tx, transaction } from '#lib/db/client'
 import { prepared } from '#lib/db/prepared'
@@ -105,7 +105,7 @@ export async function readRatings(eventIds: readonly string[]): Promise<Map<stri
                 AND (r."personId" = p."personId" OR r."participantId" = p."id" AND p."personId" IS NULL))
     ) ratings GROUP BY "id"`
   const tally = (given: number[]) => [1, 2, 3, 4, 5].map((value) => given.filter((one) => one === value).length)
-  return new Map(rows.map(({ id, given }) => [id, shownRatings(tally(given))]))
+  return new Map(rows.map(({ id, given }) => [id, ratingsFromCounts(tally(given))]))
 }
 
 /** A person’s rating on the board; null if there is none. */

@@ -11,11 +11,11 @@ export function viewRatings({ participants }: Pick<Board, 'participants'>): Rati
   const values = [0, 0, 0, 0, 0]
   for (const { rating } of participants.values())
     if (rating !== null) values[rating - 1] = (values[rating - 1] ?? 0) + 1
-  return shownRatings(values)
+  return ratingsFromCounts(values)
 }
 
 /** Builds the ratings from how often each value from 1 to 5 was given. `values` is null if too few people rated. */
-export function shownRatings(values: number[]): Ratings {
+export function ratingsFromCounts(values: number[]): Ratings {
   const count = values.reduce((sum, often) => sum + often, 0)
   return { count, values: count < MIN_RATINGS ? null : values }
 }
