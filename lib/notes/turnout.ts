@@ -1,5 +1,5 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
-import { averageOf } from '#lib/board/view/ratings'
+import { averageRatingOf } from '#lib/board/view/ratings'
 import { db } from '#lib/db/client'
 import { prepared } from '#lib/db/prepared'
 import { addsToCount, hasCheckIns, isCounted, knownVisits } from '#lib/events/check-in/store-came'
@@ -44,7 +44,7 @@ export async function getTurnout(actor: Actor, wanted: number): Promise<TurnoutP
     // An attendance entered in the notes overrides the records. If it is lower than their count, show no breakdown.
     const people = comparable && known > 0 && known <= (event.came ?? 0) ? { returning, first } : null
     const rated = ratings.get(event.id)
-    return { event, people, topics, rating: rated ? averageOf(rated) : null }
+    return { event, people, topics, rating: rated ? averageRatingOf(rated) : null }
   })
   return { events, page, pages }
 }

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { averageOf, MIN_RATINGS, type Ratings } from '#lib/board/view/ratings'
+import { averageRatingOf, MIN_RATINGS, type Ratings } from '#lib/board/view/ratings'
 import { seatModes } from '#lib/events/schema'
 import { type EventView, modeLabel } from '#lib/events/view'
 import { counted } from '#lib/wording'
@@ -52,7 +52,7 @@ export function EventNumbers({
 
 function rated(ratings: Ratings | null): Figure {
   if (!ratings) return ['rating', small('none yet')]
-  const average = averageOf(ratings)
+  const average = averageRatingOf(ratings)
   const given = counted(ratings.count, 'rating')
   return average === null ? [`${given} so far`, small(`needs ${MIN_RATINGS}`)] : [`from ${given}`, average.toFixed(1)]
 }

@@ -21,7 +21,7 @@ export function ratingsFromCounts(values: number[]): Ratings {
 }
 
 /** The mean rating, or null if ratings are not shown. */
-export function averageOf({ count, values }: Ratings): number | null {
+export function averageRatingOf({ count, values }: Ratings): number | null {
   if (!values || count === 0) return null
   return values.reduce((sum, often, at) => sum + often * (at + 1), 0) / count
 }

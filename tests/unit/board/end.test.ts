@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Board } from '#lib/board/model/state'
 import { RATING_MS } from '#lib/board/rules/end'
-import { averageOf } from '#lib/board/view/ratings'
+import { averageRatingOf } from '#lib/board/view/ratings'
 import { privateView, view } from '#lib/board/view/view'
 import { act, answer, by, discussingTea, minutes, noon, site, withTopics } from './boards.ts'
 import { aHistory, play } from './histories.ts'
@@ -38,8 +38,8 @@ describe('rating a meeting', () => {
     expect(view(board, 'moderator').ratings).toEqual({ count: 2, values: null })
     const { ratings } = view(rate(board, 'mo', 5), 'public')
     expect(ratings).toEqual({ count: 3, values: [0, 1, 0, 0, 2] })
-    expect(averageOf(ratings)).toBe(4)
-    expect(averageOf({ count: 2, values: null })).toBeNull()
+    expect(averageRatingOf(ratings)).toBe(4)
+    expect(averageRatingOf({ count: 2, values: null })).toBeNull()
   })
 
   it('moves the rating of a guest to the member that they turn out to be', () => {
