@@ -16,7 +16,7 @@ import { roundAt, tableNumberOf, tableNumbers, tableOf } from '#lib/board/model/
 type WithoutId<C> = C extends unknown ? Omit<C, 'id'> : never
 
 /** A command of a simulated participant, before it has an id. */
-export type SimulatedAct = WithoutId<BoardCommand>
+export type SimulatedCommand = WithoutId<BoardCommand>
 
 /** The participant id of the person who moderates the practice board. */
 export const rehearsingId: Id = idOf(0)
@@ -91,7 +91,7 @@ const isGuest = (id: Id) => simulatedIds.indexOf(id) % 4 === 3
  * The next command of a simulated participant, or null if they wait. The rules may still refuse it.
  * @param random - returns a number from 0 up to 1, like Math.random
  */
-export function nextAct(board: Board, id: Id, random: () => number): SimulatedAct | null {
+export function nextAct(board: Board, id: Id, random: () => number): SimulatedCommand | null {
   const me = board.participants.get(id)
   if (!me || me.removedAt !== null) return null
   if (board.stage === 'closed') return onceClosed(board, id, random)
@@ -105,13 +105,13 @@ function pick<T>(from: readonly T[], random: () => number): T | undefined {
   return from[Math.floor(random() * from.length)]
 }
 
-function onceClosed(board: Board, id: Id, random: () => number): SimulatedAct | null {
+function onceClosed(board: Board, id: Id, random: () => number): SimulatedCommand | null {
   const text = takeaways[simulatedIds.indexOf(id)]
   if (text && !takeawayBy(board, id)) return { type: 'set-takeaway', text }
   return board.participants.get(id)?.rating === null ? { type: 'rate', value: 3 + Math.floor(random() * 3) } : null
 }
 
-function proposal(board: Board, id: Id, random: () => number): SimulatedAct | null {
+function proposal(board: Board, id: Id, random: () => number): SimulatedCommand | null {
   if (!board.proposing || board.topics.size >= mostTopics) return null
   const known = new Set([...board.topics.values()].map(({ title }) => title))
   const topic = pick(
@@ -124,7 +124,7 @@ function proposal(board: Board, id: Id, random: () => number): SimulatedAct | nu
   return { type: 'propose', title, details, ...(random() < 0.15 && { anonymous: true as const }) }
 }
 
-function whileVoting(board: Board, id: Id, random: () => number): SimulatedAct | null {
+function whileVoting(board: Board, id: Id, random: () => number): SimulatedCommand | null {
   const me = board.participants.get(id)
   if (votesSpent(board, id) >= board.settings.votesEach) return me?.done ? null : { type: 'set-done', done: true }
   const given = board.ballots.get(id)
@@ -142,7 +142,7 @@ function emptiestTable(board: Board): number {
 }
 
 /** The next command that controls a table of simulated people. Null for the moderator's table. */
-function runTable(board: Board, table: number): SimulatedAct | null {
+function runTable(board: Board, table: number): SimulatedCommand | null {
   if (table === tableNumberOf(board.participants.get(rehearsingId))) return null
   const { current } = tableOf(board, table)
   const round = roundAt(board, table)
@@ -155,7 +155,7 @@ function runTable(board: Board, table: number): SimulatedAct | null {
   return topicId ? { type: 'start-topic', topicId, table } : null
 }
 
-function whileDiscussing(board: Board, id: Id, random: () => number): SimulatedAct | null {
+function whileDiscussing(board: Board, id: Id, random: () => number): SimulatedCommand | null {
   const table = tableNumberOf(board.participants.get(id))
   const { current } = tableOf(board, table)
   if (!current) return null
@@ -178,7 +178,7 @@ function whileDiscussing(board: Board, id: Id, random: () => number): SimulatedA
     : null
 }
 
-function aLine(board: Board, topicId: Id, random: () => number): SimulatedAct | null {
+function aLine(board: Board, topicId: Id, random: () => number): SimulatedCommand | null {
   const known = new Set([...board.lines.values()].map(({ text }) => text))
   const line = pick(
     lines.filter(([, text]) => !known.has(text)),
