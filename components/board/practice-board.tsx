@@ -3,7 +3,7 @@
 import { type ReactNode, useState } from 'react'
 import { practiceServer } from '#components/board/live/practice-server.ts'
 import type { Instant, Settings } from '#lib/board/model/state'
-import { rehearsalBoard, rehearsingId } from '#lib/board/view/rehearsal'
+import { practiceModeratorId, rehearsalBoard } from '#lib/board/view/rehearsal'
 import { privateView, view } from '#lib/board/view/view'
 import { paths } from '#lib/paths'
 import { Board } from './board.tsx'
@@ -28,7 +28,7 @@ export function PracticeBoard({
 }): ReactNode {
   const [board] = useState(() => rehearsalBoard(name, settings, now))
   const event: BoardEvent = {
-    id: rehearsingId,
+    id: practiceModeratorId,
     slug: '',
     title: 'Practice board',
     startsAt: new Date(now).toISOString(),
@@ -39,14 +39,14 @@ export function PracticeBoard({
     joinAddress: null,
     logoUrl,
   }
-  const viewer = { member: { id: rehearsingId, name }, moderator: true, going: true }
+  const viewer = { member: { id: practiceModeratorId, name }, moderator: true, going: true }
   const first = {
-    boardId: rehearsingId,
+    boardId: practiceModeratorId,
     now,
     present: board.participants.size,
     viewer,
     view: view(board, 'moderator'),
-    me: privateView(board, rehearsingId, true),
+    me: privateView(board, practiceModeratorId, true),
   }
   return <Board first={first} event={event} serve={() => practiceServer(board)} notice={<Notice />} />
 }

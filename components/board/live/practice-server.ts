@@ -6,7 +6,7 @@ import type { Board, Id } from '#lib/board/model/state'
 import { headCountAt } from '#lib/board/rules/roman'
 import { nextTimer } from '#lib/board/view/due'
 import { diffViews } from '#lib/board/view/patch'
-import { nextAct, rehearsingId, simulatedIds } from '#lib/board/view/rehearsal'
+import { nextAct, practiceModeratorId, simulatedIds } from '#lib/board/view/rehearsal'
 import { privateView, view } from '#lib/board/view/view'
 import { newId } from '#lib/ids'
 import type { Result } from '#lib/result'
@@ -30,7 +30,7 @@ export function practiceServer(first: Board): BoardServer {
     listeners?.get(name)?.({ data: JSON.stringify(frame), lastEventId: `${board.version}.moderator` })
   }
 
-  const ownPart = () => privateView(board, rehearsingId, true)
+  const ownPart = () => privateView(board, practiceModeratorId, true)
 
   function act(command: BoardCommand | SystemCommand, by: BoardActor): Result<unknown> {
     const now = Date.now()
@@ -95,7 +95,7 @@ export function practiceServer(first: Board): BoardServer {
   return {
     practice: true,
     send: async (command) => {
-      const done = act(command, { id: rehearsingId, moderator: true })
+      const done = act(command, { id: practiceModeratorId, moderator: true })
       return done.ok ? { kind: 'saved', version: board.version } : { kind: 'refused', refusal: done.failure }
     },
     join: async () => ({ ok: true }),

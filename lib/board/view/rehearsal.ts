@@ -19,7 +19,7 @@ type WithoutId<C> = C extends unknown ? Omit<C, 'id'> : never
 export type SimulatedCommand = WithoutId<BoardCommand>
 
 /** The participant id of the person who moderates the practice board. */
-export const rehearsingId: Id = idOf(0)
+export const practiceModeratorId: Id = idOf(0)
 
 const names = ['Ada', 'Ben', 'Chidi', 'Dora', 'Emre', 'Fatima', 'Goran', 'Hanna', 'Iris', 'Jun', 'Kofi', 'Lena']
 
@@ -77,7 +77,10 @@ function idOf(number: number): Id {
 export function rehearsalBoard(name: string, settings: Settings, now: Instant): Board {
   const ladder = settings.ladder.map((seconds) => Math.max(shortestSeconds, Math.round(seconds / hurry)))
   const board = newBoard({ ...settings, ladder, admission: 'guests' }, now)
-  const everybody = [[rehearsingId, name] as const, ...simulatedIds.map((id, at) => [id, names[at] ?? ''] as const)]
+  const everybody = [
+    [practiceModeratorId, name] as const,
+    ...simulatedIds.map((id, at) => [id, names[at] ?? ''] as const),
+  ]
   const joined = everybody.map(([id, given]) => {
     const personId = isGuest(id) ? null : id
     return { type: 'joined' as const, participantId: id, personId, name: given, at: now }
@@ -143,7 +146,7 @@ function emptiestTable(board: Board): number {
 
 /** The next command that controls a table of simulated people. Null for the moderator's table. */
 function runTable(board: Board, table: number): SimulatedCommand | null {
-  if (table === tableNumberOf(board.participants.get(rehearsingId))) return null
+  if (table === tableNumberOf(board.participants.get(practiceModeratorId))) return null
   const { current } = tableOf(board, table)
   const round = roundAt(board, table)
   if (current) {

@@ -3,7 +3,7 @@ import { applyEvents, decide } from '#lib/board/decide/decide'
 import type { BoardCommand } from '#lib/board/model/schema'
 import { type Board, votesSpent } from '#lib/board/model/state'
 import { nextTimer } from '#lib/board/view/due'
-import { nextAct, rehearsalBoard, rehearsingId, simulatedIds } from '#lib/board/view/rehearsal'
+import { nextAct, practiceModeratorId, rehearsalBoard, simulatedIds } from '#lib/board/view/rehearsal'
 import { newId } from '#lib/ids'
 import { defaultBoard } from '#lib/site/view'
 import { act, type CommandDraft, site } from '#tests/unit/board/boards'
@@ -21,7 +21,8 @@ function seeded(seed: number): () => number {
   }
 }
 
-const moderate = (board: Board, order: CommandDraft) => act(board, { id: rehearsingId, moderator: true }, order, start)
+const moderate = (board: Board, order: CommandDraft) =>
+  act(board, { id: practiceModeratorId, moderator: true }, order, start)
 
 /** Lets the simulated participants act for some turns. Everything that they do must be allowed. */
 function goOn(board: Board, turns: number, now: number, random = seeded(7)): Board {
