@@ -3,7 +3,7 @@
 import { type ReactNode, useState } from 'react'
 import { practiceServer } from '#components/board/live/practice-server.ts'
 import type { Instant, Settings } from '#lib/board/model/state'
-import { practiceModeratorId, rehearsalBoard } from '#lib/board/view/rehearsal'
+import { newPracticeBoard, practiceModeratorId } from '#lib/board/view/rehearsal'
 import { privateView, view } from '#lib/board/view/view'
 import { paths } from '#lib/paths'
 import { Board } from './board.tsx'
@@ -26,7 +26,7 @@ export function PracticeBoard({
   timeZone: string
   logoUrl: string | null
 }): ReactNode {
-  const [board] = useState(() => rehearsalBoard(name, settings, now))
+  const [board] = useState(() => newPracticeBoard(name, settings, now))
   const event: BoardEvent = {
     id: practiceModeratorId,
     slug: '',

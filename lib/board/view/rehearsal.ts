@@ -74,7 +74,7 @@ function idOf(number: number): Id {
 }
 
 /** A board for a moderator to practice on: everyone has joined, nothing is proposed, and timeboxes are short. */
-export function rehearsalBoard(name: string, settings: Settings, now: Instant): Board {
+export function newPracticeBoard(name: string, settings: Settings, now: Instant): Board {
   const ladder = settings.ladder.map((seconds) => Math.max(shortestSeconds, Math.round(seconds / hurry)))
   const board = newBoard({ ...settings, ladder, admission: 'guests' }, now)
   const everybody = [

@@ -3,7 +3,7 @@ import { applyEvents, decide } from '#lib/board/decide/decide'
 import type { BoardCommand } from '#lib/board/model/schema'
 import { type Board, votesSpent } from '#lib/board/model/state'
 import { nextTimer } from '#lib/board/view/due'
-import { nextAct, practiceModeratorId, rehearsalBoard, simulatedIds } from '#lib/board/view/rehearsal'
+import { newPracticeBoard, nextAct, practiceModeratorId, simulatedIds } from '#lib/board/view/rehearsal'
 import { newId } from '#lib/ids'
 import { defaultBoard } from '#lib/site/view'
 import { act, type CommandDraft, site } from '#tests/unit/board/boards'
@@ -38,7 +38,7 @@ function goOn(board: Board, turns: number, now: number, random = seeded(7)): Boa
   return next
 }
 
-const collected = () => goOn(rehearsalBoard('Mo', defaultBoard, start), 200, start)
+const collected = () => goOn(newPracticeBoard('Mo', defaultBoard, start), 200, start)
 
 describe('simulated participants', () => {
   it('propose topics, up to a limit', () => {

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { practiceServer } from '#components/board/live/practice-server.ts'
 import type { BoardCommand } from '#lib/board/model/schema'
 import { applyPatch, type ViewPatch } from '#lib/board/view/patch'
-import { rehearsalBoard } from '#lib/board/view/rehearsal'
+import { newPracticeBoard } from '#lib/board/view/rehearsal'
 import type { BoardView } from '#lib/board/view/view'
 import { newId } from '#lib/ids'
 import { defaultBoard } from '#lib/site/view'
@@ -12,7 +12,7 @@ afterEach(() => vi.useRealTimers())
 
 /** A practice board, and what its page shows from its frames alone. */
 function practise() {
-  const server = practiceServer(rehearsalBoard('Mo', defaultBoard, Date.now()))
+  const server = practiceServer(newPracticeBoard('Mo', defaultBoard, Date.now()))
   const seen: { view: BoardView | null; frames: number } = { view: null, frames: 0 }
   const stream = server.open(null)
   const on = <T>(name: string, take: (data: T) => void) =>
