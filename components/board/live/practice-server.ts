@@ -6,7 +6,7 @@ import type { Board, Id } from '#lib/board/model/state'
 import { headCountAt } from '#lib/board/rules/roman'
 import { nextTimer } from '#lib/board/view/due'
 import { diffViews } from '#lib/board/view/patch'
-import { nextAct, practiceModeratorId, simulatedIds } from '#lib/board/view/rehearsal'
+import { nextSimulatedCommand, practiceModeratorId, simulatedIds } from '#lib/board/view/rehearsal'
 import { privateView, view } from '#lib/board/view/view'
 import { newId } from '#lib/ids'
 import type { Result } from '#lib/result'
@@ -70,7 +70,7 @@ export function practiceServer(first: Board): BoardServer {
 
   function simulate(): void {
     const id = simulatedIds[Math.floor(Math.random() * simulatedIds.length)] as Id
-    const wish = nextAct(board, id, Math.random)
+    const wish = nextSimulatedCommand(board, id, Math.random)
     if (wish) act({ id: newId(), ...wish } as BoardCommand, { id, moderator: false })
     const { fewest, most } = thinkMs
     timers[0] = setTimeout(simulate, fewest + Math.random() * (most - fewest))

@@ -94,7 +94,7 @@ const isGuest = (id: Id) => simulatedIds.indexOf(id) % 4 === 3
  * The next command of a simulated participant, or null if they wait. The rules may still refuse it.
  * @param random - returns a number from 0 up to 1, like Math.random
  */
-export function nextAct(board: Board, id: Id, random: () => number): SimulatedCommand | null {
+export function nextSimulatedCommand(board: Board, id: Id, random: () => number): SimulatedCommand | null {
   const me = board.participants.get(id)
   if (!me || me.removedAt !== null) return null
   if (board.stage === 'closed') return onceClosed(board, id, random)

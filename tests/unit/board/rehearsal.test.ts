@@ -3,7 +3,7 @@ import { applyEvents, decide } from '#lib/board/decide/decide'
 import type { BoardCommand } from '#lib/board/model/schema'
 import { type Board, votesSpent } from '#lib/board/model/state'
 import { nextTimer } from '#lib/board/view/due'
-import { newPracticeBoard, nextAct, practiceModeratorId, simulatedIds } from '#lib/board/view/rehearsal'
+import { newPracticeBoard, nextSimulatedCommand, practiceModeratorId, simulatedIds } from '#lib/board/view/rehearsal'
 import { newId } from '#lib/ids'
 import { defaultBoard } from '#lib/site/view'
 import { act, type CommandDraft, site } from '#tests/unit/board/boards'
@@ -29,7 +29,7 @@ function goOn(board: Board, turns: number, now: number, random = seeded(7)): Boa
   let next = board
   for (let turn = 0; turn < turns; turn++) {
     const id = simulatedIds[turn % simulatedIds.length] ?? ''
-    const wish = nextAct(next, id, random)
+    const wish = nextSimulatedCommand(next, id, random)
     if (!wish) continue
     const decided = decide(next, { id: newId(), ...wish } as BoardCommand, { id, moderator: false }, now)
     expect(decided, JSON.stringify(wish)).toMatchObject({ ok: true })
@@ -73,11 +73,11 @@ describe('simulated participants', () => {
     const closed = goOn(moderate(collected(), { type: 'set-phase', phase: 'closed' }), simulatedIds.length * 2, start)
     expect([...closed.lines.values()].map(({ topicId }) => topicId)).toEqual(Array(5).fill(null))
     for (const id of simulatedIds) expect(closed.participants.get(id)?.rating).toBeGreaterThan(2)
-    expect(simulatedIds.map((id) => nextAct(closed, id, seeded(1)))).toEqual(simulatedIds.map(() => null))
+    expect(simulatedIds.map((id) => nextSimulatedCommand(closed, id, seeded(1)))).toEqual(simulatedIds.map(() => null))
     const [gone = ''] = simulatedIds
     const voting = moderate(collected(), { type: 'set-phase', phase: 'voting' })
-    expect(nextAct(voting, gone, seeded(1))).not.toBeNull()
+    expect(nextSimulatedCommand(voting, gone, seeded(1))).not.toBeNull()
     const without = moderate(voting, { type: 'remove-participant', participantId: gone })
-    expect(nextAct(without, gone, seeded(1))).toBeNull()
+    expect(nextSimulatedCommand(without, gone, seeded(1))).toBeNull()
   })
 })
