@@ -4,7 +4,7 @@ import { linesLeft, removedCount, topicsLeft } from '#lib/board/rules/caps'
 import { moderatesHere, type ViewKind, viewKind } from '#lib/board/rules/policy'
 import type { Identity } from '#lib/board/store/read'
 import { hiddenTextsKey } from '#lib/board/view/hidden'
-import { secretMark } from '#lib/board/view/secret'
+import { secretTopicsKey } from '#lib/board/view/secret'
 import { ownUnnamed } from '#lib/board/view/unnamed'
 import { ownPart } from '#lib/board/write/admission'
 import { type ByeReason, frame } from './frames.ts'
@@ -111,7 +111,7 @@ export class Reader {
           topicsLeft(board, id, moderator),
           linesLeft(board, id, moderator),
           hiddenTextsKey(board, id),
-          secretMark(board, id),
+          secretTopicsKey(board, id),
           ownUnnamed(board, id).join(),
           takeawayBy(board, id),
         ]

@@ -11,7 +11,7 @@ export function ownSecrets(board: Pick<Board, 'stage' | 'settings' | 'topics'>, 
 }
 
 /** A cache key that changes whenever a participant's own secret topics do. */
-export function secretMark(board: Pick<Board, 'stage' | 'settings' | 'topics'>, authorId: Id): string {
+export function secretTopicsKey(board: Pick<Board, 'stage' | 'settings' | 'topics'>, authorId: Id): string {
   return JSON.stringify(ownSecrets(board, authorId))
 }
 
