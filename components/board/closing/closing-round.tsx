@@ -11,7 +11,7 @@ import { Button } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { Face } from '#components/ui/face.tsx'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
-import { closingRoundOpen } from '#lib/board/view/takeaways'
+import { isClosingRoundOpen } from '#lib/board/view/takeaways'
 import type { TakeawayView } from '#lib/board/view/view'
 import { counted } from '#lib/wording'
 import { TakeawayForm, takeawayPlace } from './takeaway-form.tsx'
@@ -24,7 +24,7 @@ export function useHasSay(): boolean {
       (joined || viewer.checkedIn === true) &&
       me?.removed === false &&
       !view.notesWithheld &&
-      closingRoundOpen(view, pageTime),
+      isClosingRoundOpen(view, pageTime),
   )
 }
 

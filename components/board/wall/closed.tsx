@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { DiscussedRing } from '#components/board/stage/discussed-ring.tsx'
 import { useMinute } from '#components/board/stage/use-countdown.ts'
-import { closingRoundOpen, takeawaysOf } from '#lib/board/view/takeaways'
+import { isClosingRoundOpen, takeawaysOf } from '#lib/board/view/takeaways'
 import type { BoardView } from '#lib/board/view/view'
 import { HowToJoin } from './join.tsx'
 import { Pages } from './pages.tsx'
@@ -35,7 +35,7 @@ export function Closed({ event, address }: Props): ReactNode {
   const wasHeld = useBoard(
     ({ view }) => now >= Date.parse(event.startsAt) || view.topics.some(({ status }) => status === 'discussed'),
   )
-  const asks = useBoard(({ view }) => wasHeld && closingRoundOpen(view, now))
+  const asks = useBoard(({ view }) => wasHeld && isClosingRoundOpen(view, now))
   const heading = (
     <div>
       <h2 className="heading-tight wall-title">{wasHeld ? 'Thank you for coming.' : 'This board is closed.'}</h2>

@@ -25,6 +25,6 @@ export function takeawaysOf({
 }
 
 /** Whether people can add a takeaway. `now` is the server's time. */
-export function closingRoundOpen(view: Pick<BoardView, 'stage' | 'closedAt' | 'cancelled'>, now: Instant): boolean {
+export function isClosingRoundOpen(view: Pick<BoardView, 'stage' | 'closedAt' | 'cancelled'>, now: Instant): boolean {
   return !view.cancelled && checkClosingRound(view, now) === null
 }

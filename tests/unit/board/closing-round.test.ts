@@ -3,7 +3,7 @@ import { boardCommand } from '#lib/board/model/schema'
 import type { Board, Settings } from '#lib/board/model/state'
 import { CLOSING_ROUND_MS } from '#lib/board/rules/end'
 import { diffViews } from '#lib/board/view/patch'
-import { closingRoundOpen, takeawaysOf } from '#lib/board/view/takeaways'
+import { isClosingRoundOpen, takeawaysOf } from '#lib/board/view/takeaways'
 import { privateView, view } from '#lib/board/view/view'
 import { boardCopyOf, toCsv, toMarkdown } from '#lib/export/rules-board'
 import { boardCopy } from '#lib/export/schema'
@@ -51,9 +51,9 @@ describe('the closing round', () => {
     expect(answer(board, bo, brew, last)).toHaveLength(1)
     expect(answer(board, ana, brew, last + 1)).toBe('closing-round-over')
     expect(answer(board, ana, takeBack, last + 1)).toHaveLength(1)
-    expect([last, last + 1].map((now) => closingRoundOpen(view(board, 'public'), now))).toEqual([true, false])
-    expect(closingRoundOpen(view(discussingTea(), 'public'), noon)).toBe(false)
-    expect(closingRoundOpen(view(board, 'public', true), noon)).toBe(false)
+    expect([last, last + 1].map((now) => isClosingRoundOpen(view(board, 'public'), now))).toEqual([true, false])
+    expect(isClosingRoundOpen(view(discussingTea(), 'public'), noon)).toBe(false)
+    expect(isClosingRoundOpen(view(board, 'public', true), noon)).toBe(false)
   })
 
   it('refuses an empty or overlong text, and counts toward the limit of notes', () => {
