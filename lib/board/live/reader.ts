@@ -5,7 +5,7 @@ import { moderatesHere, type ViewKind, viewKind } from '#lib/board/rules/policy'
 import type { Identity } from '#lib/board/store/read'
 import { hiddenTextsKey } from '#lib/board/view/hidden'
 import { secretTopicsKey } from '#lib/board/view/secret'
-import { ownUnnamed } from '#lib/board/view/unnamed'
+import { ownUnnamedIds } from '#lib/board/view/unnamed'
 import { ownPart } from '#lib/board/write/admission'
 import { type ByeReason, frame } from './frames.ts'
 
@@ -112,7 +112,7 @@ export class Reader {
           linesLeft(board, id, moderator),
           hiddenTextsKey(board, id),
           secretTopicsKey(board, id),
-          ownUnnamed(board, id).join(),
+          ownUnnamedIds(board, id).join(),
           takeawayBy(board, id),
         ]
       : []

@@ -13,7 +13,7 @@ import { ownSecrets } from './secret.ts'
 import type { BoardView, Me } from './shape.ts'
 import { viewTables } from './tables.ts'
 import { viewTopics } from './topics.ts'
-import { ownUnnamed } from './unnamed.ts'
+import { ownUnnamedIds } from './unnamed.ts'
 
 export type { Tally } from '#lib/board/rules/roman'
 export type { BoardView, LineView, Me, PersonView, RoundView, TableView, TakeawayView, TopicView } from './shape.ts'
@@ -69,7 +69,7 @@ export function privateView(board: Board, participantId: Id, moderator: boolean)
   const votes = ballot ? topics.flatMap(({ id }) => Array<Id>(ballot.get(id) ?? 0).fill(id)) : []
   const hidden = moderator ? null : ownHidden(board, participantId)
   const secrets = moderator ? null : ownSecrets(board, participantId)
-  const unnamed = ownUnnamed(board, participantId)
+  const unnamed = ownUnnamedIds(board, participantId)
   const takeaway = takeawayBy(board, participantId)
   return {
     id: participantId,
