@@ -8,7 +8,7 @@ import { findByJoinCode, readBoard, readConnected, type StoredBoard } from '#lib
 import { ensureBoard } from '#lib/board/store/write'
 import type { BoardPage } from '#lib/board/view/shape'
 import { view } from '#lib/board/view/view'
-import { ownPart, plainCode } from '#lib/board/write/admission'
+import { normalizeBoardCode, ownPart } from '#lib/board/write/admission'
 import { noSuchBoard } from '#lib/board/write/entrance'
 import { localPeople } from '#lib/board/write/presence'
 import { settleStartOf, settleTimeOf } from '#lib/board/write/timers'
@@ -58,7 +58,7 @@ export async function getBoard(claim: Claim, boardId: Id): Promise<Result<BoardP
 
 /** The slug of the event with this join code, or null if there is none that this viewer may know of. */
 export async function getSlugOfCode(actor: Actor, typed: string): Promise<string | null> {
-  const event = await findByJoinCode(db(), plainCode(typed).slice(0, 12))
+  const event = await findByJoinCode(db(), normalizeBoardCode(typed).slice(0, 12))
   return event && (event.status !== 'draft' || isOrganizer(actor)) ? event.slug : null
 }
 

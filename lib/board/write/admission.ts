@@ -7,7 +7,7 @@ import { codeSigns as signs } from '#lib/ids'
 // secret and lets people take part, if the board requires it.
 
 /** Normalizes a code as typed: case, spaces and dashes do not matter. */
-export function plainCode(typed: string): string {
+export function normalizeBoardCode(typed: string): string {
   return typed.toUpperCase().replaceAll(/[\s-]/g, '')
 }
 
@@ -25,7 +25,7 @@ export function admissionCode(boardId: Id, codeNumber: number): string {
 
 /** Whether this is the board's admission code. */
 export function isAdmissionCode(boardId: Id, codeNumber: number, typed: string): boolean {
-  return sameBytes(Buffer.from(admissionCode(boardId, codeNumber)), Buffer.from(plainCode(typed)))
+  return sameBytes(Buffer.from(admissionCode(boardId, codeNumber)), Buffer.from(normalizeBoardCode(typed)))
 }
 
 /**
