@@ -8,7 +8,7 @@ import { findByJoinCode, readBoard, readConnected, type StoredBoard } from '#lib
 import { ensureBoard } from '#lib/board/store/write'
 import type { BoardPage } from '#lib/board/view/shape'
 import { view } from '#lib/board/view/view'
-import { normalizeBoardCode, ownPart } from '#lib/board/write/admission'
+import { normalizeBoardCode, privateViewWithCode } from '#lib/board/write/admission'
 import { noSuchBoard } from '#lib/board/write/entrance'
 import { localPeople } from '#lib/board/write/presence'
 import { settleStartOf, settleTimeOf } from '#lib/board/write/timers'
@@ -42,7 +42,7 @@ export async function getBoard(claim: Claim, boardId: Id): Promise<Result<BoardP
     { sessionId: claim.sessionId, who, guest: claim.guest },
     over,
   )
-  const me = participant ? ownPart(boardId, board, participant.id, moderator) : null
+  const me = participant ? privateViewWithCode(boardId, board, participant.id, moderator) : null
   return ok({
     ...view(board, kind, status === 'cancelled'),
     me,

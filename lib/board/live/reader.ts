@@ -6,7 +6,7 @@ import type { Identity } from '#lib/board/store/read'
 import { hiddenTextsKey } from '#lib/board/view/hidden'
 import { secretTopicsKey } from '#lib/board/view/secret'
 import { ownUnnamedIds } from '#lib/board/view/unnamed'
-import { ownPart } from '#lib/board/write/admission'
+import { privateViewWithCode } from '#lib/board/write/admission'
 import { type ByeReason, frame } from './frames.ts'
 
 /** Where a stream's bytes go. `backlog` is how many bytes the reader has not received yet; `drop` discards them. */
@@ -132,7 +132,7 @@ export class Reader {
     ]
     if (this.#me && sources.every((source, index) => source === this.#sources[index])) return null
     this.#sources = sources
-    const me = id ? ownPart(boardId, board, id, moderator) : null
+    const me = id ? privateViewWithCode(boardId, board, id, moderator) : null
     const text = JSON.stringify(me)
     if (text === this.#me) return null
     this.#me = text

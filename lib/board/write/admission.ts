@@ -31,7 +31,7 @@ export function isAdmissionCode(boardId: Id, codeNumber: number, typed: string):
 /**
  * What this participant alone sees (`privateView`). Moderators also get the admission code, if the board requires one.
  */
-export function ownPart(boardId: Id, board: Board, participantId: Id, moderator: boolean): Me | null {
+export function privateViewWithCode(boardId: Id, board: Board, participantId: Id, moderator: boolean): Me | null {
   const me = privateView(board, participantId, moderator)
   if (!me || !moderator || board.settings.admission !== 'code') return me
   return { ...me, code: admissionCode(boardId, board.codeNumber) }
