@@ -25,7 +25,7 @@ import { Ledger, type Locked } from './ledger.ts'
 import { localPeople } from './presence.ts'
 
 /** The result of a batch: an answer for each request, and the board after the commit. */
-export type Settled = { answers: Result<Answer>[]; board: Board | null }
+export type BatchResult = { answers: Result<Answer>[]; board: Board | null }
 
 /**
  * Decides several requests for one board in the caller's transaction: locks the board, reads the senders and earlier
@@ -37,7 +37,7 @@ export async function settleBatch(
   boardId: Id,
   intakes: readonly Intake[],
   cached: Board | null,
-): Promise<Settled> {
+): Promise<BatchResult> {
   const sessions = intakes.flatMap((intake) => (intake.type === 'due' ? [] : (intake.claim.sessionId ?? [])))
   const ids = [...new Set(intakes.flatMap((intake) => idOf(intake) ?? []))]
   const asks = (type: string) => intakes.some((intake) => intake.type === 'command' && intake.command.type === type)
