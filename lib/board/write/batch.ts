@@ -32,7 +32,7 @@ export type BatchResult = { answers: Result<Answer>[]; board: Board | null }
  * answers, decides in memory, and writes once.
  * @param cached - the last state that this process knows; used if the version in the database is the same
  */
-export async function settleBatch(
+export async function runBatch(
   tx: Tx,
   boardId: Id,
   intakes: readonly Intake[],

@@ -3,7 +3,7 @@ import { type Answer, readEventStatus } from '#lib/board/store/read'
 import { Batcher } from '#lib/db/batcher'
 import { boardDb, db, transaction } from '#lib/db/client'
 import { fail, type Result } from '#lib/result'
-import { type BatchResult, settleBatch } from './batch.ts'
+import { type BatchResult, runBatch } from './batch.ts'
 import { tellBoardChange } from './changes.ts'
 import { noSuchBoard } from './entrance.ts'
 import { type Intake, idOf } from './intake.ts'
@@ -62,7 +62,7 @@ class BoardQueue {
     // Clears the cache first, since the board's state is unknown if the transaction fails.
     this.#cached = null
     const { answers, board } = await transaction<BatchResult>(
-      (tx) => settleBatch(tx, this.#boardId, intakes, cached),
+      (tx) => runBatch(tx, this.#boardId, intakes, cached),
       boardDb(),
     )
     this.#cached = board

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { Claim } from '#lib/board/identity'
 import { Hub } from '#lib/board/live/hub'
-import { settleBatch } from '#lib/board/write/batch'
+import { runBatch } from '#lib/board/write/batch'
 import type { Intake } from '#lib/board/write/intake'
 import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
@@ -48,7 +48,7 @@ it('refuses it in one batch, too, for members and guests', async () => {
       { type: 'command', claim: sender, command: aCommand(secret) },
       { type: 'command', claim: sender, command: aCommand({ type: 'propose', title: 'Tea' }) },
     ]
-    const { answers } = await transaction((tx) => settleBatch(tx, boardId, intakes, null))
+    const { answers } = await transaction((tx) => runBatch(tx, boardId, intakes, null))
     expect(answers.map(codeOf)).toEqual(['accepted', 'join-first', 'accepted'])
     expect(codeOf(await run(sender, boardId, secret))).toBe('accepted')
   }

@@ -3,7 +3,7 @@ import { runBoardCommand } from '#lib/board/commands'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Board } from '#lib/board/model/state'
 import { lockBoard, readBoard, type StoredBoard } from '#lib/board/store/read'
-import { settleBatch } from '#lib/board/write/batch'
+import { runBatch } from '#lib/board/write/batch'
 import type { Intake } from '#lib/board/write/intake'
 import { BoardQueues, boardQueues } from '#lib/board/write/queue'
 import { dueOf } from '#lib/board/write/timers'
@@ -228,6 +228,6 @@ it('saves a batch that finishes one topic and starts the next, whatever their id
   const finish = aCommand(await asSeen(boardId, { type: 'finish-topic' }))
   const both = [intake(finish), intake(aCommand({ type: 'start-topic', topicId: second }))]
   // Without the queue, which would retry a failing batch one by one and hide the fault.
-  const { answers } = await transaction((tx) => settleBatch(tx, boardId, both, null))
+  const { answers } = await transaction((tx) => runBatch(tx, boardId, both, null))
   expect(answers.map((answer) => answer.ok)).toEqual([true, true])
 })

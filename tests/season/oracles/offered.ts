@@ -1,6 +1,6 @@
 import { boardCommand } from '#lib/board/model/schema'
 import type { BoardPage } from '#lib/board/queries'
-import { settleBatch } from '#lib/board/write/batch'
+import { runBatch } from '#lib/board/write/batch'
 import { allOrNothing } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { fail, type Result } from '#lib/result'
@@ -88,7 +88,7 @@ async function tryOut(user: User, event: StoredEvent, orders: Order[]): Promise<
   )
   let answers: Result<unknown>[] = []
   await allOrNothing(async (tx) => {
-    answers = (await settleBatch(tx, event.id, [join, ...commands], null)).answers
+    answers = (await runBatch(tx, event.id, [join, ...commands], null)).answers
     return fail('conflict', 'rolled-back', 'This was only a try.')
   })
   return answers.slice(1)
