@@ -15,6 +15,6 @@ export function onBoardChange(listener: Listener): () => void {
 }
 
 /** Publishes a committed state within this process. Other processes get a NOTIFY, which takes longer. */
-export function tellBoardChange(boardId: Id, board: Board): void {
+export function publishBoardChange(boardId: Id, board: Board): void {
   for (const listener of listeners) listener(boardId, board)
 }

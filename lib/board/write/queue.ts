@@ -4,7 +4,7 @@ import { Batcher } from '#lib/db/batcher'
 import { boardDb, db, transaction } from '#lib/db/client'
 import { fail, type Result } from '#lib/result'
 import { type BatchResult, runBatch } from './batch.ts'
-import { tellBoardChange } from './changes.ts'
+import { publishBoardChange } from './changes.ts'
 import { noSuchBoard } from './entrance.ts'
 import { type Intake, idOf } from './intake.ts'
 import { Pace } from './pace.ts'
@@ -115,6 +115,6 @@ const shared = globalThis as { __quorumBoardQueues?: BoardQueues }
 
 /** The queues of this process. */
 export function boardQueues(): BoardQueues {
-  shared.__quorumBoardQueues ??= new BoardQueues(tellBoardChange)
+  shared.__quorumBoardQueues ??= new BoardQueues(publishBoardChange)
   return shared.__quorumBoardQueues
 }
