@@ -3,7 +3,7 @@ import { type BoardCommand, boardCommand, type ParticipantBody } from '#lib/boar
 import type { Board, Id } from '#lib/board/model/state'
 import { type Answer, type Identity, readEventStatus } from '#lib/board/store/read'
 import { runOnBoard } from '#lib/board/write/batch'
-import { closedTo, noSuchBoard, notAdmitted } from '#lib/board/write/entrance'
+import { checkEventStatus, noSuchBoard, notAdmitted } from '#lib/board/write/entrance'
 import { boardQueues } from '#lib/board/write/queue'
 import { db, type Tx } from '#lib/db/client'
 import { parse } from '#lib/http/handler/parse'
@@ -29,7 +29,7 @@ export async function runBoardCommand(
 /** Refuses clients without session or guest cookie before they reach the queue. */
 async function refuseNobody(claim: Claim, boardId: Id): Promise<Result<never>> {
   const status = await readEventStatus(db(), boardId)
-  return status === null ? noSuchBoard() : (closedTo(status, null) ?? notAdmitted(claim))
+  return status === null ? noSuchBoard() : (checkEventStatus(status, null) ?? notAdmitted(claim))
 }
 
 /**

@@ -20,7 +20,7 @@ import type { AcceptedCommand, Answer, Identity, StoredBoard } from '#lib/board/
 import type { CommandLogEntry } from '#lib/board/store/write'
 import { newId } from '#lib/ids'
 import { fail, ok, type Result } from '#lib/result'
-import { closedTo, notAdmitted, signedOut } from './entrance.ts'
+import { checkEventStatus, notAdmitted, signedOut } from './entrance.ts'
 import {
   type Care,
   careIn,
@@ -115,7 +115,7 @@ export class Ledger {
     const again = this.#recall(command.id, hash, this.#mine(who, claim))
     if (again) return again
     const care = isAllowedAnytime(command.type) && who?.moderator === true
-    const closed = care && this.#status !== 'draft' ? null : closedTo(this.#status, who)
+    const closed = care && this.#status !== 'draft' ? null : checkEventStatus(this.#status, who)
     if (closed) return closed
     if (who && !care) this.#claimGuest(who, claim)
     const me = who ? this.#participant(who) : this.#guest(claim.guest)
@@ -170,7 +170,7 @@ export class Ledger {
     const lost = !who && browser !== null && known?.bodyHash === hash
     if (lost && this.#guest(id)) return ok(known.answer)
     if (again) return again
-    const closed = closedTo(this.#status, who)
+    const closed = checkEventStatus(this.#status, who)
     if (closed) return closed
     if (intake.member && !who) return signedOut()
     if (who) this.#claimGuest(who, claim)
@@ -208,7 +208,7 @@ export class Ledger {
     const again = this.#recall(command.id, hash, [null])
     if (again) return again
     const counted = withHeads(command, this.#board, this.#asked.room ?? [])
-    return closedTo(this.#status, null) ?? this.system(counted, hash, null)
+    return checkEventStatus(this.#status, null) ?? this.system(counted, hash, null)
   }
 
   /**
