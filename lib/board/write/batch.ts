@@ -20,7 +20,7 @@ import type { Tx } from '#lib/db/client'
 import { enqueueJob } from '#lib/jobs/queue'
 import type { Result } from '#lib/result'
 import { noSuchBoard } from './entrance.ts'
-import { type Intake, idOf, mayChangeEvent, sourcesOf } from './intake.ts'
+import { type BoardRequest, idOf, mayChangeEvent, sourcesOf } from './intake.ts'
 import { Ledger, type Locked } from './ledger.ts'
 import { localPeople } from './presence.ts'
 
@@ -35,7 +35,7 @@ export type BatchResult = { answers: Result<Answer>[]; board: Board | null }
 export async function runBatch(
   tx: Tx,
   boardId: Id,
-  intakes: readonly Intake[],
+  intakes: readonly BoardRequest[],
   cached: Board | null,
 ): Promise<BatchResult> {
   const sessions = intakes.flatMap((intake) => (intake.type === 'due' ? [] : (intake.claim.sessionId ?? [])))

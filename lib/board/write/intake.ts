@@ -9,7 +9,7 @@ import type { Identity } from '#lib/board/store/read'
 import { isAdmissionCode } from './admission.ts'
 
 /** A request to change a board: a command, joining, the sign-in of a guest, or a timer that is due. */
-export type Intake =
+export type BoardRequest =
   /** `from` is the sender's IP address, for the rate limit on guests. */
   | { type: 'command'; claim: Claim; command: BoardCommand; from?: string | undefined }
   | {
@@ -98,7 +98,7 @@ export function isUnsigned(command: BoardCommand, who: Identity | null, sources:
 }
 
 /** The id by which a retry is recognized. Null for a guest's sign-in, which needs none. */
-export function idOf(intake: Intake): Id | null {
+export function idOf(intake: BoardRequest): Id | null {
   if (intake.type === 'claim') return null
   return intake.type === 'join' ? intake.id : intake.command.id
 }
@@ -121,7 +121,7 @@ export function withHeads(command: DueCommand, board: Board, room: readonly Id[]
 
 /** The topics of earlier boards that these requests may carry over, or restore by undo. */
 export function sourcesOf(
-  intakes: readonly Intake[],
+  intakes: readonly BoardRequest[],
   { topics }: Pick<Board, 'topics'>,
 ): { boardId: Id; topicId: Id }[] {
   const commands = intakes.flatMap((intake) => (intake.type === 'command' ? [intake.command] : []))
@@ -135,7 +135,7 @@ export function sourcesOf(
 }
 
 /** Whether a request may change the event's own row: its privacy, or its end time. */
-export function mayChangeEvent(intake: Intake): boolean {
+export function mayChangeEvent(intake: BoardRequest): boolean {
   if (intake.type !== 'command') return false
   const { command } = intake
   return command.type === 'set-phase'

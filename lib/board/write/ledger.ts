@@ -22,12 +22,12 @@ import { newId } from '#lib/ids'
 import { fail, ok, type Result } from '#lib/result'
 import { checkEventStatus, notAdmitted, signedOut } from './entrance.ts'
 import {
+  type BoardRequest,
   type Care,
   careIn,
   type DueCommand,
   hashOf,
   hiddenName,
-  type Intake,
   isUnsigned,
   joinOf,
   withHeads,
@@ -92,7 +92,7 @@ export class Ledger {
   }
 
   /** Decides one request. `who` is the member of the request's session. */
-  take(intake: Intake, who: Identity | null): Result<Answer> {
+  take(intake: BoardRequest, who: Identity | null): Result<Answer> {
     switch (intake.type) {
       case 'command':
         return this.command(intake.command, who, intake.claim)
@@ -159,7 +159,7 @@ export class Ledger {
     return this.#decide(command, { system: true }, hash, participantId)
   }
 
-  #join(intake: Extract<Intake, { type: 'join' }>, who: Identity | null): Result<Answer> {
+  #join(intake: Extract<BoardRequest, { type: 'join' }>, who: Identity | null): Result<Answer> {
     const { claim, id, browser } = intake
     const hash = hashOf(who ? { id } : { id, name: intake.name, browser })
     const again = this.#recall(id, hash, this.#mine(who, claim))

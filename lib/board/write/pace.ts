@@ -2,7 +2,7 @@ import { RateLimiterMemory, RateLimiterRes } from 'rate-limiter-flexible'
 import type { Id } from '#lib/board/model/state'
 import { limitKey } from '#lib/http/server/address'
 import { fail, ok, type Result } from '#lib/result'
-import type { Intake } from './intake.ts'
+import type { BoardRequest } from './intake.ts'
 
 /** The short-term limit for one participant. No one clicks that fast. */
 const burst = { points: 500, duration: 5 }
@@ -27,7 +27,7 @@ export class Pace {
    * Counts a request, or refuses it. Retries of accepted commands (`isRetry`) are counted separately, so that a client
    * over its limit still gets its answers. Joining is limited by IP address (lib/http/limits.ts).
    */
-  async admit(boardId: Id, intake: Intake, again: boolean): Promise<Result<null>> {
+  async admit(boardId: Id, intake: BoardRequest, again: boolean): Promise<Result<null>> {
     if (intake.type === 'due' || intake.type === 'claim') return ok(null)
     const { sessionId, guest } = intake.claim
     const who = sessionId ?? guest

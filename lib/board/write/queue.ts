@@ -6,7 +6,7 @@ import { fail, type Result } from '#lib/result'
 import { type BatchResult, runBatch } from './batch.ts'
 import { publishBoardChange } from './changes.ts'
 import { noSuchBoard } from './entrance.ts'
-import { type Intake, idOf } from './intake.ts'
+import { type BoardRequest, idOf } from './intake.ts'
 import { Pace } from './pace.ts'
 
 /** The most commands in one transaction, and the most that may wait for one board. */
@@ -26,7 +26,7 @@ class BoardQueue {
   readonly #known = new Set<Id>()
   readonly #boardId: Id
   readonly #onCommit: (boardId: Id, board: Board) => void
-  readonly #batches: Batcher<Intake, Result<Answer>>
+  readonly #batches: Batcher<BoardRequest, Result<Answer>>
   #idle: NodeJS.Timeout | undefined
 
   constructor(boardId: Id, onCommit: (boardId: Id, board: Board) => void, onIdle: () => void) {
@@ -42,11 +42,11 @@ class BoardQueue {
   }
 
   /** Whether this process has accepted this command recently. */
-  knows(intake: Intake): boolean {
+  knows(intake: BoardRequest): boolean {
     return this.#known.has(idOf(intake) ?? '')
   }
 
-  push(intake: Intake): Promise<Result<Answer>> {
+  push(intake: BoardRequest): Promise<Result<Answer>> {
     if (this.#batches.waiting >= mostWaiting)
       return Promise.resolve(
         fail('overloaded', 'board-overloaded', 'This board has more to do than it can. Please try again.', {
@@ -57,7 +57,7 @@ class BoardQueue {
     return this.#batches.push(intake)
   }
 
-  async #commit(intakes: Intake[]): Promise<Result<Answer>[]> {
+  async #commit(intakes: BoardRequest[]): Promise<Result<Answer>[]> {
     const cached = this.#cached
     // Clears the cache first, since the board's state is unknown if the transaction fails.
     this.#cached = null
@@ -94,7 +94,7 @@ export class BoardQueues {
    * Adds a request to its board's queue. Resolves after the commit with the answer or a refusal. Rejects if it could
    * not be decided; the client may then send the same command again. Clients that send too fast are refused.
    */
-  async push(boardId: Id, intake: Intake): Promise<Result<Answer>> {
+  async push(boardId: Id, intake: BoardRequest): Promise<Result<Answer>> {
     const admitted = await this.#pace.admit(boardId, intake, this.#queues.get(boardId)?.knows(intake) ?? false)
     if (!admitted.ok) return admitted
     // Clients can invent ids, so a board that does not exist gets no queue and no database connection.

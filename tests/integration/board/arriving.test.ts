@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import type { Claim } from '#lib/board/identity'
 import { Hub } from '#lib/board/live/hub'
 import { runBatch } from '#lib/board/write/batch'
-import type { Intake } from '#lib/board/write/intake'
+import type { BoardRequest } from '#lib/board/write/intake'
 import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { aBoard, aCommand, accepted, aGuest, aMember, codeOf, joins, run, stranger, watch } from '#tests/support/board'
@@ -43,7 +43,7 @@ it('refuses it in one batch, too, for members and guests', async () => {
     [stranger, newId()],
   ] satisfies [Claim, string][]) {
     const sender = who === stranger ? { sessionId: null, guest: id } : who
-    const intakes: Intake[] = [
+    const intakes: BoardRequest[] = [
       { type: 'join', claim: who, id, name: 'Somebody', browser: null },
       { type: 'command', claim: sender, command: aCommand(secret) },
       { type: 'command', claim: sender, command: aCommand({ type: 'propose', title: 'Tea' }) },

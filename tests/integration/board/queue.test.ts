@@ -4,7 +4,7 @@ import type { BoardCommand } from '#lib/board/model/schema'
 import type { Board } from '#lib/board/model/state'
 import { lockBoard, readBoard, type StoredBoard } from '#lib/board/store/read'
 import { runBatch } from '#lib/board/write/batch'
-import type { Intake } from '#lib/board/write/intake'
+import type { BoardRequest } from '#lib/board/write/intake'
 import { BoardQueues, boardQueues } from '#lib/board/write/queue'
 import { dueOf } from '#lib/board/write/timers'
 import { db, transaction } from '#lib/db/client'
@@ -224,7 +224,7 @@ it('saves a batch that finishes one topic and starts the next, whatever their id
   ].sort()
   accepted(await run(moderator, boardId, { type: 'set-phase', phase: 'discussing' }))
   accepted(await run(moderator, boardId, { type: 'start-topic', topicId: first }))
-  const intake = (command: BoardCommand): Intake => ({ type: 'command', claim: moderator, command })
+  const intake = (command: BoardCommand): BoardRequest => ({ type: 'command', claim: moderator, command })
   const finish = aCommand(await asSeen(boardId, { type: 'finish-topic' }))
   const both = [intake(finish), intake(aCommand({ type: 'start-topic', topicId: second }))]
   // Without the queue, which would retry a failing batch one by one and hide the fault.

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import type { Claim } from '#lib/board/identity'
-import type { Intake } from '#lib/board/write/intake'
+import type { BoardRequest } from '#lib/board/write/intake'
 import { Pace } from '#lib/board/write/pace'
 
 beforeEach(() => {
@@ -12,7 +12,11 @@ afterEach(() => {
 
 const member = (name: string): Claim => ({ sessionId: name, guest: null })
 const guest = (name: string): Claim => ({ sessionId: null, guest: name })
-const vote = (claim: Claim): Intake => ({ type: 'command', claim, command: { id: 'v', type: 'vote', topicId: 't' } })
+const vote = (claim: Claim): BoardRequest => ({
+  type: 'command',
+  claim,
+  command: { id: 'v', type: 'vote', topicId: 't' },
+})
 
 async function send(pace: Pace, claim: Claim, boardId = 'board', again = false) {
   const admitted = await pace.admit(boardId, vote(claim), again)
@@ -31,7 +35,7 @@ it('accepts 500 commands at once, and more after five seconds', async () => {
 it('does not count the clock, signing in, or joining', async () => {
   const pace = new Pace()
   const nobody = { sessionId: null, guest: null }
-  const uncounted: Intake[] = [
+  const uncounted: BoardRequest[] = [
     { type: 'due', command: { id: 'u', type: 'time-up', timeboxId: 'b', endsAt: 0 } },
     { type: 'claim', claim: guest('bo') },
     { type: 'join', claim: nobody, id: 'j', name: 'Bo', browser: null },
@@ -81,7 +85,7 @@ it("keeps one person with many guests from filling a board's log; members can co
 it('keeps one address from using up the limit for all guests of a board', async () => {
   const pace = new Pace()
   const from = async (name: string, address: string) => {
-    const admitted = await pace.admit('board', { ...vote(guest(name)), from: address } as Intake, false)
+    const admitted = await pace.admit('board', { ...vote(guest(name)), from: address } as BoardRequest, false)
     return admitted.ok ? 'admitted' : admitted.failure.code
   }
   for (let count = 0; count < 10_000; count++) await from(`guest-${count % 100}`, `2001:db8::${count % 7}`)
