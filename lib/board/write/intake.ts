@@ -31,14 +31,18 @@ export type DueCommand =
   | Extract<SystemCommand, { type: 'round-up' | 'outcome-due' | 'moderator-back' | 'meeting-started' }>
 
 /** An audit log entry for a moderator who hid, restored or removed someone else's content. */
-export type Care = { personId: Id; act: 'words-hidden' | 'words-restored' | 'words-removed'; what: Hideable }
+export type ContentModeration = {
+  personId: Id
+  act: 'words-hidden' | 'words-restored' | 'words-removed'
+  what: Hideable
+}
 
 /** The audit log entry for a moderator's command, or null. Removing their own topic or line needs none. */
 export function careIn(
   command: BoardCommand,
   { topics, lines }: Pick<Board, 'topics' | 'lines'>,
   by: Id | null,
-): Omit<Care, 'personId'> | null {
+): Omit<ContentModeration, 'personId'> | null {
   switch (command.type) {
     case 'hide':
       return { act: 'words-hidden', what: command.what }

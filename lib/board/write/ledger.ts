@@ -23,7 +23,7 @@ import { fail, ok, type Result } from '#lib/result'
 import { checkEventStatus, notAdmitted, signedOut } from './entrance.ts'
 import {
   type BoardRequest,
-  type Care,
+  type ContentModeration,
   careIn,
   type DueCommand,
   hashOf,
@@ -49,7 +49,7 @@ export type Locked = Pick<StoredBoard, 'board' | 'status' | 'now'> & Partial<Pic
 export class Ledger {
   readonly before: Board
   readonly entries: CommandLogEntry[] = []
-  readonly care: Care[] = []
+  readonly care: ContentModeration[] = []
   readonly #boardId: Id
   readonly #asked: Asked
   readonly #status: EventStatus
