@@ -38,7 +38,7 @@ export type ContentModeration = {
 }
 
 /** The audit log entry for a moderator's command, or null. Removing their own topic or line needs none. */
-export function careIn(
+export function contentModerationOf(
   command: BoardCommand,
   { topics, lines }: Pick<Board, 'topics' | 'lines'>,
   by: Id | null,

@@ -24,7 +24,7 @@ import { checkEventStatus, notAdmitted, signedOut } from './entrance.ts'
 import {
   type BoardRequest,
   type ContentModeration,
-  careIn,
+  contentModerationOf,
   type DueCommand,
   hashOf,
   hiddenName,
@@ -139,7 +139,7 @@ export class Ledger {
         : this.#decide(command, { ...mayDo, id: id ?? '' }, hash, id, isOwnAct)
     // Moderators can hide and remove texts without joining the board.
     const done = me || care ? by(me?.id ?? null) : this.#joinedFirst(who as Identity, by)
-    const noted = done.ok && who && moderator ? careIn(command, before, me?.id ?? null) : null
+    const noted = done.ok && who && moderator ? contentModerationOf(command, before, me?.id ?? null) : null
     if (noted && who) this.care.push({ personId: who.personId, ...noted })
     return done
   }
