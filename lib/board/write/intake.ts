@@ -60,7 +60,7 @@ export function contentModerationOf(
 }
 
 /** The command that adds a participant. */
-export function joinOf(
+export function joinCommandOf(
   boardId: Id,
   { codeNumber }: Pick<Board, 'codeNumber'>,
   who: Identity | null,

@@ -29,7 +29,7 @@ import {
   hashOf,
   hiddenName,
   isUnsigned,
-  joinOf,
+  joinCommandOf,
   withHeads,
 } from './intake.ts'
 
@@ -180,7 +180,7 @@ export class Ledger {
     // that.
     const listed = !watching || this.#isOn() || who?.moderator === true
     if (here) return this.#joinAgain(here, { listed, attends: !watching && this.#isOn() })
-    const command = joinOf(this.#boardId, this.#board, who, { id, participantId: id, name, code, listed })
+    const command = joinCommandOf(this.#boardId, this.#board, who, { id, participantId: id, name, code, listed })
     const joined = this.#decide(command, { system: true }, hash, id, !watching)
     return joined.ok ? ok({ ...joined.value, joined: true }) : joined
   }
@@ -219,7 +219,7 @@ export class Ledger {
     const board = this.#board
     const length = this.entries.length
     const participantId = newId()
-    const command = joinOf(this.#boardId, board, who, {
+    const command = joinCommandOf(this.#boardId, board, who, {
       id: newId(),
       participantId,
       name: who.name,
