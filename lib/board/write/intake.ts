@@ -94,7 +94,7 @@ export function joinCommandOf(
 }
 
 /** Whether a command adds an anonymous topic. Joining in the same change would reveal its author. */
-export function isUnsigned(command: BoardCommand, who: Identity | null, sources: Sources): boolean {
+export function addsAnonymousTopic(command: BoardCommand, who: Identity | null, sources: Sources): boolean {
   if (command.type === 'propose') return command.anonymous === true
   if (command.type !== 'carry-in') return false
   const source = sources.get(sourceKey({ boardId: command.fromBoardId, topicId: command.fromTopicId }))

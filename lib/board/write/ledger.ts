@@ -22,13 +22,13 @@ import { newId } from '#lib/ids'
 import { fail, ok, type Result } from '#lib/result'
 import { checkEventStatus, notAdmitted, signedOut } from './entrance.ts'
 import {
+  addsAnonymousTopic,
   type BoardRequest,
   type ContentModeration,
   contentModerationOf,
   type DueCommand,
   hashOf,
   hiddenName,
-  isUnsigned,
   joinCommandOf,
   withHeads,
 } from './intake.ts'
@@ -129,7 +129,7 @@ export class Ledger {
     const standIn = { going: who?.going === true, awayMs: this.#asked.awayMs ?? null }
     const roles = { moderator, appointed: who?.moderator === true, office: this.#asked.office ?? new Set<Id>() }
     const mayDo = { ...roles, standIn, started: this.#started, sources: this.#sources }
-    const unsigned = isUnsigned(command, who, this.#sources)
+    const unsigned = addsAnonymousTopic(command, who, this.#sources)
     // `set-done` doesn't count as taking part, because an early voter's page sends it automatically when it opens. Nor
     // does a topic that comes with an RSVP, which has neither session nor cookie.
     const isOwnAct = command.type !== 'set-done' && (claim.sessionId ?? claim.guest) !== null
