@@ -20,7 +20,7 @@ import type { Tx } from '#lib/db/client'
 import { enqueueJob } from '#lib/jobs/queue'
 import type { Result } from '#lib/result'
 import { noSuchBoard } from './entrance.ts'
-import { type BoardRequest, idOf, mayChangeEvent, sourcesOf } from './intake.ts'
+import { type BoardRequest, mayChangeEvent, requestIdOf, sourcesOf } from './intake.ts'
 import { Ledger, type Locked } from './ledger.ts'
 import { localPeople } from './presence.ts'
 
@@ -39,7 +39,7 @@ export async function runBatch(
   cached: Board | null,
 ): Promise<BatchResult> {
   const sessions = intakes.flatMap((intake) => (intake.type === 'due' ? [] : (intake.claim.sessionId ?? [])))
-  const ids = [...new Set(intakes.flatMap((intake) => idOf(intake) ?? []))]
+  const ids = [...new Set(intakes.flatMap((intake) => requestIdOf(intake) ?? []))]
   const asks = (type: string) => intakes.some((intake) => intake.type === 'command' && intake.command.type === type)
   if (intakes.some(mayChangeEvent)) await lockEvent(tx, boardId)
   // Senders are normally read under the lock. But a missing board must be created first, which for a draft needs an

@@ -102,7 +102,7 @@ export function addsAnonymousTopic(command: BoardCommand, who: Identity | null, 
 }
 
 /** The id by which a retry is recognized. Null for a guest's sign-in, which needs none. */
-export function idOf(intake: BoardRequest): Id | null {
+export function requestIdOf(intake: BoardRequest): Id | null {
   if (intake.type === 'claim') return null
   return intake.type === 'join' ? intake.id : intake.command.id
 }

@@ -6,7 +6,7 @@ import { fail, type Result } from '#lib/result'
 import { type BatchResult, runBatch } from './batch.ts'
 import { publishBoardChange } from './changes.ts'
 import { noSuchBoard } from './entrance.ts'
-import { type BoardRequest, idOf } from './intake.ts'
+import { type BoardRequest, requestIdOf } from './intake.ts'
 import { Pace } from './pace.ts'
 
 /** The most commands in one transaction, and the most that may wait for one board. */
@@ -43,7 +43,7 @@ class BoardQueue {
 
   /** Whether this process has accepted this command recently. */
   knows(intake: BoardRequest): boolean {
-    return this.#known.has(idOf(intake) ?? '')
+    return this.#known.has(requestIdOf(intake) ?? '')
   }
 
   push(intake: BoardRequest): Promise<Result<Answer>> {
@@ -66,7 +66,7 @@ class BoardQueue {
       boardDb(),
     )
     this.#cached = board
-    for (const [index, intake] of intakes.entries()) if (answers[index]?.ok) this.#keep(idOf(intake))
+    for (const [index, intake] of intakes.entries()) if (answers[index]?.ok) this.#keep(requestIdOf(intake))
     if (board !== null && board.version !== cached?.version) this.#onCommit(this.#boardId, board)
     return answers
   }
