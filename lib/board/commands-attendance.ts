@@ -1,7 +1,7 @@
 import type { Id } from '#lib/board/model/state'
 import { lockEvent } from '#lib/board/store/read'
 import { runOnBoard } from '#lib/board/write/batch'
-import { hashOf } from '#lib/board/write/intake'
+import { commandHashOf } from '#lib/board/write/intake'
 import type { Tx } from '#lib/db/client'
 import { newId } from '#lib/ids'
 
@@ -10,5 +10,5 @@ export async function clearBoardAttendance(tx: Tx, boardId: Id): Promise<void> {
   if (!(await tx.board.findUnique({ where: { id: boardId }, select: { id: true } }))) return
   await lockEvent(tx, boardId)
   const command = { type: 'clear-attendance', id: newId() } as const
-  await runOnBoard(tx, boardId, [], (ledger) => ledger.system(command, hashOf(command), null))
+  await runOnBoard(tx, boardId, [], (ledger) => ledger.system(command, commandHashOf(command), null))
 }

@@ -6,7 +6,7 @@ import { lockSources, readWaitingTopics, type TopicRef } from '#lib/board/store/
 import type { Answer, Identity } from '#lib/board/store/read'
 import { runOnBoard } from '#lib/board/write/batch'
 import { noSuchBoard } from '#lib/board/write/entrance'
-import { hashOf } from '#lib/board/write/intake'
+import { commandHashOf } from '#lib/board/write/intake'
 import type { Tx } from '#lib/db/client'
 import type { GuestTopics } from '#lib/events/rsvp/held-topics'
 import { newId } from '#lib/ids'
@@ -53,7 +53,7 @@ export async function dropTopicForMember(
     if (!waiting.some(({ topicId }) => topicId === from.topicId)) return refuse('taken-already')
     const id = newId()
     const command = { type: 'let-go' as const, id, topicId: from.topicId, participantId: author.id }
-    const told = ledger.system(command, hashOf(command), null)
+    const told = ledger.system(command, commandHashOf(command), null)
     return told.ok ? ok(null) : told
   })
   return done ?? refuse('no-such-earlier-topic')

@@ -1,7 +1,7 @@
 import type { Id } from '#lib/board/model/state'
 import { forgetInLog, mergedGuests, unlinkAnonymous } from '#lib/board/store/forget'
 import { runOnBoard } from '#lib/board/write/batch'
-import { hashOf } from '#lib/board/write/intake'
+import { commandHashOf } from '#lib/board/write/intake'
 import type { Tx } from '#lib/db/client'
 import { newId } from '#lib/ids'
 
@@ -26,7 +26,7 @@ export async function forgetOnBoard(
     const participantIds = [...mine, ...(await mergedGuests(tx, boardId, mine))]
     await unlinkAnonymous(tx, boardId, participantIds)
     const id = newId()
-    ledger.system({ type: 'forget', id, participantIds, words, copies }, hashOf({ type: 'forget', id }), null)
+    ledger.system({ type: 'forget', id, participantIds, words, copies }, commandHashOf({ type: 'forget', id }), null)
     await forgetInLog(tx, boardId, personId, words ? participantIds : [])
   })
 }

@@ -2,7 +2,7 @@ import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAct } from '#lib/auth/audit'
 import { boardsByNameHidden } from '#lib/board/store/read'
 import { runOnBoard } from '#lib/board/write/batch'
-import { hashOf } from '#lib/board/write/intake'
+import { commandHashOf } from '#lib/board/write/intake'
 import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { lockPerson, setNameHidden } from '#lib/people/store'
@@ -30,7 +30,7 @@ export async function hideName(actor: Actor, change: { personId: string; hidden:
       // Another organizer may have changed this in the meantime, so check the current value again.
       if ((await lockPerson(tx, personId))?.nameHidden !== hidden) return
       await runOnBoard(tx, boardId, [], (ledger) =>
-        ledger.system({ type, id: newId(), participantId }, hashOf({ type, participantId }), null),
+        ledger.system({ type, id: newId(), participantId }, commandHashOf({ type, participantId }), null),
       )
     })
   return ok(null)

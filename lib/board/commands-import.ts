@@ -2,7 +2,7 @@ import type { Id } from '#lib/board/model/state'
 import { ensureBoard } from '#lib/board/store/write'
 import { runOnBoard } from '#lib/board/write/batch'
 import { noSuchBoard } from '#lib/board/write/entrance'
-import { hashOf } from '#lib/board/write/intake'
+import { commandHashOf } from '#lib/board/write/intake'
 import type { Tx } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { ok, type Result } from '#lib/result'
@@ -17,7 +17,7 @@ export async function importTopics(
   const done = await runOnBoard(tx, eventId, [], (ledger): Result<null> => {
     for (const topic of topics) {
       const command = { type: 'import-topic' as const, id: newId(), ...topic }
-      const added = ledger.system(command, hashOf({ id: command.id }), null)
+      const added = ledger.system(command, commandHashOf({ id: command.id }), null)
       if (!added.ok) return added
     }
     return ok(null)

@@ -3,7 +3,7 @@ import type { Id, Privacy } from '#lib/board/model/state'
 import { lockEvent } from '#lib/board/store/read'
 import { ensureBoard } from '#lib/board/store/write'
 import { runOnBoard } from '#lib/board/write/batch'
-import { hashOf } from '#lib/board/write/intake'
+import { commandHashOf } from '#lib/board/write/intake'
 import { db, type Tx } from '#lib/db/client'
 import { newId } from '#lib/ids'
 
@@ -29,6 +29,6 @@ export async function setPrivacy(tx: Tx, eventId: Id, settings: Partial<Privacy>
   await lockEvent(tx, eventId)
   await ensureBoard(tx, eventId, true)
   const command = { type: 'set-privacy', id: newId(), settings } as const
-  await runOnBoard(tx, eventId, [], (ledger) => ledger.system(command, hashOf(command), null))
+  await runOnBoard(tx, eventId, [], (ledger) => ledger.system(command, commandHashOf(command), null))
   return true
 }

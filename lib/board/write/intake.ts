@@ -108,7 +108,7 @@ export function requestIdOf(intake: BoardRequest): Id | null {
 }
 
 /** A hash of a command's body, regardless of the order of its fields. A retry has the same hash. */
-export function hashOf(body: object): string {
+export function commandHashOf(body: object): string {
   const sorted = JSON.stringify(Object.entries(body).toSorted(([a], [b]) => (a < b ? -1 : 1)))
   return createHash('sha256').update(sorted).digest('base64url')
 }

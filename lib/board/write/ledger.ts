@@ -25,9 +25,9 @@ import {
   addsAnonymousTopic,
   type BoardRequest,
   type ContentModeration,
+  commandHashOf,
   contentModerationOf,
   type DueCommand,
-  hashOf,
   hiddenName,
   joinCommandOf,
   withHeads,
@@ -111,7 +111,7 @@ export class Ledger {
    * in is merged with the member first.
    */
   command(command: BoardCommand, who: Identity | null, claim: Claim): Result<Answer> {
-    const hash = hashOf(command)
+    const hash = commandHashOf(command)
     const again = this.#recall(command.id, hash, this.#mine(who, claim))
     if (again) return again
     const care = isAllowedAnytime(command.type) && who?.moderator === true
@@ -161,7 +161,7 @@ export class Ledger {
 
   #join(intake: Extract<BoardRequest, { type: 'join' }>, who: Identity | null): Result<Answer> {
     const { claim, id, browser } = intake
-    const hash = hashOf(who ? { id } : { id, name: intake.name, browser })
+    const hash = commandHashOf(who ? { id } : { id, name: intake.name, browser })
     const again = this.#recall(id, hash, this.#mine(who, claim))
     if (again?.ok) return again
     const known = this.#known.get(id)
@@ -190,7 +190,7 @@ export class Ledger {
     if (here.removedAt !== null) return refuse('removed-from-board')
     const mark = (type: 'list' | 'attend') => {
       const command: SystemCommand = { type, id: newId(), participantId: here.id }
-      this.system(command, hashOf(command), here.id)
+      this.system(command, commandHashOf(command), here.id)
     }
     if (listed && !here.listed) mark('list')
     if (attends && !here.attended) mark('attend')
@@ -204,7 +204,7 @@ export class Ledger {
   }
 
   #due(command: DueCommand): Result<Answer> {
-    const hash = hashOf(command)
+    const hash = commandHashOf(command)
     const again = this.#recall(command.id, hash, [null])
     if (again) return again
     const counted = withHeads(command, this.#board, this.#asked.room ?? [])
@@ -225,7 +225,7 @@ export class Ledger {
       name: who.name,
       listed: who.moderator,
     })
-    const joined = this.system(command, hashOf({ type: 'join', participantId }), participantId)
+    const joined = this.system(command, commandHashOf({ type: 'join', participantId }), participantId)
     const done = joined.ok ? work(participantId) : joined
     if (done.ok) return done
     this.#board = board
@@ -246,7 +246,7 @@ export class Ledger {
       name: who.name,
       ...hiddenName(who),
     }
-    this.system(command, hashOf({ ...command, name: '', hidden: false }), member?.id ?? guest.id)
+    this.system(command, commandHashOf({ ...command, name: '', hidden: false }), member?.id ?? guest.id)
   }
 
   #participant(who: Identity): Participant | undefined {

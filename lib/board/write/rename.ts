@@ -4,7 +4,7 @@ import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { lockPerson } from '#lib/people/store'
 import { runOnBoard } from './batch.ts'
-import { hashOf } from './intake.ts'
+import { commandHashOf } from './intake.ts'
 
 /**
  * Updates a person's name on all their boards, each in its own transaction, and notifies the readers. Idempotent, even
@@ -17,6 +17,8 @@ export async function renameOnBoards(personId: Id): Promise<void> {
       const still = (await boardsWithOldName(tx, personId)).find((one) => one.boardId === boardId)
       if (!person || !still) return
       const command = { type: 'rename', participantId: still.participantId, name: person.name } as const
-      await runOnBoard(tx, boardId, [], (ledger) => ledger.system({ ...command, id: newId() }, hashOf(command), null))
+      await runOnBoard(tx, boardId, [], (ledger) =>
+        ledger.system({ ...command, id: newId() }, commandHashOf(command), null),
+      )
     })
 }
