@@ -119,7 +119,7 @@ export function hiddenName(who: Identity | null): { hidden?: true } {
 }
 
 /** Adds the head count, if the command needs it. `room`: the participants who are at the meeting. */
-export function withHeads(command: DueCommand, board: Board, room: readonly Id[]): SystemCommand {
+export function withHeadCount(command: DueCommand, board: Board, room: readonly Id[]): SystemCommand {
   return command.type === 'time-up' ? { ...command, headCount: headCountAt(board, command.timeboxId, room) } : command
 }
 

@@ -30,7 +30,7 @@ import {
   type DueCommand,
   hiddenName,
   joinCommandOf,
-  withHeads,
+  withHeadCount,
 } from './intake.ts'
 
 /**
@@ -207,7 +207,7 @@ export class Ledger {
     const hash = commandHashOf(command)
     const again = this.#recall(command.id, hash, [null])
     if (again) return again
-    const counted = withHeads(command, this.#board, this.#asked.room ?? [])
+    const counted = withHeadCount(command, this.#board, this.#asked.room ?? [])
     return checkEventStatus(this.#status, null) ?? this.system(counted, hash, null)
   }
 
