@@ -1,5 +1,5 @@
 import { runOnBoard } from '#lib/board/write/batch'
-import type { Ledger } from '#lib/board/write/ledger'
+import type { CommandBatch } from '#lib/board/write/ledger'
 import { dayOf } from '#lib/dates'
 import { clockTimestamp, type Tx, transaction } from '#lib/db/client'
 import type { Event, Series } from '#lib/db/generated/client'
@@ -98,7 +98,7 @@ async function startSeries(tx: Tx, soonest: Date): Promise<Series> {
 }
 
 /** Adds the sample's topics and a few early votes, as regular board commands. */
-function fillBoard(ledger: Ledger, members: readonly Member[]): void {
+function fillBoard(ledger: CommandBatch, members: readonly Member[]): void {
   const ids = topics.map((topic, at) => {
     const member = members[at % members.length]
     return member && runAs(ledger, member, { type: 'propose', ...topic })

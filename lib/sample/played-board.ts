@@ -3,7 +3,7 @@ import type { Board } from '#lib/board/model/state'
 import type { Sources } from '#lib/board/rules/carry'
 import { readBoard } from '#lib/board/store/read'
 import { type CommandLogEntry, ensureBoard, saveBoard } from '#lib/board/store/write'
-import { Ledger } from '#lib/board/write/ledger'
+import { CommandBatch } from '#lib/board/write/ledger'
 import type { Tx } from '#lib/db/client'
 import { newId } from '#lib/ids'
 
@@ -11,7 +11,11 @@ import { newId } from '#lib/ids'
 export type Member = { id: string; name: string; moderates?: boolean }
 
 /** Sends a regular board command as a sample person, and returns its id. Throws if the board refuses it. */
-export function runAs(ledger: Ledger, { id: personId, name, moderates = false }: Member, command: object): string {
+export function runAs(
+  ledger: CommandBatch,
+  { id: personId, name, moderates = false }: Member,
+  command: object,
+): string {
   const id = newId()
   const who = { personId, name, nameHidden: false, organizer: false, moderator: moderates, going: true }
   const done = ledger.command(boardCommand.parse({ id, ...command }), who, { sessionId: null, guest: null })
@@ -56,7 +60,7 @@ export class PlayedBoard {
 
   /** Runs a command like `runAs`, at the simulated time. */
   run(member: Member, command: object): string {
-    const ledger = new Ledger(this.#id, { board: this.#board, status: 'published', now: this.#now }, new Map())
+    const ledger = new CommandBatch(this.#id, { board: this.#board, status: 'published', now: this.#now }, new Map())
     ledger.learn(this.#sources)
     const id = runAs(ledger, member, command)
     this.#board = ledger.board

@@ -21,7 +21,7 @@ import { enqueueJob } from '#lib/jobs/queue'
 import type { Result } from '#lib/result'
 import { noSuchBoard } from './entrance.ts'
 import { type BoardRequest, mayChangeEvent, requestIdOf, sourcesOf } from './intake.ts'
-import { Ledger, type Locked } from './ledger.ts'
+import { CommandBatch, type Locked } from './ledger.ts'
 import { localPeople } from './presence.ts'
 
 /** The result of a batch: an answer for each request, and the board after the commit. */
@@ -50,7 +50,7 @@ export async function runBatch(
   if (!found) return { answers: intakes.map(noSuchBoard), board: null }
   const people = await readIdentities(tx, boardId, [...new Set(sessions)])
   const timeUp = intakes.some((intake) => intake.type === 'due' && intake.command.type === 'time-up')
-  const ledger = new Ledger(boardId, found, found.known, {
+  const ledger = new CommandBatch(boardId, found, found.known, {
     ...(timeUp && { room: await readQuorumParticipants(tx, boardId, localPeople(boardId)) }),
     ...(asks('take-over') && { awayMs: await readModeratorAwayMs(tx, boardId) }),
     ...(asks('remove-participant') && { office: await readAppointedModerators(tx, boardId) }),
@@ -74,11 +74,11 @@ export async function runOnBoard<T>(
   tx: Tx,
   boardId: Id,
   ids: readonly Id[],
-  work: (ledger: Ledger) => Promise<T> | T,
+  work: (ledger: CommandBatch) => Promise<T> | T,
 ): Promise<T | null> {
   const found = await lockAndRead(tx, boardId, null, ids, async () => false)
   if (!found) return null
-  const ledger = new Ledger(boardId, found, found.known)
+  const ledger = new CommandBatch(boardId, found, found.known)
   const done = await work(ledger)
   await saveLedger(tx, boardId, ledger)
   return done
@@ -105,7 +105,7 @@ async function lockAndRead(
   return found && { ...found, known: await readCommands(tx, boardId, ids) }
 }
 
-async function saveLedger(tx: Tx, boardId: Id, { before, board, entries, care }: Ledger): Promise<void> {
+async function saveLedger(tx: Tx, boardId: Id, { before, board, entries, care }: CommandBatch): Promise<void> {
   if (entries.length === 0) return
   await saveBoard(tx, boardId, before, board, entries)
   for (const { personId, act, what } of care)

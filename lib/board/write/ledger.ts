@@ -46,7 +46,7 @@ export type Locked = Pick<StoredBoard, 'board' | 'status' | 'now'> & Partial<Pic
  * Decides commands on a locked board in memory, one after another, each on the result of the previous one. Does no IO:
  * store/write.ts saves `before`, `board` and `entries`.
  */
-export class Ledger {
+export class CommandBatch {
   readonly before: Board
   readonly entries: CommandLogEntry[] = []
   readonly care: ContentModeration[] = []

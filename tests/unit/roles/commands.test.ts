@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { boardCommand } from '#lib/board/model/schema'
 import { type Board, newBoard } from '#lib/board/model/state'
-import { Ledger } from '#lib/board/write/ledger'
+import { CommandBatch } from '#lib/board/write/ledger'
 import { newId } from '#lib/ids'
 import { commandRows, type Scene, type Stage } from '#tests/support/roles/commands'
 import { cell, type Role, roles } from '#tests/support/roles/roles'
@@ -10,7 +10,7 @@ import { noon, settings } from '#tests/unit/board/boards'
 // Decides every cell of the command table, as the server does after it has identified the sender. Over HTTP, which is
 // slower, each command runs for few roles: tests/site/roles.test.ts.
 
-type Who = { identity: Parameters<Ledger['command']>[1]; guest: string | null }
+type Who = { identity: Parameters<CommandBatch['command']>[1]; guest: string | null }
 
 const boardId = newId()
 
@@ -62,9 +62,9 @@ class Table {
     return guest ?? person?.id ?? ''
   }
 
-  #ledger(): Ledger {
+  #ledger(): CommandBatch {
     this.#now += 1_000
-    return new Ledger(boardId, { board: this.board, status: 'published', now: this.#now }, new Map())
+    return new CommandBatch(boardId, { board: this.board, status: 'published', now: this.#now }, new Map())
   }
 }
 
