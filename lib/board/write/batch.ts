@@ -21,7 +21,7 @@ import { enqueueJob } from '#lib/jobs/queue'
 import type { Result } from '#lib/result'
 import { noSuchBoard } from './entrance.ts'
 import { type BoardRequest, mayChangeEvent, requestIdOf, sourcesOf } from './intake.ts'
-import { CommandBatch, type Locked } from './ledger.ts'
+import { CommandBatch, type LockedBoard } from './ledger.ts'
 import { localPeople } from './presence.ts'
 
 /** The result of a batch: an answer for each request, and the board after the commit. */
@@ -91,7 +91,7 @@ async function lockAndRead(
   cached: Board | null,
   ids: readonly Id[],
   organizerAsks: () => Promise<boolean>,
-): Promise<(Locked & { known: ReadonlyMap<Id, AcceptedCommand> }) | null> {
+): Promise<(LockedBoard & { known: ReadonlyMap<Id, AcceptedCommand> }) | null> {
   const free = cached && (await lockIfFree(tx, boardId, ids))
   if (free && free.version === cached.version)
     return { ...free, board: cached, known: await readCommands(tx, boardId, free.repeats ? ids : []) }

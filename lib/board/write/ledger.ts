@@ -40,7 +40,7 @@ import {
 type Asked = { awayMs?: number | null; office?: ReadonlySet<Id>; room?: readonly Id[] }
 
 /** A board as it was read under the lock. */
-export type Locked = Pick<StoredBoard, 'board' | 'status' | 'now'> & Partial<Pick<StoredBoard, 'started' | 'over'>>
+export type LockedBoard = Pick<StoredBoard, 'board' | 'status' | 'now'> & Partial<Pick<StoredBoard, 'started' | 'over'>>
 
 /**
  * Decides commands on a locked board in memory, one after another, each on the result of the previous one. Does no IO:
@@ -66,7 +66,7 @@ export class CommandBatch {
    */
   constructor(
     boardId: Id,
-    { board, status, now, started = false, over = false }: Locked,
+    { board, status, now, started = false, over = false }: LockedBoard,
     known: ReadonlyMap<Id, AcceptedCommand>,
     asked: Asked = {},
   ) {
