@@ -105,7 +105,11 @@ async function lockAndRead(
   return found && { ...found, known: await readCommands(tx, boardId, ids) }
 }
 
-async function saveLedger(tx: Tx, boardId: Id, { before, board, entries, care }: CommandBatch): Promise<void> {
+async function saveLedger(
+  tx: Tx,
+  boardId: Id,
+  { before, board, entries, auditEntries: care }: CommandBatch,
+): Promise<void> {
   if (entries.length === 0) return
   await saveBoard(tx, boardId, before, board, entries)
   for (const { personId, act, what } of care)

@@ -49,7 +49,7 @@ export type LockedBoard = Pick<StoredBoard, 'board' | 'status' | 'now'> & Partia
 export class CommandBatch {
   readonly before: Board
   readonly entries: CommandLogEntry[] = []
-  readonly care: ContentModeration[] = []
+  readonly auditEntries: ContentModeration[] = []
   readonly #boardId: Id
   readonly #asked: Asked
   readonly #status: EventStatus
@@ -140,7 +140,7 @@ export class CommandBatch {
     // Moderators can hide and remove texts without joining the board.
     const done = me || care ? by(me?.id ?? null) : this.#joinedFirst(who as Identity, by)
     const noted = done.ok && who && moderator ? contentModerationOf(command, before, me?.id ?? null) : null
-    if (noted && who) this.care.push({ personId: who.personId, ...noted })
+    if (noted && who) this.auditEntries.push({ personId: who.personId, ...noted })
     return done
   }
 
