@@ -32,7 +32,7 @@ export async function carryOverForMember(
   const done = await runOnBoard(tx, eventId, [id], async (ledger) => {
     const sources = await lockSources(tx, eventId, [from])
     if (sources.get(sourceKey(from))?.personId !== person.id) return refuse('not-yours')
-    ledger.learn(sources)
+    ledger.setSources(sources)
     return ledger.command(command, who, nobody)
   })
   return done ?? noSuchBoard()

@@ -61,7 +61,7 @@ export class PlayedBoard {
   /** Runs a command like `runAs`, at the simulated time. */
   run(member: Member, command: object): string {
     const ledger = new CommandBatch(this.#id, { board: this.#board, status: 'published', now: this.#now }, new Map())
-    ledger.learn(this.#sources)
+    ledger.setSources(this.#sources)
     const id = runAs(ledger, member, command)
     this.#board = ledger.board
     this.#entries.push(...ledger.entries)

@@ -56,7 +56,7 @@ export async function runBatch(
     ...(asks('remove-participant') && { office: await readAppointedModerators(tx, boardId) }),
   })
   const refs = sourcesOf(intakes, found.board)
-  if (refs.length > 0) ledger.learn(await lockSources(tx, boardId, refs))
+  if (refs.length > 0) ledger.setSources(await lockSources(tx, boardId, refs))
   const answers = intakes.map((intake) => {
     const sessionId = intake.type === 'due' ? null : intake.claim.sessionId
     return ledger.take(intake, sessionId === null ? null : (people.get(sessionId) ?? null))

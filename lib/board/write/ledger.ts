@@ -87,7 +87,7 @@ export class CommandBatch {
   }
 
   /** Sets the topics of earlier boards that commands may carry over. The caller has locked them until commit. */
-  learn(sources: Sources): void {
+  setSources(sources: Sources): void {
     this.#sources = sources
   }
 
