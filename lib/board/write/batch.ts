@@ -59,7 +59,7 @@ export async function runBatch(
   if (refs.length > 0) ledger.setSources(await lockSources(tx, boardId, refs))
   const answers = intakes.map((intake) => {
     const sessionId = intake.type === 'due' ? null : intake.claim.sessionId
-    return ledger.take(intake, sessionId === null ? null : (people.get(sessionId) ?? null))
+    return ledger.decideRequest(intake, sessionId === null ? null : (people.get(sessionId) ?? null))
   })
   await saveLedger(tx, boardId, ledger)
   return { answers, board: ledger.board }

@@ -92,7 +92,7 @@ export class CommandBatch {
   }
 
   /** Decides one request. `who` is the member of the request's session. */
-  take(intake: BoardRequest, who: Identity | null): Result<Answer> {
+  decideRequest(intake: BoardRequest, who: Identity | null): Result<Answer> {
     switch (intake.type) {
       case 'command':
         return this.command(intake.command, who, intake.claim)

@@ -41,7 +41,7 @@ class Table {
     const id = newId()
     const ledger = this.#ledger()
     const claim = { sessionId: null, guest: null }
-    const joined = ledger.take({ type: 'join', claim, id, name: 'Somebody', browser: null }, null)
+    const joined = ledger.decideRequest({ type: 'join', claim, id, name: 'Somebody', browser: null }, null)
     if (!joined.ok) throw new Error(joined.failure.code)
     this.board = ledger.board
     return { identity: null, guest: joined.value.participantId }
@@ -53,7 +53,7 @@ class Table {
     this.#now = timebox.endsAt
     const ledger = this.#ledger()
     const due = { type: 'time-up' as const, id: newId(), timeboxId: timebox.id, endsAt: timebox.endsAt }
-    ledger.take({ type: 'due', command: due }, null)
+    ledger.decideRequest({ type: 'due', command: due }, null)
     this.board = ledger.board
   }
 
