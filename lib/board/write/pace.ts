@@ -17,7 +17,7 @@ const guests = { points: 20_000, duration: 600 }
 const neighbours = { points: 10_000, duration: 600 }
 
 /** Limits how fast participants may send commands to this process. Counts by signed session or guest cookie. */
-export class Pace {
+export class CommandRateLimiter {
   readonly #burst = new RateLimiterMemory(burst)
   readonly #hour = new RateLimiterMemory(hour)
   readonly #guests = new RateLimiterMemory(guests)

@@ -7,7 +7,7 @@ import { type BatchResult, runBatch } from './batch.ts'
 import { publishBoardChange } from './changes.ts'
 import { noSuchBoard } from './entrance.ts'
 import { type BoardRequest, requestIdOf } from './intake.ts'
-import { Pace } from './pace.ts'
+import { CommandRateLimiter } from './pace.ts'
 
 /** The most commands in one transaction, and the most that may wait for one board. */
 const batchSize = 64
@@ -82,7 +82,7 @@ class BoardQueue {
 /** All queues of this process. */
 export class BoardQueues {
   readonly #queues = new Map<Id, BoardQueue>()
-  readonly #pace = new Pace()
+  readonly #pace = new CommandRateLimiter()
   readonly #onCommit: (boardId: Id, board: Board) => void
 
   /** @param onCommit - called with each state that this process commits */

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import type { Claim } from '#lib/board/identity'
 import type { BoardRequest } from '#lib/board/write/intake'
-import { Pace } from '#lib/board/write/pace'
+import { CommandRateLimiter } from '#lib/board/write/pace'
 
 beforeEach(() => {
   vi.useFakeTimers()
@@ -18,13 +18,13 @@ const vote = (claim: Claim): BoardRequest => ({
   command: { id: 'v', type: 'vote', topicId: 't' },
 })
 
-async function send(pace: Pace, claim: Claim, boardId = 'board', again = false) {
+async function send(pace: CommandRateLimiter, claim: Claim, boardId = 'board', again = false) {
   const admitted = await pace.admit(boardId, vote(claim), again)
   return admitted.ok ? 'admitted' : admitted.failure
 }
 
 it('accepts 500 commands at once, and more after five seconds', async () => {
-  const pace = new Pace()
+  const pace = new CommandRateLimiter()
   for (let count = 0; count < 500; count++) expect(await send(pace, member('ana'))).toBe('admitted')
   expect(await send(pace, member('ana'))).toMatchObject({ code: 'too-fast', retryAfter: 5 })
   expect(await send(pace, member('bo'))).toBe('admitted')
@@ -33,7 +33,7 @@ it('accepts 500 commands at once, and more after five seconds', async () => {
 })
 
 it('does not count the clock, signing in, or joining', async () => {
-  const pace = new Pace()
+  const pace = new CommandRateLimiter()
   const nobody = { sessionId: null, guest: null }
   const uncounted: BoardRequest[] = [
     { type: 'due', command: { id: 'u', type: 'time-up', timeboxId: 'b', endsAt: 0 } },
@@ -46,7 +46,7 @@ it('does not count the clock, signing in, or joining', async () => {
 })
 
 /** Sends 2,000 commands per claim, never more at once than allowed. */
-async function sendAll(pace: Pace, claims: Claim[]): Promise<void> {
+async function sendAll(pace: CommandRateLimiter, claims: Claim[]): Promise<void> {
   for (let burst = 0; burst < 4; burst++) {
     for (const claim of claims)
       for (let count = 0; count < 500; count++) expect(await send(pace, claim)).toBe('admitted')
@@ -55,7 +55,7 @@ async function sendAll(pace: Pace, claims: Claim[]): Promise<void> {
 }
 
 it('accepts 2,000 commands of one person per hour, and still answers repeats of those', async () => {
-  const pace = new Pace()
+  const pace = new CommandRateLimiter()
   await sendAll(pace, [member('ana')])
   expect(await send(pace, member('ana'))).toMatchObject({
     code: 'too-fast',
@@ -69,7 +69,7 @@ it('accepts 2,000 commands of one person per hour, and still answers repeats of 
 })
 
 it("keeps one person with many guests from filling a board's log; members can continue", async () => {
-  const pace = new Pace()
+  const pace = new CommandRateLimiter()
   await sendAll(
     pace,
     Array.from({ length: 10 }, (_, at) => guest(`guest-${at}`)),
@@ -83,7 +83,7 @@ it("keeps one person with many guests from filling a board's log; members can co
 })
 
 it('keeps one address from using up the limit for all guests of a board', async () => {
-  const pace = new Pace()
+  const pace = new CommandRateLimiter()
   const from = async (name: string, address: string) => {
     const admitted = await pace.admit('board', { ...vote(guest(name)), from: address } as BoardRequest, false)
     return admitted.ok ? 'admitted' : admitted.failure.code
