@@ -10,7 +10,7 @@ import type { BoardPage } from '#lib/board/view/shape'
 import { view } from '#lib/board/view/view'
 import { normalizeBoardCode, privateViewWithCode } from '#lib/board/write/admission'
 import { noSuchBoard } from '#lib/board/write/entrance'
-import { localPeople } from '#lib/board/write/presence'
+import { locallyConnected } from '#lib/board/write/presence'
 import { settleStartOf, settleTimeOf } from '#lib/board/write/timers'
 import { db } from '#lib/db/client'
 import { ok, type Result } from '#lib/result'
@@ -28,7 +28,7 @@ export async function getBoard(claim: Claim, boardId: Id): Promise<Result<BoardP
   const [there, who, here] = await Promise.all([
     readBoard(db(), boardId),
     identify(boardId, claim.sessionId),
-    readConnected(db(), boardId, localPeople(boardId)),
+    readConnected(db(), boardId, locallyConnected(boardId)),
     syncServerClock(),
   ])
   const first = there ?? (await makeBoard(boardId, who?.organizer ?? false))

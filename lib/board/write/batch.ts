@@ -22,7 +22,7 @@ import type { Result } from '#lib/result'
 import { noSuchBoard } from './entrance.ts'
 import { type BoardRequest, mayChangeEvent, requestIdOf, sourcesOf } from './intake.ts'
 import { CommandBatch, type LockedBoard } from './ledger.ts'
-import { localPeople } from './presence.ts'
+import { locallyConnected } from './presence.ts'
 
 /** The result of a batch: an answer for each request, and the board after the commit. */
 export type BatchResult = { answers: Result<Answer>[]; board: Board | null }
@@ -51,7 +51,7 @@ export async function runBatch(
   const people = await readIdentities(tx, boardId, [...new Set(sessions)])
   const timeUp = intakes.some((intake) => intake.type === 'due' && intake.command.type === 'time-up')
   const ledger = new CommandBatch(boardId, found, found.known, {
-    ...(timeUp && { room: await readQuorumParticipants(tx, boardId, localPeople(boardId)) }),
+    ...(timeUp && { room: await readQuorumParticipants(tx, boardId, locallyConnected(boardId)) }),
     ...(asks('take-over') && { awayMs: await readModeratorAwayMs(tx, boardId) }),
     ...(asks('remove-participant') && { office: await readAppointedModerators(tx, boardId) }),
   })

@@ -80,6 +80,6 @@ export function presence(): Presence {
 }
 
 /** Participants with an open stream in this process, for the head count. */
-export function localPeople(boardId: Id): Id[] {
+export function locallyConnected(boardId: Id): Id[] {
   return presence().here(boardId)
 }
