@@ -14,18 +14,18 @@ const retryMs = 1_000
 const longestWaitMs = 2 ** 31 - 1
 
 /** The command that a timer sends, and when it is due. */
-export type Due = { at: Instant; command: DueCommand }
+export type ScheduledCommand = { at: Instant; command: DueCommand }
 
 /**
  * The board's next timer command. Its id is a hash, so that it runs once even if several processes send it. The hash
  * includes the site key, so that no client can use the id first.
  */
-export function dueOf(boardId: Id, board: TimerState): Due | null {
+export function dueOf(boardId: Id, board: TimerState): ScheduledCommand | null {
   const due = nextTimer(board)
   return due && asCommand(boardId, due)
 }
 
-function asCommand(boardId: Id, due: NextTimer): Due {
+function asCommand(boardId: Id, due: NextTimer): ScheduledCommand {
   const { at } = due
   const id = identity(due.type, boardId, due.type === 'time-up' ? due.timeboxId : due.roundId, at)
   switch (due.type) {
