@@ -20,7 +20,7 @@ export type ScheduledCommand = { at: Instant; command: DueCommand }
  * The board's next timer command. Its id is a hash, so that it runs once even if several processes send it. The hash
  * includes the site key, so that no client can use the id first.
  */
-export function dueOf(boardId: Id, board: TimerState): ScheduledCommand | null {
+export function nextScheduledCommand(boardId: Id, board: TimerState): ScheduledCommand | null {
   const due = nextTimer(board)
   return due && asCommand(boardId, due)
 }

@@ -6,7 +6,7 @@ import { lockBoard, readBoard, type StoredBoard } from '#lib/board/store/read'
 import { runBatch } from '#lib/board/write/batch'
 import type { BoardRequest } from '#lib/board/write/intake'
 import { BoardQueues, boardQueues } from '#lib/board/write/queue'
-import { dueOf } from '#lib/board/write/timers'
+import { nextScheduledCommand } from '#lib/board/write/timers'
 import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import {
@@ -112,7 +112,7 @@ it('stores the same board as replaying the log gives, except for names and texts
     accepted(await queues.push(boardId, { type: 'command', claim, command: aCommand(await asSeen(boardId, input)) }))
   await send(moderator, { type: 'pause-timebox' })
   await send(moderator, { type: 'resume-timebox' })
-  const due = dueOf(boardId, (await found(boardId)).board)?.command
+  const due = nextScheduledCommand(boardId, (await found(boardId)).board)?.command
   const guest = await aGuest(boardId, 'Somebody by name')
   const { claim: member } = await aMember('Mia Lim')
   const second = await aTopic(member, boardId, 'A secret title')

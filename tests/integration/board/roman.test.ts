@@ -4,7 +4,7 @@ import type { Board, ThumbValue } from '#lib/board/model/state'
 import { type BoardPage, getBoard } from '#lib/board/queries'
 import { readBoard } from '#lib/board/store/read'
 import { BoardQueues } from '#lib/board/write/queue'
-import { armDue, dueOf } from '#lib/board/write/timers'
+import { armDue, nextScheduledCommand } from '#lib/board/write/timers'
 import { db } from '#lib/db/client'
 import { accepted, aDiscussion, aGuest, aTopic, codeOf, endTimebox, run, stranger } from '#tests/support/board'
 
@@ -83,7 +83,7 @@ it('finishes the topic by itself if most are against it, and offers the next one
   expect(topics.find(({ id }) => id === topicId)).toMatchObject({ status: 'discussed', discussedOrder: 1 })
   expect(topics.find(({ status }) => status === 'open')?.id).toBe(napsId)
   expect(acts.at(-1)).toMatchObject({ kind: 'vote-moved-on' })
-  expect(dueOf(boardId, await boardOf(boardId))).toBeNull()
+  expect(nextScheduledCommand(boardId, await boardOf(boardId))).toBeNull()
 })
 
 it('moves on after the last rung, even with the same majority for the topic', async () => {
@@ -119,7 +119,7 @@ it.each([
   }
   const [one, two] = [new BoardQueues(() => undefined), new BoardQueues(() => undefined)]
   const due = async () => {
-    const command = dueOf(boardId, await boardOf(boardId))?.command
+    const command = nextScheduledCommand(boardId, await boardOf(boardId))?.command
     if (command?.type !== type) throw new Error(`Not ${type} is due, but ${command?.type}.`)
     return { type: 'due' as const, command }
   }
@@ -137,7 +137,7 @@ it('leaves the decision to the moderator without a quorum, or if they hold the o
   await endRound(boardId)
   await untilSaid(boardId, 'round-up')
   accepted(await run(moderator, boardId, { type: 'hold-outcome' }))
-  expect(dueOf(boardId, await boardOf(boardId))).toBeNull()
+  expect(nextScheduledCommand(boardId, await boardOf(boardId))).toBeNull()
   accepted(await run(moderator, boardId, { type: 'continue-topic' }))
   await db().participant.updateMany({ where: { boardId }, data: { seenAt: new Date() } })
   await endTimebox(boardId)
@@ -145,5 +145,5 @@ it('leaves the decision to the moderator without a quorum, or if they hold the o
   accepted(await run(moderator, boardId, { type: 'thumb', value: 'down' }))
   await endRound(boardId)
   expect((await loaded(boardId)).round).toMatchObject({ open: false, outcome: 'undecided', actsAt: null })
-  expect(dueOf(boardId, await boardOf(boardId))).toBeNull()
+  expect(nextScheduledCommand(boardId, await boardOf(boardId))).toBeNull()
 })

@@ -7,7 +7,7 @@ import { syncServerClock } from '#lib/board/server-time'
 import { readBoard } from '#lib/board/store/read'
 import { presence } from '#lib/board/write/presence'
 import { BoardQueues } from '#lib/board/write/queue'
-import { armDue, dueOf } from '#lib/board/write/timers'
+import { armDue, nextScheduledCommand } from '#lib/board/write/timers'
 import { db } from '#lib/db/client'
 import { accepted, aDiscussion, aGuest, codeOf, endTimebox, run, stranger } from '#tests/support/board'
 
@@ -17,7 +17,7 @@ const boardOf = async (boardId: string): Promise<Board> => {
   return found.board
 }
 const intakeOf = async (boardId: string) => {
-  const command = dueOf(boardId, await boardOf(boardId))?.command
+  const command = nextScheduledCommand(boardId, await boardOf(boardId))?.command
   if (command?.type !== 'time-up') throw new Error('No timebox is running.')
   return { type: 'due' as const, command }
 }
@@ -42,12 +42,12 @@ it('does not end it early', async () => {
 
 it('uses another id if the end changes', async () => {
   const { boardId, moderator } = await aDiscussion()
-  const before = dueOf(boardId, await boardOf(boardId))
-  expect(dueOf(boardId, await boardOf(boardId))).toEqual(before)
+  const before = nextScheduledCommand(boardId, await boardOf(boardId))
+  expect(nextScheduledCommand(boardId, await boardOf(boardId))).toEqual(before)
   accepted(await run(moderator, boardId, { type: 'extend-timebox', seconds: 60 }))
-  expect(dueOf(boardId, await boardOf(boardId))?.command.id).not.toBe(before?.command.id)
+  expect(nextScheduledCommand(boardId, await boardOf(boardId))?.command.id).not.toBe(before?.command.id)
   accepted(await run(moderator, boardId, { type: 'pause-timebox' }))
-  expect(dueOf(boardId, await boardOf(boardId))).toBeNull()
+  expect(nextScheduledCommand(boardId, await boardOf(boardId))).toBeNull()
 })
 
 it('works even if a participant tries to use its id before', async () => {
