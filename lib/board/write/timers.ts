@@ -53,7 +53,7 @@ function sendDue(boardId: Id, board: Board, now: Instant): Promise<Result<unknow
 }
 
 /** Sends the timer commands that are due at `now`, the database's time. Returns whether there were any. */
-export async function settleTimeOf(boardId: Id, board: Board, now: Instant): Promise<boolean> {
+export async function runDueTimers(boardId: Id, board: Board, now: Instant): Promise<boolean> {
   return (await sendDue(boardId, board, now)).length > 0
 }
 
