@@ -11,7 +11,7 @@ import { view } from '#lib/board/view/view'
 import { normalizeBoardCode, privateViewWithCode } from '#lib/board/write/admission'
 import { noSuchBoard } from '#lib/board/write/entrance'
 import { locallyConnected } from '#lib/board/write/presence'
-import { runDueTimers, settleStartOf } from '#lib/board/write/timers'
+import { hideEarlyVotesIfDue, runDueTimers } from '#lib/board/write/timers'
 import { db } from '#lib/db/client'
 import { ok, type Result } from '#lib/result'
 import { mergeSignedInGuest } from './commands.ts'
@@ -35,7 +35,8 @@ export async function getBoard(claim: Claim, boardId: Id): Promise<Result<BoardP
   if (!first || (first.status === 'draft' && !who?.organizer)) return noSuchBoard()
   const claimed = await mergeSignedInGuest(claim, who, boardId, first.board)
   const settled =
-    (await runDueTimers(boardId, first.board, first.now)) || (await settleStartOf(boardId, first.board, first.meeting))
+    (await runDueTimers(boardId, first.board, first.now)) ||
+    (await hideEarlyVotesIfDue(boardId, first.board, first.meeting))
   const { board, status, joinCode, over } = claimed || settled ? ((await readBoard(db(), boardId)) ?? first) : first
   const { kind, moderator, participant } = accessOf(
     board,

@@ -5,7 +5,7 @@ import type { ViewKind } from '#lib/board/rules/policy'
 import { serverNow } from '#lib/board/server-time'
 import type { StreamPosition } from '#lib/board/view/place'
 import type { Presence } from '#lib/board/write/presence'
-import { armDue, endDeputy, settleStartOf } from '#lib/board/write/timers'
+import { armDue, endDeputy, hideEarlyVotesIfDue } from '#lib/board/write/timers'
 import { log } from '#lib/log'
 import { openStreams } from '#lib/realtime/streams'
 import { Channel } from './channel.ts'
@@ -146,7 +146,7 @@ export class Room {
   hideEarlyVotesIfStarted(): void {
     const { boardId, board, meeting } = this.live
     if (!board || !meeting) return
-    settleStartOf(boardId, board, meeting).catch((error: unknown) =>
+    hideEarlyVotesIfDue(boardId, board, meeting).catch((error: unknown) =>
       log().warn({ err: error, boardId }, 'could not hide the early votes of a board'),
     )
   }

@@ -61,7 +61,7 @@ export async function runDueTimers(boardId: Id, board: Board, now: Instant): Pro
  * Hides the counts of early votes during the meeting, without waiting for a participant's command. They stay public if
  * no one opens the board during its meeting. Returns whether it sent the command.
  */
-export async function settleStartOf(boardId: Id, board: Board, { startsAt, endsAt }: Meeting): Promise<boolean> {
+export async function hideEarlyVotesIfDue(boardId: Id, board: Board, { startsAt, endsAt }: Meeting): Promise<boolean> {
   const now = serverNow()
   if (!hasPublicEarlyVotes(board) || now < Date.parse(startsAt) || now >= Date.parse(endsAt)) return false
   const id = identity('meeting-started', boardId, String(board.version), Date.parse(startsAt))
