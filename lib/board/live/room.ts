@@ -5,7 +5,7 @@ import type { ViewKind } from '#lib/board/rules/policy'
 import { serverNow } from '#lib/board/server-time'
 import type { StreamPosition } from '#lib/board/view/place'
 import type { Presence } from '#lib/board/write/presence'
-import { armDue, endDeputy, hideEarlyVotesIfDue } from '#lib/board/write/timers'
+import { endDeputy, hideEarlyVotesIfDue, scheduleNextTimer } from '#lib/board/write/timers'
 import { log } from '#lib/log'
 import { openStreams } from '#lib/realtime/streams'
 import { Channel } from './channel.ts'
@@ -232,7 +232,7 @@ export class Room {
   }
 
   #arm(board: Board): void {
-    this.#disarm = armDue(this.live.boardId, board)
+    this.#disarm = scheduleNextTimer(this.live.boardId, board)
   }
 
   #after(timer: Timer, ms: number, work: () => void): void {

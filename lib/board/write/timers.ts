@@ -73,7 +73,7 @@ export async function hideEarlyVotesIfDue(boardId: Id, board: Board, { startsAt,
  * Sets a timer that sends the next timer command, and retries until the database's clock has reached its time. Returns
  * a function that cancels the timer. Call this again for each new state of the board.
  */
-export function armDue(boardId: Id, board: Board): () => void {
+export function scheduleNextTimer(boardId: Id, board: Board): () => void {
   const due = nextTimer(board)
   if (!due) return () => undefined
   let timer: NodeJS.Timeout

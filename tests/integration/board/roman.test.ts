@@ -4,7 +4,7 @@ import type { Board, ThumbValue } from '#lib/board/model/state'
 import { type BoardPage, getBoard } from '#lib/board/queries'
 import { readBoard } from '#lib/board/store/read'
 import { BoardQueues } from '#lib/board/write/queue'
-import { armDue, nextScheduledCommand } from '#lib/board/write/timers'
+import { nextScheduledCommand, scheduleNextTimer } from '#lib/board/write/timers'
 import { db } from '#lib/db/client'
 import { accepted, aDiscussion, aGuest, aTopic, codeOf, endTimebox, run, stranger } from '#tests/support/board'
 
@@ -35,7 +35,7 @@ const nextVersion = (boardId: string) =>
 
 /** Waits until this process's timer has sent what is due, without anyone loading the board. */
 async function untilSaid(boardId: string, type: string): Promise<void> {
-  const disarm = armDue(boardId, await boardOf(boardId))
+  const disarm = scheduleNextTimer(boardId, await boardOf(boardId))
   await expect.poll(() => said(boardId, type), { timeout: 20_000 }).toBe(1)
   disarm()
 }

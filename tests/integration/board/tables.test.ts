@@ -8,7 +8,7 @@ import type { Board } from '#lib/board/model/state'
 import { getBoard } from '#lib/board/queries'
 import { readBoard } from '#lib/board/store/read'
 import { BoardQueues } from '#lib/board/write/queue'
-import { armDue } from '#lib/board/write/timers'
+import { scheduleNextTimer } from '#lib/board/write/timers'
 import { saveBackup } from '#lib/db/backup/file'
 import { restoreBackup } from '#lib/db/backup/restore'
 import { db } from '#lib/db/client'
@@ -68,7 +68,7 @@ it('opens a thumb vote with its own head count at each table, once, when two ser
     queues.push(boardId, command(bo, { type: 'start-topic', topicId: naps, table: 2 })),
   ])
   const board = (await readBoard(db(), boardId))?.board as Board
-  const disarms = [armDue(boardId, board), armDue(boardId, board)]
+  const disarms = [scheduleNextTimer(boardId, board), scheduleNextTimer(boardId, board)]
   await expect.poll(() => db().round.count({ where: { boardId } }), { timeout: 20_000 }).toBeGreaterThan(0)
   await expect
     .poll(async () => (await shown(boardId)).tables?.map(({ round }) => round), { timeout: 20_000 })

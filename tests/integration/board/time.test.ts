@@ -7,7 +7,7 @@ import { syncServerClock } from '#lib/board/server-time'
 import { readBoard } from '#lib/board/store/read'
 import { presence } from '#lib/board/write/presence'
 import { BoardQueues } from '#lib/board/write/queue'
-import { armDue, nextScheduledCommand } from '#lib/board/write/timers'
+import { nextScheduledCommand, scheduleNextTimer } from '#lib/board/write/timers'
 import { db } from '#lib/db/client'
 import { accepted, aDiscussion, aGuest, codeOf, endTimebox, run, stranger } from '#tests/support/board'
 
@@ -66,8 +66,8 @@ it('works even if a participant tries to use its id before', async () => {
 it('ends it on time, and never after the timer was stopped', async () => {
   const disarmed = await aDiscussion(1)
   const { boardId } = await aDiscussion(1)
-  armDue(disarmed.boardId, await boardOf(disarmed.boardId))()
-  const disarm = armDue(boardId, await boardOf(boardId))
+  scheduleNextTimer(disarmed.boardId, await boardOf(disarmed.boardId))()
+  const disarm = scheduleNextTimer(boardId, await boardOf(boardId))
   // The other timebox ended before this one.
   await expect.poll(() => timeUps(boardId), { timeout: 20_000 }).toBe(1)
   expect(await timeUps(disarmed.boardId)).toBe(0)
