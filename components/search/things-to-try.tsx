@@ -5,7 +5,7 @@ import { Empty } from '#components/ui/empty.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import { asTopic } from '#lib/resources/mentions/view'
-import { withoutLimits } from '#lib/search/rules-query'
+import { withoutFilters } from '#lib/search/rules-query'
 
 /** Shown when a search has no results. Suggests removing the filters, proposing a topic, or browsing by tag. */
 export function ThingsToTry({
@@ -21,7 +21,7 @@ export function ThingsToTry({
   board: string | null
   tags: readonly { name: string }[]
 }): ReactNode {
-  const topic = withoutLimits(typed).replaceAll('"', '')
+  const topic = withoutFilters(typed).replaceAll('"', '')
   const canPropose = board !== null && wider === null && topic !== ''
   const action = canPropose && (
     <ButtonLink href={paths.proposeIdea(board, asTopic(topic))} variant="secondary">

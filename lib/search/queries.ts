@@ -3,7 +3,7 @@ import { dayOf } from '#lib/dates'
 import { db, transaction } from '#lib/db/client'
 import { ok, type Result } from '#lib/result'
 import type { ItemKind } from './rules-kinds.ts'
-import { type Query, readQuery, withCalendar, withKinds, withoutLimits } from './rules-query.ts'
+import { type Query, readQuery, withCalendar, withKinds, withoutFilters } from './rules-query.ts'
 import type { SearchAnswer } from './schema.ts'
 import { findClosest } from './store-closest.ts'
 import * as store from './store-items.ts'
@@ -63,7 +63,7 @@ export async function findEverywhere(
 
 /** For a search without results: the same search without its filters, if that finds something. Otherwise null. */
 export async function findWiderSearch(actor: Actor, text: string): Promise<string | null> {
-  const wider = withoutLimits(text)
+  const wider = withoutFilters(text)
   if (wider === text.trim()) return null
   const found = await findEverywhere(actor, wider)
   return found.ok && found.value.results.length > 0 ? wider : null

@@ -119,7 +119,7 @@ function asLimit(found: string, side: string | undefined, year: string): string 
 }
 
 /** A search without its kinds, tags, dates and exclusions. */
-export function withoutLimits(text: string): string {
+export function withoutFilters(text: string): string {
   return partsOf(text)
     .filter(({ groups = {} }) => !groups.not && !groups.field)
     .map(([whole]) => whole)
