@@ -3,7 +3,7 @@ import { dayOf } from '#lib/dates'
 import { db, transaction } from '#lib/db/client'
 import { ok, type Result } from '#lib/result'
 import type { ItemKind } from './rules-kinds.ts'
-import { type Query, readQuery, withCalendar, withKinds, withoutFilters } from './rules-query.ts'
+import { parseSearchQuery, type Query, withCalendar, withKinds, withoutFilters } from './rules-query.ts'
 import type { SearchAnswer } from './schema.ts'
 import { findClosest } from './store-closest.ts'
 import * as store from './store-items.ts'
@@ -16,7 +16,7 @@ const seerOf = (actor: Actor): store.Seer => ({ organizer: isOrganizer(actor), m
 const hasWords = ({ terms, phraseTerms }: Query) => terms.length + phraseTerms.length > 0
 
 async function understand(text: string, now: Date): Promise<Result<Query>> {
-  const query = readQuery(text)
+  const query = parseSearchQuery(text)
   if (!query.ok || query.value.times.length === 0) return query
   const calendar = await store.readCalendar(db(), now)
   return ok(withCalendar(query.value, { ...calendar, today: dayOf(now, calendar.timeZone) }))

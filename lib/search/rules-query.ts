@@ -132,7 +132,7 @@ const partsOf = (text: string) => [...text.replace(/[“”„]/g, '"').replace(
  * Parses a typed search: words, "a phrase", -without, kind:paper, tag:raft, before:2024, after:2024-05. A phrase
  * without a closing quote extends to the end.
  */
-export function readQuery(text: string): Result<Query> {
+export function parseSearchQuery(text: string): Result<Query> {
   if (text.length > longestQuery)
     return fail('invalid', 'too-long', `That’s too long to search for. Use up to ${longestQuery} characters.`)
   const [sentence, phrases, without, marks]: [string[], string[], string[], string[]] = [[], [], [], []]

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
-import { type Query, readQuery, withCalendar } from '#lib/search/rules-query'
+import { parseSearchQuery, type Query, withCalendar } from '#lib/search/rules-query'
 import type { Calendar } from '#lib/search/rules-time'
 import { markMatches, matcher } from '#lib/search/view'
 
 function read(typed: string): Query {
-  const query = readQuery(typed)
+  const query = parseSearchQuery(typed)
   if (!query.ok) throw new Error(query.failure.message)
   return query.value
 }
