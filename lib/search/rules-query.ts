@@ -1,7 +1,7 @@
 import { fail, ok, type Result } from '#lib/result'
 import { longestQuery } from './rules.ts'
 import { kindsNamed, withoutFiller } from './rules-filler.ts'
-import { type Calendar, type Time, takeTimes, timeHints } from './rules-time.ts'
+import { type Calendar, type TimeExpression, takeTimes, timeHints } from './rules-time.ts'
 import {
   emptyTerm,
   fold,
@@ -26,7 +26,7 @@ export type Query = {
   /** All of these must occur, in any order. */
   terms: readonly Term[]
   /** Time expressions such as “last spring”. `withCalendar` turns them into a term. */
-  times: readonly Time[]
+  times: readonly TimeExpression[]
   /** Whether the search reads like a sentence. Then “spring” more likely means the season than the framework. */
   isSentence: boolean
   /** The quoted phrases, which must occur exactly. `phraseTerms` has their single words, for partial matches. */

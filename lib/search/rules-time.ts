@@ -7,7 +7,9 @@ import type { Hint } from './rules-words.ts'
 export type Calendar = { today: string; timeZone: string; firstEvent: string | null; lastEvent: string | null }
 
 /** A time expression. `words` is the whole expression; the other fields are its parts. */
-export type Time = Partial<Record<'which' | 'name' | 'year' | 'decade' | 'count' | 'unit' | 'event', string>> & {
+export type TimeExpression = Partial<
+  Record<'which' | 'name' | 'year' | 'decade' | 'count' | 'unit' | 'event', string>
+> & {
   words: string
 }
 
@@ -52,8 +54,8 @@ const phrases = [
 )
 
 /** Extracts the time expressions from folded text, and returns the remaining text too. */
-export function takeTimes(text: string): { times: Time[]; rest: string } {
-  const times: Time[] = []
+export function takeTimes(text: string): { times: TimeExpression[]; rest: string } {
+  const times: TimeExpression[] = []
   let rest = text
   for (const phrase of phrases) {
     const pattern = new RegExp(phrase, 'g')
@@ -82,7 +84,7 @@ function someYears(first: number, length: number): Marks {
   return { best: yearMarks(range(first, length)), fair: [], near: yearMarks([first - 1, first + length]) }
 }
 
-function named({ which, name = '', year }: Time, { today, timeZone }: Calendar): Marks {
+function named({ which, name = '', year }: TimeExpression, { today, timeZone }: Calendar): Marks {
   const now = monthOf(today)
   const season = seasons[name]
   const length = season === undefined ? 1 : 3
@@ -116,7 +118,7 @@ function named({ which, name = '', year }: Time, { today, timeZone }: Calendar):
 
 const daysIn: Readonly<Record<string, number>> = { day: 1, yesterday: 1, week: 7 }
 
-function relative({ which = '', count = '', unit = '' }: Time, { today }: Calendar): Marks {
+function relative({ which = '', count = '', unit = '' }: TimeExpression, { today }: Calendar): Marks {
   const now = monthOf(today)
   if (unit === 'recently' || unit === 'lately') return someMonths(now - 2, 3)
   if (which === 'past' && unit === 'year') return someMonths(now - 12, 13)
@@ -132,7 +134,7 @@ function relative({ which = '', count = '', unit = '' }: Time, { today }: Calend
   return someMonths(first, monthBefore(least - margin) - first + 1)
 }
 
-function marksOf(time: Time, calendar: Calendar): Marks {
+function marksOf(time: TimeExpression, calendar: Calendar): Marks {
   const { name, year, decade, event } = time
   if (name) return named(time, calendar)
   if (year) return someYears(Number(year), 1)
@@ -142,7 +144,11 @@ function marksOf(time: Time, calendar: Calendar): Marks {
 }
 
 /** The hints that match any of these time expressions. `worth` is the score of the most likely meaning. */
-export function timeHints(times: readonly Time[], calendar: Calendar, worth: number): { hints: Hint[]; near: Hint } {
+export function timeHints(
+  times: readonly TimeExpression[],
+  calendar: Calendar,
+  worth: number,
+): { hints: Hint[]; near: Hint } {
   const all = times.map((time) => marksOf(time, calendar))
   const hint = (level: keyof Marks, share: number) => ({
     marks: [...new Set(all.flatMap((marks) => marks[level]))],
