@@ -1,7 +1,7 @@
 import { fail, ok, type Result } from '#lib/result'
 import { longestQuery } from './rules.ts'
 import { kindsNamed, withoutFiller } from './rules-filler.ts'
-import { type Calendar, type TimeExpression, takeTimes, timeHints } from './rules-time.ts'
+import { type Calendar, extractTimes, type TimeExpression, timeHints } from './rules-time.ts'
 import {
   emptyTerm,
   fold,
@@ -86,7 +86,7 @@ function markOf(field: string, value: string): string {
 function readSentence(text: string, needsWords: boolean): Pick<Query, 'terms' | 'times' | 'isSentence'> {
   const { runs, rest: spaced } = splitUnspaced(text)
   const words = readWords(spaced)
-  const { times, rest } = takeTimes(words.map(({ key }) => key).join(' '))
+  const { times, rest } = extractTimes(words.map(({ key }) => key).join(' '))
   const all = rest.split(' ').filter(Boolean)
   const telling = withoutFiller(rest)
   // “Go” with a capital letter is always the programming language.
