@@ -1,6 +1,6 @@
 import { fail, ok, type Result } from '#lib/result'
 import { isCommonWord } from '#lib/search/rules'
-import { fold } from '#lib/search/rules-words'
+import { foldText } from '#lib/search/rules-words'
 
 /** A question as an organizer wrote it. Without choices, guests answer in their own words. */
 export type WrittenQuestion = { text: string; choices: string[]; required?: true }
@@ -98,7 +98,7 @@ export function reviseQuestions(before: readonly Question[], text: string): Ques
 
 /** The stems of a text's meaningful words, so that "allergy" matches "allergies". */
 function keyWords(text: string): string[] {
-  const words = fold(text)
+  const words = foldText(text)
     .split(' ')
     .filter((word) => word !== '' && !isCommonWord(word))
   return words.map((word) => word.replace(/s$/, '').slice(0, 5))

@@ -1,6 +1,6 @@
 import type { TokenScope } from '#lib/auth/token'
 import { fail, ok, type Result } from '#lib/result'
-import { fold } from '#lib/search/rules-words'
+import { foldText } from '#lib/search/rules-words'
 import { counted } from '#lib/wording'
 
 /** The refusal for an event that does not exist or that the actor may not see. */
@@ -148,7 +148,7 @@ export function speaksFor(given: {
 
 /** Whether the name typed with an email address differs from its owner's name, which suggests a different person. */
 export function isOtherName(person: { name: string }, typed: string): boolean {
-  return person.name !== '' && typed !== '' && fold(person.name) !== fold(typed)
+  return person.name !== '' && typed !== '' && foldText(person.name) !== foldText(typed)
 }
 
 /** The scope of an RSVP link's token: one event and one email address. A new `generation` revokes it. */

@@ -4,7 +4,7 @@ import { kindsNamed, withoutFiller } from './rules-filler.ts'
 import { type Calendar, extractTimes, type TimeExpression, timeHints } from './rules-time.ts'
 import {
   emptyTerm,
-  fold,
+  foldText,
   initialsOf,
   oneOf,
   readWords,
@@ -18,7 +18,7 @@ import {
   wordTerm,
 } from './rules-words.ts'
 
-/** In bytes. PostgreSQL refuses a word of 2 KB, and `fold` makes some scripts, such as Korean, several times as long. */
+/** In bytes. PostgreSQL refuses a word of 2 KB, and `foldText` makes some scripts, such as Korean, several times as long. */
 const longestFolded = 2_000
 
 /** A search as text for PostgreSQL's `to_tsquery`; empty parts have no effect. */
@@ -141,7 +141,7 @@ export function parseSearchQuery(text: string): Result<Query> {
   const excludedRuns: string[] = []
   for (const { groups = {} } of partsOf(text)) {
     const found = groups.phrase ?? groups.word ?? ''
-    const folded = fold(found)
+    const folded = foldText(found)
     if (folded === '') continue
     if (new TextEncoder().encode(folded).length > longestFolded)
       return fail('invalid', 'too-long', 'That’s too long to search for. Try a few words.')

@@ -40,7 +40,7 @@ const letters: Readonly<Record<string, string>> = { ø: 'o', ł: 'l', đ: 'd', �
 /**
  * Converts text to lower case without accents and punctuation, as the SQL function `search_fold` does for the index.
  */
-export function fold(text: string): string {
+export function foldText(text: string): string {
   return text
     .toWellFormed()
     .normalize('NFKD')
@@ -55,7 +55,7 @@ export function fold(text: string): string {
 
 /** The folded words of a text. */
 export function wordsOf(text: string): string[] {
-  return fold(text).split(' ').filter(Boolean)
+  return foldText(text).split(' ').filter(Boolean)
 }
 
 /** A query that matches any of these folded words. They contain no quotes or backslashes, so they need no escaping. */

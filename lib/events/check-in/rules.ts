@@ -2,7 +2,7 @@ import { isTurnedAway, type RsvpState } from '#lib/events/guests/rules'
 import { noSuchEvent } from '#lib/events/rules'
 import { waitlistCloses } from '#lib/events/seats/rules'
 import { fail, ok, type Result } from '#lib/result'
-import { fold } from '#lib/search/rules-words'
+import { foldText } from '#lib/search/rules-words'
 
 /**
  * From this time on, check-in gives a seat even if the event is full. The waitlist has closed by then, so no one else
@@ -38,15 +38,15 @@ export function notLetIn(isOrganizer: boolean): ReturnType<typeof fail> {
 /** Whether a text has all typed words. Accents, apostrophes, hyphens and spaces don't matter: "obrien" finds O’Brien. */
 export function hasTyped(text: string, typed: string): boolean {
   // Unicode counts the apostrophes in names like Kaʻiulani as letters.
-  const wordsOf = (any: string) => fold(any).replace(/[ʹ-ʿ]/g, '').split(' ')
+  const wordsOf = (any: string) => foldText(any).replace(/[ʹ-ʿ]/g, '').split(' ')
   const letters = wordsOf(text).join('')
   return wordsOf(typed).every((word) => letters.includes(word))
 }
 
 /** Whether two names have a word in common, as "Ana" and "Ana Ruiz" do. */
 export function sharesName(one: string, other: string): boolean {
-  const words = fold(one).split(' ')
-  return fold(other)
+  const words = foldText(one).split(' ')
+  return foldText(other)
     .split(' ')
     .some((word) => words.includes(word))
 }
