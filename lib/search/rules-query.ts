@@ -3,10 +3,10 @@ import { longestQuery } from './rules.ts'
 import { kindsNamed, withoutFiller } from './rules-filler.ts'
 import { type Calendar, extractTimes, type TimeExpression, timeHints } from './rules-time.ts'
 import {
+  anyWordQuery,
   emptyTerm,
   foldText,
   initialsOf,
-  oneOf,
   readWords,
   runTerm,
   splitUnspaced,
@@ -49,7 +49,7 @@ const worth = {
 
 /** Limits a search to these kinds. */
 export function withKinds(query: Query, kinds: readonly string[]): Query {
-  const marks = oneOf(kinds.map((kind) => `kind:${kind}`))
+  const marks = anyWordQuery(kinds.map((kind) => `kind:${kind}`))
   return { ...query, marks: query.marks ? `${query.marks} & ${marks}` : marks }
 }
 
@@ -79,7 +79,7 @@ function markOf(field: string, value: string): string {
   const name = wordsOf(value).join('-')
   const also = Object.hasOwn(alsoKinds, name) ? alsoKinds[name] : name
   const names = field === 'tag' ? [name] : [name, name.replace(/s$/, ''), `${name}s`, also]
-  return oneOf([...new Set(names)].map((each) => `${field}:${each}`))
+  return anyWordQuery([...new Set(names)].map((each) => `${field}:${each}`))
 }
 
 /** Parses the words outside quotes, and drops filler. If only filler was typed, `needsWords` keeps it. */

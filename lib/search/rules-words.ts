@@ -59,7 +59,7 @@ export function wordsOf(text: string): string[] {
 }
 
 /** A query that matches any of these folded words. They contain no quotes or backslashes, so they need no escaping. */
-export function oneOf(words: readonly string[], end = ''): string {
+export function anyWordQuery(words: readonly string[], end = ''): string {
   return `(${words.map((word) => `'${word}'${end}`).join(' | ')})`
 }
 
@@ -165,7 +165,7 @@ export function wordTerm({ key, typed, isName }: Word): Term {
   return {
     ...emptyTerm,
     typed,
-    whole: either((word) => oneOf(spelled(word))),
+    whole: either((word) => anyWordQuery(spelled(word))),
     start: either(startOf),
     spelled: [...parts, joined].flatMap(spelled),
     needle: isName && /\W/.test(typed) ? typed : null,
@@ -190,7 +190,7 @@ export function withInitials(term: Term, marks: readonly string[]): Term {
 
 /** Replaces a mistyped term with one that matches any of these corrections. */
 export function correctedTerm(term: Term, words: readonly string[]): Term {
-  return { ...term, whole: oneOf(words), start: oneOf(words), spelled: words, plain: null }
+  return { ...term, whole: anyWordQuery(words), start: anyWordQuery(words), spelled: words, plain: null }
 }
 
 /**

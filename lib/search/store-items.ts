@@ -3,7 +3,7 @@ import { Prisma } from '#lib/db/generated/client'
 import { type ItemKind, indexedAs, kindsWhere } from './rules-kinds.ts'
 import type { Query } from './rules-query.ts'
 import type { Calendar } from './rules-time.ts'
-import { type Hint, oneOf, type Term } from './rules-words.ts'
+import { anyWordQuery, type Hint, type Term } from './rules-words.ts'
 import type { FoundItem } from './view.ts'
 
 /** What the searcher may see: organizers see drafts, members see people. */
@@ -30,7 +30,7 @@ export function asWhole<T extends AskedTerm>(term: T): T {
 
 /** The query for a term: it matches the term's words, or the tokens of one of its hints. */
 export function queryOf({ words, hints }: AskedTerm): string {
-  return anyOf([words, ...hints.map(({ marks }) => oneOf(marks))])
+  return anyOf([words, ...hints.map(({ marks }) => anyWordQuery(marks))])
 }
 
 /** A search compiled for the index, as text for a cast to `tsquery`. `marks` has the filters and the excluded words. */
@@ -143,7 +143,7 @@ const lookups = [
   ...kindsWhere(({ numerous }) => numerous).map((kind) => [[kind], ranked] as const),
 ]
 
-const marksOf = (kinds: readonly ItemKind[]) => oneOf(kinds.flatMap(indexedAs).map((kind) => `kind:${kind}`))
+const marksOf = (kinds: readonly ItemKind[]) => anyWordQuery(kinds.flatMap(indexedAs).map((kind) => `kind:${kind}`))
 
 /** SQL query: up to `most` matches in no particular order, as candidates for scoring. */
 export function someOf(query: Query, who: Seer, asked: string, most: number): Prisma.Sql {
@@ -202,7 +202,7 @@ const inLongText = 0.45
 export function worthOf({ words, hints, near }: AskedTerm): Prisma.Sql {
   const only = (weight: string) => words.replace(/('[^']*')(?::(\*))?/g, `$1:$2${weight}`)
   const byPlace = places.map(([weight, worth]) => Prisma.sql`WHEN ${has(only(weight))} THEN ${worth}::real`)
-  const byHint = ({ marks, worth }: Hint) => Prisma.sql`CASE WHEN ${has(oneOf(marks))} THEN ${worth}::real END`
+  const byHint = ({ marks, worth }: Hint) => Prisma.sql`CASE WHEN ${has(anyWordQuery(marks))} THEN ${worth}::real END`
   const byWords = Prisma.sql`CASE WHEN NOT ${has(words)} THEN 0 ${Prisma.join(byPlace, ' ')} ELSE ${inLongText}::real END`
   return Prisma.sql`greatest(${Prisma.join([byWords, ...[...hints, ...(near ? [near] : [])].map(byHint)])})`
 }
