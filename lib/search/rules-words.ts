@@ -205,7 +205,7 @@ const alphabet = [...'abcdefghijklmnopqrstuvwxyz']
  * All words that differ from this one by one typo: a letter added, missing, wrong, or swapped with the next. None for
  * words of up to three letters, since too many others are that close.
  */
-export function corrections(word: string): string[] {
+export function typoCandidates(word: string): string[] {
   if (word.length < 4 || word.length > longestCorrected) return []
   const letters = [...word]
   const at = (from: number, length: number, others: string) =>

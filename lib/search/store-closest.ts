@@ -3,7 +3,7 @@
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import type { Query } from './rules-query.ts'
-import { correctedTerm, corrections, initialsOf, type Term, withInitials } from './rules-words.ts'
+import { correctedTerm, initialsOf, type Term, typoCandidates, withInitials } from './rules-words.ts'
 import { lookUpAsPlanned, lookUpByIndex } from './store.ts'
 import {
   type Asked,
@@ -59,7 +59,7 @@ async function indexed(tx: Tx, words: readonly string[]): Promise<string[]> {
 async function wordsLike(tx: Tx, word: string): Promise<string[]> {
   // Words of up to three letters are not corrected, since too many others are similar to them.
   if (word.length < 4) return []
-  const near = await indexed(tx, corrections(word))
+  const near = await indexed(tx, typoCandidates(word))
   if (near.length > 0) return near
   const similar = await tx.$queryRaw<{ word: string }[]>`
     SELECT DISTINCT word FROM (SELECT "names" FROM "SearchItem" WHERE "names" %> ${word} LIMIT 50) s, string_to_table("names", ' ') word

@@ -1,7 +1,7 @@
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { commonWords } from './rules.ts'
-import { corrections } from './rules-words.ts'
+import { typoCandidates } from './rules-words.ts'
 
 /**
  * SQL condition: whether a title matches the output of `wordsToFind`. Either it contains most of the words (`%>`, word
@@ -74,6 +74,6 @@ export function tellingWords(text: Prisma.Sql): Prisma.Sql {
 export function typosIn(words: readonly string[], known: readonly string[]): { typo: string; word: string }[] {
   const all = new Set(known)
   return words.flatMap((typo) =>
-    corrections(typo).flatMap((word) => (word !== typo && all.has(word) ? [{ typo, word }] : [])),
+    typoCandidates(typo).flatMap((word) => (word !== typo && all.has(word) ? [{ typo, word }] : [])),
   )
 }
