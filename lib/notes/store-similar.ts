@@ -1,6 +1,6 @@
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import type { Talked } from '#lib/search/rules'
+import type { DiscussedTitle } from '#lib/search/rules'
 import { isLike, lookUpByIndex, similarityOf } from '#lib/search/store'
 
 /** The status of a board’s event; null if there is none. */
@@ -64,8 +64,8 @@ export async function findTalkedAbout(tx: Tx, but: string, words: string, limit:
 }
 
 /** Topics from earlier events, latest event first. */
-export async function listTalkedAbout(tx: Tx, but: string, limit: number): Promise<Talked[]> {
-  return tx.$queryRaw<Talked[]>`
+export async function listTalkedAbout(tx: Tx, but: string, limit: number): Promise<DiscussedTitle[]> {
+  return tx.$queryRaw<DiscussedTitle[]>`
     SELECT title, "eventId" AS "meetingId" FROM (${talked(Prisma.sql`true`)}) found
     WHERE "eventId" <> ${but}::uuid
     ORDER BY "startsAt" DESC, "eventId", title LIMIT ${limit}`

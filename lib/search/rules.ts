@@ -66,7 +66,7 @@ function keyWords(title: string): string[] {
 }
 
 /** A topic that was discussed, and its event. Titles are sorted by event, latest first. */
-export type Talked = { title: string; meetingId: string }
+export type DiscussedTitle = { title: string; meetingId: string }
 
 type Group = { title: string; trigrams: ReadonlySet<string>; meetings: Set<string> }
 
@@ -74,7 +74,7 @@ type Group = { title: string; trigrams: ReadonlySet<string>; meetings: Set<strin
  * Topics that a community discusses repeatedly, in at least two events, each under its latest title. Sorted by number
  * of events, then by date. Titles are indexed by trigram, so that several hundred take almost no time.
  */
-export function frequentTopics(talked: readonly Talked[], most: number): string[] {
+export function frequentTopics(talked: readonly DiscussedTitle[], most: number): string[] {
   const groups: Group[] = []
   const having = new Map<string, number[]>()
   for (const { title, meetingId } of talked) {

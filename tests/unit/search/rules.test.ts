@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { frequentTopics, isSameTopic, type Talked, wordsToFind } from '#lib/search/rules'
+import { type DiscussedTitle, frequentTopics, isSameTopic, wordsToFind } from '#lib/search/rules'
 
 it('searches for the keywords in lower case, without punctuation', () => {
   expect(wordsToFind('How do we TEST our micro-services?')).toBe('test micro services')
@@ -23,7 +23,7 @@ it('recognizes a topic in nearly the same words', () => {
   expect(isSameTopic('???', '!!!')).toBe(false)
 })
 
-const meetings = (...titles: string[][]): Talked[] =>
+const meetings = (...titles: string[][]): DiscussedTitle[] =>
   titles.flatMap((one, at) => one.map((title) => ({ title, meetingId: `meeting ${at}` })))
 
 it('suggests topics of at least two events under their latest title, most frequent first', () => {
