@@ -12,7 +12,7 @@ import { matcher, viewItem, withoutRepeats } from './view.ts'
 const perPage = 20
 const mostSimilar = 100
 
-const seerOf = (actor: Actor): store.Seer => ({ organizer: isOrganizer(actor), member: actor.kind === 'member' })
+const seerOf = (actor: Actor): store.Searcher => ({ organizer: isOrganizer(actor), member: actor.kind === 'member' })
 const hasWords = ({ terms, phraseTerms }: Query) => terms.length + phraseTerms.length > 0
 
 async function understand(text: string, now: Date): Promise<Result<Query>> {

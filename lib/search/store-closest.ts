@@ -19,7 +19,7 @@ import {
   queryOf,
   ranked,
   read,
-  type Seer,
+  type Searcher,
   someOf,
   worthOf,
 } from './store-items.ts'
@@ -38,7 +38,7 @@ const leastShare = 0.5
 type Counted = AskedTerm & { count: number; isGuess: boolean }
 
 /** Counts the items that have each term as a whole word, or else as a prefix. */
-async function countTerms(tx: Tx, query: Query, who: Seer, terms: readonly AskedTerm[]): Promise<Counted[]> {
+async function countTerms(tx: Tx, query: Query, who: Searcher, terms: readonly AskedTerm[]): Promise<Counted[]> {
   // Ignores the query’s filters, since a word that occurs in other kinds or years is not a typo.
   const count = (term: AskedTerm) => countOf({ ...query, before: null, after: null }, who, queryOf(term))
   const counts = terms.map((term) => Prisma.sql`coalesce(nullif(${count(asWhole(term))}, 0), ${count(term)})`)
@@ -108,7 +108,7 @@ function lookUpsFor(terms: readonly Counted[]): string[] {
  * Finds the closest matches for a search: items with all words after correcting typos, or else with the rarest words.
  * Quotes are ignored; filters still apply. Needs its own transaction, because it changes planner settings.
  */
-export async function findClosest(tx: Tx, query: Query, exact: Asked, who: Seer, most: number): Promise<Found> {
+export async function findClosest(tx: Tx, query: Query, exact: Asked, who: Searcher, most: number): Promise<Found> {
   const all = [...exact.terms, ...exact.phraseTerms].slice(0, mostTerms)
   // A single word without filters needs no count: the exact search has already shown that no item has it.
   const isAlone = all.length === 1 && !exact.phrases && !exact.marks && !query.before && !query.after

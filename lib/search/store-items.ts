@@ -7,7 +7,7 @@ import { anyWordQuery, type Hint, type Term } from './rules-words.ts'
 import type { FoundItem } from './view.ts'
 
 /** What the searcher may see: organizers see drafts, members see people. */
-export type Seer = { organizer: boolean; member: boolean }
+export type Searcher = { organizer: boolean; member: boolean }
 
 /** The matching rows, best match first. `stems` and `initials` are the searched words, for highlighting. */
 export type Found = { items: FoundItem[]; stems: string[]; initials: string[] }
@@ -107,7 +107,7 @@ const isSecret = Prisma.sql`(s."kind" = 'topic' AND (s."ownerId", s."id") IN (
  * SQL condition: the searcher may see row `s` of the index. `e` is its event. Topics and notes are visible if their
  * event is.
  */
-const visible = ({ organizer, member }: Seer) => Prisma.sql`
+const visible = ({ organizer, member }: Searcher) => Prisma.sql`
   ${organizer ? Prisma.sql`true` : Prisma.sql`s."public" AND (e."id" IS NULL OR e."status" <> 'draft') AND NOT ${isSecret}`}
   AND ${member ? Prisma.sql`true` : Prisma.sql`NOT ${isOf(kindsWhere(({ seenBy }) => seenBy !== 'everyone'))}`}`
 
@@ -124,7 +124,7 @@ const mentionWithin = (query: Query) => Prisma.sql`CASE WHEN s."mentioned" <> '{
  * SQL: the rows `s` of the index, with their events `e`, that meet a condition and the date filters, and that the
  * searcher may see.
  */
-function matching(query: Query, who: Seer, where: Prisma.Sql): Prisma.Sql {
+function matching(query: Query, who: Searcher, where: Prisma.Sql): Prisma.Sql {
   // `= 1` gets a low selectivity estimate. Otherwise the planner would scan the table, hoping for early matches of the dates.
   const date = Prisma.sql`coalesce(e."date", ${mentionWithin(query)}, s."day")`
   return Prisma.sql`
@@ -146,7 +146,7 @@ const lookups = [
 const marksOf = (kinds: readonly ItemKind[]) => anyWordQuery(kinds.flatMap(indexedAs).map((kind) => `kind:${kind}`))
 
 /** SQL query: up to `most` matches in no particular order, as candidates for scoring. */
-export function someOf(query: Query, who: Seer, asked: string, most: number): Prisma.Sql {
+export function someOf(query: Query, who: Searcher, asked: string, most: number): Prisma.Sql {
   // This `setweight` changes nothing, but decompresses a long text's words once instead of for each comparison of the
   // score.
   return Prisma.sql`(
@@ -159,7 +159,7 @@ export function someOf(query: Query, who: Seer, asked: string, most: number): Pr
  * SQL queries: the newest items, for a search with only a date filter. All items match equally well, so `candidatesSql`
  * would miss the newest. Each query reads in date order and stops early, instead of sorting all items.
  */
-function newestOf(query: Query, who: Seer, most: number): Prisma.Sql[] {
+function newestOf(query: Query, who: Searcher, most: number): Prisma.Sql[] {
   const columns = Prisma.sql`s."kind", s."ownerId", s."id"`
   const events = Prisma.sql`
     SELECT "id", "status", "date" FROM "Event" e WHERE ${within(query, Prisma.sql`e."date"`)}
@@ -235,7 +235,7 @@ export async function read(tx: Tx, asked: Asked, { matches, score, optional = []
  * Finds items that match a search. Usually only the last word is incomplete, so the others match as prefixes only if
  * nothing is found otherwise.
  */
-export async function findItems(tx: Tx, query: Query, asked: Asked, who: Seer, page: Part): Promise<Found> {
+export async function findItems(tx: Tx, query: Query, asked: Asked, who: Searcher, page: Part): Promise<Found> {
   const { terms, phrases, marks } = asked
   if (terms.length < 2) return findAsked(tx, query, asked, who, page)
   const finished = terms.map((term, at) => (at < terms.length - 1 ? asWhole(term) : term))
@@ -251,11 +251,11 @@ export async function findItems(tx: Tx, query: Query, asked: Asked, who: Seer, p
 }
 
 /** SQL expression: how many items match, up to `maxRanked`. */
-export function countOf(query: Query, who: Seer, asked: string): Prisma.Sql {
+export function countOf(query: Query, who: Searcher, asked: string): Prisma.Sql {
   return Prisma.sql`(SELECT count(*)::int FROM (SELECT ${matching(query, who, has(asked))} LIMIT ${ranked}) found)`
 }
 
-async function findAsked(tx: Tx, query: Query, asked: Asked, who: Seer, page: Part): Promise<Found> {
+async function findAsked(tx: Tx, query: Query, asked: Asked, who: Searcher, page: Part): Promise<Found> {
   const { terms, phrases, marks } = asked
   const words = allOf([...terms.map(queryOf), phrases])
   if (!words && !marks)
@@ -268,7 +268,12 @@ async function findAsked(tx: Tx, query: Query, asked: Asked, who: Seer, page: Pa
 }
 
 /** The ids of all items that match a search. */
-export async function listIds(tx: Tx, query: Query, { terms, phrases, marks }: Asked, who: Seer): Promise<string[]> {
+export async function listIds(
+  tx: Tx,
+  query: Query,
+  { terms, phrases, marks }: Asked,
+  who: Searcher,
+): Promise<string[]> {
   const asked = allOf([...terms.map(queryOf), phrases, marks])
   const rows = await tx.$queryRaw<{ id: string }[]>`SELECT s."id" ${matching(query, who, has(asked))}`
   return rows.map(({ id }) => id)
