@@ -13,7 +13,7 @@ import {
   ask,
   asWhole,
   countOf,
-  type Found,
+  type FoundItems,
   findItems,
   nothingFound,
   queryOf,
@@ -108,7 +108,13 @@ function lookUpsFor(terms: readonly Counted[]): string[] {
  * Finds the closest matches for a search: items with all words after correcting typos, or else with the rarest words.
  * Quotes are ignored; filters still apply. Needs its own transaction, because it changes planner settings.
  */
-export async function findClosest(tx: Tx, query: Query, exact: Asked, who: Searcher, most: number): Promise<Found> {
+export async function findClosest(
+  tx: Tx,
+  query: Query,
+  exact: Asked,
+  who: Searcher,
+  most: number,
+): Promise<FoundItems> {
   const all = [...exact.terms, ...exact.phraseTerms].slice(0, mostTerms)
   // A single word without filters needs no count: the exact search has already shown that no item has it.
   const isAlone = all.length === 1 && !exact.phrases && !exact.marks && !query.before && !query.after

@@ -10,9 +10,9 @@ import type { FoundItem } from './view.ts'
 export type Searcher = { organizer: boolean; member: boolean }
 
 /** The matching rows, best match first. `stems` and `initials` are the searched words, for highlighting. */
-export type Found = { items: FoundItem[]; stems: string[]; initials: string[] }
+export type FoundItems = { items: FoundItem[]; stems: string[]; initials: string[] }
 
-export const nothingFound: Found = { items: [], stems: [], initials: [] }
+export const nothingFound: FoundItems = { items: [], stems: [], initials: [] }
 
 /** Offset and limit. */
 type Part = [skip: number, limit: number]
@@ -211,7 +211,12 @@ export function worthOf({ words, hints, near }: AskedTerm): Prisma.Sql {
 type Way = { matches: readonly Prisma.Sql[]; score: Prisma.Sql; optional?: readonly AskedTerm[] }
 
 /** Scores the candidates and reads one page of the best. Returns only the part of each text around its first match. */
-export async function read(tx: Tx, asked: Asked, { matches, score, optional = [] }: Way, page: Part): Promise<Found> {
+export async function read(
+  tx: Tx,
+  asked: Asked,
+  { matches, score, optional = [] }: Way,
+  page: Part,
+): Promise<FoundItems> {
   const { stems, terms } = asked
   const starts = [...stems.map((stem) => ` ${stem}`), ...terms.flatMap(({ needle }) => needle?.toLowerCase() ?? [])]
   const lacking = optional.map((term) => Prisma.sql`CASE WHEN NOT ${has(queryOf(term))} THEN ${term.typed} END`)
@@ -235,7 +240,7 @@ export async function read(tx: Tx, asked: Asked, { matches, score, optional = []
  * Finds items that match a search. Usually only the last word is incomplete, so the others match as prefixes only if
  * nothing is found otherwise.
  */
-export async function findItems(tx: Tx, query: Query, asked: Asked, who: Searcher, page: Part): Promise<Found> {
+export async function findItems(tx: Tx, query: Query, asked: Asked, who: Searcher, page: Part): Promise<FoundItems> {
   const { terms, phrases, marks } = asked
   if (terms.length < 2) return findAsked(tx, query, asked, who, page)
   const finished = terms.map((term, at) => (at < terms.length - 1 ? asWhole(term) : term))
@@ -255,7 +260,7 @@ export function countOf(query: Query, who: Searcher, asked: string): Prisma.Sql 
   return Prisma.sql`(SELECT count(*)::int FROM (SELECT ${matching(query, who, has(asked))} LIMIT ${ranked}) found)`
 }
 
-async function findAsked(tx: Tx, query: Query, asked: Asked, who: Searcher, page: Part): Promise<Found> {
+async function findAsked(tx: Tx, query: Query, asked: Asked, who: Searcher, page: Part): Promise<FoundItems> {
   const { terms, phrases, marks } = asked
   const words = allOf([...terms.map(queryOf), phrases])
   if (!words && !marks)
