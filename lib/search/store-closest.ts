@@ -7,11 +7,11 @@ import { correctedTerm, initialsOf, type Term, typoCandidates, withInitials } fr
 import { lookUpAsPlanned, lookUpByIndex } from './store.ts'
 import {
   type Asked,
-  type AskedTerm,
   allOf,
   anyOf,
   ask,
   asWhole,
+  type CompiledTerm,
   countOf,
   type FoundItems,
   findItems,
@@ -35,12 +35,12 @@ const mostDropped = 4
 const leastShare = 0.5
 
 /** A term, how many items have it (at most `maxRanked`), and whether a typo in it was corrected. */
-type Counted = AskedTerm & { count: number; isGuess: boolean }
+type Counted = CompiledTerm & { count: number; isGuess: boolean }
 
 /** Counts the items that have each term as a whole word, or else as a prefix. */
-async function countTerms(tx: Tx, query: Query, who: Searcher, terms: readonly AskedTerm[]): Promise<Counted[]> {
+async function countTerms(tx: Tx, query: Query, who: Searcher, terms: readonly CompiledTerm[]): Promise<Counted[]> {
   // Ignores the query’s filters, since a word that occurs in other kinds or years is not a typo.
-  const count = (term: AskedTerm) => countOf({ ...query, before: null, after: null }, who, queryOf(term))
+  const count = (term: CompiledTerm) => countOf({ ...query, before: null, after: null }, who, queryOf(term))
   const counts = terms.map((term) => Prisma.sql`coalesce(nullif(${count(asWhole(term))}, 0), ${count(term)})`)
   const [row] = await tx.$queryRaw<{ counts: number[] }[]>`SELECT ARRAY[${Prisma.join(counts)}] AS "counts"`
   return terms.map((term, at) => ({ ...term, count: row?.counts[at] ?? 0, isGuess: false }))

@@ -21,22 +21,22 @@ type Part = [skip: number, limit: number]
  * A term with its queries, as text for a cast to `tsquery`. `wholeWords` matches whole words. `words` may also match
  * prefixes, which is expensive because the index reads all words with that prefix.
  */
-export type AskedTerm = Term & { words: string; wholeWords: string }
+export type CompiledTerm = Term & { words: string; wholeWords: string }
 
 /** The term without prefix matching. */
-export function asWhole<T extends AskedTerm>(term: T): T {
+export function asWhole<T extends CompiledTerm>(term: T): T {
   return { ...term, words: term.wholeWords }
 }
 
 /** The query for a term: it matches the term's words, or the tokens of one of its hints. */
-export function queryOf({ words, hints }: AskedTerm): string {
+export function queryOf({ words, hints }: CompiledTerm): string {
   return anyOf([words, ...hints.map(({ marks }) => anyWordQuery(marks))])
 }
 
 /** A search compiled for the index, as text for a cast to `tsquery`. `marks` has the filters and the excluded words. */
 export type Asked = {
-  terms: readonly AskedTerm[]
-  phraseTerms: readonly AskedTerm[]
+  terms: readonly CompiledTerm[]
+  phraseTerms: readonly CompiledTerm[]
   phrases: string
   marks: string
   stems: string[]
@@ -199,7 +199,7 @@ const places = [
 const inLongText = 0.45
 
 /** SQL expression: how well row `s` matches a term, from 0 to about 1. */
-export function worthOf({ words, hints, near }: AskedTerm): Prisma.Sql {
+export function worthOf({ words, hints, near }: CompiledTerm): Prisma.Sql {
   const only = (weight: string) => words.replace(/('[^']*')(?::(\*))?/g, `$1:$2${weight}`)
   const byPlace = places.map(([weight, worth]) => Prisma.sql`WHEN ${has(only(weight))} THEN ${worth}::real`)
   const byHint = ({ marks, worth }: Hint) => Prisma.sql`CASE WHEN ${has(anyWordQuery(marks))} THEN ${worth}::real END`
@@ -208,7 +208,7 @@ export function worthOf({ words, hints, near }: AskedTerm): Prisma.Sql {
 }
 
 /** SQL queries whose matches are combined, an SQL score for them, and the terms that a match may lack. */
-type Way = { matches: readonly Prisma.Sql[]; score: Prisma.Sql; optional?: readonly AskedTerm[] }
+type Way = { matches: readonly Prisma.Sql[]; score: Prisma.Sql; optional?: readonly CompiledTerm[] }
 
 /** Scores the candidates and reads one page of the best. Returns only the part of each text around its first match. */
 export async function read(
@@ -247,7 +247,7 @@ export async function findItems(tx: Tx, query: Query, asked: Asked, who: Searche
   const found = await findAsked(tx, query, { ...asked, terms: finished }, who, page)
   if (found.items.length > 0) return found
   // No `LIMIT 1`: for that the planner would read the table, hoping for an early match.
-  const exists = async (list: readonly AskedTerm[]) => {
+  const exists = async (list: readonly CompiledTerm[]) => {
     const count = countOf(query, who, allOf([...list.map(queryOf), phrases, marks]))
     return (await tx.$queryRaw<unknown[]>`SELECT 1 WHERE ${count} > 0`).length > 0
   }
