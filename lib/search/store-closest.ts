@@ -6,11 +6,11 @@ import type { Query } from './rules-query.ts'
 import { correctedTerm, initialsOf, type Term, typoCandidates, withInitials } from './rules-words.ts'
 import { lookUpAsPlanned, lookUpByIndex } from './store.ts'
 import {
-  type Asked,
   allOf,
   anyOf,
   ask,
   asWhole,
+  type CompiledQuery,
   type CompiledTerm,
   countOf,
   type FoundItems,
@@ -111,7 +111,7 @@ function lookUpsFor(terms: readonly Counted[]): string[] {
 export async function findClosest(
   tx: Tx,
   query: Query,
-  exact: Asked,
+  exact: CompiledQuery,
   who: Searcher,
   most: number,
 ): Promise<FoundItems> {

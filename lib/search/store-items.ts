@@ -34,7 +34,7 @@ export function queryOf({ words, hints }: CompiledTerm): string {
 }
 
 /** A search compiled for the index, as text for a cast to `tsquery`. `marks` has the filters and the excluded words. */
-export type Asked = {
+export type CompiledQuery = {
   terms: readonly CompiledTerm[]
   phraseTerms: readonly CompiledTerm[]
   phrases: string
@@ -69,7 +69,7 @@ function has(query: string): Prisma.Sql {
  * Compiles a search for the index: each word as written, as a prefix, or by its English stem. This is a separate
  * statement, so that the planner sees the resulting queries as constants.
  */
-export async function ask(tx: Tx, { terms, phrases, phraseTerms, without, marks }: Query): Promise<Asked> {
+export async function ask(tx: Tx, { terms, phrases, phraseTerms, without, marks }: Query): Promise<CompiledQuery> {
   const all = [...terms, ...phraseTerms]
   const spelled = all.flatMap((term) => term.spelled).join(' ')
   const each = (form: 'start' | 'whole') => {
@@ -78,7 +78,9 @@ export async function ask(tx: Tx, { terms, phrases, phraseTerms, without, marks 
     )
     return textArray(queries)
   }
-  const [row] = await tx.$queryRaw<(Omit<Asked, 'terms' | 'phraseTerms'> & { starts: string[]; wholes: string[] })[]>`
+  const [row] = await tx.$queryRaw<
+    (Omit<CompiledQuery, 'terms' | 'phraseTerms'> & { starts: string[]; wholes: string[] })[]
+  >`
     SELECT ${each('start')} AS "starts", ${each('whole')} AS "wholes",
            to_tsquery('simple', ${phrases})::text AS "phrases",
            (!!(to_tsquery('simple', ${without}) || to_tsquery('english', ${without})) && ${marks}::tsquery)::text AS "marks",
@@ -213,7 +215,7 @@ type Way = { matches: readonly Prisma.Sql[]; score: Prisma.Sql; optional?: reado
 /** Scores the candidates and reads one page of the best. Returns only the part of each text around its first match. */
 export async function read(
   tx: Tx,
-  asked: Asked,
+  asked: CompiledQuery,
   { matches, score, optional = [] }: Way,
   page: Part,
 ): Promise<FoundItems> {
@@ -240,7 +242,13 @@ export async function read(
  * Finds items that match a search. Usually only the last word is incomplete, so the others match as prefixes only if
  * nothing is found otherwise.
  */
-export async function findItems(tx: Tx, query: Query, asked: Asked, who: Searcher, page: Part): Promise<FoundItems> {
+export async function findItems(
+  tx: Tx,
+  query: Query,
+  asked: CompiledQuery,
+  who: Searcher,
+  page: Part,
+): Promise<FoundItems> {
   const { terms, phrases, marks } = asked
   if (terms.length < 2) return findAsked(tx, query, asked, who, page)
   const finished = terms.map((term, at) => (at < terms.length - 1 ? asWhole(term) : term))
@@ -260,7 +268,7 @@ export function countOf(query: Query, who: Searcher, asked: string): Prisma.Sql 
   return Prisma.sql`(SELECT count(*)::int FROM (SELECT ${matching(query, who, has(asked))} LIMIT ${ranked}) found)`
 }
 
-async function findAsked(tx: Tx, query: Query, asked: Asked, who: Searcher, page: Part): Promise<FoundItems> {
+async function findAsked(tx: Tx, query: Query, asked: CompiledQuery, who: Searcher, page: Part): Promise<FoundItems> {
   const { terms, phrases, marks } = asked
   const words = allOf([...terms.map(queryOf), phrases])
   if (!words && !marks)
@@ -276,7 +284,7 @@ async function findAsked(tx: Tx, query: Query, asked: Asked, who: Searcher, page
 export async function listIds(
   tx: Tx,
   query: Query,
-  { terms, phrases, marks }: Asked,
+  { terms, phrases, marks }: CompiledQuery,
   who: Searcher,
 ): Promise<string[]> {
   const asked = allOf([...terms.map(queryOf), phrases, marks])
