@@ -43,7 +43,7 @@ export async function findEverywhere(
   if (!understood.ok) return understood
   const query = understood.value
   const who = seerOf(actor)
-  const asked = await store.ask(db(), query)
+  const asked = await store.compileQuery(db(), query)
   const exact = await store.findItems(db(), query, asked, who, [(page - 1) * perPage, perPage + 1])
   const close =
     page === 1 && needsMore(query, exact.items.length)
@@ -81,7 +81,7 @@ export async function filterList(actor: Actor, text: string, kinds: readonly Ite
   const query = await understand(text, new Date())
   if (!query.ok) return { ids: new Set(), similar: false, problem: query.failure.message }
   const who = seerOf(actor)
-  const asked = await store.ask(db(), withKinds(query.value, kinds))
+  const asked = await store.compileQuery(db(), withKinds(query.value, kinds))
   const exact = await store.listIds(db(), query.value, asked, who)
   if (exact.length > 0 || !hasWords(query.value)) return { ids: new Set(exact), similar: false, problem: null }
   const { items } = await transaction((tx) => findClosest(tx, query.value, asked, who, mostSimilar))

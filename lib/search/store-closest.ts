@@ -8,10 +8,10 @@ import { lookUpAsPlanned, lookUpByIndex } from './store.ts'
 import {
   allOf,
   anyOf,
-  ask,
   asWhole,
   type CompiledQuery,
   type CompiledTerm,
+  compileQuery,
   countOf,
   type FoundItems,
   findItems,
@@ -81,7 +81,7 @@ async function correct(tx: Tx, query: Query, terms: readonly Counted[]): Promise
   }
   await lookUpAsPlanned(tx)
   if (guesses.size === 0) return terms
-  const asked = await ask(tx, { ...query, terms: terms.map((term) => guesses.get(term) ?? term) })
+  const asked = await compileQuery(tx, { ...query, terms: terms.map((term) => guesses.get(term) ?? term) })
   return terms.map((term, at) => ({ ...term, ...asked.terms[at], isGuess: guesses.has(term) }))
 }
 

@@ -69,7 +69,10 @@ function has(query: string): Prisma.Sql {
  * Compiles a search for the index: each word as written, as a prefix, or by its English stem. This is a separate
  * statement, so that the planner sees the resulting queries as constants.
  */
-export async function ask(tx: Tx, { terms, phrases, phraseTerms, without, marks }: Query): Promise<CompiledQuery> {
+export async function compileQuery(
+  tx: Tx,
+  { terms, phrases, phraseTerms, without, marks }: Query,
+): Promise<CompiledQuery> {
   const all = [...terms, ...phraseTerms]
   const spelled = all.flatMap((term) => term.spelled).join(' ')
   const each = (form: 'start' | 'whole') => {
