@@ -15,9 +15,9 @@ import {
   countOf,
   type FoundItems,
   findItems,
+  maxRanked,
   nothingFound,
   queryOf,
-  ranked,
   read,
   type Searcher,
   someOf,
@@ -90,7 +90,7 @@ async function correct(tx: Tx, query: Query, terms: readonly Counted[]): Promise
  * is no typo of “show”.
  */
 function weightOf({ count, isGuess }: Counted): number {
-  return isGuess ? 0.8 : 1 + 0.25 * Math.log(ranked / Math.max(count, 1))
+  return isGuess ? 0.8 : 1 + 0.25 * Math.log(maxRanked / Math.max(count, 1))
 }
 
 /**
@@ -98,8 +98,8 @@ function weightOf({ count, isGuess }: Counted): number {
  * items with all common words, or all but one, are looked up separately.
  */
 function lookUpsFor(terms: readonly Counted[]): string[] {
-  const rare = terms.filter(({ count }) => count < ranked).map(queryOf)
-  const common = terms.filter(({ count }) => count >= ranked).map((term) => queryOf(asWhole(term)))
+  const rare = terms.filter(({ count }) => count < maxRanked).map(queryOf)
+  const common = terms.filter(({ count }) => count >= maxRanked).map((term) => queryOf(asWhole(term)))
   const allButOne = common.length > 2 ? common.slice(0, mostDropped).map((_, at) => allOf(common.toSpliced(at, 1))) : []
   return [...new Set([anyOf(rare), allOf(common), ...allButOne, anyOf(common)])].filter(Boolean)
 }
@@ -130,7 +130,7 @@ export async function findClosest(
     const found = await findItems(tx, query, asked, who, [0, most])
     if (found.items.length > 0) return found
   }
-  const found = lookUpsFor(known).map((lookUp) => someOf(query, who, allOf([lookUp, asked.marks]), ranked))
+  const found = lookUpsFor(known).map((lookUp) => someOf(query, who, allOf([lookUp, asked.marks]), maxRanked))
   const way = {
     matches: [Prisma.sql`SELECT DISTINCT ON ("kind", "id") * FROM (${Prisma.join(found, ' UNION ALL ')}) s`],
     score: Prisma.join(

@@ -137,15 +137,15 @@ function matching(query: Query, who: Searcher, where: Prisma.Sql): Prisma.Sql {
 }
 
 /** The most matches of a kind that are scored, so that a common word costs little more than a rare one. */
-export const ranked = 300
+export const maxRanked = 300
 
 /**
  * The groups of kinds that are queried together, and how many matches of each are scored. Each query reads the index
  * again.
  */
 const lookups = [
-  [kindsWhere(({ numerous }) => !numerous), 4 * ranked] as const,
-  ...kindsWhere(({ numerous }) => numerous).map((kind) => [[kind], ranked] as const),
+  [kindsWhere(({ numerous }) => !numerous), 4 * maxRanked] as const,
+  ...kindsWhere(({ numerous }) => numerous).map((kind) => [[kind], maxRanked] as const),
 ]
 
 const marksOf = (kinds: readonly ItemKind[]) => anyWordQuery(kinds.flatMap(indexedAs).map((kind) => `kind:${kind}`))
@@ -268,7 +268,7 @@ export async function findItems(
 
 /** SQL expression: how many items match, up to `maxRanked`. */
 export function countOf(query: Query, who: Searcher, asked: string): Prisma.Sql {
-  return Prisma.sql`(SELECT count(*)::int FROM (SELECT ${matching(query, who, has(asked))} LIMIT ${ranked}) found)`
+  return Prisma.sql`(SELECT count(*)::int FROM (SELECT ${matching(query, who, has(asked))} LIMIT ${maxRanked}) found)`
 }
 
 async function findAsked(tx: Tx, query: Query, asked: CompiledQuery, who: Searcher, page: Part): Promise<FoundItems> {
