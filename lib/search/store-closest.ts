@@ -11,6 +11,7 @@ import {
   asWhole,
   type CompiledQuery,
   type CompiledTerm,
+  candidatesSql,
   compileQuery,
   countOf,
   type FoundItems,
@@ -20,7 +21,6 @@ import {
   queryOf,
   read,
   type Searcher,
-  someOf,
   worthOf,
 } from './store-items.ts'
 
@@ -130,7 +130,7 @@ export async function findClosest(
     const found = await findItems(tx, query, asked, who, [0, most])
     if (found.items.length > 0) return found
   }
-  const found = lookUpsFor(known).map((lookUp) => someOf(query, who, allOf([lookUp, asked.marks]), maxRanked))
+  const found = lookUpsFor(known).map((lookUp) => candidatesSql(query, who, allOf([lookUp, asked.marks]), maxRanked))
   const way = {
     matches: [Prisma.sql`SELECT DISTINCT ON ("kind", "id") * FROM (${Prisma.join(found, ' UNION ALL ')}) s`],
     score: Prisma.join(

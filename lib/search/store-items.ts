@@ -151,7 +151,7 @@ const lookups = [
 const marksOf = (kinds: readonly ItemKind[]) => anyWordQuery(kinds.flatMap(indexedAs).map((kind) => `kind:${kind}`))
 
 /** SQL query: up to `most` matches in no particular order, as candidates for scoring. */
-export function someOf(query: Query, who: Searcher, asked: string, most: number): Prisma.Sql {
+export function candidatesSql(query: Query, who: Searcher, asked: string, most: number): Prisma.Sql {
   // This `setweight` changes nothing, but decompresses a long text's words once instead of for each comparison of the
   // score.
   return Prisma.sql`(
@@ -276,7 +276,7 @@ async function findAsked(tx: Tx, query: Query, asked: CompiledQuery, who: Search
   const words = allOf([...terms.map(queryOf), phrases])
   if (!words && !marks)
     return read(tx, asked, { matches: newestOf(query, who, page[0] + page[1]), score: Prisma.sql`0` }, page)
-  const matches = lookups.map(([kinds, most]) => someOf(query, who, allOf([words, marks, marksOf(kinds)]), most))
+  const matches = lookups.map(([kinds, most]) => candidatesSql(query, who, allOf([words, marks, marksOf(kinds)]), most))
   // PostgreSQL’s rank also considers how frequent and how close together words are, but it can't score hints.
   const rank = words ? Prisma.sql`ts_rank(s."words", ${words}::tsquery)` : Prisma.sql`0`
   const score = terms.some(({ hints }) => hints.length > 0) ? Prisma.join(terms.map(worthOf), ' + ') : rank
