@@ -21,7 +21,7 @@ import {
   queryOf,
   read,
   type Searcher,
-  worthOf,
+  termScoreSql,
 } from './store-items.ts'
 
 /** The most terms that are looked up, and the most that are checked for typos. */
@@ -134,7 +134,7 @@ export async function findClosest(
   const way = {
     matches: [Prisma.sql`SELECT DISTINCT ON ("kind", "id") * FROM (${Prisma.join(found, ' UNION ALL ')}) s`],
     score: Prisma.join(
-      known.map((term) => Prisma.sql`${weightOf(term)}::real * ${worthOf(term)}`),
+      known.map((term) => Prisma.sql`${weightOf(term)}::real * ${termScoreSql(term)}`),
       ' + ',
     ),
     optional: terms,

@@ -204,7 +204,7 @@ const places = [
 const inLongText = 0.45
 
 /** SQL expression: how well row `s` matches a term, from 0 to about 1. */
-export function worthOf({ words, hints, near }: CompiledTerm): Prisma.Sql {
+export function termScoreSql({ words, hints, near }: CompiledTerm): Prisma.Sql {
   const only = (weight: string) => words.replace(/('[^']*')(?::(\*))?/g, `$1:$2${weight}`)
   const byPlace = places.map(([weight, worth]) => Prisma.sql`WHEN ${has(only(weight))} THEN ${worth}::real`)
   const byHint = ({ marks, worth }: Hint) => Prisma.sql`CASE WHEN ${has(anyWordQuery(marks))} THEN ${worth}::real END`
@@ -279,7 +279,7 @@ async function findAsked(tx: Tx, query: Query, asked: CompiledQuery, who: Search
   const matches = lookups.map(([kinds, most]) => candidatesSql(query, who, allOf([words, marks, marksOf(kinds)]), most))
   // PostgreSQL’s rank also considers how frequent and how close together words are, but it can't score hints.
   const rank = words ? Prisma.sql`ts_rank(s."words", ${words}::tsquery)` : Prisma.sql`0`
-  const score = terms.some(({ hints }) => hints.length > 0) ? Prisma.join(terms.map(worthOf), ' + ') : rank
+  const score = terms.some(({ hints }) => hints.length > 0) ? Prisma.join(terms.map(termScoreSql), ' + ') : rank
   return read(tx, asked, { matches, score }, page)
 }
 
