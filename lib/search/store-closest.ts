@@ -19,7 +19,7 @@ import {
   maxRanked,
   nothingFound,
   queryOf,
-  read,
+  readRanked,
   type Searcher,
   termScoreSql,
 } from './store-items.ts'
@@ -139,7 +139,7 @@ export async function findClosest(
     ),
     optional: terms,
   }
-  const { items, ...marked } = await read(tx, asked, way, [0, most])
+  const { items, ...marked } = await readRanked(tx, asked, way, [0, most])
   const least = (items[0]?.score ?? 0) * leastShare
   return { items: items.filter(({ score }) => score >= least), ...marked }
 }

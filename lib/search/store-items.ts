@@ -216,7 +216,7 @@ export function termScoreSql({ words, hints, near }: CompiledTerm): Prisma.Sql {
 type Way = { matches: readonly Prisma.Sql[]; score: Prisma.Sql; optional?: readonly CompiledTerm[] }
 
 /** Scores the candidates and reads one page of the best. Returns only the part of each text around its first match. */
-export async function read(
+export async function readRanked(
   tx: Tx,
   asked: CompiledQuery,
   { matches, score, optional = [] }: Way,
@@ -275,12 +275,12 @@ async function findAsked(tx: Tx, query: Query, asked: CompiledQuery, who: Search
   const { terms, phrases, marks } = asked
   const words = allOf([...terms.map(queryOf), phrases])
   if (!words && !marks)
-    return read(tx, asked, { matches: newestOf(query, who, page[0] + page[1]), score: Prisma.sql`0` }, page)
+    return readRanked(tx, asked, { matches: newestOf(query, who, page[0] + page[1]), score: Prisma.sql`0` }, page)
   const matches = lookups.map(([kinds, most]) => candidatesSql(query, who, allOf([words, marks, marksOf(kinds)]), most))
   // PostgreSQL’s rank also considers how frequent and how close together words are, but it can't score hints.
   const rank = words ? Prisma.sql`ts_rank(s."words", ${words}::tsquery)` : Prisma.sql`0`
   const score = terms.some(({ hints }) => hints.length > 0) ? Prisma.join(terms.map(termScoreSql), ' + ') : rank
-  return read(tx, asked, { matches, score }, page)
+  return readRanked(tx, asked, { matches, score }, page)
 }
 
 /** The ids of all items that match a search. */
