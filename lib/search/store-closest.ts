@@ -13,9 +13,9 @@ import {
   type CompiledTerm,
   candidatesSql,
   compileQuery,
-  countOf,
   type FoundItems,
   findItems,
+  matchCountSql,
   maxRanked,
   nothingFound,
   queryOf,
@@ -40,7 +40,7 @@ type Counted = CompiledTerm & { count: number; isGuess: boolean }
 /** Counts the items that have each term as a whole word, or else as a prefix. */
 async function countTerms(tx: Tx, query: Query, who: Searcher, terms: readonly CompiledTerm[]): Promise<Counted[]> {
   // Ignores the query’s filters, since a word that occurs in other kinds or years is not a typo.
-  const count = (term: CompiledTerm) => countOf({ ...query, before: null, after: null }, who, queryOf(term))
+  const count = (term: CompiledTerm) => matchCountSql({ ...query, before: null, after: null }, who, queryOf(term))
   const counts = terms.map((term) => Prisma.sql`coalesce(nullif(${count(asWhole(term))}, 0), ${count(term)})`)
   const [row] = await tx.$queryRaw<{ counts: number[] }[]>`SELECT ARRAY[${Prisma.join(counts)}] AS "counts"`
   return terms.map((term, at) => ({ ...term, count: row?.counts[at] ?? 0, isGuess: false }))

@@ -259,7 +259,7 @@ export async function findItems(
   if (found.items.length > 0) return found
   // No `LIMIT 1`: for that the planner would read the table, hoping for an early match.
   const exists = async (list: readonly CompiledTerm[]) => {
-    const count = countOf(query, who, allOf([...list.map(queryOf), phrases, marks]))
+    const count = matchCountSql(query, who, allOf([...list.map(queryOf), phrases, marks]))
     return (await tx.$queryRaw<unknown[]>`SELECT 1 WHERE ${count} > 0`).length > 0
   }
   const isPastTheEnd = page[0] > 0 && (await exists(finished))
@@ -267,7 +267,7 @@ export async function findItems(
 }
 
 /** SQL expression: how many items match, up to `maxRanked`. */
-export function countOf(query: Query, who: Searcher, asked: string): Prisma.Sql {
+export function matchCountSql(query: Query, who: Searcher, asked: string): Prisma.Sql {
   return Prisma.sql`(SELECT count(*)::int FROM (SELECT ${matching(query, who, has(asked))} LIMIT ${maxRanked}) found)`
 }
 
