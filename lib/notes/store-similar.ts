@@ -1,7 +1,7 @@
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import type { DiscussedTitle } from '#lib/search/rules'
-import { isLike, lookUpByIndex, similarityOf } from '#lib/search/store'
+import { isSimilarTitle, lookUpByIndex, similarityOf } from '#lib/search/store'
 
 /** The status of a board’s event; null if there is none. */
 export async function readStatus(tx: Tx, boardId: string): Promise<'draft' | 'published' | 'cancelled' | null> {
@@ -23,7 +23,7 @@ export async function findOnBoard(
 ): Promise<{ topicId: string; title: string }[]> {
   return tx.$queryRaw<{ topicId: string; title: string }[]>`
     SELECT id AS "topicId", title FROM "Topic"
-    WHERE "boardId" = ${boardId}::uuid AND NOT hidden AND status NOT IN ('removed', 'merged') AND ${isLike(title, words)}
+    WHERE "boardId" = ${boardId}::uuid AND NOT hidden AND status NOT IN ('removed', 'merged') AND ${isSimilarTitle(title, words)}
       AND ("carriedTopicId" IS NOT NULL OR NOT EXISTS (
         SELECT 1 FROM "Board" b WHERE b.id = "boardId" AND b."topicsHidden" AND b.stage = 'before'))
     ORDER BY ${similarityOf(title, words)} DESC, position LIMIT ${limit}`
@@ -56,7 +56,7 @@ export async function findTalkedAbout(tx: Tx, but: string, words: string, limit:
   return tx.$queryRaw<TalkedHit[]>`
     SELECT title, date, slug FROM (
       SELECT DISTINCT ON ("eventId") *, ${similarityOf(title, words)} AS likeness
-      FROM (${talked(isLike(title, words))}) found
+      FROM (${talked(isSimilarTitle(title, words))}) found
       WHERE "eventId" <> ${but}::uuid
       ORDER BY "eventId", likeness DESC, title
     ) best

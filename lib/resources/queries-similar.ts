@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { db, type Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import { isLike, similarityOf } from '#lib/search/store'
+import { isSimilarTitle, similarityOf } from '#lib/search/store'
 
 /** Resources and published entries with a similar title. */
 export async function getSimilarInLibrary(_actor: Actor, words: string, limit: number): Promise<LibraryHit[]> {
@@ -21,6 +21,6 @@ async function findInLibrary(tx: Tx, words: string, limit: number): Promise<Libr
       UNION ALL
       SELECT title, NULL AS entry, url, kind FROM "Resource"
     ) library
-    WHERE ${isLike(title, words)}
+    WHERE ${isSimilarTitle(title, words)}
     ORDER BY ${similarityOf(title, words)} DESC, title, entry, url LIMIT ${limit}`
 }

@@ -2,7 +2,7 @@ import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
-import { isLike, lookUpByIndex, similarityOf } from '#lib/search/store'
+import { isSimilarTitle, lookUpByIndex, similarityOf } from '#lib/search/store'
 import { type DeskResource, kindOf, type ResourceFields, type SavedResource } from './view.ts'
 
 const columns = { slug: true, title: true, url: true, kind: true, author: true, year: true, line: true } as const
@@ -78,7 +78,7 @@ export async function listLookalikes(tx: Tx, id: string, words: string, limit: n
   await lookUpByIndex(tx)
   const rows = await tx.$queryRaw<DeskResource[]>`
     SELECT "id", "slug", "title", "url", "kind", "author", "year", "line", "tags" FROM "Resource" r
-    WHERE r."id" <> ${id}::uuid AND (${isSame} OR ${isLike(title, words)})
+    WHERE r."id" <> ${id}::uuid AND (${isSame} OR ${isSimilarTitle(title, words)})
     ORDER BY (${isSame}) IS TRUE DESC, ${similarityOf(title, words)} DESC, r."id" LIMIT ${limit}`
   return rows.map((row) => ({ ...row, kind: kindOf(row.kind) }))
 }

@@ -10,7 +10,7 @@ import { typoCandidates } from './rules-words.ts'
  * "distributd systms", "at least once delivery" and "consistancy" find the right ones; at 0.55 "remote work" finds
  * "Remote procedure calls", at 0.5 "tea" finds "Do you test failure on purpose?".
  */
-export function isLike(title: Prisma.Sql, words: string): Prisma.Sql {
+export function isSimilarTitle(title: Prisma.Sql, words: string): Prisma.Sql {
   return Prisma.sql`(${title} %> ${words} OR ${title} % ${words})`
 }
 
