@@ -1,7 +1,7 @@
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import type { DiscussedTitle } from '#lib/search/rules'
-import { isSimilarTitle, lookUpByIndex, similarityOf } from '#lib/search/store'
+import { forceTrigramIndex, isSimilarTitle, similarityOf } from '#lib/search/store'
 
 /** The status of a board’s event; null if there is none. */
 export async function readStatus(tx: Tx, boardId: string): Promise<'draft' | 'published' | 'cancelled' | null> {
@@ -52,7 +52,7 @@ const talked = (only: Prisma.Sql) => Prisma.sql`
  * changes planner settings to use the index.
  */
 export async function findTalkedAbout(tx: Tx, but: string, words: string, limit: number): Promise<TalkedHit[]> {
-  await lookUpByIndex(tx)
+  await forceTrigramIndex(tx)
   return tx.$queryRaw<TalkedHit[]>`
     SELECT title, date, slug FROM (
       SELECT DISTINCT ON ("eventId") *, ${similarityOf(title, words)} AS likeness

@@ -2,7 +2,7 @@ import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
-import { isSimilarTitle, lookUpByIndex, similarityOf } from '#lib/search/store'
+import { forceTrigramIndex, isSimilarTitle, similarityOf } from '#lib/search/store'
 import { type DeskResource, kindOf, type ResourceFields, type SavedResource } from './view.ts'
 
 const columns = { slug: true, title: true, url: true, kind: true, author: true, year: true, line: true } as const
@@ -75,7 +75,7 @@ export async function listNewAddresses(tx: Tx, urls: readonly string[]): Promise
 export async function listLookalikes(tx: Tx, id: string, words: string, limit: number): Promise<DeskResource[]> {
   const title = Prisma.sql`r."title"`
   const isSame = Prisma.sql`r."urlKey" = (SELECT "urlKey" FROM "Resource" WHERE "id" = ${id}::uuid)`
-  await lookUpByIndex(tx)
+  await forceTrigramIndex(tx)
   const rows = await tx.$queryRaw<DeskResource[]>`
     SELECT "id", "slug", "title", "url", "kind", "author", "year", "line", "tags" FROM "Resource" r
     WHERE r."id" <> ${id}::uuid AND (${isSame} OR ${isSimilarTitle(title, words)})

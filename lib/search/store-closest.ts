@@ -4,7 +4,7 @@ import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import type { Query } from './rules-query.ts'
 import { correctedTerm, initialsOf, type Term, typoCandidates, withInitials } from './rules-words.ts'
-import { lookUpAsPlanned, lookUpByIndex } from './store.ts'
+import { forceTrigramIndex, lookUpAsPlanned } from './store.ts'
 import {
   allOf,
   anyOf,
@@ -72,7 +72,7 @@ async function correct(tx: Tx, query: Query, terms: readonly Counted[]): Promise
   const unknown = terms.filter(({ plain, count }) => count === 0 && (plain?.length ?? 0) > 2).slice(0, mostCorrected)
   if (unknown.length === 0) return terms
   const guesses = new Map<Counted, Term>()
-  await lookUpByIndex(tx)
+  await forceTrigramIndex(tx)
   for (const term of unknown) {
     const words = await wordsLike(tx, term.plain ?? '')
     const marks = await indexed(tx, initialsOf(term))

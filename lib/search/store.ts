@@ -23,11 +23,11 @@ export function similarityOf(title: Prisma.Sql, words: string): Prisma.Sql {
  * Makes PostgreSQL use the trigram index until the end of the transaction. Its planner underestimates the cost of
  * comparing texts and would scan the table: 10,000 titles take 200 to 350 ms here, with the index 10 to 90.
  */
-export async function lookUpByIndex(tx: Tx): Promise<void> {
+export async function forceTrigramIndex(tx: Tx): Promise<void> {
   await tx.$executeRaw`SELECT set_config('enable_seqscan', 'off', true), set_config('enable_indexscan', 'off', true)`
 }
 
-/** Ends the effect of `lookUpByIndex`. */
+/** Ends the effect of `forceTrigramIndex`. */
 export async function lookUpAsPlanned(tx: Tx): Promise<void> {
   await tx.$executeRaw`SELECT set_config('enable_seqscan', 'on', true), set_config('enable_indexscan', 'on', true)`
 }
