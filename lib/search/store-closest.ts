@@ -4,7 +4,7 @@ import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import type { Query } from './rules-query.ts'
 import { correctedTerm, initialsOf, type Term, typoCandidates, withInitials } from './rules-words.ts'
-import { forceTrigramIndex, lookUpAsPlanned } from './store.ts'
+import { forceTrigramIndex, resetPlanner } from './store.ts'
 import {
   allOf,
   anyOf,
@@ -79,7 +79,7 @@ async function correct(tx: Tx, query: Query, terms: readonly Counted[]): Promise
     if (words.length + marks.length > 0)
       guesses.set(term, withInitials(words.length > 0 ? correctedTerm(term, words) : term, marks))
   }
-  await lookUpAsPlanned(tx)
+  await resetPlanner(tx)
   if (guesses.size === 0) return terms
   const asked = await compileQuery(tx, { ...query, terms: terms.map((term) => guesses.get(term) ?? term) })
   return terms.map((term, at) => ({ ...term, ...asked.terms[at], isGuess: guesses.has(term) }))
