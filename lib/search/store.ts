@@ -63,7 +63,7 @@ export function isPersonLike(person: Prisma.Sql, typed: string): Prisma.Sql {
 }
 
 /** SQL subquery: the words of a text without stop words, and for each a `query` that finds its English stem. */
-export function tellingWords(text: Prisma.Sql): Prisma.Sql {
+export function keywordsSql(text: Prisma.Sql): Prisma.Sql {
   return Prisma.sql`(
     SELECT DISTINCT "word", "query"
       FROM unnest(string_to_array(search_fold(${text}), ' ')) "word", plainto_tsquery('english', "word") "query"

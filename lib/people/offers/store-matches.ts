@@ -1,6 +1,6 @@
 import { db, type Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import { tellingWords, typosIn } from '#lib/search/store'
+import { keywordsSql, typosIn } from '#lib/search/store'
 import type { TalkMatch } from './view.ts'
 
 /** How many of the latest talk offers, and of the latest talk requests, are compared. */
@@ -36,7 +36,7 @@ const talks = (offerId: string | null) => Prisma.sql`
     SELECT * FROM "latest" WHERE "nth" <= ${compared} OR "id" = ${offerId}::uuid
   ), "asked" AS MATERIALIZED (
     SELECT t."id", t."learns", w.*, count(*) OVER (PARTITION BY t."id") AS "count"
-      FROM "recent" t, LATERAL ${tellingWords(Prisma.sql`t."topic"`)} w
+      FROM "recent" t, LATERAL ${keywordsSql(Prisma.sql`t."topic"`)} w
   )`
 
 /** Pairs of words in request and offer titles that differ only by a typo, in both directions. */
