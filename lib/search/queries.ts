@@ -7,7 +7,7 @@ import { parseSearchQuery, type Query, withCalendar, withKinds, withoutFilters }
 import type { SearchAnswer } from './schema.ts'
 import { findClosest } from './store-closest.ts'
 import * as store from './store-items.ts'
-import { matcher, viewItem, withoutRepeats } from './view.ts'
+import { createMatcher, viewItem, withoutRepeats } from './view.ts'
 
 const perPage = 20
 const mostSimilar = 100
@@ -51,7 +51,7 @@ export async function findEverywhere(
       : store.nothingFound
   const others = close.items.filter(({ kind, id }) => !exact.items.some((item) => item.kind === kind && item.id === id))
   const needles = [...query.terms, ...query.phraseTerms].flatMap(({ needle }) => needle ?? [])
-  const matchesIn = matcher([...exact.stems, ...close.stems], needles, [...exact.initials, ...close.initials])
+  const matchesIn = createMatcher([...exact.stems, ...close.stems], needles, [...exact.initials, ...close.initials])
   const wantsNotes = query.terms.some(({ hints }) => hints.some(({ marks }) => marks.includes('kind:notes')))
   const items = withoutRepeats([...exact.items, ...others].slice(0, perPage), wantsNotes)
   return ok({

@@ -112,7 +112,7 @@ export function markMatches(text: string, matchesIn: Matcher): Excerpt {
  * @param needles - text that matches wherever it occurs, such as F# or words of Japanese
  * @param initials - lower-case letters and digits, which match words in a row that begin with them
  */
-export function matcher(
+export function createMatcher(
   stems: readonly string[],
   needles: readonly string[] = [],
   initials: readonly string[] = [],

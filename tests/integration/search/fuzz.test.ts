@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { findEverywhere } from '#lib/search/queries'
 import { wordsToFind } from '#lib/search/rules'
-import { markMatches, matcher } from '#lib/search/view'
+import { createMatcher, markMatches } from '#lib/search/view'
 import { anEvent, codeOf } from '#tests/support/factories'
 import { damaged, fuzz } from '#tests/support/fuzz'
 
@@ -45,7 +45,7 @@ it('answers any search promptly, with results or with what is wrong', async () =
 
 it('marks matches in any long text promptly, and loses none of it', async () => {
   await fuzz(damaged(samples, pieces, 50_000), 60, (text) => {
-    const marked = markMatches(text, matcher(['raft']))
+    const marked = markMatches(text, createMatcher(['raft']))
     expect(marked.map((part) => part.text).join('')).toBe(text)
     expect(wordsToFind(text) ?? '').not.toMatch(/['\\\0]/)
   })
