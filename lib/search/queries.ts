@@ -7,7 +7,7 @@ import { parseSearchQuery, type Query, withCalendar, withKinds, withoutFilters }
 import type { SearchAnswer } from './schema.ts'
 import { findClosest } from './store-closest.ts'
 import * as store from './store-items.ts'
-import { createMatcher, viewItem, withoutRepeats } from './view.ts'
+import { createMatcher, viewItem, withoutDuplicateNotes } from './view.ts'
 
 const perPage = 20
 const mostSimilar = 100
@@ -53,7 +53,7 @@ export async function findEverywhere(
   const needles = [...query.terms, ...query.phraseTerms].flatMap(({ needle }) => needle ?? [])
   const matchesIn = createMatcher([...exact.stems, ...close.stems], needles, [...exact.initials, ...close.initials])
   const wantsNotes = query.terms.some(({ hints }) => hints.some(({ marks }) => marks.includes('kind:notes')))
-  const items = withoutRepeats([...exact.items, ...others].slice(0, perPage), wantsNotes)
+  const items = withoutDuplicateNotes([...exact.items, ...others].slice(0, perPage), wantsNotes)
   return ok({
     results: items.map((item) => viewItem(item, who.organizer, matchesIn)),
     similar: exact.items.length === 0 && others.length > 0,

@@ -33,7 +33,7 @@ export type Matcher = (text: string) => { index: number; length: number }[]
  * Leaves out notes if one of their topics is in the results; that topic takes the better of the two positions. With
  * `wantsNotes`, the notes replace their topics instead.
  */
-export function withoutRepeats(items: readonly FoundItem[], wantsNotes: boolean): FoundItem[] {
+export function withoutDuplicateNotes(items: readonly FoundItem[], wantsNotes: boolean): FoundItem[] {
   const [stays, goes] = wantsNotes ? ['notes', 'topic'] : ['topic', 'notes']
   // A topic without an address is on a board, not in the notes, so it is no duplicate.
   const isOfNotes = ({ kind, address }: FoundItem) => kind === 'notes' || (kind === 'topic' && address !== null)
