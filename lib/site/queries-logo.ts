@@ -5,7 +5,7 @@ import {
   type Bytes,
   convertPicture,
   copyPicture,
-  darkPlate,
+  darkBackground,
   measureInk,
   type PictureCopy,
 } from '#lib/site/pictures/queries'
@@ -37,7 +37,7 @@ async function onPlate(open: SharpConstructor, bytes: Buffer): Promise<Sharp> {
   const edge = 16
   const plate = await open(bytes)
     .extend({ top: edge, bottom: edge, left: edge, right: edge, background: { r: 0, g: 0, b: 0, alpha: 0 } })
-    .flatten({ background: darkPlate })
+    .flatten({ background: darkBackground })
     .png()
     .toBuffer()
   return open(plate)
