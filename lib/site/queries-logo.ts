@@ -6,7 +6,7 @@ import {
   convertPicture,
   copyPicture,
   darkBackground,
-  measureInk,
+  measureLightness,
   type PictureCopy,
 } from '#lib/site/pictures/queries'
 import { mayEditSite } from './policy.ts'
@@ -31,7 +31,7 @@ export async function convertLogo(bytes: Bytes): Promise<Result<Bytes>> {
 
 /** Adds a dark background to a light, transparent logo, since most pages are light. */
 async function onPlate(open: SharpConstructor, bytes: Buffer): Promise<Sharp> {
-  const { lightness, coverage } = await measureInk(open(bytes))
+  const { lightness, coverage } = await measureLightness(open(bytes))
   const isLight = lightness > 0.8 && coverage < 0.98
   if (!isLight) return open(bytes)
   const edge = 16

@@ -83,7 +83,7 @@ const within = (side: number) => ({ width: side, height: side, fit: 'inside', wi
 export const darkBackground = '#171e2d'
 
 /** The lightness of a picture's non-transparent part, and that part's share of the picture. Both from 0 to 1. */
-export async function measureInk(picture: Sharp): Promise<{ lightness: number; coverage: number }> {
+export async function measureLightness(picture: Sharp): Promise<{ lightness: number; coverage: number }> {
   const data = await picture.resize(32, 32, { fit: 'inside' }).ensureAlpha().raw().toBuffer()
   let [light, seen] = [0, 0]
   for (let at = 0; at < data.length; at += 4) {
@@ -105,7 +105,7 @@ export async function preparePicture(bytes: Bytes): Promise<Result<NewPicture>> 
     const { width, height, channels } = info
     const pixels = () => open(data, { raw: { width, height, channels } })
     // Adds a background, since a transparent drawing would be invisible in either the light or the dark theme.
-    const background = hasAlpha && (await measureInk(pixels())).lightness > 0.55 ? darkBackground : '#fff'
+    const background = hasAlpha && (await measureLightness(pixels())).lightness > 0.55 ? darkBackground : '#fff'
     const sized = async (side: number) => {
       const picture = pixels().flatten({ background }).resize(within(side))
       return Uint8Array.from(await picture.webp({ quality: 82, smartSubsample: true }).toBuffer())
