@@ -3,7 +3,7 @@
 import { type ReactNode, useState } from 'react'
 import { DropZone } from '#components/ui/drop-zone.tsx'
 import type { FieldProps } from '#components/ui/field.tsx'
-import { mostPictureBytes, pictureTooLarge } from '#lib/site/pictures/rules'
+import { maxPictureBytes, pictureTooLarge } from '#lib/site/pictures/rules'
 
 /** A field to choose a picture from the device. */
 export function PictureField({
@@ -22,7 +22,7 @@ export function PictureField({
       {...field}
       errors={tooLarge ? [pictureTooLarge] : errors}
       onFiles={([file], input) => {
-        const large = (file?.size ?? 0) > mostPictureBytes
+        const large = (file?.size ?? 0) > maxPictureBytes
         setTooLarge(large)
         if (large) input.value = ''
         onChoose?.(file !== undefined && !large)

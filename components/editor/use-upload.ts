@@ -1,7 +1,7 @@
 import { type RefObject, useEffect, useState } from 'react'
 import { say } from '#components/ui/toasts.ts'
 import type { TextRef } from '#lib/notes/editor/schema'
-import { mostPictureBytes, pictureTooLarge } from '#lib/site/pictures/rules'
+import { maxPictureBytes, pictureTooLarge } from '#lib/site/pictures/rules'
 import { useEditorAction } from './editor-actions.tsx'
 
 /** The accepted picture types. HEIC is left out, so that iPhones convert their photos to JPEG. */
@@ -41,7 +41,7 @@ export function useUpload(text: TextRef, field: RefObject<HTMLTextAreaElement | 
     setErrors([])
     setLeft((count) => count + files.length)
     for (const picture of files) {
-      const sent = picture.size > mostPictureBytes ? null : await send({ picture })
+      const sent = picture.size > maxPictureBytes ? null : await send({ picture })
       if (sent?.ok) add(sent.value)
       else setErrors((others) => [...others, `${picture.name}: ${sent?.failure.message ?? pictureTooLarge}`])
       setLeft((count) => count - 1)

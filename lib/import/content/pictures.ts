@@ -4,7 +4,7 @@ import { plannedPicture } from '#lib/import/markdown/tidy'
 import type { Item, Problem, Source } from '#lib/import/model'
 import { paths } from '#lib/paths'
 import { preparePicture } from '#lib/site/pictures/queries'
-import { mostPictureBytes } from '#lib/site/pictures/rules'
+import { maxPictureBytes } from '#lib/site/pictures/rules'
 import { createPicture } from '#lib/site/pictures/store'
 import { changeTexts } from './titles.ts'
 
@@ -16,7 +16,7 @@ export function pictureSaver(tx: Tx, source: Source, problems: Problem[]): (item
   async function save(path: string): Promise<string | null> {
     const file = files.get(path)
     const picture =
-      file && file.size <= mostPictureBytes ? await preparePicture(new Uint8Array(await file.read())) : null
+      file && file.size <= maxPictureBytes ? await preparePicture(new Uint8Array(await file.read())) : null
     if (picture?.ok) return paths.storedPicture(await createPicture(tx, picture.value))
     problems.push({
       file: path,

@@ -7,7 +7,7 @@ import {
   judgePicture,
   judgePictureMemory,
   judgePictureSize,
-  mostPictureBytes,
+  maxPictureBytes,
   mostPicturePixels,
   type PictureUse,
 } from './rules.ts'
@@ -26,7 +26,7 @@ export async function readUpload(form: unknown, field: string): Promise<Bytes> {
   const file = form instanceof FormData ? form.get(field) : null
   // One byte over the limit is enough to refuse the file, so read no more.
   return file instanceof File
-    ? new Uint8Array(await file.slice(0, mostPictureBytes + 1).arrayBuffer())
+    ? new Uint8Array(await file.slice(0, maxPictureBytes + 1).arrayBuffer())
     : new Uint8Array()
 }
 

@@ -7,7 +7,7 @@ export type PictureType = 'image/png' | 'image/jpeg' | 'image/webp' | 'image/gif
 export type PictureUse = 'logo' | 'picture'
 
 /** The limits of an uploaded picture, above what phones produce. The server makes it smaller. */
-export const mostPictureBytes = 25 * 1024 * 1024
+export const maxPictureBytes = 25 * 1024 * 1024
 export const mostPicturePixels = 100_000_000
 
 /** The message for a file that is too large. The browser shows it before the upload, and the server after. */
@@ -43,7 +43,7 @@ const refuse = (use: PictureUse, kind: 'invalid' | 'too-large', code: string, me
 /** Returns a picture's type. Refuses files that are too large or are not pictures. */
 export function judgePicture(bytes: Uint8Array, use: PictureUse): Result<PictureType> {
   if (bytes.length === 0) return noPicture(use)
-  if (bytes.length > mostPictureBytes) return refuse(use, 'too-large', `${use}-too-large`, pictureTooLarge)
+  if (bytes.length > maxPictureBytes) return refuse(use, 'too-large', `${use}-too-large`, pictureTooLarge)
   const type = pictureTypeOf(bytes)
   if (type) return ok(type)
   // HEIC gets its own message: its codec is patented, so we cannot decode it.

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { judgePicture, mostPictureBytes, pictureTypeOf } from '#lib/site/pictures/rules'
+import { judgePicture, maxPictureBytes, pictureTypeOf } from '#lib/site/pictures/rules'
 
 const bytes = (...values: (number | string)[]) =>
   Uint8Array.from(values.flatMap((value) => (typeof value === 'string' ? [...Buffer.from(value)] : [value])))
@@ -25,10 +25,10 @@ describe('the logo', () => {
   })
 
   it('may have up to 256 KB', () => {
-    const heavy = new Uint8Array(mostPictureBytes + 1)
+    const heavy = new Uint8Array(maxPictureBytes + 1)
     heavy.set(bytes(0xff, 0xd8, 0xff))
     expect(judgePicture(heavy, 'logo')).toMatchObject({ failure: { kind: 'too-large', code: 'logo-too-large' } })
-    expect(judgePicture(heavy.subarray(0, mostPictureBytes), 'logo')).toEqual({ ok: true, value: 'image/jpeg' })
+    expect(judgePicture(heavy.subarray(0, maxPictureBytes), 'logo')).toEqual({ ok: true, value: 'image/jpeg' })
     expect(judgePicture(new Uint8Array(), 'logo')).toMatchObject({ failure: { code: 'no-logo' } })
   })
 })
