@@ -8,7 +8,7 @@ import {
   judgePictureMemory,
   judgePictureSize,
   maxPictureBytes,
-  mostPicturePixels,
+  maxPicturePixels,
   type PictureUse,
 } from './rules.ts'
 import type { NewPicture } from './store.ts'
@@ -60,7 +60,7 @@ async function convert<T>(bytes: Bytes, use: PictureUse, draw: (upload: Upload) 
     const fits = judgePictureMemory(header, freeMemory(), use)
     if (!fits.ok) return fits
     const upright = () =>
-      open(bytes, { ...options, limitInputPixels: mostPicturePixels, autoOrient: true }).timeout(patience)
+      open(bytes, { ...options, limitInputPixels: maxPicturePixels, autoOrient: true }).timeout(patience)
     return ok(await draw({ open, upright, hasAlpha }))
   } catch {
     return brokenPicture(use)

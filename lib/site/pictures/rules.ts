@@ -8,7 +8,7 @@ export type PictureUse = 'logo' | 'picture'
 
 /** The limits of an uploaded picture, above what phones produce. The server makes it smaller. */
 export const maxPictureBytes = 25 * 1024 * 1024
-export const mostPicturePixels = 100_000_000
+export const maxPicturePixels = 100_000_000
 
 /** The message for a file that is too large. The browser shows it before the upload, and the server after. */
 export const pictureTooLarge = 'That picture is over 25 MB. Choose a smaller one.'
@@ -74,7 +74,7 @@ export function brokenPicture(use: PictureUse): Result<never> {
 
 /** Checks a picture’s size in pixels, as given in its header. */
 export function judgePictureSize(width: number, height: number, use: PictureUse): Result<null> {
-  if (width * height <= mostPicturePixels) return ok(null)
+  if (width * height <= maxPicturePixels) return ok(null)
   const millions = Math.round((width * height) / 1_000_000)
   const message = `That picture has ${millions.toLocaleString('en')} megapixels. Choose one with up to 100.`
   return refuse(use, 'too-large', `${use}-too-large`, message)
