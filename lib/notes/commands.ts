@@ -9,7 +9,7 @@ import { pictureIdOf } from '#lib/markdown/links'
 import { mustRender, type Rendered, renderMarkdown } from '#lib/markdown/render'
 import { organizerAddresses } from '#lib/people/reports/store'
 import { editedMeanwhile, fail, ok, organizersOnly, type Result } from '#lib/result'
-import { readSizes } from '#lib/site/pictures/store'
+import { readPictureSizes } from '#lib/site/pictures/store'
 import { createVersions, deleteIdleVersions, keepVersion } from '#lib/site/versions/store'
 import { keepPrivacy } from './board-privacy.ts'
 import { thankAt } from './commands-thanks.ts'
@@ -296,7 +296,7 @@ async function extrasOf(tx: Tx, input: NotesInput): Promise<Result<Partial<Notes
   }
   if (!input.photos) return ok(extras)
   const wanted = [...new Map(input.photos.map((photo) => [photo.url, photo])).values()]
-  const sizes = await readSizes(
+  const sizes = await readPictureSizes(
     tx,
     wanted.map(({ url }) => pictureIdOf(url)),
   )

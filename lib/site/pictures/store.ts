@@ -75,7 +75,7 @@ export async function hasPicture(tx: Tx, id: string): Promise<boolean> {
 }
 
 /** The width and height of these pictures, by id. Leaves out those that are not stored. */
-export async function readSizes(tx: Tx, ids: string[]): Promise<Map<string, { width: number; height: number }>> {
+export async function readPictureSizes(tx: Tx, ids: string[]): Promise<Map<string, { width: number; height: number }>> {
   const rows = await tx.picture.findMany({
     where: { id: { in: ids } },
     select: { id: true, width: true, height: true },
