@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { cx } from '#components/ui/cx.ts'
 import { type CoveredEvent, tableOf, tableSize, tableUrl } from '#lib/events/pictures/view'
 import { tableColors } from '#lib/events/pictures/view-colors'
-import { type PictureView, sourcesOf } from '#lib/site/pictures/view'
+import { type PictureView, srcsetOf } from '#lib/site/pictures/view'
 
 // Every event has a picture: its uploaded cover, or else a generated one. `EventView` satisfies `CoveredEvent`.
 // Emails get the same picture, as the absolute URL of a JPEG or PNG, from `mailCover` in lib/events/pictures/mail.ts.
@@ -35,7 +35,7 @@ export function EventCover({
   const file = upload
     ? {
         src: upload.url,
-        srcSet: sourcesOf(upload),
+        srcSet: srcsetOf(upload),
         sizes: 'min(100vw, 26rem)',
         width: upload.width,
         height: upload.height,

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { cx } from '#components/ui/cx.ts'
-import { type PictureView, sourcesOf } from '#lib/site/pictures/view'
+import { type PictureView, srcsetOf } from '#lib/site/pictures/view'
 
 /** An uploaded picture, uncropped. Its space is reserved while it loads. */
 export function UploadedPicture({
@@ -22,7 +22,7 @@ export function UploadedPicture({
     // biome-ignore lint/performance/noImgElement: it is stored in the sizes that pages need
     <img
       src={url}
-      srcSet={sourcesOf(picture)}
+      srcSet={srcsetOf(picture)}
       sizes={`min(100vw, ${widest})`}
       alt={alt}
       width={width}

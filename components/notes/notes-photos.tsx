@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { EventCover } from '#components/events/event-cover.tsx'
 import { cx } from '#components/ui/cx.ts'
 import type { CoveredEvent } from '#lib/events/pictures/view'
-import { type PictureView, sourcesOf } from '#lib/site/pictures/view'
+import { type PictureView, srcsetOf } from '#lib/site/pictures/view'
 
 /** The photos of an event, the first one large, each a link to its full size. Without photos, its cover. */
 export function NotesPhotos({ photos, event }: { photos: readonly PictureView[]; event: CoveredEvent }): ReactNode {
@@ -15,7 +15,7 @@ export function NotesPhotos({ photos, event }: { photos: readonly PictureView[];
       {/* biome-ignore lint/performance/noImgElement: it is stored in the sizes that pages need */}
       <img
         src={photo.url}
-        srcSet={sourcesOf(photo)}
+        srcSet={srcsetOf(photo)}
         sizes={at === 0 ? '(min-width: 64rem) 20rem, 100vw' : '7rem'}
         alt={photo.alt || `Photo ${at + 1} of the event`}
         width={photo.width}

@@ -9,7 +9,7 @@ export const pictureSides = { large: 1600, small: 800 } as const
 export type PictureSize = keyof typeof pictureSides
 
 /** The `srcset` of a stored picture. */
-export function sourcesOf({ url, width, height }: PictureView): string {
+export function srcsetOf({ url, width, height }: PictureView): string {
   const small = Math.round(width * Math.min(1, pictureSides.small / Math.max(width, height)))
   return small === width ? `${url} ${width}w` : `${url}?size=small ${small}w, ${url} ${width}w`
 }

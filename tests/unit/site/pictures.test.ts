@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { copyPicture, preparePicture } from '#lib/site/pictures/queries'
 import { pictureTypeOf } from '#lib/site/pictures/rules'
 import type { NewPicture } from '#lib/site/pictures/store'
-import { sourcesOf } from '#lib/site/pictures/view'
+import { srcsetOf } from '#lib/site/pictures/view'
 import { promptly } from '#tests/support/fuzz'
 
 const canvas = (width: number, height: number, background = '#a06050') =>
@@ -75,8 +75,8 @@ it('tells AVIF from HEIC by all formats that a file names', () => {
 
 it('offers browsers two sizes, but only one of a small picture', () => {
   const picture = { url: '/pictures/1', alt: '', width: 1600, height: 1200 }
-  expect(sourcesOf(picture)).toBe('/pictures/1?size=small 800w, /pictures/1 1600w')
-  expect(sourcesOf({ ...picture, width: 600, height: 400 })).toBe('/pictures/1 600w')
+  expect(srcsetOf(picture)).toBe('/pictures/1?size=small 800w, /pictures/1 1600w')
+  expect(srcsetOf({ ...picture, width: 600, height: 400 })).toBe('/pictures/1 600w')
 })
 
 it.each([
