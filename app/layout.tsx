@@ -12,7 +12,7 @@ import { env } from '#lib/env'
 import { requestContext } from '#lib/http/context'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/current'
-import { outsideName } from '#lib/site/queries'
+import { externalSiteName } from '#lib/site/queries'
 import { accentProperties } from '#lib/site/rules-accent'
 import { unnamedSite } from '#lib/site/view'
 import { fontVariables } from './fonts.ts'
@@ -24,7 +24,7 @@ export async function generateMetadata(): Promise<Metadata> {
   const { name, tagline, logoVersion } = site
   return {
     metadataBase: new URL(env().siteUrl),
-    title: { default: outsideName(site), template: titlePattern(outsideName(site)) },
+    title: { default: externalSiteName(site), template: titlePattern(externalSiteName(site)) },
     description: tagline,
     ...pictured(name, {
       url: paths.picture(),

@@ -3,7 +3,7 @@ import { env } from '#lib/env'
 import { getEventNews, getEventPages } from '#lib/events/calendar/queries-feeds'
 import { paths } from '#lib/paths'
 import { getResourceSlugs, listEntries } from '#lib/resources/queries'
-import { getSite, outsideName } from '#lib/site/queries'
+import { externalSiteName, getSite } from '#lib/site/queries'
 import { listLatestNotes, listNotesPages, listTopicPages } from './store-feed.ts'
 import { excerptOf, topicsOf } from './view.ts'
 import type { FeedItem, FeedView, SitemapPage } from './view-feed.ts'
@@ -28,7 +28,7 @@ export async function getFeed(actor: Actor): Promise<FeedView> {
   // Sort notes by when they were published, not by when they were imported or edited.
   const timeOf = ({ publishedAt, updatedAt }: FeedItem) => (publishedAt ?? updatedAt).getTime()
   const latest = items.toSorted((a, b) => timeOf(b) - timeOf(a)).slice(0, most)
-  return { name: outsideName(site), about: site.tagline, home: siteUrl + paths.home(), items: latest }
+  return { name: externalSiteName(site), about: site.tagline, home: siteUrl + paths.home(), items: latest }
 }
 
 /** All public pages for the sitemap, the most important first. */

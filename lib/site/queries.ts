@@ -21,7 +21,7 @@ export function isSample({ stage }: Pick<SiteView, 'stage'>): boolean {
 }
 
 /** The site’s name for link previews, feeds and calendars. It marks the sample, since they lack the pages’ notice. */
-export function outsideName(site: Pick<SiteView, 'name' | 'stage'>): string {
+export function externalSiteName(site: Pick<SiteView, 'name' | 'stage'>): string {
   return isSample(site) ? `${site.name} (sample)` : site.name
 }
 

@@ -9,7 +9,7 @@ import type { EventMode } from '#lib/events/schema'
 import { placeLabel } from '#lib/events/view'
 import { excerptOf } from '#lib/markdown/excerpt'
 import { findCalendarOwner } from '#lib/people/calendar/queries'
-import { getSite, outsideName } from '#lib/site/queries'
+import { externalSiteName, getSite } from '#lib/site/queries'
 import { aboutEvent, calendarEvent, eventUrl, organizerOf } from './queries.ts'
 import { calendarSpan } from './rules-feeds.ts'
 import * as store from './store-feeds.ts'
@@ -17,7 +17,7 @@ import * as store from './store-feeds.ts'
 /** The iCalendar feed of all public events. It never contains details for guests only, such as the link to join. */
 export async function getPublicCalendar(actor: Actor): Promise<string> {
   const [site, events] = await Promise.all([getSite(actor), store.listPublicEvents(calendarSpan(new Date()))])
-  const name = outsideName(site)
+  const name = externalSiteName(site)
   const entries = events.map((event) => entryOf(event, name, { sequence: event.sequence }))
   return toFeed(name, entries, organizerOf(name))
 }
