@@ -5,7 +5,7 @@ import { renderMarkdown } from '#lib/markdown/render'
 import { editedMeanwhile, type Failure, fail, ok, organizersOnly, type Result } from '#lib/result'
 import { judgePicture } from '#lib/site/pictures/rules'
 import { mayEditSite } from './policy.ts'
-import { ownAccent } from './rules-accent.ts'
+import { customAccentOf } from './rules-accent.ts'
 import type { SiteSettings } from './schema.ts'
 import * as store from './store.ts'
 import { type SiteTextKey, type SiteTexts, siteTextKeys, siteTextKind } from './view.ts'
@@ -31,7 +31,7 @@ export async function saveSiteSettings(actor: Actor, input: SiteSettings): Promi
   if (!mayEditSite(actor)) return organizersOnly('change site settings')
   const { revision, about, format, problems, credits, call, conduct, privacy, imprint, ...given } = input
   const { contactEmail = null, accent: color, extensions = [], noThumbLimit, ...row } = given
-  const accent = ownAccent(color)
+  const accent = customAccentOf(color)
   row.ladder = [...row.ladder, ...extensions]
   if (noThumbLimit) row.romanVoteSeconds = 0
   const texts = renderTexts({ about, format, problems, credits, call, conduct, privacy, imprint })

@@ -2,7 +2,7 @@
 export const defaultAccent = '#1a48bc'
 
 /** The accent as the site stores it: null for the default, which has its own colors in the dark theme. */
-export const ownAccent = (color = defaultAccent): string | null => (color === defaultAccent ? null : color)
+export const customAccentOf = (color = defaultAccent): string | null => (color === defaultAccent ? null : color)
 
 /**
  * The shades of an accent color in one theme. `fill` is the color itself, for buttons; `on` is their text color, and
