@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { LADDER_UNREAD, readLadder } from './rules-ladder.ts'
+import { LADDER_UNREAD, parseTimeboxes } from './rules-ladder.ts'
 
 const range = (what: string, least: number, most: number) => `${what} can be ${least} to ${most} seconds.`
 
@@ -70,9 +70,9 @@ export const boardRuleChanges = z
   })
   .refine((changes) => Object.keys(changes).length > 0, 'Change something.')
 
-/** A list of timeboxes in the format of `readLadder`. Reports errors for the whole list, because it is one form field. */
+/** A list of timeboxes in the format of `parseTimeboxes`. Reports errors for the whole list, because it is one form field. */
 export const ladderText = z.string('List the timeboxes.').transform((text, context) => {
-  const ladder = readLadder(text)
+  const ladder = parseTimeboxes(text)
   const judged = ladder && rules.ladder.safeParse(ladder)
   if (judged?.success) return judged.data
   for (const message of new Set(judged?.error.issues.map((issue) => issue.message) ?? [LADDER_UNREAD]))

@@ -1,14 +1,14 @@
 import type { Refusal } from '#components/board/live/outbox.ts'
 import { boardBoxes } from '#components/site/board-boxes.ts'
 import type { Settings } from '#lib/board/model/state'
-import { LADDER_UNREAD, readLadder } from '#lib/site/rules-ladder'
+import { LADDER_UNREAD, parseTimeboxes } from '#lib/site/rules-ladder'
 
 /** Errors by field name. Errors that belong to no single field are under `form`. */
 export type FieldErrors = Partial<Record<string, string[]>>
 
 /** Returns the errors that prevent sending the form, or null. The server validates everything else. */
 export function judgeSettings(typed: FormData): FieldErrors | null {
-  const read = (name: string) => readLadder(String(typed.get(name) ?? ''))
+  const read = (name: string) => parseTimeboxes(String(typed.get(name) ?? ''))
   const errors = {
     ...(!read('ladder')?.length && { ladder: [LADDER_UNREAD] }),
     ...(read('extensions') === null && { extensions: [LADDER_UNREAD] }),
@@ -23,7 +23,7 @@ export function settingsChanged(opened: Settings, typed: FormData): Partial<Sett
   const number = (name: string) => (text(name) === '' ? Number.NaN : Number(text(name)))
   const next: Settings = {
     votesEach: number('votesEach'),
-    ladder: ['ladder', 'extensions'].flatMap((name) => readLadder(text(name)) ?? []),
+    ladder: ['ladder', 'extensions'].flatMap((name) => parseTimeboxes(text(name)) ?? []),
     romanVoteSeconds: typed.get('noThumbLimit') === null ? number('romanVoteSeconds') : 0,
     admission: text('admission') as Settings['admission'],
     ...(Object.fromEntries(boardBoxes.map(({ name }) => [name, typed.get(name) !== null])) as Pick<
