@@ -1,4 +1,4 @@
-import { writeLadder } from '#lib/site/rules-ladder'
+import { formatTimeboxes } from '#lib/site/rules-ladder'
 import { type BoardDefaults, defaultBoard } from '#lib/site/view'
 import { boardBoxes } from './board-boxes.ts'
 
@@ -9,8 +9,8 @@ export function boardRuleValues(board: BoardDefaults): Record<string, string> {
   return {
     votesEach: String(votesEach),
     admission,
-    ladder: writeLadder(ladder.slice(0, 1)),
-    extensions: writeLadder(ladder.slice(1)),
+    ladder: formatTimeboxes(ladder.slice(0, 1)),
+    extensions: formatTimeboxes(ladder.slice(1)),
     romanVoteSeconds: String(seconds || defaultBoard.romanVoteSeconds),
     ...(seconds === 0 && { noThumbLimit: 'on' }),
     ...Object.fromEntries(checked),

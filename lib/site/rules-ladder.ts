@@ -9,7 +9,7 @@ export function parseTimeboxes(text: string): number[] | null {
 }
 
 /** Formats timeboxes in seconds as text, such as "5, 3, 1:30". The inverse of `parseTimeboxes`. */
-export function writeLadder(ladder: readonly number[]): string {
+export function formatTimeboxes(ladder: readonly number[]): string {
   const written = (seconds: number) => {
     const rest = seconds % 60
     return `${Math.floor(seconds / 60)}${rest === 0 ? '' : `:${String(rest).padStart(2, '0')}`}`

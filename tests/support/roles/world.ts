@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { expect } from '@playwright/test'
 import { encode } from 'next-auth/jwt'
 import { Pool } from 'pg'
-import { writeLadder } from '#lib/site/rules-ladder'
+import { formatTimeboxes } from '#lib/site/rules-ladder'
 import { fingerprint, siteDatabase } from '#tests/support/dump'
 import { meetingRow } from '#tests/support/meeting'
 import type { Role } from '#tests/support/roles/roles'
@@ -186,7 +186,7 @@ async function settings({ client }: Site): Promise<Record<string, string>> {
     ...Object.fromEntries(kept.map(([name, value]) => [name, String(value)])),
     ...Object.fromEntries(texts.map(({ key, markdown }) => [key, markdown])),
     topics: (topics as string[]).join('\n'),
-    ladder: writeLadder(ladder as number[]),
+    ladder: formatTimeboxes(ladder as number[]),
   }
 }
 
