@@ -17,4 +17,4 @@ export function formatTimeboxes(ladder: readonly number[]): string {
   return ladder.map(written).join(', ')
 }
 
-export const LADDER_UNREAD = 'Enter minutes, like 5, 3, 1:30.'
+export const TIMEBOXES_FORMAT_ERROR = 'Enter minutes, like 5, 3, 1:30.'

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { LADDER_UNREAD, parseTimeboxes } from './rules-ladder.ts'
+import { parseTimeboxes, TIMEBOXES_FORMAT_ERROR } from './rules-ladder.ts'
 
 const range = (what: string, least: number, most: number) => `${what} can be ${least} to ${most} seconds.`
 
@@ -75,7 +75,7 @@ export const ladderText = z.string('List the timeboxes.').transform((text, conte
   const ladder = parseTimeboxes(text)
   const judged = ladder && rules.ladder.safeParse(ladder)
   if (judged?.success) return judged.data
-  for (const message of new Set(judged?.error.issues.map((issue) => issue.message) ?? [LADDER_UNREAD]))
+  for (const message of new Set(judged?.error.issues.map((issue) => issue.message) ?? [TIMEBOXES_FORMAT_ERROR]))
     context.addIssue({ code: 'custom', message })
   return z.NEVER
 })

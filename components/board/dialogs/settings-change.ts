@@ -1,7 +1,7 @@
 import type { Refusal } from '#components/board/live/outbox.ts'
 import { boardBoxes } from '#components/site/board-boxes.ts'
 import type { Settings } from '#lib/board/model/state'
-import { LADDER_UNREAD, parseTimeboxes } from '#lib/site/rules-ladder'
+import { parseTimeboxes, TIMEBOXES_FORMAT_ERROR } from '#lib/site/rules-ladder'
 
 /** Errors by field name. Errors that belong to no single field are under `form`. */
 export type FieldErrors = Partial<Record<string, string[]>>
@@ -10,8 +10,8 @@ export type FieldErrors = Partial<Record<string, string[]>>
 export function judgeSettings(typed: FormData): FieldErrors | null {
   const read = (name: string) => parseTimeboxes(String(typed.get(name) ?? ''))
   const errors = {
-    ...(!read('ladder')?.length && { ladder: [LADDER_UNREAD] }),
-    ...(read('extensions') === null && { extensions: [LADDER_UNREAD] }),
+    ...(!read('ladder')?.length && { ladder: [TIMEBOXES_FORMAT_ERROR] }),
+    ...(read('extensions') === null && { extensions: [TIMEBOXES_FORMAT_ERROR] }),
   }
   return Object.keys(errors).length > 0 ? errors : null
 }
