@@ -10,7 +10,7 @@ export function boardSeconds(what: string, least: number): z.ZodInt {
 }
 
 /** The most timebox lengths that a board's settings can list. The last one repeats. */
-export const mostTimeboxes = 6
+export const maxTimeboxes = 6
 
 const yesOrNo = z.boolean('Choose yes or no.')
 
@@ -37,7 +37,7 @@ const rules = {
   ladder: z
     .array(boardSeconds('A timebox', 5), 'List the timeboxes.')
     .min(1, 'A topic needs a timebox.')
-    .max(mostTimeboxes, `A topic can have up to ${mostTimeboxes} timeboxes.`)
+    .max(maxTimeboxes, `A topic can have up to ${maxTimeboxes} timeboxes.`)
     .describe('The timeboxes of a topic, in seconds. The last one repeats.'),
   romanVoteSeconds: z
     .int(range('The thumb vote', 0, 300))

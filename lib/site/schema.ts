@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { timeZone } from '#lib/dates'
 import { checkbox, emailAddress, label, optional, prose, revisionNumber } from '#lib/text'
 import { defaultAccent } from './rules-accent.ts'
-import { boardRules, extensionsText, ladderText, mostTimeboxes } from './schema-board.ts'
+import { boardRules, extensionsText, ladderText, maxTimeboxes } from './schema-board.ts'
 import { defaultBoard } from './view.ts'
 
 const tooMany = 40
@@ -74,9 +74,9 @@ export const siteSettings = z
     /** Overrides `romanVoteSeconds`. */
     noThumbLimit: checkbox,
   })
-  .refine(({ ladder, extensions = [] }) => ladder.length + extensions.length <= mostTimeboxes, {
+  .refine(({ ladder, extensions = [] }) => ladder.length + extensions.length <= maxTimeboxes, {
     path: ['extensions'],
-    error: `A topic can have up to ${mostTimeboxes} timeboxes.`,
+    error: `A topic can have up to ${maxTimeboxes} timeboxes.`,
   })
 
 export type SiteSettings = z.output<typeof siteSettings>
