@@ -71,7 +71,7 @@ export const boardRuleChanges = z
   .refine((changes) => Object.keys(changes).length > 0, 'Change something.')
 
 /** A list of timeboxes in the format of `parseTimeboxes`. Reports errors for the whole list, because it is one form field. */
-export const ladderText = z.string('List the timeboxes.').transform((text, context) => {
+export const timeboxesText = z.string('List the timeboxes.').transform((text, context) => {
   const ladder = parseTimeboxes(text)
   const judged = ladder && rules.ladder.safeParse(ladder)
   if (judged?.success) return judged.data
@@ -83,5 +83,5 @@ export const ladderText = z.string('List the timeboxes.').transform((text, conte
 /** The timeboxes after the first one. May be empty. */
 export const extensionsText = z.preprocess(
   (text) => (typeof text === 'string' && text.trim() === '' ? undefined : text),
-  ladderText.optional(),
+  timeboxesText.optional(),
 )

@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { timeZone } from '#lib/dates'
 import { checkbox, emailAddress, label, optional, prose, revisionNumber } from '#lib/text'
 import { defaultAccent } from './rules-accent.ts'
-import { boardRules, extensionsText, ladderText, maxTimeboxes } from './schema-board.ts'
+import { boardRules, extensionsText, maxTimeboxes, timeboxesText } from './schema-board.ts'
 import { defaultBoard } from './view.ts'
 
 const tooMany = 40
@@ -65,7 +65,7 @@ export const siteSettings = z
     chathamHouse: checkbox,
     admission: boardRules.shape.admission.default(defaultBoard.admission),
     /** All timeboxes of a topic, or only the first one if the others are in `extensions`. */
-    ladder: ladderText.default(defaultBoard.ladder),
+    ladder: timeboxesText.default(defaultBoard.ladder),
     extensions: extensionsText,
     romanVoteSeconds: z.preprocess(
       (value) => (value === '' ? undefined : value),
