@@ -10,7 +10,7 @@ import { mustRender, type Rendered, renderMarkdown } from '#lib/markdown/render'
 import { organizerAddresses } from '#lib/people/reports/store'
 import { editedMeanwhile, fail, ok, organizersOnly, type Result } from '#lib/result'
 import { readPictureSizes } from '#lib/site/pictures/store'
-import { createVersions, deleteIdleVersions, keepVersion } from '#lib/site/versions/store'
+import { createVersions, deleteIdleVersions, saveVersion } from '#lib/site/versions/store'
 import { keepPrivacy } from './board-privacy.ts'
 import { thankAt } from './commands-thanks.ts'
 import { mayEditNotes, mayPublishNotes } from './policy.ts'
@@ -126,7 +126,7 @@ async function keepDraft(tx: Tx, eventId: string, byHand: boolean): Promise<Refr
   if (!before) return (await store.createNotes(tx, eventId, draft)) ? done('first') : keepDraft(tx, eventId, byHand)
   if (!(await store.renewDraft(tx, eventId, draft, await clockTimestamp(tx)))) return done(null)
   // Someone may be editing the earlier draft, and a merge needs it.
-  await keepVersion(tx, versionsOf(eventId), before, null)
+  await saveVersion(tx, versionsOf(eventId), before, null)
   return done(before.markdown ? 'later' : 'first')
 }
 
@@ -257,8 +257,8 @@ export async function reviseNotes(
 ): Promise<boolean> {
   if (!(await store.updateNotes(tx, eventId, before.revision, change))) return false
   const after = { markdown: change.text.markdown, revision: before.revision + 1, updatedAt: change.now }
-  await keepVersion(tx, versionsOf(eventId), before, null)
-  await keepVersion(tx, versionsOf(eventId), after, authorId)
+  await saveVersion(tx, versionsOf(eventId), before, null)
+  await saveVersion(tx, versionsOf(eventId), after, authorId)
   return true
 }
 

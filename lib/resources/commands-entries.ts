@@ -5,7 +5,7 @@ import { isId, newId } from '#lib/ids'
 import { renderArticle } from '#lib/markdown/article'
 import type { Rendered } from '#lib/markdown/render'
 import { editedMeanwhile, fail, ok, organizersOnly, type Result } from '#lib/result'
-import { keepVersion } from '#lib/site/versions/store'
+import { saveVersion } from '#lib/site/versions/store'
 import { librarySlugOf, numberedSlug } from '#lib/slugs'
 import { mayEditLibrary } from './policy.ts'
 import type { EntryInput } from './schema.ts'
@@ -84,7 +84,7 @@ async function add(tx: Tx, entry: WholeEntry, authorId: string | null): Promise<
   for (let attempt = 2; !(await store.createEntry(tx, { ...entry, slug })); attempt++)
     slug = numberedSlug(wanted, attempt)
   const first = { markdown: entry.text.markdown, revision: 0, updatedAt: await clockTimestamp(tx) }
-  await keepVersion(tx, versionsOf(entry.id), first, authorId)
+  await saveVersion(tx, versionsOf(entry.id), first, authorId)
   return slug
 }
 
@@ -100,8 +100,8 @@ async function revise(
   const names = await namesAfter(tx, before, change.said.title)
   if (!(await store.updateEntry(tx, before.id, before.revision, { ...change, ...names }))) return null
   const after = { markdown: change.said.text.markdown, revision: before.revision + 1, updatedAt: change.now }
-  await keepVersion(tx, versionsOf(before.id), before, null)
-  await keepVersion(tx, versionsOf(before.id), after, authorId)
+  await saveVersion(tx, versionsOf(before.id), before, null)
+  await saveVersion(tx, versionsOf(before.id), after, authorId)
   return names.slug ?? before.slug
 }
 

@@ -65,7 +65,7 @@ export async function createVersions(
 }
 
 /** Stores a text as a new version, unless the latest one is the same. The caller has locked the text's row. */
-export async function keepVersion(
+export async function saveVersion(
   tx: Tx,
   owner: VersionOwner,
   text: SavedText,
