@@ -2,13 +2,13 @@ import type { Tx } from '#lib/db/client'
 import { mustRender } from '#lib/markdown/render'
 import { createSite, createTexts } from '#lib/site/store'
 import { type SiteTextKey, type SiteTexts, siteTextKeys } from '#lib/site/view'
-import { firstTexts } from '#lib/site/view-default-texts'
+import { defaultSiteTexts } from '#lib/site/view-default-texts'
 import { flowing } from '#prisma/seed/flowing'
 
 /** Creates the settings and default texts of a community. Returns false if there is one already. */
 export async function createEmptySite(tx: Tx, name: string): Promise<boolean> {
   if (!(await createSite(tx, { name, stage: 'empty' }))) return false
-  await createTexts(tx, renderTexts(firstTexts))
+  await createTexts(tx, renderTexts(defaultSiteTexts))
   return true
 }
 

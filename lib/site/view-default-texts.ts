@@ -1,5 +1,5 @@
 /** The default texts of a new community, in Markdown. */
-export const firstTexts = {
+export const defaultSiteTexts = {
   about: `We meet to talk about what’s on our minds. There’s no agenda, and there are no talks: you bring the topics, and the
 room chooses.
 

@@ -3,7 +3,7 @@ import type { PlannedText, Verdict } from '#lib/import/model'
 import { renderMarkdown } from '#lib/markdown/render'
 import { createSite, readSite, readTexts, saveSite, saveText } from '#lib/site/store'
 import { siteTextKind, unnamedSite } from '#lib/site/view'
-import { firstTexts } from '#lib/site/view-default-texts'
+import { defaultSiteTexts } from '#lib/site/view-default-texts'
 import { accepted, type Writing } from './writing.ts'
 
 const words = (text: string) => text.replace(/\s+/g, ' ').trim()
@@ -19,7 +19,7 @@ export async function compareTexts(
     const { field, text } = verdict.item
     const isSetting = field === 'name' || field === 'frequency' || field === 'topics'
     const own = words(isSetting ? [site?.[field] ?? ''].flat().join('\n') : texts[field].markdown)
-    const isOwn = own !== '' && (isSetting || own !== words(firstTexts[field]))
+    const isOwn = own !== '' && (isSetting || own !== words(defaultSiteTexts[field]))
     if (own === words(text)) verdict.outcome = 'known'
     else if (isOwn && replaces) verdict.note = 'Replaces yours.'
     else if (isOwn)
