@@ -14,7 +14,7 @@ import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/current'
 import { externalSiteName } from '#lib/site/queries'
 import { accentProperties } from '#lib/site/rules-accent'
-import { unnamedSite } from '#lib/site/view'
+import { defaultSite } from '#lib/site/view'
 import { fontVariables } from './fonts.ts'
 import './globals.css'
 
@@ -68,7 +68,7 @@ export default async function RootLayout({ children }: { children: ReactNode }):
   await connection()
   const theme = await currentTheme()
   // The error page must render without a database.
-  const { hourCycle, accent } = await currentSite().catch(() => unnamedSite)
+  const { hourCycle, accent } = await currentSite().catch(() => defaultSite)
   return (
     <html
       lang="en"

@@ -3,14 +3,14 @@ import { db } from '#lib/db/client'
 import { env } from '#lib/env'
 import { mustRender } from '#lib/markdown/render'
 import * as store from './store.ts'
-import { type SiteTexts, type SiteView, siteTextKind, unnamedSite } from './view.ts'
+import { defaultSite, type SiteTexts, type SiteView, siteTextKind } from './view.ts'
 import { defaultConduct } from './view-conduct.ts'
 
 export type { SiteView } from './view.ts'
 
 /** The site’s settings, or defaults before there are any. */
 export async function getSite(_actor: Actor): Promise<SiteView> {
-  return (await store.readSite(db())) ?? unnamedSite
+  return (await store.readSite(db())) ?? defaultSite
 }
 
 /**

@@ -64,7 +64,7 @@ export const defaultBoard: BoardDefaults = {
 }
 
 /** The settings of a site that has none yet. */
-export const unnamedSite: SiteView = {
+export const defaultSite: SiteView = {
   name: 'Quorum',
   stage: 'empty',
   headline: '',

@@ -7,7 +7,7 @@ import { linksIn } from '#lib/markdown/wiki'
 import { paths } from '#lib/paths'
 import { findTargets, resolveTree } from '#lib/resources/mentions/store'
 import { readLogo, readSite, readTexts } from '#lib/site/store'
-import { unnamedSite } from '#lib/site/view'
+import { defaultSite } from '#lib/site/view'
 import { pictureFile } from './schema.ts'
 import { readPicture } from './store.ts'
 import * as store from './store-public.ts'
@@ -30,7 +30,7 @@ import { styleOf } from './view-style.ts'
 
 /** The files of public/: a static site with what visitors see. */
 export async function* publicFiles(tx: Tx): AsyncGenerator<ExportFile> {
-  const site = (await readSite(tx)) ?? unnamedSite
+  const site = (await readSite(tx)) ?? defaultSite
   const texts = await readTexts(tx)
   const logo = await readLogo(tx)
   const events = await store.listEventItems(tx)

@@ -2,7 +2,7 @@ import type { Tx } from '#lib/db/client'
 import type { PlannedText, Verdict } from '#lib/import/model'
 import { renderMarkdown } from '#lib/markdown/render'
 import { createSite, readSite, readTexts, saveSite, saveText } from '#lib/site/store'
-import { siteTextKind, unnamedSite } from '#lib/site/view'
+import { defaultSite, siteTextKind } from '#lib/site/view'
 import { defaultSiteTexts } from '#lib/site/view-default-texts'
 import { accepted, type Writing } from './writing.ts'
 
@@ -31,7 +31,7 @@ export async function compareTexts(
  * Saves texts and settings as one revision, so that an open settings form detects the change. The site must be locked.
  */
 export async function writeTexts({ tx, now }: Writing, items: readonly PlannedText[]): Promise<void> {
-  await createSite(tx, { name: unnamedSite.name, stage: 'empty' })
+  await createSite(tx, { name: defaultSite.name, stage: 'empty' })
   const {
     stage: _stage,
     logoVersion: _logo,
@@ -39,7 +39,7 @@ export async function writeTexts({ tx, now }: Writing, items: readonly PlannedTe
     revision: _revision,
     board,
     ...row
-  } = (await readSite(tx)) ?? unnamedSite
+  } = (await readSite(tx)) ?? defaultSite
   for (const item of items) {
     const { field, text } = item
     if (field === 'topics') row.topics = text.split('\n')
