@@ -11,7 +11,7 @@ import { log } from '#lib/log'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { mayEditSite } from '#lib/site/policy'
 import { getSite } from '#lib/site/queries'
-import { inFormat, isOwnHost, judgeAnswer, notPublicReason, pauseEnd, reasonOf, webhookBody } from './rules.ts'
+import { inFormat, isAllowedHost, judgeAnswer, notPublicReason, pauseEnd, reasonOf, webhookBody } from './rules.ts'
 import type { WebhookInput } from './schema.ts'
 import * as store from './store.ts'
 import { mostWebhooks } from './view.ts'
@@ -24,7 +24,7 @@ export async function addWebhook(
   { url, kinds, format = 'standard' }: WebhookInput,
 ): Promise<Result<null>> {
   if (!mayEditSite(actor)) return organizersOnly('manage webhooks')
-  if (isPrivateHost(new URL(url).hostname) && !isOwnHost(url, env().webhookHosts))
+  if (isPrivateHost(new URL(url).hostname) && !isAllowedHost(url, env().webhookHosts))
     return wrongUrl('not-public', notPublicReason)
   return transaction(async (tx) => {
     if ((await store.listWebhooks(tx)).length >= mostWebhooks)
@@ -91,7 +91,7 @@ async function deliver(deliveryId: string, last: boolean): Promise<void> {
     'user-agent': 'Quorum',
     ...webhookHeaders(webhookId, { messageId, body }, new Date()),
   }
-  const isOwn = isOwnHost(url, env().webhookHosts)
+  const isOwn = isAllowedHost(url, env().webhookHosts)
   const { outcome, error, pausedUntil } = await postOutside(url, headers, body, isOwn).then(
     (answer) => ({ ...judgeAnswer(answer), pausedUntil: pauseEnd(answer.retryAfter, new Date()) }),
     (failure: unknown) => ({ outcome: 'failed' as const, error: reasonOf(failure), pausedUntil: null }),

@@ -1,7 +1,7 @@
 import type { WebhookFormat } from './view.ts'
 
 /** Whether a URL's host is in this allowlist. An entry without a port allows all ports. */
-export function isOwnHost(url: string, hosts: readonly string[]): boolean {
+export function isAllowedHost(url: string, hosts: readonly string[]): boolean {
   const { hostname, port, protocol } = new URL(url)
   return hosts.includes(hostname) || hosts.includes(`${hostname}:${port || (protocol === 'https:' ? 443 : 80)}`)
 }
