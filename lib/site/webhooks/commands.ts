@@ -11,7 +11,15 @@ import { log } from '#lib/log'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { mayEditSite } from '#lib/site/policy'
 import { getSite } from '#lib/site/queries'
-import { inFormat, isAllowedHost, judgeAnswer, notPublicReason, pauseEnd, reasonOf, webhookBody } from './rules.ts'
+import {
+  deliveryErrorOf,
+  inFormat,
+  isAllowedHost,
+  judgeAnswer,
+  notPublicReason,
+  pauseEnd,
+  webhookBody,
+} from './rules.ts'
 import type { WebhookInput } from './schema.ts'
 import * as store from './store.ts'
 import { mostWebhooks } from './view.ts'
@@ -94,7 +102,7 @@ async function deliver(deliveryId: string, last: boolean): Promise<void> {
   const isOwn = isAllowedHost(url, env().webhookHosts)
   const { outcome, error, pausedUntil } = await postOutside(url, headers, body, isOwn).then(
     (answer) => ({ ...judgeAnswer(answer), pausedUntil: pauseEnd(answer.retryAfter, new Date()) }),
-    (failure: unknown) => ({ outcome: 'failed' as const, error: reasonOf(failure), pausedUntil: null }),
+    (failure: unknown) => ({ outcome: 'failed' as const, error: deliveryErrorOf(failure), pausedUntil: null }),
   )
   if (outcome === 'sent') {
     await store.markDelivery(deliveryId, { sentAt: new Date(), lastError: null })

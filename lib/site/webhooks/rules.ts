@@ -21,7 +21,7 @@ const wrong: Record<string, string> = {
 }
 
 /** Why a message did not arrive, for organizers. */
-export function reasonOf(error: unknown): string {
+export function deliveryErrorOf(error: unknown): string {
   const code = String((error as { code?: unknown }).code ?? '')
   return Object.hasOwn(wrong, code) ? (wrong[code] ?? code) : `The request failed${code ? ` (${code})` : ''}.`
 }

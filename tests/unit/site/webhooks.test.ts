@@ -1,6 +1,6 @@
 import { createHmac } from 'node:crypto'
 import { expect, it } from 'vitest'
-import { inFormat, judgeAnswer, pauseEnd, reasonOf, webhookBody } from '#lib/site/webhooks/rules'
+import { deliveryErrorOf, inFormat, judgeAnswer, pauseEnd, webhookBody } from '#lib/site/webhooks/rules'
 import { webhookBody as form } from '#lib/site/webhooks/schema'
 import { shortUrl } from '#lib/site/webhooks/view'
 
@@ -46,9 +46,11 @@ it('makes a card for Teams, with the text as it is and a button for the link', (
 })
 
 it('says in words what went wrong', () => {
-  expect(reasonOf(Object.assign(new Error(), { code: 'ECONNREFUSED' }))).toBe('The server refused the connection.')
-  expect(reasonOf(Object.assign(new Error(), { code: 'EPROTO' }))).toBe('The request failed (EPROTO).')
-  expect(reasonOf(new Error('x'))).toBe('The request failed.')
+  expect(deliveryErrorOf(Object.assign(new Error(), { code: 'ECONNREFUSED' }))).toBe(
+    'The server refused the connection.',
+  )
+  expect(deliveryErrorOf(Object.assign(new Error(), { code: 'EPROTO' }))).toBe('The request failed (EPROTO).')
+  expect(deliveryErrorOf(new Error('x'))).toBe('The request failed.')
 })
 
 it('takes the boxes that are checked, and needs one', () => {
