@@ -12,8 +12,8 @@ import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { mayEditSite } from '#lib/site/policy'
 import { getSite } from '#lib/site/queries'
 import {
+  convertWebhookBody,
   deliveryErrorOf,
-  inFormat,
   isAllowedHost,
   judgeAnswer,
   notPublicReason,
@@ -93,7 +93,7 @@ async function deliver(deliveryId: string, last: boolean): Promise<void> {
   const message = await store.beginDelivery(deliveryId)
   if (!message) return
   const { webhookId, messageId, url, tries } = message
-  const body = inFormat(message.body, message.format)
+  const body = convertWebhookBody(message.body, message.format)
   const headers = {
     'content-type': 'application/json',
     'user-agent': 'Quorum',

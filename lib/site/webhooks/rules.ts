@@ -60,7 +60,7 @@ export function webhookBody(kind: string, timestamp: string, data: object, text:
 }
 
 /** Converts a body from `webhookBody` into a webhook's format. */
-export function inFormat(body: string, format: WebhookFormat): string {
+export function convertWebhookBody(body: string, format: WebhookFormat): string {
   if (format === 'standard') return body
   const { text, content } = JSON.parse(body) as { text: string; content: string }
   // The zero-width space keeps Mattermost from alerting everyone for "@all" in a title.

@@ -1,6 +1,6 @@
 import { createHmac } from 'node:crypto'
 import { expect, it } from 'vitest'
-import { deliveryErrorOf, inFormat, judgeAnswer, pauseEnd, webhookBody } from '#lib/site/webhooks/rules'
+import { convertWebhookBody, deliveryErrorOf, judgeAnswer, pauseEnd, webhookBody } from '#lib/site/webhooks/rules'
 import { webhookBody as form } from '#lib/site/webhooks/schema'
 import { shortUrl } from '#lib/site/webhooks/view'
 
@@ -39,7 +39,7 @@ it('makes a card for Teams, with the text as it is and a button for the link', (
     body: [{ inlines: [{ type: 'TextRun', text: 'New event: *Q&A*' }] }],
     actions: [{ type: 'Action.OpenUrl', url: 'https://example.org/events/qa' }],
   }
-  expect(JSON.parse(inFormat(body, 'teams'))).toMatchObject({
+  expect(JSON.parse(convertWebhookBody(body, 'teams'))).toMatchObject({
     type: 'message',
     attachments: [{ contentType: 'application/vnd.microsoft.card.adaptive', content }],
   })
