@@ -17,7 +17,7 @@ import {
   isAllowedHost,
   judgeAnswer,
   notPublicReason,
-  pauseEnd,
+  retryAfterDate,
   webhookBody,
 } from './rules.ts'
 import type { WebhookInput } from './schema.ts'
@@ -101,7 +101,7 @@ async function deliver(deliveryId: string, last: boolean): Promise<void> {
   }
   const isOwn = isAllowedHost(url, env().webhookHosts)
   const { outcome, error, pausedUntil } = await postOutside(url, headers, body, isOwn).then(
-    (answer) => ({ ...judgeAnswer(answer), pausedUntil: pauseEnd(answer.retryAfter, new Date()) }),
+    (answer) => ({ ...judgeAnswer(answer), pausedUntil: retryAfterDate(answer.retryAfter, new Date()) }),
     (failure: unknown) => ({ outcome: 'failed' as const, error: deliveryErrorOf(failure), pausedUntil: null }),
   )
   if (outcome === 'sent') {

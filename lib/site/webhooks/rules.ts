@@ -44,7 +44,7 @@ export function judgeAnswer({ status, text }: { status: number; text: string }):
 const longestPause = 86_400_000
 
 /** The end of the pause that a Retry-After header asks for, in seconds or as a date. Null if it asks for none. */
-export function pauseEnd(retryAfter: string, now: Date): Date | null {
+export function retryAfterDate(retryAfter: string, now: Date): Date | null {
   const pause = /^[\d.]+$/.test(retryAfter) ? Number(retryAfter) * 1_000 : Date.parse(retryAfter) - now.getTime()
   return pause > 0 ? new Date(now.getTime() + Math.min(pause, longestPause)) : null
 }

@@ -1,6 +1,6 @@
 import { createHmac } from 'node:crypto'
 import { expect, it } from 'vitest'
-import { convertWebhookBody, deliveryErrorOf, judgeAnswer, pauseEnd, webhookBody } from '#lib/site/webhooks/rules'
+import { convertWebhookBody, deliveryErrorOf, judgeAnswer, retryAfterDate, webhookBody } from '#lib/site/webhooks/rules'
 import { webhookBody as form } from '#lib/site/webhooks/schema'
 import { shortUrl } from '#lib/site/webhooks/view'
 
@@ -27,7 +27,7 @@ it('counts only 2xx as delivered, and stops at 410', () => {
 })
 
 it('reads Retry-After in seconds or as a date, up to a day', () => {
-  const seconds = (header: string) => Number(pauseEnd(header, new Date(0))) / 1_000
+  const seconds = (header: string) => Number(retryAfterDate(header, new Date(0))) / 1_000
   const headers = ['120', '0.5', 'Thu, 01 Jan 1970 00:01:00 GMT', '9'.repeat(400), '', 'soon']
   expect(headers.map(seconds)).toEqual([120, 0.5, 60, 86_400, 0, 0])
 })
