@@ -22,7 +22,7 @@ import {
 } from './rules.ts'
 import type { WebhookInput } from './schema.ts'
 import * as store from './store.ts'
-import { mostWebhooks } from './view.ts'
+import { maxWebhooks } from './view.ts'
 
 const wrongUrl = (code: string, message: string) => fail('invalid', code, message, { fields: { url: [message] } })
 
@@ -35,8 +35,8 @@ export async function addWebhook(
   if (isPrivateHost(new URL(url).hostname) && !isAllowedHost(url, env().webhookHosts))
     return wrongUrl('not-public', notPublicReason)
   return transaction(async (tx) => {
-    if ((await store.listWebhooks(tx)).length >= mostWebhooks)
-      return wrongUrl('too-many-webhooks', `You already have ${mostWebhooks} webhooks. Remove one first.`)
+    if ((await store.listWebhooks(tx)).length >= maxWebhooks)
+      return wrongUrl('too-many-webhooks', `You already have ${maxWebhooks} webhooks. Remove one first.`)
     await store.createWebhook(tx, { url, kinds, format })
     await recordAct(tx, actor, { act: 'webhook-added', subject: 'site' })
     return ok(null)

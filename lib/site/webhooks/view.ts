@@ -12,7 +12,7 @@ export const formatLabels: Record<WebhookFormat, string> = {
   teams: 'Microsoft Teams',
 }
 
-export const mostWebhooks = 20
+export const maxWebhooks = 20
 
 /** A webhook in Organize, with the secret that signs its messages. */
 export type WebhookView = {
