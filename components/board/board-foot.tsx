@@ -6,7 +6,7 @@ import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { Button } from '#components/ui/button.tsx'
 
 /** Opens the moderator log. Hidden while it is empty. */
-export function ActLogButton({ timeZone }: { timeZone: string }): ReactNode {
+export function ModeratorLogButton({ timeZone }: { timeZone: string }): ReactNode {
   const any = useBoard((state) => state.view.acts.length > 0)
   const openDialog = useDialog()
   if (!any) return null

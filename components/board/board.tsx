@@ -41,7 +41,7 @@ import { Button } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import type { Instant, Phase } from '#lib/board/model/state'
 import type { Earlier } from '#lib/board/view/carry'
-import { ActLogButton, GuestNameButton, SignalsButton } from './board-foot.tsx'
+import { GuestNameButton, ModeratorLogButton, SignalsButton } from './board-foot.tsx'
 import { type BoardEvent, BoardHeader } from './board-header.tsx'
 import { Guide } from './guide.tsx'
 import { JoinForm } from './join-form.tsx'
@@ -166,7 +166,7 @@ function BoardShell({
           <GuestNameButton named />
           <SignalsButton />
           <BoardKeys />
-          <ActLogButton timeZone={event.timeZone} />
+          <ModeratorLogButton timeZone={event.timeZone} />
           <ExportLinks />
         </div>
       </main>
