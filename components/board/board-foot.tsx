@@ -20,7 +20,7 @@ export function ModeratorLogButton({ timeZone }: { timeZone: string }): ReactNod
 }
 
 /** Opens the settings for alerts when time is up. */
-export function SignalsButton(): ReactNode {
+export function AlertsButton(): ReactNode {
   const closed = useBoard((state) => state.view.stage === 'closed')
   const openDialog = useDialog()
   if (closed) return null

@@ -41,7 +41,7 @@ import { Button } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import type { Instant, Phase } from '#lib/board/model/state'
 import type { Earlier } from '#lib/board/view/carry'
-import { GuestNameButton, ModeratorLogButton, SignalsButton } from './board-foot.tsx'
+import { AlertsButton, GuestNameButton, ModeratorLogButton } from './board-foot.tsx'
 import { type BoardEvent, BoardHeader } from './board-header.tsx'
 import { Guide } from './guide.tsx'
 import { JoinForm } from './join-form.tsx'
@@ -164,7 +164,7 @@ function BoardShell({
         <BallotReceipt />
         <div className="board-feet">
           <GuestNameButton named />
-          <SignalsButton />
+          <AlertsButton />
           <BoardKeys />
           <ModeratorLogButton timeZone={event.timeZone} />
           <ExportLinks />
