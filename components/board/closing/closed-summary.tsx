@@ -13,7 +13,7 @@ import { hourMinutes } from '#components/ui/hour-ring.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import { counted } from '#lib/wording'
-import { ClosingRound, useHasSay } from './closing-round.tsx'
+import { ClosingRound, useMayWriteTakeaway } from './closing-round.tsx'
 import { Outcomes } from './outcomes.tsx'
 import { RateHour } from './rate-hour.tsx'
 import { ClosedEarly, Reopen } from './reopen.tsx'
@@ -70,7 +70,7 @@ function WayToNotes({ event }: { event: BoardEvent }): ReactNode {
   const publishes = useBoard(({ viewer }) => viewer.organizer === true)
   const owesTakeaway = useBoard(({ me }) => !me?.takeaway)
   // Keep to one primary button per screen: "Add takeaway" comes first.
-  const lead = useHasSay() && owesTakeaway ? 'secondary' : 'primary'
+  const lead = useMayWriteTakeaway() && owesTakeaway ? 'secondary' : 'primary'
   if (practice)
     return <p className="mt-5 text-muted">On a real board, we’d draft the notes now. Practice boards aren’t saved.</p>
   return (

@@ -17,7 +17,7 @@ import { counted } from '#lib/wording'
 import { TakeawayForm, takeawayPlace } from './takeaway-form.tsx'
 
 /** Whether the viewer can add or change a takeaway. */
-export function useHasSay(): boolean {
+export function useMayWriteTakeaway(): boolean {
   const { pageTime } = useBoardLive()
   return useBoard(
     ({ view, me, joined, viewer }) =>
@@ -30,7 +30,7 @@ export function useHasSay(): boolean {
 
 /** The closing round: asks each participant for one takeaway, and shows them all, the viewer's own first. */
 export function ClosingRound(): ReactNode {
-  const hasSay = useHasSay()
+  const hasSay = useMayWriteTakeaway()
   const all = useBoard(({ view }) => view.closing) ?? []
   const own = useBoard(({ me }) => me?.takeaway)
   const unrated = useBoard(({ me }) => me?.rating === null)
