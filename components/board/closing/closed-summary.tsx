@@ -16,7 +16,7 @@ import { counted } from '#lib/wording'
 import { ClosingRound, useMayWriteTakeaway } from './closing-round.tsx'
 import { Outcomes } from './outcomes.tsx'
 import { RateHour } from './rate-hour.tsx'
-import { ClosedEarly, Reopen } from './reopen.tsx'
+import { ClosedEarly, ReopenButton } from './reopen.tsx'
 import { WhatStayed } from './what-stayed.tsx'
 
 /** The closed board: takeaways, rating, next date and topics to carry over. `children` is the email offer. */
@@ -51,7 +51,7 @@ export function ClosedSummary({ event, children }: { event: BoardEvent; children
             ]}
           />
           {wasHeld ? <WayToNotes event={event} /> : null}
-          {isEarly ? null : <Reopen className="mt-4" until={event.hasNotes ? event.endsAt : undefined} />}
+          {isEarly ? null : <ReopenButton className="mt-4" until={event.hasNotes ? event.endsAt : undefined} />}
           {children && wasHeld ? <div className="mt-4 max-lg:mb-8">{children}</div> : null}
         </div>
         <DiscussedRing event={event} />

@@ -9,7 +9,7 @@ import { Said } from '#components/board/parts/said.tsx'
  * Lets moderators open a closed board again.
  * @param until - the planned end, if the notes are published
  */
-export function Reopen({ className, until }: { className?: string; until?: string | undefined }): ReactNode {
+export function ReopenButton({ className, until }: { className?: string; until?: string | undefined }): ReactNode {
   const { pageTime } = useBoardLive()
   const may = useBoard(({ me, view }) => me?.moderator === true && view.deputyId !== me.id && !view.cancelled)
   if (!may) return null
@@ -35,7 +35,7 @@ export function ClosedEarly(): ReactNode {
   return (
     <div className="board-notice stand-in">
       <p>This event hasn’t started yet, but its board is closed. A moderator can reopen it.</p>
-      <Reopen />
+      <ReopenButton />
     </div>
   )
 }
