@@ -16,7 +16,7 @@ import { counted } from '#lib/wording'
 import { ClosingRound, useMayWriteTakeaway } from './closing-round.tsx'
 import { Outcomes } from './outcomes.tsx'
 import { RateHour } from './rate-hour.tsx'
-import { ClosedEarly, ReopenButton } from './reopen.tsx'
+import { ClosedEarlyNotice, ReopenButton } from './reopen.tsx'
 import { WhatStayed } from './what-stayed.tsx'
 
 /** The closed board: takeaways, rating, next date and topics to carry over. `children` is the email offer. */
@@ -32,7 +32,7 @@ export function ClosedSummary({ event, children }: { event: BoardEvent; children
   const minutes = hourMinutes(discussed.map(({ spentMs: ms }) => ({ ms }))).reduce((sum, each) => sum + each, 0)
   return (
     <div className="board-body board-closed">
-      {isEarly ? <ClosedEarly /> : null}
+      {isEarly ? <ClosedEarlyNotice /> : null}
       {wasHeld ? <ClosingRound /> : null}
       <Outcomes />
       {wasHeld ? <RateHour /> : null}

@@ -29,7 +29,7 @@ export function ReopenButton({ className, until }: { className?: string; until?:
 }
 
 /** A notice on a closed board whose event has not started: the board was closed early, or the event was moved. */
-export function ClosedEarly(): ReactNode {
+export function ClosedEarlyNotice(): ReactNode {
   const cancelled = useBoard(({ view }) => view.cancelled)
   if (cancelled) return null
   return (
