@@ -17,7 +17,7 @@ import { ClosingRound, useMayWriteTakeaway } from './closing-round.tsx'
 import { Outcomes } from './outcomes.tsx'
 import { RateHour } from './rate-hour.tsx'
 import { ClosedEarlyNotice, ReopenButton } from './reopen.tsx'
-import { WhatStayed } from './what-stayed.tsx'
+import { CarryOverList } from './what-stayed.tsx'
 
 /** The closed board: takeaways, rating, next date and topics to carry over. `children` is the email offer. */
 export function ClosedSummary({ event, children }: { event: BoardEvent; children?: ReactNode }): ReactNode {
@@ -56,7 +56,7 @@ export function ClosedSummary({ event, children }: { event: BoardEvent; children
         </div>
         <DiscussedRing event={event} />
       </Card>
-      <WhatStayed />
+      <CarryOverList />
       <TopicList status="discussed" title="Discussed" grid empty="We didn’t discuss any topics." />
       {open ? <TopicList status="open" title="Not reached" grid /> : null}
       {parked ? <TopicList status="parked" title="Parked" grid /> : null}

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { ClosedSummary } from '#components/board/closing/closed-summary.tsx'
 import { ClosingRound } from '#components/board/closing/closing-round.tsx'
 import { RateHour } from '#components/board/closing/rate-hour.tsx'
-import { WhatStayed } from '#components/board/closing/what-stayed.tsx'
+import { CarryOverList } from '#components/board/closing/what-stayed.tsx'
 import { ratingText } from '#components/board/live/rating-words.ts'
 import type { Board } from '#lib/board/model/state'
 import { aBoard, act, by, discussingTea, withTopics } from '#tests/unit/board/boards'
@@ -43,12 +43,12 @@ it('shows how many people have answered, and an average from three ratings on', 
 
 it('shows moderators the remaining topics, with a button for each and one for all', () => {
   const board = act(closed(withTopics()), by('mo'), { type: 'drop-topic', topicId: 'tea' })
-  const stayed = shownTo('mo', board, WhatStayed, {})
+  const stayed = shownTo('mo', board, CarryOverList, {})
   expect(wordsOf(stayed)).toContain('1 of 2 carried over')
   expect(stayed).toContain('aria-label="Carry over Tea"')
   expect(stayed).toContain('aria-label="Drop Naps"')
   expect(wordsOf(stayed)).toMatch(/Drop all Carry all over$/)
-  expect(shownTo('ana', board, WhatStayed, {})).toBe('')
+  expect(shownTo('ana', board, CarryOverList, {})).toBe('')
 })
 
 const say = (board: Board, who: string, text: string) => act(board, by(who), { type: 'set-takeaway', id: text, text })
@@ -74,7 +74,7 @@ it('shows no name or face beside a takeaway under the Chatham House Rule', () =>
 it('lists remaining topics by their votes, parked ones too', () => {
   const voted = act(withTopics(), by('ana'), { type: 'vote', topicId: 'naps' })
   const board = closed(act(voted, by('mo'), { type: 'park-topic', topicId: 'naps' }))
-  expect(wordsOf(shownTo('mo', board, WhatStayed, {}))).toMatch(/Naps.*Tea/)
+  expect(wordsOf(shownTo('mo', board, CarryOverList, {}))).toMatch(/Naps.*Tea/)
 })
 
 it('shows takeaways, rating, notes and remaining topics in this order', () => {
