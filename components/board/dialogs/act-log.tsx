@@ -9,7 +9,7 @@ import { useHourCycle } from '#components/ui/hour-cycle.tsx'
 import { formatTime } from '#lib/date-format'
 
 /** The moderator log, newest first, visible to all. Moderators can undo the latest entry, and each table's latest. */
-export function ActLog({ timeZone }: { timeZone: string }): ReactNode {
+export function ModeratorLog({ timeZone }: { timeZone: string }): ReactNode {
   const acts = useBoard((state) => state.view.acts)
   const undoable = useBoard((state) => state.view.undoable)
   const tables = useBoard((state) => state.view.tables)

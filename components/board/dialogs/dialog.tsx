@@ -10,7 +10,7 @@ import { MergeTopics } from '#components/board/topics/merge-topics.tsx'
 import { FreshBallots } from '#components/board/voting/fresh-ballots.tsx'
 import { PaperVotes } from '#components/board/voting/paper-votes.tsx'
 import { Button } from '#components/ui/button.tsx'
-import { ActLog } from './act-log.tsx'
+import { ModeratorLog } from './act-log.tsx'
 import { Invite } from './invite.tsx'
 import { Joining } from './joining.tsx'
 import { KeysSheet } from './keys-sheet.tsx'
@@ -116,7 +116,7 @@ function Content({ dialog, close }: { dialog: DialogKind; close: () => void }): 
     case 'edit':
       return <TopicForm scope="dialog" topicId={dialog.topicId} onDone={close} onCancel={close} />
     case 'acts':
-      return <ActLog timeZone={dialog.timeZone} />
+      return <ModeratorLog timeZone={dialog.timeZone} />
     case 'people':
       return (
         <PeopleHere>

@@ -1,13 +1,13 @@
 import { createElement } from 'react'
 import { expect, it } from 'vitest'
-import { ActLog } from '#components/board/dialogs/act-log.tsx'
+import { ModeratorLog } from '#components/board/dialogs/act-log.tsx'
 import { act, by, discussingTea, minutes, noon } from '#tests/unit/board/boards'
 import { drawn, wordsOf } from '#tests/unit/components/board/drawn'
 
 const mo = by('mo')
 const removed = act(discussingTea(), mo, { type: 'remove-participant', participantId: 'bo' }, noon + minutes(3))
 const log = (board: typeof removed, who: 'ana' | 'mo' | null) =>
-  wordsOf(drawn(board, who, createElement(ActLog, { timeZone: 'Asia/Kolkata' })))
+  wordsOf(drawn(board, who, createElement(ModeratorLog, { timeZone: 'Asia/Kolkata' })))
 
 it("lists acts, latest first, in the event's time zone", () => {
   expect(log(removed, 'ana')).toBe(
