@@ -45,11 +45,11 @@ const open: readonly DialogKind['kind'][] = ['people', 'acts', 'invite', 'tables
 export function BoardDialog({
   dialog,
   onClose,
-  voice,
+  liveRegionRef: voice,
 }: {
   dialog: DialogKind
   onClose: () => void
-  voice: Ref<HTMLDivElement>
+  liveRegionRef: Ref<HTMLDivElement>
 }): ReactNode {
   const element = useRef<HTMLDialogElement>(null)
   const titleId = useId()

@@ -45,7 +45,12 @@ export function BoardDialogs({ children }: { children: ReactNode }): ReactNode {
     <OpenContext value={open}>
       <VoiceContext value={voice}>{children}</VoiceContext>
       {shown ? (
-        <shown.Dialog key={JSON.stringify(shown.dialog)} dialog={shown.dialog} onClose={close} voice={setVoice} />
+        <shown.Dialog
+          key={JSON.stringify(shown.dialog)}
+          dialog={shown.dialog}
+          onClose={close}
+          liveRegionRef={setVoice}
+        />
       ) : null}
     </OpenContext>
   )

@@ -14,7 +14,7 @@ type Dialog = ReactElement<{
 }>
 
 function Seen({ see }: { see: (dialog: Dialog) => void }): ReactNode {
-  see(BoardDialog({ dialog: { kind: 'people' }, onClose: () => undefined, voice: null }) as Dialog)
+  see(BoardDialog({ dialog: { kind: 'people' }, onClose: () => undefined, liveRegionRef: null }) as Dialog)
   return null
 }
 

@@ -6,7 +6,7 @@ import { withTopics } from '#tests/unit/board/boards'
 import { drawn } from './drawn.ts'
 
 const closes = (kind: DialogKind) => {
-  const part = createElement(BoardDialog, { dialog: kind, onClose: () => undefined, voice: null })
+  const part = createElement(BoardDialog, { dialog: kind, onClose: () => undefined, liveRegionRef: null })
   return drawn(withTopics(), 'mo', part).match(/>Close</g)?.length ?? 0
 }
 
