@@ -12,7 +12,7 @@ import { PaperVotes } from '#components/board/voting/paper-votes.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { ModeratorLog } from './act-log.tsx'
 import { Invite } from './invite.tsx'
-import { Joining } from './joining.tsx'
+import { JoinPrompt } from './joining.tsx'
 import { KeysSheet } from './keys-sheet.tsx'
 import { NameForm } from './name-form.tsx'
 import { PeopleList } from './people-list.tsx'
@@ -112,7 +112,7 @@ function Content({ dialog, close }: { dialog: DialogKind; close: () => void }): 
         </>
       )
     case 'join':
-      return <Joining slug={dialog.slug} idea={dialog.idea} voting={dialog.voting} close={close} />
+      return <JoinPrompt slug={dialog.slug} idea={dialog.idea} voting={dialog.voting} close={close} />
     case 'edit':
       return <TopicForm scope="dialog" topicId={dialog.topicId} onDone={close} onCancel={close} />
     case 'acts':

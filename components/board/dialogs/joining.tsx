@@ -7,7 +7,7 @@ import { PrivacyNote } from '#components/board/privacy-note.tsx'
 import { Button } from '#components/ui/button.tsx'
 
 /** Asks a visitor who tried to take part to join first. The command that they tried is sent once they have joined. */
-export function Joining({
+export function JoinPrompt({
   slug,
   idea,
   voting,
