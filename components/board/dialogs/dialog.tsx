@@ -13,7 +13,7 @@ import { Button } from '#components/ui/button.tsx'
 import { ModeratorLog } from './act-log.tsx'
 import { Invite } from './invite.tsx'
 import { JoinPrompt } from './joining.tsx'
-import { KeysSheet } from './keys-sheet.tsx'
+import { ShortcutList } from './keys-sheet.tsx'
 import { NameForm } from './name-form.tsx'
 import { PeopleList } from './people-list.tsx'
 import { SettingsForm } from './settings-form.tsx'
@@ -132,7 +132,7 @@ function Content({ dialog, close }: { dialog: DialogKind; close: () => void }): 
     case 'tables':
       return <Split address={dialog.address} slug={dialog.slug} />
     case 'keys':
-      return <KeysSheet />
+      return <ShortcutList />
     case 'settings':
       return <SettingsForm close={close} />
     case 'paper':

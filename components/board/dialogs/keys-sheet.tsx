@@ -7,7 +7,7 @@ import { Checkbox } from '#components/ui/field.tsx'
 import { boardKeys, keyCaps, keyGroups, keysAreOn, turnKeys } from './keys.ts'
 
 /** All keyboard shortcuts, and the switch that turns them off. */
-export function KeysSheet(): ReactNode {
+export function ShortcutList(): ReactNode {
   const moderator = useBoard(({ me }) => me?.moderator === true)
   const runs = useBoard(runsStage)
   const [on, turn] = useState(keysAreOn)

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { createElement } from 'react'
 import { expect, it } from 'vitest'
 import { boardKeys, keyCaps, keyPressed, type Press } from '#components/board/dialogs/keys.ts'
-import { KeysSheet } from '#components/board/dialogs/keys-sheet.tsx'
+import { ShortcutList } from '#components/board/dialogs/keys-sheet.tsx'
 import { PhaseBar } from '#components/board/phase-bar.tsx'
 import { StageNotes } from '#components/board/stage/notes.tsx'
 import { Stage } from '#components/board/stage/stage.tsx'
@@ -87,7 +87,7 @@ it('has one visible button for each key of the current phase, and none for peopl
 })
 
 it('shows moderators their own keys', () => {
-  const sheet = (who: string) => wordsOf(shownTo(who, aBoard(), KeysSheet, {}))
+  const sheet = (who: string) => wordsOf(shownTo(who, aBoard(), ShortcutList, {}))
   expect(sheet('ana')).toContain('Shift V Take back a vote from it')
   expect(sheet('ana')).not.toMatch(/Moderating|Timer/)
   expect(sheet('mo')).toContain('Moderating F Call on the next speaker')
