@@ -11,7 +11,7 @@ export type BoardKey = {
   group: KeyGroup
   key: string
   shift?: true
-  act?: string
+  action?: string
   inCard?: true
   /** The description shown in the shortcuts dialog. */
   words: string
@@ -21,31 +21,31 @@ export type BoardKey = {
 
 /** All shortcuts. Those that change the phase need Shift, to avoid accidents. */
 export const boardKeys: readonly BoardKey[] = [
-  { group: 'Topics', key: 'j', act: 'next-card', words: 'Go to the next topic' },
-  { group: 'Topics', key: 'k', act: 'last-card', words: 'Go to the previous topic' },
-  { group: 'Topics', key: 'p', act: 'propose', words: 'Propose a topic' },
-  { group: 'Voting', key: 'v', act: 'vote', inCard: true, words: 'Vote for the selected topic' },
-  { group: 'Voting', key: 'v', shift: true, act: 'unvote', inCard: true, words: 'Take back a vote from it' },
-  { group: 'Voting', key: 'd', act: 'done', words: 'I’m done voting (on or off)' },
-  { group: 'Discussion', key: 'h', act: 'hand', words: 'Raise or lower your hand' },
-  { group: 'Discussion', key: 'l', act: 'line', words: 'Add a note' },
-  { group: 'Discussion', key: '1', act: 'thumb-up', words: 'Thumb up: more time' },
-  { group: 'Discussion', key: '2', act: 'thumb-sideways', words: 'Thumb sideways: either is fine' },
-  { group: 'Discussion', key: '3', act: 'thumb-down', words: 'Thumb down: move on' },
-  { group: 'Timer', key: 'g', act: 'go', words: 'Start, pause, or resume', only: 'run' },
-  { group: 'Timer', key: '+', act: 'minute-more', words: 'Add a minute', only: 'run' },
-  { group: 'Timer', key: '-', act: 'minute-less', words: 'Take off a minute', only: 'run' },
-  { group: 'Timer', key: 'e', act: 'end', words: 'Start the thumb vote now', only: 'run' },
-  { group: 'Timer', key: 'c', act: 'continue', words: 'Give the topic more time', only: 'run' },
-  { group: 'Timer', key: 'x', act: 'hold', words: 'Stop the countdown', only: 'run' },
-  { group: 'Timer', key: 'n', act: 'next', words: 'Go on to the next topic', only: 'run' },
-  { group: 'Timer', key: 'a', act: 'park', words: 'Park the topic', only: 'moderate' },
-  { group: 'Moderating', key: 'f', act: 'floor', words: 'Call on the next speaker', only: 'run' },
-  { group: 'Moderating', key: 'z', act: 'undo', words: 'Undo the last action', only: 'run' },
+  { group: 'Topics', key: 'j', action: 'next-card', words: 'Go to the next topic' },
+  { group: 'Topics', key: 'k', action: 'last-card', words: 'Go to the previous topic' },
+  { group: 'Topics', key: 'p', action: 'propose', words: 'Propose a topic' },
+  { group: 'Voting', key: 'v', action: 'vote', inCard: true, words: 'Vote for the selected topic' },
+  { group: 'Voting', key: 'v', shift: true, action: 'unvote', inCard: true, words: 'Take back a vote from it' },
+  { group: 'Voting', key: 'd', action: 'done', words: 'I’m done voting (on or off)' },
+  { group: 'Discussion', key: 'h', action: 'hand', words: 'Raise or lower your hand' },
+  { group: 'Discussion', key: 'l', action: 'line', words: 'Add a note' },
+  { group: 'Discussion', key: '1', action: 'thumb-up', words: 'Thumb up: more time' },
+  { group: 'Discussion', key: '2', action: 'thumb-sideways', words: 'Thumb sideways: either is fine' },
+  { group: 'Discussion', key: '3', action: 'thumb-down', words: 'Thumb down: move on' },
+  { group: 'Timer', key: 'g', action: 'go', words: 'Start, pause, or resume', only: 'run' },
+  { group: 'Timer', key: '+', action: 'minute-more', words: 'Add a minute', only: 'run' },
+  { group: 'Timer', key: '-', action: 'minute-less', words: 'Take off a minute', only: 'run' },
+  { group: 'Timer', key: 'e', action: 'end', words: 'Start the thumb vote now', only: 'run' },
+  { group: 'Timer', key: 'c', action: 'continue', words: 'Give the topic more time', only: 'run' },
+  { group: 'Timer', key: 'x', action: 'hold', words: 'Stop the countdown', only: 'run' },
+  { group: 'Timer', key: 'n', action: 'next', words: 'Go on to the next topic', only: 'run' },
+  { group: 'Timer', key: 'a', action: 'park', words: 'Park the topic', only: 'moderate' },
+  { group: 'Moderating', key: 'f', action: 'floor', words: 'Call on the next speaker', only: 'run' },
+  { group: 'Moderating', key: 'z', action: 'undo', words: 'Undo the last action', only: 'run' },
   {
     group: 'Moderating',
     key: 'm',
-    act: 'move',
+    action: 'move',
     inCard: true,
     words: 'Grab the selected topic',
     only: 'moderate',
@@ -56,7 +56,7 @@ export const boardKeys: readonly BoardKey[] = [
     group: 'Moderating',
     key: 'c',
     shift: true,
-    act: 'phase-collecting',
+    action: 'phase-collecting',
     words: 'Switch to collecting',
     only: 'moderate',
   },
@@ -64,7 +64,7 @@ export const boardKeys: readonly BoardKey[] = [
     group: 'Moderating',
     key: 'b',
     shift: true,
-    act: 'phase-voting',
+    action: 'phase-voting',
     words: 'Switch to voting',
     only: 'moderate',
   },
@@ -72,7 +72,7 @@ export const boardKeys: readonly BoardKey[] = [
     group: 'Moderating',
     key: 'd',
     shift: true,
-    act: 'phase-discussing',
+    action: 'phase-discussing',
     words: 'Switch to discussing',
     only: 'moderate',
   },
@@ -80,16 +80,16 @@ export const boardKeys: readonly BoardKey[] = [
     group: 'Moderating',
     key: 'x',
     shift: true,
-    act: 'close',
+    action: 'close',
     words: 'Close the board (asks first)',
     only: 'moderate',
   },
-  { group: 'Moderating', key: 's', act: 'settings', words: 'Board settings', only: 'moderate' },
-  { group: 'Everywhere', key: 'w', act: 'people', words: 'See who’s here' },
-  { group: 'Everywhere', key: 'i', act: 'invite', words: 'Invite people' },
-  { group: 'Everywhere', key: 'o', act: 'acts', words: 'Moderator log' },
-  { group: 'Everywhere', key: 't', act: 'signals', words: 'Sounds and alerts' },
-  { group: 'Everywhere', key: '?', act: 'keys', words: 'Show these shortcuts' },
+  { group: 'Moderating', key: 's', action: 'settings', words: 'Board settings', only: 'moderate' },
+  { group: 'Everywhere', key: 'w', action: 'people', words: 'See who’s here' },
+  { group: 'Everywhere', key: 'i', action: 'invite', words: 'Invite people' },
+  { group: 'Everywhere', key: 'o', action: 'acts', words: 'Moderator log' },
+  { group: 'Everywhere', key: 't', action: 'signals', words: 'Sounds and alerts' },
+  { group: 'Everywhere', key: '?', action: 'keys', words: 'Show these shortcuts' },
 ]
 
 /** The key labels to display for a shortcut, such as `['Shift', 'V']`. */
@@ -107,7 +107,7 @@ export function keyPressed({ key, code, shiftKey, ctrlKey, metaKey, altKey }: Pr
   const sign = latin ? key.toLowerCase() : (/^(?:Key|Digit)([A-Z0-9])$/.exec(code)?.[1]?.toLowerCase() ?? key)
   const isLetter = /^[a-z]$/.test(sign)
   return boardKeys.find(
-    (one) => one.act !== undefined && one.key === sign && (!isLetter || (one.shift === true) === shiftKey),
+    (one) => one.action !== undefined && one.key === sign && (!isLetter || (one.shift === true) === shiftKey),
   )
 }
 

@@ -16,21 +16,21 @@ export function pressKey(
 ): void {
   const pressed = keyPressed(event)
   const from = event.target instanceof Element ? event.target : document.body
-  if (!pressed?.act || event.repeat || event.defaultPrevented) return
+  if (!pressed?.action || event.repeat || event.defaultPrevented) return
   if (from.closest(writing) || document.querySelector(dialog)) return
-  if (pressed.act === 'keys') {
+  if (pressed.action === 'keys') {
     event.preventDefault()
     showSheet()
     return
   }
   if (!keysAreOn()) return
-  if (pressed.act === 'next-card' || pressed.act === 'last-card') {
+  if (pressed.action === 'next-card' || pressed.action === 'last-card') {
     event.preventDefault()
-    step(from, pressed.act === 'next-card' ? 1 : -1)
+    step(from, pressed.action === 'next-card' ? 1 : -1)
     return
   }
   const card = from.closest('.topic')
-  const button = inSight(card, pressed.act) ?? (pressed.inCard ? undefined : inSight(document, pressed.act))
+  const button = inSight(card, pressed.action) ?? (pressed.inCard ? undefined : inSight(document, pressed.action))
   if (!button) return
   event.preventDefault()
   if (button.matches('input')) button.focus()

@@ -12,7 +12,7 @@ import { drawn } from '#tests/unit/components/board/drawn'
 import { shownTo, wordsOf } from './cards.ts'
 
 const press = (key: string, more: Partial<Press> = {}) =>
-  keyPressed({ key, code: '', shiftKey: false, ctrlKey: false, metaKey: false, altKey: false, ...more })?.act
+  keyPressed({ key, code: '', shiftKey: false, ctrlKey: false, metaKey: false, altKey: false, ...more })?.action
 
 it('votes without Shift and takes the vote back with Shift, regardless of Caps Lock', () => {
   expect(press('v')).toBe('vote')
@@ -60,7 +60,7 @@ function keysOnTheBoard(): string[] {
 
 it('has a button for each key, and a key for each button with one', () => {
   const walks = ['next-card', 'last-card']
-  const acts = [...new Set(boardKeys.flatMap(({ act }) => (act && !walks.includes(act) ? [act] : [])))]
+  const acts = [...new Set(boardKeys.flatMap(({ action: act }) => (act && !walks.includes(act) ? [act] : [])))]
   const there = [...new Set(keysOnTheBoard())]
   const fits = (name: string, act: string) => name === act || (name.endsWith('*') && act.startsWith(name.slice(0, -1)))
   expect(acts.filter((act) => !there.some((name) => fits(name, act)))).toEqual([])
