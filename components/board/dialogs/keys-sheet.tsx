@@ -23,13 +23,13 @@ export function ShortcutList(): ReactNode {
               <h3 className="text-lead">{group}</h3>
               <dl className="keys">
                 {keys.map((key) => (
-                  <div key={key.words}>
+                  <div key={key.description}>
                     <dt>
                       {keyCaps(key).map((cap) => (
                         <kbd key={cap}>{cap}</kbd>
                       ))}
                     </dt>
-                    <dd>{key.words}</dd>
+                    <dd>{key.description}</dd>
                   </div>
                 ))}
               </dl>

@@ -14,50 +14,50 @@ export type BoardKey = {
   action?: string
   inCard?: true
   /** The description shown in the shortcuts dialog. */
-  words: string
+  description: string
   /** Who gets the shortcut: `moderate` means moderators, and `run` also includes the person who runs a table. */
   only?: 'moderate' | 'run'
 }
 
 /** All shortcuts. Those that change the phase need Shift, to avoid accidents. */
 export const boardKeys: readonly BoardKey[] = [
-  { group: 'Topics', key: 'j', action: 'next-card', words: 'Go to the next topic' },
-  { group: 'Topics', key: 'k', action: 'last-card', words: 'Go to the previous topic' },
-  { group: 'Topics', key: 'p', action: 'propose', words: 'Propose a topic' },
-  { group: 'Voting', key: 'v', action: 'vote', inCard: true, words: 'Vote for the selected topic' },
-  { group: 'Voting', key: 'v', shift: true, action: 'unvote', inCard: true, words: 'Take back a vote from it' },
-  { group: 'Voting', key: 'd', action: 'done', words: 'I’m done voting (on or off)' },
-  { group: 'Discussion', key: 'h', action: 'hand', words: 'Raise or lower your hand' },
-  { group: 'Discussion', key: 'l', action: 'line', words: 'Add a note' },
-  { group: 'Discussion', key: '1', action: 'thumb-up', words: 'Thumb up: more time' },
-  { group: 'Discussion', key: '2', action: 'thumb-sideways', words: 'Thumb sideways: either is fine' },
-  { group: 'Discussion', key: '3', action: 'thumb-down', words: 'Thumb down: move on' },
-  { group: 'Timer', key: 'g', action: 'go', words: 'Start, pause, or resume', only: 'run' },
-  { group: 'Timer', key: '+', action: 'minute-more', words: 'Add a minute', only: 'run' },
-  { group: 'Timer', key: '-', action: 'minute-less', words: 'Take off a minute', only: 'run' },
-  { group: 'Timer', key: 'e', action: 'end', words: 'Start the thumb vote now', only: 'run' },
-  { group: 'Timer', key: 'c', action: 'continue', words: 'Give the topic more time', only: 'run' },
-  { group: 'Timer', key: 'x', action: 'hold', words: 'Stop the countdown', only: 'run' },
-  { group: 'Timer', key: 'n', action: 'next', words: 'Go on to the next topic', only: 'run' },
-  { group: 'Timer', key: 'a', action: 'park', words: 'Park the topic', only: 'moderate' },
-  { group: 'Moderating', key: 'f', action: 'floor', words: 'Call on the next speaker', only: 'run' },
-  { group: 'Moderating', key: 'z', action: 'undo', words: 'Undo the last action', only: 'run' },
+  { group: 'Topics', key: 'j', action: 'next-card', description: 'Go to the next topic' },
+  { group: 'Topics', key: 'k', action: 'last-card', description: 'Go to the previous topic' },
+  { group: 'Topics', key: 'p', action: 'propose', description: 'Propose a topic' },
+  { group: 'Voting', key: 'v', action: 'vote', inCard: true, description: 'Vote for the selected topic' },
+  { group: 'Voting', key: 'v', shift: true, action: 'unvote', inCard: true, description: 'Take back a vote from it' },
+  { group: 'Voting', key: 'd', action: 'done', description: 'I’m done voting (on or off)' },
+  { group: 'Discussion', key: 'h', action: 'hand', description: 'Raise or lower your hand' },
+  { group: 'Discussion', key: 'l', action: 'line', description: 'Add a note' },
+  { group: 'Discussion', key: '1', action: 'thumb-up', description: 'Thumb up: more time' },
+  { group: 'Discussion', key: '2', action: 'thumb-sideways', description: 'Thumb sideways: either is fine' },
+  { group: 'Discussion', key: '3', action: 'thumb-down', description: 'Thumb down: move on' },
+  { group: 'Timer', key: 'g', action: 'go', description: 'Start, pause, or resume', only: 'run' },
+  { group: 'Timer', key: '+', action: 'minute-more', description: 'Add a minute', only: 'run' },
+  { group: 'Timer', key: '-', action: 'minute-less', description: 'Take off a minute', only: 'run' },
+  { group: 'Timer', key: 'e', action: 'end', description: 'Start the thumb vote now', only: 'run' },
+  { group: 'Timer', key: 'c', action: 'continue', description: 'Give the topic more time', only: 'run' },
+  { group: 'Timer', key: 'x', action: 'hold', description: 'Stop the countdown', only: 'run' },
+  { group: 'Timer', key: 'n', action: 'next', description: 'Go on to the next topic', only: 'run' },
+  { group: 'Timer', key: 'a', action: 'park', description: 'Park the topic', only: 'moderate' },
+  { group: 'Moderating', key: 'f', action: 'floor', description: 'Call on the next speaker', only: 'run' },
+  { group: 'Moderating', key: 'z', action: 'undo', description: 'Undo the last action', only: 'run' },
   {
     group: 'Moderating',
     key: 'm',
     action: 'move',
     inCard: true,
-    words: 'Grab the selected topic',
+    description: 'Grab the selected topic',
     only: 'moderate',
   },
-  { group: 'Moderating', key: '↑ ↓', words: 'Move the topic you grabbed', only: 'moderate' },
-  { group: 'Moderating', key: 'Home', words: 'Move it to the top', only: 'moderate' },
+  { group: 'Moderating', key: '↑ ↓', description: 'Move the topic you grabbed', only: 'moderate' },
+  { group: 'Moderating', key: 'Home', description: 'Move it to the top', only: 'moderate' },
   {
     group: 'Moderating',
     key: 'c',
     shift: true,
     action: 'phase-collecting',
-    words: 'Switch to collecting',
+    description: 'Switch to collecting',
     only: 'moderate',
   },
   {
@@ -65,7 +65,7 @@ export const boardKeys: readonly BoardKey[] = [
     key: 'b',
     shift: true,
     action: 'phase-voting',
-    words: 'Switch to voting',
+    description: 'Switch to voting',
     only: 'moderate',
   },
   {
@@ -73,7 +73,7 @@ export const boardKeys: readonly BoardKey[] = [
     key: 'd',
     shift: true,
     action: 'phase-discussing',
-    words: 'Switch to discussing',
+    description: 'Switch to discussing',
     only: 'moderate',
   },
   {
@@ -81,15 +81,15 @@ export const boardKeys: readonly BoardKey[] = [
     key: 'x',
     shift: true,
     action: 'close',
-    words: 'Close the board (asks first)',
+    description: 'Close the board (asks first)',
     only: 'moderate',
   },
-  { group: 'Moderating', key: 's', action: 'settings', words: 'Board settings', only: 'moderate' },
-  { group: 'Everywhere', key: 'w', action: 'people', words: 'See who’s here' },
-  { group: 'Everywhere', key: 'i', action: 'invite', words: 'Invite people' },
-  { group: 'Everywhere', key: 'o', action: 'acts', words: 'Moderator log' },
-  { group: 'Everywhere', key: 't', action: 'signals', words: 'Sounds and alerts' },
-  { group: 'Everywhere', key: '?', action: 'keys', words: 'Show these shortcuts' },
+  { group: 'Moderating', key: 's', action: 'settings', description: 'Board settings', only: 'moderate' },
+  { group: 'Everywhere', key: 'w', action: 'people', description: 'See who’s here' },
+  { group: 'Everywhere', key: 'i', action: 'invite', description: 'Invite people' },
+  { group: 'Everywhere', key: 'o', action: 'acts', description: 'Moderator log' },
+  { group: 'Everywhere', key: 't', action: 'signals', description: 'Sounds and alerts' },
+  { group: 'Everywhere', key: '?', action: 'keys', description: 'Show these shortcuts' },
 ]
 
 /** The key labels to display for a shortcut, such as `['Shift', 'V']`. */
