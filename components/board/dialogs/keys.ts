@@ -7,7 +7,7 @@ export type KeyGroup = (typeof keyGroups)[number]
  * unless `inCard` is set, the first on the board. A shortcut without `action` is only listed; the focused element
  * handles it.
  */
-export type BoardKey = {
+export type Shortcut = {
   group: KeyGroup
   key: string
   shift?: true
@@ -20,7 +20,7 @@ export type BoardKey = {
 }
 
 /** All shortcuts. Those that change the phase need Shift, to avoid accidents. */
-export const boardKeys: readonly BoardKey[] = [
+export const boardKeys: readonly Shortcut[] = [
   { group: 'Topics', key: 'j', action: 'next-card', description: 'Go to the next topic' },
   { group: 'Topics', key: 'k', action: 'last-card', description: 'Go to the previous topic' },
   { group: 'Topics', key: 'p', action: 'propose', description: 'Propose a topic' },
@@ -93,7 +93,7 @@ export const boardKeys: readonly BoardKey[] = [
 ]
 
 /** The key labels to display for a shortcut, such as `['Shift', 'V']`. */
-export function keyCaps({ key, shift }: Pick<BoardKey, 'key' | 'shift'>): string[] {
+export function keyCaps({ key, shift }: Pick<Shortcut, 'key' | 'shift'>): string[] {
   const cap = key.length === 1 ? key.toUpperCase() : key
   return shift ? ['Shift', cap] : [cap]
 }
@@ -101,7 +101,7 @@ export function keyCaps({ key, shift }: Pick<BoardKey, 'key' | 'shift'>): string
 export type Press = Pick<KeyboardEvent, 'key' | 'code' | 'shiftKey' | 'ctrlKey' | 'metaKey' | 'altKey'>
 
 /** Finds the shortcut for a key press. On non-Latin keyboard layouts, it matches by the key's physical position. */
-export function keyPressed({ key, code, shiftKey, ctrlKey, metaKey, altKey }: Press): BoardKey | undefined {
+export function keyPressed({ key, code, shiftKey, ctrlKey, metaKey, altKey }: Press): Shortcut | undefined {
   if (ctrlKey || metaKey || altKey) return undefined
   const latin = /^[\u0021-\u007e]$/.test(key)
   const sign = latin ? key.toLowerCase() : (/^(?:Key|Digit)([A-Z0-9])$/.exec(code)?.[1]?.toLowerCase() ?? key)
