@@ -20,7 +20,7 @@ export type Shortcut = {
 }
 
 /** All shortcuts. Those that change the phase need Shift, to avoid accidents. */
-export const boardKeys: readonly Shortcut[] = [
+export const shortcuts: readonly Shortcut[] = [
   { group: 'Topics', key: 'j', action: 'next-card', description: 'Go to the next topic' },
   { group: 'Topics', key: 'k', action: 'last-card', description: 'Go to the previous topic' },
   { group: 'Topics', key: 'p', action: 'propose', description: 'Propose a topic' },
@@ -106,7 +106,7 @@ export function keyPressed({ key, code, shiftKey, ctrlKey, metaKey, altKey }: Pr
   const latin = /^[\u0021-\u007e]$/.test(key)
   const sign = latin ? key.toLowerCase() : (/^(?:Key|Digit)([A-Z0-9])$/.exec(code)?.[1]?.toLowerCase() ?? key)
   const isLetter = /^[a-z]$/.test(sign)
-  return boardKeys.find(
+  return shortcuts.find(
     (one) => one.action !== undefined && one.key === sign && (!isLetter || (one.shift === true) === shiftKey),
   )
 }
