@@ -4,7 +4,7 @@ import { type ReactNode, useState } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { runsStage } from '#components/board/live/runs.ts'
 import { Checkbox } from '#components/ui/field.tsx'
-import { keyCaps, keyGroups, keysAreOn, shortcuts, turnKeys } from './keys.ts'
+import { keyCaps, keysAreOn, shortcutGroups, shortcuts, turnKeys } from './keys.ts'
 
 /** All keyboard shortcuts, and the switch that turns them off. */
 export function ShortcutList(): ReactNode {
@@ -15,7 +15,7 @@ export function ShortcutList(): ReactNode {
   return (
     <>
       <div className="keys-groups">
-        {keyGroups.map((group) => {
+        {shortcutGroups.map((group) => {
           const keys = shown.filter((key) => key.group === group)
           if (keys.length === 0) return null
           return (

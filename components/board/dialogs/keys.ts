@@ -1,6 +1,6 @@
 /** The groups of the shortcuts dialog, in order. */
-export const keyGroups = ['Topics', 'Voting', 'Discussion', 'Everywhere', 'Timer', 'Moderating'] as const
-export type KeyGroup = (typeof keyGroups)[number]
+export const shortcutGroups = ['Topics', 'Voting', 'Discussion', 'Everywhere', 'Timer', 'Moderating'] as const
+export type KeyGroup = (typeof shortcutGroups)[number]
 
 /**
  * A keyboard shortcut. It clicks the button whose `data-key` equals `action`: the one in the focused card or else,
