@@ -1,6 +1,6 @@
 /** The groups of the shortcuts dialog, in order. */
 export const shortcutGroups = ['Topics', 'Voting', 'Discussion', 'Everywhere', 'Timer', 'Moderating'] as const
-export type KeyGroup = (typeof shortcutGroups)[number]
+export type ShortcutGroup = (typeof shortcutGroups)[number]
 
 /**
  * A keyboard shortcut. It clicks the button whose `data-key` equals `action`: the one in the focused card or else,
@@ -8,7 +8,7 @@ export type KeyGroup = (typeof shortcutGroups)[number]
  * handles it.
  */
 export type Shortcut = {
-  group: KeyGroup
+  group: ShortcutGroup
   key: string
   shift?: true
   action?: string
