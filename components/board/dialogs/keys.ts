@@ -98,10 +98,10 @@ export function keyCaps({ key, shift }: Pick<Shortcut, 'key' | 'shift'>): string
   return shift ? ['Shift', cap] : [cap]
 }
 
-export type Press = Pick<KeyboardEvent, 'key' | 'code' | 'shiftKey' | 'ctrlKey' | 'metaKey' | 'altKey'>
+export type ShortcutKeyPress = Pick<KeyboardEvent, 'key' | 'code' | 'shiftKey' | 'ctrlKey' | 'metaKey' | 'altKey'>
 
 /** Finds the shortcut for a key press. On non-Latin keyboard layouts, it matches by the key's physical position. */
-export function keyPressed({ key, code, shiftKey, ctrlKey, metaKey, altKey }: Press): Shortcut | undefined {
+export function keyPressed({ key, code, shiftKey, ctrlKey, metaKey, altKey }: ShortcutKeyPress): Shortcut | undefined {
   if (ctrlKey || metaKey || altKey) return undefined
   const latin = /^[\u0021-\u007e]$/.test(key)
   const sign = latin ? key.toLowerCase() : (/^(?:Key|Digit)([A-Z0-9])$/.exec(code)?.[1]?.toLowerCase() ?? key)

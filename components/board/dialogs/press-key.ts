@@ -1,4 +1,4 @@
-import { keyPressed, keysAreOn, type Press } from './keys.ts'
+import { keyPressed, keysAreOn, type ShortcutKeyPress } from './keys.ts'
 
 /** Matches the elements that take text input. */
 const writing = 'input, textarea, select, [contenteditable]'
@@ -11,7 +11,7 @@ const dialog = 'dialog[open]'
  * user types or a dialog is open. `showSheet` opens the shortcuts dialog, which also works while shortcuts are off.
  */
 export function pressKey(
-  event: Press & Pick<KeyboardEvent, 'target' | 'repeat' | 'defaultPrevented' | 'preventDefault'>,
+  event: ShortcutKeyPress & Pick<KeyboardEvent, 'target' | 'repeat' | 'defaultPrevented' | 'preventDefault'>,
   showSheet: () => void,
 ): void {
   const pressed = keyPressed(event)
