@@ -101,7 +101,14 @@ export function keyCaps({ key, shift }: Pick<Shortcut, 'key' | 'shift'>): string
 export type ShortcutKeyPress = Pick<KeyboardEvent, 'key' | 'code' | 'shiftKey' | 'ctrlKey' | 'metaKey' | 'altKey'>
 
 /** Finds the shortcut for a key press. On non-Latin keyboard layouts, it matches by the key's physical position. */
-export function keyPressed({ key, code, shiftKey, ctrlKey, metaKey, altKey }: ShortcutKeyPress): Shortcut | undefined {
+export function findShortcut({
+  key,
+  code,
+  shiftKey,
+  ctrlKey,
+  metaKey,
+  altKey,
+}: ShortcutKeyPress): Shortcut | undefined {
   if (ctrlKey || metaKey || altKey) return undefined
   const latin = /^[\u0021-\u007e]$/.test(key)
   const sign = latin ? key.toLowerCase() : (/^(?:Key|Digit)([A-Z0-9])$/.exec(code)?.[1]?.toLowerCase() ?? key)

@@ -1,4 +1,4 @@
-import { keyPressed, keysAreOn, type ShortcutKeyPress } from './keys.ts'
+import { findShortcut, keysAreOn, type ShortcutKeyPress } from './keys.ts'
 
 /** Matches the elements that take text input. */
 const writing = 'input, textarea, select, [contenteditable]'
@@ -14,7 +14,7 @@ export function pressKey(
   event: ShortcutKeyPress & Pick<KeyboardEvent, 'target' | 'repeat' | 'defaultPrevented' | 'preventDefault'>,
   showSheet: () => void,
 ): void {
-  const pressed = keyPressed(event)
+  const pressed = findShortcut(event)
   const from = event.target instanceof Element ? event.target : document.body
   if (!pressed?.action || event.repeat || event.defaultPrevented) return
   if (from.closest(writing) || document.querySelector(dialog)) return

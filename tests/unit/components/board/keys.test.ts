@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { createElement } from 'react'
 import { expect, it } from 'vitest'
-import { keyCaps, keyPressed, type ShortcutKeyPress, shortcuts } from '#components/board/dialogs/keys.ts'
+import { findShortcut, keyCaps, type ShortcutKeyPress, shortcuts } from '#components/board/dialogs/keys.ts'
 import { ShortcutList } from '#components/board/dialogs/keys-sheet.tsx'
 import { PhaseBar } from '#components/board/phase-bar.tsx'
 import { StageNotes } from '#components/board/stage/notes.tsx'
@@ -12,7 +12,7 @@ import { drawn } from '#tests/unit/components/board/drawn'
 import { shownTo, wordsOf } from './cards.ts'
 
 const press = (key: string, more: Partial<ShortcutKeyPress> = {}) =>
-  keyPressed({ key, code: '', shiftKey: false, ctrlKey: false, metaKey: false, altKey: false, ...more })?.action
+  findShortcut({ key, code: '', shiftKey: false, ctrlKey: false, metaKey: false, altKey: false, ...more })?.action
 
 it('votes without Shift and takes the vote back with Shift, regardless of Caps Lock', () => {
   expect(press('v')).toBe('vote')
