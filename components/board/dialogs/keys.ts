@@ -123,7 +123,7 @@ const kept = 'quorum board keys'
 let chosen = true
 
 /** Whether shortcuts are on in this browser. Voice control may trigger them, so they can be turned off (WCAG 2.1.4). */
-export function keysAreOn(): boolean {
+export function areShortcutsEnabled(): boolean {
   try {
     return localStorage.getItem(kept) !== 'off'
   } catch {

@@ -1,4 +1,4 @@
-import { findShortcut, keysAreOn, type ShortcutKeyPress } from './keys.ts'
+import { areShortcutsEnabled, findShortcut, type ShortcutKeyPress } from './keys.ts'
 
 /** Matches the elements that take text input. */
 const writing = 'input, textarea, select, [contenteditable]'
@@ -23,7 +23,7 @@ export function pressKey(
     showSheet()
     return
   }
-  if (!keysAreOn()) return
+  if (!areShortcutsEnabled()) return
   if (pressed.action === 'next-card' || pressed.action === 'last-card') {
     event.preventDefault()
     step(from, pressed.action === 'next-card' ? 1 : -1)

@@ -1,5 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest'
-import { keysAreOn, turnKeys } from '#components/board/dialogs/keys.ts'
+import { areShortcutsEnabled, turnKeys } from '#components/board/dialogs/keys.ts'
 import { tabStorage } from '#components/board/live/browser-storage.ts'
 import { give, turnSignal } from '#components/board/live/signals.ts'
 
@@ -22,9 +22,9 @@ it('works without storage if site data is blocked', () => {
   try {
     expect(tabStorage()).toBeNull()
     turnKeys(false)
-    expect(keysAreOn()).toBe(false)
+    expect(areShortcutsEnabled()).toBe(false)
     turnKeys(true)
-    expect(keysAreOn()).toBe(true)
+    expect(areShortcutsEnabled()).toBe(true)
   } finally {
     for (const [at, name] of names.entries()) {
       const was = before[at]
