@@ -4,7 +4,7 @@ import { type ReactNode, useState } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { runsStage } from '#components/board/live/runs.ts'
 import { Checkbox } from '#components/ui/field.tsx'
-import { areShortcutsEnabled, keyCaps, shortcutGroups, shortcuts, turnKeys } from './keys.ts'
+import { areShortcutsEnabled, keyCaps, setShortcutsEnabled, shortcutGroups, shortcuts } from './keys.ts'
 
 /** All keyboard shortcuts, and the switch that turns them off. */
 export function ShortcutList(): ReactNode {
@@ -45,7 +45,7 @@ export function ShortcutList(): ReactNode {
         checked={on}
         onChange={({ target }) => {
           turn(target.checked)
-          turnKeys(target.checked)
+          setShortcutsEnabled(target.checked)
         }}
       />
     </>

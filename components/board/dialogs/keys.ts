@@ -132,7 +132,7 @@ export function areShortcutsEnabled(): boolean {
 }
 
 /** Turns shortcuts on or off in this browser. */
-export function turnKeys(on: boolean): void {
+export function setShortcutsEnabled(on: boolean): void {
   chosen = on
   try {
     if (on) localStorage.removeItem(kept)

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { turnKeys } from '#components/board/dialogs/keys.ts'
+import { setShortcutsEnabled } from '#components/board/dialogs/keys.ts'
 import { pressKey } from '#components/board/dialogs/press-key.ts'
 
 /** The parts of an element that a key press uses. */
@@ -113,7 +113,7 @@ it('does nothing while someone types, or a dialog is open, even without focus', 
 it('opens the list of keys even if its button is hidden and keys are off, so that they can be turned on', () => {
   const go = put('go')
   put('keys', new AnElement('button', {}, false))
-  turnKeys(false)
+  setShortcutsEnabled(false)
   expect(press('?', body, { shiftKey: true })).toEqual({ taken: true, sheet: true })
   press('g')
   expect(go.pressed).toBe(0)

@@ -1,5 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest'
-import { areShortcutsEnabled, turnKeys } from '#components/board/dialogs/keys.ts'
+import { areShortcutsEnabled, setShortcutsEnabled } from '#components/board/dialogs/keys.ts'
 import { tabStorage } from '#components/board/live/browser-storage.ts'
 import { give, turnSignal } from '#components/board/live/signals.ts'
 
@@ -21,9 +21,9 @@ it('works without storage if site data is blocked', () => {
   for (const name of names) blocked(name)
   try {
     expect(tabStorage()).toBeNull()
-    turnKeys(false)
+    setShortcutsEnabled(false)
     expect(areShortcutsEnabled()).toBe(false)
-    turnKeys(true)
+    setShortcutsEnabled(true)
     expect(areShortcutsEnabled()).toBe(true)
   } finally {
     for (const [at, name] of names.entries()) {
