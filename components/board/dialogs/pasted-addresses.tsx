@@ -8,7 +8,7 @@ import type { PastedAddress } from '#lib/board/queries-links'
 import { paths } from '#lib/paths'
 
 /** Links from board notes that organizers can add to the library or dismiss. */
-export function PastedAddresses({
+export function PastedLinks({
   addresses,
   decline,
 }: {

@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
-import { PastedAddresses } from '#components/board/dialogs/pasted-addresses.tsx'
+import { PastedLinks } from '#components/board/dialogs/pasted-addresses.tsx'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
@@ -49,7 +49,7 @@ export default async function SuggestionsPage({
         ) : null}
         {ofBoards.length > 0 ? (
           <Section title="Links from boards">
-            <PastedAddresses addresses={ofBoards} decline={setAside} />
+            <PastedLinks addresses={ofBoards} decline={setAside} />
           </Section>
         ) : null}
       </div>
