@@ -10,7 +10,7 @@ const dialog = 'dialog[open]'
  * Runs the shortcut for a key press: clicks a visible button, focuses a field, or moves between cards. Does nothing while the
  * user types or a dialog is open. `showSheet` opens the shortcuts dialog, which also works while shortcuts are off.
  */
-export function pressKey(
+export function handleShortcut(
   event: ShortcutKeyPress & Pick<KeyboardEvent, 'target' | 'repeat' | 'defaultPrevented' | 'preventDefault'>,
   showSheet: () => void,
 ): void {

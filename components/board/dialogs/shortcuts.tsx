@@ -3,13 +3,13 @@
 import { type ReactNode, useEffect } from 'react'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { Button } from '#components/ui/button.tsx'
-import { pressKey } from './press-key.ts'
+import { handleShortcut } from './press-key.ts'
 
 /** Listens for the board's keyboard shortcuts. Renders the button that lists them, except on touch-only devices. */
 export function BoardKeys(): ReactNode {
   const openDialog = useDialog()
   useEffect(() => {
-    const hear = (event: KeyboardEvent): void => pressKey(event, () => openDialog({ kind: 'keys' }))
+    const hear = (event: KeyboardEvent): void => handleShortcut(event, () => openDialog({ kind: 'keys' }))
     document.addEventListener('keydown', hear)
     return () => document.removeEventListener('keydown', hear)
   }, [openDialog])

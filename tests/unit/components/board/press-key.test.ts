@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { setShortcutsEnabled } from '#components/board/dialogs/keys.ts'
-import { pressKey } from '#components/board/dialogs/press-key.ts'
+import { handleShortcut } from '#components/board/dialogs/press-key.ts'
 
 /** The parts of an element that a key press uses. */
 class AnElement {
@@ -68,7 +68,7 @@ function press(key: string, target: AnElement = body, more: { shiftKey?: boolean
   const [preventDefault, showSheet] = [vi.fn(), vi.fn()]
   const held = { code: '', shiftKey: false, ctrlKey: false, metaKey: false, altKey: false, repeat: false }
   const event = { ...held, ...more, key, target: target as unknown as EventTarget, defaultPrevented: false }
-  pressKey({ ...event, preventDefault }, showSheet)
+  handleShortcut({ ...event, preventDefault }, showSheet)
   return { taken: preventDefault.mock.calls.length > 0, sheet: showSheet.mock.calls.length > 0 }
 }
 
