@@ -17,7 +17,7 @@ export function judgeSettings(typed: FormData): FieldErrors | null {
 }
 
 /** The settings changed in the form. Others are left out, so that concurrent changes by another moderator survive. */
-export function settingsChanged(opened: Settings, typed: FormData): Partial<Settings> {
+export function changedSettings(opened: Settings, typed: FormData): Partial<Settings> {
   const text = (name: string) => String(typed.get(name) ?? '').trim()
   // NaN becomes null in JSON, and the server answers with the allowed range.
   const number = (name: string) => (text(name) === '' ? Number.NaN : Number(text(name)))

@@ -7,7 +7,7 @@ import { BoardRuleFields } from '#components/site/board-rule-fields.tsx'
 import { boardRuleValues } from '#components/site/board-rule-values.ts'
 import { AtWork } from '#components/ui/at-work.tsx'
 import { Button } from '#components/ui/button.tsx'
-import { type FieldErrors, judgeSettings, settingsChanged, settingsErrors } from './settings-change.ts'
+import { changedSettings, type FieldErrors, judgeSettings, settingsErrors } from './settings-change.ts'
 
 /** Changes the settings of this board. Sends only what was changed. */
 export function SettingsForm({ close }: { close: () => void }): ReactNode {
@@ -38,7 +38,7 @@ export function SettingsForm({ close }: { close: () => void }): ReactNode {
       refuse(form, found)
       return
     }
-    const settings = settingsChanged(opened, typed)
+    const settings = changedSettings(opened, typed)
     if (Object.keys(settings).length === 0) {
       close()
       return

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { judgeSettings, settingsChanged, settingsErrors } from '#components/board/dialogs/settings-change.ts'
+import { changedSettings, judgeSettings, settingsErrors } from '#components/board/dialogs/settings-change.ts'
 import { SettingsForm } from '#components/board/dialogs/settings-form.tsx'
 import type { CommandDraft } from '#components/board/live/live-board.ts'
 import { boardCommand } from '#lib/board/model/schema'
@@ -18,7 +18,7 @@ function typed(changes: Record<string, string | null> = {}): FormData {
   return data
 }
 
-const changed = (changes?: Record<string, string | null>) => settingsChanged(settings, typed(changes))
+const changed = (changes?: Record<string, string | null>) => changedSettings(settings, typed(changes))
 
 /** The server's answer to a change that its schema refuses. */
 function answerTo(change: object) {
