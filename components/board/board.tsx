@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useRef } from 'react'
 import { ExportLinks } from '#components/board/closing/export-links.tsx'
-import { BoardKeys } from '#components/board/dialogs/shortcuts.tsx'
+import { BoardShortcuts } from '#components/board/dialogs/shortcuts.tsx'
 import { SignalGiver } from '#components/board/dialogs/signal-giver.tsx'
 import { BoardProvider, useBoard } from '#components/board/live/context.tsx'
 import type { FirstSight } from '#components/board/live/live-board.ts'
@@ -165,7 +165,7 @@ function BoardShell({
         <div className="board-feet">
           <GuestNameButton named />
           <AlertsButton />
-          <BoardKeys />
+          <BoardShortcuts />
           <ModeratorLogButton timeZone={event.timeZone} />
           <ExportLinks />
         </div>

@@ -6,7 +6,7 @@ import { Button } from '#components/ui/button.tsx'
 import { handleShortcut } from './press-key.ts'
 
 /** Listens for the board's keyboard shortcuts. Renders the button that lists them, except on touch-only devices. */
-export function BoardKeys(): ReactNode {
+export function BoardShortcuts(): ReactNode {
   const openDialog = useDialog()
   useEffect(() => {
     const hear = (event: KeyboardEvent): void => handleShortcut(event, () => openDialog({ kind: 'keys' }))
