@@ -3,7 +3,7 @@ import { type Moment, marksOf } from '#components/board/live/signals.ts'
 import type { Id, Instant } from '#lib/board/model/state'
 
 /** A timer. `endsAt` is null while it is paused. */
-export type Timed = { id: Id; endsAt: Instant | null; lengthMs: number }
+export type WatchedTimer = { id: Id; endsAt: Instant | null; lengthMs: number }
 
 /** The one-minute alert is skipped if its timeout fires this much too late. */
 const lateMs = 10_000
@@ -13,7 +13,7 @@ const lateMs = 10_000
  * chained timeouts in hidden tabs to one a minute.
  */
 export function createCaller(clock: Pick<BoardClock, 'now' | 'subscribe'>, call: (moment: Moment) => void) {
-  let time: Timed = { id: '', endsAt: null, lengthMs: 0 }
+  let time: WatchedTimer = { id: '', endsAt: null, lengthMs: 0 }
   let over = false
   let timers: ReturnType<typeof setTimeout>[] = []
 
@@ -44,7 +44,7 @@ export function createCaller(clock: Pick<BoardClock, 'now' | 'subscribe'>, call:
   const forget = clock.subscribe(plan)
   return {
     /** Sets the timer to watch. A new timer that has already run out causes no alert. */
-    watch(next: Timed): void {
+    watch(next: WatchedTimer): void {
       if (next.id !== time.id) over = next.endsAt !== null && next.endsAt <= clock.now()
       time = next
       plan()

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { createCaller, type Timed } from '#components/board/dialogs/signal-caller.ts'
+import { createCaller, type WatchedTimer } from '#components/board/dialogs/signal-caller.ts'
 import {
   callsFromBehind,
   give,
@@ -160,7 +160,7 @@ describe('notifying', () => {
     }
     return { caller, called, set, timers: () => vi.getTimerCount() }
   }
-  const until = (seconds: number | null, length = 300, id = 'box'): Timed => ({
+  const until = (seconds: number | null, length = 300, id = 'box'): WatchedTimer => ({
     ...{ id, lengthMs: length * 1000 },
     endsAt: seconds === null ? null : seconds * 1000,
   })
