@@ -12,7 +12,7 @@ const lateMs = 10_000
  * Calls back when a timer has one minute left, and when it ends. Each moment has its own timeout, because browsers throttle
  * chained timeouts in hidden tabs to one a minute.
  */
-export function createCaller(clock: Pick<BoardClock, 'now' | 'subscribe'>, call: (moment: Moment) => void) {
+export function createAlertScheduler(clock: Pick<BoardClock, 'now' | 'subscribe'>, call: (moment: Moment) => void) {
   let time: WatchedTimer = { id: '', endsAt: null, lengthMs: 0 }
   let over = false
   let timers: ReturnType<typeof setTimeout>[] = []

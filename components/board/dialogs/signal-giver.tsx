@@ -6,7 +6,7 @@ import { onGesture } from '#components/board/live/gestures.ts'
 import { keepScreenOn } from '#components/board/live/screen-on.ts'
 import { give, wakeSound } from '#components/board/live/signals.ts'
 import { useSignal } from '#components/board/live/use-signal.ts'
-import { createCaller } from './signal-caller.ts'
+import { createAlertScheduler } from './signal-caller.ts'
 
 /** Plays the alerts for a topic's or a phase's timer, and keeps the screen on if enabled. Renders nothing. */
 export function SignalGiver(): ReactNode {
@@ -16,12 +16,12 @@ export function SignalGiver(): ReactNode {
   const discussing = useBoard(({ view }) => view.phase === 'discussing' && !view.cancelled)
   const screenOn = useSignal('screen')
   const about = useRef(title)
-  const caller = useRef<ReturnType<typeof createCaller> | null>(null)
+  const caller = useRef<ReturnType<typeof createAlertScheduler> | null>(null)
   useEffect(() => {
     about.current = title
   }, [title])
   useEffect(() => {
-    const made = createCaller(clock, (moment) => give(moment, about.current))
+    const made = createAlertScheduler(clock, (moment) => give(moment, about.current))
     caller.current = made
     return () => made.stop()
   }, [clock])

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { createCaller, type WatchedTimer } from '#components/board/dialogs/signal-caller.ts'
+import { createAlertScheduler, type WatchedTimer } from '#components/board/dialogs/signal-caller.ts'
 import {
   callsFromBehind,
   give,
@@ -153,7 +153,7 @@ describe('notifying', () => {
         return () => undefined
       },
     }
-    const caller = createCaller(clock, (moment) => called.push([moment, clock.now() / 1000]))
+    const caller = createAlertScheduler(clock, (moment) => called.push([moment, clock.now() / 1000]))
     const set = (ms: number): void => {
       ahead = ms
       told()
