@@ -9,7 +9,7 @@ import { useSignal } from '#components/board/live/use-signal.ts'
 import { createAlertScheduler } from './signal-caller.ts'
 
 /** Plays the alerts for a topic's or a phase's timer, and keeps the screen on if enabled. Renders nothing. */
-export function SignalGiver(): ReactNode {
+export function TimerAlerts(): ReactNode {
   const { clock } = useBoardLive()
   const time = useBoard(({ view }) => view.current?.timebox ?? view.clock)
   const title = useBoard((state) => state.index.topics.get(state.view.current?.topicId ?? '')?.title ?? '')
