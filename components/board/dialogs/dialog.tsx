@@ -17,7 +17,7 @@ import { ShortcutList } from './keys-sheet.tsx'
 import { NameForm } from './name-form.tsx'
 import { PeopleList } from './people-list.tsx'
 import { SettingsForm } from './settings-form.tsx'
-import { SignalsForm } from './signals-form.tsx'
+import { AlertsForm } from './signals-form.tsx'
 
 const titles = {
   join: 'Join to take part',
@@ -126,7 +126,7 @@ function Content({ dialog, close }: { dialog: DialogKind; close: () => void }): 
     case 'name':
       return <NameForm close={close} />
     case 'signals':
-      return <SignalsForm />
+      return <AlertsForm />
     case 'invite':
       return <Invite address={dialog.address} slug={dialog.slug} />
     case 'tables':

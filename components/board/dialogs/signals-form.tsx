@@ -34,7 +34,7 @@ function whyNot(signal: Signal): string {
 }
 
 /** The switches for alerts in this browser. */
-export function SignalsForm(): ReactNode {
+export function AlertsForm(): ReactNode {
   const [on, setOn] = useState(() => Object.fromEntries(signals.map((signal) => [signal, signalIsOn(signal)])))
   const [refused, setRefused] = useState<Signal | null>(null)
   const turn = async (signal: Signal, wish: boolean): Promise<void> => {
