@@ -58,7 +58,7 @@ const done = {
   'restore-person': 'unhid the name of …',
 } as const satisfies Record<ActKind, string>
 
-export function hasActWords(kind: string): kind is ActKind {
+export function hasLogTemplate(kind: string): kind is ActKind {
   return Object.hasOwn(done, kind)
 }
 
@@ -70,7 +70,7 @@ export function actText(act: Pick<ActView, 'kind' | 'by' | 'target' | 'table'>, 
   const unnamed = table ? 'Someone' : 'A moderator'
   const who = kind.startsWith('vote-') ? 'The vote' : by === meId ? 'You' : nameOf(by, named, unnamed)
   if (kind === 'moderator-back') return done[kind].replace('…', () => targetName(kind, target, named))
-  const what = hasActWords(kind) ? done[kind] : 'did something'
+  const what = hasLogTemplate(kind) ? done[kind] : 'did something'
   return `${who} ${what.replace('…', () => targetName(kind, target, named))}${table ? ` at table ${table}` : ''}`
 }
 

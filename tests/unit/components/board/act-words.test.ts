@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { actText, hasActWords } from '#components/board/live/act-words.ts'
+import { actText, hasLogTemplate } from '#components/board/live/act-words.ts'
 import { indexBoard } from '#components/board/live/index.ts'
 import type { BoardView } from '#lib/board/view/view'
 import { view } from '#lib/board/view/view'
@@ -13,7 +13,7 @@ const spoken = (shown: BoardView, meId?: string) =>
 it('has a sentence for every act of random histories', () => {
   fc.assert(
     fc.property(aHistory, (history) => {
-      for (const { kind } of play(history).board.acts.values()) expect(kind).toSatisfy(hasActWords)
+      for (const { kind } of play(history).board.acts.values()) expect(kind).toSatisfy(hasLogTemplate)
     }),
     { numRuns: 60 },
   )
