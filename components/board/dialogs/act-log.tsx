@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useEffect, useRef } from 'react'
-import { actText, undoneText } from '#components/board/live/act-words.ts'
+import { logEntryText, undoneText } from '#components/board/live/act-words.ts'
 import { useBoard } from '#components/board/live/context.tsx'
 import { Said } from '#components/board/parts/said.tsx'
 import { UndoButton } from '#components/board/stage/undo-button.tsx'
@@ -31,7 +31,7 @@ export function ModeratorLog({ timeZone }: { timeZone: string }): ReactNode {
       {acts.length === 0 ? <p className="text-muted">Nothing yet. What moderators do shows up here.</p> : null}
       <ol ref={list} tabIndex={-1} aria-label="Newest first" className="acts">
         {acts.toReversed().map((act) => {
-          const text = actText(act, names, meId)
+          const text = logEntryText(act, names, meId)
           return (
             <li key={act.id} className={act.undone ? 'undone' : ''}>
               <time dateTime={new Date(act.at).toISOString()} className="fact text-muted">

@@ -65,7 +65,11 @@ export function hasLogTemplate(kind: string): kind is ActKind {
 type Named = Pick<BoardIndex, 'topics' | 'people'>
 
 /** A log entry as a sentence, such as "Mo started “Tea”". Uses only names that this viewer may see. */
-export function actText(act: Pick<ActView, 'kind' | 'by' | 'target' | 'table'>, named: Named, meId?: string): string {
+export function logEntryText(
+  act: Pick<ActView, 'kind' | 'by' | 'target' | 'table'>,
+  named: Named,
+  meId?: string,
+): string {
   const { kind, by, target, table } = act
   const unnamed = table ? 'Someone' : 'A moderator'
   const who = kind.startsWith('vote-') ? 'The vote' : by === meId ? 'You' : nameOf(by, named, unnamed)

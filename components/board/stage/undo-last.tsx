@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { actText } from '#components/board/live/act-words.ts'
+import { logEntryText } from '#components/board/live/act-words.ts'
 import { useBoard } from '#components/board/live/context.tsx'
 import { runsStage } from '#components/board/live/runs.ts'
 import { Said } from '#components/board/parts/said.tsx'
@@ -17,7 +17,7 @@ export function UndoLast(): ReactNode {
   const act = useBoard(({ view, me }) =>
     view.acts.find(({ id, table }) => id === view.undoable && (table || me?.moderator)),
   )
-  const text = useBoard(({ index, me }) => (act ? actText(act, index, me?.id) : ''))
+  const text = useBoard(({ index, me }) => (act ? logEntryText(act, index, me?.id) : ''))
   const fresh = useSecondsTo(act && runs ? act.at + freshMs : null) > 0
   if (!runs) return null
   return (

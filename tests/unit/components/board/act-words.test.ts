@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { actText, hasLogTemplate } from '#components/board/live/act-words.ts'
+import { hasLogTemplate, logEntryText } from '#components/board/live/act-words.ts'
 import { indexBoard } from '#components/board/live/index.ts'
 import type { BoardView } from '#lib/board/view/view'
 import { view } from '#lib/board/view/view'
@@ -8,7 +8,7 @@ import { act, by, discussingTea } from '#tests/unit/board/boards'
 import { aHistory, play } from '#tests/unit/board/histories'
 
 const spoken = (shown: BoardView, meId?: string) =>
-  shown.acts.map((one) => actText(one, indexBoard(shown), meId).replace(/[\u2068\u2069]/g, ''))
+  shown.acts.map((one) => logEntryText(one, indexBoard(shown), meId).replace(/[\u2068\u2069]/g, ''))
 
 it('has a sentence for every act of random histories', () => {
   fc.assert(
@@ -52,7 +52,7 @@ it('uses the same verbs for “you” as for a name', () => {
   for (const kind of ['take-over', 'carry-topic', 'carry-topics'] as const) {
     const act = { kind, by: 'mo', target: null }
     const named = indexBoard(view(discussingTea(), 'moderator'))
-    const [you, mo] = [actText(act, named, 'mo'), actText(act, named)].map((text) =>
+    const [you, mo] = [logEntryText(act, named, 'mo'), logEntryText(act, named)].map((text) =>
       text.replace(/[\u2068\u2069]/g, ''),
     )
     expect(you?.replace('You', 'Mo')).toBe(mo)
