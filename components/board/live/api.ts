@@ -46,7 +46,7 @@ async function outcomeOf(request: Promise<Response>): Promise<Outcome> {
   }
 }
 
-export async function askTime(): Promise<number> {
+export async function fetchServerTime(): Promise<number> {
   const response = await fetch(paths.api.time(), { cache: 'no-store', signal: AbortSignal.timeout(5_000) })
   const { now }: { now: number | string } = await response.json()
   return typeof now === 'number' ? now : Date.parse(now)

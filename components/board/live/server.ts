@@ -2,7 +2,7 @@ import type { BoardCommand } from '#lib/board/model/schema'
 import type { Id } from '#lib/board/model/state'
 import type { BoardPage } from '#lib/board/queries'
 import { paths } from '#lib/paths'
-import { askTime, fetchBoard, joinBoard, sendCommand } from './api.ts'
+import { fetchBoard, fetchServerTime, joinBoard, sendCommand } from './api.ts'
 import type { Source } from './connection.ts'
 import type { Answer, Outcome } from './outbox.ts'
 
@@ -25,7 +25,7 @@ export function siteServer(boardId: Id, publicly: boolean): BoardServer {
     send: (command) => sendCommand(boardId, command),
     join: (guest) => joinBoard(boardId, guest),
     read: () => fetchBoard(boardId),
-    time: askTime,
+    time: fetchServerTime,
     open: (since) => new EventSource(paths.api.boardStream(boardId, { since, as })),
     practice: false,
   }
