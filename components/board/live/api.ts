@@ -60,7 +60,7 @@ export async function fetchBoard(boardId: Id): Promise<BoardPage> {
 }
 
 /** Topics that earlier boards left open, as this client may see them. */
-export async function fetchEarlier(boardId: Id): Promise<Earlier> {
+export async function fetchEarlierTopics(boardId: Id): Promise<Earlier> {
   const address = paths.api.boardEarlier(boardId)
   const response = await fetch(address, { cache: 'no-store', signal: AbortSignal.timeout(patienceMs) })
   if (!response.ok) throw new Error(`The board answered ${response.status}.`)

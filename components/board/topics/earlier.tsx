@@ -1,7 +1,7 @@
 'use client'
 
 import { createContext, type ReactNode, use, useCallback, useEffect, useMemo, useState } from 'react'
-import { fetchEarlier } from '#components/board/live/api.ts'
+import { fetchEarlierTopics } from '#components/board/live/api.ts'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { authorsAreHidden } from '#lib/board/model/state'
 import { sourceKey } from '#lib/board/rules/carry'
@@ -41,7 +41,7 @@ export function EarlierProvider({
   const named = useBoard(({ joined, me, view }) => joined && (me?.moderator === true || !authorsAreHidden(view)))
   const [readAs, setReadAs] = useState(named)
   const reload = useCallback(() => {
-    if (!practice) fetchEarlier(boardId).then(setEarlier, () => undefined)
+    if (!practice) fetchEarlierTopics(boardId).then(setEarlier, () => undefined)
   }, [boardId, practice])
   const origins = useMemo(
     () => new Map([...earlier.waiting, ...earlier.carried].map((origin) => [sourceKey(origin), origin])),
