@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useEffect, useRef } from 'react'
-import { clockWord } from '#components/board/live/clock-words.ts'
+import { timerAnnouncement } from '#components/board/live/clock-words.ts'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { clockText, spokenTime } from '#components/board/live/words.ts'
 import { progressOf } from '#components/board/voting/voting-progress.tsx'
@@ -95,7 +95,7 @@ function useClockNews({ lengthMs }: PhaseClock, seconds: number): void {
   const { store } = useBoardLive()
   const last = useRef(seconds)
   useEffect(() => {
-    const word = clockWord(lengthMs, last.current, seconds)
+    const word = timerAnnouncement(lengthMs, last.current, seconds)
     if (word) store.say(word, 'board')
     last.current = seconds
   }, [seconds, lengthMs, store])

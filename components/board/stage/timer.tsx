@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useEffect, useRef } from 'react'
-import { clockWord } from '#components/board/live/clock-words.ts'
+import { timerAnnouncement } from '#components/board/live/clock-words.ts'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { clockText, spokenTime } from '#components/board/live/words.ts'
 import { TimerCup } from '#components/ui/timer-cup.tsx'
@@ -55,7 +55,7 @@ function useLastMinute(seconds: number, { lengthMs }: Timebox, runs: boolean): v
   const { store } = useBoardLive()
   const last = useRef(seconds)
   useEffect(() => {
-    const word = runs && seconds > 0 ? clockWord(lengthMs, last.current, seconds) : null
+    const word = runs && seconds > 0 ? timerAnnouncement(lengthMs, last.current, seconds) : null
     if (word) store.say(word, 'board')
     last.current = seconds
   }, [seconds, lengthMs, runs, store])

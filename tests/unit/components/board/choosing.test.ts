@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { clockWord } from '#components/board/live/clock-words.ts'
+import { timerAnnouncement } from '#components/board/live/clock-words.ts'
 import { newsOf } from '#components/board/live/news.ts'
 import { ChoosingCup } from '#components/board/stage/clock.tsx'
 import { readLength } from '#components/board/stage/clock-fold.tsx'
@@ -62,7 +62,7 @@ it('accepts minutes with or without seconds, from ten seconds to an hour', () =>
 
 it('announces once that one minute is left, if the countdown was longer, and that time is up', () => {
   const heard = (lengthMs: number, seconds: number[]) =>
-    seconds.slice(1).flatMap((now, at) => clockWord(lengthMs, seconds[at] ?? 0, now) ?? [])
+    seconds.slice(1).flatMap((now, at) => timerAnnouncement(lengthMs, seconds[at] ?? 0, now) ?? [])
   expect(heard(180_000, [180, 61, 60, 59, 1, 0, 0])).toEqual(['One minute left.', 'Time’s up.'])
   expect(heard(90_000, [90, 60, 0])).toEqual(['Time’s up.'])
   // A page that was asleep, or was opened after the end.
