@@ -1,9 +1,9 @@
 /** One time measurement, in ms: the local clock at the request and at the response, and the time the server sent. */
-export type Sample = { asked: number; answered: number; server: number }
+export type ClockSample = { asked: number; answered: number; server: number }
 
 /** The server clock's offset, from the sample with the shortest round trip. The error is at most half of that round trip. */
-export function offsetOf(samples: readonly Sample[]): number | null {
-  let best: Sample | null = null
+export function offsetOf(samples: readonly ClockSample[]): number | null {
+  let best: ClockSample | null = null
   for (const sample of samples) if (!best || sample.answered - sample.asked < best.answered - best.asked) best = sample
   return best && Math.round(best.server - (best.asked + best.answered) / 2)
 }
@@ -46,7 +46,7 @@ export function createClock(ask: () => Promise<number>, local: () => number, ser
   async function measure(): Promise<void> {
     if (measuring) return
     measuring = true
-    const samples: Sample[] = []
+    const samples: ClockSample[] = []
     try {
       for (let count = 0; count < samplesEach; count++) {
         const asked = local()
