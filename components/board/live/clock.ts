@@ -2,7 +2,7 @@
 export type ClockSample = { asked: number; answered: number; server: number }
 
 /** The server clock's offset, from the sample with the shortest round trip. The error is at most half of that round trip. */
-export function offsetOf(samples: readonly ClockSample[]): number | null {
+export function clockOffsetOf(samples: readonly ClockSample[]): number | null {
   let best: ClockSample | null = null
   for (const sample of samples) if (!best || sample.answered - sample.asked < best.answered - best.asked) best = sample
   return best && Math.round(best.server - (best.asked + best.answered) / 2)
@@ -52,12 +52,12 @@ export function createClock(ask: () => Promise<number>, local: () => number, ser
         const asked = local()
         const answer = await ask()
         samples.push({ asked, answered: local(), server: answer })
-        if (count === 0) set(offsetOf(samples))
+        if (count === 0) set(clockOffsetOf(samples))
       }
     } catch {
       // Use the samples so far. The clock is measured again when the tab becomes visible or a drift is noticed.
     }
-    set(offsetOf(samples))
+    set(clockOffsetOf(samples))
     measuring = false
   }
 

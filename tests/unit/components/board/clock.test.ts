@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest'
-import { createClock, offsetOf } from '#components/board/live/clock.ts'
+import { clockOffsetOf, createClock } from '#components/board/live/clock.ts'
 
 const noon = Date.UTC(2026, 10, 12, 12)
 
@@ -7,11 +7,11 @@ describe('offsetOf', () => {
   it('uses the middle of the fastest round trip', () => {
     const slow = { asked: 0, answered: 900, server: 5_900 }
     const quick = { asked: 2_000, answered: 2_020, server: 7_010 }
-    expect(offsetOf([slow, quick, { ...slow, asked: 3_000, answered: 3_500 }])).toBe(5_000)
+    expect(clockOffsetOf([slow, quick, { ...slow, asked: 3_000, answered: 3_500 }])).toBe(5_000)
   })
 
   it('is null without an answer', () => {
-    expect(offsetOf([])).toBeNull()
+    expect(clockOffsetOf([])).toBeNull()
   })
 })
 
