@@ -15,7 +15,7 @@ export type BoardClock = {
   /** Measures the offset from several samples. Does nothing while a measurement is already running. */
   measure(): Promise<void>
   /** Compares the estimate with a time that the server sent, and measures again if it has drifted. */
-  hint(server: number): void
+  checkDrift(server: number): void
   /** Calls the listener after each noticeable change of the offset. Returns a function that unsubscribes. */
   subscribe(told: () => void): () => void
 }
@@ -64,7 +64,7 @@ export function createClock(ask: () => Promise<number>, local: () => number, ser
   return {
     now: () => local() + offset,
     measure,
-    hint(time) {
+    checkDrift(time) {
       if (Math.abs(time - (local() + offset)) > driftMs) void measure()
     },
     subscribe(told) {

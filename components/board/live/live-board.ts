@@ -180,7 +180,7 @@ export function createBoardLive(
         gap.close(store.server().view)
         break
       case 'beat':
-        clock.hint((frame as Frames['beat']).now)
+        clock.checkDrift((frame as Frames['beat']).now)
         break
       case 'bye':
         if ((frame as Frames['bye']).reason === 'signed-out') store.signOut()

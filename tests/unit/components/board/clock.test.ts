@@ -41,10 +41,10 @@ describe('createClock', () => {
     let lead = 0
     const ask = vi.fn(async () => noon)
     const clock = createClock(ask, () => noon + lead, noon)
-    clock.hint(noon + 400)
+    clock.checkDrift(noon + 400)
     expect(ask).not.toHaveBeenCalled()
     lead = 60_000
-    clock.hint(noon)
+    clock.checkDrift(noon)
     await expect.poll(() => clock.now()).toBe(noon)
   })
 
