@@ -1,7 +1,7 @@
 import type { Frames } from '#lib/board/live/frames'
 
 /** The state of the event stream. `asleep` means that it is closed because the tab is hidden. */
-export type LinkState = 'connecting' | 'live' | 'reconnecting' | 'asleep'
+export type ConnectionState = 'connecting' | 'live' | 'reconnecting' | 'asleep'
 
 export const frameNames = ['snapshot', 'patch', 'me', 'presence', 'beat', 'pulse', 'bye'] as const
 export type FrameName = (typeof frameNames)[number]
@@ -18,7 +18,7 @@ export type ConnectionPort = {
   /** Opens a stream that resumes after `since`, or starts with a snapshot if `since` is null. */
   open(since: string | null): Source
   onFrame(name: FrameName, data: string): void
-  onState(state: LinkState): void
+  onState(state: ConnectionState): void
   /** Whether the tab is visible. */
   visible(): boolean
 }

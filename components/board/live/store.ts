@@ -10,7 +10,7 @@ import { withOwnTopics } from '#lib/board/view/own-topics'
 import { applyPatch, type ViewPatch } from '#lib/board/view/patch'
 import { withOwnNames } from '#lib/board/view/unnamed'
 import type { BoardView, Me } from '#lib/board/view/view'
-import type { LinkState } from './connection.ts'
+import type { ConnectionState } from './connection.ts'
 import type { NewsKind } from './crier.ts'
 import { type BoardIndex, indexBoard } from './index.ts'
 import type { Missed } from './missed.ts'
@@ -53,7 +53,7 @@ export type BoardState = {
   stuck: boolean
   /** The latest refusal, keyed by the place on the page where it is shown. */
   refusals: Readonly<Record<string, Refusal>>
-  link: LinkState
+  link: ConnectionState
   /** Number of participants with the board open. */
   present: number
   /** The ids of those participants as of the last refresh. Null before the first refresh. */
@@ -241,7 +241,7 @@ export function createBoardStore(first: Snapshot, opened: Viewer, now: () => num
       draw({ viewer, signedOut: true, news: said('You’re signed out.', 'own') })
     },
     setPending: (pending: readonly Pending[], stuck: boolean): void => draw({ pending, stuck }),
-    setLink(link: LinkState): void {
+    setLink(link: ConnectionState): void {
       if (link !== state.link) set({ link })
     },
     setPresence({ present, away, longAway = false, meeting: told }: Frames['presence']): void {

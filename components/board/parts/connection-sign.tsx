@@ -1,11 +1,11 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import type { LinkState } from '#components/board/live/connection.ts'
+import type { ConnectionState } from '#components/board/live/connection.ts'
 import { useBoard } from '#components/board/live/context.tsx'
 import { counted } from '#lib/wording'
 
-const names: Record<LinkState, string> = {
+const names: Record<ConnectionState, string> = {
   connecting: 'Connecting',
   live: 'Live',
   reconnecting: 'Reconnecting',

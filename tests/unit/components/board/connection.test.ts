@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { createConnection, type LinkState, type Source, silenceMs } from '#components/board/live/connection.ts'
+import { type ConnectionState, createConnection, type Source, silenceMs } from '#components/board/live/connection.ts'
 
 type Heard = Parameters<Source['addEventListener']>[1]
 
 function aLine(visible = true) {
   const opened: { since: string | null; closed: boolean; say(name: string, data?: string, id?: string): void }[] = []
-  const states: LinkState[] = []
+  const states: ConnectionState[] = []
   const frames: string[] = []
   const connection = createConnection({
     place: '7.public',
