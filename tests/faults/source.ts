@@ -1,11 +1,11 @@
 import { type IncomingMessage, request } from 'node:http'
-import type { Source } from '#components/board/live/connection.ts'
+import type { EventStream } from '#components/board/live/connection.ts'
 import { noteFailure } from '#tests/faults/broken'
 
 /** A Server-Sent Events stream with the interface of EventSource, which can stop reading for a while. */
-export type OpenSource = Source & { deafen(ms: number): void }
+export type OpenSource = EventStream & { deafen(ms: number): void }
 
-type Heard = Parameters<Source['addEventListener']>[1]
+type Heard = Parameters<EventStream['addEventListener']>[1]
 
 /** Opens a stream. Any end of it is reported as an error, which is what the board's connection expects. */
 export function openSource(port: number, path: string, cookie: string): OpenSource {

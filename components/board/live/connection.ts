@@ -7,7 +7,7 @@ export const frameNames = ['snapshot', 'patch', 'me', 'presence', 'beat', 'pulse
 export type FrameName = (typeof frameNames)[number]
 
 /** The subset of `EventSource` that this module uses. */
-export type Source = {
+export type EventStream = {
   addEventListener(name: string, heard: (event: { data?: unknown; lastEventId?: string }) => void): void
   close(): void
 }
@@ -16,7 +16,7 @@ export type ConnectionPort = {
   /** The stream position at which the server rendered the page. */
   place: string
   /** Opens a stream that resumes after `since`, or starts with a snapshot if `since` is null. */
-  open(since: string | null): Source
+  open(since: string | null): EventStream
   onFrame(name: FrameName, data: string): void
   onState(state: ConnectionState): void
   /** Whether the tab is visible. */
@@ -42,7 +42,7 @@ export function createConnection(port: ConnectionPort) {
   /**
    * The live stream, or else up to two connection attempts and one stalled stream: a slow one may still respond first.
    */
-  let streams: Source[] = []
+  let streams: EventStream[] = []
   let since: string | null = port.place
   let tries = 0
   let timers: ReturnType<typeof setTimeout>[] = []
@@ -54,7 +54,7 @@ export function createConnection(port: ConnectionPort) {
   }
 
   /** Clears all timers and closes every stream except the given ones. */
-  function drop(...kept: (Source | undefined)[]): void {
+  function drop(...kept: (EventStream | undefined)[]): void {
     for (const timer of timers) clearTimeout(timer)
     timers = []
     for (const stream of streams) if (!kept.includes(stream)) stream.close()
@@ -83,7 +83,7 @@ export function createConnection(port: ConnectionPort) {
   }
 
   /** Starts the timeout for the stream's next frame, and reconnects if none arrives. */
-  function watch(stream: Source, { nextMs, spreadMs }: Frames['pulse']): void {
+  function watch(stream: EventStream, { nextMs, spreadMs }: Frames['pulse']): void {
     if (nextMs === null) {
       after(silenceMs, again)
       return
@@ -97,7 +97,7 @@ export function createConnection(port: ConnectionPort) {
   }
 
   /** Tries new streams with backoff while the stalled one stays open, since the server may only be busy. */
-  function replace(silent: Source, spreadMs: number, waitMs: number): void {
+  function replace(silent: EventStream, spreadMs: number, waitMs: number): void {
     drop(silent, streams.at(-1))
     attempt()
     after(waitMs + spreadMs, () => replace(silent, spreadMs, Math.min(slowest(), 2 * waitMs)))

@@ -10,14 +10,14 @@ import { nextSimulatedCommand, practiceModeratorId, simulatedIds } from '#lib/bo
 import { privateView, view } from '#lib/board/view/view'
 import { newId } from '#lib/ids'
 import type { Result } from '#lib/result'
-import type { FrameName, Source } from './connection.ts'
+import type { EventStream, FrameName } from './connection.ts'
 import type { BoardServer } from './server.ts'
 
 /** The range of the random delay between two actions of the simulated participants. */
 const thinkMs = { fewest: 250, most: 900 }
 const beatMs = 15_000
 
-type Heard = Parameters<Source['addEventListener']>[1]
+type Heard = Parameters<EventStream['addEventListener']>[1]
 
 /** Runs a practice board in the browser, with the same rules as a real one. Simulated people take part while its stream is open. */
 export function practiceServer(first: Board): BoardServer {

@@ -3,7 +3,7 @@ import type { Id } from '#lib/board/model/state'
 import type { BoardPage } from '#lib/board/queries'
 import { paths } from '#lib/paths'
 import { fetchBoard, fetchServerTime, joinBoard, sendCommand } from './api.ts'
-import type { Source } from './connection.ts'
+import type { EventStream } from './connection.ts'
 import type { Answer, Outcome } from './outbox.ts'
 
 /** The backend of a live board. Implemented by the site's API, and in the browser for a practice board. */
@@ -14,7 +14,7 @@ export type BoardServer = {
   /** The server's time, in ms since 1970. */
   time(): Promise<number>
   /** Opens a stream that resumes after `since`, or starts with a snapshot if `since` is null. */
-  open(since: string | null): Source
+  open(since: string | null): EventStream
   practice: boolean
 }
 

@@ -1,7 +1,12 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { type ConnectionState, createConnection, type Source, silenceMs } from '#components/board/live/connection.ts'
+import {
+  type ConnectionState,
+  createConnection,
+  type EventStream,
+  silenceMs,
+} from '#components/board/live/connection.ts'
 
-type Heard = Parameters<Source['addEventListener']>[1]
+type Heard = Parameters<EventStream['addEventListener']>[1]
 
 function aLine(visible = true) {
   const opened: { since: string | null; closed: boolean; say(name: string, data?: string, id?: string): void }[] = []
