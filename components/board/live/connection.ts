@@ -26,7 +26,7 @@ export type ConnectionPort = {
 export type Connection = ReturnType<typeof createConnection>
 
 /** A stream without a frame for this long counts as dead. The server sends a heartbeat every 15 s. */
-export const silenceMs = 40_000
+export const silenceTimeoutMs = 40_000
 /** A stream that sends `pulse` frames counts as stalled after two missed pulses plus twice this grace period. */
 const graceMs = 500
 /** The longest delay between two connection attempts, for a visible tab and for a hidden one. */
@@ -85,7 +85,7 @@ export function createConnection(port: ConnectionPort) {
   /** Starts the timeout for the stream's next frame, and reconnects if none arrives. */
   function watch(stream: EventStream, { nextMs, spreadMs }: Frames['pulse']): void {
     if (nextMs === null) {
-      after(silenceMs, again)
+      after(silenceTimeoutMs, again)
       return
     }
     const doubt = () => {

@@ -3,7 +3,7 @@ import {
   type ConnectionState,
   createConnection,
   type EventStream,
-  silenceMs,
+  silenceTimeoutMs,
 } from '#components/board/live/connection.ts'
 
 type Heard = Parameters<EventStream['addEventListener']>[1]
@@ -78,7 +78,7 @@ describe('the connection', () => {
     const { connection, opened, last } = aLine()
     connection.start()
     last().say('beat')
-    vi.advanceTimersByTime(silenceMs - 1)
+    vi.advanceTimersByTime(silenceTimeoutMs - 1)
     expect(opened).toHaveLength(1)
     vi.advanceTimersByTime(2_000)
     expect(opened).toHaveLength(2)
@@ -127,14 +127,14 @@ describe('the connection', () => {
       const { connection, opened, last, states } = pulsing()
       connection.restart(true)
       last().say('beat')
-      vi.advanceTimersByTime(silenceMs - 1)
+      vi.advanceTimersByTime(silenceTimeoutMs - 1)
       expect([opened.length, states.at(-1)]).toEqual([2, 'live'])
     })
 
     it('is patient again after the last pulse', () => {
       const { opened, states, pulse } = pulsing()
       pulse(null)
-      vi.advanceTimersByTime(silenceMs - 1)
+      vi.advanceTimersByTime(silenceTimeoutMs - 1)
       expect([opened.length, states.at(-1)]).toEqual([1, 'live'])
     })
 
