@@ -161,7 +161,7 @@ export function createConnection(port: ConnectionPort) {
     /**
      * Closes the stream when the browser goes offline. The retry is delayed: an immediate one could connect and stall.
      */
-    lose(): void {
+    handleOffline(): void {
       if (streams.length > 0) again()
     },
     /** Closes the stream while the tab is hidden, because browsers limit the connections per site. */

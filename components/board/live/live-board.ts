@@ -292,14 +292,14 @@ export function createBoardLive(
       outbox.start()
       const looksAway = gaze.start()
       window.addEventListener('online', onOnline)
-      window.addEventListener('offline', connection.lose)
+      window.addEventListener('offline', connection.handleOffline)
       return () => {
         looksAway()
         forgets?.()
         connection.stop()
         outbox.stop()
         window.removeEventListener('online', onOnline)
-        window.removeEventListener('offline', connection.lose)
+        window.removeEventListener('offline', connection.handleOffline)
       }
     },
   }
