@@ -1,12 +1,12 @@
 /** The category of an announcement. If two of the same category are queued, only the later one is spoken. */
-export type NewsKind = 'board' | 'own' | 'link'
+export type AnnouncementKind = 'board' | 'own' | 'link'
 
 /** Minimum time between announcements, so that a screen reader can finish one before the next. */
 export const paceMs = 2_000
 
 /** Throttles screen reader announcements. Queued ones are spoken together, keeping only the latest of each kind. */
 export function createCrier(speak: (text: string) => void) {
-  const waiting = new Map<NewsKind, string>()
+  const waiting = new Map<AnnouncementKind, string>()
   let timer: ReturnType<typeof setTimeout> | undefined
 
   function letOut(): void {
@@ -18,7 +18,7 @@ export function createCrier(speak: (text: string) => void) {
   }
 
   return {
-    cry(kind: NewsKind, text: string): void {
+    cry(kind: AnnouncementKind, text: string): void {
       waiting.delete(kind)
       waiting.set(kind, text)
       if (timer === undefined) letOut()

@@ -11,7 +11,7 @@ import { applyPatch, type ViewPatch } from '#lib/board/view/patch'
 import { withOwnNames } from '#lib/board/view/unnamed'
 import type { BoardView, Me } from '#lib/board/view/view'
 import type { ConnectionState } from './connection.ts'
-import type { NewsKind } from './crier.ts'
+import type { AnnouncementKind } from './crier.ts'
 import { type BoardIndex, indexBoard } from './index.ts'
 import type { Missed } from './missed.ts'
 import { newsOf, newsOfMe } from './news.ts'
@@ -68,7 +68,7 @@ export type BoardState = {
   /**
    * The latest announcement for screen readers. `count` increases each time, so that a repeated text is spoken again.
    */
-  news: { kind: NewsKind; text: string; count: number }
+  news: { kind: AnnouncementKind; text: string; count: number }
   /** `joinAsked` counts the commands refused because the viewer must join first. `joinFor` is the latest one's type. */
   joinAsked: number
   joinFor: BoardCommand['type'] | null
@@ -198,7 +198,7 @@ export function createBoardStore(first: Snapshot, opened: Viewer, now: () => num
     draw(text === null ? {} : { news: said(text) })
   }
 
-  const said = (text: string, kind: NewsKind = 'board') => ({ kind, text, count: state.news.count + 1 })
+  const said = (text: string, kind: AnnouncementKind = 'board') => ({ kind, text, count: state.news.count + 1 })
 
   return {
     get: (): BoardState => state,
@@ -266,7 +266,7 @@ export function createBoardStore(first: Snapshot, opened: Viewer, now: () => num
       set({ missed, ...(texts && { news: said(`While you were away: ${texts}`) }) })
     },
     /** Announces to screen readers. */
-    say: (text: string, kind: NewsKind = 'own'): void => set({ news: said(text, kind) }),
+    say: (text: string, kind: AnnouncementKind = 'own'): void => set({ news: said(text, kind) }),
     /** Shows and announces a refusal. If `command` is given, the refusal is cleared once it no longer applies. */
     refuse(place: string, refusal: Refusal, command?: BoardCommand): void {
       if (command) refused.set(place, { command, verdict: verdictOn(command, state) })
