@@ -2,7 +2,7 @@
 export type AnnouncementKind = 'board' | 'own' | 'link'
 
 /** Minimum time between announcements, so that a screen reader can finish one before the next. */
-export const paceMs = 2_000
+export const announcementIntervalMs = 2_000
 
 /** Throttles screen reader announcements. Queued ones are spoken together, keeping only the latest of each kind. */
 export function createCrier(speak: (text: string) => void) {
@@ -14,7 +14,7 @@ export function createCrier(speak: (text: string) => void) {
     if (waiting.size === 0) return
     speak([...waiting.values()].join(' '))
     waiting.clear()
-    timer = setTimeout(letOut, paceMs)
+    timer = setTimeout(letOut, announcementIntervalMs)
   }
 
   return {

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { createCrier, paceMs } from '#components/board/live/crier.ts'
+import { announcementIntervalMs, createCrier } from '#components/board/live/crier.ts'
 import { newsOf } from '#components/board/live/news.ts'
 import { createBoardStore } from '#components/board/live/store.ts'
 import type { Board } from '#lib/board/model/state'
@@ -138,13 +138,13 @@ it('speaks immediately, then at intervals, with the latest news of each kind', (
   for (const text of ['two', 'three', 'four']) crier.cry('board', text)
   crier.cry('own', 'refused')
   expect(heard).toEqual(['one'])
-  vi.advanceTimersByTime(paceMs)
+  vi.advanceTimersByTime(announcementIntervalMs)
   expect(heard).toEqual(['one', 'four refused'])
-  vi.advanceTimersByTime(10 * paceMs)
+  vi.advanceTimersByTime(10 * announcementIntervalMs)
   crier.cry('board', 'five')
   expect(heard).toEqual(['one', 'four refused', 'five'])
   crier.cry('board', 'six')
   crier.stop()
-  vi.advanceTimersByTime(10 * paceMs)
+  vi.advanceTimersByTime(10 * announcementIntervalMs)
   expect(heard).toHaveLength(3)
 })
