@@ -18,7 +18,7 @@ export function createCrier(speak: (text: string) => void) {
   }
 
   return {
-    cry(kind: AnnouncementKind, text: string): void {
+    announce(kind: AnnouncementKind, text: string): void {
       waiting.delete(kind)
       waiting.set(kind, text)
       if (timer === undefined) letOut()

@@ -33,7 +33,7 @@ export function LiveRegion(): ReactNode {
     const crier = createCrier((text) => speak(({ count }) => ({ text, count: count + 1 })))
     const forget = store.subscribe(() => {
       const { kind, text, count } = store.get().news
-      if (count !== heard) crier.cry(kind, text)
+      if (count !== heard) crier.announce(kind, text)
       heard = count
     })
     return () => {
