@@ -192,7 +192,7 @@ export function createBoardLive(
     void clock.measure()
     outbox.hurry()
   }
-  const gaze = createGaze(boardId, { onVisible: onLook, onAway: connection.sleep }, publicly)
+  const gaze = createGaze(boardId, { onVisible: onLook, onSleep: connection.sleep }, publicly)
 
   function onOnline(): void {
     // A sleeping tab reconnects only when it becomes visible.

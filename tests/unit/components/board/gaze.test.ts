@@ -48,7 +48,7 @@ function aTab(boardId: string, visible = true, wall = false): Tab {
   vi.stubGlobal('window', new EventTarget())
   const heard: string[] = []
   const before = new Set(channels)
-  const gaze = createGaze(boardId, { onVisible: () => heard.push('look'), onAway: () => heard.push('away') }, wall)
+  const gaze = createGaze(boardId, { onVisible: () => heard.push('look'), onSleep: () => heard.push('away') }, wall)
   closers.push(gaze.start())
   for (const channel of channels.difference(before)) {
     const { hear } = channel
