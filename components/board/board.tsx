@@ -5,7 +5,7 @@ import { ExportLinks } from '#components/board/closing/export-links.tsx'
 import { BoardShortcuts } from '#components/board/dialogs/shortcuts.tsx'
 import { TimerAlerts } from '#components/board/dialogs/signal-giver.tsx'
 import { BoardProvider, useBoard } from '#components/board/live/context.tsx'
-import type { FirstSight } from '#components/board/live/live-board.ts'
+import type { InitialBoardState } from '#components/board/live/live-board.ts'
 import type { BoardServer } from '#components/board/live/server.ts'
 import { whoSeesVotes } from '#components/board/live/words.ts'
 import { AskedWhole } from '#components/board/parts/asked-whole.ts'
@@ -66,7 +66,7 @@ export function Board({
   earlier,
   whole = false,
 }: {
-  first: FirstSight
+  first: InitialBoardState
   event: BoardEvent
   /** Replaces the site's API, for a practice board. */
   serve?: () => BoardServer

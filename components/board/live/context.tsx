@@ -10,7 +10,7 @@ import {
   useState,
   useSyncExternalStore,
 } from 'react'
-import { type BoardLive, createBoardLive, type FirstSight } from './live-board.ts'
+import { type BoardLive, createBoardLive, type InitialBoardState } from './live-board.ts'
 import type { BoardServer } from './server.ts'
 import type { BoardState } from './store.ts'
 
@@ -23,7 +23,7 @@ export function BoardProvider({
   table,
   children,
 }: {
-  first: FirstSight
+  first: InitialBoardState
   /** Replaces the site's API, for a practice board. */
   serve?: (() => BoardServer) | undefined
   /** For the wall: the number of the table to show while the room is split into tables. */

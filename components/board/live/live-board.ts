@@ -24,7 +24,7 @@ type WithoutId<C> = C extends unknown ? Omit<C, 'id'> : never
 export type CommandDraft = WithoutId<BoardCommand>
 
 /** What the server rendered: the board, the time, and the viewer. */
-export type FirstSight = Snapshot & {
+export type InitialBoardState = Snapshot & {
   boardId: Id
   now: number
   present: number
@@ -45,7 +45,7 @@ const settleMs = 60
 
 /** Connects store, clock, outbox and stream. Nothing runs before `start`. */
 export function createBoardLive(
-  { boardId, now, present, viewer, view, me, publicly }: FirstSight,
+  { boardId, now, present, viewer, view, me, publicly }: InitialBoardState,
   server: BoardServer = siteServer(boardId, publicly === true),
   fixedTable?: number,
 ) {

@@ -2,7 +2,7 @@
 
 import { lazy, type ReactNode, useEffect } from 'react'
 import { BoardProvider, useBoard } from '#components/board/live/context.tsx'
-import type { FirstSight } from '#components/board/live/live-board.ts'
+import type { InitialBoardState } from '#components/board/live/live-board.ts'
 import { keepScreenOn } from '#components/board/live/screen-on.ts'
 import { ConnectionSign } from '#components/board/parts/connection-sign.tsx'
 import { NotStarted } from '#components/board/parts/not-started.tsx'
@@ -28,7 +28,7 @@ const Tiles = lazy(() => import('./tiles.tsx').catch(() => noTiles))
 type Props = { event: WallEvent; address: string; table?: number | undefined }
 
 /** The board for a projector: large text, no controls and no names. Shows one `table`, if given and while it exists. */
-export function WallScreen({ first, ...wall }: Props & { first: FirstSight }): ReactNode {
+export function WallScreen({ first, ...wall }: Props & { first: InitialBoardState }): ReactNode {
   useEffect(keepScreenOn, [])
   return (
     <BoardProvider first={first} table={wall.table}>
