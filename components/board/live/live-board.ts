@@ -245,7 +245,7 @@ export function createBoardLive(
     pageTime: now,
     run,
     /** Whether the board would accept this command now. Used before asking the user to confirm it. */
-    takes: (order: CommandDraft): boolean => verdictOn(commandOf(order)).ok,
+    wouldAccept: (order: CommandDraft): boolean => verdictOn(commandOf(order)).ok,
     /** Reloads only the list of connected people. The rest of the response may be older than the stream's view. */
     lookAround: (): void =>
       void server.read().then(

@@ -8,7 +8,7 @@ import { type DialogKind, OpenContext, VoiceContext } from './dialog-context.ts'
 
 /** Provides `useDialog` and renders the open dialog, one at a time. The dialog code is loaded on first use. */
 export function BoardDialogs({ children }: { children: ReactNode }): ReactNode {
-  const { store, run, takes } = useBoardLive()
+  const { store, run, wouldAccept: takes } = useBoardLive()
   const [shown, show] = useState<{ dialog: DialogKind; Dialog: typeof BoardDialog } | null>(null)
   const [voice, setVoice] = useState<Element | null>(null)
   const opener = useRef<Element | null>(null)
