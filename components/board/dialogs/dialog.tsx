@@ -179,7 +179,7 @@ function Split(props: { address: string | null; slug: string }): ReactNode {
 
 /** Reloads the list of connected people on mount, and whenever someone joins or leaves. */
 function PeopleHere({ children }: { children: ReactNode }): ReactNode {
-  const { lookAround } = useBoardLive()
+  const { refreshPresence: lookAround } = useBoardLive()
   const present = useBoard((state) => state.present)
   // biome-ignore lint/correctness/useExhaustiveDependencies: runs when the number of people changes
   useEffect(lookAround, [lookAround, present])

@@ -247,7 +247,7 @@ export function createBoardLive(
     /** Whether the board would accept this command now. Used before asking the user to confirm it. */
     wouldAccept: (order: CommandDraft): boolean => verdictOn(commandOf(order)).ok,
     /** Reloads only the list of connected people. The rest of the response may be older than the stream's view. */
-    lookAround: (): void =>
+    refreshPresence: (): void =>
       void server.read().then(
         ({ here }) => store.setHere(here),
         () => undefined,

@@ -98,7 +98,7 @@ function NextSpeaker({ topicId }: { topicId: Id }): ReactNode {
 
 /** Reloads who is connected when hands or people change, so that the moderator doesn't call on someone who has left. */
 function useWhoIsAway(): void {
-  const { lookAround } = useBoardLive()
+  const { refreshPresence: lookAround } = useBoardLive()
   const present = useBoard((state) => state.present)
   const hands = useBoard(({ view }) => view.counts.hands)
   // biome-ignore lint/correctness/useExhaustiveDependencies: runs when someone comes or goes, too
