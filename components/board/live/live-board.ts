@@ -255,7 +255,7 @@ export function createBoardLive(
     /**
      * Call when a member starts typing. Joins them now, so that a fresh join can't reveal an anonymous topic's author.
      */
-    writing: (): void => void membership.join(true),
+    joinOnTyping: (): void => void membership.join(true),
     /**
      * Joins again, which turns an early arrival or onlooker into a full participant. The stream then sends the notes.
      */

@@ -18,7 +18,7 @@ const few = 4
 
 /** Topics that earlier events did not get to. One click puts one on this board. */
 export function EarlierTopics(): ReactNode {
-  const { writing } = useBoardLive()
+  const { joinOnTyping: writing } = useBoardLive()
   const { waiting } = useEarlier()
   const headId = useId()
   const proposing = useBoard(({ view, me }) => view.proposing && me?.removed !== true)

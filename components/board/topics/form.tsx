@@ -127,7 +127,7 @@ export function TopicForm({
       ref={element}
       className={topicId ? 'grid gap-4' : 'proposes grid gap-4'}
       noValidate
-      onInput={topicId ? undefined : live.writing}
+      onInput={topicId ? undefined : live.joinOnTyping}
       onSubmit={(event) => void send(event)}
     >
       <div className="relative">
