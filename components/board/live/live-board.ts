@@ -59,7 +59,7 @@ export function createBoardLive(
     painted,
     send: server.send,
     onChange: store.setPending,
-    onRefused: ({ place, command }, refusal) => store.refuse(place, membership.judge(refusal), command),
+    onRefused: ({ place, command }, refusal) => store.refuse(place, membership.handleRefusal(refusal), command),
     onSaved: catchUp,
     keep: server.practice ? null : tabStorage(),
     keys: () => whoIsHere(store.server().me, store.get().viewer).map((who) => `board ${boardId} ${who}`),
@@ -225,7 +225,7 @@ export function createBoardLive(
     const verdict = verdictOn(command)
     store.forgive(place)
     if (verdict.ok) return confirmed(command, outbox.add(command, place))
-    const { code, message } = membership.judge(verdict.failure)
+    const { code, message } = membership.handleRefusal(verdict.failure)
     if (code === 'not-admitted') {
       store.askToJoin(command.type)
       // An anonymous topic sent right after joining would reveal its author, so it stays in its form.

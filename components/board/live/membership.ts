@@ -84,7 +84,7 @@ export function createMembership(
   return {
     join,
     /** Returns the refusal to show. Also signs out if it means that the session ended, and joins on `join-first`. */
-    judge({ code, message, fields }: Refusal): Refusal {
+    handleRefusal({ code, message, fields }: Refusal): Refusal {
       if (isOver({ code, message })) end()
       if (code === justCame.code) {
         void join(true)
