@@ -9,7 +9,7 @@ const worthMs = 20_000
 const mostLines = 3
 
 /** The part of a view needed to tell later what has changed. */
-export type Seen = Pick<BoardView, 'phase' | 'cancelled'> & {
+export type SeenView = Pick<BoardView, 'phase' | 'cancelled'> & {
   topics: readonly (Pick<TopicView, 'id' | 'status'> & { merged?: readonly { id: Id }[] })[]
   lines: readonly { id: Id }[]
   /** Missing in data that older releases stored. */
@@ -17,13 +17,13 @@ export type Seen = Pick<BoardView, 'phase' | 'cancelled'> & {
 }
 
 /** The last view that the user saw, and when they saw it. */
-export type Left = { view: Seen; at: number }
+export type Left = { view: SeenView; at: number }
 
 /** One line of "While you were away". It is shown as long as `isStillTrue` returns true. */
 export type Missed = { text: string; holds(view: BoardView, me: Me | null): boolean }
 
 /** Summarizes what happened between two views in up to three lines, most important first. All expire with the phase. */
-export function missedBetween(before: Seen, after: BoardView): Missed[] {
+export function missedBetween(before: SeenView, after: BoardView): Missed[] {
   const lines = [phaseLine, resetLine, topicLine, notesLine, proposedLine].flatMap((line) => line(before, after) ?? [])
   return lines.slice(0, mostLines).map(({ text, holds }) => ({
     text,
@@ -38,20 +38,20 @@ const phases = {
   closed: 'The board was closed.',
 }
 
-function phaseLine(before: Seen, after: BoardView): Missed | null {
+function phaseLine(before: SeenView, after: BoardView): Missed | null {
   if (!before.cancelled && after.cancelled) return { text: 'This event was canceled.', holds: () => true }
   return before.phase === after.phase ? null : { text: phases[after.phase], holds: () => true }
 }
 
 /** Whether votes were reset between two versions of the log, and not restored by Undo. */
-export function votesWereReset(before: Seen['acts'], after: readonly ActView[]): boolean {
+export function votesWereReset(before: SeenView['acts'], after: readonly ActView[]): boolean {
   const known = new Set(before?.map(({ id }) => id))
   return (
     before !== undefined && after.some(({ id, kind, undone }) => kind === 'fresh-ballots' && !undone && !known.has(id))
   )
 }
 
-function resetLine(before: Seen, { acts, voting, settings }: BoardView): Missed | null {
+function resetLine(before: SeenView, { acts, voting, settings }: BoardView): Missed | null {
   if (!votesWereReset(before.acts, acts)) return null
   const stands = (view: BoardView) => votesWereReset(before.acts, view.acts)
   if (!voting) return { text: 'Votes were reset.', holds: stands }
@@ -63,7 +63,7 @@ function resetLine(before: Seen, { acts, voting, settings }: BoardView): Missed 
 }
 
 /** The line about discussed topics, such as "“Tea” and 2 more topics were discussed. Now it’s “Naps”." */
-function topicLine(before: Seen, after: BoardView): Missed | null {
+function topicLine(before: SeenView, after: BoardView): Missed | null {
   const was = new Map(before.topics.map(({ id, status }) => [id, status]))
   const changedTo = (to: TopicView['status']) =>
     after.topics.filter(({ id, status }) => status === to && was.get(id) !== to)
@@ -88,7 +88,7 @@ function named(topics: readonly TopicView[]): string {
 const quoted = ({ title }: TopicView) => `“${apart(title)}”`
 
 /** The line about new notes. Counts decisions, actions and takeaways by kind or, if there are none, the other notes. */
-function notesLine(before: Seen, after: BoardView): Missed | null {
+function notesLine(before: SeenView, after: BoardView): Missed | null {
   const known = new Set(before.lines.map(({ id }) => id))
   const added = after.lines.filter(({ id }) => !known.has(id))
   if (added.length === 0) return null
@@ -102,7 +102,7 @@ function notesLine(before: Seen, after: BoardView): Missed | null {
   }
 }
 
-function proposedLine(before: Seen, after: BoardView): Missed | null {
+function proposedLine(before: SeenView, after: BoardView): Missed | null {
   const known = new Set(before.topics.flatMap(({ id, merged = [] }) => [id, ...merged.map((other) => other.id)]))
   const added = after.topics.filter(({ id, secret, hidden }) => !known.has(id) && !secret && !hidden)
   return added.length > 0 ? { text: `${named(added)} proposed.`, holds: ({ topics }) => allShown(added, topics) } : null

@@ -1,7 +1,7 @@
 import { draftAt, draftName, keepDraft } from '#components/ui/drafts.ts'
 import type { Id } from '#lib/board/model/state'
 import type { BoardView } from '#lib/board/view/view'
-import type { Gap, Left, Seen } from './missed.ts'
+import type { Gap, Left, SeenView } from './missed.ts'
 
 export type SeenPort = { who(): Id | undefined; boardId: Id; view(): BoardView }
 
@@ -40,7 +40,7 @@ export function createSeen(gap: Gap, { boardId, who, view }: SeenPort) {
 
 const idOf = ({ id }: { id: Id }) => ({ id })
 
-function outlineOf({ phase, cancelled, topics, lines, acts = [] }: Seen): Seen {
+function outlineOf({ phase, cancelled, topics, lines, acts = [] }: SeenView): SeenView {
   return {
     phase,
     cancelled,
