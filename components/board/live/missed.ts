@@ -17,7 +17,7 @@ export type SeenView = Pick<BoardView, 'phase' | 'cancelled'> & {
 }
 
 /** The last view that the user saw, and when they saw it. */
-export type Left = { view: SeenView; at: number }
+export type LastSeen = { view: SeenView; at: number }
 
 /** One line of "While you were away". It is shown as long as `isStillTrue` returns true. */
 export type Missed = { text: string; holds(view: BoardView, me: Me | null): boolean }
@@ -121,14 +121,14 @@ export type Gap = ReturnType<typeof createGap>
 /** Notices gaps in the stream, also after the machine slept, and reports what happened meanwhile. */
 export function createGap(tell: (lines: Missed[]) => void, now: () => number = Date.now) {
   let heardAt = now()
-  let left: Left | null = null
+  let left: LastSeen | null = null
   return {
     /** Continues an absence that began when the user left an earlier page in this tab. */
-    resume(earlier: Left | null): void {
+    resume(earlier: LastSeen | null): void {
       left ??= earlier
     },
     /** Returns the state to store if the user leaves the page now. */
-    seen: (view: BoardView): Left => left ?? { view, at: now() },
+    seen: (view: BoardView): LastSeen => left ?? { view, at: now() },
     /** Starts a gap. Call when the connection is lost. */
     open(view: BoardView): void {
       left ??= { view, at: heardAt }

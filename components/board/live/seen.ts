@@ -1,7 +1,7 @@
 import { draftAt, draftName, keepDraft } from '#components/ui/drafts.ts'
 import type { Id } from '#lib/board/model/state'
 import type { BoardView } from '#lib/board/view/view'
-import type { Gap, Left, SeenView } from './missed.ts'
+import type { Gap, LastSeen, SeenView } from './missed.ts'
 
 export type SeenPort = { who(): Id | undefined; boardId: Id; view(): BoardView }
 
@@ -51,7 +51,7 @@ function outlineOf({ phase, cancelled, topics, lines, acts = [] }: SeenView): Se
 }
 
 /** Parses the stored last-seen state. Null if there is none, or if another release stored it in a different shape. */
-function leftIn(kept: string | null): Left | null {
+function leftIn(kept: string | null): LastSeen | null {
   try {
     const { at, view } = JSON.parse(kept ?? '')
     return typeof at === 'number' && Array.isArray(view.topics) && Array.isArray(view.lines) ? { at, view } : null
