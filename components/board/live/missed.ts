@@ -20,10 +20,10 @@ export type SeenView = Pick<BoardView, 'phase' | 'cancelled'> & {
 export type LastSeen = { view: SeenView; at: number }
 
 /** One line of "While you were away". It is shown as long as `isStillTrue` returns true. */
-export type Missed = { text: string; holds(view: BoardView, me: Me | null): boolean }
+export type MissedLine = { text: string; holds(view: BoardView, me: Me | null): boolean }
 
 /** Summarizes what happened between two views in up to three lines, most important first. All expire with the phase. */
-export function missedBetween(before: SeenView, after: BoardView): Missed[] {
+export function missedBetween(before: SeenView, after: BoardView): MissedLine[] {
   const lines = [phaseLine, resetLine, topicLine, notesLine, proposedLine].flatMap((line) => line(before, after) ?? [])
   return lines.slice(0, mostLines).map(({ text, holds }) => ({
     text,
@@ -38,7 +38,7 @@ const phases = {
   closed: 'The board was closed.',
 }
 
-function phaseLine(before: SeenView, after: BoardView): Missed | null {
+function phaseLine(before: SeenView, after: BoardView): MissedLine | null {
   if (!before.cancelled && after.cancelled) return { text: 'This event was canceled.', holds: () => true }
   return before.phase === after.phase ? null : { text: phases[after.phase], holds: () => true }
 }
@@ -51,7 +51,7 @@ export function votesWereReset(before: SeenView['acts'], after: readonly ActView
   )
 }
 
-function resetLine(before: SeenView, { acts, voting, settings }: BoardView): Missed | null {
+function resetLine(before: SeenView, { acts, voting, settings }: BoardView): MissedLine | null {
   if (!votesWereReset(before.acts, acts)) return null
   const stands = (view: BoardView) => votesWereReset(before.acts, view.acts)
   if (!voting) return { text: 'Votes were reset.', holds: stands }
@@ -63,7 +63,7 @@ function resetLine(before: SeenView, { acts, voting, settings }: BoardView): Mis
 }
 
 /** The line about discussed topics, such as "“Tea” and 2 more topics were discussed. Now it’s “Naps”." */
-function topicLine(before: SeenView, after: BoardView): Missed | null {
+function topicLine(before: SeenView, after: BoardView): MissedLine | null {
   const was = new Map(before.topics.map(({ id, status }) => [id, status]))
   const changedTo = (to: TopicView['status']) =>
     after.topics.filter(({ id, status }) => status === to && was.get(id) !== to)
@@ -88,7 +88,7 @@ function named(topics: readonly TopicView[]): string {
 const quoted = ({ title }: TopicView) => `“${apart(title)}”`
 
 /** The line about new notes. Counts decisions, actions and takeaways by kind or, if there are none, the other notes. */
-function notesLine(before: SeenView, after: BoardView): Missed | null {
+function notesLine(before: SeenView, after: BoardView): MissedLine | null {
   const known = new Set(before.lines.map(({ id }) => id))
   const added = after.lines.filter(({ id }) => !known.has(id))
   if (added.length === 0) return null
@@ -102,7 +102,7 @@ function notesLine(before: SeenView, after: BoardView): Missed | null {
   }
 }
 
-function proposedLine(before: SeenView, after: BoardView): Missed | null {
+function proposedLine(before: SeenView, after: BoardView): MissedLine | null {
   const known = new Set(before.topics.flatMap(({ id, merged = [] }) => [id, ...merged.map((other) => other.id)]))
   const added = after.topics.filter(({ id, secret, hidden }) => !known.has(id) && !secret && !hidden)
   return added.length > 0 ? { text: `${named(added)} proposed.`, holds: ({ topics }) => allShown(added, topics) } : null
@@ -119,7 +119,7 @@ function allShown(told: readonly Item[], now: readonly Item[]): boolean {
 export type Gap = ReturnType<typeof createGap>
 
 /** Notices gaps in the stream, also after the machine slept, and reports what happened meanwhile. */
-export function createGap(tell: (lines: Missed[]) => void, now: () => number = Date.now) {
+export function createGap(tell: (lines: MissedLine[]) => void, now: () => number = Date.now) {
   let heardAt = now()
   let left: LastSeen | null = null
   return {

@@ -13,7 +13,7 @@ import type { BoardView, Me } from '#lib/board/view/view'
 import type { ConnectionState } from './connection.ts'
 import type { AnnouncementKind } from './crier.ts'
 import { type BoardIndex, indexBoard } from './index.ts'
-import type { Missed } from './missed.ts'
+import type { MissedLine } from './missed.ts'
 import { newsOf, newsOfMe } from './news.ts'
 import type { Pending, Refusal } from './outbox.ts'
 
@@ -64,7 +64,7 @@ export type BoardState = {
   /** Title and time of the event, if they have changed since the page was rendered. */
   meeting: Meeting | null
   /** What happened while this page was disconnected. */
-  missed: readonly Missed[]
+  missed: readonly MissedLine[]
   /**
    * The latest announcement for screen readers. `count` increases each time, so that a repeated text is spoken again.
    */
@@ -166,7 +166,7 @@ export function createBoardStore(first: Snapshot, opened: Viewer, now: () => num
     set({ ...change, refusals, missed, view, table, me: shown.me, joined: server.me !== null, index })
   }
 
-  function stillTrue(missed: readonly Missed[]): readonly Missed[] {
+  function stillTrue(missed: readonly MissedLine[]): readonly MissedLine[] {
     const holding = missed.filter(({ holds }) => holds(server.view, server.me))
     return holding.length === missed.length ? missed : holding
   }
@@ -260,7 +260,7 @@ export function createBoardStore(first: Snapshot, opened: Viewer, now: () => num
     setRunsTable: (runsTable: number | null): void => set({ runsTable }),
     setHere: (here: readonly Id[]): void => set({ here }),
     /** Shows and announces the "While you were away" lines. */
-    setMissed(lines: readonly Missed[]): void {
+    setMissed(lines: readonly MissedLine[]): void {
       const missed = stillTrue(lines)
       const texts = missed.map(({ text }) => text).join(' ')
       set({ missed, ...(texts && { news: said(`While you were away: ${texts}`) }) })

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { createGap, type Missed, missedBetween } from '#components/board/live/missed.ts'
+import { createGap, type MissedLine, missedBetween } from '#components/board/live/missed.ts'
 import { createBoardStore } from '#components/board/live/store.ts'
 import { lastAct } from '#lib/board/evolve/rewind'
 import type { Board } from '#lib/board/model/state'
@@ -7,7 +7,7 @@ import { privateView, view } from '#lib/board/view/view'
 import { act, by, discussingTea, noon, seconds, withTopics } from '#tests/unit/board/boards'
 
 const [ana, bo, mo] = [by('ana'), by('bo'), by('mo')]
-const plain = (lines: readonly Missed[]) => lines.map(({ text }) => text.replace(/[\u2068\u2069]/g, ''))
+const plain = (lines: readonly MissedLine[]) => lines.map(({ text }) => text.replace(/[\u2068\u2069]/g, ''))
 const shown = (board: Parameters<typeof view>[0]) => view(board, 'participant')
 const finished = act(discussingTea(), mo, { type: 'finish-topic' }, noon + seconds(60))
 
