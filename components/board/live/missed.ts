@@ -116,7 +116,7 @@ function allShown(told: readonly Item[], now: readonly Item[]): boolean {
   return told.every(({ id, hidden = false }) => hiddenNow.get(id) === hidden)
 }
 
-export type Gap = ReturnType<typeof createGap>
+export type GapTracker = ReturnType<typeof createGap>
 
 /** Notices gaps in the stream, also after the machine slept, and reports what happened meanwhile. */
 export function createGap(tell: (lines: MissedLine[]) => void, now: () => number = Date.now) {
