@@ -11,7 +11,7 @@ import { createClock } from './clock.ts'
 import { createConnection, type FrameName } from './connection.ts'
 import { createGaze } from './gaze.ts'
 import { createMembership } from './membership.ts'
-import { createGap } from './missed.ts'
+import { createGapTracker } from './missed.ts'
 import { createOutbox, type Outcome, type Pending } from './outbox.ts'
 import { phaseMeant } from './phase-meant.ts'
 import { createSeen } from './seen.ts'
@@ -84,7 +84,7 @@ export function createBoardLive(
     visible: () => document.visibilityState !== 'hidden',
   })
 
-  const gap = createGap(store.setMissed)
+  const gap = createGapTracker(store.setMissed)
   const seen = createSeen(gap, {
     boardId,
     who: () => whoIsHere(store.server().me, store.get().viewer)[0],

@@ -116,10 +116,10 @@ function allShown(told: readonly Item[], now: readonly Item[]): boolean {
   return told.every(({ id, hidden = false }) => hiddenNow.get(id) === hidden)
 }
 
-export type GapTracker = ReturnType<typeof createGap>
+export type GapTracker = ReturnType<typeof createGapTracker>
 
 /** Notices gaps in the stream, also after the machine slept, and reports what happened meanwhile. */
-export function createGap(tell: (lines: MissedLine[]) => void, now: () => number = Date.now) {
+export function createGapTracker(tell: (lines: MissedLine[]) => void, now: () => number = Date.now) {
   let heardAt = now()
   let left: LastSeen | null = null
   return {

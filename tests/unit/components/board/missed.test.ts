@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { createGap, type MissedLine, missedBetween } from '#components/board/live/missed.ts'
+import { createGapTracker, type MissedLine, missedBetween } from '#components/board/live/missed.ts'
 import { createBoardStore } from '#components/board/live/store.ts'
 import { lastAct } from '#lib/board/evolve/rewind'
 import type { Board } from '#lib/board/model/state'
@@ -82,7 +82,7 @@ describe('time away', () => {
   function aGap() {
     let clock = 0
     const told: string[][] = []
-    const gap = createGap(
+    const gap = createGapTracker(
       (lines) => told.push(plain(lines)),
       () => clock,
     )

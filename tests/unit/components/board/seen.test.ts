@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { createGap } from '#components/board/live/missed.ts'
+import { createGapTracker } from '#components/board/live/missed.ts'
 import { createSeen } from '#components/board/live/seen.ts'
 import { view } from '#lib/board/view/view'
 import { act, by, discussingTea, noon, seconds, withTopics } from '#tests/unit/board/boards'
@@ -37,7 +37,7 @@ afterEach(() => {
 /** A page of the board in this tab, showing the state from before the meeting. */
 function aPage(who = 'ana', boardId = 'board') {
   const told: string[][] = []
-  const gap = createGap(
+  const gap = createGapTracker(
     (lines) => told.push(lines.map(({ text }) => text.replace(/[\u2068\u2069]/g, ''))),
     () => clock,
   )
