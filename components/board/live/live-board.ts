@@ -141,7 +141,7 @@ export function createBoardLive(
   /** Buffers frames briefly, so that the frames of one change (the view, then `me`) are applied in one render. */
   function hear(name: FrameName, data: string): void {
     met = true
-    gap.heard()
+    gap.recordFrame()
     if (inbox.length === 0) setTimeout(readInbox, gatherMs)
     inbox.push(() => take(name, JSON.parse(data)))
   }

@@ -134,7 +134,7 @@ export function createGapTracker(tell: (lines: MissedLine[]) => void, now: () =>
       left ??= { view, at: heardAt }
     },
     /** Records that a frame has arrived. */
-    heard(): void {
+    recordFrame(): void {
       if (!left) heardAt = now()
     },
     /** Ends the gap and reports what was missed. Call when the view is up to date again. */

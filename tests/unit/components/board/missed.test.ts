@@ -114,10 +114,10 @@ describe('time away', () => {
   })
   it('starts with the last frame, also if the device slept without anyone noticing', () => {
     const { gap, told, pass } = aGap()
-    gap.heard()
+    gap.recordFrame()
     pass(3_600_000)
     gap.open(before)
-    gap.heard()
+    gap.recordFrame()
     gap.close(after)
     expect(told).toHaveLength(1)
   })
