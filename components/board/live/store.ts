@@ -14,7 +14,7 @@ import type { ConnectionState } from './connection.ts'
 import type { AnnouncementKind } from './crier.ts'
 import { type BoardIndex, indexBoard } from './index.ts'
 import type { MissedLine } from './missed.ts'
-import { newsOf, newsOfMe } from './news.ts'
+import { boardAnnouncement, newsOfMe } from './news.ts'
 import type { Pending, Refusal } from './outbox.ts'
 
 /**
@@ -193,7 +193,7 @@ export function createBoardStore(first: Snapshot, opened: Viewer, now: () => num
   }
 
   function take(view: BoardView): void {
-    const text = newsOf(atOwnTable(server.view), atOwnTable(view))
+    const text = boardAnnouncement(atOwnTable(server.view), atOwnTable(view))
     server = { ...server, view }
     draw(text === null ? {} : { news: said(text) })
   }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { timerAnnouncement } from '#components/board/live/clock-words.ts'
-import { newsOf } from '#components/board/live/news.ts'
+import { boardAnnouncement } from '#components/board/live/news.ts'
 import { ChoosingCup } from '#components/board/stage/clock.tsx'
 import { readLength } from '#components/board/stage/clock-fold.tsx'
 import { VotesLeft } from '#components/board/voting/votes-left.tsx'
@@ -46,7 +46,8 @@ it('offers "done" while people vote at the event, not before it', () => {
 })
 
 it('announces that a countdown was started or stopped', () => {
-  const told = (before: typeof voting, after: typeof voting) => newsOf(view(before, 'public'), view(after, 'public'))
+  const told = (before: typeof voting, after: typeof voting) =>
+    boardAnnouncement(view(before, 'public'), view(after, 'public'))
   const running = act(voting, by('mo'), { type: 'start-clock', seconds: 120 })
   expect(told(voting, running)).toBe('Timer set to 2 minutes.')
   expect(told(running, act(running, by('mo'), { type: 'stop-clock' }))).toBe('The timer was stopped.')

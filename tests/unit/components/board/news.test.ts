@@ -1,12 +1,12 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { announcementIntervalMs, createCrier } from '#components/board/live/crier.ts'
-import { newsOf } from '#components/board/live/news.ts'
+import { boardAnnouncement } from '#components/board/live/news.ts'
 import { createBoardStore } from '#components/board/live/store.ts'
 import type { Board } from '#lib/board/model/state'
 import { privateView, view } from '#lib/board/view/view'
 import { aBoard, act, by, discussingTea, noon, site, votingOnTea, withTopics } from '#tests/unit/board/boards'
 
-const told = (before: Board, after: Board) => newsOf(view(before, 'participant'), view(after, 'participant'))
+const told = (before: Board, after: Board) => boardAnnouncement(view(before, 'participant'), view(after, 'participant'))
 const phase = (board: Board, to: 'collecting' | 'voting' | 'discussing' | 'closed') =>
   act(board, by('mo'), { type: 'set-phase', phase: to })
 
@@ -55,7 +55,7 @@ it('announces the result of a Roman vote once it is counted, and no single thumb
   expect(
     told(next, act(next, by('ana'), { type: 'propose', id: 'late', title: 'Late', details: '' }, end + 3)),
   ).toBeNull()
-  expect(newsOf(view(open, 'moderator'), view(raised, 'moderator'))).toBeNull()
+  expect(boardAnnouncement(view(open, 'moderator'), view(raised, 'moderator'))).toBeNull()
   // Nor if no one voted.
   expect(told(open, act(open, by('mo'), { type: 'finish-topic' }, end + 2))).toBe('Done: Tea')
 })
