@@ -14,7 +14,7 @@ import type { ConnectionState } from './connection.ts'
 import type { AnnouncementKind } from './crier.ts'
 import { type BoardIndex, indexBoard } from './index.ts'
 import type { MissedLine } from './missed.ts'
-import { boardAnnouncement, newsOfMe } from './news.ts'
+import { boardAnnouncement, roleAnnouncement } from './news.ts'
 import type { Pending, Refusal } from './outbox.ts'
 
 /**
@@ -228,7 +228,7 @@ export function createBoardStore(first: Snapshot, opened: Viewer, now: () => num
       return true
     },
     takeMe(me: Me | null): void {
-      const text = newsOfMe(server.me, me)
+      const text = roleAnnouncement(server.me, me)
       server = { ...server, me }
       draw(text === null ? {} : { news: said(text, 'own') })
     },
