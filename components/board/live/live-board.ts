@@ -12,7 +12,7 @@ import { createConnection, type FrameName } from './connection.ts'
 import { createGaze } from './gaze.ts'
 import { createMembership } from './membership.ts'
 import { createGapTracker } from './missed.ts'
-import { createOutbox, type Outcome, type Pending } from './outbox.ts'
+import { createOutbox, type Outcome, type PendingCommand } from './outbox.ts'
 import { phaseMeant } from './phase-meant.ts'
 import { createSeen } from './seen.ts'
 import { type BoardServer, siteServer } from './server.ts'
@@ -97,7 +97,7 @@ export function createBoardLive(
    * Makes a saved command show in the view. Normally the stream does that; without a live stream this fetches the
    * board, and if the command made this client a participant it reconnects.
    */
-  function catchUp({ version }: Pending): void {
+  function catchUp({ version }: PendingCommand): void {
     const { view, me } = store.server()
     if (!me) connection.restart(true)
     else if (version !== null && view.version >= version) outbox.settle(view.version)

@@ -8,7 +8,7 @@ export type Refusal = { code: string; message: string; fields?: Record<string, s
  * A command that the server's view does not include yet. `place` is where on the page a refusal is shown. `version` is
  * the board version that contains the command, once it is saved.
  */
-export type Pending = {
+export type PendingCommand = {
   command: BoardCommand
   place: string
   state: 'waiting' | 'sending' | 'saved'
@@ -28,9 +28,9 @@ export type OutboxPort = {
   painted(): Promise<void>
   send(command: BoardCommand): Promise<Answer>
   /** Called when the queue changes. `stuck` is true if the last send attempt failed. */
-  onChange(pending: readonly Pending[], stuck: boolean): void
-  onRefused(pending: Pending, refusal: Refusal): void
-  onSaved(pending: Pending): void
+  onChange(pending: readonly PendingCommand[], stuck: boolean): void
+  onRefused(pending: PendingCommand, refusal: Refusal): void
+  onSaved(pending: PendingCommand): void
   /** Storage that survives a reload. */
   keep: Pick<Storage, 'getItem' | 'setItem' | 'removeItem'> | null
   /**
@@ -45,7 +45,7 @@ const slowestMs = 15_000
 /** Sends commands one at a time, in order, and retries each with the same id until it is saved or refused. */
 export function createOutbox(port: OutboxPort) {
   let keptAs = port.keys()
-  let pending: Pending[] = restore(port.keep, keptAs)
+  let pending: PendingCommand[] = restore(port.keep, keptAs)
   let running = false
   let stopped = true
   let stuck = false
@@ -53,7 +53,7 @@ export function createOutbox(port: OutboxPort) {
   let wake: (() => void) | null = null
   const waiting = new Map<Id, (outcome: Outcome) => void>()
 
-  function set(next: Pending[]): void {
+  function set(next: PendingCommand[]): void {
     pending = next
     const unsaved = pending.filter(({ state }) => state !== 'saved')
     const [key, ...others] = port.keys()
@@ -67,23 +67,23 @@ export function createOutbox(port: OutboxPort) {
     port.onChange(pending, stuck)
   }
 
-  function change(id: Id, state: Pending['state'], version: number | null = null): void {
+  function change(id: Id, state: PendingCommand['state'], version: number | null = null): void {
     set(pending.map((item) => (item.command.id === id ? { ...item, state, version } : item)))
   }
 
-  function finish(item: Pending, outcome: Outcome): void {
+  function finish(item: PendingCommand, outcome: Outcome): void {
     waiting.get(item.command.id)?.(outcome)
     waiting.delete(item.command.id)
   }
 
-  function refuse(item: Pending, refusal: Refusal): void {
+  function refuse(item: PendingCommand, refusal: Refusal): void {
     set(pending.filter((other) => other.command.id !== item.command.id))
     // A command restored after a reload shows its refusal at the top of the board, as its own place may be gone.
     port.onRefused(waiting.has(item.command.id) ? item : { ...item, place: 'board' }, refusal)
     finish(item, { ok: false, refusal })
   }
 
-  async function attempt(item: Pending): Promise<void> {
+  async function attempt(item: PendingCommand): Promise<void> {
     await port.painted()
     change(item.command.id, 'sending')
     const answer = await port.send(item.command)
@@ -130,7 +130,7 @@ export function createOutbox(port: OutboxPort) {
 
   return {
     /** Commands that the server's view does not include yet, in order. */
-    list: (): readonly Pending[] => pending,
+    list: (): readonly PendingCommand[] => pending,
     /** Resolves when the command is saved or refused. */
     add(command: BoardCommand, place: string): Promise<Outcome> {
       const done = new Promise<Outcome>((resolve) => waiting.set(command.id, resolve))
@@ -160,9 +160,9 @@ export function createOutbox(port: OutboxPort) {
   }
 }
 
-function restore(keep: OutboxPort['keep'], keys: readonly string[]): Pending[] {
+function restore(keep: OutboxPort['keep'], keys: readonly string[]): PendingCommand[] {
   try {
-    const items = keys.flatMap((key): Pending[] => JSON.parse(keep?.getItem(key) ?? '[]'))
+    const items = keys.flatMap((key): PendingCommand[] => JSON.parse(keep?.getItem(key) ?? '[]'))
     return items.map((item) => ({ ...item, state: 'waiting', version: null }))
   } catch {
     return []

@@ -15,7 +15,7 @@ import type { AnnouncementKind } from './crier.ts'
 import { type BoardIndex, indexBoard } from './index.ts'
 import type { MissedLine } from './missed.ts'
 import { boardAnnouncement, roleAnnouncement } from './news.ts'
-import type { Pending, Refusal } from './outbox.ts'
+import type { PendingCommand, Refusal } from './outbox.ts'
 
 /**
  * The person viewing the board. A member joins automatically on their first command or keystroke; a visitor must join
@@ -48,7 +48,7 @@ export type BoardState = {
   /** True if the member has signed out in another tab or on another device, and is now treated as a visitor. */
   signedOut: boolean
   index: BoardIndex
-  pending: readonly Pending[]
+  pending: readonly PendingCommand[]
   /** True while commands cannot be sent, because the last attempt failed. */
   stuck: boolean
   /** The latest refusal, keyed by the place on the page where it is shown. */
@@ -240,7 +240,7 @@ export function createBoardStore(first: Snapshot, opened: Viewer, now: () => num
       server = { ...server, me: null }
       draw({ viewer, signedOut: true, news: said('You’re signed out.', 'own') })
     },
-    setPending: (pending: readonly Pending[], stuck: boolean): void => draw({ pending, stuck }),
+    setPending: (pending: readonly PendingCommand[], stuck: boolean): void => draw({ pending, stuck }),
     setLink(link: ConnectionState): void {
       if (link !== state.link) set({ link })
     },

@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest'
-import type { Pending } from '#components/board/live/outbox.ts'
+import type { PendingCommand } from '#components/board/live/outbox.ts'
 import { createBoardStore, type Viewer } from '#components/board/live/store.ts'
 import type { Board } from '#lib/board/model/state'
 import { diffViews } from '#lib/board/view/patch'
@@ -15,7 +15,7 @@ function aStore(board: Board, who: string | null, viewer: Viewer = visitor) {
   return createBoardStore(first, viewer, () => noon)
 }
 
-const pendingVote = (topicId: string, state: Pending['state'] = 'sending'): Pending => ({
+const pendingVote = (topicId: string, state: PendingCommand['state'] = 'sending'): PendingCommand => ({
   command: { id: `vote ${topicId}`, type: 'vote', topicId },
   place: `topic ${topicId}`,
   state,

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { type Answer, createOutbox, type OutboxPort, type Pending } from '#components/board/live/outbox.ts'
+import { type Answer, createOutbox, type OutboxPort, type PendingCommand } from '#components/board/live/outbox.ts'
 import type { BoardCommand } from '#lib/board/model/schema'
 
 const vote = (id: string): BoardCommand => ({ id, type: 'vote', topicId: 'tea' })
@@ -19,7 +19,7 @@ function aStorage(): NonNullable<OutboxPort['keep']> {
 function anOutbox(answers: Answer[], more: Partial<OutboxPort> = {}) {
   const sent: string[] = []
   const refused: string[] = []
-  let shown: readonly Pending[] = []
+  let shown: readonly PendingCommand[] = []
   const outbox = createOutbox({
     painted: async () => undefined,
     send: async ({ id }) => {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { CommandDraft } from '#components/board/live/live-board.ts'
-import type { Pending } from '#components/board/live/outbox.ts'
+import type { PendingCommand } from '#components/board/live/outbox.ts'
 import { createBoardStore } from '#components/board/live/store.ts'
 import { giveVote, markDoneIfSpent, takeVoteBack } from '#components/board/voting/use-voting.ts'
 import type { Board } from '#lib/board/model/state'
@@ -11,9 +11,9 @@ import { aBoard, act, by, noon, withTopics } from '#tests/unit/board/boards'
 function hands(board: Board, answers: boolean[] = []) {
   const first = { view: view(board, 'participant'), me: privateView(board, 'ana', false), present: 1 }
   const store = createBoardStore(first, { member: null, going: false, moderator: false }, () => noon)
-  const pending: Pending[] = []
+  const pending: PendingCommand[] = []
   const run = (order: CommandDraft, place: string) => {
-    const command = { id: `c${pending.length}`, ...order } as Pending['command']
+    const command = { id: `c${pending.length}`, ...order } as PendingCommand['command']
     pending.push({ command, place, state: 'waiting', version: null })
     store.setPending([...pending], false)
     if (answers.shift() ?? true) return Promise.resolve({ ok: true as const })
