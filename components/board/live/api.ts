@@ -3,7 +3,7 @@ import type { Id } from '#lib/board/model/state'
 import type { BoardPage } from '#lib/board/queries'
 import type { Earlier } from '#lib/board/view/carry'
 import { paths } from '#lib/paths'
-import type { Answer, Outcome, Refusal } from './outbox.ts'
+import type { Outcome, Refusal, SendResult } from './outbox.ts'
 
 const patienceMs = 15_000
 
@@ -11,7 +11,7 @@ const patienceMs = 15_000
 const notNow = new Set([408, 425, 429, 502, 503, 504])
 
 /** Sends a command. A retry after a lost response is safe, because the command's id makes it idempotent. */
-export async function sendCommand(boardId: Id, command: BoardCommand): Promise<Answer> {
+export async function sendCommand(boardId: Id, command: BoardCommand): Promise<SendResult> {
   try {
     const response = await post(paths.api.boardCommands(boardId), command)
     if (notNow.has(response.status)) return { kind: 'again', afterMs: retryAfterMs(response) }

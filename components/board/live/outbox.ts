@@ -16,7 +16,7 @@ export type PendingCommand = {
 }
 
 /** The result of one send attempt. `again` means retry with the same id, after `afterMs` or the default backoff. */
-export type Answer =
+export type SendResult =
   | { kind: 'saved'; version: number }
   | { kind: 'refused'; refusal: Refusal }
   | { kind: 'again'; afterMs: number | null }
@@ -26,7 +26,7 @@ export type Outcome = { ok: true } | { ok: false; refusal: Refusal }
 export type OutboxPort = {
   /** Resolves after the next paint. The outbox waits for it, so that sending doesn't delay the optimistic update. */
   painted(): Promise<void>
-  send(command: BoardCommand): Promise<Answer>
+  send(command: BoardCommand): Promise<SendResult>
   /** Called when the queue changes. `stuck` is true if the last send attempt failed. */
   onChange(pending: readonly PendingCommand[], stuck: boolean): void
   onRefused(pending: PendingCommand, refusal: Refusal): void

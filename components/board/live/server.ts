@@ -4,11 +4,11 @@ import type { BoardPage } from '#lib/board/queries'
 import { paths } from '#lib/paths'
 import { fetchBoard, fetchServerTime, joinBoard, sendCommand } from './api.ts'
 import type { EventStream } from './connection.ts'
-import type { Answer, Outcome } from './outbox.ts'
+import type { Outcome, SendResult } from './outbox.ts'
 
 /** The backend of a live board. Implemented by the site's API, and in the browser for a practice board. */
 export type BoardServer = {
-  send(command: BoardCommand): Promise<Answer>
+  send(command: BoardCommand): Promise<SendResult>
   join(guest: Parameters<typeof joinBoard>[1]): Promise<Outcome>
   read(): Promise<BoardPage>
   /** The server's time, in ms since 1970. */

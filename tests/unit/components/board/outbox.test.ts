@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { type Answer, createOutbox, type OutboxPort, type PendingCommand } from '#components/board/live/outbox.ts'
+import { createOutbox, type OutboxPort, type PendingCommand, type SendResult } from '#components/board/live/outbox.ts'
 import type { BoardCommand } from '#lib/board/model/schema'
 
 const vote = (id: string): BoardCommand => ({ id, type: 'vote', topicId: 'tea' })
-const saved = (version: number): Answer => ({ kind: 'saved', version })
-const again = (afterMs: number | null = null): Answer => ({ kind: 'again', afterMs })
+const saved = (version: number): SendResult => ({ kind: 'saved', version })
+const again = (afterMs: number | null = null): SendResult => ({ kind: 'again', afterMs })
 
 /** A storage that two successive outboxes can share. */
 function aStorage(): NonNullable<OutboxPort['keep']> {
@@ -16,7 +16,7 @@ function aStorage(): NonNullable<OutboxPort['keep']> {
   }
 }
 
-function anOutbox(answers: Answer[], more: Partial<OutboxPort> = {}) {
+function anOutbox(answers: SendResult[], more: Partial<OutboxPort> = {}) {
   const sent: string[] = []
   const refused: string[] = []
   let shown: readonly PendingCommand[] = []
@@ -95,7 +95,7 @@ describe('the outbox', () => {
     const keep = aStorage()
     const first = anOutbox([], { keep })
     void first.outbox.add(vote('a'), 'propose dialog')
-    const no: Answer = { kind: 'refused', refusal: { code: 'no-votes-left', message: 'None left.' } }
+    const no: SendResult = { kind: 'refused', refusal: { code: 'no-votes-left', message: 'None left.' } }
     const places: string[] = []
     const { outbox } = anOutbox([no, no], { keep, onRefused: ({ place }) => places.push(place) })
     outbox.start()
@@ -104,7 +104,7 @@ describe('the outbox', () => {
   })
 
   it('removes a refused command, explains why, and continues', async () => {
-    const no: Answer = { kind: 'refused', refusal: { code: 'no-votes-left', message: 'None left.' } }
+    const no: SendResult = { kind: 'refused', refusal: { code: 'no-votes-left', message: 'None left.' } }
     const { outbox, sent, refused, states } = anOutbox([no, saved(1)])
     outbox.start()
     const first = outbox.add(vote('a'), 'x')
