@@ -61,7 +61,7 @@ export function createBoardLive(
     onChange: store.setPending,
     onRefused: ({ place, command }, refusal) => store.refuse(place, membership.handleRefusal(refusal), command),
     onSaved: catchUp,
-    keep: server.practice ? null : tabStorage(),
+    storage: server.practice ? null : tabStorage(),
     keys: () => whoIsHere(store.server().me, store.get().viewer).map((who) => `board ${boardId} ${who}`),
   })
 

@@ -32,7 +32,7 @@ export type OutboxPort = {
   onRefused(pending: PendingCommand, refusal: Refusal): void
   onSaved(pending: PendingCommand): void
   /** Storage that survives a reload. */
-  keep: Pick<Storage, 'getItem' | 'setItem' | 'removeItem'> | null
+  storage: Pick<Storage, 'getItem' | 'setItem' | 'removeItem'> | null
   /**
    * The storage keys for this board and user. All are read, but only the first is written. Empty for anonymous clients,
    * which store nothing.
@@ -45,7 +45,7 @@ const slowestMs = 15_000
 /** Sends commands one at a time, in order, and retries each with the same id until it is saved or refused. */
 export function createOutbox(port: OutboxPort) {
   let keptAs = port.keys()
-  let pending: PendingCommand[] = restore(port.keep, keptAs)
+  let pending: PendingCommand[] = restore(port.storage, keptAs)
   let running = false
   let stopped = true
   let stuck = false
@@ -58,8 +58,9 @@ export function createOutbox(port: OutboxPort) {
     const unsaved = pending.filter(({ state }) => state !== 'saved')
     const [key, ...others] = port.keys()
     try {
-      for (const name of [...keptAs, ...others]) if (name !== key || unsaved.length === 0) port.keep?.removeItem(name)
-      if (key !== undefined && unsaved.length > 0) port.keep?.setItem(key, JSON.stringify(unsaved))
+      for (const name of [...keptAs, ...others])
+        if (name !== key || unsaved.length === 0) port.storage?.removeItem(name)
+      if (key !== undefined && unsaved.length > 0) port.storage?.setItem(key, JSON.stringify(unsaved))
       keptAs = key === undefined ? [] : [key]
     } catch {
       // With full or blocked storage, commands do not survive a reload.
@@ -160,7 +161,7 @@ export function createOutbox(port: OutboxPort) {
   }
 }
 
-function restore(keep: OutboxPort['keep'], keys: readonly string[]): PendingCommand[] {
+function restore(keep: OutboxPort['storage'], keys: readonly string[]): PendingCommand[] {
   try {
     const items = keys.flatMap((key): PendingCommand[] => JSON.parse(keep?.getItem(key) ?? '[]'))
     return items.map((item) => ({ ...item, state: 'waiting', version: null }))

@@ -7,7 +7,7 @@ const saved = (version: number): SendResult => ({ kind: 'saved', version })
 const again = (afterMs: number | null = null): SendResult => ({ kind: 'again', afterMs })
 
 /** A storage that two successive outboxes can share. */
-function aStorage(): NonNullable<OutboxPort['keep']> {
+function aStorage(): NonNullable<OutboxPort['storage']> {
   const items = new Map<string, string>()
   return {
     getItem: (key) => items.get(key) ?? null,
@@ -31,7 +31,7 @@ function anOutbox(answers: SendResult[], more: Partial<OutboxPort> = {}) {
     },
     onRefused: (_item, { code }) => refused.push(code),
     onSaved: () => undefined,
-    keep: aStorage(),
+    storage: aStorage(),
     keys: () => ['board 1'],
     ...more,
   })
@@ -56,7 +56,7 @@ describe('the outbox', () => {
   it('stores a command before it is shown, and sends it only then', async () => {
     const { promise, resolve } = Promise.withResolvers<void>()
     const keep = aStorage()
-    const { outbox, sent, states } = anOutbox([], { painted: () => promise, keep })
+    const { outbox, sent, states } = anOutbox([], { painted: () => promise, storage: keep })
     outbox.start()
     const done = outbox.add(vote('a'), 'x')
     await vi.advanceTimersByTimeAsync(1_000)
@@ -93,11 +93,11 @@ describe('the outbox', () => {
 
   it('shows at the top of the board why a command of the previous page was refused, since its place may be gone', async () => {
     const keep = aStorage()
-    const first = anOutbox([], { keep })
+    const first = anOutbox([], { storage: keep })
     void first.outbox.add(vote('a'), 'propose dialog')
     const no: SendResult = { kind: 'refused', refusal: { code: 'no-votes-left', message: 'None left.' } }
     const places: string[] = []
-    const { outbox } = anOutbox([no, no], { keep, onRefused: ({ place }) => places.push(place) })
+    const { outbox } = anOutbox([no, no], { storage: keep, onRefused: ({ place }) => places.push(place) })
     outbox.start()
     await outbox.add(vote('b'), 'topic tea')
     expect(places).toEqual(['board', 'topic tea'])
@@ -128,27 +128,27 @@ describe('the outbox', () => {
     const keep = aStorage()
     let who: string | null = null
     const keys = () => (who ? [`board 1 ${who}`] : [])
-    const before = anOutbox([again(60_000)], { keep, keys })
+    const before = anOutbox([again(60_000)], { storage: keep, keys })
     before.outbox.start()
     void before.outbox.add(vote('a'), 'x')
     await vi.advanceTimersByTimeAsync(5)
-    expect(anOutbox([], { keep, keys }).outbox.list()).toEqual([])
+    expect(anOutbox([], { storage: keep, keys }).outbox.list()).toEqual([])
     who = 'ana'
     void before.outbox.add(vote('b'), 'x')
     before.outbox.stop()
-    const left = (name: string) => anOutbox([], { keep, keys: () => [`board 1 ${name}`] }).outbox.list()
+    const left = (name: string) => anOutbox([], { storage: keep, keys: () => [`board 1 ${name}`] }).outbox.list()
     expect([left('bo').length, left('ana').map(({ command }) => command.id)]).toEqual([0, ['a', 'b']])
   })
 
   it('continues with unsaved commands after a reload', async () => {
     const keep = aStorage()
-    const before = anOutbox([saved(1), again(60_000)], { keep })
+    const before = anOutbox([saved(1), again(60_000)], { storage: keep })
     before.outbox.start()
     void before.outbox.add(vote('a'), 'x')
     void before.outbox.add(vote('b'), 'x')
     await vi.advanceTimersByTimeAsync(5)
     before.outbox.stop()
-    const after = anOutbox([], { keep })
+    const after = anOutbox([], { storage: keep })
     expect(after.outbox.list().map(({ command, state }) => [command.id, state])).toEqual([['b', 'waiting']])
     after.outbox.start()
     await vi.advanceTimersByTimeAsync(5)
