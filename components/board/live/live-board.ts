@@ -56,7 +56,7 @@ export function createBoardLive(
   let whenJoined: (() => void) | null = null
 
   const outbox = createOutbox({
-    painted,
+    waitForPaint: painted,
     send: server.send,
     onChange: store.setPending,
     onRefused: ({ place, command }, refusal) => store.refuse(place, membership.handleRefusal(refusal), command),

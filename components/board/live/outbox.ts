@@ -25,7 +25,7 @@ export type Outcome = { ok: true } | { ok: false; refusal: Refusal }
 
 export type OutboxPort = {
   /** Resolves after the next paint. The outbox waits for it, so that sending doesn't delay the optimistic update. */
-  painted(): Promise<void>
+  waitForPaint(): Promise<void>
   send(command: BoardCommand): Promise<SendResult>
   /** Called when the queue changes. `stuck` is true if the last send attempt failed. */
   onChange(pending: readonly PendingCommand[], stuck: boolean): void
@@ -85,7 +85,7 @@ export function createOutbox(port: OutboxPort) {
   }
 
   async function attempt(item: PendingCommand): Promise<void> {
-    await port.painted()
+    await port.waitForPaint()
     change(item.command.id, 'sending')
     const answer = await port.send(item.command)
     if (answer.kind === 'again') {

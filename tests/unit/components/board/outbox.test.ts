@@ -21,7 +21,7 @@ function anOutbox(answers: SendResult[], more: Partial<OutboxPort> = {}) {
   const refused: string[] = []
   let shown: readonly PendingCommand[] = []
   const outbox = createOutbox({
-    painted: async () => undefined,
+    waitForPaint: async () => undefined,
     send: async ({ id }) => {
       sent.push(id)
       return answers.shift() ?? saved(9)
@@ -56,7 +56,7 @@ describe('the outbox', () => {
   it('stores a command before it is shown, and sends it only then', async () => {
     const { promise, resolve } = Promise.withResolvers<void>()
     const keep = aStorage()
-    const { outbox, sent, states } = anOutbox([], { painted: () => promise, storage: keep })
+    const { outbox, sent, states } = anOutbox([], { waitForPaint: () => promise, storage: keep })
     outbox.start()
     const done = outbox.add(vote('a'), 'x')
     await vi.advanceTimersByTimeAsync(1_000)
