@@ -162,7 +162,7 @@ export function createBoardLive(
     switch (name) {
       case 'snapshot':
         store.takeSnapshot((frame as Frames['snapshot']).view)
-        outbox.hurry()
+        outbox.retryNow()
         break
       case 'patch':
         if (!store.takePatch(frame as Frames['patch'])) connection.restart(true)
@@ -190,14 +190,14 @@ export function createBoardLive(
   const onLook = (): void => {
     connection.wake()
     void clock.measure()
-    outbox.hurry()
+    outbox.retryNow()
   }
   const gaze = createGaze(boardId, { onVisible: onLook, onSleep: connection.sleep }, publicly)
 
   function onOnline(): void {
     // A sleeping tab reconnects only when it becomes visible.
     if (store.get().link !== 'asleep') connection.restart()
-    outbox.hurry()
+    outbox.retryNow()
   }
 
   /** Predicts whether the server will accept a command, taking pending phase changes into account. */

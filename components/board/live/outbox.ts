@@ -150,7 +150,7 @@ export function createOutbox(port: OutboxPort) {
       void pump()
     },
     /** Skips the backoff and retries now. Call when the connection is back. */
-    hurry(): void {
+    retryNow(): void {
       tries = 0
       wake?.()
     },

@@ -86,7 +86,7 @@ describe('the outbox', () => {
     expect(sent).toHaveLength(1)
     await vi.advanceTimersByTimeAsync(200)
     expect(sent).toHaveLength(2)
-    outbox.hurry()
+    outbox.retryNow()
     await vi.advanceTimersByTimeAsync(1)
     expect(sent).toHaveLength(3)
   })
