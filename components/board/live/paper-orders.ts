@@ -8,7 +8,7 @@ export type PaperCount = { voters: number; votes: ReadonlyMap<Id, number> }
 type PaperOrder = Extract<CommandDraft, { type: 'set-paper-voters' | 'set-paper-votes' }>
 
 /** The paper voters and paper votes that the board has now, for its open topics. */
-export function paperOn({ paperVoters, topics }: Pick<BoardView, 'paperVoters' | 'topics'>): PaperCount {
+export function paperCountOf({ paperVoters, topics }: Pick<BoardView, 'paperVoters' | 'topics'>): PaperCount {
   const open = topics.filter(({ status }) => status === 'open')
   return { voters: paperVoters, votes: new Map(open.map(({ id, paperVotes = 0 }) => [id, paperVotes])) }
 }
@@ -25,7 +25,7 @@ export function paperTyped(
     const text = typed.get(name)
     return typeof text === 'string' ? Number(text.trim()) : now
   }
-  const now = paperOn(board)
+  const now = paperCountOf(board)
   const votes = new Map([...now.votes].map(([id, stands]) => [id, count(id, stands)]))
   return paperOrders(now, { voters: count('voters', now.voters), votes })
 }
