@@ -17,7 +17,7 @@ export function paperCountOf({ paperVoters, topics }: Pick<BoardView, 'paperVote
  * The commands for a submitted paper votes form. Compares with the current board, which may have changed since the form
  * was opened.
  */
-export function paperTyped(
+export function paperCommandsFromForm(
   board: Pick<BoardView, 'paperVoters' | 'topics'>,
   typed: Pick<FormData, 'get'>,
 ): PaperOrder[] {

@@ -3,7 +3,7 @@
 import { type FormEvent, type ReactNode, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { sameItems } from '#components/board/live/index.ts'
-import { paperTyped } from '#components/board/live/paper-orders.ts'
+import { paperCommandsFromForm } from '#components/board/live/paper-orders.ts'
 import { Button } from '#components/ui/button.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 
@@ -18,7 +18,7 @@ export function PaperVotes({ close }: { close: () => void }): ReactNode {
     event.preventDefault()
     const form = event.currentTarget
     setError(null)
-    for (const order of paperTyped(store.get().view, new FormData(form))) {
+    for (const order of paperCommandsFromForm(store.get().view, new FormData(form))) {
       const outcome = await run(order, 'paper')
       if (outcome.ok) continue
       const name = 'topicId' in order ? order.topicId : 'voters'

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { paperOrders, paperTyped } from '#components/board/live/paper-orders.ts'
+import { paperCommandsFromForm, paperOrders } from '#components/board/live/paper-orders.ts'
 import { PhaseBar } from '#components/board/phase-bar.tsx'
 import { FreshBallots } from '#components/board/voting/fresh-ballots.tsx'
 import type { Board } from '#lib/board/model/state'
@@ -57,7 +57,8 @@ it('sends nothing if nothing changed', () => {
 
 /** A submitted form with these fields. */
 const form = (fields: Record<string, string>) => ({ get: (name: string) => fields[name] ?? null })
-const sends = (board: Board, fields: Record<string, string>) => paperTyped(view(board, 'moderator'), form(fields))
+const sends = (board: Board, fields: Record<string, string>) =>
+  paperCommandsFromForm(view(board, 'moderator'), form(fields))
 
 it('reverts a count that was saved before the next one was refused', () => {
   const two = act(single, by('mo'), { type: 'set-paper-voters', count: 2 })
