@@ -27,14 +27,14 @@ export function paperCommandsFromForm(
   }
   const now = paperCountOf(board)
   const votes = new Map([...now.votes].map(([id, stands]) => [id, count(id, stands)]))
-  return paperOrders(now, { voters: count('voters', now.voters), votes })
+  return paperCommandsBetween(now, { voters: count('voters', now.voters), votes })
 }
 
 /**
  * The commands that change the count `from` into `to`. They are ordered so that no step has more votes than its voters
  * may cast: add voters first, then lower votes, then raise votes, and remove voters last.
  */
-export function paperOrders(from: PaperCount, to: PaperCount): PaperOrder[] {
+export function paperCommandsBetween(from: PaperCount, to: PaperCount): PaperOrder[] {
   const voters: PaperOrder[] = from.voters === to.voters ? [] : [{ type: 'set-paper-voters', count: to.voters }]
   const changed = [...to.votes].filter(([id, votes]) => votes !== (from.votes.get(id) ?? 0))
   const fewerFirst = changed.toSorted(([a, x], [b, y]) => x - (from.votes.get(a) ?? 0) - (y - (from.votes.get(b) ?? 0)))

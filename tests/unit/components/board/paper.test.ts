@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { paperCommandsFromForm, paperOrders } from '#components/board/live/paper-orders.ts'
+import { paperCommandsBetween, paperCommandsFromForm } from '#components/board/live/paper-orders.ts'
 import { PhaseBar } from '#components/board/phase-bar.tsx'
 import { FreshBallots } from '#components/board/voting/fresh-ballots.tsx'
 import type { Board } from '#lib/board/model/state'
@@ -37,9 +37,12 @@ it('enters paper votes in an order in which the board accepts every step', () =>
           ['naps', 0],
         ]),
       }
-      const set = (board: Board, steps: ReturnType<typeof paperOrders>) =>
+      const set = (board: Board, steps: ReturnType<typeof paperCommandsBetween>) =>
         steps.reduce((now, order) => act(now, by('mo'), order), board)
-      const board = set(set(single, paperOrders(nothing, count(from))), paperOrders(count(from), count(to)))
+      const board = set(
+        set(single, paperCommandsBetween(nothing, count(from))),
+        paperCommandsBetween(count(from), count(to)),
+      )
       expect([board.paperVoters, board.topics.get('tea')?.paperVotes, board.topics.get('naps')?.paperVotes]).toEqual([
         to.voters,
         to.tea,
@@ -50,9 +53,9 @@ it('enters paper votes in an order in which the board accepts every step', () =>
 })
 
 it('sends nothing if nothing changed', () => {
-  expect(paperOrders({ voters: 2, votes: new Map([['tea', 1]]) }, { voters: 2, votes: new Map([['tea', 1]]) })).toEqual(
-    [],
-  )
+  expect(
+    paperCommandsBetween({ voters: 2, votes: new Map([['tea', 1]]) }, { voters: 2, votes: new Map([['tea', 1]]) }),
+  ).toEqual([])
 })
 
 /** A submitted form with these fields. */
