@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { phaseMeant } from '#components/board/live/phase-meant.ts'
+import { pendingPhase } from '#components/board/live/phase-meant.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import { waitingIn } from '#components/board/live/waiting.ts'
 import { apart, phaseNames } from '#components/board/live/words.ts'
@@ -46,7 +46,7 @@ export function PhaseBar({ event }: { event?: Pick<BoardEvent, 'slug' | 'joinAdd
 
 function PhaseButton({ to, now }: { to: Phase; now: boolean }): ReactNode {
   const { run } = useBoardLive()
-  const from = useBoard(phaseMeant)
+  const from = useBoard(pendingPhase)
   const busy = useBusy('phase', (command) => command.type === 'set-phase' && command.phase === to)
   return (
     <Button
@@ -66,7 +66,7 @@ function PhaseButton({ to, now }: { to: Phase; now: boolean }): ReactNode {
 /** The button for the next phase, with advice on when to press it. Not shown during the discussion. */
 function NextPhase({ event }: Parameters<typeof PhaseBar>[0]): ReactNode {
   const phase = useBoard((state) => state.view.phase)
-  const from = useBoard(phaseMeant)
+  const from = useBoard(pendingPhase)
   const hidden = useBoard((state) => state.view.votesHidden)
   const again = useBoard((state) => state.view.phase === 'voting' && anyDiscussed(state))
   const empty = useBoard((state) => waitingIn(state.view).length === 0)
@@ -123,7 +123,7 @@ function stillRunning({ view, index }: BoardState): string {
 
 /** Returns a function that asks for confirmation and then closes the board for everyone. */
 function useCloseBoard(): () => void {
-  const from = useBoard(phaseMeant)
+  const from = useBoard(pendingPhase)
   const running = useBoard(stillRunning)
   const startsAt = useBoard(({ meeting }) => meeting?.startsAt ?? '')
   const early = () =>

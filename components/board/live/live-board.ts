@@ -13,7 +13,7 @@ import { createGaze } from './gaze.ts'
 import { createMembership } from './membership.ts'
 import { createGapTracker } from './missed.ts'
 import { createOutbox, type Outcome, type PendingCommand } from './outbox.ts'
-import { phaseMeant } from './phase-meant.ts'
+import { pendingPhase } from './phase-meant.ts'
 import { createSeen } from './seen.ts'
 import { type BoardServer, siteServer } from './server.ts'
 import { createBoardStore, type Snapshot, type Viewer, whoIsHere } from './store.ts'
@@ -203,7 +203,7 @@ export function createBoardLive(
   /** Predicts whether the server will accept a command, taking pending phase changes into account. */
   function verdictOn(command: BoardCommand): ReturnType<typeof judge> {
     const { view, me } = store.get()
-    return judge({ ...view, phase: phaseMeant(store.get()) }, me, command, clock.now())
+    return judge({ ...view, phase: pendingPhase(store.get()) }, me, command, clock.now())
   }
 
   /** Gives a draft its id. In a split room, `start-topic` also gets the table that the page shows. */
