@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useState } from 'react'
-import { practiceServer } from '#components/board/live/practice-server.ts'
+import { createPracticeServer } from '#components/board/live/practice-server.ts'
 import type { Instant, Settings } from '#lib/board/model/state'
 import { newPracticeBoard, practiceModeratorId } from '#lib/board/view/rehearsal'
 import { privateView, view } from '#lib/board/view/view'
@@ -48,7 +48,7 @@ export function PracticeBoard({
     view: view(board, 'moderator'),
     me: privateView(board, practiceModeratorId, true),
   }
-  return <Board first={first} event={event} serve={() => practiceServer(board)} notice={<Notice />} />
+  return <Board first={first} event={event} serve={() => createPracticeServer(board)} notice={<Notice />} />
 }
 
 function Notice(): ReactNode {

@@ -20,7 +20,7 @@ const beatMs = 15_000
 type Heard = Parameters<EventStream['addEventListener']>[1]
 
 /** Runs a practice board in the browser, with the same rules as a real one. Simulated people take part while its stream is open. */
-export function practiceServer(first: Board): BoardServer {
+export function createPracticeServer(first: Board): BoardServer {
   let board = first
   let listeners: Map<FrameName, Heard> | null = null
   let timers: ReturnType<typeof setTimeout>[] = []

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { practiceServer } from '#components/board/live/practice-server.ts'
+import { createPracticeServer } from '#components/board/live/practice-server.ts'
 import type { BoardCommand } from '#lib/board/model/schema'
 import { applyPatch, type ViewPatch } from '#lib/board/view/patch'
 import { newPracticeBoard } from '#lib/board/view/rehearsal'
@@ -12,7 +12,7 @@ afterEach(() => vi.useRealTimers())
 
 /** A practice board, and what its page shows from its frames alone. */
 function practise() {
-  const server = practiceServer(newPracticeBoard('Mo', defaultBoard, Date.now()))
+  const server = createPracticeServer(newPracticeBoard('Mo', defaultBoard, Date.now()))
   const seen: { view: BoardView | null; frames: number } = { view: null, frames: 0 }
   const stream = server.open(null)
   const on = <T>(name: string, take: (data: T) => void) =>
