@@ -4,14 +4,14 @@ import { counted } from '#lib/wording'
 import { lengthText } from './words.ts'
 
 /** How many more votes a thumb vote needs for a quorum, which is more than half of those present. */
-export function answersMissing({ thumbs, headCount }: Pick<RoundView, 'thumbs' | 'headCount'>): number {
+export function votesNeededForQuorum({ thumbs, headCount }: Pick<RoundView, 'thumbs' | 'headCount'>): number {
   return Math.max(0, Math.floor(headCount / 2) + 1 - thumbs)
 }
 
 /** The turnout of a thumb vote, such as "1 of 5 voted, 2 more needed". */
 export function answeredText({ thumbs, headCount, open }: Pick<RoundView, 'thumbs' | 'headCount' | 'open'>): string {
   if (thumbs + headCount === 0) return 'No one’s here to vote'
-  const missing = answersMissing({ thumbs, headCount })
+  const missing = votesNeededForQuorum({ thumbs, headCount })
   const voted = `${thumbs} of ${Math.max(headCount, thumbs)} voted`
   if (missing === 0) return voted
   return open ? `${voted}, ${missing} more needed` : `${voted}, ${missing} short`
