@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { answeredText, askText, decider, inSeconds, resultText, ruleText } from '#components/board/live/round-words.ts'
+import { askText, decider, inSeconds, resultText, ruleText, turnoutText } from '#components/board/live/round-words.ts'
 import { runsStage } from '#components/board/live/runs.ts'
 import { thumbs } from '#components/board/live/words.ts'
 import { Said } from '#components/board/parts/said.tsx'
@@ -26,7 +26,7 @@ export function Thumbs({ timeboxId }: { timeboxId: Id }): ReactNode {
       <h3 id="thumbs-title" className="thumbs-title">
         {came ?? 'Another sip?'}
       </h3>
-      <p className="fact text-muted">{open || !round ? `${question} ${rule}` : answeredText(round)}</p>
+      <p className="fact text-muted">{open || !round ? `${question} ${rule}` : turnoutText(round)}</p>
       <fieldset
         className={open ? 'thumbs-row open needs-script' : 'thumbs-row needs-script'}
         aria-labelledby="thumbs-title"
@@ -64,7 +64,7 @@ function RoundState({ round, runs }: { round: RoundView; runs: boolean }): React
   const who = useBoard(({ view }) => decider(view))
   if (round.open) {
     const closes = round.endsAt === null ? '' : closesIn > 0 ? ` · closes ${inSeconds(closesIn)}` : ' · counting votes'
-    return `${answeredText(round)}${closes}`
+    return `${turnoutText(round)}${closes}`
   }
   if (actsIn > 0) return `Happens ${inSeconds(actsIn)}, unless ${runs ? 'you decide' : `the ${who} decides`} otherwise`
   return round.actsAt === null ? (runs ? 'It’s your call.' : '') : 'One moment…'

@@ -3,7 +3,7 @@
 import { ThumbsUp } from 'lucide'
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { answeredText, askText, inSeconds, resultText, ruleText } from '#components/board/live/round-words.ts'
+import { askText, inSeconds, resultText, ruleText, turnoutText } from '#components/board/live/round-words.ts'
 import { spokenTime, thumbs } from '#components/board/live/words.ts'
 import { useSecondsTo } from '#components/board/stage/use-countdown.ts'
 import { cx } from '#components/ui/cx.ts'
@@ -58,7 +58,7 @@ function Countdown({ round }: { round: RoundView }): ReactNode {
       />
       <div>
         <p className="heading">Vote on your phone</p>
-        <p>{answeredText(round)}</p>
+        <p>{turnoutText(round)}</p>
         {timed ? null : <p className="text-muted">No time limit. The moderator decides.</p>}
       </div>
     </div>
@@ -70,7 +70,7 @@ function Counted({ round }: { round: RoundView }): ReactNode {
   return (
     <div className="wall-vote-foot">
       <div className="text-center">
-        <p className="heading">{answeredText(round)}</p>
+        <p className="heading">{turnoutText(round)}</p>
         {round.actsAt === null ? null : <p>{actsIn > 0 ? `Happens ${inSeconds(actsIn)}` : 'One moment…'}</p>}
       </div>
     </div>
