@@ -18,7 +18,7 @@ export function turnoutText({ thumbs, headCount, open }: Pick<RoundView, 'thumbs
 }
 
 /** The prompt of a thumb vote, such as "Vote on another 3 minutes." */
-export function askText(view: Pick<BoardView, 'current' | 'settings'>): string {
+export function thumbVotePrompt(view: Pick<BoardView, 'current' | 'settings'>): string {
   return `Vote on another ${lengthText(nextSeconds(view))}.`
 }
 

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { askText, resultText } from '#components/board/live/round-words.ts'
+import { resultText, thumbVotePrompt } from '#components/board/live/round-words.ts'
 import { thumbs } from '#components/board/live/words.ts'
 import { useSecondsLeft, useSecondsTo } from './use-countdown.ts'
 
@@ -13,7 +13,7 @@ export function ThumbBar(): ReactNode {
   const round = useBoard(({ view }) => (view.round?.id === view.current?.roundId ? view.round : null))
   const own = useBoard((state) => state.me?.thumb ?? null)
   const came = useBoard(({ view }) => (round && !round.open ? resultText(round, view) : null))
-  const question = useBoard(({ view }) => askText(view))
+  const question = useBoard(({ view }) => thumbVotePrompt(view))
   const over = useSecondsLeft(current?.timebox ?? waiting) === 0
   const closesIn = useSecondsTo(round?.open ? round.endsAt : null)
   if (!current || !round || !over) return null

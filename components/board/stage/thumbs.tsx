@@ -2,7 +2,14 @@
 
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { askText, decider, inSeconds, resultText, ruleText, turnoutText } from '#components/board/live/round-words.ts'
+import {
+  decider,
+  inSeconds,
+  resultText,
+  ruleText,
+  thumbVotePrompt,
+  turnoutText,
+} from '#components/board/live/round-words.ts'
 import { runsStage } from '#components/board/live/runs.ts'
 import { thumbs } from '#components/board/live/words.ts'
 import { Said } from '#components/board/parts/said.tsx'
@@ -16,7 +23,7 @@ export function Thumbs({ timeboxId }: { timeboxId: Id }): ReactNode {
   const round = useBoard(({ view }) => (view.round?.id === view.current?.roundId ? view.round : null))
   const own = useBoard((state) => state.me?.thumb ?? null)
   const runs = useBoard(runsStage)
-  const question = useBoard((state) => askText(state.view))
+  const question = useBoard((state) => thumbVotePrompt(state.view))
   const rule = useBoard((state) => ruleText(state.view))
   const came = useBoard(({ view }) => (round && !round.open ? resultText(round, view) : null))
   const open = round?.open === true
