@@ -23,7 +23,7 @@ export function thumbVotePrompt(view: Pick<BoardView, 'current' | 'settings'>): 
 }
 
 /** The sentence that explains how thumbs are counted. From the last extension on, one thumb down ends the topic. */
-export function ruleText(view: Pick<BoardView, 'current' | 'settings'>): string {
+export function thumbRuleText(view: Pick<BoardView, 'current' | 'settings'>): string {
   return (view.current?.timebox.number ?? 1) >= view.settings.ladder.length
     ? 'From here on, one thumb down moves us on.'
     : 'A tie means we move on.'

@@ -6,7 +6,7 @@ import {
   decider,
   inSeconds,
   resultText,
-  ruleText,
+  thumbRuleText,
   thumbVotePrompt,
   turnoutText,
 } from '#components/board/live/round-words.ts'
@@ -24,7 +24,7 @@ export function Thumbs({ timeboxId }: { timeboxId: Id }): ReactNode {
   const own = useBoard((state) => state.me?.thumb ?? null)
   const runs = useBoard(runsStage)
   const question = useBoard((state) => thumbVotePrompt(state.view))
-  const rule = useBoard((state) => ruleText(state.view))
+  const rule = useBoard((state) => thumbRuleText(state.view))
   const came = useBoard(({ view }) => (round && !round.open ? resultText(round, view) : null))
   const open = round?.open === true
   const counts = open ? null : (round?.tally ?? null)

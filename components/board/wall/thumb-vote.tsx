@@ -3,7 +3,13 @@
 import { ThumbsUp } from 'lucide'
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { inSeconds, resultText, ruleText, thumbVotePrompt, turnoutText } from '#components/board/live/round-words.ts'
+import {
+  inSeconds,
+  resultText,
+  thumbRuleText,
+  thumbVotePrompt,
+  turnoutText,
+} from '#components/board/live/round-words.ts'
 import { spokenTime, thumbs } from '#components/board/live/words.ts'
 import { useSecondsTo } from '#components/board/stage/use-countdown.ts'
 import { cx } from '#components/ui/cx.ts'
@@ -15,7 +21,7 @@ import { Pages } from './pages.tsx'
 /** The thumb vote on the whole wall: the question and the three choices, then the result with the counts. */
 export function ThumbVote({ round, title }: { round: RoundView; title: string }): ReactNode {
   const result = useBoard(({ view }) => (round.open ? null : resultText(round, view)))
-  const rule = useBoard(({ view }) => `${thumbVotePrompt(view)} ${ruleText(view)}`)
+  const rule = useBoard(({ view }) => `${thumbVotePrompt(view)} ${thumbRuleText(view)}`)
   const won = round.actsAt === null ? null : round.outcome === 'continue' ? 'up' : 'down'
   return (
     <section className="wall-vote">
