@@ -2,7 +2,7 @@ import { OVERRULE_MS } from '#lib/board/rules/roman'
 import type { BoardView, Me } from '#lib/board/view/view'
 import { counted } from '#lib/wording'
 import { votesWereReset } from './missed.ts'
-import { decider, inSeconds, outcomeText } from './round-words.ts'
+import { deciderName, inSeconds, outcomeText } from './round-words.ts'
 import { apart, lengthText, thumbs } from './words.ts'
 
 const phases = {
@@ -82,7 +82,7 @@ function newsOfRound({ round: was }: BoardView, after: BoardView): string | null
   const stays = current?.roundId === is.id
   if (!was.open)
     return stays && was.actsAt !== null && is.actsAt === null
-      ? `The countdown was stopped. The ${decider(after)} decides.`
+      ? `The countdown was stopped. The ${deciderName(after)} decides.`
       : null
   const { tally, outcome } = is
   const counts = thumbs.map(({ value, word }) => `${tally?.[value]} ${word.toLowerCase()}`)

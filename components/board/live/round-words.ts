@@ -30,7 +30,7 @@ export function thumbRuleText(view: Pick<BoardView, 'current' | 'settings'>): st
 }
 
 /** The word for who decides when a thumb vote doesn't: "table" in a split room, otherwise "moderator". */
-export function decider({ tables }: Pick<BoardView, 'tables'>): string {
+export function deciderName({ tables }: Pick<BoardView, 'tables'>): string {
   return tables ? 'table' : 'moderator'
 }
 
@@ -45,7 +45,7 @@ export function outcomeText(
     case 'move-on':
       return nextText(view)
     case 'undecided':
-      return `Not enough votes, so the ${decider(view)} decides`
+      return `Not enough votes, so the ${deciderName(view)} decides`
   }
 }
 
@@ -55,7 +55,7 @@ export function resultText(
   view: Pick<BoardView, 'current' | 'settings' | 'topics' | 'tables'>,
 ): string {
   const stopped = outcome !== 'undecided' && actsAt === null
-  return outcome === null || stopped ? `The ${decider(view)} decides` : outcomeText(outcome, view)
+  return outcome === null || stopped ? `The ${deciderName(view)} decides` : outcomeText(outcome, view)
 }
 
 /** Length of the next extension. */

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import {
-  decider,
+  deciderName,
   inSeconds,
   resultText,
   thumbRuleText,
@@ -68,7 +68,7 @@ export function Thumbs({ timeboxId }: { timeboxId: Id }): ReactNode {
 function RoundState({ round, runs }: { round: RoundView; runs: boolean }): ReactNode {
   const closesIn = useSecondsTo(round.open ? round.endsAt : null)
   const actsIn = useSecondsTo(round.actsAt)
-  const who = useBoard(({ view }) => decider(view))
+  const who = useBoard(({ view }) => deciderName(view))
   if (round.open) {
     const closes = round.endsAt === null ? '' : closesIn > 0 ? ` · closes ${inSeconds(closesIn)}` : ' · counting votes'
     return `${turnoutText(round)}${closes}`
