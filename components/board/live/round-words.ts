@@ -19,7 +19,7 @@ export function turnoutText({ thumbs, headCount, open }: Pick<RoundView, 'thumbs
 
 /** The prompt of a thumb vote, such as "Vote on another 3 minutes." */
 export function thumbVotePrompt(view: Pick<BoardView, 'current' | 'settings'>): string {
-  return `Vote on another ${lengthText(nextSeconds(view))}.`
+  return `Vote on another ${lengthText(nextExtensionSeconds(view))}.`
 }
 
 /** The sentence that explains how thumbs are counted. From the last extension on, one thumb down ends the topic. */
@@ -41,7 +41,7 @@ export function outcomeText(
 ): string {
   switch (outcome) {
     case 'continue':
-      return `Another ${lengthText(nextSeconds(view))}`
+      return `Another ${lengthText(nextExtensionSeconds(view))}`
     case 'move-on':
       return nextText(view)
     case 'undecided':
@@ -59,7 +59,7 @@ export function resultText(
 }
 
 /** Length of the next extension. */
-export function nextSeconds({ current, settings }: Pick<BoardView, 'current' | 'settings'>): number {
+export function nextExtensionSeconds({ current, settings }: Pick<BoardView, 'current' | 'settings'>): number {
   return timeboxSeconds(settings.ladder, (current?.timebox.number ?? 0) + 1)
 }
 

@@ -5,7 +5,7 @@
 import { X } from 'lucide'
 import { type ReactNode, useEffect } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { nextSeconds, nextText } from '#components/board/live/round-words.ts'
+import { nextExtensionSeconds, nextText } from '#components/board/live/round-words.ts'
 import { lengthText } from '#components/board/live/words.ts'
 import { ActButton } from '#components/board/parts/act-button.tsx'
 import { PersonMark, PersonName } from '#components/board/parts/person-name.tsx'
@@ -55,7 +55,7 @@ export function MainButtons({ current }: { current: Current }): ReactNode {
 
 /** Buttons to add time or stop the countdown, without waiting for the thumb vote or against its result. */
 function Decision({ current }: { current: Current }): ReactNode {
-  const more = useBoard((state) => nextSeconds(state.view))
+  const more = useBoard((state) => nextExtensionSeconds(state.view))
   const actsAt = useBoard(({ view }) => (view.round?.id === current.roundId ? view.round?.actsAt : null) ?? null)
   const acts = useSecondsTo(actsAt) > 0
   const timeboxId = current.timebox.id
