@@ -43,7 +43,7 @@ export function outcomeText(
     case 'continue':
       return `Another ${lengthText(nextExtensionSeconds(view))}`
     case 'move-on':
-      return nextText(view)
+      return moveOnLabel(view)
     case 'undecided':
       return `Not enough votes, so the ${deciderName(view)} decides`
   }
@@ -64,7 +64,7 @@ export function nextExtensionSeconds({ current, settings }: Pick<BoardView, 'cur
 }
 
 /** The label of the button that moves on: "Next topic", or "Finish topic" if no open topic is left. */
-export function nextText({ topics }: Pick<BoardView, 'topics'>): string {
+export function moveOnLabel({ topics }: Pick<BoardView, 'topics'>): string {
   return topics.some(({ status }) => status === 'open') ? 'Next topic' : 'Finish topic'
 }
 

@@ -5,7 +5,7 @@
 import { X } from 'lucide'
 import { type ReactNode, useEffect } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { nextExtensionSeconds, nextText } from '#components/board/live/round-words.ts'
+import { moveOnLabel, nextExtensionSeconds } from '#components/board/live/round-words.ts'
 import { lengthText } from '#components/board/live/words.ts'
 import { ActButton } from '#components/board/parts/act-button.tsx'
 import { PersonMark, PersonName } from '#components/board/parts/person-name.tsx'
@@ -24,7 +24,7 @@ function useTimeIsUp({ timebox }: Current): boolean {
 
 /** The Next speaker, Pause and Next topic buttons. They stay in place when time is up; `DecisionButtons` go above. */
 export function MainButtons({ current }: { current: Current }): ReactNode {
-  const next = useBoard((state) => nextText(state.view))
+  const next = useBoard((state) => moveOnLabel(state.view))
   const over = useTimeIsUp(current)
   const paused = current.timebox.endsAt === null
   const timeboxId = current.timebox.id
