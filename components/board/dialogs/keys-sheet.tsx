@@ -2,14 +2,14 @@
 
 import { type ReactNode, useState } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { runsStage } from '#components/board/live/runs.ts'
+import { mayRunDiscussion } from '#components/board/live/runs.ts'
 import { Checkbox } from '#components/ui/field.tsx'
 import { areShortcutsEnabled, keyCaps, setShortcutsEnabled, shortcutGroups, shortcuts } from './keys.ts'
 
 /** All keyboard shortcuts, and the switch that turns them off. */
 export function ShortcutList(): ReactNode {
   const moderator = useBoard(({ me }) => me?.moderator === true)
-  const runs = useBoard(runsStage)
+  const runs = useBoard(mayRunDiscussion)
   const [on, turn] = useState(areShortcutsEnabled)
   const shown = shortcuts.filter(({ only }) => !only || (only === 'run' ? runs : moderator))
   return (

@@ -1,6 +1,6 @@
 import type { BoardState } from './store.ts'
 
 /** Whether the viewer may run the discussion: start, pause, extend, finish, decide, call on speakers and undo. */
-export function runsStage({ me, table, runsTable }: BoardState): boolean {
+export function mayRunDiscussion({ me, table, runsTable }: BoardState): boolean {
   return me?.moderator === true || (table !== null && table === runsTable)
 }

@@ -1,10 +1,10 @@
 'use client'
 
-import { runsStage } from '#components/board/live/runs.ts'
+import { mayRunDiscussion } from '#components/board/live/runs.ts'
 import { onDemand } from './on-demand.ts'
 
 /** Lazily loads the buttons that run the discussion. Returns null for a viewer who may not use them. */
-export const useStageControls = onDemand(() => import('#components/board/stage/controls.tsx'), runsStage)
+export const useStageControls = onDemand(() => import('#components/board/stage/controls.tsx'), mayRunDiscussion)
 
 /** Lazily loads a moderator's other buttons: phases, settings, order, merging and hiding. Null for everyone else. */
 export const useModeration = onDemand(

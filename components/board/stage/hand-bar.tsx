@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useRef } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { runsStage } from '#components/board/live/runs.ts'
+import { mayRunDiscussion } from '#components/board/live/runs.ts'
 import { useStageControls } from '#components/board/parts/powers.ts'
 import type { Current } from '#lib/board/model/state'
 import { counted } from '#lib/wording'
@@ -16,7 +16,7 @@ import { ThumbBar } from './thumb-bar.tsx'
  */
 export function HandBar({ current }: { current: Current }): ReactNode {
   const joined = useBoard((state) => ownId(state) !== null)
-  const runs = useBoard(runsStage)
+  const runs = useBoard(mayRunDiscussion)
   const controls = useStageControls()
   if (!joined && !runs) return null
   return (

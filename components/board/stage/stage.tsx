@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { runsStage } from '#components/board/live/runs.ts'
+import { mayRunDiscussion } from '#components/board/live/runs.ts'
 import { turnSignal } from '#components/board/live/signals.ts'
 import { useSignal } from '#components/board/live/use-signal.ts'
 import { byHand, clockText, sentence } from '#components/board/live/words.ts'
@@ -42,7 +42,7 @@ function OnStage({ current, topic }: { current: Current; topic: TopicView }): Re
   const author = useBoard((state) => authorOf(state, topic.id))
   const intro = useBoard((state) => introOf(state, topic.id))
   const round = useBoard((state) => (state.view.round?.topicId === topic.id ? state.view.round : null))
-  const runs = useBoard(runsStage)
+  const runs = useBoard(mayRunDiscussion)
   const controls = useStageControls()
   const moderation = useModeration()
   const over = useSecondsLeft(timebox) === 0 && timebox.endsAt !== null
@@ -113,7 +113,7 @@ function timeboxText({ number, lengthMs }: Timebox): string {
 function NextUp(): ReactNode {
   const next = useBoard((state) => state.view.topics.find((topic) => topic.status === 'open' && !topic.hidden))
   const intro = useBoard((state) => sentence(introOf(state, next?.id ?? '')))
-  const runs = useBoard(runsStage)
+  const runs = useBoard(mayRunDiscussion)
   const controls = useStageControls()
   const moderation = useModeration()
   const split = useBoard(({ view }) => view.tables !== undefined)

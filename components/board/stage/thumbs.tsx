@@ -10,7 +10,7 @@ import {
   thumbVotePrompt,
   turnoutText,
 } from '#components/board/live/round-words.ts'
-import { runsStage } from '#components/board/live/runs.ts'
+import { mayRunDiscussion } from '#components/board/live/runs.ts'
 import { thumbs } from '#components/board/live/words.ts'
 import { Said } from '#components/board/parts/said.tsx'
 import type { Id } from '#lib/board/model/state'
@@ -22,7 +22,7 @@ export function Thumbs({ timeboxId }: { timeboxId: Id }): ReactNode {
   const { run } = useBoardLive()
   const round = useBoard(({ view }) => (view.round?.id === view.current?.roundId ? view.round : null))
   const own = useBoard((state) => state.me?.thumb ?? null)
-  const runs = useBoard(runsStage)
+  const runs = useBoard(mayRunDiscussion)
   const question = useBoard((state) => thumbVotePrompt(state.view))
   const rule = useBoard((state) => thumbRuleText(state.view))
   const came = useBoard(({ view }) => (round && !round.open ? resultText(round, view) : null))

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { logEntryText } from '#components/board/live/act-words.ts'
 import { useBoard } from '#components/board/live/context.tsx'
-import { runsStage } from '#components/board/live/runs.ts'
+import { mayRunDiscussion } from '#components/board/live/runs.ts'
 import { Said } from '#components/board/parts/said.tsx'
 import { UndoButton } from './undo-button.tsx'
 import { useSecondsTo } from './use-countdown.ts'
@@ -13,7 +13,7 @@ const freshMs = 30_000
 
 /** Shows the latest moderator action with an Undo button, to the person who runs the discussion. */
 export function UndoLast(): ReactNode {
-  const runs = useBoard(runsStage)
+  const runs = useBoard(mayRunDiscussion)
   const act = useBoard(({ view, me }) =>
     view.acts.find(({ id, table }) => id === view.undoable && (table || me?.moderator)),
   )

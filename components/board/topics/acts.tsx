@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { runsStage } from '#components/board/live/runs.ts'
+import { mayRunDiscussion } from '#components/board/live/runs.ts'
 import { ActButton } from '#components/board/parts/act-button.tsx'
 import { VoteButton } from '#components/board/voting/vote-button.tsx'
 import type { TopicView } from '#lib/board/view/view'
@@ -12,7 +12,9 @@ export function TopicActs({ topic }: { topic: TopicView }): ReactNode {
   const { id: topicId, title, status } = topic
   const takesNone = topic.hidden === true || status === 'parked'
   const closed = useBoard((state) => state.view.stage === 'closed')
-  const mayStart = useBoard((state) => state.view.phase === 'discussing' && !state.view.current && runsStage(state))
+  const mayStart = useBoard(
+    (state) => state.view.phase === 'discussing' && !state.view.current && mayRunDiscussion(state),
+  )
   if (closed || (status !== 'open' && status !== 'parked')) return null
   return (
     <div className="topic-side needs-script">
