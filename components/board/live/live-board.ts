@@ -14,7 +14,7 @@ import { createMembership } from './membership.ts'
 import { createGapTracker } from './missed.ts'
 import { createOutbox, type Outcome, type PendingCommand } from './outbox.ts'
 import { pendingPhase } from './phase-meant.ts'
-import { createSeen } from './seen.ts'
+import { createLastSeenStore } from './seen.ts'
 import { type BoardServer, siteServer } from './server.ts'
 import { createBoardStore, type Snapshot, type Viewer, whoIsHere } from './store.ts'
 
@@ -85,7 +85,7 @@ export function createBoardLive(
   })
 
   const gap = createGapTracker(store.setMissed)
-  const seen = createSeen(gap, {
+  const seen = createLastSeenStore(gap, {
     boardId,
     who: () => whoIsHere(store.server().me, store.get().viewer)[0],
     view: () => store.server().view,

@@ -9,7 +9,7 @@ export type SeenPort = { who(): Id | undefined; boardId: Id; view(): BoardView }
  * Stores what the user last saw of a board in this tab, so that after a reload the page can show what they missed.
  * Phones discard hidden pages. Only ids and statuses are stored, no text.
  */
-export function createSeen(gap: GapTracker, { boardId, who, view }: SeenPort) {
+export function createLastSeenStore(gap: GapTracker, { boardId, who, view }: SeenPort) {
   const name = (): string => draftName(who() ?? '', `seen ${boardId}`)
 
   function keep(): void {

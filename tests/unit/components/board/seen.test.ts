@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { createGapTracker } from '#components/board/live/missed.ts'
-import { createSeen } from '#components/board/live/seen.ts'
+import { createLastSeenStore } from '#components/board/live/seen.ts'
 import { view } from '#lib/board/view/view'
 import { act, by, discussingTea, noon, seconds, withTopics } from '#tests/unit/board/boards'
 
@@ -41,7 +41,7 @@ function aPage(who = 'ana', boardId = 'board') {
     (lines) => told.push(lines.map(({ text }) => text.replace(/[\u2068\u2069]/g, ''))),
     () => clock,
   )
-  const stop = createSeen(gap, { boardId, who: () => who, view: () => before }).start()
+  const stop = createLastSeenStore(gap, { boardId, who: () => who, view: () => before }).start()
   stops.push(stop)
   return { gap, told, stop }
 }
