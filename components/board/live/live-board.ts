@@ -15,7 +15,7 @@ import { createGapTracker } from './missed.ts'
 import { createOutbox, type Outcome, type PendingCommand } from './outbox.ts'
 import { pendingPhase } from './phase-meant.ts'
 import { createLastSeenStore } from './seen.ts'
-import { type BoardServer, siteServer } from './server.ts'
+import { type BoardServer, createApiServer } from './server.ts'
 import { createBoardStore, type Snapshot, type Viewer, whoIsHere } from './store.ts'
 
 type WithoutId<C> = C extends unknown ? Omit<C, 'id'> : never
@@ -46,7 +46,7 @@ const settleMs = 60
 /** Connects store, clock, outbox and stream. Nothing runs before `start`. */
 export function createBoardLive(
   { boardId, now, present, viewer, view, me, publicly }: InitialBoardState,
-  server: BoardServer = siteServer(boardId, publicly === true),
+  server: BoardServer = createApiServer(boardId, publicly === true),
   fixedTable?: number,
 ) {
   const clock = createClock(server.time, Date.now, now)

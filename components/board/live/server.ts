@@ -19,7 +19,7 @@ export type BoardServer = {
 }
 
 /** The site's API. `publicly` asks for the public view even if someone is signed in. */
-export function siteServer(boardId: Id, publicly: boolean): BoardServer {
+export function createApiServer(boardId: Id, publicly: boolean): BoardServer {
   const as = publicly ? 'public' : undefined
   return {
     send: (command) => sendCommand(boardId, command),
