@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useState } from 'react'
-import { canGive, give, type Signal, signalIsOn, signals, turnSignal } from '#components/board/live/signals.ts'
+import { alertKinds, canGive, give, type Signal, signalIsOn, turnSignal } from '#components/board/live/signals.ts'
 import { Button } from '#components/ui/button.tsx'
 import { Checkbox } from '#components/ui/field.tsx'
 
@@ -35,7 +35,7 @@ function whyNot(signal: Signal): string {
 
 /** The switches for alerts in this browser. */
 export function AlertsForm(): ReactNode {
-  const [on, setOn] = useState(() => Object.fromEntries(signals.map((signal) => [signal, signalIsOn(signal)])))
+  const [on, setOn] = useState(() => Object.fromEntries(alertKinds.map((signal) => [signal, signalIsOn(signal)])))
   const [refused, setRefused] = useState<Signal | null>(null)
   const turn = async (signal: Signal, wish: boolean): Promise<void> => {
     const done = await turnSignal(signal, wish)
@@ -46,7 +46,7 @@ export function AlertsForm(): ReactNode {
     <>
       <p>Get an alert in this browser when there’s one minute left, and when time’s up.</p>
       <div className="grid gap-4">
-        {signals.map((signal) => (
+        {alertKinds.map((signal) => (
           <Checkbox
             key={signal}
             scope="signals"

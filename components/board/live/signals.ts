@@ -1,8 +1,8 @@
 import type { Instant } from '#lib/board/model/state'
 
 /** The alert options: three ways to signal "one minute left" and "time's up", and keeping the screen on. */
-export const signals = ['sound', 'vibration', 'notification', 'screen'] as const
-export type Signal = (typeof signals)[number]
+export const alertKinds = ['sound', 'vibration', 'notification', 'screen'] as const
+export type Signal = (typeof alertKinds)[number]
 export type Moment = 'minute' | 'zero'
 
 /** Timers up to this length, in seconds, have no alert at one minute left. */
