@@ -1,11 +1,11 @@
 'use client'
 
 import { type ReactNode, useState } from 'react'
-import { alertKinds, canGive, give, type Signal, signalIsOn, turnSignal } from '#components/board/live/signals.ts'
+import { type AlertKind, alertKinds, canGive, give, signalIsOn, turnSignal } from '#components/board/live/signals.ts'
 import { Button } from '#components/ui/button.tsx'
 import { Checkbox } from '#components/ui/field.tsx'
 
-const words: Record<Signal, { label: string; hint: string; cannot: string }> = {
+const words: Record<AlertKind, { label: string; hint: string; cannot: string }> = {
   sound: {
     label: 'Sound',
     hint: 'One ding with a minute left, two when time’s up.',
@@ -28,7 +28,7 @@ const words: Record<Signal, { label: string; hint: string; cannot: string }> = {
   },
 }
 
-function whyNot(signal: Signal): string {
+function whyNot(signal: AlertKind): string {
   const needsHttps = signal === 'notification' || signal === 'screen'
   return needsHttps && globalThis.isSecureContext === false ? 'This only works over https.' : words[signal].cannot
 }
@@ -36,8 +36,8 @@ function whyNot(signal: Signal): string {
 /** The switches for alerts in this browser. */
 export function AlertsForm(): ReactNode {
   const [on, setOn] = useState(() => Object.fromEntries(alertKinds.map((signal) => [signal, signalIsOn(signal)])))
-  const [refused, setRefused] = useState<Signal | null>(null)
-  const turn = async (signal: Signal, wish: boolean): Promise<void> => {
+  const [refused, setRefused] = useState<AlertKind | null>(null)
+  const turn = async (signal: AlertKind, wish: boolean): Promise<void> => {
     const done = await turnSignal(signal, wish)
     setRefused(done ? null : signal)
     setOn((before) => ({ ...before, [signal]: done ? wish : false }))

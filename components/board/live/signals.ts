@@ -2,7 +2,7 @@ import type { Instant } from '#lib/board/model/state'
 
 /** The alert options: three ways to signal "one minute left" and "time's up", and keeping the screen on. */
 export const alertKinds = ['sound', 'vibration', 'notification', 'screen'] as const
-export type Signal = (typeof alertKinds)[number]
+export type AlertKind = (typeof alertKinds)[number]
 export type Moment = 'minute' | 'zero'
 
 /** Timers up to this length, in seconds, have no alert at one minute left. */
@@ -25,10 +25,10 @@ export function marksOf(
   return marks.filter(({ at }) => at > now)
 }
 
-const keyOf = (signal: Signal) => `quorum board ${signal}`
+const keyOf = (signal: AlertKind) => `quorum board ${signal}`
 
 /** Whether the user turned this alert on in this browser. All are off by default. */
-export function signalIsOn(signal: Signal): boolean {
+export function signalIsOn(signal: AlertKind): boolean {
   try {
     return localStorage.getItem(keyOf(signal)) === 'on'
   } catch {
@@ -45,7 +45,7 @@ export function subscribeSignals(listener: () => void): () => void {
 }
 
 /** Whether this browser supports the alert. Notifications and keeping the screen on need https or localhost. */
-export function canGive(signal: Signal): boolean {
+export function canGive(signal: AlertKind): boolean {
   switch (signal) {
     case 'sound':
       return typeof AudioContext !== 'undefined'
@@ -59,7 +59,7 @@ export function canGive(signal: Signal): boolean {
 }
 
 /** Turns an alert on or off in this browser. False if the user or the browser refuses. */
-export async function turnSignal(signal: Signal, on: boolean): Promise<boolean> {
+export async function turnSignal(signal: AlertKind, on: boolean): Promise<boolean> {
   if (on && signal === 'notification' && !(await mayNotify())) return false
   try {
     if (on) localStorage.setItem(keyOf(signal), 'on')
