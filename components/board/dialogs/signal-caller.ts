@@ -1,5 +1,5 @@
 import type { BoardClock } from '#components/board/live/clock.ts'
-import { type Moment, marksOf } from '#components/board/live/signals.ts'
+import { type AlertPoint, marksOf } from '#components/board/live/signals.ts'
 import type { Id, Instant } from '#lib/board/model/state'
 
 /** A timer. `endsAt` is null while it is paused. */
@@ -12,7 +12,7 @@ const lateMs = 10_000
  * Calls back when a timer has one minute left, and when it ends. Each moment has its own timeout, because browsers throttle
  * chained timeouts in hidden tabs to one a minute.
  */
-export function createAlertScheduler(clock: Pick<BoardClock, 'now' | 'subscribe'>, call: (moment: Moment) => void) {
+export function createAlertScheduler(clock: Pick<BoardClock, 'now' | 'subscribe'>, call: (moment: AlertPoint) => void) {
   let time: WatchedTimer = { id: '', endsAt: null, lengthMs: 0 }
   let over = false
   let timers: ReturnType<typeof setTimeout>[] = []
@@ -34,7 +34,7 @@ export function createAlertScheduler(clock: Pick<BoardClock, 'now' | 'subscribe'
     )
   }
 
-  function reach(moment: Moment, at: Instant): void {
+  function reach(moment: AlertPoint, at: Instant): void {
     if (moment === 'zero') {
       over = true
       call('zero')

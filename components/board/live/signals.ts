@@ -3,13 +3,13 @@ import type { Instant } from '#lib/board/model/state'
 /** The alert options: three ways to signal "one minute left" and "time's up", and keeping the screen on. */
 export const alertKinds = ['sound', 'vibration', 'notification', 'screen'] as const
 export type AlertKind = (typeof alertKinds)[number]
-export type Moment = 'minute' | 'zero'
+export type AlertPoint = 'minute' | 'zero'
 
 /** Timers up to this length, in seconds, have no alert at one minute left. */
 const shortSeconds = 90
 
 /** Which alert point a timer passed between the readings `before` and `now` (seconds left), or null if none. */
-export function momentBetween(before: number, now: number, lengthSeconds: number): Moment | null {
+export function momentBetween(before: number, now: number, lengthSeconds: number): AlertPoint | null {
   if (before > 0 && now <= 0) return 'zero'
   const minute = before > 60 && now <= 60 && now > 50
   return minute && lengthSeconds > shortSeconds ? 'minute' : null
@@ -19,8 +19,8 @@ export function momentBetween(before: number, now: number, lengthSeconds: number
 export function marksOf(
   { endsAt, lengthMs }: { endsAt: Instant; lengthMs: number },
   now: Instant,
-): { moment: Moment; at: Instant }[] {
-  const marks: { moment: Moment; at: Instant }[] = [{ moment: 'zero', at: endsAt }]
+): { moment: AlertPoint; at: Instant }[] {
+  const marks: { moment: AlertPoint; at: Instant }[] = [{ moment: 'zero', at: endsAt }]
   if (lengthMs > shortSeconds * 1000) marks.push({ moment: 'minute', at: endsAt - 60_000 })
   return marks.filter(({ at }) => at > now)
 }
@@ -99,7 +99,7 @@ export function callsFromBehind(): boolean {
 }
 
 /** Plays every enabled alert. A notification is shown only while the tab is hidden, or for a test. */
-export function give(moment: Moment, about: string, tried = false): void {
+export function give(moment: AlertPoint, about: string, tried = false): void {
   if (signalIsOn('sound') && canGive('sound')) attempt(() => sound(moment))
   if (signalIsOn('vibration') && canGive('vibration'))
     attempt(() => navigator.vibrate(moment === 'zero' ? [200, 100, 200] : 200))
@@ -110,7 +110,7 @@ export function give(moment: Moment, about: string, tried = false): void {
 let audio: AudioContext | null = null
 
 /** Plays the chime: once at one minute left, twice when time's up. */
-function sound(moment: Moment): void {
+function sound(moment: AlertPoint): void {
   audio ??= new AudioContext()
   const { currentTime } = audio
   overSilentMode()
