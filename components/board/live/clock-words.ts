@@ -1,7 +1,7 @@
-import { momentBetween } from './signals.ts'
+import { alertPointBetween } from './signals.ts'
 
 /** The announcement if a phase timer passed one minute or zero between `before` and `now` (seconds left), else null. */
 export function timerAnnouncement(lengthMs: number, before: number, now: number): string | null {
-  const moment = momentBetween(before, now, lengthMs / 1000)
+  const moment = alertPointBetween(before, now, lengthMs / 1000)
   return moment && { minute: 'One minute left.', zero: 'Time’s up.' }[moment]
 }

@@ -9,7 +9,7 @@ export type AlertPoint = 'minute' | 'zero'
 const shortSeconds = 90
 
 /** Which alert point a timer passed between the readings `before` and `now` (seconds left), or null if none. */
-export function momentBetween(before: number, now: number, lengthSeconds: number): AlertPoint | null {
+export function alertPointBetween(before: number, now: number, lengthSeconds: number): AlertPoint | null {
   if (before > 0 && now <= 0) return 'zero'
   const minute = before > 60 && now <= 60 && now > 50
   return minute && lengthSeconds > shortSeconds ? 'minute' : null

@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { createAlertScheduler, type WatchedTimer } from '#components/board/dialogs/signal-caller.ts'
 import {
+  alertPointBetween,
   callsFromBehind,
   give,
-  momentBetween,
   signalIsOn,
   subscribeSignals,
   turnSignal,
@@ -23,7 +23,7 @@ describe('the moments to notify someone', () => {
     [0, 0, 300, null],
     [0, 180, 180, null],
   ] as const)('from %i to %i seconds left of %i: %s', (before, now, length, moment) => {
-    expect(momentBetween(before, now, length)).toBe(moment)
+    expect(alertPointBetween(before, now, length)).toBe(moment)
   })
 })
 
