@@ -1,5 +1,5 @@
 import type { BoardClock } from '#components/board/live/clock.ts'
-import { type AlertPoint, marksOf } from '#components/board/live/signals.ts'
+import { type AlertPoint, upcomingAlerts } from '#components/board/live/signals.ts'
 import type { Id, Instant } from '#lib/board/model/state'
 
 /** A timer. `endsAt` is null while it is paused. */
@@ -29,7 +29,7 @@ export function createAlertScheduler(clock: Pick<BoardClock, 'now' | 'subscribe'
     over = endsAt <= clock.now()
     // The timer was ended early, or ran out while the device was asleep.
     if (over && !was) call('zero')
-    timers = marksOf({ ...time, endsAt }, clock.now()).map(({ moment, at }) =>
+    timers = upcomingAlerts({ ...time, endsAt }, clock.now()).map(({ moment, at }) =>
       setTimeout(reach, at - clock.now(), moment, at),
     )
   }

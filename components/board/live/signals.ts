@@ -16,7 +16,7 @@ export function alertPointBetween(before: number, now: number, lengthSeconds: nu
 }
 
 /** The alerts that are still to come for a timer, each with the time at which it is due. */
-export function marksOf(
+export function upcomingAlerts(
   { endsAt, lengthMs }: { endsAt: Instant; lengthMs: number },
   now: Instant,
 ): { moment: AlertPoint; at: Instant }[] {
