@@ -1,7 +1,14 @@
 'use client'
 
 import { type ReactNode, useState } from 'react'
-import { type AlertKind, alertKinds, canGive, give, signalIsOn, turnSignal } from '#components/board/live/signals.ts'
+import {
+  type AlertKind,
+  alertKinds,
+  canGive,
+  give,
+  isAlertEnabled,
+  turnSignal,
+} from '#components/board/live/signals.ts'
 import { Button } from '#components/ui/button.tsx'
 import { Checkbox } from '#components/ui/field.tsx'
 
@@ -35,7 +42,7 @@ function whyNot(signal: AlertKind): string {
 
 /** The switches for alerts in this browser. */
 export function AlertsForm(): ReactNode {
-  const [on, setOn] = useState(() => Object.fromEntries(alertKinds.map((signal) => [signal, signalIsOn(signal)])))
+  const [on, setOn] = useState(() => Object.fromEntries(alertKinds.map((signal) => [signal, isAlertEnabled(signal)])))
   const [refused, setRefused] = useState<AlertKind | null>(null)
   const turn = async (signal: AlertKind, wish: boolean): Promise<void> => {
     const done = await turnSignal(signal, wish)

@@ -28,7 +28,7 @@ export function upcomingAlerts(
 const keyOf = (signal: AlertKind) => `quorum board ${signal}`
 
 /** Whether the user turned this alert on in this browser. All are off by default. */
-export function signalIsOn(signal: AlertKind): boolean {
+export function isAlertEnabled(signal: AlertKind): boolean {
   try {
     return localStorage.getItem(keyOf(signal)) === 'on'
   } catch {
@@ -95,15 +95,15 @@ function attempt(work: () => void): boolean {
 
 /** Whether a hidden tab must stay connected for its alerts. */
 export function callsFromBehind(): boolean {
-  return signalIsOn('sound') || signalIsOn('notification')
+  return isAlertEnabled('sound') || isAlertEnabled('notification')
 }
 
 /** Plays every enabled alert. A notification is shown only while the tab is hidden, or for a test. */
 export function give(moment: AlertPoint, about: string, tried = false): void {
-  if (signalIsOn('sound') && canGive('sound')) attempt(() => sound(moment))
-  if (signalIsOn('vibration') && canGive('vibration'))
+  if (isAlertEnabled('sound') && canGive('sound')) attempt(() => sound(moment))
+  if (isAlertEnabled('vibration') && canGive('vibration'))
     attempt(() => navigator.vibrate(moment === 'zero' ? [200, 100, 200] : 200))
-  if (signalIsOn('notification') && canGive('notification') && (tried || document.visibilityState === 'hidden'))
+  if (isAlertEnabled('notification') && canGive('notification') && (tried || document.visibilityState === 'hidden'))
     attempt(() => new Notification(moment === 'zero' ? 'Time’s up' : 'One minute left', { ...anew, body: about }))
 }
 
@@ -154,7 +154,7 @@ function ring(context: AudioContext, at: number): void {
  * Unlocks audio. Call on each user gesture: browsers block sound before the first, and again after a phone is locked.
  */
 export function wakeSound(): void {
-  if (!signalIsOn('sound') || !canGive('sound')) return
+  if (!isAlertEnabled('sound') || !canGive('sound')) return
   attempt(() => {
     audio ??= new AudioContext()
     void audio.resume()

@@ -4,7 +4,7 @@ import {
   alertPointBetween,
   callsFromBehind,
   give,
-  signalIsOn,
+  isAlertEnabled,
   subscribeSignals,
   turnSignal,
 } from '#components/board/live/signals.ts'
@@ -87,9 +87,9 @@ describe('signals', () => {
   it('stay off without permission, or if the browser stores nothing', async () => {
     aBrowser('denied')
     expect(await turnSignal('notification', true)).toBe(false)
-    expect(signalIsOn('notification')).toBe(false)
+    expect(isAlertEnabled('notification')).toBe(false)
     vi.stubGlobal('localStorage', undefined)
-    expect(signalIsOn('sound')).toBe(false)
+    expect(isAlertEnabled('sound')).toBe(false)
     expect(await turnSignal('sound', true)).toBe(false)
   })
 })
@@ -101,7 +101,7 @@ describe('signals in unusual browsers', () => {
       if (throws) throw new TypeError('Illegal constructor.')
     })
     expect(await turnSignal('notification', true)).toBe(false)
-    expect(signalIsOn('notification')).toBe(false)
+    expect(isAlertEnabled('notification')).toBe(false)
     throws = false
     expect(await turnSignal('notification', true)).toBe(true)
     throws = true
