@@ -39,7 +39,7 @@ export function isAlertEnabled(signal: AlertKind): boolean {
 const listeners = new Set<() => void>()
 
 /** Calls the listener whenever an alert is turned on or off on this page. Returns a function that unsubscribes. */
-export function subscribeSignals(listener: () => void): () => void {
+export function subscribeToAlertSettings(listener: () => void): () => void {
   listeners.add(listener)
   return () => void listeners.delete(listener)
 }

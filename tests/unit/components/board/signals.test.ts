@@ -5,7 +5,7 @@ import {
   callsFromBehind,
   give,
   isAlertEnabled,
-  subscribeSignals,
+  subscribeToAlertSettings,
   turnSignal,
 } from '#components/board/live/signals.ts'
 
@@ -75,7 +75,7 @@ describe('signals', () => {
   it('notify the rest of the page when one is turned on or off', async () => {
     aBrowser('denied')
     const heard = vi.fn()
-    const stop = subscribeSignals(heard)
+    const stop = subscribeToAlertSettings(heard)
     await turnSignal('vibration', true)
     await turnSignal('notification', true)
     expect(heard).toHaveBeenCalledTimes(1)
