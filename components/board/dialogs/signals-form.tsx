@@ -4,9 +4,9 @@ import { type ReactNode, useState } from 'react'
 import {
   type AlertKind,
   alertKinds,
-  canGive,
   give,
   isAlertEnabled,
+  isAlertSupported,
   turnSignal,
 } from '#components/board/live/signals.ts'
 import { Button } from '#components/ui/button.tsx'
@@ -59,11 +59,11 @@ export function AlertsForm(): ReactNode {
             scope="signals"
             name={signal}
             label={words[signal].label}
-            hint={canGive(signal) ? words[signal].hint : whyNot(signal)}
+            hint={isAlertSupported(signal) ? words[signal].hint : whyNot(signal)}
             errors={
               refused === signal ? ['Your browser blocked this. Allow it in the browser’s settings for this site.'] : []
             }
-            disabled={!canGive(signal)}
+            disabled={!isAlertSupported(signal)}
             checked={on[signal] === true}
             onChange={(event) => void turn(signal, event.currentTarget.checked)}
           />

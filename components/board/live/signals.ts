@@ -45,7 +45,7 @@ export function subscribeToAlertSettings(listener: () => void): () => void {
 }
 
 /** Whether this browser supports the alert. Notifications and keeping the screen on need https or localhost. */
-export function canGive(signal: AlertKind): boolean {
+export function isAlertSupported(signal: AlertKind): boolean {
   switch (signal) {
     case 'sound':
       return typeof AudioContext !== 'undefined'
@@ -100,10 +100,14 @@ export function callsFromBehind(): boolean {
 
 /** Plays every enabled alert. A notification is shown only while the tab is hidden, or for a test. */
 export function give(moment: AlertPoint, about: string, tried = false): void {
-  if (isAlertEnabled('sound') && canGive('sound')) attempt(() => sound(moment))
-  if (isAlertEnabled('vibration') && canGive('vibration'))
+  if (isAlertEnabled('sound') && isAlertSupported('sound')) attempt(() => sound(moment))
+  if (isAlertEnabled('vibration') && isAlertSupported('vibration'))
     attempt(() => navigator.vibrate(moment === 'zero' ? [200, 100, 200] : 200))
-  if (isAlertEnabled('notification') && canGive('notification') && (tried || document.visibilityState === 'hidden'))
+  if (
+    isAlertEnabled('notification') &&
+    isAlertSupported('notification') &&
+    (tried || document.visibilityState === 'hidden')
+  )
     attempt(() => new Notification(moment === 'zero' ? 'Time’s up' : 'One minute left', { ...anew, body: about }))
 }
 
@@ -154,7 +158,7 @@ function ring(context: AudioContext, at: number): void {
  * Unlocks audio. Call on each user gesture: browsers block sound before the first, and again after a phone is locked.
  */
 export function wakeSound(): void {
-  if (!isAlertEnabled('sound') || !canGive('sound')) return
+  if (!isAlertEnabled('sound') || !isAlertSupported('sound')) return
   attempt(() => {
     audio ??= new AudioContext()
     void audio.resume()
