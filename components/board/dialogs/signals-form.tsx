@@ -7,7 +7,7 @@ import {
   give,
   isAlertEnabled,
   isAlertSupported,
-  turnSignal,
+  setAlertEnabled,
 } from '#components/board/live/signals.ts'
 import { Button } from '#components/ui/button.tsx'
 import { Checkbox } from '#components/ui/field.tsx'
@@ -45,7 +45,7 @@ export function AlertsForm(): ReactNode {
   const [on, setOn] = useState(() => Object.fromEntries(alertKinds.map((signal) => [signal, isAlertEnabled(signal)])))
   const [refused, setRefused] = useState<AlertKind | null>(null)
   const turn = async (signal: AlertKind, wish: boolean): Promise<void> => {
-    const done = await turnSignal(signal, wish)
+    const done = await setAlertEnabled(signal, wish)
     setRefused(done ? null : signal)
     setOn((before) => ({ ...before, [signal]: done ? wish : false }))
   }

@@ -59,7 +59,7 @@ export function isAlertSupported(signal: AlertKind): boolean {
 }
 
 /** Turns an alert on or off in this browser. False if the user or the browser refuses. */
-export async function turnSignal(signal: AlertKind, on: boolean): Promise<boolean> {
+export async function setAlertEnabled(signal: AlertKind, on: boolean): Promise<boolean> {
   if (on && signal === 'notification' && !(await mayNotify())) return false
   try {
     if (on) localStorage.setItem(keyOf(signal), 'on')

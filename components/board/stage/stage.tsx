@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { mayRunDiscussion } from '#components/board/live/runs.ts'
-import { turnSignal } from '#components/board/live/signals.ts'
+import { setAlertEnabled } from '#components/board/live/signals.ts'
 import { useSignal } from '#components/board/live/use-signal.ts'
 import { byHand, clockText, sentence } from '#components/board/live/words.ts'
 import { DetailsText } from '#components/board/parts/details-text.tsx'
@@ -166,7 +166,7 @@ function ScreenButton(): ReactNode {
   const on = useSignal('screen')
   if (on === null) return null
   return (
-    <Button size="small" variant="quiet" className="screen-button" onClick={() => void turnSignal('screen', !on)}>
+    <Button size="small" variant="quiet" className="screen-button" onClick={() => void setAlertEnabled('screen', !on)}>
       {on ? 'Let screen sleep' : 'Keep screen on'}
     </Button>
   )

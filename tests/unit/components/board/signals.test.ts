@@ -5,8 +5,8 @@ import {
   callsFromBehind,
   give,
   isAlertEnabled,
+  setAlertEnabled,
   subscribeToAlertSettings,
-  turnSignal,
 } from '#components/board/live/signals.ts'
 
 afterEach(() => vi.unstubAllGlobals())
@@ -61,13 +61,13 @@ describe('signals', () => {
     const { vibrate, shown } = aBrowser('granted')
     give('zero', 'Tea')
     expect([vibrate.mock.calls.length, shown.length, callsFromBehind()]).toEqual([0, 0, false])
-    expect(await turnSignal('vibration', true)).toBe(true)
+    expect(await setAlertEnabled('vibration', true)).toBe(true)
     give('zero', 'Tea')
     expect([vibrate.mock.calls.length, shown, callsFromBehind()]).toEqual([1, [], false])
-    expect(await turnSignal('notification', true)).toBe(true)
+    expect(await setAlertEnabled('notification', true)).toBe(true)
     give('minute', 'Tea')
     expect([vibrate.mock.calls.length, shown, callsFromBehind()]).toEqual([2, ['One minute left'], true])
-    await turnSignal('vibration', false)
+    await setAlertEnabled('vibration', false)
     give('zero', 'Tea')
     expect([vibrate.mock.calls.length, shown.length]).toEqual([2, 2])
   })
@@ -76,21 +76,21 @@ describe('signals', () => {
     aBrowser('denied')
     const heard = vi.fn()
     const stop = subscribeToAlertSettings(heard)
-    await turnSignal('vibration', true)
-    await turnSignal('notification', true)
+    await setAlertEnabled('vibration', true)
+    await setAlertEnabled('notification', true)
     expect(heard).toHaveBeenCalledTimes(1)
     stop()
-    await turnSignal('vibration', false)
+    await setAlertEnabled('vibration', false)
     expect(heard).toHaveBeenCalledTimes(1)
   })
 
   it('stay off without permission, or if the browser stores nothing', async () => {
     aBrowser('denied')
-    expect(await turnSignal('notification', true)).toBe(false)
+    expect(await setAlertEnabled('notification', true)).toBe(false)
     expect(isAlertEnabled('notification')).toBe(false)
     vi.stubGlobal('localStorage', undefined)
     expect(isAlertEnabled('sound')).toBe(false)
-    expect(await turnSignal('sound', true)).toBe(false)
+    expect(await setAlertEnabled('sound', true)).toBe(false)
   })
 })
 
@@ -100,10 +100,10 @@ describe('signals in unusual browsers', () => {
     const { shown } = aBrowser('granted', () => {
       if (throws) throw new TypeError('Illegal constructor.')
     })
-    expect(await turnSignal('notification', true)).toBe(false)
+    expect(await setAlertEnabled('notification', true)).toBe(false)
     expect(isAlertEnabled('notification')).toBe(false)
     throws = false
-    expect(await turnSignal('notification', true)).toBe(true)
+    expect(await setAlertEnabled('notification', true)).toBe(true)
     throws = true
     expect(() => give('zero', 'Tea')).not.toThrow()
     expect(shown).toEqual([])
@@ -118,9 +118,9 @@ describe('signals in unusual browsers', () => {
         resume = resume
       },
     )
-    expect(await turnSignal('sound', false)).toBe(true)
+    expect(await setAlertEnabled('sound', false)).toBe(true)
     expect(resume).not.toHaveBeenCalled()
-    const turned = turnSignal('sound', true)
+    const turned = setAlertEnabled('sound', true)
     // Before anything asynchronous: afterward the browser no longer counts it as a tap.
     expect(resume).toHaveBeenCalledOnce()
     expect(await turned).toBe(true)
@@ -128,7 +128,7 @@ describe('signals in unusual browsers', () => {
 
   it('are shown when tried, even while the page is visible', async () => {
     const { shown } = aBrowser('granted')
-    await turnSignal('notification', true)
+    await setAlertEnabled('notification', true)
     vi.stubGlobal('document', { visibilityState: 'visible' })
     give('zero', 'Tea')
     expect(shown).toEqual([])

@@ -1,7 +1,7 @@
 import { afterEach, expect, it, vi } from 'vitest'
 import { areShortcutsEnabled, setShortcutsEnabled } from '#components/board/dialogs/keys.ts'
 import { tabStorage } from '#components/board/live/browser-storage.ts'
-import { give, turnSignal } from '#components/board/live/signals.ts'
+import { give, setAlertEnabled } from '#components/board/live/signals.ts'
 
 afterEach(() => vi.unstubAllGlobals())
 
@@ -55,7 +55,7 @@ it('alerts with each notification, even though it replaces the last one', async 
     getItem: (key: string) => kept.get(key) ?? null,
     setItem: (key: string, value: string) => void kept.set(key, value),
   })
-  await turnSignal('notification', true)
+  await setAlertEnabled('notification', true)
   give('minute', 'Tea')
   give('zero', 'Tea')
   expect(shown).toHaveLength(2)
