@@ -1,5 +1,5 @@
 import type { Id } from '#lib/board/model/state'
-import { callsFromBehind } from './signals.ts'
+import { hasBackgroundAlerts } from './signals.ts'
 
 /** How long a hidden tab keeps its stream: long enough to look something up in another tab. */
 const hiddenMs = 60_000
@@ -30,7 +30,7 @@ export function createGaze(boardId: Id, { onVisible: onLook, onSleep: onAway }: 
   function leaveLater(): void {
     clearTimeout(timer)
     timer = setTimeout(() => {
-      if (!callsFromBehind()) onAway()
+      if (!hasBackgroundAlerts()) onAway()
     }, hiddenMs)
   }
 
@@ -56,7 +56,7 @@ export function createGaze(boardId: Id, { onVisible: onLook, onSleep: onAway }: 
     const behindOwnWall = same && other.wall && !wall
     if (behindOwnWall && other.front) clearTimeout(timer)
     else if (behindOwnWall) leaveLater()
-    else if (other.front && ((same && other.wall === wall) || !callsFromBehind())) leave()
+    else if (other.front && ((same && other.wall === wall) || !hasBackgroundAlerts())) leave()
   }
 
   return {
@@ -65,7 +65,7 @@ export function createGaze(boardId: Id, { onVisible: onLook, onSleep: onAway }: 
       tabs = channel()
       tabs?.addEventListener('message', hear)
       if (!isHidden()) tell(true)
-      else if (!callsFromBehind()) leave()
+      else if (!hasBackgroundAlerts()) leave()
       document.addEventListener('visibilitychange', look)
       window.addEventListener('pageshow', restored)
       window.addEventListener('pagehide', gone)

@@ -94,7 +94,7 @@ function attempt(work: () => void): boolean {
 }
 
 /** Whether a hidden tab must stay connected for its alerts. */
-export function callsFromBehind(): boolean {
+export function hasBackgroundAlerts(): boolean {
   return isAlertEnabled('sound') || isAlertEnabled('notification')
 }
 

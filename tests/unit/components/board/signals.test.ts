@@ -2,8 +2,8 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { createAlertScheduler, type WatchedTimer } from '#components/board/dialogs/signal-caller.ts'
 import {
   alertPointBetween,
-  callsFromBehind,
   give,
+  hasBackgroundAlerts,
   isAlertEnabled,
   setAlertEnabled,
   subscribeToAlertSettings,
@@ -60,13 +60,13 @@ describe('signals', () => {
   it('are off until someone turns each one on', async () => {
     const { vibrate, shown } = aBrowser('granted')
     give('zero', 'Tea')
-    expect([vibrate.mock.calls.length, shown.length, callsFromBehind()]).toEqual([0, 0, false])
+    expect([vibrate.mock.calls.length, shown.length, hasBackgroundAlerts()]).toEqual([0, 0, false])
     expect(await setAlertEnabled('vibration', true)).toBe(true)
     give('zero', 'Tea')
-    expect([vibrate.mock.calls.length, shown, callsFromBehind()]).toEqual([1, [], false])
+    expect([vibrate.mock.calls.length, shown, hasBackgroundAlerts()]).toEqual([1, [], false])
     expect(await setAlertEnabled('notification', true)).toBe(true)
     give('minute', 'Tea')
-    expect([vibrate.mock.calls.length, shown, callsFromBehind()]).toEqual([2, ['One minute left'], true])
+    expect([vibrate.mock.calls.length, shown, hasBackgroundAlerts()]).toEqual([2, ['One minute left'], true])
     await setAlertEnabled('vibration', false)
     give('zero', 'Tea')
     expect([vibrate.mock.calls.length, shown.length]).toEqual([2, 2])
