@@ -4,7 +4,7 @@ import { type ReactNode, useEffect, useRef } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { onGesture } from '#components/board/live/gestures.ts'
 import { keepScreenOn } from '#components/board/live/screen-on.ts'
-import { give, wakeSound } from '#components/board/live/signals.ts'
+import { playAlerts, wakeSound } from '#components/board/live/signals.ts'
 import { useSignal } from '#components/board/live/use-signal.ts'
 import { createAlertScheduler } from './signal-caller.ts'
 
@@ -21,7 +21,7 @@ export function TimerAlerts(): ReactNode {
     about.current = title
   }, [title])
   useEffect(() => {
-    const made = createAlertScheduler(clock, (moment) => give(moment, about.current))
+    const made = createAlertScheduler(clock, (moment) => playAlerts(moment, about.current))
     caller.current = made
     return () => made.stop()
   }, [clock])

@@ -4,9 +4,9 @@ import { type ReactNode, useState } from 'react'
 import {
   type AlertKind,
   alertKinds,
-  give,
   isAlertEnabled,
   isAlertSupported,
+  playAlerts,
   setAlertEnabled,
 } from '#components/board/live/signals.ts'
 import { Button } from '#components/ui/button.tsx'
@@ -70,7 +70,7 @@ export function AlertsForm(): ReactNode {
         ))}
       </div>
       <div>
-        <Button variant="secondary" onClick={() => give('zero', 'This is a test.', true)}>
+        <Button variant="secondary" onClick={() => playAlerts('zero', 'This is a test.', true)}>
           Try it
         </Button>
       </div>

@@ -99,7 +99,7 @@ export function hasBackgroundAlerts(): boolean {
 }
 
 /** Plays every enabled alert. A notification is shown only while the tab is hidden, or for a test. */
-export function give(moment: AlertPoint, about: string, tried = false): void {
+export function playAlerts(moment: AlertPoint, about: string, tried = false): void {
   if (isAlertEnabled('sound') && isAlertSupported('sound')) attempt(() => sound(moment))
   if (isAlertEnabled('vibration') && isAlertSupported('vibration'))
     attempt(() => navigator.vibrate(moment === 'zero' ? [200, 100, 200] : 200))

@@ -2,7 +2,7 @@
 
 import { Volume2, VolumeX } from 'lucide'
 import type { ReactNode } from 'react'
-import { give, setAlertEnabled } from '#components/board/live/signals.ts'
+import { playAlerts, setAlertEnabled } from '#components/board/live/signals.ts'
 import { useSignal } from '#components/board/live/use-signal.ts'
 import { Button } from '#components/ui/button.tsx'
 import { Icon } from '#components/ui/icon.tsx'
@@ -12,7 +12,7 @@ export function SoundButton(): ReactNode {
   const on = useSignal('sound')
   if (on === null) return null
   const turn = async (): Promise<void> => {
-    if ((await setAlertEnabled('sound', !on)) && !on) give('minute', '')
+    if ((await setAlertEnabled('sound', !on)) && !on) playAlerts('minute', '')
   }
   return (
     <Button

@@ -2,9 +2,9 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { createAlertScheduler, type WatchedTimer } from '#components/board/dialogs/signal-caller.ts'
 import {
   alertPointBetween,
-  give,
   hasBackgroundAlerts,
   isAlertEnabled,
+  playAlerts,
   setAlertEnabled,
   subscribeToAlertSettings,
 } from '#components/board/live/signals.ts'
@@ -59,16 +59,16 @@ function aBrowser(permission: string, onShow: () => void = () => undefined) {
 describe('signals', () => {
   it('are off until someone turns each one on', async () => {
     const { vibrate, shown } = aBrowser('granted')
-    give('zero', 'Tea')
+    playAlerts('zero', 'Tea')
     expect([vibrate.mock.calls.length, shown.length, hasBackgroundAlerts()]).toEqual([0, 0, false])
     expect(await setAlertEnabled('vibration', true)).toBe(true)
-    give('zero', 'Tea')
+    playAlerts('zero', 'Tea')
     expect([vibrate.mock.calls.length, shown, hasBackgroundAlerts()]).toEqual([1, [], false])
     expect(await setAlertEnabled('notification', true)).toBe(true)
-    give('minute', 'Tea')
+    playAlerts('minute', 'Tea')
     expect([vibrate.mock.calls.length, shown, hasBackgroundAlerts()]).toEqual([2, ['One minute left'], true])
     await setAlertEnabled('vibration', false)
-    give('zero', 'Tea')
+    playAlerts('zero', 'Tea')
     expect([vibrate.mock.calls.length, shown.length]).toEqual([2, 2])
   })
 
@@ -105,7 +105,7 @@ describe('signals in unusual browsers', () => {
     throws = false
     expect(await setAlertEnabled('notification', true)).toBe(true)
     throws = true
-    expect(() => give('zero', 'Tea')).not.toThrow()
+    expect(() => playAlerts('zero', 'Tea')).not.toThrow()
     expect(shown).toEqual([])
   })
 
@@ -130,9 +130,9 @@ describe('signals in unusual browsers', () => {
     const { shown } = aBrowser('granted')
     await setAlertEnabled('notification', true)
     vi.stubGlobal('document', { visibilityState: 'visible' })
-    give('zero', 'Tea')
+    playAlerts('zero', 'Tea')
     expect(shown).toEqual([])
-    give('zero', 'Tea', true)
+    playAlerts('zero', 'Tea', true)
     expect(shown).toEqual(['Time’s up'])
   })
 })

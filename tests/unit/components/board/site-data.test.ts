@@ -1,7 +1,7 @@
 import { afterEach, expect, it, vi } from 'vitest'
 import { areShortcutsEnabled, setShortcutsEnabled } from '#components/board/dialogs/keys.ts'
 import { tabStorage } from '#components/board/live/browser-storage.ts'
-import { give, setAlertEnabled } from '#components/board/live/signals.ts'
+import { playAlerts, setAlertEnabled } from '#components/board/live/signals.ts'
 
 afterEach(() => vi.unstubAllGlobals())
 
@@ -56,8 +56,8 @@ it('alerts with each notification, even though it replaces the last one', async 
     setItem: (key: string, value: string) => void kept.set(key, value),
   })
   await setAlertEnabled('notification', true)
-  give('minute', 'Tea')
-  give('zero', 'Tea')
+  playAlerts('minute', 'Tea')
+  playAlerts('zero', 'Tea')
   expect(shown).toHaveLength(2)
   expect(shown.every(({ renotify }) => renotify === true)).toBe(true)
   expect(new Set(shown.map(({ tag }) => tag)).size).toBe(1)
