@@ -4,7 +4,7 @@ import { type ReactNode, useEffect, useRef } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { onGesture } from '#components/board/live/gestures.ts'
 import { keepScreenOn } from '#components/board/live/screen-on.ts'
-import { playAlerts, wakeSound } from '#components/board/live/signals.ts'
+import { playAlerts, unlockAudio } from '#components/board/live/signals.ts'
 import { useSignal } from '#components/board/live/use-signal.ts'
 import { createAlertScheduler } from './signal-caller.ts'
 
@@ -27,7 +27,7 @@ export function TimerAlerts(): ReactNode {
   }, [clock])
   const { id, endsAt, lengthMs } = time ?? { id: '', endsAt: null, lengthMs: 0 }
   useEffect(() => caller.current?.watch({ id, endsAt, lengthMs }), [id, endsAt, lengthMs])
-  useEffect(() => onGesture(wakeSound), [])
+  useEffect(() => onGesture(unlockAudio), [])
   useEffect(() => (screenOn && discussing ? keepScreenOn() : undefined), [screenOn, discussing])
   return null
 }

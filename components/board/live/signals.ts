@@ -68,7 +68,7 @@ export async function setAlertEnabled(signal: AlertKind, on: boolean): Promise<b
     return false
   }
   // Browsers allow sound only after a user gesture, and this is one.
-  if (on) wakeSound()
+  if (on) unlockAudio()
   for (const listener of listeners) listener()
   return true
 }
@@ -157,7 +157,7 @@ function ring(context: AudioContext, at: number): void {
 /**
  * Unlocks audio. Call on each user gesture: browsers block sound before the first, and again after a phone is locked.
  */
-export function wakeSound(): void {
+export function unlockAudio(): void {
   if (!isAlertEnabled('sound') || !isAlertSupported('sound')) return
   attempt(() => {
     audio ??= new AudioContext()
