@@ -16,7 +16,7 @@ import { createOutbox, type Outcome, type PendingCommand } from './outbox.ts'
 import { pendingPhase } from './phase-meant.ts'
 import { createLastSeenStore } from './seen.ts'
 import { type BoardServer, createApiServer } from './server.ts'
-import { createBoardStore, type Snapshot, type Viewer, whoIsHere } from './store.ts'
+import { createBoardStore, type Snapshot, type Viewer, viewerIdsOf } from './store.ts'
 
 type WithoutId<C> = C extends unknown ? Omit<C, 'id'> : never
 
@@ -62,7 +62,7 @@ export function createBoardLive(
     onRefused: ({ place, command }, refusal) => store.refuse(place, membership.handleRefusal(refusal), command),
     onSaved: catchUp,
     storage: server.practice ? null : tabStorage(),
-    keys: () => whoIsHere(store.server().me, store.get().viewer).map((who) => `board ${boardId} ${who}`),
+    keys: () => viewerIdsOf(store.server().me, store.get().viewer).map((who) => `board ${boardId} ${who}`),
   })
 
   // The stream resumes from this page's version and view kind, because the process that rendered the page may be ahead
@@ -87,7 +87,7 @@ export function createBoardLive(
   const gap = createGapTracker(store.setMissed)
   const seen = createLastSeenStore(gap, {
     boardId,
-    who: () => whoIsHere(store.server().me, store.get().viewer)[0],
+    who: () => viewerIdsOf(store.server().me, store.get().viewer)[0],
     view: () => store.server().view,
   })
 

@@ -77,7 +77,7 @@ export type BoardState = {
 }
 
 /** The viewer's known ids: first the member's account id, which exists before they join, then the participant id. */
-export function whoIsHere(me: Pick<Me, 'id'> | null, { member }: Pick<Viewer, 'member'>): Id[] {
+export function viewerIdsOf(me: Pick<Me, 'id'> | null, { member }: Pick<Viewer, 'member'>): Id[] {
   return [member?.id, me?.id].flatMap((id) => id || [])
 }
 

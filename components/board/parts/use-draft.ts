@@ -2,7 +2,7 @@
 
 import { type RefObject, useEffect } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { whoIsHere } from '#components/board/live/store.ts'
+import { viewerIdsOf } from '#components/board/live/store.ts'
 import { draftAt, draftName, keepDraft } from '#components/ui/drafts.ts'
 
 /** Stored value of a checked checkbox. */
@@ -35,6 +35,6 @@ export function useDraft(
 
 /** The storage key of a draft for the current user. Null if `key` is null. */
 export function useDraftName(key: string | null): string | null {
-  const who = useBoard(({ me, viewer }) => whoIsHere(me, viewer)[0] ?? '')
+  const who = useBoard(({ me, viewer }) => viewerIdsOf(me, viewer)[0] ?? '')
   return key === null ? null : draftName(who, key)
 }

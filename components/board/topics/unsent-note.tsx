@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { whoIsHere } from '#components/board/live/store.ts'
+import { viewerIdsOf } from '#components/board/live/store.ts'
 import { apart } from '#components/board/live/words.ts'
 import { Button } from '#components/ui/button.tsx'
 import { draftAt, draftName, keepDraft } from '#components/ui/drafts.ts'
@@ -31,7 +31,7 @@ export function UnsentNote(): ReactNode {
 
   useEffect(() => {
     const { view, me, viewer } = store.get()
-    const nameOf = (id: Id) => draftName(whoIsHere(me, viewer)[0] ?? '', `line ${id}`)
+    const nameOf = (id: Id) => draftName(viewerIdsOf(me, viewer)[0] ?? '', `line ${id}`)
     const ended = last.current
     last.current = current
     // After a reload no topic has just ended, so look for a draft on any discussed topic.
