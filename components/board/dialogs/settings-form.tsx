@@ -34,7 +34,7 @@ export function SettingsForm({ close }: { close: () => void }): ReactNode {
     const typed = new FormData(form)
     const found = judgeSettings(typed)
     if (found) {
-      store.say(Object.values(found).flat().join(' '))
+      store.announce(Object.values(found).flat().join(' '))
       refuse(form, found)
       return
     }

@@ -266,7 +266,7 @@ export function createBoardStore(first: Snapshot, opened: Viewer, now: () => num
       set({ missed, ...(texts && { news: said(`While you were away: ${texts}`) }) })
     },
     /** Announces to screen readers. */
-    say: (text: string, kind: AnnouncementKind = 'own'): void => set({ news: said(text, kind) }),
+    announce: (text: string, kind: AnnouncementKind = 'own'): void => set({ news: said(text, kind) }),
     /** Shows and announces a refusal. If `command` is given, the refusal is cleared once it no longer applies. */
     refuse(place: string, refusal: Refusal, command?: BoardCommand): void {
       if (command) refused.set(place, { command, verdict: verdictOn(command, state) })

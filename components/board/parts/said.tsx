@@ -61,12 +61,12 @@ function useLinkNews(): void {
   useEffect(() => {
     if (link === 'live' && lost) {
       setLost(false)
-      store.say('You’re back online.', 'link')
+      store.announce('You’re back online.', 'link')
     }
     if (link !== 'reconnecting' || lost) return
     const timer = setTimeout(() => {
       setLost(true)
-      store.say('You’re offline. We’ll send your changes once you’re back.', 'link')
+      store.announce('You’re offline. We’ll send your changes once you’re back.', 'link')
     }, awayMs)
     return () => clearTimeout(timer)
   }, [link, lost, store])

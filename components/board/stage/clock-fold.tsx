@@ -68,7 +68,7 @@ function Lengths({ onSet }: { onSet: () => void }): ReactNode {
     const message = 'Enter minutes, like 4 or 1:30. The shortest time is 10 seconds, the longest 1 hour.'
     setError(seconds === null ? message : null)
     if (seconds === null) {
-      store.say(message)
+      store.announce(message)
       form.querySelector('input')?.focus()
       return
     }

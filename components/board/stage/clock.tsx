@@ -96,7 +96,7 @@ function useClockNews({ lengthMs }: PhaseClock, seconds: number): void {
   const last = useRef(seconds)
   useEffect(() => {
     const word = timerAnnouncement(lengthMs, last.current, seconds)
-    if (word) store.say(word, 'board')
+    if (word) store.announce(word, 'board')
     last.current = seconds
   }, [seconds, lengthMs, store])
 }

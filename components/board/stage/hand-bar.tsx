@@ -54,8 +54,8 @@ function useTurnNews(hand: number, speaks: boolean): void {
   useEffect(() => {
     const before = last.current
     last.current = { hand, speaks }
-    if (speaks && !before.speaks) store.say('It’s your turn to speak.')
-    else if (hand === 1 && before.hand !== 1) store.say('Your hand is up. You’re next.')
-    else if (hand > 1 && before.hand === 0) store.say(`Your hand is up. ${placeText(hand)}.`)
+    if (speaks && !before.speaks) store.announce('It’s your turn to speak.')
+    else if (hand === 1 && before.hand !== 1) store.announce('Your hand is up. You’re next.')
+    else if (hand > 1 && before.hand === 0) store.announce(`Your hand is up. ${placeText(hand)}.`)
   }, [hand, speaks, store])
 }

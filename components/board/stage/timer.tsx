@@ -56,7 +56,7 @@ function useLastMinute(seconds: number, { lengthMs }: Timebox, runs: boolean): v
   const last = useRef(seconds)
   useEffect(() => {
     const word = runs && seconds > 0 ? timerAnnouncement(lengthMs, last.current, seconds) : null
-    if (word) store.say(word, 'board')
+    if (word) store.announce(word, 'board')
     last.current = seconds
   }, [seconds, lengthMs, runs, store])
 }

@@ -63,7 +63,7 @@ export function TopicForm({
     if (!title) {
       const message = 'Enter a topic first.'
       setRefusal({ code: untitled, message, fields: { title: [message] } })
-      store.say(message)
+      store.announce(message)
       focusOn(form, 'title')
       return
     }

@@ -62,7 +62,7 @@ export function LineForm({
     if (!text) return
     if (said.kind === 'link' && findAddresses(text).length === 0) {
       setError({ message: noAddress, byBoard: false })
-      store.say(noAddress)
+      store.announce(noAddress)
       input.current?.focus()
       return
     }

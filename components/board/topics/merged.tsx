@@ -95,7 +95,7 @@ export function useReleasedNews(): void {
     const known = last.current?.map(({ topicId }) => topicId)
     const fresh = known ? (released ?? []).filter(({ topicId }) => !known.includes(topicId)) : []
     const words = fresh.map((item) => releasedWord(store.get(), item))
-    if (words.length > 0) store.say(`Two topics were merged. ${words.join(' ')}`)
+    if (words.length > 0) store.announce(`Two topics were merged. ${words.join(' ')}`)
     last.current = released
   }, [released, store])
 }

@@ -49,7 +49,7 @@ export function NewcomerForm({
 
   function refuse(field: Field, message: string): void {
     setError({ field, message })
-    store.say(message)
+    store.announce(message)
     input(field)?.focus()
   }
 
@@ -67,7 +67,7 @@ export function NewcomerForm({
       return refuse(asksCode && (aboutTheCode.has(reason) || !asksName) ? 'code' : 'name', message)
     }
     setError(null)
-    store.say(name ? `You joined as ${apart(name)}.` : 'You joined.')
+    store.announce(name ? `You joined as ${apart(name)}.` : 'You joined.')
   }
 
   if (blocked)

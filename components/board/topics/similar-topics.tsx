@@ -84,7 +84,7 @@ function OnBoard({ topic: { topicId, title }, onVoted, onLeave }: { topic: Here 
   const word = voted ? 'You voted for this' : 'Go to topic'
   const vote = (): void => {
     void giveVote(live, topicId)
-    live.store.say(`You voted for ${apart(shown)}. Your own topic wasn’t added.`)
+    live.store.announce(`You voted for ${apart(shown)}. Your own topic wasn’t added.`)
     onVoted()
   }
   const show = ({ currentTarget }: MouseEvent): void => {

@@ -12,11 +12,11 @@ export function useMove(topicId: Id, title: string): (move: Move) => void {
     const ids = waiting(store.get().view)
     const moved = moveOf(ids, topicId, move)
     if (!moved) {
-      store.say(`${apart(title)} stays ${ids.indexOf(topicId) + 1} of ${ids.length}.`)
+      store.announce(`${apart(title)} stays ${ids.indexOf(topicId) + 1} of ${ids.length}.`)
       return
     }
     void run(moved.order, `topic ${topicId}`).then(({ ok }) => {
-      if (ok) store.say(`${apart(title)} is now ${moved.place} of ${ids.length}.`)
+      if (ok) store.announce(`${apart(title)} is now ${moved.place} of ${ids.length}.`)
     })
   }
 }

@@ -38,7 +38,7 @@ export function useSimilar(typed: string): SimilarTopics {
     const all = [...found.here.map(({ topicId }) => topicId), ...found.earlier.map(({ href, title }) => href + title)]
     const known = told.current
     told.current = all.join(' ')
-    if (all.length > 0 && told.current !== known) store.say(`${counted(all.length, 'similar topic')}.`)
+    if (all.length > 0 && told.current !== known) store.announce(`${counted(all.length, 'similar topic')}.`)
   }, [found, store])
   return words === null ? nothing : found
 }
