@@ -223,7 +223,7 @@ export function createBoardLive(
   function run(order: CommandDraft, place: string): Promise<Outcome> {
     const command = commandOf(order)
     const verdict = verdictOn(command)
-    store.forgive(place)
+    store.clearRefusal(place)
     if (verdict.ok) return confirmed(command, outbox.add(command, place))
     const { code, message } = membership.handleRefusal(verdict.failure)
     if (code === 'not-admitted') {
@@ -277,7 +277,7 @@ export function createBoardLive(
       if ((await refresh()) && !store.server().me) return { ok: false, refusal: noCookies }
       connection.restart(true)
       for (const [place, { code }] of Object.entries(store.get().refusals))
-        if (code === 'not-admitted') store.forgive(place)
+        if (code === 'not-admitted') store.clearRefusal(place)
       whenJoined?.()
       whenJoined = null
       return outcome

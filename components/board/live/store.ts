@@ -274,7 +274,7 @@ export function createBoardStore(first: Snapshot, opened: Viewer, now: () => num
       set({ refusals: { ...state.refusals, [place]: refusal }, news: said(refusal.message, 'own') })
     },
 
-    forgive(place: string): void {
+    clearRefusal(place: string): void {
       if (!state.refusals[place]) return
       const { [place]: _gone, ...refusals } = state.refusals
       set({ refusals })

@@ -45,7 +45,7 @@ export function onDemand<Code extends object>(
     useEffect(() => {
       if (!missingAt) return
       load().then(
-        () => store.get().refusals.board === unreachable && store.forgive('board'),
+        () => store.get().refusals.board === unreachable && store.clearRefusal('board'),
         () => store.refuse('board', unreachable),
       )
     }, [missingAt, store])

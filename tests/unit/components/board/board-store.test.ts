@@ -127,7 +127,7 @@ describe('the board store', () => {
     store.refuse('topic tea', { code: 'no-votes-left', message: 'None left.' })
     store.refuse('topic tea', { code: 'no-votes-left', message: 'None left.' })
     expect(store.get()).toMatchObject({ refusals: { 'topic tea': { code: 'no-votes-left' } }, news: { count: 2 } })
-    store.forgive('topic tea')
+    store.clearRefusal('topic tea')
     expect(store.get().refusals).toEqual({})
   })
 
