@@ -280,7 +280,7 @@ export function createBoardStore(first: Snapshot, opened: Viewer, now: () => num
       set({ refusals })
     },
     /** Moves a refusal to the top of the board, for when its own place (a dialog) has closed. */
-    rescue(place: string): void {
+    moveRefusalToBoard(place: string): void {
       const { [place]: refusal, ...refusals } = state.refusals
       if (refusal) set({ refusals: { ...refusals, board: refusal } })
     },

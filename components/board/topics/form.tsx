@@ -89,7 +89,7 @@ export function TopicForm({
       return
     }
     setRefusal(outcome.refusal)
-    if (!element.current) store.rescue(place)
+    if (!element.current) store.moveRefusalToBoard(place)
     focusOn(form, outcome.refusal.fields?.details && !outcome.refusal.fields.title ? 'details' : 'title')
     // Restore the text, unless something new has been typed already.
     giveBack(form, 'title', title)

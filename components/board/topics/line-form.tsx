@@ -83,7 +83,7 @@ export function LineForm({
       return
     }
     setError({ message: outcome.refusal.message, byBoard: true })
-    if (!input.current) store.rescue(place)
+    if (!input.current) store.moveRefusalToBoard(place)
     if (field?.value !== '') return
     const refused = { kind, text, ...assignment }
     fill(refused)

@@ -49,9 +49,9 @@ describe('the board store', () => {
 
   it('shows a refusal at the top of the board if its place is gone, and announces it once', () => {
     const store = aStore(early, 'ana')
-    store.rescue('propose dialog')
+    store.moveRefusalToBoard('propose dialog')
     store.refuse('propose dialog', { code: 'too-many', message: 'Enough.' })
-    store.rescue('propose dialog')
+    store.moveRefusalToBoard('propose dialog')
     expect(store.get().refusals).toEqual({ board: { code: 'too-many', message: 'Enough.' } })
     expect(store.get().news.count).toBe(1)
   })
