@@ -79,7 +79,7 @@ export function createBoardLive(
     onFrame: hear,
     onState: (link) => {
       if (link !== 'live') gap.open(store.server().view)
-      store.setLink(link)
+      store.setConnectionState(link)
     },
     visible: () => document.visibilityState !== 'hidden',
   })

@@ -241,7 +241,7 @@ export function createBoardStore(first: Snapshot, opened: Viewer, now: () => num
       draw({ viewer, signedOut: true, news: said('You’re signed out.', 'own') })
     },
     setPending: (pending: readonly PendingCommand[], stuck: boolean): void => draw({ pending, stuck }),
-    setLink(link: ConnectionState): void {
+    setConnectionState(link: ConnectionState): void {
       if (link !== state.link) set({ link })
     },
     setPresence({ present, away, longAway = false, meeting: told }: Frames['presence']): void {
