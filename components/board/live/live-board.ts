@@ -101,7 +101,7 @@ export function createBoardLive(
     const { view, me } = store.server()
     if (!me) connection.restart(true)
     else if (version !== null && view.version >= version) outbox.settle(view.version)
-    else if (store.get().link !== 'live') void refresh()
+    else if (store.get().connectionState !== 'live') void refresh()
   }
 
   /** Fetches the whole board. Returns false if that fails; the stream then brings a snapshot later. */
@@ -196,7 +196,7 @@ export function createBoardLive(
 
   function onOnline(): void {
     // A sleeping tab reconnects only when it becomes visible.
-    if (store.get().link !== 'asleep') connection.restart()
+    if (store.get().connectionState !== 'asleep') connection.restart()
     outbox.retryNow()
   }
 

@@ -53,7 +53,7 @@ export type BoardState = {
   stuck: boolean
   /** The latest refusal, keyed by the place on the page where it is shown. */
   refusals: Readonly<Record<string, Refusal>>
-  link: ConnectionState
+  connectionState: ConnectionState
   /** Number of participants with the board open. */
   present: number
   /** The ids of those participants as of the last refresh. Null before the first refresh. */
@@ -118,7 +118,7 @@ export function createBoardStore(first: Snapshot, opened: Viewer, now: () => num
     pending: [],
     stuck: false,
     refusals: {},
-    link: 'connecting',
+    connectionState: 'connecting',
     present: first.present,
     here: null,
     away: false,
@@ -242,7 +242,7 @@ export function createBoardStore(first: Snapshot, opened: Viewer, now: () => num
     },
     setPending: (pending: readonly PendingCommand[], stuck: boolean): void => draw({ pending, stuck }),
     setConnectionState(link: ConnectionState): void {
-      if (link !== state.link) set({ link })
+      if (link !== state.connectionState) set({ connectionState: link })
     },
     setPresence({ present, away, longAway = false, meeting: told }: Frames['presence']): void {
       const meeting = told && JSON.stringify(told) !== JSON.stringify(state.meeting) ? told : state.meeting

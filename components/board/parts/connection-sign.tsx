@@ -14,7 +14,7 @@ const names: Record<ConnectionState, string> = {
 
 /** State of the connection, and the number of unsent changes. */
 export function ConnectionSign(): ReactNode {
-  const link = useBoard((state) => state.link)
+  const link = useBoard((state) => state.connectionState)
   const stuck = useBoard((state) => state.stuck)
   const waiting = useBoard((state) => state.pending.filter((item) => item.state !== 'saved').length)
   const away = link === 'reconnecting' || (stuck && waiting > 0)

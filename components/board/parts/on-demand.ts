@@ -36,7 +36,7 @@ export function onDemand<Code extends object>(
   function useCode(): Code | null {
     const { store } = useBoardLive()
     const wanted = useBoard(needed)
-    const missingAt = useBoard((state) => (!code && needed(state) ? state.link : null))
+    const missingAt = useBoard((state) => (!code && needed(state) ? state.connectionState : null))
     const awaited = useSyncExternalStore(
       subscribe,
       () => (wanted && code) || false,

@@ -56,7 +56,7 @@ const awayMs = 4_000
 
 function useLinkNews(): void {
   const { store } = useBoardLive()
-  const link = useBoard((state) => state.link)
+  const link = useBoard((state) => state.connectionState)
   const [lost, setLost] = useState(false)
   useEffect(() => {
     if (link === 'live' && lost) {
