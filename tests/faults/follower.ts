@@ -73,7 +73,7 @@ export class Follower {
     if (name === 'snapshot') {
       const { view } = frame as Frames['snapshot']
       this.arrivals.push({ kind: 'snapshot', version: view.version })
-      this.store.takeSnapshot(view)
+      this.store.applySnapshot(view)
     } else if (name === 'patch') {
       const patch = frame as Frames['patch']
       this.arrivals.push({ kind: 'patch', from: patch.from, to: patch.to })

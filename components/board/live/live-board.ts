@@ -127,7 +127,7 @@ export function createBoardLive(
     ...view
   }: BoardPage): void {
     store.batch(() => {
-      store.takeSnapshot(view)
+      store.applySnapshot(view)
       store.takeMe(me)
       const { away, longAway } = store.get()
       store.setPresence({ present, away, longAway })
@@ -161,7 +161,7 @@ export function createBoardLive(
   function take(name: FrameName, frame: unknown): void {
     switch (name) {
       case 'snapshot':
-        store.takeSnapshot((frame as Frames['snapshot']).view)
+        store.applySnapshot((frame as Frames['snapshot']).view)
         outbox.retryNow()
         break
       case 'patch':

@@ -219,7 +219,7 @@ export function createBoardStore(first: Snapshot, opened: Viewer, now: () => num
       listeners.add(told)
       return () => listeners.delete(told)
     },
-    takeSnapshot: (view: BoardView): void => take(view),
+    applySnapshot: (view: BoardView): void => take(view),
     /** Applies a patch. Returns false if it starts at another version, in which case a snapshot is needed. */
     takePatch(patch: ViewPatch): boolean {
       const view = applyPatch(server.view, patch)

@@ -69,9 +69,9 @@ describe('the board store', () => {
     for (const [how, after] of Object.entries(ends)) {
       const store = aStore(voted, 'ana')
       store.refuse('topic naps', refusal, command)
-      store.takeSnapshot(view(act(voted, by('bo'), { type: 'propose', title: 'Cats', details: '' }), 'participant'))
+      store.applySnapshot(view(act(voted, by('bo'), { type: 'propose', title: 'Cats', details: '' }), 'participant'))
       expect(store.get().refusals['topic naps'], how).toEqual(refusal)
-      store.takeSnapshot(view(after, 'participant'))
+      store.applySnapshot(view(after, 'participant'))
       store.takeMe(privateView(after, 'ana', false))
       expect(store.get().refusals, how).toEqual({})
     }
@@ -81,9 +81,9 @@ describe('the board store', () => {
     const store = aStore(early, 'ana')
     const refusal = { code: 'too-fast', message: 'That was a lot at once.' }
     store.refuse('topic tea', refusal, { id: 'one', type: 'vote', topicId: 'tea' })
-    store.takeSnapshot(view(voted, 'participant'))
+    store.applySnapshot(view(voted, 'participant'))
     expect(store.get().refusals).toEqual({ 'topic tea': refusal })
-    store.takeSnapshot(view(act(voted, by('mo'), { type: 'set-phase', phase: 'discussing' }), 'participant'))
+    store.applySnapshot(view(act(voted, by('mo'), { type: 'set-phase', phase: 'discussing' }), 'participant'))
     expect(store.get().refusals).toEqual({})
   })
 
@@ -144,7 +144,7 @@ describe('the board store', () => {
       noon + 300_000,
     )
     for (const board of [started, up]) {
-      store.takeSnapshot(view(board, 'participant'))
+      store.applySnapshot(view(board, 'participant'))
       told(store.get().news.text)
     }
     expect(told.mock.calls.flat()).toEqual([

@@ -55,7 +55,7 @@ describe('a line about what was missed', () => {
     const store = createBoardStore(first, { member: null, moderator: false, going: false }, () => noon)
     store.setMissed(missedBetween(shown(before), shown(after)))
     for (const board of later) {
-      store.takeSnapshot(shown(board))
+      store.applySnapshot(shown(board))
       store.takeMe(privateView(board, 'bo', false))
     }
     return plain(store.get().missed)
