@@ -1,7 +1,7 @@
 'use client'
 
 import { lazy, type ReactNode, Suspense } from 'react'
-import { useOpened } from '#components/board/live/use-opened.ts'
+import { useAfterHydration } from '#components/board/live/use-opened.ts'
 import { LinkedText } from './linked-text.tsx'
 
 /** Matches Markdown syntax. For text without any, the parser is not loaded. */
@@ -24,7 +24,7 @@ export function DetailsText({ details, folded = false }: { details: string; fold
 }
 
 function OnceOpened({ details, plain }: Props): ReactNode {
-  const opened = useOpened()
+  const opened = useAfterHydration()
   if (!opened) return plain
   return (
     <Suspense fallback={plain}>

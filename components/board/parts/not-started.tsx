@@ -1,14 +1,14 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useOpened } from '#components/board/live/use-opened.ts'
+import { useAfterHydration } from '#components/board/live/use-opened.ts'
 
 /**
  * A notice for when the board's scripts don't run. Hydration removes it; until then not-started.css decides when it
  * shows.
  */
 export function NotStarted(): ReactNode {
-  if (useOpened()) return null
+  if (useAfterHydration()) return null
   return (
     <section className="not-started needs-script" aria-label="Board not started">
       The live board hasn’t started. Reload the page, or update your browser: it needs iOS or Safari 16.4, Chrome 111,

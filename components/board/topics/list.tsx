@@ -3,7 +3,7 @@
 import { Fragment, type ReactNode, use, useRef } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { sameItems } from '#components/board/live/index.ts'
-import { useOpened } from '#components/board/live/use-opened.ts'
+import { useAfterHydration } from '#components/board/live/use-opened.ts'
 import { byHand } from '#components/board/live/words.ts'
 import { AskedWhole, askWhole } from '#components/board/parts/asked-whole.ts'
 import { cx } from '#components/ui/cx.ts'
@@ -54,7 +54,7 @@ export function TopicList({
   const others = useBoard((state) => status === 'open' && state.view.topics.some(({ secret }) => secret))
   const placed = useBoard((state) => status === 'open' && state.view.topics.some((topic) => topic.placed))
   useSlide(list, ids)
-  const opened = useOpened()
+  const opened = useAfterHydration()
   const whole = use(AskedWhole) || opened
   const atOnce = whole ? ids.length : Math.min(ids.length, firstSight)
   const headingId = `list-${status}`
