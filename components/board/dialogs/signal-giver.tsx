@@ -5,7 +5,7 @@ import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { onGesture } from '#components/board/live/gestures.ts'
 import { keepScreenOn } from '#components/board/live/screen-on.ts'
 import { playAlerts, unlockAudio } from '#components/board/live/signals.ts'
-import { useSignal } from '#components/board/live/use-signal.ts'
+import { useAlertEnabled } from '#components/board/live/use-signal.ts'
 import { createAlertScheduler } from './signal-caller.ts'
 
 /** Plays the alerts for a topic's or a phase's timer, and keeps the screen on if enabled. Renders nothing. */
@@ -14,7 +14,7 @@ export function TimerAlerts(): ReactNode {
   const time = useBoard(({ view }) => view.current?.timebox ?? view.clock)
   const title = useBoard((state) => state.index.topics.get(state.view.current?.topicId ?? '')?.title ?? '')
   const discussing = useBoard(({ view }) => view.phase === 'discussing' && !view.cancelled)
-  const screenOn = useSignal('screen')
+  const screenOn = useAlertEnabled('screen')
   const about = useRef(title)
   const caller = useRef<ReturnType<typeof createAlertScheduler> | null>(null)
   useEffect(() => {

@@ -2,7 +2,7 @@ import { useSyncExternalStore } from 'react'
 import { type AlertKind, isAlertEnabled, isAlertSupported, subscribeToAlertSettings } from './signals.ts'
 
 /** Whether an alert is turned on in this browser. Null on the server, or if the browser doesn't support it. */
-export function useSignal(signal: AlertKind): boolean | null {
+export function useAlertEnabled(signal: AlertKind): boolean | null {
   return useSyncExternalStore(
     subscribeToAlertSettings,
     () => (isAlertSupported(signal) ? isAlertEnabled(signal) : null),

@@ -3,13 +3,13 @@
 import { Volume2, VolumeX } from 'lucide'
 import type { ReactNode } from 'react'
 import { playAlerts, setAlertEnabled } from '#components/board/live/signals.ts'
-import { useSignal } from '#components/board/live/use-signal.ts'
+import { useAlertEnabled } from '#components/board/live/use-signal.ts'
 import { Button } from '#components/ui/button.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 
 /** Turns the timer's sound on or off. The tap also unlocks audio, which browsers allow only after a user gesture. */
 export function SoundButton(): ReactNode {
-  const on = useSignal('sound')
+  const on = useAlertEnabled('sound')
   if (on === null) return null
   const turn = async (): Promise<void> => {
     if ((await setAlertEnabled('sound', !on)) && !on) playAlerts('minute', '')

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { mayRunDiscussion } from '#components/board/live/runs.ts'
 import { setAlertEnabled } from '#components/board/live/signals.ts'
-import { useSignal } from '#components/board/live/use-signal.ts'
+import { useAlertEnabled } from '#components/board/live/use-signal.ts'
 import { byHand, clockText, sentence } from '#components/board/live/words.ts'
 import { DetailsText } from '#components/board/parts/details-text.tsx'
 import { HiddenNote } from '#components/board/parts/hidden.tsx'
@@ -163,7 +163,7 @@ function NextUp(): ReactNode {
 
 /** The "Keep screen on" toggle for phones, so that their users don't miss a thumb vote. */
 function ScreenButton(): ReactNode {
-  const on = useSignal('screen')
+  const on = useAlertEnabled('screen')
   if (on === null) return null
   return (
     <Button size="small" variant="quiet" className="screen-button" onClick={() => void setAlertEnabled('screen', !on)}>
