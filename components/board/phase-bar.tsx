@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { pendingPhase } from '#components/board/live/phase-meant.ts'
 import type { BoardState } from '#components/board/live/store.ts'
-import { waitingIn } from '#components/board/live/waiting.ts'
+import { waitingTopicsOf } from '#components/board/live/waiting.ts'
 import { apart, phaseNames } from '#components/board/live/words.ts'
 import { ActButton, useBusy } from '#components/board/parts/act-button.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
@@ -69,7 +69,7 @@ function NextPhase({ event }: Parameters<typeof PhaseBar>[0]): ReactNode {
   const from = useBoard(pendingPhase)
   const hidden = useBoard((state) => state.view.votesHidden)
   const again = useBoard((state) => state.view.phase === 'voting' && anyDiscussed(state))
-  const empty = useBoard((state) => waitingIn(state.view).length === 0)
+  const empty = useBoard((state) => waitingTopicsOf(state.view).length === 0)
   if (phase !== 'collecting' && phase !== 'voting') return null
   if (phase === 'collecting' && empty)
     return event?.joinAddress ? (

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { sameItems } from '#components/board/live/index.ts'
-import { waitingIn } from '#components/board/live/waiting.ts'
+import { waitingTopicsOf } from '#components/board/live/waiting.ts'
 import { ClockCup, DoneCup } from '#components/board/stage/clock.tsx'
 import { progressOf } from '#components/board/voting/voting-progress.tsx'
 import { cx } from '#components/ui/cx.ts'
@@ -19,7 +19,7 @@ export function Choosing({ address, table }: { address: string; table: number | 
   const voting = useBoard(({ view }) => view.voting && view.stage === 'running')
   const secret = useBoard(({ view }) => isSecret(view))
   const split = useBoard(({ view }) => view.tables !== undefined)
-  const topics = useBoard(({ view }) => waitingIn(view).filter((topic) => !isSecret(view, topic)), sameItems)
+  const topics = useBoard(({ view }) => waitingTopicsOf(view).filter((topic) => !isSecret(view, topic)), sameItems)
   const heading = (
     <div>
       <h2 className="heading-tight wall-title">{voting ? 'Time to vote.' : 'What should we talk about?'}</h2>
@@ -53,7 +53,7 @@ export function Choosing({ address, table }: { address: string; table: number | 
 
 /** The timer for proposing or voting, if there is one, and how many people are done. */
 function Progress({ voting }: { voting: boolean }): ReactNode {
-  const topics = useBoard((state) => waitingIn(state.view).length)
+  const topics = useBoard((state) => waitingTopicsOf(state.view).length)
   const done = useBoard((state) => progressOf(state).done)
   const people = useBoard((state) => progressOf(state).people)
   const votesEach = useBoard((state) => state.view.settings.votesEach)

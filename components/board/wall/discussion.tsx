@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { waitingIn } from '#components/board/live/waiting.ts'
+import { waitingTopicsOf } from '#components/board/live/waiting.ts'
 import { BoardTimer } from '#components/board/stage/timer.tsx'
 import type { MeetingEnd } from '#components/board/stage/use-finish-line.ts'
 import { EmptyCup } from '#components/ui/empty.tsx'
@@ -53,7 +53,7 @@ export function Discussion({ event, address, table }: Props): ReactNode {
  * The wall between two topics. A table's wall doesn't name the next topic, which would reveal where its author sits.
  */
 function UpNext({ table }: Pick<Props, 'table'>): ReactNode {
-  const next = useBoard(({ view }) => waitingIn(view)[0])
+  const next = useBoard(({ view }) => waitingTopicsOf(view)[0])
   const title = !next ? 'We’ve covered everything.' : table ? 'Choose your next topic.' : next.title
   return (
     <>

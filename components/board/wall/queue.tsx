@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { sameItems } from '#components/board/live/index.ts'
-import { waitingIn } from '#components/board/live/waiting.ts'
+import { waitingTopicsOf } from '#components/board/live/waiting.ts'
 import { byHand } from '#components/board/live/words.ts'
 import { type MeetingEnd, useFinishLine, useUntil } from '#components/board/stage/use-finish-line.ts'
 import { Pips } from '#components/ui/pips.tsx'
@@ -18,7 +18,7 @@ const aboveTakeaways = 2
 export function WallQueue({ event, short }: { event: MeetingEnd; short: boolean }): ReactNode {
   const split = useBoard(({ view }) => view.tables !== undefined)
   const nextIsOnStage = useBoard(({ view }) => view.current === null) && !split
-  const waiting = useBoard(({ view }) => waitingIn(view), sameItems)
+  const waiting = useBoard(({ view }) => waitingTopicsOf(view), sameItems)
   const until = useUntil(event)
   const fits = useFinishLine(split ? null : until)?.fits.length ?? waiting.length
   const shown = short ? aboveTakeaways : besideCup

@@ -3,7 +3,7 @@
 import type { CSSProperties, ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { outcomeText } from '#components/board/live/round-words.ts'
-import { waitingIn } from '#components/board/live/waiting.ts'
+import { waitingTopicsOf } from '#components/board/live/waiting.ts'
 import { clockText, spokenTime, thumbs } from '#components/board/live/words.ts'
 import { useSecondsLeft, useSecondsTo } from '#components/board/stage/use-countdown.ts'
 import { cx } from '#components/ui/cx.ts'
@@ -22,7 +22,7 @@ const oneRow = 3
 /** The wall during the discussion in a split room: one tile per table, and the QR code for joining. */
 export default function Tiles({ address }: { address: string }): ReactNode {
   const tables = useBoard(({ view }) => view.tables) ?? []
-  const waiting = useBoard(({ view }) => waitingIn(view).length)
+  const waiting = useBoard(({ view }) => waitingTopicsOf(view).length)
   const roomy = tables.length <= oneRow
   const style = { '--across': roomy ? tables.length : Math.ceil(Math.sqrt(tables.length)) } as CSSProperties
   return (
