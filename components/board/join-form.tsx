@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { apart, lengthText } from '#components/board/live/words.ts'
+import { bidiIsolate, lengthText } from '#components/board/live/words.ts'
 import { NewcomerForm } from '#components/board/topics/newcomer-form.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { checkAdmission } from '#lib/board/decide/people'
@@ -54,7 +54,7 @@ export function JoinForm({ slug, idea, scope = 'join' }: { slug: string; idea: s
 
 /** The join form's opening sentence, which says what will happen after joining. */
 function leadOf({ phase, proposing, settings }: BoardView, idea: string): string {
-  if (idea && proposing) return `Join to propose “${apart(idea.toWellFormed())}”.`
+  if (idea && proposing) return `Join to propose “${bidiIsolate(idea.toWellFormed())}”.`
   if (phase === 'discussing') return 'We’re discussing: join to speak, take notes, and vote on more time.'
   return `Everyone proposes topics and votes, then we discuss the favorites for ${lengthText(settings.ladder[0] ?? 300)} each.`
 }

@@ -5,7 +5,7 @@ import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { pendingPhase } from '#components/board/live/phase-meant.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import { waitingTopicsOf } from '#components/board/live/waiting.ts'
-import { apart, phaseNames } from '#components/board/live/words.ts'
+import { bidiIsolate, phaseNames } from '#components/board/live/words.ts'
 import { ActButton, useBusy } from '#components/board/parts/act-button.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { Said } from '#components/board/parts/said.tsx'
@@ -116,7 +116,7 @@ export function CloseButton(): ReactNode {
 function stillRunning({ view, index }: BoardState): string {
   const sentences = view.tables?.map(({ number, current }) => {
     const title = index.topics.get(current?.topicId ?? '')?.title
-    return title ? `Table ${number} is still discussing “${apart(title)}”. ` : ''
+    return title ? `Table ${number} is still discussing “${bidiIsolate(title)}”. ` : ''
   })
   return sentences?.join('') ?? ''
 }

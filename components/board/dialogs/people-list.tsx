@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { GuestNameButton } from '#components/board/board-foot.tsx'
 import { useBoard } from '#components/board/live/context.tsx'
-import { apart } from '#components/board/live/words.ts'
+import { bidiIsolate } from '#components/board/live/words.ts'
 import { ActButton } from '#components/board/parts/act-button.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { HideButton } from '#components/board/parts/hide-button.tsx'
@@ -68,7 +68,7 @@ function PersonActs({
   const remove = () =>
     openDialog({
       kind: 'confirm',
-      title: `Remove ${apart(name)}?`,
+      title: `Remove ${bidiIsolate(name)}?`,
       text: `They lose their votes but can still follow along. ${
         keepsWords
           ? 'Under the Chatham House Rule, their topics and notes stay.'

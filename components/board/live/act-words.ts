@@ -1,7 +1,7 @@
 import type { ActKind } from '#lib/board/decide/acts'
 import type { ActView } from '#lib/board/view/acts'
 import type { BoardIndex } from './index.ts'
-import { apart } from './words.ts'
+import { bidiIsolate } from './words.ts'
 
 /** The text for each kind of log entry. It follows the actor's name, and `…` stands for the target topic or person. */
 const done = {
@@ -86,13 +86,13 @@ export function undoneText({ undoneBy }: Pick<ActView, 'undoneBy'>, named: Named
 
 function nameOf(id: string | null, { people }: Named, other: string): string {
   const name = people.get(id ?? '')?.name
-  return name ? apart(name) : other
+  return name ? bidiIsolate(name) : other
 }
 
 function targetName(kind: string, target: string | null, named: Named): string {
   const topic = named.topics.get(target ?? '')
   const title = topic?.secret ? undefined : topic?.title
-  if (title) return `“${apart(title)}”`
+  if (title) return `“${bidiIsolate(title)}”`
   const aboutTopic = kind.includes('topic') || kind.includes('votes') || kind.startsWith('vote-')
   return aboutTopic ? 'a topic' : nameOf(target, named, 'someone')
 }

@@ -2,7 +2,7 @@ import type { Id } from '#lib/board/model/state'
 import type { ActView } from '#lib/board/view/acts'
 import type { BoardView, Me, TopicView } from '#lib/board/view/view'
 import { counted } from '#lib/wording'
-import { apart } from './words.ts'
+import { bidiIsolate } from './words.ts'
 
 /** Absences shorter than this get no "While you were away" notice. */
 const worthMs = 20_000
@@ -85,7 +85,7 @@ function named(topics: readonly TopicView[]): string {
   return `${quoted(first)} and ${counted(more.length, 'more topic')} were`
 }
 
-const quoted = ({ title }: TopicView) => `“${apart(title)}”`
+const quoted = ({ title }: TopicView) => `“${bidiIsolate(title)}”`
 
 /** The line about new notes. Counts decisions, actions and takeaways by kind or, if there are none, the other notes. */
 function notesLine(before: SeenView, after: BoardView): MissedLine | null {

@@ -3,7 +3,7 @@ import type { BoardView, Me } from '#lib/board/view/view'
 import { counted } from '#lib/wording'
 import { votesWereReset } from './missed.ts'
 import { deciderName, inSeconds, outcomeText } from './round-words.ts'
-import { apart, lengthText, thumbs } from './words.ts'
+import { bidiIsolate, lengthText, thumbs } from './words.ts'
 
 const phases = {
   collecting: 'We’re collecting topics.',
@@ -50,7 +50,7 @@ function newsOfDeputy({ deputyId: was }: BoardView, { deputyId: is, people, phas
   if (was === is || phase === 'closed') return null
   if (is === null) return 'There’s no acting moderator anymore.'
   const name = people.find(({ id }) => id === is)?.name
-  return `${name ? apart(name) : 'Someone'} is acting moderator.`
+  return `${name ? bidiIsolate(name) : 'Someone'} is acting moderator.`
 }
 
 /** Announces that the votes were reset. Null if they weren't, or if there were visibly none to reset. */

@@ -5,7 +5,7 @@ import { asAddress } from '#lib/markdown/addresses'
 import { counted } from '#lib/wording'
 
 /** Wraps user text in Unicode isolates, so that its direction does not affect the text around it. */
-export function apart(text: string): string {
+export function bidiIsolate(text: string): string {
   return `\u2068${text}\u2069`
 }
 
@@ -54,7 +54,7 @@ export const lineNames: Record<LineKind, string> = {
 
 /** The owner and due date of an action, such as "Ana, due December 1". Empty if it has neither. */
 export function assignedText(owner: string | undefined, due: string | undefined): string {
-  return [owner && apart(owner), due && `due ${formatShortDay(new Date(due), 'UTC')}`].filter(Boolean).join(', ')
+  return [owner && bidiIsolate(owner), due && `due ${formatShortDay(new Date(due), 'UTC')}`].filter(Boolean).join(', ')
 }
 
 /** The kind and trimmed text to send for a typed line. A note that is just a URL becomes a link. */

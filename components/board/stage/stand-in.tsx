@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { apart } from '#components/board/live/words.ts'
+import { bidiIsolate } from '#components/board/live/words.ts'
 import { ActButton } from '#components/board/parts/act-button.tsx'
 import { Said } from '#components/board/parts/said.tsx'
 
@@ -30,7 +30,7 @@ export function StandIn(): ReactNode {
         {mine
           ? 'You’re the acting moderator until the moderator is back.'
           : deputyId
-            ? `${name ? apart(name) : 'Someone'} is the acting moderator.`
+            ? `${name ? bidiIsolate(name) : 'Someone'} is the acting moderator.`
             : ''}
       </p>
       {away && may ? (

@@ -3,7 +3,7 @@
 import { memo, type ReactNode, useState } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
-import { apart, clockText, gistOf, sentence } from '#components/board/live/words.ts'
+import { bidiIsolate, clockText, gistOf, sentence } from '#components/board/live/words.ts'
 import { DetailsText } from '#components/board/parts/details-text.tsx'
 import { HiddenNote } from '#components/board/parts/hidden.tsx'
 import { PersonFace } from '#components/board/parts/person-name.tsx'
@@ -29,7 +29,7 @@ export function authorOf({ index, me }: BoardState, topicId: Id): string {
   if (me?.topics.includes(topicId)) return topic?.anonymous ? 'by you, anonymously' : `${how} you`
   if (topic?.anonymous) return 'anonymous'
   const author = index.people.get(topic?.authorId ?? '')
-  return author ? `${how} ${apart(author.name)}` : ''
+  return author ? `${how} ${bidiIsolate(author.name)}` : ''
 }
 
 /** The avatar of the topic's author. Renders nothing for an anonymous topic. */

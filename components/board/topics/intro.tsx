@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
-import { apart } from '#components/board/live/words.ts'
+import { bidiIsolate } from '#components/board/live/words.ts'
 import { ActButton } from '#components/board/parts/act-button.tsx'
 import { type Id, isSecret } from '#lib/board/model/state'
 import type { TopicView } from '#lib/board/view/view'
@@ -15,8 +15,8 @@ export function introOf({ index, me }: BoardState, topicId: Id): string {
   if (!topic || !person) return ''
   const mine = person.id === me?.id
   const waits = topic.status === 'open' || topic.status === 'parked'
-  if (waits) return mine ? 'you’ll introduce it' : `${apart(person.name)} will introduce it`
-  return `introduced by ${mine ? 'you' : apart(person.name)}`
+  if (waits) return mine ? 'you’ll introduce it' : `${bidiIsolate(person.name)} will introduce it`
+  return `introduced by ${mine ? 'you' : bidiIsolate(person.name)}`
 }
 
 /**

@@ -3,7 +3,7 @@
 import { type FormEvent, type ReactNode, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { sameItems } from '#components/board/live/index.ts'
-import { apart } from '#components/board/live/words.ts'
+import { bidiIsolate } from '#components/board/live/words.ts'
 import { Said } from '#components/board/parts/said.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { Field } from '#components/ui/field.tsx'
@@ -61,7 +61,7 @@ export function MergeTopics({ topicId, close }: { topicId: Id; close: () => void
   return (
     <form className="grid gap-4" onSubmit={(event) => void merge(event)}>
       <p>
-        “{apart(topic.title)}” moves into the topic you choose, with its votes and notes.{' '}
+        “{bidiIsolate(topic.title)}” moves into the topic you choose, with its votes and notes.{' '}
         {stacking ? '' : 'People who voted for both get one vote back. '}You can unmerge them later.
       </p>
       {others.length > mostAtOnce ? (

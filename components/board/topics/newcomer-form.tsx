@@ -2,7 +2,7 @@
 
 import { type FormEvent, type ReactNode, useEffect, useRef, useState, useSyncExternalStore } from 'react'
 import { useBoardLive } from '#components/board/live/context.tsx'
-import { apart } from '#components/board/live/words.ts'
+import { bidiIsolate } from '#components/board/live/words.ts'
 import { SendButton } from '#components/board/parts/send-button.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
@@ -67,7 +67,7 @@ export function NewcomerForm({
       return refuse(asksCode && (aboutTheCode.has(reason) || !asksName) ? 'code' : 'name', message)
     }
     setError(null)
-    store.announce(name ? `You joined as ${apart(name)}.` : 'You joined.')
+    store.announce(name ? `You joined as ${bidiIsolate(name)}.` : 'You joined.')
   }
 
   if (blocked)

@@ -2,7 +2,7 @@
 
 import { Fragment, type ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { apart } from '#components/board/live/words.ts'
+import { bidiIsolate } from '#components/board/live/words.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { sourceKey } from '#lib/board/rules/carry'
 import type { Origin } from '#lib/board/view/carry'
@@ -38,8 +38,8 @@ export function TopicOrigin({
 export function OriginWords({ origin, title }: { origin: Origin; title: string }): ReactNode {
   const { by, guest, anonymous, meetings, title: first = title } = origin
   const name = useBoard(({ view }) => by && displayNameAmong({ name: by, guest }, view.people))
-  const who = anonymous ? ' anonymously' : name ? ` by ${apart(name)}` : ''
-  const as = first === title ? '' : ` as “${apart(first)}”`
+  const who = anonymous ? ' anonymously' : name ? ` by ${bidiIsolate(name)}` : ''
+  const as = first === title ? '' : ` as “${bidiIsolate(first)}”`
   return meetings.map(({ slug, title: meeting, date, votes, notes }, at) => {
     const day = formatShortDay(new Date(date), 'UTC')
     return (

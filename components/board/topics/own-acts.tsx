@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { apart } from '#components/board/live/words.ts'
+import { bidiIsolate } from '#components/board/live/words.ts'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { Button } from '#components/ui/button.tsx'
 import type { TopicView } from '#lib/board/view/view'
@@ -45,7 +45,7 @@ export function Leave({ topic: { id: topicId, title }, mine }: { topic: TopicVie
         openDialog({
           kind: 'confirm',
           title: mine ? 'Withdraw your topic?' : 'Remove this topic?',
-          text: `“${apart(title)}” comes off the board. Everyone who voted for it gets their vote back.`,
+          text: `“${bidiIsolate(title)}” comes off the board. Everyone who voted for it gets their vote back.`,
           choices: [{ yes: word, order: { type: mine ? 'withdraw-topic' : 'remove-topic', topicId } }],
           place: `topic ${topicId}`,
         })

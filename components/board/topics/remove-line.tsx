@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { useBoardLive } from '#components/board/live/context.tsx'
-import { apart } from '#components/board/live/words.ts'
+import { bidiIsolate } from '#components/board/live/words.ts'
 import { useBusy } from '#components/board/parts/act-button.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { AtWork } from '#components/ui/at-work.tsx'
@@ -33,7 +33,7 @@ export function RemoveLine({ line, mine, author }: { line: LineView; mine: boole
 
   function press(): void {
     if (!mine) {
-      const text = `“${apart(line.text)}”${author ? ` by ${apart(author)}` : ''} comes off the board and won’t be in the published notes.`
+      const text = `“${bidiIsolate(line.text)}”${author ? ` by ${bidiIsolate(author)}` : ''} comes off the board and won’t be in the published notes.`
       openDialog({
         kind: 'confirm',
         title: 'Remove this note?',

@@ -3,7 +3,7 @@
 import type { MouseEvent, ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
-import { apart } from '#components/board/live/words.ts'
+import { bidiIsolate } from '#components/board/live/words.ts'
 import { giveVote } from '#components/board/voting/use-voting.ts'
 import { Button } from '#components/ui/button.tsx'
 import { formatMonth } from '#lib/date-format'
@@ -84,7 +84,7 @@ function OnBoard({ topic: { topicId, title }, onVoted, onLeave }: { topic: Here 
   const word = voted ? 'You voted for this' : 'Go to topic'
   const vote = (): void => {
     void giveVote(live, topicId)
-    live.store.announce(`You voted for ${apart(shown)}. Your own topic wasn’t added.`)
+    live.store.announce(`You voted for ${bidiIsolate(shown)}. Your own topic wasn’t added.`)
     onVoted()
   }
   const show = ({ currentTarget }: MouseEvent): void => {

@@ -3,7 +3,7 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { viewerIdsOf } from '#components/board/live/store.ts'
-import { apart } from '#components/board/live/words.ts'
+import { bidiIsolate } from '#components/board/live/words.ts'
 import { Button } from '#components/ui/button.tsx'
 import { draftAt, draftName, keepDraft } from '#components/ui/drafts.ts'
 import type { Id } from '#lib/board/model/state'
@@ -64,7 +64,7 @@ export function UnsentNote(): ReactNode {
   return (
     <section ref={form} aria-labelledby="unsent-note" className="board-notice unsent-note">
       <h2 id="unsent-note" dir="auto" className="text-lead">
-        Your note on “{apart(title)}” {mayWrite ? 'isn’t posted yet' : 'wasn’t posted'}
+        Your note on “{bidiIsolate(title)}” {mayWrite ? 'isn’t posted yet' : 'wasn’t posted'}
       </h2>
       {mayWrite ? (
         <LineForm topicId={left.topicId} title={title} onDone={() => leave(null)} />

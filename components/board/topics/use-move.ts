@@ -1,7 +1,7 @@
 'use client'
 
 import { useBoardLive } from '#components/board/live/context.tsx'
-import { apart } from '#components/board/live/words.ts'
+import { bidiIsolate } from '#components/board/live/words.ts'
 import type { Id } from '#lib/board/model/state'
 import { type Move, moveOf, waiting } from './moves.ts'
 
@@ -12,11 +12,11 @@ export function useMove(topicId: Id, title: string): (move: Move) => void {
     const ids = waiting(store.get().view)
     const moved = moveOf(ids, topicId, move)
     if (!moved) {
-      store.announce(`${apart(title)} stays ${ids.indexOf(topicId) + 1} of ${ids.length}.`)
+      store.announce(`${bidiIsolate(title)} stays ${ids.indexOf(topicId) + 1} of ${ids.length}.`)
       return
     }
     void run(moved.order, `topic ${topicId}`).then(({ ok }) => {
-      if (ok) store.announce(`${apart(title)} is now ${moved.place} of ${ids.length}.`)
+      if (ok) store.announce(`${bidiIsolate(title)} is now ${moved.place} of ${ids.length}.`)
     })
   }
 }

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { sameItems } from '#components/board/live/index.ts'
-import { apart } from '#components/board/live/words.ts'
+import { bidiIsolate } from '#components/board/live/words.ts'
 import { ownVotes } from '#components/board/voting/vote-button.tsx'
 import { Pips } from '#components/ui/pips.tsx'
 import type { Id } from '#lib/board/model/state'
@@ -42,7 +42,7 @@ const mostNames = 4
 export function TopicVoters({ voters }: { voters: readonly Id[] }): ReactNode {
   const names = useBoard(({ index }) => voters.map((id) => index.people.get(id)?.name ?? 'someone who left'), sameItems)
   if (names.length === 0) return null
-  const first = names.slice(0, mostNames).map(apart).join(', ')
+  const first = names.slice(0, mostNames).map(bidiIsolate).join(', ')
   const rest = names.length - mostNames
   if (rest <= 0) return <p className="fact text-muted wrap-anywhere">Votes from {first}</p>
   return (
@@ -50,7 +50,7 @@ export function TopicVoters({ voters }: { voters: readonly Id[] }): ReactNode {
       <summary>
         Votes from {first} and {rest} more
       </summary>
-      <p className="fact text-muted wrap-anywhere">{names.map(apart).join(', ')}</p>
+      <p className="fact text-muted wrap-anywhere">{names.map(bidiIsolate).join(', ')}</p>
     </details>
   )
 }
