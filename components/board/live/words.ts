@@ -69,7 +69,7 @@ export function withoutScheme(address: string): string {
 }
 
 /** The suffix after the topic count when a moderator has ordered the topics by hand. */
-export const byHand = ' · in the moderator’s order'
+export const manualOrderSuffix = ' · in the moderator’s order'
 
 /** Capitalizes the first letter. */
 export function sentence(text: string): string {

@@ -5,7 +5,7 @@ import { useBoard } from '#components/board/live/context.tsx'
 import { mayRunDiscussion } from '#components/board/live/runs.ts'
 import { setAlertEnabled } from '#components/board/live/signals.ts'
 import { useAlertEnabled } from '#components/board/live/use-signal.ts'
-import { byHand, clockText, sentence } from '#components/board/live/words.ts'
+import { clockText, manualOrderSuffix, sentence } from '#components/board/live/words.ts'
 import { DetailsText } from '#components/board/parts/details-text.tsx'
 import { HiddenNote } from '#components/board/parts/hidden.tsx'
 import { useModeration, useStageControls } from '#components/board/parts/powers.ts'
@@ -140,7 +140,7 @@ function NextUp(): ReactNode {
     <div className="stage-top speckled">
       <p className="fact text-muted">
         {anyDiscussed ? 'Up next' : 'Up first'}
-        {next.elsewhere ? ` · from table ${next.elsewhere}` : next.placed ? byHand : ''}
+        {next.elsewhere ? ` · from table ${next.elsewhere}` : next.placed ? manualOrderSuffix : ''}
       </p>
       <h2 id="stage" tabIndex={-1} dir="auto" className={titleClass(next)}>
         {next.title}

@@ -4,7 +4,7 @@ import { Fragment, type ReactNode, use, useRef } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { sameItems } from '#components/board/live/index.ts'
 import { useAfterHydration } from '#components/board/live/use-opened.ts'
-import { byHand } from '#components/board/live/words.ts'
+import { manualOrderSuffix } from '#components/board/live/words.ts'
 import { AskedWhole, askWhole } from '#components/board/parts/asked-whole.ts'
 import { cx } from '#components/ui/cx.ts'
 import { Empty } from '#components/ui/empty.tsx'
@@ -66,7 +66,7 @@ export function TopicList({
         </h2>
         <span className="fact text-muted">
           {aside ?? (others ? null : all.length)}
-          {placed ? byHand : ''}
+          {placed ? manualOrderSuffix : ''}
         </span>
       </div>
       {status === 'open' && ids.length > 0 ? <NoVoting /> : null}

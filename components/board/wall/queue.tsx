@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { sameItems } from '#components/board/live/index.ts'
 import { waitingTopicsOf } from '#components/board/live/waiting.ts'
-import { byHand } from '#components/board/live/words.ts'
+import { manualOrderSuffix } from '#components/board/live/words.ts'
 import { type MeetingEnd, useFinishLine, useUntil } from '#components/board/stage/use-finish-line.ts'
 import { Pips } from '#components/ui/pips.tsx'
 import { counted } from '#lib/wording'
@@ -31,7 +31,7 @@ export function WallQueue({ event, short }: { event: MeetingEnd; short: boolean 
   const heading = (
     <h2>
       {split ? 'Open topics, for all tables' : nextIsOnStage ? 'After that' : 'Up next'}
-      {waiting.some(({ placed }) => placed) ? byHand : ''}
+      {waiting.some(({ placed }) => placed) ? manualOrderSuffix : ''}
     </h2>
   )
   return (
