@@ -72,7 +72,7 @@ export function withoutScheme(address: string): string {
 export const manualOrderSuffix = ' · in the moderator’s order'
 
 /** Capitalizes the first letter. */
-export function sentence(text: string): string {
+export function capitalizeFirst(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1)
 }
 

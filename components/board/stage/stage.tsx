@@ -5,7 +5,7 @@ import { useBoard } from '#components/board/live/context.tsx'
 import { mayRunDiscussion } from '#components/board/live/runs.ts'
 import { setAlertEnabled } from '#components/board/live/signals.ts'
 import { useAlertEnabled } from '#components/board/live/use-signal.ts'
-import { clockText, manualOrderSuffix, sentence } from '#components/board/live/words.ts'
+import { capitalizeFirst, clockText, manualOrderSuffix } from '#components/board/live/words.ts'
 import { DetailsText } from '#components/board/parts/details-text.tsx'
 import { HiddenNote } from '#components/board/parts/hidden.tsx'
 import { useModeration, useStageControls } from '#components/board/parts/powers.ts'
@@ -112,7 +112,7 @@ function timeboxText({ number, lengthMs }: Timebox): string {
 /** Between two topics: shows the next one, for the moderator to start. */
 function NextUp(): ReactNode {
   const next = useBoard((state) => state.view.topics.find((topic) => topic.status === 'open' && !topic.hidden))
-  const intro = useBoard((state) => sentence(introOf(state, next?.id ?? '')))
+  const intro = useBoard((state) => capitalizeFirst(introOf(state, next?.id ?? '')))
   const runs = useBoard(mayRunDiscussion)
   const controls = useStageControls()
   const moderation = useModeration()

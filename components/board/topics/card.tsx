@@ -3,7 +3,7 @@
 import { memo, type ReactNode, useState } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
-import { bidiIsolate, clockText, gistOf, sentence } from '#components/board/live/words.ts'
+import { bidiIsolate, capitalizeFirst, clockText, gistOf } from '#components/board/live/words.ts'
 import { DetailsText } from '#components/board/parts/details-text.tsx'
 import { HiddenNote } from '#components/board/parts/hidden.tsx'
 import { PersonFace } from '#components/board/parts/person-name.tsx'
@@ -112,7 +112,7 @@ function factsOf(topic: TopicView, { author, intro }: { author: string; intro: s
     pending && 'saving',
   ]
   const shown = facts.map((fact) => fact && (fact === author || fact === intro ? fact : unbroken(fact))).filter(Boolean)
-  return sentence(shown.join(' · '))
+  return capitalizeFirst(shown.join(' · '))
 }
 
 const titleClass = ({ hidden }: TopicView) => (hidden ? 'topic-title hidden-words' : 'topic-title')
