@@ -77,7 +77,7 @@ export function capitalizeFirst(text: string): string {
 }
 
 /** The beginning of long details, on one line and without Markdown. Null for details short enough to show in full. */
-export function gistOf(details: string, longest = 100): string | null {
+export function detailsExcerptOf(details: string, longest = 100): string | null {
   if (details.length <= longest && !details.includes('\n')) return null
   const text = details
     .replace(/!?\[([^[\]]*)\]\([^)[]*\)/g, '$1')

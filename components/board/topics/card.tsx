@@ -3,7 +3,7 @@
 import { memo, type ReactNode, useState } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
-import { bidiIsolate, capitalizeFirst, clockText, gistOf } from '#components/board/live/words.ts'
+import { bidiIsolate, capitalizeFirst, clockText, detailsExcerptOf } from '#components/board/live/words.ts'
 import { DetailsText } from '#components/board/parts/details-text.tsx'
 import { HiddenNote } from '#components/board/parts/hidden.tsx'
 import { PersonFace } from '#components/board/parts/person-name.tsx'
@@ -126,7 +126,7 @@ function times(count: number): string {
 /** Shows short details in full, and long ones as an excerpt that expands. With `brief`, the excerpt is one line. */
 function TopicDetails({ details, brief }: { details: string; brief: boolean }): ReactNode {
   const [unfolded, unfold] = useState(false)
-  const gist = gistOf(details, brief ? 36 : 100)
+  const gist = detailsExcerptOf(details, brief ? 36 : 100)
   if (gist === null) return <DetailsText details={details} />
   return (
     <details className="fold topic-gist" onToggle={(event) => unfold(event.currentTarget.open)}>
