@@ -7,7 +7,7 @@ import { TimerAlerts } from '#components/board/dialogs/signal-giver.tsx'
 import { BoardProvider, useBoard } from '#components/board/live/context.tsx'
 import type { InitialBoardState } from '#components/board/live/live-board.ts'
 import type { BoardServer } from '#components/board/live/server.ts'
-import { whoSeesVotes } from '#components/board/live/words.ts'
+import { voteVisibilityText } from '#components/board/live/words.ts'
 import { AskedWhole } from '#components/board/parts/asked-whole.ts'
 import { BoardDialogs } from '#components/board/parts/board-dialogs.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
@@ -224,7 +224,7 @@ function Choosing({ idea, still, actions }: { idea: string; still: boolean; acti
       <TopicList
         status="open"
         title="Topics"
-        aside={still ? undefined : whoSeesVotes(hidden, named)}
+        aside={still ? undefined : voteVisibilityText(hidden, named)}
         grid
         empty={
           <>

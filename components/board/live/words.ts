@@ -90,7 +90,7 @@ export function detailsExcerptOf(details: string, longest = 100): string | null 
 }
 
 /** The hint that says who will see a vote, shown before voting. Undefined if votes are visible and anonymous. */
-export function whoSeesVotes(hidden: boolean, named: boolean): string | undefined {
+export function voteVisibilityText(hidden: boolean, named: boolean): string | undefined {
   if (hidden) return `Votes are hidden until voting ends${named ? ', then shown with names' : ''}`
   return named ? 'Votes are shown with names' : undefined
 }

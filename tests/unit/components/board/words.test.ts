@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { clockText, lengthText, lineToSend, spokenTime, whoSeesVotes } from '#components/board/live/words.ts'
+import { clockText, lengthText, lineToSend, spokenTime, voteVisibilityText } from '#components/board/live/words.ts'
 import { piecesOf } from '#lib/markdown/pieces'
 
 describe('words for times', () => {
@@ -54,8 +54,8 @@ describe('lineToSend', () => {
 })
 
 it('says who will see the votes, and whether with names', () => {
-  expect(whoSeesVotes(true, false)).toBe('Votes are hidden until voting ends')
-  expect(whoSeesVotes(true, true)).toBe('Votes are hidden until voting ends, then shown with names')
-  expect(whoSeesVotes(false, true)).toBe('Votes are shown with names')
-  expect(whoSeesVotes(false, false)).toBeUndefined()
+  expect(voteVisibilityText(true, false)).toBe('Votes are hidden until voting ends')
+  expect(voteVisibilityText(true, true)).toBe('Votes are hidden until voting ends, then shown with names')
+  expect(voteVisibilityText(false, true)).toBe('Votes are shown with names')
+  expect(voteVisibilityText(false, false)).toBeUndefined()
 })
