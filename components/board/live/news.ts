@@ -3,7 +3,7 @@ import type { BoardView, Me } from '#lib/board/view/view'
 import { counted } from '#lib/wording'
 import { votesWereReset } from './missed.ts'
 import { deciderName, inSeconds, outcomeText } from './round-words.ts'
-import { bidiIsolate, lengthText, thumbs } from './words.ts'
+import { bidiIsolate, lengthText, thumbChoices } from './words.ts'
 
 const phases = {
   collecting: 'We’re collecting topics.',
@@ -85,7 +85,7 @@ function newsOfRound({ round: was }: BoardView, after: BoardView): string | null
       ? `The countdown was stopped. The ${deciderName(after)} decides.`
       : null
   const { tally, outcome } = is
-  const counts = thumbs.map(({ value, word }) => `${tally?.[value]} ${word.toLowerCase()}`)
+  const counts = thumbChoices.map(({ value, word }) => `${tally?.[value]} ${word.toLowerCase()}`)
   const acts = is.actsAt === null ? '' : ` ${inSeconds(OVERRULE_MS / 1000)}`
   const parts = [
     tally && is.thumbs > 0 && `Thumbs: ${counts.join(', ')}.`,

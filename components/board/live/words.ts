@@ -38,7 +38,7 @@ export const phaseNames: Record<Phase, string> = {
   closed: 'Closed',
 }
 
-export const thumbs: readonly { value: ThumbValue; sign: string; word: string; asks: string }[] = [
+export const thumbChoices: readonly { value: ThumbValue; sign: string; word: string; asks: string }[] = [
   { value: 'up', sign: '▲', word: 'More time', asks: 'Thumb up: more time' },
   { value: 'sideways', sign: '▬', word: 'Either', asks: 'Thumb sideways: either is fine' },
   { value: 'down', sign: '▼', word: 'Move on', asks: 'Thumb down: move on' },

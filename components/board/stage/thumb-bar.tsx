@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { resultText, thumbVotePrompt } from '#components/board/live/round-words.ts'
-import { thumbs } from '#components/board/live/words.ts'
+import { thumbChoices } from '#components/board/live/words.ts'
 import { useSecondsLeft, useSecondsTo } from './use-countdown.ts'
 
 /** The thumb vote buttons, fixed to the bottom of a phone's screen. Wider screens show them with the current topic. */
@@ -27,7 +27,7 @@ export function ThumbBar(): ReactNode {
       </p>
       {round.open ? (
         <fieldset aria-labelledby="thumb-bar-title">
-          {thumbs.map(({ value, sign, word, asks }) => (
+          {thumbChoices.map(({ value, sign, word, asks }) => (
             <button
               key={value}
               type="button"

@@ -11,7 +11,7 @@ import {
   turnoutText,
 } from '#components/board/live/round-words.ts'
 import { mayRunDiscussion } from '#components/board/live/runs.ts'
-import { thumbs } from '#components/board/live/words.ts'
+import { thumbChoices } from '#components/board/live/words.ts'
 import { Said } from '#components/board/parts/said.tsx'
 import type { Id } from '#lib/board/model/state'
 import type { RoundView, Tally } from '#lib/board/view/view'
@@ -38,7 +38,7 @@ export function Thumbs({ timeboxId }: { timeboxId: Id }): ReactNode {
         className={open ? 'thumbs-row open needs-script' : 'thumbs-row needs-script'}
         aria-labelledby="thumbs-title"
       >
-        {thumbs.map(({ value, sign, word, asks }) => (
+        {thumbChoices.map(({ value, sign, word, asks }) => (
           <button
             key={value}
             type="button"
@@ -91,7 +91,7 @@ export function RoundResult({ round }: { round: RoundView }): ReactNode {
 function TallyRow({ tally }: { tally: Tally }): ReactNode {
   return (
     <ul className="tally fact">
-      {thumbs.map(({ value, sign, word }) => (
+      {thumbChoices.map(({ value, sign, word }) => (
         <li key={value} className={`tally-${value}`}>
           <span aria-hidden="true">{sign}</span> {tally[value]} <span className="text-muted">{word.toLowerCase()}</span>
         </li>

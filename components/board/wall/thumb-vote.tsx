@@ -10,7 +10,7 @@ import {
   thumbVotePrompt,
   turnoutText,
 } from '#components/board/live/round-words.ts'
-import { spokenTime, thumbs } from '#components/board/live/words.ts'
+import { spokenTime, thumbChoices } from '#components/board/live/words.ts'
 import { useSecondsTo } from '#components/board/stage/use-countdown.ts'
 import { cx } from '#components/ui/cx.ts'
 import { Icon } from '#components/ui/icon.tsx'
@@ -33,7 +33,7 @@ export function ThumbVote({ round, title }: { round: RoundView; title: string })
       </h2>
       <p className="wall-word">{round.open ? rule : null}</p>
       <ul className="wall-thumbs">
-        {thumbs.map(({ value, word }) => (
+        {thumbChoices.map(({ value, word }) => (
           <li key={value} className={cx('heading', `wall-thumb-${value}`, value === won && 'won')}>
             <span>
               <Icon of={ThumbsUp} />

@@ -4,7 +4,7 @@ import type { CSSProperties, ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { outcomeText } from '#components/board/live/round-words.ts'
 import { waitingTopicsOf } from '#components/board/live/waiting.ts'
-import { clockText, spokenTime, thumbs } from '#components/board/live/words.ts'
+import { clockText, spokenTime, thumbChoices } from '#components/board/live/words.ts'
 import { useSecondsLeft, useSecondsTo } from '#components/board/stage/use-countdown.ts'
 import { cx } from '#components/ui/cx.ts'
 import { EmptyCup } from '#components/ui/empty.tsx'
@@ -108,7 +108,7 @@ function TileVote({ current, round }: { current: Current; round: RoundView }): R
       </p>
       <p>
         {tally && actsAt !== null
-          ? thumbs.map(({ value, sign, word }) => (
+          ? thumbChoices.map(({ value, sign, word }) => (
               <span key={value} role="img" aria-label={`${word}: ${tally[value]}`}>
                 {sign} {tally[value]}
               </span>
