@@ -6,7 +6,7 @@ import { pendingPhase } from '#components/board/live/phase-meant.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import { waitingTopicsOf } from '#components/board/live/waiting.ts'
 import { bidiIsolate, phaseNames } from '#components/board/live/words.ts'
-import { ActButton, useBusy } from '#components/board/parts/act-button.tsx'
+import { CommandButton, useBusy } from '#components/board/parts/act-button.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { Said } from '#components/board/parts/said.tsx'
 import { UndoLast } from '#components/board/stage/undo-last.tsx'
@@ -80,9 +80,9 @@ function NextPhase({ event }: Parameters<typeof PhaseBar>[0]): ReactNode {
   const to = phase === 'collecting' ? 'voting' : 'discussing'
   return (
     <div className="phase-next">
-      <ActButton once place="phase" order={{ type: 'set-phase', phase: to, from }}>
+      <CommandButton once place="phase" order={{ type: 'set-phase', phase: to, from }}>
         {to === 'voting' ? 'Start voting' : 'Start the discussion'}
-      </ActButton>
+      </CommandButton>
       <p className="phase-advice">
         {again ? 'Everyone got back their votes on discussed topics. ' : ''}
         {to === 'voting' ? 'Wait until there’s enough to choose from.' : 'Wait until everyone’s done.'}

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useRef, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { ActButton } from '#components/board/parts/act-button.tsx'
+import { CommandButton } from '#components/board/parts/act-button.tsx'
 import { HiddenNote } from '#components/board/parts/hidden.tsx'
 import { HideButton } from '#components/board/parts/hide-button.tsx'
 import { LinkedText } from '#components/board/parts/linked-text.tsx'
@@ -107,9 +107,9 @@ function Takeaway({
           {own && !hidden ? (
             <>
               {children}
-              <ActButton size="small" variant="quiet" place={place} order={{ type: 'remove-takeaway' }}>
+              <CommandButton size="small" variant="quiet" place={place} order={{ type: 'remove-takeaway' }}>
                 Take back
-              </ActButton>
+              </CommandButton>
             </>
           ) : (
             <HideButton what="line" targetId={id} hidden={hidden === true} name={text} place={place} />

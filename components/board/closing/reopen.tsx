@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { ActButton } from '#components/board/parts/act-button.tsx'
+import { CommandButton } from '#components/board/parts/act-button.tsx'
 import { Said } from '#components/board/parts/said.tsx'
 
 /**
@@ -15,9 +15,15 @@ export function ReopenButton({ className, until }: { className?: string; until?:
   if (!may) return null
   return (
     <div className={className}>
-      <ActButton size="small" variant="secondary" className="needs-script" place="reopen" order={{ type: 'reopen' }}>
+      <CommandButton
+        size="small"
+        variant="secondary"
+        className="needs-script"
+        place="reopen"
+        order={{ type: 'reopen' }}
+      >
         Reopen the board
-      </ActButton>
+      </CommandButton>
       {until && pageTime < Date.parse(until) ? (
         <p className="mt-2 text-fine text-muted">
           The notes stay published, but the event is on again and takes RSVPs.

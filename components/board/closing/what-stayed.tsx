@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { sameItems } from '#components/board/live/index.ts'
-import { ActButton } from '#components/board/parts/act-button.tsx'
+import { CommandButton } from '#components/board/parts/act-button.tsx'
 import { Said } from '#components/board/parts/said.tsx'
 import { isLeftover } from '#lib/board/rules/end'
 import type { TopicView } from '#lib/board/view/view'
@@ -40,14 +40,24 @@ export function CarryOverList(): ReactNode {
       {topics.length > 1 ? (
         <div className="needs-script flex flex-wrap gap-3">
           {going > 0 ? (
-            <ActButton size="small" variant="secondary" place="stayed" order={{ type: 'drop-topic', topicId: null }}>
+            <CommandButton
+              size="small"
+              variant="secondary"
+              place="stayed"
+              order={{ type: 'drop-topic', topicId: null }}
+            >
               Drop all
-            </ActButton>
+            </CommandButton>
           ) : null}
           {going < topics.length ? (
-            <ActButton size="small" variant="secondary" place="stayed" order={{ type: 'carry-topic', topicId: null }}>
+            <CommandButton
+              size="small"
+              variant="secondary"
+              place="stayed"
+              order={{ type: 'carry-topic', topicId: null }}
+            >
               Carry all over
-            </ActButton>
+            </CommandButton>
           ) : null}
         </div>
       ) : null}
@@ -74,7 +84,7 @@ function Stayed({ topic: { id: topicId, title, dropped, votes, hidden } }: { top
         </p>
         <Said place={place} />
       </div>
-      <ActButton
+      <CommandButton
         size="small"
         variant={dropped ? 'secondary' : 'quiet'}
         className="needs-script"
@@ -83,7 +93,7 @@ function Stayed({ topic: { id: topicId, title, dropped, votes, hidden } }: { top
         aria-label={dropped ? `Carry over ${title}` : `Drop ${title}`}
       >
         {dropped ? 'Carry over' : 'Drop'}
-      </ActButton>
+      </CommandButton>
     </li>
   )
 }

@@ -3,7 +3,7 @@
 import { type ReactNode, useState } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { withoutScheme } from '#components/board/live/words.ts'
-import { ActButton } from '#components/board/parts/act-button.tsx'
+import { CommandButton } from '#components/board/parts/act-button.tsx'
 import { Said } from '#components/board/parts/said.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { QrCode } from '#components/ui/qr-code.tsx'
@@ -54,13 +54,13 @@ export function Invite({ address, slug }: { address: string; slug: string }): Re
       </div>
       {moderator ? (
         <div className="flex flex-wrap gap-3">
-          <ActButton variant="secondary" place="invite" order={{ type: locked ? 'unlock-board' : 'lock-board' }}>
+          <CommandButton variant="secondary" place="invite" order={{ type: locked ? 'unlock-board' : 'lock-board' }}>
             {locked ? 'Unlock board' : 'Lock board'}
-          </ActButton>
+          </CommandButton>
           {code ? (
-            <ActButton variant="secondary" place="invite" order={{ type: 'renew-code' }}>
+            <CommandButton variant="secondary" place="invite" order={{ type: 'renew-code' }}>
               Change code
-            </ActButton>
+            </CommandButton>
           ) : null}
         </div>
       ) : null}

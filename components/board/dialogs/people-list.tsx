@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { GuestNameButton } from '#components/board/board-foot.tsx'
 import { useBoard } from '#components/board/live/context.tsx'
 import { bidiIsolate } from '#components/board/live/words.ts'
-import { ActButton } from '#components/board/parts/act-button.tsx'
+import { CommandButton } from '#components/board/parts/act-button.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { HideButton } from '#components/board/parts/hide-button.tsx'
 import { PersonMark, PersonName } from '#components/board/parts/person-name.tsx'
@@ -95,7 +95,7 @@ function PersonActs({
           Step down
         </Button>
       ) : moderates ? (
-        <ActButton
+        <CommandButton
           size="small"
           variant="secondary"
           place="people"
@@ -103,9 +103,9 @@ function PersonActs({
           aria-label={`Remove ${name} as moderator`}
         >
           Remove as moderator
-        </ActButton>
+        </CommandButton>
       ) : guest || mine ? null : (
-        <ActButton
+        <CommandButton
           size="small"
           variant="secondary"
           place="people"
@@ -113,7 +113,7 @@ function PersonActs({
           aria-label={`Make moderator: ${name}`}
         >
           Make moderator
-        </ActButton>
+        </CommandButton>
       )}
       {mine ? null : (
         <Button size="small" variant="danger" aria-label={`Remove ${name} from the board`} onClick={remove}>
@@ -139,7 +139,7 @@ function TakenOff(): ReactNode {
           <li key={person.id}>
             <PersonName person={person} marksGuests />
             {closed ? null : (
-              <ActButton
+              <CommandButton
                 size="small"
                 variant="secondary"
                 place="people"
@@ -147,7 +147,7 @@ function TakenOff(): ReactNode {
                 aria-label={`Let ${person.name} back in`}
               >
                 Let back in
-              </ActButton>
+              </CommandButton>
             )}
           </li>
         ))}

@@ -30,7 +30,7 @@ function isOf(command: BoardCommand, order: CommandDraft): boolean {
  * click, unless `repeatable` is set. With `once` it ignores all clicks while busy, for buttons whose command changes
  * after each click.
  */
-export function ActButton({
+export function CommandButton({
   order,
   place,
   once = false,

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import type { Hideable, Id } from '#lib/board/model/state'
-import { ActButton } from './act-button.tsx'
+import { CommandButton } from './act-button.tsx'
 
 /** A moderator's button that hides a topic, note or name from participants, or restores it. */
 export function HideButton({
@@ -24,7 +24,7 @@ export function HideButton({
   if (!moderator) return null
   const word = hidden ? 'Restore' : 'Hide'
   return (
-    <ActButton
+    <CommandButton
       size="small"
       variant="secondary"
       place={place}
@@ -33,6 +33,6 @@ export function HideButton({
     >
       {word}
       {what === 'person' ? ' name' : null}
-    </ActButton>
+    </CommandButton>
   )
 }

@@ -2,7 +2,7 @@
 
 import { type FormEvent, type ReactNode, useId, useRef, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { ActButton } from '#components/board/parts/act-button.tsx'
+import { CommandButton } from '#components/board/parts/act-button.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 
@@ -41,9 +41,9 @@ export function ClockFold(): ReactNode {
         {running ? 'Change timer…' : 'Set a timer…'}
       </Button>
       {running ? (
-        <ActButton size="small" variant="quiet" place="phase" order={{ type: 'stop-clock', clockId: running }}>
+        <CommandButton size="small" variant="quiet" place="phase" order={{ type: 'stop-clock', clockId: running }}>
           Stop timer
-        </ActButton>
+        </CommandButton>
       ) : null}
       {open ? (
         <div id={panel} className="clock-fold">

@@ -7,7 +7,7 @@ import { type ReactNode, useEffect } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { moveOnLabel, nextExtensionSeconds } from '#components/board/live/round-words.ts'
 import { lengthText } from '#components/board/live/words.ts'
-import { ActButton } from '#components/board/parts/act-button.tsx'
+import { CommandButton } from '#components/board/parts/act-button.tsx'
 import { PersonMark, PersonName } from '#components/board/parts/person-name.tsx'
 import { Said } from '#components/board/parts/said.tsx'
 import { Icon } from '#components/ui/icon.tsx'
@@ -36,7 +36,7 @@ export function MainButtons({ current }: { current: Current }): ReactNode {
       {over ? <Decision current={current} /> : null}
       <div className="bar-row bar-thirds">
         <NextSpeaker topicId={current.topicId} />
-        <ActButton
+        <CommandButton
           variant="secondary"
           data-key="go"
           place="clock"
@@ -44,10 +44,10 @@ export function MainButtons({ current }: { current: Current }): ReactNode {
           order={{ type: paused ? 'resume-timebox' : 'pause-timebox', timeboxId }}
         >
           {paused ? 'Resume' : 'Pause'}
-        </ActButton>
-        <ActButton data-key="next" place="next" order={{ type: 'finish-topic', timeboxId }}>
+        </CommandButton>
+        <CommandButton data-key="next" place="next" order={{ type: 'finish-topic', timeboxId }}>
           {next}
-        </ActButton>
+        </CommandButton>
       </div>
     </>
   )
@@ -62,13 +62,18 @@ function Decision({ current }: { current: Current }): ReactNode {
   return (
     <div className="bar-row bar-thirds decision">
       <h3 className="fact text-muted">Decide for everyone</h3>
-      <ActButton variant="secondary" data-key="continue" place="clock" order={{ type: 'continue-topic', timeboxId }}>
+      <CommandButton
+        variant="secondary"
+        data-key="continue"
+        place="clock"
+        order={{ type: 'continue-topic', timeboxId }}
+      >
         Add {lengthText(more)}
-      </ActButton>
+      </CommandButton>
       {acts ? (
-        <ActButton variant="secondary" data-key="hold" place="clock" order={{ type: 'hold-outcome', timeboxId }}>
+        <CommandButton variant="secondary" data-key="hold" place="clock" order={{ type: 'hold-outcome', timeboxId }}>
           Stop countdown
-        </ActButton>
+        </CommandButton>
       ) : null}
     </div>
   )
@@ -82,7 +87,7 @@ function NextSpeaker({ topicId }: { topicId: Id }): ReactNode {
   const who = next ?? speaker
   useWhoIsAway()
   return (
-    <ActButton
+    <CommandButton
       variant="secondary"
       data-key="floor"
       place="hands"
@@ -92,7 +97,7 @@ function NextSpeaker({ topicId }: { topicId: Id }): ReactNode {
       aria-disabled={!who || undefined}
     >
       {word}
-    </ActButton>
+    </CommandButton>
   )
 }
 
@@ -119,7 +124,7 @@ export function MoreButtons({ current }: { current: Current }): ReactNode {
     <div className="stage-more needs-script">
       <div className="stage-more-row">
         {minutes.map(({ seconds, sign, asks }) => (
-          <ActButton
+          <CommandButton
             key={sign}
             {...timed}
             data-key={seconds > 0 ? 'minute-more' : 'minute-less'}
@@ -129,13 +134,13 @@ export function MoreButtons({ current }: { current: Current }): ReactNode {
             aria-label={`${sign}: ${asks}`}
           >
             {sign}
-          </ActButton>
+          </CommandButton>
         ))}
-        <ActButton {...timed} data-key="end" place="next" order={{ type: 'end-timebox', timeboxId }}>
+        <CommandButton {...timed} data-key="end" place="next" order={{ type: 'end-timebox', timeboxId }}>
           Start thumb vote
-        </ActButton>
+        </CommandButton>
         {moderator ? (
-          <ActButton
+          <CommandButton
             {...quiet}
             data-key="park"
             place="next"
@@ -143,7 +148,7 @@ export function MoreButtons({ current }: { current: Current }): ReactNode {
             aria-label="Park this topic. You can bring it back later."
           >
             Park
-          </ActButton>
+          </CommandButton>
         ) : null}
         <HandButton topicId={topicId} variant="quiet" />
       </div>
@@ -166,18 +171,18 @@ export function HandActs({ topicId, person }: { topicId: Id; person: PersonView 
   const look = { size: 'small', variant: 'quiet', place: 'hands' } as const
   return (
     <>
-      <ActButton {...look} order={{ type: 'call-on', topicId, participantId }} aria-label={`Call on ${name}`}>
+      <CommandButton {...look} order={{ type: 'call-on', topicId, participantId }} aria-label={`Call on ${name}`}>
         <PersonName person={person} />
-      </ActButton>
+      </CommandButton>
       <PersonMark id={participantId} />
-      <ActButton
+      <CommandButton
         {...look}
         className="hand-lower needs-script"
         order={{ type: 'lower-hand', topicId, participantId }}
         aria-label={`Lower ${name}’s hand`}
       >
         <Icon of={X} />
-      </ActButton>
+      </CommandButton>
     </>
   )
 }
@@ -193,9 +198,9 @@ export function StartButtons({ topicId }: { topicId: Id | undefined }): ReactNod
           <div className="hand-bar needs-script">
             <Said place={place} />
             <div className="bar-row bar-thirds">
-              <ActButton className="start" data-key="go" place={place} order={{ type: 'start-topic', topicId }}>
+              <CommandButton className="start" data-key="go" place={place} order={{ type: 'start-topic', topicId }}>
                 Start ({lengthText(seconds)})
-              </ActButton>
+              </CommandButton>
             </div>
           </div>
           <p className="needs-script text-muted">Or pick another topic from the list.</p>

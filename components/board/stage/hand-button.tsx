@@ -4,7 +4,7 @@ import { Hand } from 'lucide'
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
-import { ActButton } from '#components/board/parts/act-button.tsx'
+import { CommandButton } from '#components/board/parts/act-button.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import type { Id } from '#lib/board/model/state'
 import type { BoardView, PersonView } from '#lib/board/view/view'
@@ -25,7 +25,7 @@ export function HandButton({ topicId, variant }: { topicId: Id; variant: 'second
   const up = useBoard(({ index }) => index.people.get(me ?? '')?.hand !== undefined)
   if (me === null) return null
   return (
-    <ActButton
+    <CommandButton
       size="small"
       variant={variant}
       className={up ? 'hand up' : 'hand'}
@@ -35,6 +35,6 @@ export function HandButton({ topicId, variant }: { topicId: Id; variant: 'second
     >
       <Icon of={Hand} />
       {up ? 'Lower hand' : 'Raise hand'}
-    </ActButton>
+    </CommandButton>
   )
 }

@@ -3,7 +3,7 @@
 import { ChevronDown } from 'lucide'
 import { type ReactNode, useState } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { ActButton } from '#components/board/parts/act-button.tsx'
+import { CommandButton } from '#components/board/parts/act-button.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import type { Id } from '#lib/board/model/state'
 
@@ -37,14 +37,14 @@ function RaiseForm({ topicId }: { topicId: Id }): ReactNode {
         </select>
         <Icon of={ChevronDown} />
       </span>
-      <ActButton
+      <CommandButton
         variant="secondary"
         place="hands"
         aria-disabled={!id || undefined}
         order={{ type: 'raise-hand', topicId, participantId: id }}
       >
         Raise
-      </ActButton>
+      </CommandButton>
     </div>
   )
 }

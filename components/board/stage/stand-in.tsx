@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { bidiIsolate } from '#components/board/live/words.ts'
-import { ActButton } from '#components/board/parts/act-button.tsx'
+import { CommandButton } from '#components/board/parts/act-button.tsx'
 import { Said } from '#components/board/parts/said.tsx'
 
 /**
@@ -34,9 +34,9 @@ export function StandIn(): ReactNode {
             : ''}
       </p>
       {away && may ? (
-        <ActButton size="small" className="needs-script" place="stand-in" order={{ type: 'take-over' }}>
+        <CommandButton size="small" className="needs-script" place="stand-in" order={{ type: 'take-over' }}>
           Take over as moderator
-        </ActButton>
+        </CommandButton>
       ) : null}
       <Said place="stand-in" />
     </div>

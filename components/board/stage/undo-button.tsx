@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { ActButton } from '#components/board/parts/act-button.tsx'
+import { CommandButton } from '#components/board/parts/act-button.tsx'
 import type { Id } from '#lib/board/model/state'
 
 /** Undoes the moderator log entry that `text` describes. The caller must render refusals for the place "undo". */
@@ -15,7 +15,7 @@ export function UndoButton({
   variant: 'secondary' | 'quiet'
 }): ReactNode {
   return (
-    <ActButton
+    <CommandButton
       size="small"
       variant={variant}
       data-key="undo"
@@ -24,6 +24,6 @@ export function UndoButton({
       aria-label={`Undo: ${text}`}
     >
       Undo
-    </ActButton>
+    </CommandButton>
   )
 }

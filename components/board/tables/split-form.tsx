@@ -2,7 +2,7 @@
 
 import { type ReactNode, useState } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { ActButton } from '#components/board/parts/act-button.tsx'
+import { CommandButton } from '#components/board/parts/act-button.tsx'
 import { Said } from '#components/board/parts/said.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { QrCode } from '#components/ui/qr-code.tsx'
@@ -45,9 +45,13 @@ export function SplitForm({ slug, address }: { slug: string; address: string | n
         ))}
       </fieldset>
       <div>
-        <ActButton place="split" aria-disabled={count === tables || undefined} order={{ type: 'set-tables', count }}>
+        <CommandButton
+          place="split"
+          aria-disabled={count === tables || undefined}
+          order={{ type: 'set-tables', count }}
+        >
           {count === 1 ? 'Go back to one table' : `Split into ${count} tables`}
-        </ActButton>
+        </CommandButton>
       </div>
       <Said place="split" />
       {tables > 1 ? (

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { mayRunDiscussion } from '#components/board/live/runs.ts'
-import { ActButton } from '#components/board/parts/act-button.tsx'
+import { CommandButton } from '#components/board/parts/act-button.tsx'
 import { VoteButton } from '#components/board/voting/vote-button.tsx'
 import type { TopicView } from '#lib/board/view/view'
 
@@ -19,7 +19,7 @@ export function TopicActs({ topic }: { topic: TopicView }): ReactNode {
   return (
     <div className="topic-side needs-script">
       {mayStart && !takesNone ? (
-        <ActButton
+        <CommandButton
           size="small"
           variant="secondary"
           data-home="stage"
@@ -28,7 +28,7 @@ export function TopicActs({ topic }: { topic: TopicView }): ReactNode {
           aria-label={`Start discussing ${title}`}
         >
           Start
-        </ActButton>
+        </CommandButton>
       ) : null}
       <VoteButton hidden={takesNone} topicId={topicId} title={title} />
     </div>

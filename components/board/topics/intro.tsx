@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
 import { bidiIsolate } from '#components/board/live/words.ts'
-import { ActButton } from '#components/board/parts/act-button.tsx'
+import { CommandButton } from '#components/board/parts/act-button.tsx'
 import { type Id, isSecret } from '#lib/board/model/state'
 import type { TopicView } from '#lib/board/view/view'
 
@@ -37,7 +37,7 @@ export function IntroButton({ topic }: { topic: TopicView }): ReactNode {
   const needed = useBoard((state) => needsIntro(state, topic))
   if (!mine && !needed) return null
   return (
-    <ActButton
+    <CommandButton
       size="small"
       variant="quiet"
       className="needs-script"
@@ -46,6 +46,6 @@ export function IntroButton({ topic }: { topic: TopicView }): ReactNode {
       aria-label={mine ? `Don’t introduce ${title}` : `Introduce ${title}`}
     >
       {mine ? 'Don’t introduce' : 'Introduce'}
-    </ActButton>
+    </CommandButton>
   )
 }

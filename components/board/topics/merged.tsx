@@ -4,7 +4,7 @@ import { type ReactNode, useEffect, useRef } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
 import { bidiIsolate } from '#components/board/live/words.ts'
-import { ActButton } from '#components/board/parts/act-button.tsx'
+import { CommandButton } from '#components/board/parts/act-button.tsx'
 import { DetailsText } from '#components/board/parts/details-text.tsx'
 import type { Id } from '#lib/board/model/state'
 import type { Me, TopicView } from '#lib/board/view/view'
@@ -34,7 +34,7 @@ export function TopicMerged({
               {bidiIsolate(title)}
             </span>
             {moderator ? (
-              <ActButton
+              <CommandButton
                 size="small"
                 variant="quiet"
                 className="needs-script"
@@ -43,7 +43,7 @@ export function TopicMerged({
                 aria-label={`Unmerge ${title}`}
               >
                 Unmerge
-              </ActButton>
+              </CommandButton>
             ) : null}
             {word ? <p className="merged-word">{word}</p> : null}
             {details ? <MergedDetails details={details} whole={whole} /> : null}

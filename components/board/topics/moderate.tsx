@@ -4,7 +4,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { ActButton } from '#components/board/parts/act-button.tsx'
+import { CommandButton } from '#components/board/parts/act-button.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { HideButton } from '#components/board/parts/hide-button.tsx'
 import { More } from '#components/board/parts/more.tsx'
@@ -82,7 +82,7 @@ function TopicOrder({ topic: { id: topicId, title } }: { topic: TopicView }): Re
             </Button>
           ))
         : null}
-      <ActButton
+      <CommandButton
         size="small"
         variant="secondary"
         place={`topic ${topicId}`}
@@ -90,7 +90,7 @@ function TopicOrder({ topic: { id: topicId, title } }: { topic: TopicView }): Re
         aria-label={`Park ${title}`}
       >
         Park
-      </ActButton>
+      </CommandButton>
       {several ? (
         <Button
           size="small"
@@ -108,7 +108,7 @@ function TopicOrder({ topic: { id: topicId, title } }: { topic: TopicView }): Re
 /** The button that puts a parked topic back among the open topics. */
 export function Unpark({ topic: { id: topicId, title } }: { topic: TopicView }): ReactNode {
   return (
-    <ActButton
+    <CommandButton
       size="small"
       variant="secondary"
       className="needs-script"
@@ -117,6 +117,6 @@ export function Unpark({ topic: { id: topicId, title } }: { topic: TopicView }):
       aria-label={`Put ${title} back among the topics`}
     >
       Back to the list
-    </ActButton>
+    </CommandButton>
   )
 }
