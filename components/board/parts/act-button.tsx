@@ -15,7 +15,7 @@ export function useBusy(place: string, counts: (command: BoardCommand) => boolea
 }
 
 /** Whether this is the second click of a double click. By then, another button may be under the pointer. */
-export function isSecond({ detail }: { detail: number }): boolean {
+export function isSecondClick({ detail }: { detail: number }): boolean {
   return detail > 1
 }
 
@@ -49,7 +49,7 @@ export function CommandButton({
     <Button
       aria-busy={busy}
       onClick={(event) => {
-        if (rest['aria-disabled'] || (!again && isSecond(event)) || (once && busy)) return
+        if (rest['aria-disabled'] || (!again && isSecondClick(event)) || (once && busy)) return
         press(order)
         void run(order, place)
       }}

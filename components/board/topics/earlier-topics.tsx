@@ -3,7 +3,7 @@
 import { type ReactNode, useId, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { sameItems } from '#components/board/live/index.ts'
-import { isSecond, useBusy } from '#components/board/parts/act-button.tsx'
+import { isSecondClick, useBusy } from '#components/board/parts/act-button.tsx'
 import { DetailsText } from '#components/board/parts/details-text.tsx'
 import { Said } from '#components/board/parts/said.tsx'
 import { AtWork } from '#components/ui/at-work.tsx'
@@ -92,7 +92,7 @@ function Waiting({ topic }: { topic: EarlierTopic }): ReactNode {
         aria-busy={busy}
         aria-label={mine ? `Bring back ${title}` : `Bring up ${title}`}
         onClick={(event) => {
-          if (!isSecond(event)) void bring()
+          if (!isSecondClick(event)) void bring()
         }}
       >
         {mine ? 'Bring it back' : 'Bring it up'}

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useMemo } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { isSecond } from '#components/board/parts/act-button.tsx'
+import { isSecondClick } from '#components/board/parts/act-button.tsx'
 import { isSameTopic } from '#lib/search/rules'
 import { useFrequent } from './suggestions.tsx'
 
@@ -32,7 +32,7 @@ export function FrequentTopics({ onPropose }: { onPropose: (title: string) => vo
               // Ignore the second click of a double click, because the next suggestion has moved under the pointer by
               // then.
               onClick={(event) => {
-                if (!isSecond(event)) onPropose(title)
+                if (!isSecondClick(event)) onPropose(title)
               }}
             >
               {title}

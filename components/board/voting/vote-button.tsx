@@ -3,7 +3,7 @@
 import { type ReactNode, useId, useRef } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
-import { isSecond, useBusy } from '#components/board/parts/act-button.tsx'
+import { isSecondClick, useBusy } from '#components/board/parts/act-button.tsx'
 import { AtWork } from '#components/ui/at-work.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { REFUSALS } from '#lib/board/model/refusals'
@@ -59,7 +59,7 @@ function Toggle({ topicId, title, hidden, own }: Props & { own: number }): React
         aria-disabled={refused || undefined}
         aria-describedby={refused ? hintId : undefined}
         onClick={(event) => {
-          if (isSecond(event)) return
+          if (isSecondClick(event)) return
           if (own > 0) takeBack()
           else vote()
         }}

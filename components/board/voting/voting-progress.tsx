@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
-import { isSecond, useBusy } from '#components/board/parts/act-button.tsx'
+import { isSecondClick, useBusy } from '#components/board/parts/act-button.tsx'
 import { Said } from '#components/board/parts/said.tsx'
 import { AtWork } from '#components/ui/at-work.tsx'
 import { Button } from '#components/ui/button.tsx'
@@ -30,7 +30,7 @@ export function DoneButton(): ReactNode {
         aria-pressed={done}
         aria-busy={busy}
         onClick={(event) => {
-          if (!isSecond(event)) void run({ type: 'set-done', done: !done }, 'done')
+          if (!isSecondClick(event)) void run({ type: 'set-done', done: !done }, 'done')
         }}
       >
         <i aria-hidden="true" />
