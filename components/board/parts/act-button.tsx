@@ -34,10 +34,10 @@ export function CommandButton({
   order,
   place,
   once = false,
-  again = false,
+  repeatable: again = false,
   children,
   ...rest
-}: { order: CommandDraft; place: string; once?: boolean; again?: boolean } & Omit<
+}: { order: CommandDraft; place: string; once?: boolean; repeatable?: boolean } & Omit<
   ComponentProps<typeof Button>,
   'onClick'
 >): ReactNode {

@@ -128,7 +128,7 @@ export function MoreButtons({ current }: { current: Current }): ReactNode {
             key={sign}
             {...timed}
             data-key={seconds > 0 ? 'minute-more' : 'minute-less'}
-            again
+            repeatable
             place="minute"
             order={{ type: 'extend-timebox', timeboxId, seconds }}
             aria-label={`${sign}: ${asks}`}
