@@ -5,7 +5,7 @@ import { useBoard } from '#components/board/live/context.tsx'
 import { sameItems } from '#components/board/live/index.ts'
 import { useAfterHydration } from '#components/board/live/use-opened.ts'
 import { manualOrderSuffix } from '#components/board/live/words.ts'
-import { AskedWhole, askWhole } from '#components/board/parts/asked-whole.ts'
+import { AskedWhole, allTopicsQuery } from '#components/board/parts/asked-whole.ts'
 import { cx } from '#components/ui/cx.ts'
 import { Empty } from '#components/ui/empty.tsx'
 import { isSecret, type TopicStatus } from '#lib/board/model/state'
@@ -87,7 +87,7 @@ export function TopicList({
           <PaintedUpTo id={`below-${status}`} />
           <noscript id={`below-${status}`}>
             <p className="fact mt-4">
-              <a href={`${askWhole}#${headingId}`} className="text-link">
+              <a href={`${allTopicsQuery}#${headingId}`} className="text-link">
                 See all {ids.length} topics
               </a>
             </p>
