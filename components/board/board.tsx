@@ -8,7 +8,7 @@ import { BoardProvider, useBoard } from '#components/board/live/context.tsx'
 import type { InitialBoardState } from '#components/board/live/live-board.ts'
 import type { BoardServer } from '#components/board/live/server.ts'
 import { voteVisibilityText } from '#components/board/live/words.ts'
-import { AskedWhole } from '#components/board/parts/asked-whole.ts'
+import { AllTopicsContext } from '#components/board/parts/asked-whole.ts'
 import { BoardDialogs } from '#components/board/parts/board-dialogs.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { NotStarted } from '#components/board/parts/not-started.tsx'
@@ -89,11 +89,11 @@ export function Board({
     <BoardProvider first={first} serve={serve}>
       <EarlierProvider first={earlier}>
         <Suggestions frequent={frequent}>
-          <AskedWhole value={whole}>
+          <AllTopicsContext value={whole}>
             <BoardDialogs>
               <BoardShell event={event} idea={idea} notice={notice} afterward={afterward} actions={actions} />
             </BoardDialogs>
-          </AskedWhole>
+          </AllTopicsContext>
         </Suggestions>
       </EarlierProvider>
     </BoardProvider>

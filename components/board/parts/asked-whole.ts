@@ -6,4 +6,4 @@ import { createContext } from 'react'
 export const allTopicsQuery = '?all=1'
 
 /** Whether the page was requested with all topics, for clients without JavaScript. */
-export const AskedWhole = createContext(false)
+export const AllTopicsContext = createContext(false)

@@ -5,7 +5,7 @@ import { useBoard } from '#components/board/live/context.tsx'
 import { sameItems } from '#components/board/live/index.ts'
 import { useAfterHydration } from '#components/board/live/use-opened.ts'
 import { manualOrderSuffix } from '#components/board/live/words.ts'
-import { AskedWhole, allTopicsQuery } from '#components/board/parts/asked-whole.ts'
+import { AllTopicsContext, allTopicsQuery } from '#components/board/parts/asked-whole.ts'
 import { cx } from '#components/ui/cx.ts'
 import { Empty } from '#components/ui/empty.tsx'
 import { isSecret, type TopicStatus } from '#lib/board/model/state'
@@ -55,7 +55,7 @@ export function TopicList({
   const placed = useBoard((state) => status === 'open' && state.view.topics.some((topic) => topic.placed))
   useSlide(list, ids)
   const opened = useAfterHydration()
-  const whole = use(AskedWhole) || opened
+  const whole = use(AllTopicsContext) || opened
   const atOnce = whole ? ids.length : Math.min(ids.length, firstSight)
   const headingId = `list-${status}`
   return (

@@ -1,6 +1,6 @@
 import { createElement } from 'react'
 import { expect, it } from 'vitest'
-import { AskedWhole } from '#components/board/parts/asked-whole.ts'
+import { AllTopicsContext } from '#components/board/parts/asked-whole.ts'
 import { TopicList } from '#components/board/topics/list.tsx'
 import { aBoard, act, by } from '#tests/unit/board/boards'
 import { shownTo, wordsOf } from './cards.ts'
@@ -23,7 +23,7 @@ it('starts with what fills the window; without scripts, a link leads to all topi
 it('shows all topics to people who followed that link', () => {
   const line = { below: 19, item: 'as far as time goes' }
   const list = createElement(TopicList, { status: 'open', title: 'Topics', line })
-  const html = shownTo('ana', board, AskedWhole.Provider, { value: true, children: list })
+  const html = shownTo('ana', board, AllTopicsContext.Provider, { value: true, children: list })
   expect(html.match(/aria-label="Vote for/g)).toHaveLength(20)
   expect(wordsOf(html)).toMatch(/What topic 19 is about.*as far as time goes.*What topic 20 is about/)
   expect(html).not.toContain('<noscript')
