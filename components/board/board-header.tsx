@@ -4,7 +4,7 @@ import { QrCode, Users, Video } from 'lucide'
 import Link from 'next/link'
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { ConnectionSign } from '#components/board/parts/connection-sign.tsx'
+import { ConnectionStatus } from '#components/board/parts/connection-sign.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { PhaseFact } from '#components/board/stage/hour-fact.tsx'
 import { TimeLeft } from '#components/board/stage/time-left.tsx'
@@ -82,7 +82,7 @@ export function BoardHeader({ event }: { event: BoardEvent }): ReactNode {
           </a>
         ) : null}
         <span className="needs-script">
-          <ConnectionSign />
+          <ConnectionStatus />
         </span>
       </div>
       {mayPropose ? (

@@ -13,7 +13,7 @@ const names: Record<ConnectionState, string> = {
 }
 
 /** State of the connection, and the number of unsent changes. */
-export function ConnectionSign(): ReactNode {
+export function ConnectionStatus(): ReactNode {
   const link = useBoard((state) => state.connectionState)
   const stuck = useBoard((state) => state.stuck)
   const waiting = useBoard((state) => state.pending.filter((item) => item.state !== 'saved').length)

@@ -4,7 +4,7 @@ import { lazy, type ReactNode, useEffect } from 'react'
 import { BoardProvider, useBoard } from '#components/board/live/context.tsx'
 import type { InitialBoardState } from '#components/board/live/live-board.ts'
 import { keepScreenOn } from '#components/board/live/screen-on.ts'
-import { ConnectionSign } from '#components/board/parts/connection-sign.tsx'
+import { ConnectionStatus } from '#components/board/parts/connection-sign.tsx'
 import { NotStarted } from '#components/board/parts/not-started.tsx'
 import { HourFact } from '#components/board/stage/hour-fact.tsx'
 import { useMinute } from '#components/board/stage/use-countdown.ts'
@@ -52,7 +52,7 @@ function Wall({ event: first, address, table: asked }: Props): ReactNode {
             <HourFact event={event} />
           </span>
           <WallClock timeZone={event.timeZone} />
-          <ConnectionSign />
+          <ConnectionStatus />
         </span>
       </header>
       <NotStarted />
