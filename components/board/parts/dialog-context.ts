@@ -28,11 +28,11 @@ export type DialogKind =
       askedAt?: string
     }
 
-export const OpenContext = createContext<(dialog: DialogKind) => void>(() => undefined)
+export const OpenDialogContext = createContext<(dialog: DialogKind) => void>(() => undefined)
 
 /** The function that opens the board's dialog. */
 export function useDialog(): (dialog: DialogKind) => void {
-  return use(OpenContext)
+  return use(OpenDialogContext)
 }
 
 export const VoiceContext = createContext<Element | null>(null)
