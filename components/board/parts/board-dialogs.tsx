@@ -4,7 +4,7 @@ import { type ReactNode, useCallback, useRef, useState } from 'react'
 import type { BoardDialog } from '#components/board/dialogs/dialog.tsx'
 import { useBoardLive } from '#components/board/live/context.tsx'
 import { contentId } from '#components/layout/skip-link.tsx'
-import { type DialogKind, OpenDialogContext, VoiceContext } from './dialog-context.ts'
+import { type DialogKind, LiveRegionHostContext, OpenDialogContext } from './dialog-context.ts'
 
 /** Provides `useDialog` and renders the open dialog, one at a time. The dialog code is loaded on first use. */
 export function BoardDialogs({ children }: { children: ReactNode }): ReactNode {
@@ -43,7 +43,7 @@ export function BoardDialogs({ children }: { children: ReactNode }): ReactNode {
   }
   return (
     <OpenDialogContext value={open}>
-      <VoiceContext value={voice}>{children}</VoiceContext>
+      <LiveRegionHostContext value={voice}>{children}</LiveRegionHostContext>
       {shown ? (
         <shown.Dialog
           key={JSON.stringify(shown.dialog)}

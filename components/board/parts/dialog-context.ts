@@ -35,9 +35,9 @@ export function useDialog(): (dialog: DialogKind) => void {
   return use(OpenDialogContext)
 }
 
-export const VoiceContext = createContext<Element | null>(null)
+export const LiveRegionHostContext = createContext<Element | null>(null)
 
 /** The element in the open dialog that hosts the live region, as everything outside is inert. Null if none is open. */
 export function useVoicePlace(): Element | null {
-  return use(VoiceContext)
+  return use(LiveRegionHostContext)
 }
