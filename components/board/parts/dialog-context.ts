@@ -38,6 +38,6 @@ export function useDialog(): (dialog: DialogKind) => void {
 export const LiveRegionHostContext = createContext<Element | null>(null)
 
 /** The element in the open dialog that hosts the live region, as everything outside is inert. Null if none is open. */
-export function useVoicePlace(): Element | null {
+export function useLiveRegionHost(): Element | null {
   return use(LiveRegionHostContext)
 }

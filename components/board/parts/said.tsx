@@ -6,7 +6,7 @@ import { createPortal } from 'react-dom'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { createCrier } from '#components/board/live/crier.ts'
 import { Icon } from '#components/ui/icon.tsx'
-import { useVoicePlace } from './dialog-context.ts'
+import { useLiveRegionHost } from './dialog-context.ts'
 
 /** Shows why the last command sent from this place on the page was refused. The live region announces it. */
 export function Said({ place, id }: { place: string; id?: string }): ReactNode {
@@ -23,7 +23,7 @@ export function Said({ place, id }: { place: string; id?: string }): ReactNode {
 /** The board's only live region. Moves into an open dialog, because everything outside is inert. */
 export function LiveRegion(): ReactNode {
   const { store } = useBoardLive()
-  const place = useVoicePlace()
+  const place = useLiveRegionHost()
   const [spoken, speak] = useState({ text: '', count: 0 })
   const [moved, move] = useState({ place, count: 0 })
   if (moved.place !== place) move({ place, count: spoken.count })
