@@ -3,7 +3,7 @@
 import { type ReactNode, useRef, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { CommandButton } from '#components/board/parts/act-button.tsx'
-import { HiddenNote } from '#components/board/parts/hidden.tsx'
+import { HiddenContentNote } from '#components/board/parts/hidden.tsx'
 import { HideButton } from '#components/board/parts/hide-button.tsx'
 import { LinkedText } from '#components/board/parts/linked-text.tsx'
 import { Said } from '#components/board/parts/said.tsx'
@@ -96,7 +96,7 @@ function Takeaway({
       <p dir="auto" className={hidden ? 'hidden-words' : undefined}>
         <LinkedText text={text} />
       </p>
-      {hidden ? <HiddenNote id={id} /> : null}
+      {hidden ? <HiddenContentNote id={id} /> : null}
       <Said place={place} />
       <div className="takeaway-foot">
         {author && !author.hidden ? <Face name={author.name} size="small" /> : null}

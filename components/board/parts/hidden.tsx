@@ -5,7 +5,7 @@ import { useBoard } from '#components/board/live/context.tsx'
 import type { Id } from '#lib/board/model/state'
 
 /** The note under content that a moderator hid. Moderators see that it is hidden, and its author sees the original. */
-export function HiddenNote({ id }: { id: Id }): ReactNode {
+export function HiddenContentNote({ id }: { id: Id }): ReactNode {
   const moderator = useBoard(({ me }) => me?.moderator === true)
   const own = useBoard(({ me }) => me?.hidden?.find((words) => words.id === id))
   if (moderator) return <p className="hidden-note fact">Hidden. Only moderators and the author can see this.</p>

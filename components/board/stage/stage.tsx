@@ -7,7 +7,7 @@ import { setAlertEnabled } from '#components/board/live/signals.ts'
 import { useAlertEnabled } from '#components/board/live/use-signal.ts'
 import { capitalizeFirst, clockText, manualOrderSuffix } from '#components/board/live/words.ts'
 import { DetailsText } from '#components/board/parts/details-text.tsx'
-import { HiddenNote } from '#components/board/parts/hidden.tsx'
+import { HiddenContentNote } from '#components/board/parts/hidden.tsx'
 import { useModeration, useStageControls } from '#components/board/parts/powers.ts'
 import { AuthorFace, authorOf } from '#components/board/topics/card.tsx'
 import { introOf } from '#components/board/topics/intro.tsx'
@@ -58,7 +58,7 @@ function OnStage({ current, topic }: { current: Current; topic: TopicView }): Re
         <h2 id="stage" tabIndex={-1} dir="auto" className={titleClass(topic)}>
           {topic.title}
         </h2>
-        {topic.hidden ? <HiddenNote id={topic.id} /> : null}
+        {topic.hidden ? <HiddenContentNote id={topic.id} /> : null}
         <div className={runs ? 'stage-turn moderated' : 'stage-turn'}>
           <div className="cup-room">
             <BoardTimer current={current} />

@@ -5,7 +5,7 @@ import { useBoard } from '#components/board/live/context.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
 import { bidiIsolate, capitalizeFirst, clockText, detailsExcerptOf } from '#components/board/live/words.ts'
 import { DetailsText } from '#components/board/parts/details-text.tsx'
-import { HiddenNote } from '#components/board/parts/hidden.tsx'
+import { HiddenContentNote } from '#components/board/parts/hidden.tsx'
 import { PersonFace } from '#components/board/parts/person-name.tsx'
 import { useModeration } from '#components/board/parts/powers.ts'
 import { Said } from '#components/board/parts/said.tsx'
@@ -72,7 +72,7 @@ export const TopicCard = memo(function TopicCard({ topicId }: { topicId: Id }): 
       {carried ? <TopicOrigin topic={topic} carried={carried} /> : null}
       {merged ? <TopicMerged intoId={topicId} merged={merged} /> : null}
       {voters ? <TopicVoters voters={voters} /> : null}
-      {hidden ? <HiddenNote id={topicId} /> : null}
+      {hidden ? <HiddenContentNote id={topicId} /> : null}
       <TopicDetails details={topic.details} brief={phase === 'discussing'} />
       <div className="topic-foot">
         {moderation && status === 'parked' && !closed ? <moderation.Unpark topic={topic} /> : null}

@@ -3,7 +3,7 @@
 import { memo, type ReactNode, useEffect, useRef, useState } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { lineNames } from '#components/board/live/words.ts'
-import { HiddenNote } from '#components/board/parts/hidden.tsx'
+import { HiddenContentNote } from '#components/board/parts/hidden.tsx'
 import { LinkedText } from '#components/board/parts/linked-text.tsx'
 import { PersonFace } from '#components/board/parts/person-name.tsx'
 import { useModeration } from '#components/board/parts/powers.ts'
@@ -83,7 +83,7 @@ const Line = memo(function Line({ line }: { line: LineView }): ReactNode {
           ) : null}
         </p>
         {line.hidden ? null : <ToTheLibrary line={line} mine={mine} />}
-        {line.hidden ? <HiddenNote id={line.id} /> : null}
+        {line.hidden ? <HiddenContentNote id={line.id} /> : null}
         <Said place={place} />
       </div>
       {mine && !closed ? (
