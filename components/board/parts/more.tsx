@@ -8,7 +8,7 @@ import { Icon } from '#components/ui/icon.tsx'
  * The "More" menu of a card or note. `name` names that item for screen readers. It is not a native popover, because iOS
  * has popovers only since 17, and closes them on an outside tap only since 18.3.
  */
-export function More({ name, children }: { name: string; children: ReactNode }): ReactNode {
+export function MoreMenu({ name, children }: { name: string; children: ReactNode }): ReactNode {
   const menu = useRef<HTMLDivElement>(null)
   const button = useRef<HTMLButtonElement>(null)
   const [open, setOpen] = useState(false)

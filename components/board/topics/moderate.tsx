@@ -7,7 +7,7 @@ import { useBoard } from '#components/board/live/context.tsx'
 import { CommandButton } from '#components/board/parts/act-button.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { HideButton } from '#components/board/parts/hide-button.tsx'
-import { More } from '#components/board/parts/more.tsx'
+import { MoreMenu } from '#components/board/parts/more.tsx'
 import { Button } from '#components/ui/button.tsx'
 import type { LineView, TopicView } from '#lib/board/view/view'
 import { MoveHandle } from './move-handle.tsx'
@@ -26,9 +26,9 @@ export function TopicMenu({ topic }: { topic: TopicView }): ReactNode {
   return (
     <>
       {topic.status === 'open' ? <MoveHandle topicId={topic.id} title={topic.title} /> : null}
-      <More name={topic.title}>
+      <MoreMenu name={topic.title}>
         <MenuActs topic={topic} />
-      </More>
+      </MoreMenu>
     </>
   )
 }
@@ -52,19 +52,19 @@ function MenuActs({ topic }: { topic: TopicView }): ReactNode {
 /** The menu of the topic under discussion. */
 export function StageMenu({ topic: { id, title, hidden } }: { topic: TopicView }): ReactNode {
   return (
-    <More name={title}>
+    <MoreMenu name={title}>
       <HideButton what="topic" targetId={id} hidden={hidden === true} name={title} place="board" />
-    </More>
+    </MoreMenu>
   )
 }
 
 /** The menu of a note. `children` are further actions. */
 export function LineMenu({ line: { id, text, hidden }, children }: { line: LineView; children: ReactNode }): ReactNode {
   return (
-    <More name={text}>
+    <MoreMenu name={text}>
       <HideButton what="line" targetId={id} hidden={hidden === true} name={text} place={`line ${id}`} />
       {children}
-    </More>
+    </MoreMenu>
   )
 }
 
