@@ -11,7 +11,7 @@ import { voteVisibilityText } from '#components/board/live/words.ts'
 import { AllTopicsContext } from '#components/board/parts/asked-whole.ts'
 import { BoardDialogs } from '#components/board/parts/board-dialogs.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
-import { NotStarted } from '#components/board/parts/not-started.tsx'
+import { ScriptsNotStartedNotice } from '#components/board/parts/not-started.tsx'
 import { onDemand } from '#components/board/parts/on-demand.ts'
 import { useModeration, useStageControls } from '#components/board/parts/powers.ts'
 import { LiveRegion, Said } from '#components/board/parts/said.tsx'
@@ -132,7 +132,7 @@ function BoardShell({
   return (
     <div ref={board} className="board">
       <BoardHeader event={event} />
-      <NotStarted />
+      <ScriptsNotStartedNotice />
       {notice}
       {cancelled ? (
         <aside className="board-notice" aria-label="Canceled">

@@ -7,7 +7,7 @@ import { useAfterHydration } from '#components/board/live/use-opened.ts'
  * A notice for when the board's scripts don't run. Hydration removes it; until then not-started.css decides when it
  * shows.
  */
-export function NotStarted(): ReactNode {
+export function ScriptsNotStartedNotice(): ReactNode {
   if (useAfterHydration()) return null
   return (
     <section className="not-started needs-script" aria-label="Board not started">

@@ -5,7 +5,7 @@ import { BoardProvider, useBoard } from '#components/board/live/context.tsx'
 import type { InitialBoardState } from '#components/board/live/live-board.ts'
 import { keepScreenOn } from '#components/board/live/screen-on.ts'
 import { ConnectionStatus } from '#components/board/parts/connection-sign.tsx'
-import { NotStarted } from '#components/board/parts/not-started.tsx'
+import { ScriptsNotStartedNotice } from '#components/board/parts/not-started.tsx'
 import { HourFact } from '#components/board/stage/hour-fact.tsx'
 import { useMinute } from '#components/board/stage/use-countdown.ts'
 import { type MeetingEnd, useMeeting } from '#components/board/stage/use-finish-line.ts'
@@ -55,7 +55,7 @@ function Wall({ event: first, address, table: asked }: Props): ReactNode {
           <ConnectionStatus />
         </span>
       </header>
-      <NotStarted />
+      <ScriptsNotStartedNotice />
       {phase === 'closed' ? (
         <Closed event={event} address={address} />
       ) : phase !== 'discussing' ? (
