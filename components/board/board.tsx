@@ -12,7 +12,7 @@ import { AllTopicsContext } from '#components/board/parts/asked-whole.ts'
 import { BoardDialogs } from '#components/board/parts/board-dialogs.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { ScriptsNotStartedNotice } from '#components/board/parts/not-started.tsx'
-import { onDemand } from '#components/board/parts/on-demand.ts'
+import { createLazyModuleHook } from '#components/board/parts/on-demand.ts'
 import { useModeration, useStageControls } from '#components/board/parts/powers.ts'
 import { LiveRegion, Said } from '#components/board/parts/said.tsx'
 import { useFieldInPlace } from '#components/board/parts/use-field-in-place.ts'
@@ -48,7 +48,7 @@ import { JoinForm } from './join-form.tsx'
 import { MissedNotice } from './missed-notice.tsx'
 import { PrivacyNote } from './privacy-note.tsx'
 
-const useClosing = onDemand(
+const useClosing = createLazyModuleHook(
   () => import('#components/board/closing/closed-summary.tsx'),
   ({ view }) => view.phase === 'closed',
 )

@@ -3,7 +3,7 @@
 import { type MouseEvent, type ReactNode, type Ref, useEffect, useId, useRef } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import type { DialogKind } from '#components/board/parts/dialog-context.ts'
-import { onDemand } from '#components/board/parts/on-demand.ts'
+import { createLazyModuleHook } from '#components/board/parts/on-demand.ts'
 import { EarlierTopics } from '#components/board/topics/earlier-topics.tsx'
 import { TopicForm } from '#components/board/topics/form.tsx'
 import { MergeTopics } from '#components/board/topics/merge-topics.tsx'
@@ -167,7 +167,7 @@ function Content({ dialog, close }: { dialog: DialogKind; close: () => void }): 
   }
 }
 
-const useSplitForm = onDemand(
+const useSplitForm = createLazyModuleHook(
   () => import('#components/board/tables/split-form.tsx'),
   () => true,
 )

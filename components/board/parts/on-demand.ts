@@ -14,7 +14,7 @@ const unreachable = {
  * `needed` and loaded, else null. Server rendering and hydration suspend until it loads. Later renders don't wait for
  * it, and a failed download is retried whenever the connection state changes.
  */
-export function onDemand<Code extends object>(
+export function createLazyModuleHook<Code extends object>(
   download: () => Promise<Code>,
   needed: (state: BoardState) => boolean,
 ): (() => Code | null) & { load: () => Promise<void> } {

@@ -1,13 +1,16 @@
 'use client'
 
 import { mayRunDiscussion } from '#components/board/live/runs.ts'
-import { onDemand } from './on-demand.ts'
+import { createLazyModuleHook } from './on-demand.ts'
 
 /** Lazily loads the buttons that run the discussion. Returns null for a viewer who may not use them. */
-export const useStageControls = onDemand(() => import('#components/board/stage/controls.tsx'), mayRunDiscussion)
+export const useStageControls = createLazyModuleHook(
+  () => import('#components/board/stage/controls.tsx'),
+  mayRunDiscussion,
+)
 
 /** Lazily loads a moderator's other buttons: phases, settings, order, merging and hiding. Null for everyone else. */
-export const useModeration = onDemand(
+export const useModeration = createLazyModuleHook(
   async () => {
     const [phases, menus] = await Promise.all([
       import('#components/board/phase-bar.tsx'),

@@ -1,9 +1,9 @@
 'use client'
 
-import { onDemand } from '#components/board/parts/on-demand.ts'
+import { createLazyModuleHook } from '#components/board/parts/on-demand.ts'
 
 /** Lazily loads the components for a room that is split into tables. Null if the room is not split. */
-export const useTables = onDemand(
+export const useTables = createLazyModuleHook(
   () => import('./table-bar.tsx'),
   ({ view }) => view.tables !== undefined,
 )
