@@ -7,7 +7,7 @@ import { bidiIsolate } from '#components/board/live/words.ts'
 import { CommandButton } from '#components/board/parts/act-button.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { HideButton } from '#components/board/parts/hide-button.tsx'
-import { PersonMark, PersonName } from '#components/board/parts/person-name.tsx'
+import { PersonName, PersonStatus } from '#components/board/parts/person-name.tsx'
 import { Said } from '#components/board/parts/said.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { Button } from '#components/ui/button.tsx'
@@ -37,7 +37,7 @@ function Person({ person }: { person: PersonView }): ReactNode {
   return (
     <li>
       <PersonName person={person} marksGuests={moderator} />
-      <PersonMark id={id} />
+      <PersonStatus id={id} />
       {person.table ? <span className="fact text-muted">Table {person.table}</span> : null}
       {moderates ? <Badge>Moderator</Badge> : null}
       {hidden && (moderator || mine) ? (

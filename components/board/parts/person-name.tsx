@@ -31,7 +31,7 @@ export function PersonName({ person, marksGuests = false }: { person: PersonView
 }
 
 /** "You" or "Away" beside a name. "Away" is shown only in `fresh` lists, which have just reloaded who is connected. */
-export function PersonMark({ id, fresh = true }: { id: Id; fresh?: boolean }): ReactNode {
+export function PersonStatus({ id, fresh = true }: { id: Id; fresh?: boolean }): ReactNode {
   const mine = useBoard(({ me }) => me?.id === id)
   const away = useBoard(({ here }) => fresh && here?.includes(id) === false)
   if (mine) return <Badge>You</Badge>

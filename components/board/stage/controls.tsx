@@ -8,7 +8,7 @@ import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { moveOnLabel, nextExtensionSeconds } from '#components/board/live/round-words.ts'
 import { lengthText } from '#components/board/live/words.ts'
 import { CommandButton } from '#components/board/parts/act-button.tsx'
-import { PersonMark, PersonName } from '#components/board/parts/person-name.tsx'
+import { PersonName, PersonStatus } from '#components/board/parts/person-name.tsx'
 import { Said } from '#components/board/parts/said.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import type { Current, Id } from '#lib/board/model/state'
@@ -174,7 +174,7 @@ export function HandActs({ topicId, person }: { topicId: Id; person: PersonView 
       <CommandButton {...look} order={{ type: 'call-on', topicId, participantId }} aria-label={`Call on ${name}`}>
         <PersonName person={person} />
       </CommandButton>
-      <PersonMark id={participantId} />
+      <PersonStatus id={participantId} />
       <CommandButton
         {...look}
         className="hand-lower needs-script"

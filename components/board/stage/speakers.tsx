@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { sameItems } from '#components/board/live/index.ts'
-import { PersonFace, PersonMark, PersonName } from '#components/board/parts/person-name.tsx'
+import { PersonFace, PersonName, PersonStatus } from '#components/board/parts/person-name.tsx'
 import { useStageControls } from '#components/board/parts/powers.ts'
 import { Said } from '#components/board/parts/said.tsx'
 import type { Id } from '#lib/board/model/state'
@@ -40,7 +40,7 @@ export function Speakers({ topicId }: { topicId: Id }): ReactNode {
               ) : (
                 <>
                   <PersonName person={person} />
-                  <PersonMark id={person.id} fresh={false} />
+                  <PersonStatus id={person.id} fresh={false} />
                 </>
               )}
             </li>
