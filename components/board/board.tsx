@@ -13,7 +13,7 @@ import { BoardDialogs } from '#components/board/parts/board-dialogs.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { ScriptsNotStartedNotice } from '#components/board/parts/not-started.tsx'
 import { createLazyModuleHook } from '#components/board/parts/on-demand.ts'
-import { useModeration, useStageControls } from '#components/board/parts/powers.ts'
+import { useModeratorControls, useStageControls } from '#components/board/parts/powers.ts'
 import { LiveRegion, Said } from '#components/board/parts/said.tsx'
 import { useFieldInPlace } from '#components/board/parts/use-field-in-place.ts'
 import { useFocusHome } from '#components/board/parts/use-focus-home.ts'
@@ -118,7 +118,7 @@ function BoardShell({
   const cancelled = useBoard((state) => state.view.cancelled)
   const board = useRef<HTMLDivElement>(null)
   const until = useUntil(event)
-  const moderation = useModeration()
+  const moderation = useModeratorControls()
   const closing = useClosing()
   const tables = useTables()
   // Preload the timer controls before the first topic starts, in case the connection drops later.

@@ -10,7 +10,7 @@ export const useStageControls = createLazyModuleHook(
 )
 
 /** Lazily loads a moderator's other buttons: phases, settings, order, merging and hiding. Null for everyone else. */
-export const useModeration = createLazyModuleHook(
+export const useModeratorControls = createLazyModuleHook(
   async () => {
     const [phases, menus] = await Promise.all([
       import('#components/board/phase-bar.tsx'),

@@ -8,7 +8,7 @@ import { useAlertEnabled } from '#components/board/live/use-signal.ts'
 import { capitalizeFirst, clockText, manualOrderSuffix } from '#components/board/live/words.ts'
 import { DetailsText } from '#components/board/parts/details-text.tsx'
 import { HiddenContentNote } from '#components/board/parts/hidden.tsx'
-import { useModeration, useStageControls } from '#components/board/parts/powers.ts'
+import { useModeratorControls, useStageControls } from '#components/board/parts/powers.ts'
 import { AuthorFace, authorOf } from '#components/board/topics/card.tsx'
 import { introOf } from '#components/board/topics/intro.tsx'
 import { TopicMerged } from '#components/board/topics/merged.tsx'
@@ -44,7 +44,7 @@ function OnStage({ current, topic }: { current: Current; topic: TopicView }): Re
   const round = useBoard((state) => (state.view.round?.topicId === topic.id ? state.view.round : null))
   const runs = useBoard(mayRunDiscussion)
   const controls = useStageControls()
-  const moderation = useModeration()
+  const moderation = useModeratorControls()
   const over = useSecondsLeft(timebox) === 0 && timebox.endsAt !== null
   const facts = ['Discussing now', topic.votes !== undefined && counted(topic.votes, 'vote'), author, intro]
   return (
@@ -115,7 +115,7 @@ function NextUp(): ReactNode {
   const intro = useBoard((state) => capitalizeFirst(introOf(state, next?.id ?? '')))
   const runs = useBoard(mayRunDiscussion)
   const controls = useStageControls()
-  const moderation = useModeration()
+  const moderation = useModeratorControls()
   const split = useBoard(({ view }) => view.tables !== undefined)
   const othersTalk = useBoard(({ view }) => view.topics.some(({ status }) => status === 'discussing'))
   const anyDiscussed = useBoard((state) => state.view.topics.some((topic) => topic.status === 'discussed'))

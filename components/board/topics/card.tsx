@@ -7,7 +7,7 @@ import { bidiIsolate, capitalizeFirst, clockText, detailsExcerptOf } from '#comp
 import { DetailsText } from '#components/board/parts/details-text.tsx'
 import { HiddenContentNote } from '#components/board/parts/hidden.tsx'
 import { PersonFace } from '#components/board/parts/person-name.tsx'
-import { useModeration } from '#components/board/parts/powers.ts'
+import { useModeratorControls } from '#components/board/parts/powers.ts'
 import { Said } from '#components/board/parts/said.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
@@ -46,7 +46,7 @@ export const TopicCard = memo(function TopicCard({ topicId }: { topicId: Id }): 
   const closed = useBoard((state) => state.view.stage === 'closed')
   const mine = useBoard(({ me }) => me?.topics.includes(topicId) === true)
   const moderator = useBoard(({ me }) => me?.moderator === true)
-  const moderation = useModeration()
+  const moderation = useModeratorControls()
   if (!topic) return null
   const { title, status, carried, merged, voters, hidden } = topic
   const facts = factsOf(topic, { author, intro }, phase)

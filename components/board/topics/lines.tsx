@@ -6,7 +6,7 @@ import { lineNames } from '#components/board/live/words.ts'
 import { HiddenContentNote } from '#components/board/parts/hidden.tsx'
 import { LinkedText } from '#components/board/parts/linked-text.tsx'
 import { PersonFace } from '#components/board/parts/person-name.tsx'
-import { useModeration } from '#components/board/parts/powers.ts'
+import { useModeratorControls } from '#components/board/parts/powers.ts'
 import { Said } from '#components/board/parts/said.tsx'
 import { Button } from '#components/ui/button.tsx'
 import type { Id } from '#lib/board/model/state'
@@ -56,7 +56,7 @@ const Line = memo(function Line({ line }: { line: LineView }): ReactNode {
   const mine = useBoard(({ me }) => me !== null && line.authorId === me.id)
   const author = useBoard((state) => (mine ? '' : (state.index.people.get(line.authorId ?? '')?.name ?? '')))
   const closed = useBoard((state) => state.view.stage === 'closed')
-  const moderation = useModeration()
+  const moderation = useModeratorControls()
   const place = `line ${line.id}`
   useEffect(() => {
     if (edited.current && !editing) editButton.current?.focus()

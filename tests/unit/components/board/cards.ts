@@ -1,13 +1,13 @@
 import { createElement, type FunctionComponent, type ReactNode } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { BoardProvider } from '#components/board/live/context.tsx'
-import { useModeration } from '#components/board/parts/powers.ts'
+import { useModeratorControls } from '#components/board/parts/powers.ts'
 import type { Board } from '#lib/board/model/state'
 import { privateView, view } from '#lib/board/view/view'
 import { noon } from '#tests/unit/board/boards'
 
 // Static markup can't wait for code.
-await useModeration.load()
+await useModeratorControls.load()
 
 /** The HTML of a part of the board for a person, or for a visitor. Mo moderates. */
 export function shownTo<P extends object>(

@@ -2,13 +2,13 @@ import { type ComponentProps, createElement, type ReactNode } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { BoardProvider } from '#components/board/live/context.tsx'
 import { BoardDialogs } from '#components/board/parts/board-dialogs.tsx'
-import { useModeration } from '#components/board/parts/powers.ts'
+import { useModeratorControls } from '#components/board/parts/powers.ts'
 import type { Board, Instant } from '#lib/board/model/state'
 import { privateView, view } from '#lib/board/view/view'
 import { noon } from '#tests/unit/board/boards'
 
 // Static markup can't wait for code.
-await useModeration.load()
+await useModeratorControls.load()
 
 /** The server's HTML of a part of the board for one person. `mo` moderates; null sees the public view. */
 export function drawn(board: Board, who: 'ana' | 'bo' | 'mo' | null, part: ReactNode, now: Instant = noon): string {
