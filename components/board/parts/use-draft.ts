@@ -6,7 +6,7 @@ import { viewerIdsOf } from '#components/board/live/store.ts'
 import { draftAt, draftName, keepDraft } from '#components/ui/drafts.ts'
 
 /** Stored value of a checked checkbox. */
-export const ticked = 'on'
+export const checkedDraftValue = 'on'
 
 /**
  * Restores a field's unsent value from this tab's storage, and returns a function that saves it. Drafts are per user.

@@ -5,7 +5,7 @@ import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import type { Refusal } from '#components/board/live/outbox.ts'
 import { useBusy } from '#components/board/parts/act-button.tsx'
 import { SendButton } from '#components/board/parts/send-button.tsx'
-import { ticked, useDraft } from '#components/board/parts/use-draft.ts'
+import { checkedDraftValue, useDraft } from '#components/board/parts/use-draft.ts'
 import { Button } from '#components/ui/button.tsx'
 import { Checkbox, TextArea, TextInput } from '#components/ui/field.tsx'
 import type { Id } from '#lib/board/model/state'
@@ -48,7 +48,7 @@ export function TopicForm({
   const unnamed = useBoard(({ view }) => view.settings.chathamHouse)
   const anonymousBox = useRef<HTMLInputElement>(null)
   const keepBox = useDraft(topicId ? null : `topic ${boardId} anonymous`, anonymousBox)
-  const keepAnonymous = (anonymous: boolean): void => keepBox(anonymous ? ticked : '')
+  const keepAnonymous = (anonymous: boolean): void => keepBox(anonymous ? checkedDraftValue : '')
 
   function keepDraft({ title, details, anonymous }: Typed): void {
     keepTitle(title)
