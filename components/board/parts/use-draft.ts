@@ -18,7 +18,7 @@ export function useDraft(
   field: RefObject<HTMLInputElement | HTMLTextAreaElement | null>,
   onKept?: (text: string) => void,
 ): (text: string) => void {
-  const name = useDraftName(key)
+  const name = useDraftKey(key)
   useEffect(() => {
     const kept = name === null ? null : draftAt(name)
     const input = field.current
@@ -34,7 +34,7 @@ export function useDraft(
 }
 
 /** The storage key of a draft for the current user. Null if `key` is null. */
-export function useDraftName(key: string | null): string | null {
+export function useDraftKey(key: string | null): string | null {
   const who = useBoard(({ me, viewer }) => viewerIdsOf(me, viewer)[0] ?? '')
   return key === null ? null : draftName(who, key)
 }

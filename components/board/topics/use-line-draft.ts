@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 import { lineNames } from '#components/board/live/words.ts'
-import { useDraftName } from '#components/board/parts/use-draft.ts'
+import { useDraftKey } from '#components/board/parts/use-draft.ts'
 import { draftAt, keepDraft } from '#components/ui/drafts.ts'
 import type { LineKind } from '#lib/board/model/state'
 import type { LineView } from '#lib/board/view/view'
@@ -13,7 +13,7 @@ export type LineDraft = { kind: LineKind; text: string } & Pick<LineView, 'owner
  * @param onRestored - called with the stored draft; must be stable
  */
 export function useLineDraft(key: string | null, onKept: (draft: LineDraft) => void): (draft: LineDraft) => void {
-  const name = useDraftName(key)
+  const name = useDraftKey(key)
   useEffect(() => {
     const kept = name === null ? null : draftAt(name)
     if (kept) onKept(lineDraftIn(kept))
