@@ -15,7 +15,7 @@ import { ScriptsNotStartedNotice } from '#components/board/parts/not-started.tsx
 import { createLazyModuleHook } from '#components/board/parts/on-demand.ts'
 import { useModeratorControls, useStageControls } from '#components/board/parts/powers.ts'
 import { LiveRegion, Said } from '#components/board/parts/said.tsx'
-import { useFieldInPlace } from '#components/board/parts/use-field-in-place.ts'
+import { useNoteFieldScrollAnchor } from '#components/board/parts/use-field-in-place.ts'
 import { useFocusHome } from '#components/board/parts/use-focus-home.ts'
 import { ChoosingCup } from '#components/board/stage/clock.tsx'
 import { StageNotes } from '#components/board/stage/notes.tsx'
@@ -124,7 +124,7 @@ function BoardShell({
   // Preload the timer controls before the first topic starts, in case the connection drops later.
   useStageControls()
   useFocusHome(board, contentId)
-  useFieldInPlace(board)
+  useNoteFieldScrollAnchor(board)
   useReleasedNews()
   useEarlyVotes()
   useNewPhaseFromTop(phase)

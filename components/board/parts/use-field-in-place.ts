@@ -6,7 +6,7 @@ import { type RefObject, useEffect } from 'react'
  * Keeps the focused note field at the same screen position while notes, hands or notices appear above it. Safari has no
  * scroll anchoring, and other browsers may anchor to another element, so lines.css turns theirs off meanwhile.
  */
-export function useFieldInPlace(board: RefObject<HTMLElement | null>): void {
+export function useNoteFieldScrollAnchor(board: RefObject<HTMLElement | null>): void {
   useEffect(() => {
     const element = board.current
     if (!element) return
