@@ -16,7 +16,7 @@ import { createLazyModuleHook } from '#components/board/parts/on-demand.ts'
 import { useModeratorControls, useStageControls } from '#components/board/parts/powers.ts'
 import { LiveRegion, Said } from '#components/board/parts/said.tsx'
 import { useNoteFieldScrollAnchor } from '#components/board/parts/use-field-in-place.ts'
-import { useFocusHome } from '#components/board/parts/use-focus-home.ts'
+import { useFocusRecovery } from '#components/board/parts/use-focus-home.ts'
 import { ChoosingCup } from '#components/board/stage/clock.tsx'
 import { StageNotes } from '#components/board/stage/notes.tsx'
 import { Queue } from '#components/board/stage/queue.tsx'
@@ -123,7 +123,7 @@ function BoardShell({
   const tables = useTables()
   // Preload the timer controls before the first topic starts, in case the connection drops later.
   useStageControls()
-  useFocusHome(board, contentId)
+  useFocusRecovery(board, contentId)
   useNoteFieldScrollAnchor(board)
   useReleasedNews()
   useEarlyVotes()

@@ -7,7 +7,7 @@ import { useBoardLive } from '#components/board/live/context.tsx'
  * When the focused element is removed from the board, focuses the element whose id is in the closest ancestor's
  * `data-home` attribute, or else the element with the id `fallback`.
  */
-export function useFocusHome(board: RefObject<HTMLElement | null>, fallback: string): void {
+export function useFocusRecovery(board: RefObject<HTMLElement | null>, fallback: string): void {
   const { store } = useBoardLive()
   useEffect(() => {
     let last: { element: Element; homes: string[] } | null = null
