@@ -104,7 +104,7 @@ function FirstStep({ slug, address }: { slug: string; address: string }): ReactN
 }
 
 /** The "Close the board" button, shown once every topic has been discussed. */
-export function CloseButton(): ReactNode {
+export function CloseBoardButton(): ReactNode {
   return (
     <Button className="needs-script" onClick={useCloseBoard()}>
       Close the board…

@@ -131,7 +131,7 @@ function NextUp(): ReactNode {
         <p className="text-muted">
           {anyDiscussed || othersTalk ? 'Still time? Propose another topic.' : 'Propose one to get started.'}
         </p>
-        {anyDiscussed && !othersTalk && moderation ? <moderation.CloseButton /> : null}
+        {anyDiscussed && !othersTalk && moderation ? <moderation.CloseBoardButton /> : null}
         {round ? <RoundResult round={round} /> : null}
         {controls ? <controls.StartButtons topicId={undefined} /> : null}
       </div>
