@@ -4,7 +4,7 @@ import { LayoutGrid, Settings } from 'lucide'
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
-import { ClockFold } from '#components/board/stage/clock-fold.tsx'
+import { PhaseTimerMenu } from '#components/board/stage/clock-fold.tsx'
 import { votesSeen } from '#components/board/voting/use-voting.ts'
 import { Button, ButtonLink } from '#components/ui/button.tsx'
 import { Icon } from '#components/ui/icon.tsx'
@@ -27,7 +27,7 @@ export function BoardTools({ event }: { event?: Pick<BoardEvent, 'slug' | 'joinA
   const openDialog = useDialog()
   return (
     <div className="board-tools">
-      {choosing ? <ClockFold /> : null}
+      {choosing ? <PhaseTimerMenu /> : null}
       {voting ? (
         <Button size="small" variant="quiet" onClick={() => openDialog({ kind: 'paper' })}>
           Enter paper votes…

@@ -19,7 +19,7 @@ export function readLength(text: string): number | null {
 /**
  * Lets a moderator set a timer for proposing or voting, which everyone sees. The phase does not change when it ends.
  */
-export function ClockFold(): ReactNode {
+export function PhaseTimerMenu(): ReactNode {
   const running = useBoard((state) => state.view.clock?.id)
   const [open, setOpen] = useState(false)
   const opener = useRef<HTMLButtonElement>(null)
