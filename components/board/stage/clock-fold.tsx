@@ -9,7 +9,7 @@ import { TextInput } from '#components/ui/field.tsx'
 const lengths = [1, 2, 3, 5]
 
 /** Parses "1:30" or "4" (minutes) into seconds. Null if invalid. */
-export function readLength(text: string): number | null {
+export function parseTimerLength(text: string): number | null {
   const match = /^(\d{1,2})(?::([0-5]\d))?$/.exec(text.trim())
   if (!match) return null
   const seconds = Number(match[1]) * 60 + Number(match[2] ?? 0)
@@ -64,7 +64,7 @@ function Lengths({ onSet }: { onSet: () => void }): ReactNode {
   const own = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault()
     const form = event.currentTarget
-    const seconds = readLength(String(new FormData(form).get('length')))
+    const seconds = parseTimerLength(String(new FormData(form).get('length')))
     const message = 'Enter minutes, like 4 or 1:30. The shortest time is 10 seconds, the longest 1 hour.'
     setError(seconds === null ? message : null)
     if (seconds === null) {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { timerAnnouncement } from '#components/board/live/clock-words.ts'
 import { boardAnnouncement } from '#components/board/live/news.ts'
 import { ChoosingCup } from '#components/board/stage/clock.tsx'
-import { readLength } from '#components/board/stage/clock-fold.tsx'
+import { parseTimerLength } from '#components/board/stage/clock-fold.tsx'
 import { VotesLeft } from '#components/board/voting/votes-left.tsx'
 import { progressOf } from '#components/board/voting/voting-progress.tsx'
 import { view } from '#lib/board/view/view'
@@ -57,8 +57,8 @@ it('announces that a countdown was started or stopped', () => {
 })
 
 it('accepts minutes with or without seconds, from ten seconds to an hour', () => {
-  expect(['4', ' 1:30 ', '0:10', '60'].map(readLength)).toEqual([240, 90, 10, 3600])
-  expect(['', '0:09', '61', '1:60', 'five', '1.5'].map(readLength)).toEqual([null, null, null, null, null, null])
+  expect(['4', ' 1:30 ', '0:10', '60'].map(parseTimerLength)).toEqual([240, 90, 10, 3600])
+  expect(['', '0:09', '61', '1:60', 'five', '1.5'].map(parseTimerLength)).toEqual([null, null, null, null, null, null])
 })
 
 it('announces once that one minute is left, if the countdown was longer, and that time is up', () => {
