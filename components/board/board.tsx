@@ -17,7 +17,7 @@ import { useModeratorControls, useStageControls } from '#components/board/parts/
 import { LiveRegion, Said } from '#components/board/parts/said.tsx'
 import { useNoteFieldScrollAnchor } from '#components/board/parts/use-field-in-place.ts'
 import { useFocusRecovery } from '#components/board/parts/use-focus-home.ts'
-import { ChoosingCup } from '#components/board/stage/clock.tsx'
+import { PhaseCup } from '#components/board/stage/clock.tsx'
 import { StageNotes } from '#components/board/stage/notes.tsx'
 import { Queue } from '#components/board/stage/queue.tsx'
 import { Stage } from '#components/board/stage/stage.tsx'
@@ -213,7 +213,7 @@ function Choosing({ idea, still, actions }: { idea: string; still: boolean; acti
   return (
     <div className="board-body board-choosing">
       <div className="board-side">
-        {still ? null : <ChoosingCup />}
+        {still ? null : <PhaseCup />}
         {still ? null : <VotesLeft />}
         {proposing ? (
           <Card as="section" aria-label="Propose a topic" className="side-propose needs-script">

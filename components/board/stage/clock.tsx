@@ -14,7 +14,7 @@ import { useSecondsLeft } from './use-countdown.ts'
  * The coffee cup graphic shown while people propose and vote. It has the moderator's timer, if any, and one dot per
  * person, filled once they're done voting.
  */
-export function ChoosingCup(): ReactNode {
+export function PhaseCup(): ReactNode {
   const clock = useBoard((state) => state.view.clock)
   const voting = useBoard((state) => state.view.phase === 'voting')
   const done = useBoard((state) => progressOf(state).done)
