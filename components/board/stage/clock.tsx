@@ -26,7 +26,7 @@ export function PhaseCup(): ReactNode {
       {clock ? (
         <ClockCup key={clock.id} className="small-cup" clock={clock} people={people} done={voting ? done : 0} />
       ) : (
-        <DoneCup className="small-cup done-cup" people={people} done={done} />
+        <VotingProgressCup className="small-cup done-cup" people={people} done={done} />
       )}
       <p className="choosing-words">
         {clock ? <ClockWords clock={clock} voting={voting} /> : null}
@@ -44,7 +44,15 @@ export function PhaseCup(): ReactNode {
 const running = ({ endsAt }: PhaseClock) => ({ id: '', number: 1, lengthMs: 0, endsAt, leftMs: null })
 
 /** The cup without a timer: a dot per person, filled once they're done voting. */
-export function DoneCup({ people, done, className }: { people: number; done: number; className: string }): ReactNode {
+export function VotingProgressCup({
+  people,
+  done,
+  className,
+}: {
+  people: number
+  done: number
+  className: string
+}): ReactNode {
   return (
     <TimerCup
       className={className}

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { sameItems } from '#components/board/live/index.ts'
 import { waitingTopicsOf } from '#components/board/live/waiting.ts'
-import { ClockCup, DoneCup } from '#components/board/stage/clock.tsx'
+import { ClockCup, VotingProgressCup } from '#components/board/stage/clock.tsx'
 import { progressOf } from '#components/board/voting/voting-progress.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { Pips } from '#components/ui/pips.tsx'
@@ -65,7 +65,7 @@ function Progress({ voting }: { voting: boolean }): ReactNode {
           {clock ? (
             <ClockCup key={clock.id} className="board-cup" clock={clock} people={people} done={voting ? done : 0} />
           ) : (
-            <DoneCup className="board-cup" people={people} done={done} />
+            <VotingProgressCup className="board-cup" people={people} done={done} />
           )}
         </div>
       ) : null}
