@@ -24,7 +24,7 @@ export function PhaseCup(): ReactNode {
   return (
     <div className="choosing-cup">
       {clock ? (
-        <ClockCup key={clock.id} className="small-cup" clock={clock} people={people} done={voting ? done : 0} />
+        <PhaseTimerCup key={clock.id} className="small-cup" clock={clock} people={people} done={voting ? done : 0} />
       ) : (
         <VotingProgressCup className="small-cup done-cup" people={people} done={done} />
       )}
@@ -66,7 +66,7 @@ export function VotingProgressCup({
 }
 
 /** The cup with the timer for proposing or voting. Callers must pass the timer's id as the React `key`. */
-export function ClockCup({
+export function PhaseTimerCup({
   clock,
   people,
   done,

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { sameItems } from '#components/board/live/index.ts'
 import { waitingTopicsOf } from '#components/board/live/waiting.ts'
-import { ClockCup, VotingProgressCup } from '#components/board/stage/clock.tsx'
+import { PhaseTimerCup, VotingProgressCup } from '#components/board/stage/clock.tsx'
 import { progressOf } from '#components/board/voting/voting-progress.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { Pips } from '#components/ui/pips.tsx'
@@ -63,7 +63,13 @@ function Progress({ voting }: { voting: boolean }): ReactNode {
       {clock || voting ? (
         <div className="wall-cup">
           {clock ? (
-            <ClockCup key={clock.id} className="board-cup" clock={clock} people={people} done={voting ? done : 0} />
+            <PhaseTimerCup
+              key={clock.id}
+              className="board-cup"
+              clock={clock}
+              people={people}
+              done={voting ? done : 0}
+            />
           ) : (
             <VotingProgressCup className="board-cup" people={people} done={done} />
           )}
