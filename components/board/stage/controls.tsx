@@ -165,7 +165,7 @@ const minutes = [
 ]
 
 /** Buttons to call on a person or lower their hand. */
-export function HandActs({ topicId, person }: { topicId: Id; person: PersonView }): ReactNode {
+export function RaisedHandButtons({ topicId, person }: { topicId: Id; person: PersonView }): ReactNode {
   const { id: participantId } = person
   const name = useBoard(({ index }) => index.people.get(participantId)?.name)
   const look = { size: 'small', variant: 'quiet', place: 'hands' } as const

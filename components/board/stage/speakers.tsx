@@ -36,7 +36,7 @@ export function Speakers({ topicId }: { topicId: Id }): ReactNode {
           {hands.map((person) => (
             <li key={person.id}>
               {controls ? (
-                <controls.HandActs topicId={topicId} person={person} />
+                <controls.RaisedHandButtons topicId={topicId} person={person} />
               ) : (
                 <>
                   <PersonName person={person} />
