@@ -14,7 +14,7 @@ import { ThumbBar } from './thumb-bar.tsx'
  * The viewer's main buttons during a topic: below the cup, or at the bottom of a phone's screen. The bottom row never
  * changes. New buttons appear in a row above it, so that no one taps them by accident.
  */
-export function HandBar({ current }: { current: Current }): ReactNode {
+export function DiscussionActionBar({ current }: { current: Current }): ReactNode {
   const joined = useBoard((state) => ownId(state) !== null)
   const runs = useBoard(mayRunDiscussion)
   const controls = useStageControls()

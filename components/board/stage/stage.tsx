@@ -19,7 +19,7 @@ import { EmptyCup } from '#components/ui/empty.tsx'
 import type { Current, Timebox } from '#lib/board/model/state'
 import type { TopicView } from '#lib/board/view/view'
 import { counted } from '#lib/wording'
-import { HandBar } from './hand-bar.tsx'
+import { DiscussionActionBar } from './hand-bar.tsx'
 import { SoundButton } from './sound-button.tsx'
 import { Speakers } from './speakers.tsx'
 import { RoundResult, Thumbs } from './thumbs.tsx'
@@ -77,7 +77,7 @@ function OnStage({ current, topic }: { current: Current; topic: TopicView }): Re
             </div>
           )}
           <Speakers topicId={topic.id} />
-          <HandBar current={current} />
+          <DiscussionActionBar current={current} />
         </div>
         {controls ? <controls.MoreButtons current={current} /> : null}
       </div>

@@ -1,6 +1,6 @@
 import { createElement } from 'react'
 import { describe, expect, it } from 'vitest'
-import { HandBar } from '#components/board/stage/hand-bar.tsx'
+import { DiscussionActionBar } from '#components/board/stage/hand-bar.tsx'
 import { StageNotes } from '#components/board/stage/notes.tsx'
 import { Stage } from '#components/board/stage/stage.tsx'
 import { hereText } from '#components/board/stage/timer.tsx'
@@ -101,7 +101,7 @@ it('asks only people who have joined for notes', () => {
 
 it('shows the thumbs beside the hand, at the bottom of a phone, while the vote is open', () => {
   const foot = (board: Board, now: Instant) =>
-    drawn(board, 'ana', board.current && createElement(HandBar, { current: board.current }), now)
+    drawn(board, 'ana', board.current && createElement(DiscussionActionBar, { current: board.current }), now)
   const thumb = 'aria-label="Thumb up: more time"'
   expect(foot(discussingTea(), noon)).not.toContain(thumb)
   expect(foot(votingOnTea(), opened)).toContain(thumb)
