@@ -13,7 +13,7 @@ import { Said } from '#components/board/parts/said.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import type { Current, Id } from '#lib/board/model/state'
 import type { PersonView } from '#lib/board/view/view'
-import { HandButton, handsOf } from './hand-button.tsx'
+import { HandButton, raisedHandsOf } from './hand-button.tsx'
 import { RaiseFor } from './raise-for.tsx'
 import { UndoLast } from './undo-last.tsx'
 import { useSecondsLeft, useSecondsTo } from './use-countdown.ts'
@@ -81,7 +81,7 @@ function Decision({ current }: { current: Current }): ReactNode {
 
 /** The button that calls on the first raised hand. If no hand is raised, it ends the current speaker's turn. */
 function NextSpeaker({ topicId }: { topicId: Id }): ReactNode {
-  const next = useBoard(({ view, index }) => index.people.get(handsOf(view)[0]?.id ?? ''))
+  const next = useBoard(({ view, index }) => index.people.get(raisedHandsOf(view)[0]?.id ?? ''))
   const speaker = useBoard(({ view, index }) => index.people.get(view.speakerId ?? ''))
   const word = speaker && !next ? 'End turn' : 'Next speaker'
   const who = next ?? speaker

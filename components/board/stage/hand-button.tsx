@@ -10,7 +10,7 @@ import type { Id } from '#lib/board/model/state'
 import type { BoardView, PersonView } from '#lib/board/view/view'
 
 /** The people with a raised hand, in speaking order. People who haven't spoken yet come first. */
-export function handsOf({ people }: Pick<BoardView, 'people'>): PersonView[] {
+export function raisedHandsOf({ people }: Pick<BoardView, 'people'>): PersonView[] {
   return people.filter(({ hand }) => hand).toSorted((a, b) => (a.hand ?? 0) - (b.hand ?? 0))
 }
 

@@ -7,12 +7,12 @@ import { PersonFace, PersonName, PersonStatus } from '#components/board/parts/pe
 import { useStageControls } from '#components/board/parts/powers.ts'
 import { Said } from '#components/board/parts/said.tsx'
 import type { Id } from '#lib/board/model/state'
-import { handsOf } from './hand-button.tsx'
+import { raisedHandsOf } from './hand-button.tsx'
 
 /** Shows the current speaker and the raised hands. If there are none, it shows a hint on what to do. */
 export function Speakers({ topicId }: { topicId: Id }): ReactNode {
   const speaker = useBoard(({ view, index }) => index.people.get(view.speakerId ?? ''))
-  const hands = useBoard(({ view }) => handsOf(view), sameItems)
+  const hands = useBoard(({ view }) => raisedHandsOf(view), sameItems)
   const takesPart = useBoard(({ me }) => me !== null && !me.removed)
   const controls = useStageControls()
   const waiting = hands.length > 0
