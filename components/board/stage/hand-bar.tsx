@@ -6,7 +6,7 @@ import { mayRunDiscussion } from '#components/board/live/runs.ts'
 import { useStageControls } from '#components/board/parts/powers.ts'
 import type { Current } from '#lib/board/model/state'
 import { counted } from '#lib/wording'
-import { HandButton, ownId } from './hand-button.tsx'
+import { HandButton, ownParticipantId } from './hand-button.tsx'
 import { NoteButton } from './notes.tsx'
 import { ThumbBar } from './thumb-bar.tsx'
 
@@ -15,7 +15,7 @@ import { ThumbBar } from './thumb-bar.tsx'
  * changes. New buttons appear in a row above it, so that no one taps them by accident.
  */
 export function DiscussionActionBar({ current }: { current: Current }): ReactNode {
-  const joined = useBoard((state) => ownId(state) !== null)
+  const joined = useBoard((state) => ownParticipantId(state) !== null)
   const runs = useBoard(mayRunDiscussion)
   const controls = useStageControls()
   if (!joined && !runs) return null
@@ -36,8 +36,8 @@ export function DiscussionActionBar({ current }: { current: Current }): ReactNod
 
 /** Shows the viewer's position in the speaking queue, or that it is their turn. */
 function Turn(): ReactNode {
-  const hand = useBoard((state) => state.index.people.get(ownId(state) ?? '')?.hand ?? 0)
-  const speaks = useBoard((state) => state.view.speakerId !== null && state.view.speakerId === ownId(state))
+  const hand = useBoard((state) => state.index.people.get(ownParticipantId(state) ?? '')?.hand ?? 0)
+  const speaks = useBoard((state) => state.view.speakerId !== null && state.view.speakerId === ownParticipantId(state))
   useTurnNews(hand, speaks)
   if (hand > 0) return <p className="turn">{placeText(hand)}</p>
   return speaks ? <p className="turn yours">Your turn to speak</p> : null

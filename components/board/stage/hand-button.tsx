@@ -15,13 +15,13 @@ export function raisedHandsOf({ people }: Pick<BoardView, 'people'>): PersonView
 }
 
 /** The viewer's participant id. Null until they have joined, and after they are removed. */
-export function ownId({ me }: BoardState): Id | null {
+export function ownParticipantId({ me }: BoardState): Id | null {
   return me && me.id !== '' && !me.removed ? me.id : null
 }
 
 /** Raises or lowers your hand. */
 export function HandButton({ topicId, variant }: { topicId: Id; variant: 'secondary' | 'quiet' }): ReactNode {
-  const me = useBoard(ownId)
+  const me = useBoard(ownParticipantId)
   const up = useBoard(({ index }) => index.people.get(me ?? '')?.hand !== undefined)
   if (me === null) return null
   return (
