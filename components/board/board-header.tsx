@@ -6,7 +6,7 @@ import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { ConnectionStatus } from '#components/board/parts/connection-sign.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
-import { PhaseFact } from '#components/board/stage/hour-fact.tsx'
+import { PhaseAndTime } from '#components/board/stage/hour-fact.tsx'
 import { TimeLeft } from '#components/board/stage/time-left.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { CommunityLogo } from '#components/ui/community-logo.tsx'
@@ -57,7 +57,7 @@ export function BoardHeader({ event }: { event: BoardEvent }): ReactNode {
         <h1 dir="auto" className="heading">
           {event.title}
         </h1>
-        <PhaseFact event={event} />
+        <PhaseAndTime event={event} />
       </div>
       <TimeLeft />
       <div className="board-people fact">

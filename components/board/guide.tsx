@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
-import { PhaseFact } from '#components/board/stage/hour-fact.tsx'
+import { PhaseAndTime } from '#components/board/stage/hour-fact.tsx'
 import { counted } from '#lib/wording'
 import type { BoardEvent } from './board-header.tsx'
 
@@ -29,7 +29,7 @@ export function Guide({ event }: { event: BoardEvent }): ReactNode {
   if (!choosing) return null
   return (
     <div className="guide">
-      <PhaseFact event={event} />
+      <PhaseAndTime event={event} />
       {advice ? <p className="guide-advice needs-script">{advice}</p> : null}
     </div>
   )

@@ -11,7 +11,7 @@ import { type MeetingEnd, useUntil } from './use-finish-line.ts'
 const nearMs = 12 * 60 * 60 * 1000
 
 /** The phase and the event's start or end time, such as "Voting · Ends 7:00 PM". */
-export function PhaseFact({ event }: Parameters<typeof HourFact>[0]): ReactNode {
+export function PhaseAndTime({ event }: Parameters<typeof HourFact>[0]): ReactNode {
   const phase = useBoard((state) => state.view.phase)
   return (
     <p className="phase-fact fact text-muted">
