@@ -11,13 +11,13 @@ import { type MeetingEnd, useUntil } from './use-finish-line.ts'
 const nearMs = 12 * 60 * 60 * 1000
 
 /** The phase and the event's start or end time, such as "Voting · Ends 7:00 PM". */
-export function PhaseAndTime({ event }: Parameters<typeof HourFact>[0]): ReactNode {
+export function PhaseAndTime({ event }: Parameters<typeof EventTimeStatus>[0]): ReactNode {
   const phase = useBoard((state) => state.view.phase)
   return (
     <p className="phase-fact fact text-muted">
       {phaseNames[phase]}
       <span className="hour-fact">
-        <HourFact event={event} />
+        <EventTimeStatus event={event} />
       </span>
     </p>
   )
@@ -26,7 +26,7 @@ export function PhaseAndTime({ event }: Parameters<typeof HourFact>[0]): ReactNo
 /**
  * Shows "Starts 6:00 PM" on the day, then "Ends 7:00 PM · 33 min left". Uses the server's clock and the event's zone.
  */
-export function HourFact({ event }: { event: MeetingEnd & { startsAt: string } }): ReactNode {
+export function EventTimeStatus({ event }: { event: MeetingEnd & { startsAt: string } }): ReactNode {
   const now = useMinute()
   const hourCycle = useHourCycle()
   const stage = useBoard((state) => state.view.stage)

@@ -6,7 +6,7 @@ import type { InitialBoardState } from '#components/board/live/live-board.ts'
 import { keepScreenOn } from '#components/board/live/screen-on.ts'
 import { ConnectionStatus } from '#components/board/parts/connection-sign.tsx'
 import { ScriptsNotStartedNotice } from '#components/board/parts/not-started.tsx'
-import { HourFact } from '#components/board/stage/hour-fact.tsx'
+import { EventTimeStatus } from '#components/board/stage/hour-fact.tsx'
 import { useMinute } from '#components/board/stage/use-countdown.ts'
 import { type MeetingEnd, useMeeting } from '#components/board/stage/use-finish-line.ts'
 import { contentId } from '#components/layout/skip-link.tsx'
@@ -49,7 +49,7 @@ function Wall({ event: first, address, table: asked }: Props): ReactNode {
         <h1 dir="auto">{event.title}</h1>
         <span>
           <span>
-            <HourFact event={event} />
+            <EventTimeStatus event={event} />
           </span>
           <WallClock timeZone={event.timeZone} />
           <ConnectionStatus />
