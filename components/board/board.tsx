@@ -19,7 +19,7 @@ import { useNoteFieldScrollAnchor } from '#components/board/parts/use-field-in-p
 import { useFocusRecovery } from '#components/board/parts/use-focus-home.ts'
 import { PhaseCup } from '#components/board/stage/clock.tsx'
 import { StageNotes } from '#components/board/stage/notes.tsx'
-import { Queue } from '#components/board/stage/queue.tsx'
+import { TopicQueue } from '#components/board/stage/queue.tsx'
 import { Stage } from '#components/board/stage/stage.tsx'
 import { StandIn } from '#components/board/stage/stand-in.tsx'
 import { useMeeting, useUntil } from '#components/board/stage/use-finish-line.ts'
@@ -269,7 +269,7 @@ function Discussing({ until, timeZone }: { until: Instant | null; timeZone: stri
     <div className="board-body board-discussing">
       <Stage />
       <StageNotes />
-      <Queue until={until} timeZone={timeZone} />
+      <TopicQueue until={until} timeZone={timeZone} />
       <TopicList status="discussed" title="Discussed" empty="Topics we’ve discussed show up here." />
       <Parked />
     </div>

@@ -11,7 +11,7 @@ import { formatTime } from '#lib/date-format'
 import { useFinishLine } from './use-finish-line.ts'
 
 /** The topics to discuss, with a line below the last one that there is probably time for. */
-export function Queue({ until, timeZone }: { until: Instant | null; timeZone: string }): ReactNode {
+export function TopicQueue({ until, timeZone }: { until: Instant | null; timeZone: string }): ReactNode {
   const line = useFinishLine(until)
   const tables = useTables()
   const hourCycle = useHourCycle()
