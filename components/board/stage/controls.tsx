@@ -14,7 +14,7 @@ import { Icon } from '#components/ui/icon.tsx'
 import type { Current, Id } from '#lib/board/model/state'
 import type { PersonView } from '#lib/board/view/view'
 import { HandButton, raisedHandsOf } from './hand-button.tsx'
-import { RaiseFor } from './raise-for.tsx'
+import { RaiseHandForOther } from './raise-for.tsx'
 import { UndoLast } from './undo-last.tsx'
 import { useSecondsLeft, useSecondsTo } from './use-countdown.ts'
 
@@ -153,7 +153,7 @@ export function MoreButtons({ current }: { current: Current }): ReactNode {
         <HandButton topicId={topicId} variant="quiet" />
       </div>
       <Said place="minute" />
-      <RaiseFor topicId={topicId} />
+      <RaiseHandForOther topicId={topicId} />
       <UndoLast />
     </div>
   )
