@@ -21,7 +21,7 @@ import { PhaseCup } from '#components/board/stage/clock.tsx'
 import { StageNotes } from '#components/board/stage/notes.tsx'
 import { TopicQueue } from '#components/board/stage/queue.tsx'
 import { Stage } from '#components/board/stage/stage.tsx'
-import { StandIn } from '#components/board/stage/stand-in.tsx'
+import { ActingModeratorNotice } from '#components/board/stage/stand-in.tsx'
 import { useMeeting, useUntil } from '#components/board/stage/use-finish-line.ts'
 import { useTables } from '#components/board/tables/use-tables.ts'
 import { TopicAdded } from '#components/board/topics/added.tsx'
@@ -145,7 +145,7 @@ function BoardShell({
       <main id={contentId} tabIndex={-1} className="board-main">
         <div className="board-top">
           {cancelled || !moderation ? null : <moderation.PhaseBar event={event} />}
-          {cancelled ? null : <StandIn />}
+          {cancelled ? null : <ActingModeratorNotice />}
           <MissedNotice />
           <UnsentNote />
           <Said place="board" />

@@ -10,7 +10,7 @@ import { Said } from '#components/board/parts/said.tsx'
  * Names the acting moderator, and offers the role when no moderator has been connected for a minute: first to members
  * with a seat, after three minutes to everyone.
  */
-export function StandIn(): ReactNode {
+export function ActingModeratorNotice(): ReactNode {
   const deputyId = useBoard((state) => state.view.deputyId)
   const name = useBoard((state) => state.index.people.get(state.view.deputyId ?? '')?.name)
   const mine = useBoard((state) => deputyId !== null && state.me?.id === deputyId)

@@ -1,14 +1,14 @@
 import { createElement, type ReactNode } from 'react'
 import { expect, it } from 'vitest'
 import { useBoardLive } from '#components/board/live/context.tsx'
-import { StandIn } from '#components/board/stage/stand-in.tsx'
+import { ActingModeratorNotice } from '#components/board/stage/stand-in.tsx'
 import { aBoard, act, by } from '#tests/unit/board/boards'
 import { drawn, wordsOf } from '#tests/unit/components/board/drawn'
 
 /** The notice after a minute without a moderator. */
 function Away(): ReactNode {
   useBoardLive().store.setPresence({ present: 3, away: true })
-  return createElement(StandIn)
+  return createElement(ActingModeratorNotice)
 }
 const notice = (board: ReturnType<typeof aBoard>) => wordsOf(drawn(board, 'bo', createElement(Away)))
 
