@@ -22,7 +22,7 @@ import { counted } from '#lib/wording'
 import { DiscussionActionBar } from './hand-bar.tsx'
 import { SoundButton } from './sound-button.tsx'
 import { Speakers } from './speakers.tsx'
-import { RoundResult, Thumbs } from './thumbs.tsx'
+import { RoundResult, ThumbVotePanel } from './thumbs.tsx'
 import { BoardTimer } from './timer.tsx'
 import { useSecondsLeft } from './use-countdown.ts'
 
@@ -64,7 +64,7 @@ function OnStage({ current, topic }: { current: Current; topic: TopicView }): Re
             <BoardTimer current={current} />
           </div>
           {over ? (
-            <Thumbs timeboxId={timebox.id} />
+            <ThumbVotePanel timeboxId={timebox.id} />
           ) : (
             <div className="stage-timebox text-muted">
               <p>

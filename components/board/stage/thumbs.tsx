@@ -18,7 +18,7 @@ import type { RoundView, Tally } from '#lib/board/view/view'
 import { useSecondsTo } from './use-countdown.ts'
 
 /** The thumb vote: your choice, how many have voted, and the time left. Once it's closed, the result and the counts. */
-export function Thumbs({ timeboxId }: { timeboxId: Id }): ReactNode {
+export function ThumbVotePanel({ timeboxId }: { timeboxId: Id }): ReactNode {
   const { run } = useBoardLive()
   const round = useBoard(({ view }) => (view.round?.id === view.current?.roundId ? view.round : null))
   const own = useBoard((state) => state.me?.thumb ?? null)
