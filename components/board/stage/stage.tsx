@@ -22,7 +22,7 @@ import { counted } from '#lib/wording'
 import { DiscussionActionBar } from './hand-bar.tsx'
 import { SoundButton } from './sound-button.tsx'
 import { Speakers } from './speakers.tsx'
-import { RoundResult, ThumbVotePanel } from './thumbs.tsx'
+import { LastThumbVoteResult, ThumbVotePanel } from './thumbs.tsx'
 import { BoardTimer } from './timer.tsx'
 import { useSecondsLeft } from './use-countdown.ts'
 
@@ -73,7 +73,7 @@ function OnStage({ current, topic }: { current: Current; topic: TopicView }): Re
               </p>
               <SoundButton />
               <ScreenButton />
-              {round ? <RoundResult round={round} /> : null}
+              {round ? <LastThumbVoteResult round={round} /> : null}
             </div>
           )}
           <Speakers topicId={topic.id} />
@@ -132,7 +132,7 @@ function NextUp(): ReactNode {
           {anyDiscussed || othersTalk ? 'Still time? Propose another topic.' : 'Propose one to get started.'}
         </p>
         {anyDiscussed && !othersTalk && moderation ? <moderation.CloseBoardButton /> : null}
-        {round ? <RoundResult round={round} /> : null}
+        {round ? <LastThumbVoteResult round={round} /> : null}
         {controls ? <controls.StartButtons topicId={undefined} /> : null}
       </div>
     )
@@ -156,7 +156,7 @@ function NextUp(): ReactNode {
             : 'The moderator will start this topic.'}
         </p>
       )}
-      {round ? <RoundResult round={round} /> : null}
+      {round ? <LastThumbVoteResult round={round} /> : null}
     </div>
   )
 }

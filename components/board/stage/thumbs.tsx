@@ -78,7 +78,7 @@ function RoundState({ round, runs }: { round: RoundView; runs: boolean }): React
 }
 
 /** The counts of the last thumb vote. */
-export function RoundResult({ round }: { round: RoundView }): ReactNode {
+export function LastThumbVoteResult({ round }: { round: RoundView }): ReactNode {
   if (round.open || !round.tally || round.thumbs === 0) return null
   return (
     <div className="round-result">
