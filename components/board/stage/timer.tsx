@@ -27,7 +27,7 @@ export function BoardTimer({ current }: { current: Current }): ReactNode {
       : { total: people, filled: present }
   const spoken = over
     ? `Time’s up.${round ? ` ${ring.filled} of ${ring.total} voted.` : ''}`
-    : `${spokenTime(seconds * 1000)} left${paused ? ', paused' : ''}. ${hereText(present, people)}`
+    : `${spokenTime(seconds * 1000)} left${paused ? ', paused' : ''}. ${presenceText(present, people)}`
   return (
     <TimerCup
       className="board-cup"
@@ -43,7 +43,7 @@ export function BoardTimer({ current }: { current: Current }): ReactNode {
 }
 
 /** Says how many people are present, such as "1 person is here." or "3 of 5 people are here." */
-export function hereText(present: number, people: number): string {
+export function presenceText(present: number, people: number): string {
   if (present === 0) return 'No one is here.'
   if (people === 1) return '1 person is here.'
   if (present === people) return people === 2 ? 'Both people are here.' : `All ${people} people are here.`

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { DiscussionActionBar } from '#components/board/stage/hand-bar.tsx'
 import { StageNotes } from '#components/board/stage/notes.tsx'
 import { Stage } from '#components/board/stage/stage.tsx'
-import { hereText } from '#components/board/stage/timer.tsx'
+import { presenceText } from '#components/board/stage/timer.tsx'
 import type { Board, Instant, ThumbValue } from '#lib/board/model/state'
 import { act, by, discussingTea, minutes, noon, seconds, site, votingOnTea, withTopics } from '#tests/unit/board/boards'
 import { drawn, wordsOf } from '#tests/unit/components/board/drawn'
@@ -117,7 +117,7 @@ it.each([
   [1, 5, '1 of 5 people is here.'],
   [3, 5, '3 of 5 people are here.'],
 ])('says that %i of %i people are here', (present, people, text) => {
-  expect(hereText(present, people)).toBe(text)
+  expect(presenceText(present, people)).toBe(text)
 })
 
 describe("the moderator's controls", () => {
