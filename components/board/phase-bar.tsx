@@ -9,7 +9,7 @@ import { bidiIsolate, phaseNames } from '#components/board/live/words.ts'
 import { CommandButton, useBusy } from '#components/board/parts/act-button.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { Said } from '#components/board/parts/said.tsx'
-import { UndoLast } from '#components/board/stage/undo-last.tsx'
+import { UndoLastAction } from '#components/board/stage/undo-last.tsx'
 import { anyDiscussed } from '#components/board/voting/use-voting.ts'
 import { AtWork } from '#components/ui/at-work.tsx'
 import { Button } from '#components/ui/button.tsx'
@@ -37,7 +37,7 @@ export function PhaseBar({ event }: { event?: Pick<BoardEvent, 'slug' | 'joinAdd
         </Button>
       </fieldset>
       <NextPhase event={event} />
-      {phase === 'discussing' ? null : <UndoLast />}
+      {phase === 'discussing' ? null : <UndoLastAction />}
       <BoardTools event={event} />
       <Said place="phase" />
     </div>

@@ -15,7 +15,7 @@ import type { Current, Id } from '#lib/board/model/state'
 import type { PersonView } from '#lib/board/view/view'
 import { HandButton, raisedHandsOf } from './hand-button.tsx'
 import { RaiseHandForOther } from './raise-for.tsx'
-import { UndoLast } from './undo-last.tsx'
+import { UndoLastAction } from './undo-last.tsx'
 import { useSecondsLeft, useSecondsTo } from './use-countdown.ts'
 
 function useTimeIsUp({ timebox }: Current): boolean {
@@ -154,7 +154,7 @@ export function MoreButtons({ current }: { current: Current }): ReactNode {
       </div>
       <Said place="minute" />
       <RaiseHandForOther topicId={topicId} />
-      <UndoLast />
+      <UndoLastAction />
     </div>
   )
 }
@@ -206,7 +206,7 @@ export function StartButtons({ topicId }: { topicId: Id | undefined }): ReactNod
           <p className="needs-script text-muted">Or pick another topic from the list.</p>
         </>
       ) : null}
-      <UndoLast />
+      <UndoLastAction />
     </>
   )
 }
