@@ -5,7 +5,7 @@ import { useBoard } from '#components/board/live/context.tsx'
 import { phaseNames } from '#components/board/live/words.ts'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'
 import { formatTime } from '#lib/date-format'
-import { useMinute } from './use-countdown.ts'
+import { useCurrentMinute } from './use-countdown.ts'
 import { type MeetingEnd, useUntil } from './use-finish-line.ts'
 
 const nearMs = 12 * 60 * 60 * 1000
@@ -27,7 +27,7 @@ export function PhaseAndTime({ event }: Parameters<typeof EventTimeStatus>[0]): 
  * Shows "Starts 6:00 PM" on the day, then "Ends 7:00 PM · 33 min left". Uses the server's clock and the event's zone.
  */
 export function EventTimeStatus({ event }: { event: MeetingEnd & { startsAt: string } }): ReactNode {
-  const now = useMinute()
+  const now = useCurrentMinute()
   const hourCycle = useHourCycle()
   const stage = useBoard((state) => state.view.stage)
   const until = useUntil(event)

@@ -46,7 +46,7 @@ export function useSecondsLeft({ endsAt, leftMs }: Pick<Timebox, 'endsAt' | 'lef
 }
 
 /** The server's time in ms, rounded down to the minute. */
-export function useMinute(): number {
+export function useCurrentMinute(): number {
   const { clock, pageTime } = useBoardLive()
   const subscribe = useCallback(
     (told: () => void) => {

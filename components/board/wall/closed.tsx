@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { DiscussedRing } from '#components/board/stage/discussed-ring.tsx'
-import { useMinute } from '#components/board/stage/use-countdown.ts'
+import { useCurrentMinute } from '#components/board/stage/use-countdown.ts'
 import { isClosingRoundOpen, takeawaysOf } from '#lib/board/view/takeaways'
 import type { BoardView } from '#lib/board/view/view'
 import { HowToJoin } from './join.tsx'
@@ -31,7 +31,7 @@ type Props = { event: { startsAt: string; endsAt: string; next?: { when: string 
 export function Closed({ event, address }: Props): ReactNode {
   const notes = useNotes()
   const cards = notes ? cardsOf(notes) : []
-  const now = useMinute()
+  const now = useCurrentMinute()
   const wasHeld = useBoard(
     ({ view }) => now >= Date.parse(event.startsAt) || view.topics.some(({ status }) => status === 'discussed'),
   )

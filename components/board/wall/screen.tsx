@@ -7,7 +7,7 @@ import { keepScreenOn } from '#components/board/live/screen-on.ts'
 import { ConnectionStatus } from '#components/board/parts/connection-sign.tsx'
 import { ScriptsNotStartedNotice } from '#components/board/parts/not-started.tsx'
 import { EventTimeStatus } from '#components/board/stage/hour-fact.tsx'
-import { useMinute } from '#components/board/stage/use-countdown.ts'
+import { useCurrentMinute } from '#components/board/stage/use-countdown.ts'
 import { type MeetingEnd, useMeeting } from '#components/board/stage/use-finish-line.ts'
 import { contentId } from '#components/layout/skip-link.tsx'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'
@@ -70,5 +70,5 @@ function Wall({ event: first, address, table: asked }: Props): ReactNode {
 }
 
 function WallClock({ timeZone }: { timeZone: string }): ReactNode {
-  return <time>{formatTime(new Date(useMinute()), timeZone, useHourCycle())}</time>
+  return <time>{formatTime(new Date(useCurrentMinute()), timeZone, useHourCycle())}</time>
 }
