@@ -22,7 +22,7 @@ import { StageNotes } from '#components/board/stage/notes.tsx'
 import { TopicQueue } from '#components/board/stage/queue.tsx'
 import { Stage } from '#components/board/stage/stage.tsx'
 import { ActingModeratorNotice } from '#components/board/stage/stand-in.tsx'
-import { useMeeting, useUntil } from '#components/board/stage/use-finish-line.ts'
+import { useLiveEvent, useUntil } from '#components/board/stage/use-finish-line.ts'
 import { useTables } from '#components/board/tables/use-tables.ts'
 import { TopicAdded } from '#components/board/topics/added.tsx'
 import { EarlierProvider } from '#components/board/topics/earlier.tsx'
@@ -113,7 +113,7 @@ function BoardShell({
   afterward: ReactNode
   actions: ReactNode
 }): ReactNode {
-  const event = useMeeting(first)
+  const event = useLiveEvent(first)
   const phase = useBoard((state) => state.view.phase)
   const cancelled = useBoard((state) => state.view.cancelled)
   const board = useRef<HTMLDivElement>(null)

@@ -42,7 +42,7 @@ export function useFinishLine(until: Instant | null): FinishLine | null {
 export type MeetingEnd = Pick<Meeting, 'endsAt' | 'hasTime' | 'timeZone'> & { slug: string }
 
 /** The event with its latest title and time: an organizer may change them while the board is open. */
-export function useMeeting<E extends Meeting>(event: E): E {
+export function useLiveEvent<E extends Meeting>(event: E): E {
   const meeting = useBoard((state) => state.meeting)
   return meeting ? { ...event, ...meeting } : event
 }

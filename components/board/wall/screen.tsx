@@ -8,7 +8,7 @@ import { ConnectionStatus } from '#components/board/parts/connection-sign.tsx'
 import { ScriptsNotStartedNotice } from '#components/board/parts/not-started.tsx'
 import { EventTimeStatus } from '#components/board/stage/hour-fact.tsx'
 import { useCurrentMinute } from '#components/board/stage/use-countdown.ts'
-import { type MeetingEnd, useMeeting } from '#components/board/stage/use-finish-line.ts'
+import { type MeetingEnd, useLiveEvent } from '#components/board/stage/use-finish-line.ts'
 import { contentId } from '#components/layout/skip-link.tsx'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'
 import { formatTime } from '#lib/date-format'
@@ -41,7 +41,7 @@ function Wall({ event: first, address, table: asked }: Props): ReactNode {
   const phase = useBoard(({ view }) => view.phase)
   const split = useBoard(({ view }) => view.tables !== undefined)
   const table = useBoard(({ view }) => view.tables?.find(({ number }) => number === asked)?.number)
-  const event = useMeeting(first)
+  const event = useLiveEvent(first)
   return (
     <main id={contentId} className="wall speckled">
       <header className="wall-head">
