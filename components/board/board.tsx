@@ -22,7 +22,7 @@ import { StageNotes } from '#components/board/stage/notes.tsx'
 import { TopicQueue } from '#components/board/stage/queue.tsx'
 import { Stage } from '#components/board/stage/stage.tsx'
 import { ActingModeratorNotice } from '#components/board/stage/stand-in.tsx'
-import { useLiveEvent, useUntil } from '#components/board/stage/use-finish-line.ts'
+import { useEventEnd, useLiveEvent } from '#components/board/stage/use-finish-line.ts'
 import { useTables } from '#components/board/tables/use-tables.ts'
 import { TopicAdded } from '#components/board/topics/added.tsx'
 import { EarlierProvider } from '#components/board/topics/earlier.tsx'
@@ -117,7 +117,7 @@ function BoardShell({
   const phase = useBoard((state) => state.view.phase)
   const cancelled = useBoard((state) => state.view.cancelled)
   const board = useRef<HTMLDivElement>(null)
-  const until = useUntil(event)
+  const until = useEventEnd(event)
   const moderation = useModeratorControls()
   const closing = useClosing()
   const tables = useTables()

@@ -6,7 +6,7 @@ import { phaseNames } from '#components/board/live/words.ts'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'
 import { formatTime } from '#lib/date-format'
 import { useCurrentMinute } from './use-countdown.ts'
-import { type MeetingEnd, useUntil } from './use-finish-line.ts'
+import { type MeetingEnd, useEventEnd } from './use-finish-line.ts'
 
 const nearMs = 12 * 60 * 60 * 1000
 
@@ -30,7 +30,7 @@ export function EventTimeStatus({ event }: { event: MeetingEnd & { startsAt: str
   const now = useCurrentMinute()
   const hourCycle = useHourCycle()
   const stage = useBoard((state) => state.view.stage)
-  const until = useUntil(event)
+  const until = useEventEnd(event)
   if (until === null || stage === 'closed') return null
   const starts = Date.parse(event.startsAt)
   const time = (instant: number) => formatTime(new Date(instant), event.timeZone, hourCycle)

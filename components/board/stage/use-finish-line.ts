@@ -48,7 +48,7 @@ export function useLiveEvent<E extends Meeting>(event: E): E {
 }
 
 /** The event's end time, including changes made while the board is open. Null if the event has only a date. */
-export function useUntil(event: MeetingEnd): Instant | null {
+export function useEventEnd(event: MeetingEnd): Instant | null {
   const { hasTime, endsAt } = useBoard((state) => state.meeting) ?? event
   return hasTime ? Date.parse(endsAt) : null
 }

@@ -5,7 +5,7 @@ import { useBoard } from '#components/board/live/context.tsx'
 import { sameItems } from '#components/board/live/index.ts'
 import { waitingTopicsOf } from '#components/board/live/waiting.ts'
 import { manualOrderSuffix } from '#components/board/live/words.ts'
-import { type MeetingEnd, useFinishLine, useUntil } from '#components/board/stage/use-finish-line.ts'
+import { type MeetingEnd, useEventEnd, useFinishLine } from '#components/board/stage/use-finish-line.ts'
 import { Pips } from '#components/ui/pips.tsx'
 import { counted } from '#lib/wording'
 import { Pages } from './pages.tsx'
@@ -19,7 +19,7 @@ export function WallQueue({ event, short }: { event: MeetingEnd; short: boolean 
   const split = useBoard(({ view }) => view.tables !== undefined)
   const nextIsOnStage = useBoard(({ view }) => view.current === null) && !split
   const waiting = useBoard(({ view }) => waitingTopicsOf(view), sameItems)
-  const until = useUntil(event)
+  const until = useEventEnd(event)
   const fits = useFinishLine(split ? null : until)?.fits.length ?? waiting.length
   const shown = short ? aboveTakeaways : besideCup
   const from = nextIsOnStage ? 1 : 0

@@ -2,7 +2,7 @@ import { createElement, type ReactNode } from 'react'
 import { expect, it } from 'vitest'
 import { BoardHeader } from '#components/board/board-header.tsx'
 import { TopicQueue } from '#components/board/stage/queue.tsx'
-import { useUntil } from '#components/board/stage/use-finish-line.ts'
+import { useEventEnd } from '#components/board/stage/use-finish-line.ts'
 import { act, by, discussingTea, minutes, noon, withTopics } from '#tests/unit/board/boards'
 import { drawn, wordsOf } from '#tests/unit/components/board/drawn'
 
@@ -14,7 +14,7 @@ const event = {
 const two = act(discussingTea(), by('bo'), { type: 'propose', id: 'cats', title: 'Cats', details: '' })
 /** The queue of a meeting and the board's header, which show the same end. */
 function Queued(meeting: typeof event): ReactNode {
-  const until = useUntil(meeting)
+  const until = useEventEnd(meeting)
   return createElement(TopicQueue, { until, timeZone: meeting.timeZone })
 }
 const queue = (now: number, change: Partial<typeof event> = {}) =>
