@@ -174,7 +174,7 @@ const useSplitForm = createLazyModuleHook(
 
 function Split(props: { address: string | null; slug: string }): ReactNode {
   const code = useSplitForm()
-  return code && <code.SplitForm {...props} />
+  return code && <code.SplitTablesForm {...props} />
 }
 
 /** Reloads the list of connected people on mount, and whenever someone joins or leaves. */

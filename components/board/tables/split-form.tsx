@@ -15,7 +15,7 @@ const goodSize = 8
 const numbersTo = (last: number) => Array.from({ length: last }, (_, at) => at + 1)
 
 /** Sets the number of tables and shows a QR code for each. `address` is null on a practice board. */
-export function SplitForm({ slug, address }: { slug: string; address: string | null }): ReactNode {
+export function SplitTablesForm({ slug, address }: { slug: string; address: string | null }): ReactNode {
   const tables = useBoard(({ view }) => view.tables?.length ?? 1)
   const people = useBoard(({ view }) => view.counts.people)
   const [count, choose] = useState(
