@@ -38,7 +38,7 @@ export function TopicQueue({ until, timeZone }: { until: Instant | null; timeZon
       }
       line={line && !all ? { below, item } : undefined}
     >
-      {tables ? <tables.OtherTopics /> : null}
+      {tables ? <tables.OtherTablesTopics /> : null}
     </TopicList>
   )
 }

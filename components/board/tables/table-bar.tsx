@@ -106,7 +106,7 @@ function useScannedTable(): number | null {
 }
 
 /** The open topics of people at other tables. This table may start them, too. */
-export function OtherTopics(): ReactNode {
+export function OtherTablesTopics(): ReactNode {
   const ids = useBoard(({ view }) => view.topics.filter(({ elsewhere }) => elsewhere).map(({ id }) => id), sameItems)
   if (ids.length === 0) return null
   return (
