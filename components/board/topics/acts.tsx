@@ -8,7 +8,7 @@ import { VoteButton } from '#components/board/voting/vote-button.tsx'
 import type { TopicView } from '#lib/board/view/view'
 
 /** The buttons beside a topic's title: Vote, and also Start while no topic is being discussed. */
-export function TopicActs({ topic }: { topic: TopicView }): ReactNode {
+export function TopicButtons({ topic }: { topic: TopicView }): ReactNode {
   const { id: topicId, title, status } = topic
   const takesNone = topic.hidden === true || status === 'parked'
   const closed = useBoard((state) => state.view.stage === 'closed')

@@ -14,7 +14,7 @@ import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { type Id, type Phase, votingHasEnded } from '#lib/board/model/state'
 import type { TopicView } from '#lib/board/view/view'
 import { counted } from '#lib/wording'
-import { TopicActs } from './acts.tsx'
+import { TopicButtons } from './acts.tsx'
 import { IntroButton, introOf } from './intro.tsx'
 import { TopicMerged } from './merged.tsx'
 import { TopicNotes } from './notes.tsx'
@@ -67,7 +67,7 @@ export const TopicCard = memo(function TopicCard({ topicId }: { topicId: Id }): 
           {closed ? null : <IntroButton topic={topic} />}
           {moderation ? <moderation.TopicMenu topic={topic} /> : null}
         </div>
-        <TopicActs topic={topic} />
+        <TopicButtons topic={topic} />
       </div>
       {carried ? <TopicOrigin topic={topic} carried={carried} /> : null}
       {merged ? <TopicMerged intoId={topicId} merged={merged} /> : null}
