@@ -24,7 +24,7 @@ import { Stage } from '#components/board/stage/stage.tsx'
 import { ActingModeratorNotice } from '#components/board/stage/stand-in.tsx'
 import { useEventEnd, useLiveEvent } from '#components/board/stage/use-finish-line.ts'
 import { useTables } from '#components/board/tables/use-tables.ts'
-import { TopicAdded } from '#components/board/topics/added.tsx'
+import { TopicAddedToast } from '#components/board/topics/added.tsx'
 import { EarlierProvider } from '#components/board/topics/earlier.tsx'
 import { EarlierTopics } from '#components/board/topics/earlier-topics.tsx'
 import { TopicForm } from '#components/board/topics/form.tsx'
@@ -170,7 +170,7 @@ function BoardShell({
           <ExportLinks />
         </div>
       </main>
-      <TopicAdded />
+      <TopicAddedToast />
       <LiveRegion />
       <TimerAlerts />
     </div>

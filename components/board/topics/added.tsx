@@ -9,7 +9,7 @@ import { Icon } from '#components/ui/icon.tsx'
 const shownMs = 10_000
 
 /** Confirms that a topic was added, with a button that jumps to its card, which may be far down the page. */
-export function TopicAdded(): ReactNode {
+export function TopicAddedToast(): ReactNode {
   const { store } = useBoardLive()
   const added = useBoard((state) => (state.index.topics.has(state.added ?? '') ? state.added : null))
   const message = useRef<HTMLDivElement>(null)
