@@ -10,7 +10,7 @@ import { Icon } from '#components/ui/icon.tsx'
 import type { Id, LineKind } from '#lib/board/model/state'
 import type { LineView } from '#lib/board/view/view'
 import { findAddresses, noAddress } from '#lib/markdown/addresses'
-import { assignedIn } from './assigned.ts'
+import { readAssignment } from './assigned.ts'
 import { Assign } from './line-assign.tsx'
 import { type LineDraft, useLineDraft } from './use-line-draft.ts'
 import { WhoReads } from './who-reads.tsx'
@@ -148,5 +148,5 @@ export function LineForm({
 
 function typedIn(form: HTMLFormElement): LineDraft {
   const data = new FormData(form)
-  return { kind: data.get('kind') as LineKind, text: String(data.get('text')), ...assignedIn(data) }
+  return { kind: data.get('kind') as LineKind, text: String(data.get('text')), ...readAssignment(data) }
 }

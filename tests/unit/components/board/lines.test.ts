@@ -2,7 +2,7 @@ import { createElement, type ReactElement, type ReactNode } from 'react'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { useBoardLive } from '#components/board/live/context.tsx'
 import type { Outcome } from '#components/board/live/outbox.ts'
-import { assignedIn } from '#components/board/topics/assigned.ts'
+import { readAssignment } from '#components/board/topics/assigned.ts'
 import { LineForm } from '#components/board/topics/line-form.tsx'
 import { TopicLines } from '#components/board/topics/lines.tsx'
 import type { Board } from '#lib/board/model/state'
@@ -32,13 +32,13 @@ describe('an action', () => {
 
   it('only takes from its form what was chosen', () => {
     const data = new FormData()
-    expect(assignedIn(data)).toEqual({})
+    expect(readAssignment(data)).toEqual({})
     data.set('ownerId', '')
     data.set('due', '')
-    expect(assignedIn(data)).toEqual({})
+    expect(readAssignment(data)).toEqual({})
     data.set('ownerId', 'bo')
     data.set('due', '2026-12-01')
-    expect(assignedIn(data)).toEqual({ ownerId: 'bo', due: '2026-12-01' })
+    expect(readAssignment(data)).toEqual({ ownerId: 'bo', due: '2026-12-01' })
   })
 })
 
