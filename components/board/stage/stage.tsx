@@ -9,7 +9,7 @@ import { capitalizeFirst, clockText, manualOrderSuffix } from '#components/board
 import { DetailsText } from '#components/board/parts/details-text.tsx'
 import { HiddenContentNote } from '#components/board/parts/hidden.tsx'
 import { useModeratorControls, useStageControls } from '#components/board/parts/powers.ts'
-import { AuthorFace, authorOf } from '#components/board/topics/card.tsx'
+import { AuthorFace, bylineOf } from '#components/board/topics/card.tsx'
 import { introOf } from '#components/board/topics/intro.tsx'
 import { TopicMerged } from '#components/board/topics/merged.tsx'
 import { TopicOrigin } from '#components/board/topics/origin.tsx'
@@ -39,7 +39,7 @@ export function Stage(): ReactNode {
 
 function OnStage({ current, topic }: { current: Current; topic: TopicView }): ReactNode {
   const { timebox } = current
-  const author = useBoard((state) => authorOf(state, topic.id))
+  const author = useBoard((state) => bylineOf(state, topic.id))
   const intro = useBoard((state) => introOf(state, topic.id))
   const round = useBoard((state) => (state.view.round?.topicId === topic.id ? state.view.round : null))
   const runs = useBoard(mayRunDiscussion)

@@ -23,7 +23,7 @@ import { OwnActs } from './own-acts.tsx'
 import { TopicVoters, TopicVotes } from './votes.tsx'
 
 /** A topic's byline: "by Ana", "by you" or "anonymous". Empty if this viewer may not see the author. */
-export function authorOf({ index, me }: BoardState, topicId: Id): string {
+export function bylineOf({ index, me }: BoardState, topicId: Id): string {
   const topic = index.topics.get(topicId)
   const how = topic?.carried?.own === false ? 'brought up by' : 'by'
   if (me?.topics.includes(topicId)) return topic?.anonymous ? 'by you, anonymously' : `${how} you`
@@ -40,7 +40,7 @@ export function AuthorFace({ topic }: { topic: TopicView }): ReactNode {
 /** A topic's card, drawn as a sticky note while it is open. Memoized, so that a vote re-renders only one card. */
 export const TopicCard = memo(function TopicCard({ topicId }: { topicId: Id }): ReactNode {
   const topic = useBoard((state) => state.index.topics.get(topicId))
-  const author = useBoard((state) => authorOf(state, topicId))
+  const author = useBoard((state) => bylineOf(state, topicId))
   const intro = useBoard((state) => introOf(state, topicId))
   const phase = useBoard((state) => state.view.phase)
   const closed = useBoard((state) => state.view.stage === 'closed')
