@@ -1,7 +1,7 @@
 /** A card being dragged within its list. */
 export type Drag = {
   /** Moves the card to follow the pointer. */
-  to(pointer: Pointer): void
+  moveTo(pointer: Pointer): void
   /** Ends the drag and returns the drop position, or null if the card stays where it was. */
   end(): Drop | null
 }
@@ -40,7 +40,7 @@ export function beginDrag(handle: Element, start: Pointer): Drag | null {
   }
 
   return {
-    to({ clientX, clientY }) {
+    moveTo({ clientX, clientY }) {
       const [x, y] = [clientX - start.clientX, clientY - start.clientY]
       if (!dragging && Math.hypot(x, y) < slack) return
       dragging = true

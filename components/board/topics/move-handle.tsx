@@ -58,7 +58,7 @@ export function MoveHandle({ topicId, title }: { topicId: Id; title: string }): 
       onClick={({ currentTarget }) => currentTarget.focus()}
       onKeyDown={press}
       onPointerDown={take}
-      onPointerMove={(event) => drag.current?.to(event.nativeEvent)}
+      onPointerMove={(event) => drag.current?.moveTo(event.nativeEvent)}
       onPointerUp={drop}
       onPointerCancel={letGo}
     >
