@@ -10,7 +10,7 @@ import { AtWork } from '#components/ui/at-work.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { sourceKey } from '#lib/board/rules/carry'
 import type { EarlierTopic } from '#lib/board/view/carry'
-import { useEarlier } from './earlier.tsx'
+import { useEarlierTopics } from './earlier.tsx'
 import { OriginWords } from './origin.tsx'
 
 /** How many topics are shown before "Show more". The viewer's own come first, then those with the most votes. */
@@ -19,7 +19,7 @@ const few = 4
 /** Topics that earlier events did not get to. One click puts one on this board. */
 export function EarlierTopics(): ReactNode {
   const { joinOnTyping: writing } = useBoardLive()
-  const { waiting } = useEarlier()
+  const { waiting } = useEarlierTopics()
   const headId = useId()
   const proposing = useBoard(({ view, me }) => view.proposing && me?.removed !== true)
   const here = useBoard(
@@ -66,7 +66,7 @@ export function EarlierTopics(): ReactNode {
 function Waiting({ topic }: { topic: EarlierTopic }): ReactNode {
   const { boardId: fromBoardId, topicId: fromTopicId, title, details, mine } = topic
   const { run } = useBoardLive()
-  const { reload } = useEarlier()
+  const { reload } = useEarlierTopics()
   const [asked, ask] = useState(false)
   const busy = useBusy('earlier') && asked
   const bring = async (): Promise<void> => {

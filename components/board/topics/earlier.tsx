@@ -18,7 +18,7 @@ const none: Earlier = { waiting: [], carried: [] }
 const EarlierContext = createContext<Known>({ waiting: [], origins: new Map(), reload: () => undefined })
 
 /** Returns the topics of earlier boards. They are not in the live view: they come with the page and are refetched. */
-export function useEarlier(): Known {
+export function useEarlierTopics(): Known {
   return use(EarlierContext)
 }
 

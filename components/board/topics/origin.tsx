@@ -11,7 +11,7 @@ import type { TopicView } from '#lib/board/view/view'
 import { formatShortDay } from '#lib/date-format'
 import { paths } from '#lib/paths'
 import { counted } from '#lib/wording'
-import { useEarlier } from './earlier.tsx'
+import { useEarlierTopics } from './earlier.tsx'
 
 /** Says where a carried-over topic came from. For a hidden topic, its earlier title is left out. */
 export function TopicOrigin({
@@ -21,7 +21,7 @@ export function TopicOrigin({
   topic: Pick<TopicView, 'title' | 'hidden'>
   carried: NonNullable<TopicView['carried']>
 }): ReactNode {
-  const { origins } = useEarlier()
+  const { origins } = useEarlierTopics()
   const known = origins.get(sourceKey(carried))
   const origin = hidden && known ? { ...known, title } : known
   return (
