@@ -25,7 +25,7 @@ import { ActingModeratorNotice } from '#components/board/stage/stand-in.tsx'
 import { useEventEnd, useLiveEvent } from '#components/board/stage/use-finish-line.ts'
 import { useTables } from '#components/board/tables/use-tables.ts'
 import { TopicAddedToast } from '#components/board/topics/added.tsx'
-import { EarlierProvider } from '#components/board/topics/earlier.tsx'
+import { EarlierTopicsProvider } from '#components/board/topics/earlier.tsx'
 import { EarlierTopics } from '#components/board/topics/earlier-topics.tsx'
 import { TopicForm } from '#components/board/topics/form.tsx'
 import { TopicList } from '#components/board/topics/list.tsx'
@@ -87,7 +87,7 @@ export function Board({
 }): ReactNode {
   return (
     <BoardProvider first={first} serve={serve}>
-      <EarlierProvider first={earlier}>
+      <EarlierTopicsProvider first={earlier}>
         <Suggestions frequent={frequent}>
           <AllTopicsContext value={whole}>
             <BoardDialogs>
@@ -95,7 +95,7 @@ export function Board({
             </BoardDialogs>
           </AllTopicsContext>
         </Suggestions>
-      </EarlierProvider>
+      </EarlierTopicsProvider>
     </BoardProvider>
   )
 }

@@ -29,7 +29,7 @@ const jitterMs = 2_000
  * Provides the topics of earlier boards. Fetches them again when the board shows a carried topic of unknown origin, when the
  * names may be shown (the viewer joins, or authors are no longer hidden), and on `reload`.
  */
-export function EarlierProvider({
+export function EarlierTopicsProvider({
   first = none,
   children,
 }: {

@@ -1,7 +1,7 @@
 import { type ComponentProps, createElement, type ReactNode } from 'react'
 import { expect, it } from 'vitest'
 import { TopicCard } from '#components/board/topics/card.tsx'
-import { EarlierProvider } from '#components/board/topics/earlier.tsx'
+import { EarlierTopicsProvider } from '#components/board/topics/earlier.tsx'
 import { EarlierTopics } from '#components/board/topics/earlier-topics.tsx'
 import type { Board } from '#lib/board/model/state'
 import { sourceKey } from '#lib/board/rules/carry'
@@ -30,7 +30,7 @@ const bring = (board: Board, id: string, title = 'Tea') =>
     { type: 'carry-in', id: 'here', fromBoardId: 'may', fromTopicId: 'tea' },
   )
 const within = (first: Earlier, part: ReactNode) =>
-  createElement(EarlierProvider, { first } as ComponentProps<typeof EarlierProvider>, part)
+  createElement(EarlierTopicsProvider, { first } as ComponentProps<typeof EarlierTopicsProvider>, part)
 const offered = (board: Board, first: Earlier, who: 'ana' | null = 'ana') =>
   drawn(board, who, within(first, createElement(EarlierTopics)))
 const card = (board: Board, first: Earlier, who: 'ana' | 'bo' = 'ana') =>
