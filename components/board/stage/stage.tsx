@@ -10,7 +10,7 @@ import { DetailsText } from '#components/board/parts/details-text.tsx'
 import { HiddenContentNote } from '#components/board/parts/hidden.tsx'
 import { useModeratorControls, useStageControls } from '#components/board/parts/powers.ts'
 import { AuthorFace, bylineOf } from '#components/board/topics/card.tsx'
-import { introOf } from '#components/board/topics/intro.tsx'
+import { introducerTextOf } from '#components/board/topics/intro.tsx'
 import { TopicMerged } from '#components/board/topics/merged.tsx'
 import { TopicOrigin } from '#components/board/topics/origin.tsx'
 import { Button } from '#components/ui/button.tsx'
@@ -40,7 +40,7 @@ export function Stage(): ReactNode {
 function OnStage({ current, topic }: { current: Current; topic: TopicView }): ReactNode {
   const { timebox } = current
   const author = useBoard((state) => bylineOf(state, topic.id))
-  const intro = useBoard((state) => introOf(state, topic.id))
+  const intro = useBoard((state) => introducerTextOf(state, topic.id))
   const round = useBoard((state) => (state.view.round?.topicId === topic.id ? state.view.round : null))
   const runs = useBoard(mayRunDiscussion)
   const controls = useStageControls()
@@ -112,7 +112,7 @@ function timeboxText({ number, lengthMs }: Timebox): string {
 /** Between two topics: shows the next one, for the moderator to start. */
 function NextUp(): ReactNode {
   const next = useBoard((state) => state.view.topics.find((topic) => topic.status === 'open' && !topic.hidden))
-  const intro = useBoard((state) => capitalizeFirst(introOf(state, next?.id ?? '')))
+  const intro = useBoard((state) => capitalizeFirst(introducerTextOf(state, next?.id ?? '')))
   const runs = useBoard(mayRunDiscussion)
   const controls = useStageControls()
   const moderation = useModeratorControls()

@@ -15,7 +15,7 @@ import { type Id, type Phase, votingHasEnded } from '#lib/board/model/state'
 import type { TopicView } from '#lib/board/view/view'
 import { counted } from '#lib/wording'
 import { TopicButtons } from './acts.tsx'
-import { IntroButton, introOf } from './intro.tsx'
+import { IntroButton, introducerTextOf } from './intro.tsx'
 import { TopicMerged } from './merged.tsx'
 import { TopicNotes } from './notes.tsx'
 import { TopicOrigin } from './origin.tsx'
@@ -41,7 +41,7 @@ export function AuthorFace({ topic }: { topic: TopicView }): ReactNode {
 export const TopicCard = memo(function TopicCard({ topicId }: { topicId: Id }): ReactNode {
   const topic = useBoard((state) => state.index.topics.get(topicId))
   const author = useBoard((state) => bylineOf(state, topicId))
-  const intro = useBoard((state) => introOf(state, topicId))
+  const intro = useBoard((state) => introducerTextOf(state, topicId))
   const phase = useBoard((state) => state.view.phase)
   const closed = useBoard((state) => state.view.stage === 'closed')
   const mine = useBoard(({ me }) => me?.topics.includes(topicId) === true)

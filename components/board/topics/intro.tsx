@@ -9,7 +9,7 @@ import { type Id, isSecret } from '#lib/board/model/state'
 import type { TopicView } from '#lib/board/view/view'
 
 /** "Ana will introduce it" before the discussion, then "introduced by Ana". Empty if nobody has offered to. */
-export function introOf({ index, me }: BoardState, topicId: Id): string {
+export function introducerTextOf({ index, me }: BoardState, topicId: Id): string {
   const topic = index.topics.get(topicId)
   const person = index.people.get(topic?.introducerId ?? '')
   if (!topic || !person) return ''
