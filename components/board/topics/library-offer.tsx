@@ -5,7 +5,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 
 /** A link for organizers to the library resource with this URL or, if there is none, to the form that adds it. */
-export function LibraryOffer({ address }: { address: string }): ReactNode {
+export function AddToLibraryLink({ address }: { address: string }): ReactNode {
   const [slug, setSlug] = useState<string>()
   useEffect(() => {
     fetch(paths.api.resourcesAt(address))

@@ -12,7 +12,7 @@ import { Button } from '#components/ui/button.tsx'
 import type { Id } from '#lib/board/model/state'
 import { addressesOf } from '#lib/board/view/links'
 import type { LineView } from '#lib/board/view/view'
-import { LibraryOffer } from './library-offer.tsx'
+import { AddToLibraryLink } from './library-offer.tsx'
 import { Assigned } from './line-assign.tsx'
 import { LineForm } from './line-form.tsx'
 import { RemoveLine } from './remove-line.tsx'
@@ -117,5 +117,5 @@ function ToTheLibrary({ line, mine }: { line: LineView; mine: boolean }): ReactN
   const [address] = addressesOf(line)
   if (!address) return null
   if (!organizer) return mine ? <p className="fact text-muted">Suggested for the library</p> : null
-  return <LibraryOffer key={address} address={address} />
+  return <AddToLibraryLink key={address} address={address} />
 }
