@@ -9,7 +9,7 @@ import type { Id } from '#lib/board/model/state'
 import type { LineView } from '#lib/board/view/view'
 
 /** Fields for an action's owner and due date. */
-export function Assign({ ownerId, due }: { ownerId: Id | undefined; due: string | undefined }): ReactNode {
+export function AssignmentFields({ ownerId, due }: { ownerId: Id | undefined; due: string | undefined }): ReactNode {
   const people = useBoard(({ index }) => index.people)
   const unnamed = useBoard((state) => state.view.settings.chathamHouse)
   const there = people.has(ownerId ?? '')

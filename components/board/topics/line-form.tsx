@@ -11,7 +11,7 @@ import type { Id, LineKind } from '#lib/board/model/state'
 import type { LineView } from '#lib/board/view/view'
 import { findAddresses, noAddress } from '#lib/markdown/addresses'
 import { readAssignment } from './assigned.ts'
-import { Assign } from './line-assign.tsx'
+import { AssignmentFields } from './line-assign.tsx'
 import { type LineDraft, useLineDraft } from './use-line-draft.ts'
 import { WhoReads } from './who-reads.tsx'
 
@@ -134,7 +134,9 @@ export function LineForm({
       <SendButton variant="secondary" busy={busy}>
         {line ? 'Save' : 'Add'}
       </SendButton>
-      {kind === 'action' ? <Assign key={assigned.round} ownerId={assigned.ownerId} due={assigned.due} /> : null}
+      {kind === 'action' ? (
+        <AssignmentFields key={assigned.round} ownerId={assigned.ownerId} due={assigned.due} />
+      ) : null}
       {line ? null : <WhoReads id={`${errorId}-readers`} />}
       {error ? (
         <p id={errorId} className="said">
