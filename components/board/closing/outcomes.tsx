@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { LinkedText } from '#components/board/parts/linked-text.tsx'
-import { Assigned } from '#components/board/topics/line-assign.tsx'
+import { AssignmentLabel } from '#components/board/topics/line-assign.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { takeawaysOf } from '#lib/board/view/takeaways'
 import type { LineView } from '#lib/board/view/view'
@@ -43,7 +43,7 @@ function Group({ title, lines }: { title: string; lines: readonly LineView[] }):
               <bdi>
                 <LinkedText text={line.text} />
               </bdi>{' '}
-              <Assigned line={line} />
+              <AssignmentLabel line={line} />
             </li>
           ))}
         </ul>

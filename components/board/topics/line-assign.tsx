@@ -37,7 +37,7 @@ export function AssignmentFields({ ownerId, due }: { ownerId: Id | undefined; du
 }
 
 /** Shows an action's owner and due date, such as "Ana, due December 1". */
-export function Assigned({ line }: { line: LineView }): ReactNode {
+export function AssignmentLabel({ line }: { line: LineView }): ReactNode {
   const owner = useBoard(({ index }) => index.people.get(line.ownerId ?? '')?.name)
   const text = assignedText(owner, line.due)
   return text ? <span className="line-assigned fact">{text}</span> : null

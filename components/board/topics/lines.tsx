@@ -13,7 +13,7 @@ import type { Id } from '#lib/board/model/state'
 import { addressesOf } from '#lib/board/view/links'
 import type { LineView } from '#lib/board/view/view'
 import { AddToLibraryLink } from './library-offer.tsx'
-import { Assigned } from './line-assign.tsx'
+import { AssignmentLabel } from './line-assign.tsx'
 import { LineForm } from './line-form.tsx'
 import { RemoveLine } from './remove-line.tsx'
 
@@ -74,7 +74,7 @@ const Line = memo(function Line({ line }: { line: LineView }): ReactNode {
       <div className="line-body">
         <p dir="auto" className={line.hidden ? 'hidden-words wrap-anywhere' : 'wrap-anywhere'}>
           <LinkedText text={line.text} whole={line.kind === 'link'} />{' '}
-          {line.kind === 'action' ? <Assigned line={line} /> : null}
+          {line.kind === 'action' ? <AssignmentLabel line={line} /> : null}
           {author ? (
             <span className="line-author fact">
               {' '}
