@@ -11,7 +11,7 @@ import { HiddenContentNote } from '#components/board/parts/hidden.tsx'
 import { useModeratorControls, useStageControls } from '#components/board/parts/powers.ts'
 import { AuthorFace, bylineOf } from '#components/board/topics/card.tsx'
 import { introducerTextOf } from '#components/board/topics/intro.tsx'
-import { TopicMerged } from '#components/board/topics/merged.tsx'
+import { MergedTopics } from '#components/board/topics/merged.tsx'
 import { TopicOrigin } from '#components/board/topics/origin.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { cx } from '#components/ui/cx.ts'
@@ -84,7 +84,7 @@ function OnStage({ current, topic }: { current: Current; topic: TopicView }): Re
       <div className="stage-details">
         {topic.carried ? <TopicOrigin topic={topic} carried={topic.carried} /> : null}
         <DetailsText details={topic.details} />
-        {topic.merged ? <TopicMerged intoId={topic.id} merged={topic.merged} whole /> : null}
+        {topic.merged ? <MergedTopics intoId={topic.id} merged={topic.merged} whole /> : null}
       </div>
     </>
   )

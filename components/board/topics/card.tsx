@@ -16,7 +16,7 @@ import type { TopicView } from '#lib/board/view/view'
 import { counted } from '#lib/wording'
 import { TopicButtons } from './acts.tsx'
 import { IntroButton, introducerTextOf } from './intro.tsx'
-import { TopicMerged } from './merged.tsx'
+import { MergedTopics } from './merged.tsx'
 import { TopicNotes } from './notes.tsx'
 import { TopicOrigin } from './origin.tsx'
 import { OwnActs } from './own-acts.tsx'
@@ -70,7 +70,7 @@ export const TopicCard = memo(function TopicCard({ topicId }: { topicId: Id }): 
         <TopicButtons topic={topic} />
       </div>
       {carried ? <TopicOrigin topic={topic} carried={carried} /> : null}
-      {merged ? <TopicMerged intoId={topicId} merged={merged} /> : null}
+      {merged ? <MergedTopics intoId={topicId} merged={merged} /> : null}
       {voters ? <TopicVoters voters={voters} /> : null}
       {hidden ? <HiddenContentNote id={topicId} /> : null}
       <TopicDetails details={topic.details} brief={phase === 'discussing'} />

@@ -11,7 +11,7 @@ import type { Me, TopicView } from '#lib/board/view/view'
 import { counted } from '#lib/wording'
 
 /** Lists the topics that were merged into this one, and any votes that the viewer got back because of that. */
-export function TopicMerged({
+export function MergedTopics({
   intoId,
   merged,
   whole = false,
