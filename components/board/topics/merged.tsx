@@ -71,7 +71,7 @@ function MergedDetails({ details, whole }: { details: string; whole: boolean }):
 
 /** The messages about votes that the viewer got back, by the id of the merged topic. */
 function wordsOf(state: BoardState): Readonly<Record<Id, string>> {
-  return Object.fromEntries((state.me?.released ?? []).map((item) => [item.topicId, releasedWord(state, item)]))
+  return Object.fromEntries((state.me?.released ?? []).map((item) => [item.topicId, returnedVotesText(state, item)]))
 }
 
 const sameText = (a: unknown, b: unknown) => JSON.stringify(a) === JSON.stringify(b)
@@ -79,7 +79,7 @@ const sameText = (a: unknown, b: unknown) => JSON.stringify(a) === JSON.stringif
 type Released = Me['released'][number]
 
 /** Explains why a merge returned votes: the viewer had voted for both topics, or the resulting topic is their own. */
-export function releasedWord({ view, me }: Pick<BoardState, 'view' | 'me'>, { intoId, votes }: Released): string {
+export function returnedVotesText({ view, me }: Pick<BoardState, 'view' | 'me'>, { intoId, votes }: Released): string {
   const into = view.topics.find(({ id }) => id === intoId)
   const own = !view.settings.selfVotes && into?.anonymous !== true && me?.topics.includes(intoId) === true
   const why = own ? 'You can’t vote for your own topic here' : 'You voted for both'
@@ -94,7 +94,7 @@ export function useReleasedNews(): void {
   useEffect(() => {
     const known = last.current?.map(({ topicId }) => topicId)
     const fresh = known ? (released ?? []).filter(({ topicId }) => !known.includes(topicId)) : []
-    const words = fresh.map((item) => releasedWord(store.get(), item))
+    const words = fresh.map((item) => returnedVotesText(store.get(), item))
     if (words.length > 0) store.announce(`Two topics were merged. ${words.join(' ')}`)
     last.current = released
   }, [released, store])
