@@ -29,7 +29,7 @@ import { EarlierTopicsProvider } from '#components/board/topics/earlier.tsx'
 import { EarlierTopics } from '#components/board/topics/earlier-topics.tsx'
 import { TopicForm } from '#components/board/topics/form.tsx'
 import { TopicList } from '#components/board/topics/list.tsx'
-import { useReleasedNews } from '#components/board/topics/merged.tsx'
+import { useReturnedVotesAnnouncement } from '#components/board/topics/merged.tsx'
 import { Suggestions } from '#components/board/topics/suggestions.tsx'
 import { UnsentNote } from '#components/board/topics/unsent-note.tsx'
 import { useIdeaDialog } from '#components/board/topics/use-idea-dialog.ts'
@@ -125,7 +125,7 @@ function BoardShell({
   useStageControls()
   useFocusRecovery(board, contentId)
   useNoteFieldScrollAnchor(board)
-  useReleasedNews()
+  useReturnedVotesAnnouncement()
   useEarlyVotes()
   useNewPhaseFromTop(phase)
   useJoinDialog(first.slug, idea)

@@ -87,7 +87,7 @@ export function returnedVotesText({ view, me }: Pick<BoardState, 'view' | 'me'>,
 }
 
 /** Announces votes that came back after a merge. */
-export function useReleasedNews(): void {
+export function useReturnedVotesAnnouncement(): void {
   const { store } = useBoardLive()
   const released = useBoard(({ me }) => me?.released)
   const last = useRef(released)
