@@ -75,7 +75,7 @@ export const TopicCard = memo(function TopicCard({ topicId }: { topicId: Id }): 
       {hidden ? <HiddenContentNote id={topicId} /> : null}
       <TopicDetails details={topic.details} brief={phase === 'discussing'} />
       <div className="topic-foot">
-        {moderation && status === 'parked' && !closed ? <moderation.Unpark topic={topic} /> : null}
+        {moderation && status === 'parked' && !closed ? <moderation.UnparkButton topic={topic} /> : null}
         {mine && !moderator && !closed ? <OwnActs topic={topic} /> : null}
         {phase === 'discussing' || phase === 'closed' ? (
           <TopicNotes topicId={topicId} title={title} open={status === 'open'} />

@@ -106,7 +106,7 @@ function TopicOrder({ topic: { id: topicId, title } }: { topic: TopicView }): Re
 }
 
 /** The button that puts a parked topic back among the open topics. */
-export function Unpark({ topic: { id: topicId, title } }: { topic: TopicView }): ReactNode {
+export function UnparkButton({ topic: { id: topicId, title } }: { topic: TopicView }): ReactNode {
   return (
     <CommandButton
       size="small"
