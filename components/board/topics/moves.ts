@@ -5,7 +5,7 @@ import type { BoardView } from '#lib/board/view/view'
 export type Move = 'up' | 'down' | 'top' | 'end' | { beside: Id; side: 'before' | 'after' }
 
 /** The ids of the open topics, in order. */
-export function waiting({ topics }: Pick<BoardView, 'topics'>): Id[] {
+export function openTopicIds({ topics }: Pick<BoardView, 'topics'>): Id[] {
   return topics.filter(({ status }) => status === 'open').map(({ id }) => id)
 }
 

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { TopicCard } from '#components/board/topics/card.tsx'
 import { TopicList } from '#components/board/topics/list.tsx'
 import { MoveHandle } from '#components/board/topics/move-handle.tsx'
-import { type Move, moveOf, waiting } from '#components/board/topics/moves.ts'
+import { type Move, moveOf, openTopicIds } from '#components/board/topics/moves.ts'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Board } from '#lib/board/model/state'
 import { applyPending } from '#lib/board/view/optimism'
@@ -15,7 +15,7 @@ const more = ['cats', 'dogs', 'emus'].reduce(
   (board, id) => act(board, by('bo'), { type: 'propose', id, title: id, details: '' }),
   withTopics(),
 )
-const ids = (board: Board) => waiting(view(board, 'moderator'))
+const ids = (board: Board) => openTopicIds(view(board, 'moderator'))
 const moved = (board: Board, topicId: string, move: Move) => {
   const found = moveOf(ids(board), topicId, move)
   return found ? ids(act(board, by('mo'), found.order)) : null
