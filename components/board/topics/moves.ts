@@ -16,7 +16,7 @@ function placeBeside(others: readonly Id[], { beside, side }: Exclude<Move, stri
 }
 
 /** The command for a move, and the topic's new 1-based position. Null if nothing changes or the other topic is gone. */
-export function moveOf(
+export function moveCommandOf(
   ids: readonly Id[],
   topicId: Id,
   move: Move,

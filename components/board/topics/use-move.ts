@@ -3,14 +3,14 @@
 import { useBoardLive } from '#components/board/live/context.tsx'
 import { bidiIsolate } from '#components/board/live/words.ts'
 import type { Id } from '#lib/board/model/state'
-import { type Move, moveOf, openTopicIds } from './moves.ts'
+import { type Move, moveCommandOf, openTopicIds } from './moves.ts'
 
 /** Returns a function that moves an open topic and announces its new position. */
 export function useMove(topicId: Id, title: string): (move: Move) => void {
   const { run, store } = useBoardLive()
   return (move) => {
     const ids = openTopicIds(store.get().view)
-    const moved = moveOf(ids, topicId, move)
+    const moved = moveCommandOf(ids, topicId, move)
     if (!moved) {
       store.announce(`${bidiIsolate(title)} stays ${ids.indexOf(topicId) + 1} of ${ids.length}.`)
       return
