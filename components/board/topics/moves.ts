@@ -20,12 +20,12 @@ export function moveCommandOf(
   ids: readonly Id[],
   topicId: Id,
   move: Move,
-): { order: { type: 'move-topic'; topicId: Id; beforeId: Id | null }; place: number } | null {
+): { command: { type: 'move-topic'; topicId: Id; beforeId: Id | null }; place: number } | null {
   const from = ids.indexOf(topicId)
   const last = ids.length - 1
   const others = ids.filter((id) => id !== topicId)
   const steps = { up: from - 1, down: from + 1, top: 0, end: last }
   const to = typeof move === 'string' ? Math.min(last, Math.max(0, steps[move])) : placeBeside(others, move)
   if (from < 0 || to === null || to === from) return null
-  return { order: { type: 'move-topic', topicId, beforeId: others[to] ?? null }, place: to + 1 }
+  return { command: { type: 'move-topic', topicId, beforeId: others[to] ?? null }, place: to + 1 }
 }

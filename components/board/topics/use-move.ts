@@ -15,7 +15,7 @@ export function useMove(topicId: Id, title: string): (move: Move) => void {
       store.announce(`${bidiIsolate(title)} stays ${ids.indexOf(topicId) + 1} of ${ids.length}.`)
       return
     }
-    void run(moved.order, `topic ${topicId}`).then(({ ok }) => {
+    void run(moved.command, `topic ${topicId}`).then(({ ok }) => {
       if (ok) store.announce(`${bidiIsolate(title)} is now ${moved.place} of ${ids.length}.`)
     })
   }

@@ -18,7 +18,7 @@ const more = ['cats', 'dogs', 'emus'].reduce(
 const ids = (board: Board) => openTopicIds(view(board, 'moderator'))
 const moved = (board: Board, topicId: string, move: Move) => {
   const found = moveCommandOf(ids(board), topicId, move)
-  return found ? ids(act(board, by('mo'), found.order)) : null
+  return found ? ids(act(board, by('mo'), found.command)) : null
 }
 
 it('moves a topic by one place, to the top or to the end, and not beyond', () => {
@@ -58,9 +58,9 @@ it("announces a moved topic's place, and shows it there before the server answer
           const topicId = ids(board)[at] ?? ''
           const found = moveCommandOf(ids(board), topicId, { beside: ids(board)[to] ?? '', side })
           if (!found) continue
-          const command: BoardCommand = { id: 'c', ...found.order }
+          const command: BoardCommand = { id: 'c', ...found.command }
           const shown = applyPending(view(board, 'moderator'), privateView(board, 'mo', true), [command], noon)
-          board = act(board, by('mo'), found.order)
+          board = act(board, by('mo'), found.command)
           expect(shown.view.topics).toEqual(view(board, 'moderator').topics)
           expect(ids(board).indexOf(topicId) + 1).toBe(found.place)
         }
