@@ -11,7 +11,7 @@ import { Button } from '#components/ui/button.tsx'
 import { sourceKey } from '#lib/board/rules/carry'
 import type { EarlierTopic } from '#lib/board/view/carry'
 import { useEarlierTopics } from './earlier.tsx'
-import { OriginWords } from './origin.tsx'
+import { TopicHistoryText } from './origin.tsx'
 
 /** How many topics are shown before "Show more". The viewer's own come first, then those with the most votes. */
 const few = 4
@@ -82,7 +82,7 @@ function Waiting({ topic }: { topic: EarlierTopic }): ReactNode {
         {title}
       </p>
       <p className="fact text-muted wrap-anywhere">
-        <OriginWords origin={topic} title={title} />
+        <TopicHistoryText origin={topic} title={title} />
         {mine && topic.anonymous ? ' · yours' : null}
       </p>
       <DetailsText details={details} />

@@ -26,7 +26,7 @@ export function TopicOrigin({
   const origin = hidden && known ? { ...known, title } : known
   return (
     <p className="fact text-muted wrap-anywhere">
-      {origin ? <OriginWords origin={origin} title={title} /> : 'Carried over from an earlier event'}
+      {origin ? <TopicHistoryText origin={origin} title={title} /> : 'Carried over from an earlier event'}
     </p>
   )
 }
@@ -35,7 +35,7 @@ export function TopicOrigin({
  * A topic's history, such as "Proposed by Ana on April 16, 3 votes · carried over from May 21". Each date links to that
  * event's notes, if it has any.
  */
-export function OriginWords({ origin, title }: { origin: Origin; title: string }): ReactNode {
+export function TopicHistoryText({ origin, title }: { origin: Origin; title: string }): ReactNode {
   const { by, guest, anonymous, meetings, title: first = title } = origin
   const name = useBoard(({ view }) => by && displayNameAmong({ name: by, guest }, view.people))
   const who = anonymous ? ' anonymously' : name ? ` by ${bidiIsolate(name)}` : ''
