@@ -19,7 +19,7 @@ import { IntroButton, introducerTextOf } from './intro.tsx'
 import { MergedTopics } from './merged.tsx'
 import { TopicNotes } from './notes.tsx'
 import { TopicOrigin } from './origin.tsx'
-import { OwnActs } from './own-acts.tsx'
+import { OwnTopicButtons } from './own-acts.tsx'
 import { TopicVoters, TopicVotes } from './votes.tsx'
 
 /** A topic's byline: "by Ana", "by you" or "anonymous". Empty if this viewer may not see the author. */
@@ -76,7 +76,7 @@ export const TopicCard = memo(function TopicCard({ topicId }: { topicId: Id }): 
       <TopicDetails details={topic.details} brief={phase === 'discussing'} />
       <div className="topic-foot">
         {moderation && status === 'parked' && !closed ? <moderation.UnparkButton topic={topic} /> : null}
-        {mine && !moderator && !closed ? <OwnActs topic={topic} /> : null}
+        {mine && !moderator && !closed ? <OwnTopicButtons topic={topic} /> : null}
         {phase === 'discussing' || phase === 'closed' ? (
           <TopicNotes topicId={topicId} title={title} open={status === 'open'} />
         ) : null}

@@ -8,7 +8,7 @@ import { Button } from '#components/ui/button.tsx'
 import type { TopicView } from '#lib/board/view/view'
 
 /** The Edit and Withdraw buttons for the viewer's own topic, shown until the topic is discussed. */
-export function OwnActs({ topic }: { topic: TopicView }): ReactNode {
+export function OwnTopicButtons({ topic }: { topic: TopicView }): ReactNode {
   const { id: topicId, title, status, hidden } = topic
   const mine = useBoard(({ me }) => me?.topics.includes(topicId) === true)
   const openDialog = useDialog()
