@@ -12,7 +12,7 @@ import { Button } from '#components/ui/button.tsx'
 import type { LineView, TopicView } from '#lib/board/view/view'
 import { MoveHandle } from './move-handle.tsx'
 import type { Move } from './moves.ts'
-import { Leave, OwnTopicButtons } from './own-acts.tsx'
+import { OwnTopicButtons, RemoveTopicButton } from './own-acts.tsx'
 import { useMove } from './use-move.ts'
 
 const moves: { move: Move; words: string; name: (title: string) => string }[] = [
@@ -44,7 +44,7 @@ function MenuActs({ topic }: { topic: TopicView }): ReactNode {
       {closed ? null : <OwnTopicButtons topic={topic} />}
       {status === 'open' && !closed ? <TopicOrder topic={topic} /> : null}
       <HideButton what="topic" targetId={id} hidden={topic.hidden === true} name={title} place={place} />
-      {withdraws || closed ? null : <Leave topic={topic} mine={false} />}
+      {withdraws || closed ? null : <RemoveTopicButton topic={topic} mine={false} />}
     </>
   )
 }

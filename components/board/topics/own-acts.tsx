@@ -26,13 +26,19 @@ export function OwnTopicButtons({ topic }: { topic: TopicView }): ReactNode {
           Edit
         </Button>
       )}
-      <Leave topic={topic} mine />
+      <RemoveTopicButton topic={topic} mine />
     </>
   )
 }
 
 /** The button that withdraws or removes a topic, after asking for confirmation. */
-export function Leave({ topic: { id: topicId, title }, mine }: { topic: TopicView; mine: boolean }): ReactNode {
+export function RemoveTopicButton({
+  topic: { id: topicId, title },
+  mine,
+}: {
+  topic: TopicView
+  mine: boolean
+}): ReactNode {
   const openDialog = useDialog()
   const word = mine ? 'Withdraw' : 'Remove'
   return (
