@@ -13,7 +13,7 @@ import type { BoardView, TopicView } from '#lib/board/view/view'
 import { counted } from '#lib/wording'
 import { TopicCard } from './card.tsx'
 import { needsIntro } from './intro.tsx'
-import { useOwnFilter } from './own-filter.tsx'
+import { useMyTopicsFilter } from './own-filter.tsx'
 import { useSlide } from './use-slide.ts'
 
 /**
@@ -49,7 +49,7 @@ export function TopicList({
     ({ view }) => view.topics.filter((topic) => topic.status === status && isListed(topic, view)).map(({ id }) => id),
     sameItems,
   )
-  const [ids, chips] = useOwnFilter(all, status === 'open')
+  const [ids, chips] = useMyTopicsFilter(all, status === 'open')
   // If other people's topics are hidden, the heading shows no count, because the sentence below it has one.
   const others = useBoard((state) => status === 'open' && state.view.topics.some(({ secret }) => secret))
   const placed = useBoard((state) => status === 'open' && state.view.topics.some((topic) => topic.placed))

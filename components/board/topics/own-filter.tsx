@@ -13,7 +13,7 @@ const none: readonly Id[] = []
  * Filters a long list to the viewer's votes or topics during voting. Returns the ids to show and the filter chips. The
  * filtered list is frozen when a chip is chosen, so that taking back a vote doesn't shift the other buttons.
  */
-export function useOwnFilter(ids: readonly Id[], offered: boolean): [readonly Id[], ReactNode] {
+export function useMyTopicsFilter(ids: readonly Id[], offered: boolean): [readonly Id[], ReactNode] {
   const on = useBoard(({ view, me }) => offered && ids.length > few && view.voting && me !== null && !me.removed)
   const votes = useBoard(({ me }) => (on && me ? me.votes : none), sameItems)
   const topics = useBoard(({ me }) => (on && me ? me.topics : none), sameItems)
