@@ -15,7 +15,7 @@ import type { LineView } from '#lib/board/view/view'
 import { AddToLibraryLink } from './library-offer.tsx'
 import { AssignmentLabel } from './line-assign.tsx'
 import { LineForm } from './line-form.tsx'
-import { RemoveLine } from './remove-line.tsx'
+import { RemoveLineButton } from './remove-line.tsx'
 
 const none: readonly LineView[] = []
 
@@ -99,12 +99,12 @@ const Line = memo(function Line({ line }: { line: LineView }): ReactNode {
               Edit
             </Button>
           )}
-          <RemoveLine line={line} mine={mine} author={author} />
+          <RemoveLineButton line={line} mine={mine} author={author} />
         </span>
       ) : null}
       {!moderation || (mine && !closed && !line.hidden) ? null : (
         <moderation.LineMenu line={line}>
-          {closed || mine ? null : <RemoveLine line={line} mine={mine} author={author} />}
+          {closed || mine ? null : <RemoveLineButton line={line} mine={mine} author={author} />}
         </moderation.LineMenu>
       )}
     </li>

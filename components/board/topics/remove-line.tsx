@@ -16,7 +16,7 @@ const doubleMs = 400
 /**
  * The button that removes a note. The user confirms with a second click for their own, or in a dialog for another's.
  */
-export function RemoveLine({ line, mine, author }: { line: LineView; mine: boolean; author: string }): ReactNode {
+export function RemoveLineButton({ line, mine, author }: { line: LineView; mine: boolean; author: string }): ReactNode {
   const { run } = useBoardLive()
   const openDialog = useDialog()
   const [armed, arm] = useState(false)
