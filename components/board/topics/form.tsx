@@ -10,7 +10,7 @@ import { Button } from '#components/ui/button.tsx'
 import { Checkbox, TextArea, TextInput } from '#components/ui/field.tsx'
 import type { Id } from '#lib/board/model/state'
 import { FrequentTopics } from './frequent-topics.tsx'
-import { SimilarCue, SimilarTopics } from './similar-topics.tsx'
+import { SimilarTopics, SimilarTopicsJumpButton } from './similar-topics.tsx'
 import { useSimilar } from './use-similar.ts'
 
 /** Proposes a topic, or edits one. `scope` keeps ids unique if a page has two of these forms. Drafts survive a reload. */
@@ -146,7 +146,7 @@ export function TopicForm({
           defaultValue={topic?.title ?? offered}
           errors={shown ? (shown.fields?.title ?? (shown.fields ? [] : [shown.message])) : []}
         />
-        <SimilarCue id={`${scope}-similar`} found={found} />
+        <SimilarTopicsJumpButton id={`${scope}-similar`} found={found} />
       </div>
       <TextArea
         ref={detailsField}

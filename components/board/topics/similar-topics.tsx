@@ -60,7 +60,7 @@ export function SimilarTopics({
 }
 
 /** A button that jumps to the similar topics below, which an on-screen keyboard may cover. */
-export function SimilarCue({ id, found: { here, earlier } }: { id: string; found: Found }): ReactNode {
+export function SimilarTopicsJumpButton({ id, found: { here, earlier } }: { id: string; found: Found }): ReactNode {
   const count = here.length + earlier.length
   if (count === 0) return null
   return (
