@@ -10,7 +10,7 @@ import { counted } from '#lib/wording'
  * A card on the RSVP page that lets people bring back or drop their open topics from earlier events. It works without
  * JavaScript. `ids` are pregenerated ids for the new topics, so that a form sent twice adds only one.
  */
-export function StillInterested({
+export function CarryOverQuestions({
   questions: { count, waiting, brought },
   token,
   slug,

@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { brokenLinkPage } from '#app/guard'
-import { StillInterested } from '#components/board/topics/still-interested.tsx'
+import { CarryOverQuestions } from '#components/board/topics/still-interested.tsx'
 import { AddToCalendar } from '#components/events/calendar/add-to-calendar.tsx'
 import { accessFacts, Directions, WhereRow } from '#components/events/getting-there.tsx'
 import { RsvpHeader } from '#components/events/rsvp/rsvp-header.tsx'
@@ -77,7 +77,7 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
         }
       />
       {questions && board?.stage !== 'closed' ? (
-        <StillInterested
+        <CarryOverQuestions
           questions={questions}
           token={token}
           slug={event.slug}
