@@ -30,7 +30,7 @@ import { EarlierTopics } from '#components/board/topics/earlier-topics.tsx'
 import { TopicForm } from '#components/board/topics/form.tsx'
 import { TopicList } from '#components/board/topics/list.tsx'
 import { useReturnedVotesAnnouncement } from '#components/board/topics/merged.tsx'
-import { Suggestions } from '#components/board/topics/suggestions.tsx'
+import { FrequentTopicsProvider } from '#components/board/topics/suggestions.tsx'
 import { UnsentNote } from '#components/board/topics/unsent-note.tsx'
 import { useIdeaDialog } from '#components/board/topics/use-idea-dialog.ts'
 import { BallotReceipt } from '#components/board/voting/ballot-receipt.tsx'
@@ -88,13 +88,13 @@ export function Board({
   return (
     <BoardProvider first={first} serve={serve}>
       <EarlierTopicsProvider first={earlier}>
-        <Suggestions frequent={frequent}>
+        <FrequentTopicsProvider frequent={frequent}>
           <AllTopicsContext value={whole}>
             <BoardDialogs>
               <BoardShell event={event} idea={idea} notice={notice} afterward={afterward} actions={actions} />
             </BoardDialogs>
           </AllTopicsContext>
-        </Suggestions>
+        </FrequentTopicsProvider>
       </EarlierTopicsProvider>
     </BoardProvider>
   )

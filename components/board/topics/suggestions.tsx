@@ -5,7 +5,13 @@ import { createContext, type ReactNode, use } from 'react'
 const FrequentContext = createContext<readonly string[]>([])
 
 /** Provides the community's popular topics. */
-export function Suggestions({ frequent, children }: { frequent: readonly string[]; children: ReactNode }): ReactNode {
+export function FrequentTopicsProvider({
+  frequent,
+  children,
+}: {
+  frequent: readonly string[]
+  children: ReactNode
+}): ReactNode {
   return <FrequentContext value={frequent}>{children}</FrequentContext>
 }
 

@@ -2,7 +2,7 @@ import { type ComponentProps, createElement } from 'react'
 import { expect, it } from 'vitest'
 import { FrequentTopics } from '#components/board/topics/frequent-topics.tsx'
 import { SimilarTopics } from '#components/board/topics/similar-topics.tsx'
-import { Suggestions } from '#components/board/topics/suggestions.tsx'
+import { FrequentTopicsProvider } from '#components/board/topics/suggestions.tsx'
 import type { Board, Settings } from '#lib/board/model/state'
 import { aBoard, act, by, withTopics } from '#tests/unit/board/boards'
 import { shownTo, wordsOf } from './cards.ts'
@@ -56,7 +56,7 @@ it('shows nothing without similar topics', () => {
 
 function Often({ frequent }: { frequent: string[] }) {
   const children = createElement(FrequentTopics, { onPropose: () => undefined })
-  return createElement(Suggestions, { frequent, children })
+  return createElement(FrequentTopicsProvider, { frequent, children })
 }
 const often = (frequent: string[]) => wordsOf(shownTo('bo', topics(), Often, { frequent }))
 
