@@ -4,13 +4,13 @@ import { type ReactNode, useMemo } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { isSecondClick } from '#components/board/parts/act-button.tsx'
 import { isSameTopic } from '#lib/search/rules'
-import { useFrequent } from './suggestions.tsx'
+import { useFrequentTopics } from './suggestions.tsx'
 
 const most = 5
 
 /** Popular topics of this community that are not on the board. One click proposes one. */
 export function FrequentTopics({ onPropose }: { onPropose: (title: string) => void }): ReactNode {
-  const frequent = useFrequent()
+  const frequent = useFrequentTopics()
   // Votes change the view all the time, titles rarely. Compare only when a title changes.
   const titles = useBoard(({ view }) => view.topics.map(({ title }) => title).join('\n'))
   const left = useMemo(() => {

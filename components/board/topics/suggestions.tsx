@@ -15,6 +15,6 @@ export function FrequentTopicsProvider({
   return <FrequentContext value={frequent}>{children}</FrequentContext>
 }
 
-export function useFrequent(): readonly string[] {
+export function useFrequentTopics(): readonly string[] {
   return use(FrequentContext)
 }
