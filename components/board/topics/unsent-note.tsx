@@ -8,7 +8,7 @@ import { Button } from '#components/ui/button.tsx'
 import { draftAt, draftName, keepDraft } from '#components/ui/drafts.ts'
 import type { Id } from '#lib/board/model/state'
 import { LineForm } from './line-form.tsx'
-import { lineDraftIn } from './use-line-draft.ts'
+import { parseLineDraft } from './use-line-draft.ts'
 
 /** Shows a note that was still being typed when its topic ended and its form disappeared, so that it can be sent. */
 export function UnsentNote(): ReactNode {
@@ -70,7 +70,7 @@ export function UnsentNote(): ReactNode {
         <LineForm topicId={left.topicId} title={title} onDone={() => leave(null)} />
       ) : (
         <p dir="auto" className="wrap-anywhere">
-          {draft ? lineDraftIn(draft).text : null}
+          {draft ? parseLineDraft(draft).text : null}
         </p>
       )}
       {discard}

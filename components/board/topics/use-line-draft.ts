@@ -16,7 +16,7 @@ export function useLineDraft(key: string | null, onKept: (draft: LineDraft) => v
   const name = useDraftKey(key)
   useEffect(() => {
     const kept = name === null ? null : draftAt(name)
-    if (kept) onKept(lineDraftIn(kept))
+    if (kept) onKept(parseLineDraft(kept))
   }, [name, onKept])
   return (draft) => {
     if (name !== null) keepDraft(name, draft.text === '' ? '' : JSON.stringify(draft))
@@ -24,7 +24,7 @@ export function useLineDraft(key: string | null, onKept: (draft: LineDraft) => v
 }
 
 /** Parses a stored draft. Also accepts plain text, which earlier releases stored. */
-export function lineDraftIn(kept: string): LineDraft {
+export function parseLineDraft(kept: string): LineDraft {
   try {
     const draft = JSON.parse(kept)
     if (Object.hasOwn(lineNames, draft.kind) && typeof draft.text === 'string') return draft
