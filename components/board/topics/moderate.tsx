@@ -13,7 +13,7 @@ import type { LineView, TopicView } from '#lib/board/view/view'
 import { MoveHandle } from './move-handle.tsx'
 import type { Move } from './moves.ts'
 import { OwnTopicButtons, RemoveTopicButton } from './own-acts.tsx'
-import { useMove } from './use-move.ts'
+import { useMoveTopic } from './use-move.ts'
 
 const moves: { move: Move; words: string; name: (title: string) => string }[] = [
   { move: 'top', words: 'Move to top', name: (title) => `Move ${title} to top` },
@@ -70,7 +70,7 @@ export function LineMenu({ line: { id, text, hidden }, children }: { line: LineV
 
 /** A moderator's menu items for an open topic: move it, park it or merge it. */
 function TopicOrder({ topic: { id: topicId, title } }: { topic: TopicView }): ReactNode {
-  const move = useMove(topicId, title)
+  const move = useMoveTopic(topicId, title)
   const several = useBoard(({ view }) => view.topics.filter(({ status }) => status === 'open').length > 1)
   const openDialog = useDialog()
   return (

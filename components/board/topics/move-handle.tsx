@@ -5,7 +5,7 @@ import { useBoard } from '#components/board/live/context.tsx'
 import type { Id } from '#lib/board/model/state'
 import { beginDrag, type Drag } from './drag.ts'
 import type { Move } from './moves.ts'
-import { useMove } from './use-move.ts'
+import { useMoveTopic } from './use-move.ts'
 
 const keyMoves: Record<string, Move> = {
   ArrowUp: 'up',
@@ -19,7 +19,7 @@ const keyMoves: Record<string, Move> = {
 /** For moderators: the handle to drag an open topic, or to move it with arrow keys. */
 export function MoveHandle({ topicId, title }: { topicId: Id; title: string }): ReactNode {
   const moderator = useBoard(({ me, view }) => me?.moderator === true && view.stage !== 'closed')
-  const move = useMove(topicId, title)
+  const move = useMoveTopic(topicId, title)
   const drag = useRef<Drag | null>(null)
   if (!moderator) return null
   const press = (event: KeyboardEvent): void => {

@@ -6,7 +6,7 @@ import type { Id } from '#lib/board/model/state'
 import { type Move, moveCommandOf, openTopicIds } from './moves.ts'
 
 /** Returns a function that moves an open topic and announces its new position. */
-export function useMove(topicId: Id, title: string): (move: Move) => void {
+export function useMoveTopic(topicId: Id, title: string): (move: Move) => void {
   const { run, store } = useBoardLive()
   return (move) => {
     const ids = openTopicIds(store.get().view)
