@@ -11,7 +11,7 @@ import { Checkbox, TextArea, TextInput } from '#components/ui/field.tsx'
 import type { Id } from '#lib/board/model/state'
 import { FrequentTopics } from './frequent-topics.tsx'
 import { SimilarTopics, SimilarTopicsJumpButton } from './similar-topics.tsx'
-import { useSimilar } from './use-similar.ts'
+import { useSimilarTopics } from './use-similar.ts'
 
 /** Proposes a topic, or edits one. `scope` keeps ids unique if a page has two of these forms. Drafts survive a reload. */
 export function TopicForm({
@@ -34,7 +34,7 @@ export function TopicForm({
   const proposing = useBoard((state) => state.view.proposing)
   const [offered, offer] = useState(idea)
   const [typed, type] = useState(idea)
-  const found = useSimilar(topicId ? '' : typed)
+  const found = useSimilarTopics(topicId ? '' : typed)
   const element = useRef<HTMLFormElement>(null)
   const [refusal, setRefusal] = useState<Refusal | null>(null)
   const place = topicId ? `edit ${topicId}` : `propose ${scope}`

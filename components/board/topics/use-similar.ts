@@ -13,7 +13,7 @@ const pauseMs = 350
 const nothing: SimilarTopics = { here: [], earlier: [] }
 
 /** Looks up topics similar to the typed text, debounced. Fails silently, because suggestions are optional. */
-export function useSimilar(typed: string): SimilarTopics {
+export function useSimilarTopics(typed: string): SimilarTopics {
   const { boardId, practice, store } = useBoardLive()
   const [found, setFound] = useState(nothing)
   const words = wordsToFind(typed)
