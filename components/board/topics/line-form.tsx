@@ -13,7 +13,7 @@ import { findAddresses, noAddress } from '#lib/markdown/addresses'
 import { readAssignment } from './assigned.ts'
 import { AssignmentFields } from './line-assign.tsx'
 import { type LineDraft, useLineDraft } from './use-line-draft.ts'
-import { WhoReads } from './who-reads.tsx'
+import { NoteVisibilityHint } from './who-reads.tsx'
 
 const kinds = Object.keys(lineNames) as LineKind[]
 
@@ -137,7 +137,7 @@ export function LineForm({
       {kind === 'action' ? (
         <AssignmentFields key={assigned.round} ownerId={assigned.ownerId} due={assigned.due} />
       ) : null}
-      {line ? null : <WhoReads id={`${errorId}-readers`} />}
+      {line ? null : <NoteVisibilityHint id={`${errorId}-readers`} />}
       {error ? (
         <p id={errorId} className="said">
           <Icon of={TriangleAlert} />

@@ -5,7 +5,7 @@ import { useBoard } from '#components/board/live/context.tsx'
 import type { Settings } from '#lib/board/model/state'
 
 /** The hint below a note's field that says who will be able to read the note. */
-export function WhoReads({ id }: { id: string }): ReactNode {
+export function NoteVisibilityHint({ id }: { id: string }): ReactNode {
   const words = useBoard(({ view }) => readersOf(view.settings, view.locked))
   return (
     <p id={id} className="col-span-full text-fine text-muted">
