@@ -7,7 +7,7 @@ import { createLazyModuleHook } from '#components/board/parts/on-demand.ts'
 import { EarlierTopics } from '#components/board/topics/earlier-topics.tsx'
 import { TopicForm } from '#components/board/topics/form.tsx'
 import { MergeTopics } from '#components/board/topics/merge-topics.tsx'
-import { FreshBallots } from '#components/board/voting/fresh-ballots.tsx'
+import { ResetVotesForm } from '#components/board/voting/fresh-ballots.tsx'
 import { PaperVotes } from '#components/board/voting/paper-votes.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { ModeratorLog } from './act-log.tsx'
@@ -140,7 +140,7 @@ function Content({ dialog, close }: { dialog: DialogKind; close: () => void }): 
     case 'merge':
       return <MergeTopics topicId={dialog.topicId} close={close} />
     case 'fresh':
-      return <FreshBallots close={close} />
+      return <ResetVotesForm close={close} />
     case 'confirm':
       return (
         <>

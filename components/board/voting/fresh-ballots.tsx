@@ -6,7 +6,7 @@ import { Button } from '#components/ui/button.tsx'
 import { counted } from '#lib/wording'
 
 /** The dialog content that explains resetting all votes and asks for confirmation. */
-export function FreshBallots({ close }: { close: () => void }): ReactNode {
+export function ResetVotesForm({ close }: { close: () => void }): ReactNode {
   const { run } = useBoardLive()
   const each = useBoard((state) => state.view.settings.votesEach)
   const hidden = useBoard((state) => state.view.votesHidden)

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { paperCommandsBetween, paperCommandsFromForm } from '#components/board/live/paper-orders.ts'
 import { PhaseBar } from '#components/board/phase-bar.tsx'
-import { FreshBallots } from '#components/board/voting/fresh-ballots.tsx'
+import { ResetVotesForm } from '#components/board/voting/fresh-ballots.tsx'
 import type { Board } from '#lib/board/model/state'
 import { view } from '#lib/board/view/view'
 import { aBoard, act, by, withTopics } from '#tests/unit/board/boards'
@@ -92,11 +92,11 @@ it('includes a topic that arrived while the form was open, and leaves out remove
 
 it("explains what resetting votes does, with this board's numbers", () => {
   const voted = act(withTopics(), by('ana'), { type: 'vote', topicId: 'tea' })
-  const words = wordsOf(shownTo('mo', voted, FreshBallots, { close: () => undefined }))
+  const words = wordsOf(shownTo('mo', voted, ResetVotesForm, { close: () => undefined }))
   expect(words).toContain('Everyone gets 3 new votes. Earlier votes stay on the cards but stop counting.')
   expect(words).toMatch(/Reset votes Cancel$/)
   const hidden = act(voting, by('ana'), { type: 'vote', topicId: 'tea' })
-  expect(wordsOf(shownTo('mo', hidden, FreshBallots, { close: () => undefined }))).toContain(
+  expect(wordsOf(shownTo('mo', hidden, ResetVotesForm, { close: () => undefined }))).toContain(
     'Earlier votes stop counting, and stay hidden until voting ends.',
   )
 })
