@@ -34,7 +34,7 @@ import { FrequentTopicsProvider } from '#components/board/topics/suggestions.tsx
 import { UnsentNote } from '#components/board/topics/unsent-note.tsx'
 import { useIdeaDialog } from '#components/board/topics/use-idea-dialog.ts'
 import { BallotReceipt } from '#components/board/voting/ballot-receipt.tsx'
-import { useEarlyVotes } from '#components/board/voting/use-voting.ts'
+import { useMarkEarlyVoterDone } from '#components/board/voting/use-voting.ts'
 import { VotesLeft } from '#components/board/voting/votes-left.tsx'
 import { contentId } from '#components/layout/skip-link.tsx'
 import { Button } from '#components/ui/button.tsx'
@@ -126,7 +126,7 @@ function BoardShell({
   useFocusRecovery(board, contentId)
   useNoteFieldScrollAnchor(board)
   useReturnedVotesAnnouncement()
-  useEarlyVotes()
+  useMarkEarlyVoterDone()
   useNewPhaseFromTop(phase)
   useJoinDialog(first.slug, idea)
   return (

@@ -17,7 +17,7 @@ export function markDoneIfSpent({ run, store }: Pick<BoardLive, 'run' | 'store'>
 }
 
 /** When the voting phase starts, marks the viewer as done if they had already used all their votes. */
-export function useEarlyVotes(): void {
+export function useMarkEarlyVoterDone(): void {
   const live = useBoardLive()
   const voting = useBoard(({ view, joined }) => view.phase === 'voting' && joined)
   useEffect(() => {
