@@ -4,7 +4,7 @@ import type { MouseEvent, ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
 import { bidiIsolate } from '#components/board/live/words.ts'
-import { giveVote } from '#components/board/voting/use-voting.ts'
+import { castVote } from '#components/board/voting/use-voting.ts'
 import { Button } from '#components/ui/button.tsx'
 import { formatMonth } from '#lib/date-format'
 import type { SimilarTopics as Found } from '#lib/notes/schema-similar'
@@ -83,7 +83,7 @@ function OnBoard({ topic: { topicId, title }, onVoted, onLeave }: { topic: Here 
   const shown = known ?? title
   const word = voted ? 'You voted for this' : 'Go to topic'
   const vote = (): void => {
-    void giveVote(live, topicId)
+    void castVote(live, topicId)
     live.store.announce(`You voted for ${bidiIsolate(shown)}. Your own topic wasn’t added.`)
     onVoted()
   }

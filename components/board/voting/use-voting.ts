@@ -26,7 +26,7 @@ export function useMarkEarlyVoterDone(): void {
 }
 
 /** Votes for a topic. The last vote also marks the voter as done. */
-export async function giveVote(live: Pick<BoardLive, 'run' | 'store'>, topicId: Id): Promise<void> {
+export async function castVote(live: Pick<BoardLive, 'run' | 'store'>, topicId: Id): Promise<void> {
   const { ok } = await live.run({ type: 'vote', topicId }, `topic ${topicId}`)
   if (ok) markDoneIfSpent(live)
 }
@@ -41,7 +41,7 @@ export function takeVoteBack({ run, store }: Pick<BoardLive, 'run' | 'store'>, t
 /** The two actions of a topic's vote button. */
 export function useVoting(topicId: Id): { vote: () => void; takeBack: () => void } {
   const live = useBoardLive()
-  return { vote: () => void giveVote(live, topicId), takeBack: () => takeVoteBack(live, topicId) }
+  return { vote: () => void castVote(live, topicId), takeBack: () => takeVoteBack(live, topicId) }
 }
 
 /** The number of votes on the board that this viewer may see. */

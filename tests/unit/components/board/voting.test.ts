@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import type { CommandDraft } from '#components/board/live/live-board.ts'
 import type { PendingCommand } from '#components/board/live/outbox.ts'
 import { createBoardStore } from '#components/board/live/store.ts'
-import { giveVote, markDoneIfSpent, takeVoteBack } from '#components/board/voting/use-voting.ts'
+import { castVote, markDoneIfSpent, takeVoteBack } from '#components/board/voting/use-voting.ts'
 import type { Board } from '#lib/board/model/state'
 import { privateView, view } from '#lib/board/view/view'
 import { aBoard, act, by, noon, withTopics } from '#tests/unit/board/boards'
@@ -29,9 +29,9 @@ const voting = act(withTopics(aBoard({ votesEach: 2 })), by('mo'), { type: 'set-
 
 it('marks people as done with their last vote, and no longer once they take one back', async () => {
   const { live, sent } = hands(voting)
-  await giveVote(live, 'tea')
+  await castVote(live, 'tea')
   expect(sent()).toEqual(['vote'])
-  await giveVote(live, 'naps')
+  await castVote(live, 'naps')
   expect(sent()).toEqual(['vote', 'vote', 'done true'])
   takeVoteBack(live, 'tea')
   expect(sent().slice(3)).toEqual(['unvote', 'done false'])
@@ -57,21 +57,21 @@ it('sends nothing if no vote was left, nor before the meeting', async () => {
     topicId: 'naps',
   })
   const late = hands(spent, [false])
-  await giveVote(late.live, 'tea')
+  await castVote(late.live, 'tea')
   expect(late.sent()).toEqual([])
   const early = hands(withTopics(aBoard({ votesEach: 1 })))
-  await giveVote(early.live, 'tea')
+  await castVote(early.live, 'tea')
   expect(early.sent()).toEqual(['vote'])
 })
 
 it('sends nothing if the last vote was refused, or taken back before it was saved', async () => {
   const refused = hands(voting, [true, false])
-  await giveVote(refused.live, 'tea')
-  await giveVote(refused.live, 'naps')
+  await castVote(refused.live, 'tea')
+  await castVote(refused.live, 'naps')
   expect(refused.sent()).toEqual(['vote'])
   const { live, sent } = hands(voting)
-  await giveVote(live, 'tea')
-  const last = giveVote(live, 'naps')
+  await castVote(live, 'tea')
+  const last = castVote(live, 'naps')
   takeVoteBack(live, 'naps')
   await last
   expect(sent()).toEqual(['vote', 'vote', 'unvote'])
