@@ -5,7 +5,7 @@ import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { PhaseTimerMenu } from '#components/board/stage/clock-fold.tsx'
-import { votesSeen } from '#components/board/voting/use-voting.ts'
+import { visibleVoteCount } from '#components/board/voting/use-voting.ts'
 import { Button, ButtonLink } from '#components/ui/button.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import { paths } from '#lib/paths'
@@ -19,7 +19,7 @@ export function BoardTools({ event }: { event?: Pick<BoardEvent, 'slug' | 'joinA
   const choosing = useBoard(({ view }) => view.phase === 'collecting' || view.phase === 'voting')
   const voting = useBoard((state) => state.view.voting)
   // Hidden votes cannot be counted here, so assume that there are some.
-  const votes = useBoard((state) => state.view.votesHidden || votesSeen(state) > 0)
+  const votes = useBoard((state) => state.view.votesHidden || visibleVoteCount(state) > 0)
   const before = useBoard((state) => state.view.stage === 'before')
   const split = useBoard(({ view }) => view.tables !== undefined)
   const many = useBoard(({ view }) => view.counts.people > oneTable)

@@ -45,7 +45,7 @@ export function useVoting(topicId: Id): { vote: () => void; takeBack: () => void
 }
 
 /** The number of votes on the board that this viewer may see. */
-export function votesSeen({ view }: Pick<BoardState, 'view'>): number {
+export function visibleVoteCount({ view }: Pick<BoardState, 'view'>): number {
   return view.topics.reduce((sum, { votes = 0 }) => sum + votes, 0)
 }
 
