@@ -10,7 +10,7 @@ import { CommandButton, useBusy } from '#components/board/parts/act-button.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { Said } from '#components/board/parts/said.tsx'
 import { UndoLastAction } from '#components/board/stage/undo-last.tsx'
-import { anyDiscussed } from '#components/board/voting/use-voting.ts'
+import { hasDiscussedTopic } from '#components/board/voting/use-voting.ts'
 import { AtWork } from '#components/ui/at-work.tsx'
 import { Button } from '#components/ui/button.tsx'
 import type { Phase } from '#lib/board/model/state'
@@ -68,7 +68,7 @@ function NextPhase({ event }: Parameters<typeof PhaseBar>[0]): ReactNode {
   const phase = useBoard((state) => state.view.phase)
   const from = useBoard(pendingPhase)
   const hidden = useBoard((state) => state.view.votesHidden)
-  const again = useBoard((state) => state.view.phase === 'voting' && anyDiscussed(state))
+  const again = useBoard((state) => state.view.phase === 'voting' && hasDiscussedTopic(state))
   const empty = useBoard((state) => waitingTopicsOf(state.view).length === 0)
   if (phase !== 'collecting' && phase !== 'voting') return null
   if (phase === 'collecting' && empty)

@@ -50,6 +50,6 @@ export function visibleVoteCount({ view }: Pick<BoardState, 'view'>): number {
 }
 
 /** True once a topic was discussed. */
-export function anyDiscussed({ view }: Pick<BoardState, 'view'>): boolean {
+export function hasDiscussedTopic({ view }: Pick<BoardState, 'view'>): boolean {
   return view.topics.some(({ status }) => status === 'discussed')
 }
