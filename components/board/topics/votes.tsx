@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { sameItems } from '#components/board/live/index.ts'
 import { bidiIsolate } from '#components/board/live/words.ts'
-import { ownVotes } from '#components/board/voting/vote-button.tsx'
+import { ownVoteCount } from '#components/board/voting/vote-button.tsx'
 import { Pips } from '#components/ui/pips.tsx'
 import type { Id } from '#lib/board/model/state'
 import { counted } from '#lib/wording'
@@ -15,7 +15,7 @@ const mostPips = 12
 /** A topic's votes as dots and a number, with the viewer's own highlighted. While votes are hidden, only their own. */
 export function TopicVotes({ topicId }: { topicId: Id }): ReactNode {
   const votes = useBoard((state) => state.index.topics.get(topicId)?.votes)
-  const own = useBoard((state) => ownVotes(state, topicId))
+  const own = useBoard((state) => ownVoteCount(state, topicId))
   const idle = useBoard(({ view }) => view.phase === 'collecting' && !view.voting)
   if (votes === undefined)
     return own ? <Pips filled={own} own={own} label={own === 1 ? 'Your vote' : `Your ${own} votes`} /> : null

@@ -12,7 +12,7 @@ import type { Id } from '#lib/board/model/state'
 import { useVoting } from './use-voting.ts'
 
 /** The number of your own votes on a topic. */
-export function ownVotes({ me }: BoardState, topicId: Id): number {
+export function ownVoteCount({ me }: BoardState, topicId: Id): number {
   return me?.votes.filter((id) => id === topicId).length ?? 0
 }
 
@@ -35,7 +35,7 @@ type Props = {
 export function VoteButton(props: Props): ReactNode {
   const voting = useBoard((state) => state.view.voting)
   const stacking = useBoard((state) => state.view.settings.stacking)
-  const own = useBoard((state) => ownVotes(state, props.topicId))
+  const own = useBoard((state) => ownVoteCount(state, props.topicId))
   if (!voting) return null
   return stacking ? <Stack {...props} own={own} /> : <Toggle {...props} own={own} />
 }
