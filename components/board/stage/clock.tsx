@@ -4,7 +4,7 @@ import { type ReactNode, useEffect, useRef } from 'react'
 import { timerAnnouncement } from '#components/board/live/clock-words.ts'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { clockText, spokenTime } from '#components/board/live/words.ts'
-import { progressOf } from '#components/board/voting/voting-progress.tsx'
+import { votingProgressOf } from '#components/board/voting/voting-progress.tsx'
 import { TimerCup } from '#components/ui/timer-cup.tsx'
 import type { PhaseClock } from '#lib/board/model/state'
 import { SoundButton } from './sound-button.tsx'
@@ -17,8 +17,8 @@ import { useSecondsLeft } from './use-countdown.ts'
 export function PhaseCup(): ReactNode {
   const clock = useBoard((state) => state.view.clock)
   const voting = useBoard((state) => state.view.phase === 'voting')
-  const done = useBoard((state) => progressOf(state).done)
-  const people = useBoard((state) => progressOf(state).people)
+  const done = useBoard((state) => votingProgressOf(state).done)
+  const people = useBoard((state) => votingProgressOf(state).people)
   const onPaper = useBoard((state) => state.view.paperVoters)
   if (!clock && !voting) return null
   return (

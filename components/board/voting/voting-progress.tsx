@@ -9,7 +9,10 @@ import { AtWork } from '#components/ui/at-work.tsx'
 import { Button } from '#components/ui/button.tsx'
 
 /** How many people are done voting, of those who are here. People who were done and have left still count. */
-export function progressOf({ view, present }: Pick<BoardState, 'view' | 'present'>): { done: number; people: number } {
+export function votingProgressOf({ view, present }: Pick<BoardState, 'view' | 'present'>): {
+  done: number
+  people: number
+} {
   return { done: view.done, people: Math.max(present, view.done, 1) }
 }
 

@@ -5,7 +5,7 @@ import { useBoard } from '#components/board/live/context.tsx'
 import { sameItems } from '#components/board/live/index.ts'
 import { waitingTopicsOf } from '#components/board/live/waiting.ts'
 import { PhaseTimerCup, VotingProgressCup } from '#components/board/stage/clock.tsx'
-import { progressOf } from '#components/board/voting/voting-progress.tsx'
+import { votingProgressOf } from '#components/board/voting/voting-progress.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { Pips } from '#components/ui/pips.tsx'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
@@ -54,8 +54,8 @@ export function Choosing({ address, table }: { address: string; table: number | 
 /** The timer for proposing or voting, if there is one, and how many people are done. */
 function Progress({ voting }: { voting: boolean }): ReactNode {
   const topics = useBoard((state) => waitingTopicsOf(state.view).length)
-  const done = useBoard((state) => progressOf(state).done)
-  const people = useBoard((state) => progressOf(state).people)
+  const done = useBoard((state) => votingProgressOf(state).done)
+  const people = useBoard((state) => votingProgressOf(state).people)
   const votesEach = useBoard((state) => state.view.settings.votesEach)
   const clock = useBoard((state) => state.view.clock)
   return (

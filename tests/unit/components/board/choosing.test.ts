@@ -4,7 +4,7 @@ import { boardAnnouncement } from '#components/board/live/news.ts'
 import { PhaseCup } from '#components/board/stage/clock.tsx'
 import { parseTimerLength } from '#components/board/stage/clock-fold.tsx'
 import { VotesLeft } from '#components/board/voting/votes-left.tsx'
-import { progressOf } from '#components/board/voting/voting-progress.tsx'
+import { votingProgressOf } from '#components/board/voting/voting-progress.tsx'
 import { view } from '#lib/board/view/view'
 import { act, by, withTopics } from '#tests/unit/board/boards'
 import { shownTo, wordsOf } from './cards.ts'
@@ -26,7 +26,7 @@ it('never shows more votes than people after some have left', () => {
     (board, who) => act(board, by(who), { type: 'set-done', done: true }),
     voting,
   )
-  expect(progressOf({ view: view(people, 'public'), present: 1 })).toEqual({ done: 3, people: 3 })
+  expect(votingProgressOf({ view: view(people, 'public'), present: 1 })).toEqual({ done: 3, people: 3 })
 })
 
 it("shows everyone the phase's countdown, and neither countdown nor progress during the discussion", () => {
