@@ -15,7 +15,7 @@ import { HowToJoin } from './join.tsx'
 import { Pages } from './pages.tsx'
 
 /** The wall while people propose and vote. It shows every topic as a sticky note. */
-export function Choosing({ address, table }: { address: string; table: number | undefined }): ReactNode {
+export function ProposeAndVoteWall({ address, table }: { address: string; table: number | undefined }): ReactNode {
   const voting = useBoard(({ view }) => view.voting && view.stage === 'running')
   const secret = useBoard(({ view }) => isSecret(view))
   const split = useBoard(({ view }) => view.tables !== undefined)

@@ -12,7 +12,7 @@ import { type MeetingEnd, useLiveEvent } from '#components/board/stage/use-finis
 import { contentId } from '#components/layout/skip-link.tsx'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'
 import { formatTime } from '#lib/date-format'
-import { Choosing } from './choosing.tsx'
+import { ProposeAndVoteWall } from './choosing.tsx'
 import { Closed } from './closed.tsx'
 import { Discussion } from './discussion.tsx'
 
@@ -59,7 +59,7 @@ function Wall({ event: first, address, table: asked }: Props): ReactNode {
       {phase === 'closed' ? (
         <Closed event={event} address={address} />
       ) : phase !== 'discussing' ? (
-        <Choosing address={address} table={table} />
+        <ProposeAndVoteWall address={address} table={table} />
       ) : split && !table ? (
         <Tiles address={address} />
       ) : (
