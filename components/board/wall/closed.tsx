@@ -28,7 +28,7 @@ function cardsOf(view: BoardView): Card[] {
 type Props = { event: { startsAt: string; endsAt: string; next?: { when: string } | null }; address: string }
 
 /** The wall of a closed board: the takeaways (or the topics if there are none), the next date and a QR code. */
-export function Closed({ event, address }: Props): ReactNode {
+export function ClosedWall({ event, address }: Props): ReactNode {
   const notes = useNotes()
   const cards = notes ? cardsOf(notes) : []
   const now = useCurrentMinute()

@@ -13,7 +13,7 @@ import { contentId } from '#components/layout/skip-link.tsx'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'
 import { formatTime } from '#lib/date-format'
 import { ProposeAndVoteWall } from './choosing.tsx'
-import { Closed } from './closed.tsx'
+import { ClosedWall } from './closed.tsx'
 import { Discussion } from './discussion.tsx'
 
 export type WallEvent = MeetingEnd & { title: string; startsAt: string; next?: { when: string } | null }
@@ -57,7 +57,7 @@ function Wall({ event: first, address, table: asked }: Props): ReactNode {
       </header>
       <ScriptsNotStartedNotice />
       {phase === 'closed' ? (
-        <Closed event={event} address={address} />
+        <ClosedWall event={event} address={address} />
       ) : phase !== 'discussing' ? (
         <ProposeAndVoteWall address={address} table={table} />
       ) : split && !table ? (
