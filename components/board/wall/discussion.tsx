@@ -16,7 +16,7 @@ import { WallTitle } from './title.tsx'
 type Props = { event: MeetingEnd; address: string; table: number | undefined }
 
 /** The wall during the discussion: the topic, its timer and the next topics. A thumb vote replaces all of it. */
-export function Discussion({ event, address, table }: Props): ReactNode {
+export function DiscussionWall({ event, address, table }: Props): ReactNode {
   const current = useBoard(({ view }) => view.current)
   const title = useBoard(({ view, index }) => index.topics.get(view.current?.topicId ?? '')?.title ?? '')
   const round = useBoard(({ view }) => (view.round?.id === view.current?.roundId ? view.round : null))

@@ -14,7 +14,7 @@ import { useHourCycle } from '#components/ui/hour-cycle.tsx'
 import { formatTime } from '#lib/date-format'
 import { ProposeAndVoteWall } from './choosing.tsx'
 import { ClosedWall } from './closed.tsx'
-import { Discussion } from './discussion.tsx'
+import { DiscussionWall } from './discussion.tsx'
 
 export type WallEvent = MeetingEnd & { title: string; startsAt: string; next?: { when: string } | null }
 
@@ -63,7 +63,7 @@ function Wall({ event: first, address, table: asked }: Props): ReactNode {
       ) : split && !table ? (
         <Tiles address={address} />
       ) : (
-        <Discussion event={event} address={address} table={table} />
+        <DiscussionWall event={event} address={address} table={table} />
       )}
     </main>
   )
