@@ -2,7 +2,7 @@
  * Finds the largest text size, from 0 to 1, that needs no more pages than the smallest size does. This avoids a last
  * page with one topic while the others are crowded.
  */
-export function bestFit(pagesAt: (fit: number) => number): number {
+export function findBestTextSize(pagesAt: (fit: number) => number): number {
   const fewest = pagesAt(0)
   if (pagesAt(1) <= fewest) return 1
   let fit = 0

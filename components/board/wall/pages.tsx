@@ -2,7 +2,7 @@
 
 import { type CSSProperties, type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { cx } from '#components/ui/cx.ts'
-import { bestFit } from './fit.ts'
+import { findBestTextSize } from './fit.ts'
 
 /** How long each page shows, in ms. */
 const pageMs = 12_000
@@ -58,7 +58,7 @@ function keepFitted(flow: HTMLElement, onPages: (pages: number) => void): () => 
     const { width } = flow.getBoundingClientRect()
     return width > 0 ? Math.max(1, Math.ceil((flow.scrollWidth - 2) / width)) : 1
   }
-  const refit = () => onPages(pagesAt(bestFit(pagesAt)))
+  const refit = () => onPages(pagesAt(findBestTextSize(pagesAt)))
   const [space, text] = [new ResizeObserver(refit), new MutationObserver(refit)]
   space.observe(flow)
   text.observe(flow, { childList: true, characterData: true, subtree: true })

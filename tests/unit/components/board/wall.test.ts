@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { bestFit } from '#components/board/wall/fit.ts'
+import { findBestTextSize } from '#components/board/wall/fit.ts'
 import { addressParts } from '#components/board/wall/join.tsx'
 import { type WallEvent, WallScreen } from '#components/board/wall/screen.tsx'
 import { wallSize } from '#components/board/wall/title.tsx'
@@ -83,10 +83,10 @@ it('shows no votes while they are hidden, and keeps the topics in the order of p
 })
 
 it('takes the largest text that needs no more pages than the smallest', () => {
-  expect(bestFit(() => 1)).toBe(1)
-  expect(bestFit((fit) => (fit <= 0.4 ? 1 : 2))).toBe(0.375)
-  expect(bestFit((fit) => (fit <= 0.75 ? 3 : 4))).toBe(0.75)
-  expect(bestFit((fit) => (fit === 0 ? 1 : 2))).toBe(0)
+  expect(findBestTextSize(() => 1)).toBe(1)
+  expect(findBestTextSize((fit) => (fit <= 0.4 ? 1 : 2))).toBe(0.375)
+  expect(findBestTextSize((fit) => (fit <= 0.75 ? 3 : 4))).toBe(0.75)
+  expect(findBestTextSize((fit) => (fit === 0 ? 1 : 2))).toBe(0)
 })
 
 it.each([
