@@ -9,7 +9,7 @@ import { QrCode } from '#components/ui/qr-code.tsx'
 const longestWhole = 22
 
 /** Splits a URL into parts that must not wrap: host (with port) and path, or the segments of a long host or path. */
-export function addressParts(address: string): string[] {
+export function splitUrlForWrapping(address: string): string[] {
   const [, host = '', path = ''] = /^([^/]*)(\/.*)?$/.exec(withoutScheme(address)) ?? []
   return [host, path].flatMap((part) => (part.length > longestWhole ? part.split(/(?=[./-])/) : part || []))
 }
@@ -20,7 +20,7 @@ export function HowToJoin({ address, table }: { address: string; table?: number 
   const shut = useBoard(({ view }) => view.cancelled || (view.locked && !closed))
   if (shut) return null
   const target = table ? `${address}?table=${table}` : address
-  const parts = addressParts(address)
+  const parts = splitUrlForWrapping(address)
   const style = { '--characters': Math.max(...parts.map(({ length }) => length)) } as CSSProperties
   return (
     <div className="wall-join">

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { findBestTextSize } from '#components/board/wall/fit.ts'
-import { addressParts } from '#components/board/wall/join.tsx'
+import { splitUrlForWrapping } from '#components/board/wall/join.tsx'
 import { type WallEvent, WallScreen } from '#components/board/wall/screen.tsx'
 import { wallSize } from '#components/board/wall/title.tsx'
 import { lastAct } from '#lib/board/evolve/rewind'
@@ -96,7 +96,7 @@ it.each([
     ['distributed', '-systems', '.example', '.org:8443', '/b/7XK2QD'],
   ],
   ['https://example.org/events/coffee-in-may/board', ['example.org', '/events', '/coffee', '-in', '-may', '/board']],
-])('wraps %s only between words', (address, parts) => expect(addressParts(address)).toEqual(parts))
+])('wraps %s only between words', (address, parts) => expect(splitUrlForWrapping(address)).toEqual(parts))
 
 it('gives the whole wall to a thumb vote, with the choices, the time and how many have voted', () => {
   const shown = wall(room.thumbs(room.discussing(room.collecting()), ['up', 'up', 'down']))
