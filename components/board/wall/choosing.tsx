@@ -12,7 +12,7 @@ import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { isSecret } from '#lib/board/model/state'
 import { counted } from '#lib/wording'
 import { HowToJoin } from './join.tsx'
-import { Pages } from './pages.tsx'
+import { FittedPages } from './pages.tsx'
 
 /** The wall while people propose and vote. It shows every topic as a sticky note. */
 export function ProposeAndVoteWall({ address, table }: { address: string; table: number | undefined }): ReactNode {
@@ -29,7 +29,7 @@ export function ProposeAndVoteWall({ address, table }: { address: string; table:
   )
   return (
     <div className={cx('wall-body wall-choosing', topics.length === 0 && 'empty')}>
-      <Pages heading={heading} className="wall-notes">
+      <FittedPages heading={heading} className="wall-notes">
         {topics.length > 0 ? (
           <ul aria-label="Topics">
             {topics.map(({ id, title, votes }) => (
@@ -42,7 +42,7 @@ export function ProposeAndVoteWall({ address, table }: { address: string; table:
             ))}
           </ul>
         ) : null}
-      </Pages>
+      </FittedPages>
       <div className="wall-side">
         <Progress voting={voting} />
         <HowToJoin address={address} table={table} />

@@ -7,7 +7,7 @@ import { useCurrentMinute } from '#components/board/stage/use-countdown.ts'
 import { isClosingRoundOpen, takeawaysOf } from '#lib/board/view/takeaways'
 import type { BoardView } from '#lib/board/view/view'
 import { HowToJoin } from './join.tsx'
-import { Pages } from './pages.tsx'
+import { FittedPages } from './pages.tsx'
 import { PrivateNotes, useNotes } from './takeaways.tsx'
 
 /** A card on the closed wall: the takeaways of one topic, or one closing-round takeaway (without title and table). */
@@ -44,7 +44,7 @@ export function ClosedWall({ event, address }: Props): ReactNode {
   )
   return (
     <div className="wall-body wall-closed">
-      <Pages heading={heading} className="wall-notes">
+      <FittedPages heading={heading} className="wall-notes">
         {cards.length > 0 ? (
           <ul aria-label="Takeaways">
             {cards.map(({ id, title, table, lines }) => (
@@ -65,7 +65,7 @@ export function ClosedWall({ event, address }: Props): ReactNode {
         ) : notes ? (
           <DiscussedRing event={event} />
         ) : null}
-      </Pages>
+      </FittedPages>
       <div className="wall-side">
         {event.next ? (
           <section className="wall-next">

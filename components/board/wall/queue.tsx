@@ -8,7 +8,7 @@ import { manualOrderSuffix } from '#components/board/live/words.ts'
 import { type MeetingEnd, useEventEnd, useFinishLine } from '#components/board/stage/use-finish-line.ts'
 import { Pips } from '#components/ui/pips.tsx'
 import { counted } from '#lib/wording'
-import { Pages } from './pages.tsx'
+import { FittedPages } from './pages.tsx'
 
 /** How many topics are listed beside the timer, at a size that is readable from the back of the room. */
 const besideCup = 4
@@ -35,7 +35,7 @@ export function WallQueue({ event, short }: { event: MeetingEnd; short: boolean 
     </h2>
   )
   return (
-    <Pages heading={heading} className="wall-list wall-queue">
+    <FittedPages heading={heading} className="wall-list wall-queue">
       <ol>
         {topics.slice(0, shown).map(({ id, title, votes }) => (
           <li key={id}>
@@ -45,6 +45,6 @@ export function WallQueue({ event, short }: { event: MeetingEnd; short: boolean 
         ))}
       </ol>
       {rest.length > 0 ? <p>{rest.join(' · ')}</p> : null}
-    </Pages>
+    </FittedPages>
   )
 }
