@@ -8,7 +8,7 @@ import { isClosingRoundOpen, takeawaysOf } from '#lib/board/view/takeaways'
 import type { BoardView } from '#lib/board/view/view'
 import { HowToJoin } from './join.tsx'
 import { FittedPages } from './pages.tsx'
-import { PrivateNotes, useNotes } from './takeaways.tsx'
+import { PrivateNotes, useViewWithNotes } from './takeaways.tsx'
 
 /** A card on the closed wall: the takeaways of one topic, or one closing-round takeaway (without title and table). */
 type Card = { id: string; title?: string; table?: number | undefined; lines: { id: string; text: string }[] }
@@ -29,7 +29,7 @@ type Props = { event: { startsAt: string; endsAt: string; next?: { when: string 
 
 /** The wall of a closed board: the takeaways (or the topics if there are none), the next date and a QR code. */
 export function ClosedWall({ event, address }: Props): ReactNode {
-  const notes = useNotes()
+  const notes = useViewWithNotes()
   const cards = notes ? cardsOf(notes) : []
   const now = useCurrentMinute()
   const wasHeld = useBoard(

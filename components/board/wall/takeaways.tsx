@@ -16,7 +16,7 @@ const gatherMs = 300
  * Returns the view from which the wall reads notes. The wall's public stream omits private notes, so those are fetched
  * with the browser's own session, usually the moderator's. Null until that response arrives.
  */
-export function useNotes(): BoardView | null {
+export function useViewWithNotes(): BoardView | null {
   const { boardId } = useBoardLive()
   const view = useBoard((state) => state.view)
   const version = view.notesWithheld ? view.version : null
