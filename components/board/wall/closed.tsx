@@ -8,7 +8,7 @@ import { isClosingRoundOpen, takeawaysOf } from '#lib/board/view/takeaways'
 import type { BoardView } from '#lib/board/view/view'
 import { HowToJoin } from './join.tsx'
 import { FittedPages } from './pages.tsx'
-import { PrivateNotes, useViewWithNotes } from './takeaways.tsx'
+import { PrivateNotesHint, useViewWithNotes } from './takeaways.tsx'
 
 /** A card on the closed wall: the takeaways of one topic, or one closing-round takeaway (without title and table). */
 type Card = { id: string; title?: string; table?: number | undefined; lines: { id: string; text: string }[] }
@@ -73,7 +73,7 @@ export function ClosedWall({ event, address }: Props): ReactNode {
             <p className="heading">{event.next.when}</p>
           </section>
         ) : null}
-        {notes?.notesWithheld ? <PrivateNotes /> : null}
+        {notes?.notesWithheld ? <PrivateNotesHint /> : null}
         <HowToJoin address={address} />
       </div>
     </div>

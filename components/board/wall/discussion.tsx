@@ -9,7 +9,7 @@ import { EmptyCup } from '#components/ui/empty.tsx'
 import { counted } from '#lib/wording'
 import { HowToJoin } from './join.tsx'
 import { WallQueue } from './queue.tsx'
-import { LatestTakeaways, latestTakeaways, PrivateNotes, useViewWithNotes } from './takeaways.tsx'
+import { LatestTakeaways, latestTakeaways, PrivateNotesHint, useViewWithNotes } from './takeaways.tsx'
 import { ThumbVote } from './thumb-vote.tsx'
 import { WallTitle } from './title.tsx'
 
@@ -42,7 +42,7 @@ export function DiscussionWall({ event, address, table }: Props): ReactNode {
       <div className="wall-side">
         <WallQueue event={event} short={takeaways.length > 0} />
         <LatestTakeaways takeaways={takeaways} />
-        {notes?.notesWithheld ? <PrivateNotes /> : null}
+        {notes?.notesWithheld ? <PrivateNotesHint /> : null}
         <HowToJoin address={address} table={table} />
       </div>
     </div>

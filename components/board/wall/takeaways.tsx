@@ -64,7 +64,7 @@ export function LatestTakeaways({ takeaways }: { takeaways: readonly LineView[] 
 }
 
 /** Says why this screen has no takeaways, and how to get them. */
-export function PrivateNotes(): ReactNode {
+export function PrivateNotesHint(): ReactNode {
   return (
     <p className="wall-hint">
       The notes are private, so this screen shows no takeaways. To show them, sign in here as a moderator and reload.
