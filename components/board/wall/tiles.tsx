@@ -20,7 +20,7 @@ import { FittedPages } from './pages.tsx'
 const oneRow = 3
 
 /** The wall during the discussion in a split room: one tile per table, and the QR code for joining. */
-export default function Tiles({ address }: { address: string }): ReactNode {
+export default function TableTiles({ address }: { address: string }): ReactNode {
   const tables = useBoard(({ view }) => view.tables) ?? []
   const waiting = useBoard(({ view }) => waitingTopicsOf(view).length)
   const roomy = tables.length <= oneRow
