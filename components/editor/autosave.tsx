@@ -5,7 +5,7 @@ import { formValues } from '#components/desk/form-state.ts'
 import { autosaved } from '#components/ui/drafts.ts'
 import type { TextRef } from '#lib/notes/editor/schema'
 import { ok } from '#lib/result'
-import { type AutosaveState, autosaver } from './autosaver.ts'
+import { type AutosaveState, createAutosaver } from './autosaver.ts'
 import { useEditorAction } from './editor-actions.tsx'
 
 /** Autosaves the `markdown` field of the enclosing form to the server while the user types, and shows the status. */
@@ -26,7 +26,7 @@ export function Autosave({ text }: { text: TextRef }): ReactNode {
     const form = place.current?.closest('form')
     if (!form) return
     // A warning stays until a save has worked.
-    const saver = autosaver(save, (next) =>
+    const saver = createAutosaver(save, (next) =>
       setState((now) => (now.is === 'failed' && next.is === 'typing' ? now : next)),
     )
     const stop = new AbortController()

@@ -16,7 +16,7 @@ export type Autosaver = {
 const pauseMs = { first: 1_000, between: 5_000, afterFailure: 15_000 }
 
 /** Calls `save` after changes, one call at a time, and again after a failure. */
-export function autosaver(save: () => Promise<Result<null>>, report: (state: AutosaveState) => void): Autosaver {
+export function createAutosaver(save: () => Promise<Result<null>>, report: (state: AutosaveState) => void): Autosaver {
   let timer: ReturnType<typeof setTimeout> | undefined
   let [isChanged, isSaving, lastAt] = [false, false, Number.NEGATIVE_INFINITY]
 

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { autosaver } from '#components/editor/autosaver.ts'
+import { createAutosaver } from '#components/editor/autosaver.ts'
 import { fail, ok, type Result } from '#lib/result'
 
 beforeEach(() => void vi.useFakeTimers())
@@ -8,7 +8,7 @@ afterEach(() => void vi.useRealTimers())
 function aSaver() {
   const save = vi.fn(async (): Promise<Result<null>> => ok(null))
   const report = vi.fn()
-  return { save, report, ...autosaver(save, report) }
+  return { save, report, ...createAutosaver(save, report) }
 }
 
 it('saves during an hour of typing, well within the limit of 1,200 actions', async () => {
