@@ -73,7 +73,7 @@ export type Editor = {
    * Tracks the cursor position, or the position at `point`, through edits. Returns a function that inserts Markdown
    * there.
    */
-  holdPlace: (point?: { x: number; y: number }) => (markdown: string) => void
+  trackInsertPosition: (point?: { x: number; y: number }) => (markdown: string) => void
   focus: () => void
   destroy: () => void
 }
@@ -136,7 +136,7 @@ export function openEditor(
     setAttributes: (given) =>
       view.dispatch({ effects: attributes.reconfigure(EditorView.contentAttributes.of(given)) }),
     markNames: (names) => view.dispatch({ effects: marks.reconfigure(nameMarks(names)) }),
-    holdPlace: (point) => {
+    trackInsertPosition: (point) => {
       const at = (point && view.posAtCoords(point)) ?? view.state.selection.main.head
       const place = { at: view.state.doc.lineAt(at).to, hasCursor: !point }
       places.push(place)

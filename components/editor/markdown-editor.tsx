@@ -71,7 +71,7 @@ export function MarkdownEditor({ text, defaultValue, placeholder, long = false, 
 
   const addPictures = async (files: File[], point?: { x: number; y: number }) => {
     setPreview(null)
-    const insert = (await open())?.holdPlace(point)
+    const insert = (await open())?.trackInsertPosition(point)
     setProblems(insert ? [] : [unreachable.failure.message])
     if (!insert) return
     await upload(files, (url) => {
