@@ -3,7 +3,7 @@
 import type { Root } from 'hast'
 import type { z } from 'zod'
 import { formValues } from '#components/desk/form-state.ts'
-import type { LinkOffer } from '#components/editor/editor-actions.tsx'
+import type { LinkCompletion } from '#components/editor/editor-actions.tsx'
 import type { Actor } from '#lib/auth/actor'
 import { parse } from '#lib/http/handler/parse'
 import { runAction, runActionWithFile } from '#lib/http/run-action'
@@ -36,7 +36,7 @@ export async function preview(form: FormData): Promise<Result<Root>> {
 }
 
 /** Suggests targets for a `[[link]]` that is being typed. */
-export async function findLinks(form: FormData): Promise<Result<LinkOffer[]>> {
+export async function findLinks(form: FormData): Promise<Result<LinkCompletion[]>> {
   return onText(form, typedName, (actor, text, { typed }) => listLinkOffers(actor, text, typed))
 }
 

@@ -5,7 +5,7 @@ import { HighlightStyle, syntaxHighlighting } from '@codemirror/language'
 import { Compartment, Transaction } from '@codemirror/state'
 import { EditorView, keymap, placeholder } from '@codemirror/view'
 import { tags } from '@lezer/highlight'
-import type { LinkOffer } from './editor-actions.tsx'
+import type { LinkCompletion } from './editor-actions.tsx'
 import { nameMarks } from './name-marks.ts'
 
 const highlighting = HighlightStyle.define([
@@ -47,7 +47,7 @@ const theme = EditorView.theme({
   '.cm-completionDetail': { fontSize: '0.8125rem', fontStyle: 'normal' },
 })
 
-function completing(findLinks: (typed: string) => Promise<LinkOffer[]>): CompletionSource {
+function completing(findLinks: (typed: string) => Promise<LinkCompletion[]>): CompletionSource {
   return async (context) => {
     const typed = context.matchBefore(/\[\[[^[\]|]{0,140}/)
     if (!typed) return null
@@ -89,7 +89,7 @@ function documentNonce(): string {
 export function openEditor(
   parent: HTMLElement,
   field: HTMLTextAreaElement,
-  host: { onChange: (text: string) => void; findLinks: (typed: string) => Promise<LinkOffer[]> },
+  host: { onChange: (text: string) => void; findLinks: (typed: string) => Promise<LinkCompletion[]> },
 ): Editor {
   const attributes = new Compartment()
   const marks = new Compartment()

@@ -8,14 +8,14 @@ import { fail, type Result } from '#lib/result'
 type Action<T> = (form: FormData) => Promise<Result<T>>
 
 /** An autocomplete suggestion for a `[[link]]`. `insert` is the text that goes between the brackets. */
-export type LinkOffer = { kind: string; title: string; insert: string }
+export type LinkCompletion = { kind: string; title: string; insert: string }
 
 /** The server actions that an editor calls. Each form includes the `TextRef` fields that identify the text. */
 export type EditorActions = {
   autosave: Action<null>
   preview: Action<Root>
   upload: Action<string>
-  findLinks: Action<LinkOffer[]>
+  findLinks: Action<LinkCompletion[]>
 }
 
 const Context = createContext<EditorActions | null>(null)

@@ -1,7 +1,7 @@
 import { type RefObject, useEffect, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
 import type { Editor } from './code-mirror.ts'
-import type { LinkOffer } from './editor-actions.tsx'
+import type { LinkCompletion } from './editor-actions.tsx'
 import { typeInto, watchField } from './field-value.ts'
 
 type CodeMirror = {
@@ -14,7 +14,7 @@ type CodeMirror = {
 }
 
 /** Upgrades a textarea to a lazily loaded CodeMirror editor. */
-export function useCodeMirror(findLinks: (typed: string) => Promise<LinkOffer[]>): CodeMirror {
+export function useCodeMirror(findLinks: (typed: string) => Promise<LinkCompletion[]>): CodeMirror {
   const field = useRef<HTMLTextAreaElement>(null)
   const parent = useRef<HTMLDivElement>(null)
   const opening = useRef<Promise<Editor | null>>(null)
