@@ -6,7 +6,7 @@ import { Compartment, Transaction } from '@codemirror/state'
 import { EditorView, keymap, placeholder } from '@codemirror/view'
 import { tags } from '@lezer/highlight'
 import type { LinkCompletion } from './editor-actions.tsx'
-import { nameMarks } from './name-marks.ts'
+import { highlightNames } from './name-marks.ts'
 
 const highlighting = HighlightStyle.define([
   { tag: tags.heading, fontWeight: '700', color: 'var(--rim)' },
@@ -135,7 +135,7 @@ export function openEditor(
     setText: (insert) => view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert } }),
     setAttributes: (given) =>
       view.dispatch({ effects: attributes.reconfigure(EditorView.contentAttributes.of(given)) }),
-    markNames: (names) => view.dispatch({ effects: marks.reconfigure(nameMarks(names)) }),
+    markNames: (names) => view.dispatch({ effects: marks.reconfigure(highlightNames(names)) }),
     trackInsertPosition: (point) => {
       const at = (point && view.posAtCoords(point)) ?? view.state.selection.main.head
       const place = { at: view.state.doc.lineAt(at).to, hasCursor: !point }

@@ -14,7 +14,7 @@ const theme = EditorView.theme({
 })
 
 /** A CodeMirror extension that highlights every occurrence of these names. */
-export function nameMarks(names: readonly string[]): Extension {
+export function highlightNames(names: readonly string[]): Extension {
   if (names.length === 0) return []
   const marks = EditorView.decorations.compute(['doc'], ({ doc }) =>
     Decoration.set(placesOfNames(doc.toString(), names).map(({ from, to }) => mark.range(from, to))),
