@@ -5,7 +5,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 export const saveIntentOf = (isPublished: boolean): string => (isPublished ? 'save' : 'draft')
 
 /** The save and publish buttons for notes or a page. `unpublish` is the `intent` value of the unpublish button. */
-export function TextButtons({
+export function SaveAndPublishButtons({
   isPublished,
   mayPublish = true,
   unpublish,

@@ -4,7 +4,7 @@ import { type ReactNode, useState } from 'react'
 import { useForm } from '#components/desk/use-form.ts'
 import { Autosave } from '#components/editor/autosave.tsx'
 import { MarkdownEditor } from '#components/editor/markdown-editor.tsx'
-import { saveIntentOf, TextButtons } from '#components/editor/text-buttons.tsx'
+import { SaveAndPublishButtons, saveIntentOf } from '#components/editor/text-buttons.tsx'
 import { TextNotices } from '#components/editor/text-notices.tsx'
 import { TextPreview } from '#components/editor/text-preview.tsx'
 import { type TextFormAction, textValues } from '#components/editor/text-state.ts'
@@ -115,7 +115,7 @@ export function NotesForm({
       <div className="grid gap-5">
         {record ? <NamesNotice {...{ record, typed }} onRule={setMarksNames} /> : null}
         <NotesReaders {...{ isPublished, mayPublish }} eventIsDraft={record?.eventIsDraft === true} />
-        <TextButtons isPublished={isPublished} mayPublish={mayPublish} unpublish="unpublish" />
+        <SaveAndPublishButtons isPublished={isPublished} mayPublish={mayPublish} unpublish="unpublish" />
         {children}
         <Versions history={history} />
       </div>

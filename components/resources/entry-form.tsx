@@ -5,7 +5,7 @@ import type { FormValues } from '#components/desk/form-state.ts'
 import { useForm } from '#components/desk/use-form.ts'
 import { Autosave } from '#components/editor/autosave.tsx'
 import { MarkdownEditor } from '#components/editor/markdown-editor.tsx'
-import { saveIntentOf, TextButtons } from '#components/editor/text-buttons.tsx'
+import { SaveAndPublishButtons, saveIntentOf } from '#components/editor/text-buttons.tsx'
 import { TextNotices } from '#components/editor/text-notices.tsx'
 import { TextPreview } from '#components/editor/text-preview.tsx'
 import { type TextFormAction, textValues } from '#components/editor/text-state.ts'
@@ -97,7 +97,7 @@ export function EntryForm({
         hint="One source per line: what it is, then its web address if it has one."
         rows={3}
       />
-      <TextButtons isPublished={isPublished} unpublish="withdraw" />
+      <SaveAndPublishButtons isPublished={isPublished} unpublish="withdraw" />
       <Versions history={history} />
     </form>
   )
