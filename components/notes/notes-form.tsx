@@ -7,7 +7,7 @@ import { MarkdownEditor } from '#components/editor/markdown-editor.tsx'
 import { SaveAndPublishButtons, saveIntentOf } from '#components/editor/text-buttons.tsx'
 import { TextNotices } from '#components/editor/text-notices.tsx'
 import { TextPreview } from '#components/editor/text-preview.tsx'
-import { type TextFormAction, textValues } from '#components/editor/text-state.ts'
+import { type TextFormAction, textFormValues } from '#components/editor/text-state.ts'
 import { Versions } from '#components/editor/versions.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
@@ -61,7 +61,7 @@ export function NotesForm({
 }): ReactNode {
   const { state, submit, field, typed } = useForm(action, {
     scope,
-    defaults: (result) => textValues(notesValues(notes), history, result),
+    defaults: (result) => textFormValues(notesValues(notes), history, result),
   })
   const text = { textKind: 'notes', textId: eventId } as const
   const isPublished = notes.status === 'published'

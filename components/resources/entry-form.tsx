@@ -8,7 +8,7 @@ import { MarkdownEditor } from '#components/editor/markdown-editor.tsx'
 import { SaveAndPublishButtons, saveIntentOf } from '#components/editor/text-buttons.tsx'
 import { TextNotices } from '#components/editor/text-notices.tsx'
 import { TextPreview } from '#components/editor/text-preview.tsx'
-import { type TextFormAction, textValues } from '#components/editor/text-state.ts'
+import { type TextFormAction, textFormValues } from '#components/editor/text-state.ts'
 import { Versions } from '#components/editor/versions.tsx'
 import { Select, TextArea, TextInput } from '#components/ui/field.tsx'
 import { entryRef } from '#lib/notes/editor/view'
@@ -34,7 +34,7 @@ export function EntryForm({
 }): ReactNode {
   const { state, submit, field, typed } = useForm(action, {
     scope,
-    defaults: (result) => textValues(values, history, result),
+    defaults: (result) => textFormValues(values, history, result),
   })
   const text = entryRef(values.id ?? 'new')
   const isPublished = status === 'published'
