@@ -9,7 +9,7 @@ import type { TextRef } from '#lib/notes/editor/schema'
 import { unreachable, useEditorAction } from './editor-actions.tsx'
 import { TextPreview } from './text-preview.tsx'
 import { useCodeMirror } from './use-code-mirror.ts'
-import { useEarlyTyping } from './use-early-typing.ts'
+import { useTextTypedBeforeHydration } from './use-early-typing.ts'
 import { pictureTypes, useUpload } from './use-upload.ts'
 
 type Props = Omit<FieldProps, 'label'> & {
@@ -42,7 +42,7 @@ export function MarkdownEditor({ text, defaultValue, placeholder, long = false, 
   const [hasAdded, setHasAdded] = useState(false)
 
   const id = fieldId(props.name, props.scope)
-  useEarlyTyping(id)
+  useTextTypedBeforeHydration(id)
   const isInvalid = Boolean(props.errors?.length)
   useEffect(() => {
     editor?.setAttributes({

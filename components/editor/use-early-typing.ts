@@ -3,7 +3,7 @@ import { useLayoutEffect, useState, useSyncExternalStore } from 'react'
 const watchNothing = () => () => undefined
 
 /** Preserves text typed into a textarea before hydration, which would otherwise restore the server's text. */
-export function useEarlyTyping(id: string): void {
+export function useTextTypedBeforeHydration(id: string): void {
   const isHydrating = useSyncExternalStore(
     watchNothing,
     () => false,
