@@ -10,7 +10,7 @@ import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import type { TextHistory } from '#lib/site/versions/view'
 import { TextDiff } from './text-diff.tsx'
 import type { TextFormState } from './text-state.ts'
-import { VersionName } from './versions.tsx'
+import { VersionLabel } from './versions.tsx'
 
 const mergeWords = {
   merged: 'We added their changes to your text below.',
@@ -69,7 +69,7 @@ export function TextNotices({
         {compared ? (
           <Section title="Earlier version">
             <p>
-              <VersionName version={compared.version} zone={history.timeZone} />
+              <VersionLabel version={compared.version} zone={history.timeZone} />
             </p>
             <Comparison {...compared} />
           </Section>

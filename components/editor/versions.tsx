@@ -4,7 +4,7 @@ import { FormFold } from '#components/ui/form-fold.tsx'
 import type { TextHistory, VersionItem } from '#lib/site/versions/view'
 
 /** When a version was saved, and by whom. */
-export function VersionName({ version, zone }: { version: VersionItem; zone: string }): ReactNode {
+export function VersionLabel({ version, zone }: { version: VersionItem; zone: string }): ReactNode {
   const { savedAt, author, isAutosave } = version
   return (
     <>
@@ -32,7 +32,7 @@ export function Versions({ history: { versions, timeZone } }: { history: TextHis
               value={version.id}
               className="grid min-h-11 w-full content-center rounded-field px-2 py-1 text-start text-rim -outline-offset-2 hover:bg-rim-soft"
             >
-              <VersionName version={version} zone={timeZone} />
+              <VersionLabel version={version} zone={timeZone} />
             </button>
           </li>
         ))}
