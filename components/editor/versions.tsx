@@ -17,7 +17,7 @@ export function VersionLabel({ version, zone }: { version: VersionItem; zone: st
 /**
  * Lists the text's earlier versions as submit buttons, so that nothing typed is lost. Place it after the Save button.
  */
-export function Versions({ history: { versions, timeZone } }: { history: TextHistory }): ReactNode {
+export function VersionList({ history: { versions, timeZone } }: { history: TextHistory }): ReactNode {
   if (versions.length === 0) return null
   return (
     <FormFold title="Versions" summary={String(versions.length)}>

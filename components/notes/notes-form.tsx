@@ -8,7 +8,7 @@ import { SaveAndPublishButtons, saveIntentOf } from '#components/editor/text-but
 import { TextNotices } from '#components/editor/text-notices.tsx'
 import { TextPreview } from '#components/editor/text-preview.tsx'
 import { type TextFormAction, textFormValues } from '#components/editor/text-state.ts'
-import { Versions } from '#components/editor/versions.tsx'
+import { VersionList } from '#components/editor/versions.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import type { BoardRecord } from '#lib/notes/board-privacy'
@@ -117,7 +117,7 @@ export function NotesForm({
         <NotesReaders {...{ isPublished, mayPublish }} eventIsDraft={record?.eventIsDraft === true} />
         <SaveAndPublishButtons isPublished={isPublished} mayPublish={mayPublish} unpublish="unpublish" />
         {children}
-        <Versions history={history} />
+        <VersionList history={history} />
       </div>
     </form>
   )

@@ -9,7 +9,7 @@ import { SaveAndPublishButtons, saveIntentOf } from '#components/editor/text-but
 import { TextNotices } from '#components/editor/text-notices.tsx'
 import { TextPreview } from '#components/editor/text-preview.tsx'
 import { type TextFormAction, textFormValues } from '#components/editor/text-state.ts'
-import { Versions } from '#components/editor/versions.tsx'
+import { VersionList } from '#components/editor/versions.tsx'
 import { Select, TextArea, TextInput } from '#components/ui/field.tsx'
 import { entryRef } from '#lib/notes/editor/view'
 import { type EntryStatus, entryKinds } from '#lib/resources/view-entry'
@@ -98,7 +98,7 @@ export function EntryForm({
         rows={3}
       />
       <SaveAndPublishButtons isPublished={isPublished} unpublish="withdraw" />
-      <Versions history={history} />
+      <VersionList history={history} />
     </form>
   )
 }
