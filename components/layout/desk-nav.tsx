@@ -42,7 +42,7 @@ const sections = [
 ] as const
 
 export type DeskRoom = (typeof sections)[number]['pages'][number]['room']
-export type EventRoom = 'overview' | 'guests' | 'door' | 'moderators' | 'messages' | 'notes' | 'edit'
+export type EventPageKey = 'overview' | 'guests' | 'door' | 'moderators' | 'messages' | 'notes' | 'edit'
 
 type DeskPage = { room: string; label: string; href: string }
 
@@ -53,7 +53,7 @@ export function DeskNav({ active }: { active: DeskRoom }): ReactNode {
 }
 
 /** The Organize navigation on an event's pages. Moderators see only the event's pages that they may open. */
-export function EventNav({ id, active, edits }: { id: string; active: EventRoom; edits: boolean }): ReactNode {
+export function EventNav({ id, active, edits }: { id: string; active: EventPageKey; edits: boolean }): ReactNode {
   const pages = [
     { room: 'overview', label: 'Overview', href: paths.organizeEvent(id) },
     { room: 'guests', label: 'Guests', href: paths.organizeGuests(id) },

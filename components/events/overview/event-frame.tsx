@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
-import { EventNav, type EventRoom } from '#components/layout/desk-nav.tsx'
+import { EventNav, type EventPageKey } from '#components/layout/desk-nav.tsx'
 import { Page } from '#components/layout/page.tsx'
 import type { DeskEvent } from '#lib/events/queries'
 import { EventGlance } from './event-glance.tsx'
@@ -16,7 +16,7 @@ export function EventFrame({
   children,
 }: {
   event: DeskEvent
-  room: EventRoom
+  room: EventPageKey
   /** True for organizers. Moderators see only guests and roles. */
   edits: boolean
   now: Date
