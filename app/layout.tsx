@@ -2,7 +2,7 @@ import type { Metadata, Viewport } from 'next'
 import { connection } from 'next/server'
 import type { ReactNode } from 'react'
 import { ZoneScript } from '#components/events/rsvp/zone-field.tsx'
-import { pictured, titlePattern } from '#components/layout/head.ts'
+import { linkPreviewMetadata, titlePattern } from '#components/layout/head.ts'
 import { SkipLink } from '#components/layout/skip-link.tsx'
 import { Translation } from '#components/layout/translation.tsx'
 import { QuickSearch } from '#components/search/quick-search.tsx'
@@ -26,7 +26,7 @@ export async function generateMetadata(): Promise<Metadata> {
     metadataBase: new URL(env().siteUrl),
     title: { default: externalSiteName(site), template: titlePattern(externalSiteName(site)) },
     description: tagline,
-    ...pictured(name, {
+    ...linkPreviewMetadata(name, {
       url: paths.picture(),
       alt: `${name}: the name, beside a café table or the cover of the next event`,
     }),

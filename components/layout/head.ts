@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 
 /** The Open Graph and Twitter metadata for link previews: the site’s name and a picture of 1200 × 630 pixels. */
-export function pictured(
+export function linkPreviewMetadata(
   siteName: string,
   picture: { url: string; alt: string },
 ): Pick<Metadata, 'openGraph' | 'twitter'> {

@@ -16,7 +16,7 @@ import { RsvpCard, type RsvpCardProps, rsvpStanding } from '#components/events/r
 import { TopicsSoFar } from '#components/events/topics-so-far.tsx'
 import { UploadedPicture } from '#components/events/uploaded-picture.tsx'
 import { WhenRow } from '#components/events/when.tsx'
-import { pictured, titled } from '#components/layout/head.ts'
+import { linkPreviewMetadata, titled } from '#components/layout/head.ts'
 import { Page, Section } from '#components/layout/page.tsx'
 import { SubscribeOffer } from '#components/layout/subscribe-form.tsx'
 import { privacyFacts } from '#components/site/privacy-words.ts'
@@ -62,7 +62,7 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
     alternates: { canonical: paths.event(event.slug) },
     ...(event.status === 'draft'
       ? { robots: { index: false } }
-      : pictured((await currentSite()).name, {
+      : linkPreviewMetadata((await currentSite()).name, {
           url: paths.eventPicture(event.slug),
           alt: event.cover
             ? `${event.title}: the date, and a picture: ${event.cover.alt}`

@@ -3,7 +3,7 @@ import { redirect } from 'next/navigation'
 import { cache, type ReactNode } from 'react'
 import { notFoundPage } from '#app/guard'
 import { When } from '#components/events/when.tsx'
-import { pictured, titled } from '#components/layout/head.ts'
+import { linkPreviewMetadata, titled } from '#components/layout/head.ts'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { NotesAside } from '#components/notes/notes-aside.tsx'
 import { NotesPhotos } from '#components/notes/notes-photos.tsx'
@@ -37,7 +37,7 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
     alternates: { canonical: paths.notes(notes.event.slug) },
     ...(notes.status === 'draft'
       ? { robots: { index: false } }
-      : pictured((await currentSite()).name, {
+      : linkPreviewMetadata((await currentSite()).name, {
           url: paths.notesPicture(notes.event.slug),
           alt: `Notes from ${notes.event.title}: the date, and ${notes.extras.photos.length > 0 ? 'a photo' : 'its cover'}`,
         })),

@@ -3,7 +3,7 @@ import { redirect } from 'next/navigation'
 import { cache, type ReactNode } from 'react'
 import { notFoundPage } from '#app/guard'
 import { EventCover } from '#components/events/event-cover.tsx'
-import { pictured, titled } from '#components/layout/head.ts'
+import { linkPreviewMetadata, titled } from '#components/layout/head.ts'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { TopicText } from '#components/notes/notes-text.tsx'
 import { BacklinkSection, dayInWords, PlaceList } from '#components/resources/backlinks.tsx'
@@ -39,7 +39,10 @@ export async function generateMetadata(props: Props): Promise<Metadata> {
     title: titled(topic.title),
     description: excerptOf(topic.tree, 160) || `A topic of ${event.title}.`,
     alternates: { canonical: paths.topic(event.slug, topic.slug) },
-    ...pictured((await currentSite()).name, { url: paths.notesPicture(event.slug), alt: `Notes from ${event.title}` }),
+    ...linkPreviewMetadata((await currentSite()).name, {
+      url: paths.notesPicture(event.slug),
+      alt: `Notes from ${event.title}`,
+    }),
   }
 }
 
