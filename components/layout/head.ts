@@ -16,7 +16,7 @@ export function linkPreviewMetadata(
  * Escapes user text for a page’s title: Next inserts it with `String.replace`, where `$&` and the like have a special
  * meaning.
  */
-export function titled(words: string): string {
+export function escapeTitle(words: string): string {
   return words.replaceAll('$', '$$$$')
 }
 

@@ -16,7 +16,7 @@ import { RsvpCard, type RsvpCardProps, rsvpStanding } from '#components/events/r
 import { TopicsSoFar } from '#components/events/topics-so-far.tsx'
 import { UploadedPicture } from '#components/events/uploaded-picture.tsx'
 import { WhenRow } from '#components/events/when.tsx'
-import { linkPreviewMetadata, titled } from '#components/layout/head.ts'
+import { escapeTitle, linkPreviewMetadata } from '#components/layout/head.ts'
 import { Page, Section } from '#components/layout/page.tsx'
 import { SubscribeOffer } from '#components/layout/subscribe-form.tsx'
 import { privacyFacts } from '#components/site/privacy-words.ts'
@@ -57,7 +57,7 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
   const event = await readEvent((await params).slug)
   if (!event) return { title: 'Not found' }
   return {
-    title: titled(event.title),
+    title: escapeTitle(event.title),
     description: describeEvent(event, 160),
     alternates: { canonical: paths.event(event.slug) },
     ...(event.status === 'draft'

@@ -3,7 +3,7 @@ import { redirect } from 'next/navigation'
 import { cache, type ReactNode } from 'react'
 import { notFoundPage } from '#app/guard'
 import { When } from '#components/events/when.tsx'
-import { linkPreviewMetadata, titled } from '#components/layout/head.ts'
+import { escapeTitle, linkPreviewMetadata } from '#components/layout/head.ts'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { NotesAside } from '#components/notes/notes-aside.tsx'
 import { NotesPhotos } from '#components/notes/notes-photos.tsx'
@@ -32,7 +32,7 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
   const notes = await notesOf((await params).slug)
   if (!notes) return { title: 'Not found' }
   return {
-    title: `Notes: ${titled(notes.event.title)}`,
+    title: `Notes: ${escapeTitle(notes.event.title)}`,
     description: excerptOf(notes.tree, 160),
     alternates: { canonical: paths.notes(notes.event.slug) },
     ...(notes.status === 'draft'

@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import { cache, type ReactNode } from 'react'
 import { notFoundPage } from '#app/guard'
-import { titled } from '#components/layout/head.ts'
+import { escapeTitle } from '#components/layout/head.ts'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { BacklinkSection, dayInWords } from '#components/resources/backlinks.tsx'
 import { EntryContents } from '#components/resources/entry-contents.tsx'
@@ -31,7 +31,7 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
   const entry = await entryOf((await params).slug)
   if (!entry) return { title: 'Not found' }
   return {
-    title: titled(entry.title),
+    title: escapeTitle(entry.title),
     description: entry.description,
     alternates: { canonical: paths.entry(entry.slug) },
     ...(entry.status === 'draft' && { robots: { index: false } }),

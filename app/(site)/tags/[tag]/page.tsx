@@ -2,7 +2,7 @@ import type { Metadata } from 'next'
 import { cache, type ReactNode } from 'react'
 import { notFoundPage } from '#app/guard'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
-import { titled } from '#components/layout/head.ts'
+import { escapeTitle } from '#components/layout/head.ts'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { CurvePlace } from '#components/resources/adoption-curve.tsx'
 import { ItemList } from '#components/resources/item-list.tsx'
@@ -25,7 +25,7 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
   const tag = await tagOf((await params).tag)
   if (!tag) return { title: 'Not found' }
   return {
-    title: titled(`Tag: ${tag.name}`),
+    title: escapeTitle(`Tag: ${tag.name}`),
     description: `Our discussions, talks, and reading on ${tag.name}.`,
     alternates: { canonical: paths.tag(tag.key) },
   }

@@ -25,7 +25,7 @@ import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/current'
 import '../../../../../components/board/board.css'
 import { checkOff } from '#app/actions'
-import { titled } from '#components/layout/head.ts'
+import { escapeTitle } from '#components/layout/head.ts'
 
 type Props = PageProps<'/events/[slug]/board'>
 
@@ -34,7 +34,7 @@ const readEvent = cache(async (slug: string) => getEvent(await currentActor(), s
 
 export async function generateMetadata({ params }: Props): Promise<Metadata> {
   const event = await readEvent((await params).slug)
-  return { title: event ? `Board: ${titled(event.title)}` : 'Not found', robots: { index: false } }
+  return { title: event ? `Board: ${escapeTitle(event.title)}` : 'Not found', robots: { index: false } }
 }
 
 export default async function BoardPage({ params, searchParams }: Props): Promise<ReactNode> {

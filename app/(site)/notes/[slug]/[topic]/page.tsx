@@ -3,7 +3,7 @@ import { redirect } from 'next/navigation'
 import { cache, type ReactNode } from 'react'
 import { notFoundPage } from '#app/guard'
 import { EventCover } from '#components/events/event-cover.tsx'
-import { linkPreviewMetadata, titled } from '#components/layout/head.ts'
+import { escapeTitle, linkPreviewMetadata } from '#components/layout/head.ts'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { TopicText } from '#components/notes/notes-text.tsx'
 import { BacklinkSection, dayInWords, PlaceList } from '#components/resources/backlinks.tsx'
@@ -36,7 +36,7 @@ export async function generateMetadata(props: Props): Promise<Metadata> {
   if (!topic) return { title: 'Not found' }
   const { event } = topic
   return {
-    title: titled(topic.title),
+    title: escapeTitle(topic.title),
     description: excerptOf(topic.tree, 160) || `A topic of ${event.title}.`,
     alternates: { canonical: paths.topic(event.slug, topic.slug) },
     ...linkPreviewMetadata((await currentSite()).name, {

@@ -2,7 +2,7 @@ import type { Metadata } from 'next'
 import { redirect } from 'next/navigation'
 import { cache, type ReactNode } from 'react'
 import { notFoundPage } from '#app/guard'
-import { titled } from '#components/layout/head.ts'
+import { escapeTitle } from '#components/layout/head.ts'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { BacklinkSection } from '#components/resources/backlinks.tsx'
 import { siteOf } from '#components/resources/item-list.tsx'
@@ -31,7 +31,7 @@ export async function generateMetadata(props: Props): Promise<Metadata> {
   const resource = await resourceOf(props)
   if (!resource) return { title: 'Not found' }
   return {
-    title: titled(resource.title),
+    title: escapeTitle(resource.title),
     description: resource.line || `${resourceKinds[resource.kind].one} in our library.`,
     alternates: { canonical: paths.resource(resource.slug) },
   }
