@@ -10,7 +10,7 @@ const isTranslation = (node: Node | null): node is Element => node?.nodeName ===
  * empty, before its translation. If React changes it, the old translation is removed, and Chrome translates the new text.
  * Returns a function that stops this.
  */
-export function keepTexts(page: Node): () => void {
+export function protectTextNodesFromTranslation(page: Node): () => void {
   const translated = new Map<Text, Translated>()
   const originals = new WeakMap<Element, Text>()
 

@@ -1,10 +1,10 @@
 'use client'
 
 import { useEffect } from 'react'
-import { keepTexts } from './translated-texts.ts'
+import { protectTextNodesFromTranslation } from './translated-texts.ts'
 
 /** Keeps React working while the browser translates the page. Renders nothing. */
 export function Translation(): null {
-  useEffect(() => keepTexts(document.body), [])
+  useEffect(() => protectTextNodesFromTranslation(document.body), [])
   return null
 }
