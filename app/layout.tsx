@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { ZoneScript } from '#components/events/rsvp/zone-field.tsx'
 import { linkPreviewMetadata, titlePattern } from '#components/layout/head.ts'
 import { SkipLink } from '#components/layout/skip-link.tsx'
-import { Translation } from '#components/layout/translation.tsx'
+import { BrowserTranslationGuard } from '#components/layout/translation.tsx'
 import { QuickSearch } from '#components/search/quick-search.tsx'
 import { HourCycleProvider } from '#components/ui/hour-cycle.tsx'
 import { currentTheme } from '#lib/auth/current'
@@ -83,7 +83,7 @@ export default async function RootLayout({ children }: { children: ReactNode }):
         <ZoneScript nonce={requestContext().nonce} />
       </head>
       <body className="flex min-h-dvh flex-col">
-        <Translation />
+        <BrowserTranslationGuard />
         <SkipLink />
         <HourCycleProvider site={hourCycle}>{children}</HourCycleProvider>
         <QuickSearch />

@@ -4,7 +4,7 @@ import { useEffect } from 'react'
 import { protectTextNodesFromTranslation } from './translated-texts.ts'
 
 /** Keeps React working while the browser translates the page. Renders nothing. */
-export function Translation(): null {
+export function BrowserTranslationGuard(): null {
   useEffect(() => protectTextNodesFromTranslation(document.body), [])
   return null
 }
