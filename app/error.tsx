@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useState } from 'react'
 import { ErrorView } from '#components/layout/error-view.tsx'
-import { keepTyped, type TypedField, watchForms } from '#components/layout/typed-text.ts'
+import { storeFailedForm, type TypedField, watchForms } from '#components/layout/typed-text.ts'
 import { Button } from '#components/ui/button.tsx'
 
 // Every page loads this file, so it records submitted forms here. If one causes an error, its text can be restored.
@@ -16,7 +16,7 @@ export default function ErrorPage({
   reset: () => void
 }): ReactNode {
   const [typed, setTyped] = useState<TypedField[]>([])
-  useEffect(() => setTyped(keepTyped()), [])
+  useEffect(() => setTyped(storeFailedForm()), [])
   // After an upgrade, an old form needs a reload of its page. The text is restored there.
   const again = typed.length > 0 ? () => location.reload() : reset
   return <ErrorView code={error.digest} typed={typed} action={<Button onClick={again}>Try again</Button>} />

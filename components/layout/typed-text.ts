@@ -33,7 +33,7 @@ export function watchForms(): void {
 }
 
 /** Call after an error. Stores the last submitted form's values, and returns the fields that are not empty. */
-export function keepTyped(): TypedField[] {
+export function storeFailedForm(): TypedField[] {
   // The form was not saved, so the next successful save must not delete its draft.
   markSent(null)
   if (last?.path !== location.pathname || !last.fields.some(({ value }) => value.trim() !== '')) return []
