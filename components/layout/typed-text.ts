@@ -17,7 +17,7 @@ const secret = /^(?:password|hidden|file|submit|button|image|reset)$/
 let last: (Typed & { isKept: boolean }) | null = null
 
 /** Remembers the values of each submitted form, and restores those of one that failed. Call it once per page. */
-export function watchForms(): void {
+export function startFormRecovery(): void {
   if (typeof document === 'undefined') return
   document.addEventListener(
     'submit',
