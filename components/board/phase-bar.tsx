@@ -11,7 +11,7 @@ import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { Said } from '#components/board/parts/said.tsx'
 import { UndoLastAction } from '#components/board/stage/undo-last.tsx'
 import { hasDiscussedTopic } from '#components/board/voting/use-voting.ts'
-import { AtWork } from '#components/ui/at-work.tsx'
+import { BusyDots } from '#components/ui/at-work.tsx'
 import { Button } from '#components/ui/button.tsx'
 import type { Phase } from '#lib/board/model/state'
 import type { BoardEvent } from './board-header.tsx'
@@ -58,7 +58,7 @@ function PhaseButton({ to, now }: { to: Phase; now: boolean }): ReactNode {
       onClick={() => void run({ type: 'set-phase', phase: to, from }, 'phase')}
     >
       {phaseNames[to]}
-      <AtWork on={busy} />
+      <BusyDots on={busy} />
     </Button>
   )
 }

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 
 /** A busy indicator: three dots below a button's label. They don't change the button's size. */
-export function AtWork({ on }: { on: boolean }): ReactNode {
+export function BusyDots({ on }: { on: boolean }): ReactNode {
   if (!on) return null
   return (
     <span aria-hidden="true" className="at-work">

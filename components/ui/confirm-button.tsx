@@ -2,7 +2,7 @@
 
 import { type MouseEvent, type ReactNode, useId, useRef } from 'react'
 import { useFormStatus } from 'react-dom'
-import { AtWork } from './at-work.tsx'
+import { BusyDots } from './at-work.tsx'
 import { Button } from './button.tsx'
 import { type ButtonLook, buttonClass } from './button-class.ts'
 import { useLeaving } from './use-leaving.ts'
@@ -38,7 +38,7 @@ export function ConfirmButton({
     <>
       <Button {...look} popoverTarget={id} aria-haspopup="dialog" aria-busy={busy} onClick={ask}>
         {children}
-        <AtWork on={busy} />
+        <BusyDots on={busy} />
       </Button>
       <dialog
         ref={dialog}

@@ -3,11 +3,11 @@
 import Link, { useLinkStatus } from 'next/link'
 import { usePathname } from 'next/navigation'
 import type { MouseEvent, ReactNode } from 'react'
-import { AtWork } from './at-work.tsx'
+import { BusyDots } from './at-work.tsx'
 
 /** Shows a busy indicator inside a link while its page loads. The link needs `position: relative`. */
 export function LinkHint(): ReactNode {
-  return <AtWork on={useLinkStatus().pending} />
+  return <BusyDots on={useLinkStatus().pending} />
 }
 
 /** The `aria-current` of a link: "page" on the linked page itself, "true" on its subpages. `/` has no subpages. */

@@ -2,7 +2,7 @@
 
 import type { ComponentProps, ReactNode } from 'react'
 import { useFormStatus } from 'react-dom'
-import { AtWork } from './at-work.tsx'
+import { BusyDots } from './at-work.tsx'
 import { type ButtonLook, buttonClass } from './button-class.ts'
 import { cx } from './cx.ts'
 import { useLeaving } from './use-leaving.ts'
@@ -24,7 +24,7 @@ export function SubmitButton({
   return (
     <button type="submit" ref={button} aria-busy={busy} className={cx(look, className)} {...rest}>
       {children}
-      <AtWork on={busy} />
+      <BusyDots on={busy} />
     </button>
   )
 }

@@ -5,7 +5,7 @@ import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { useBusy } from '#components/board/parts/act-button.tsx'
 import { BoardRuleFields } from '#components/site/board-rule-fields.tsx'
 import { boardRuleValues } from '#components/site/board-rule-values.ts'
-import { AtWork } from '#components/ui/at-work.tsx'
+import { BusyDots } from '#components/ui/at-work.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { changedSettings, type FieldErrors, judgeSettings, settingsErrors } from './settings-change.ts'
 
@@ -57,7 +57,7 @@ export function SettingsForm({ close }: { close: () => void }): ReactNode {
       <div className="dialog-foot">
         <Button type="submit" aria-busy={busy}>
           Save
-          <AtWork on={busy} />
+          <BusyDots on={busy} />
         </Button>
         <Button variant="secondary" onClick={close}>
           Cancel

@@ -1,7 +1,7 @@
 'use client'
 
 import type { ComponentProps, ReactNode } from 'react'
-import { AtWork } from '#components/ui/at-work.tsx'
+import { BusyDots } from '#components/ui/at-work.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { useHydrated } from '#components/ui/use-hydrated.ts'
 
@@ -13,7 +13,7 @@ export function SendButton({ busy, children, ...look }: Props): ReactNode {
   return (
     <Button type="submit" aria-busy={busy} disabled={!hydrated} {...look}>
       {children}
-      <AtWork on={busy} />
+      <BusyDots on={busy} />
     </Button>
   )
 }

@@ -6,7 +6,7 @@ import { sameItems } from '#components/board/live/index.ts'
 import { isSecondClick, useBusy } from '#components/board/parts/act-button.tsx'
 import { DetailsText } from '#components/board/parts/details-text.tsx'
 import { Said } from '#components/board/parts/said.tsx'
-import { AtWork } from '#components/ui/at-work.tsx'
+import { BusyDots } from '#components/ui/at-work.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { sourceKey } from '#lib/board/rules/carry'
 import type { EarlierTopic } from '#lib/board/view/carry'
@@ -96,7 +96,7 @@ function Waiting({ topic }: { topic: EarlierTopic }): ReactNode {
         }}
       >
         {mine ? 'Bring it back' : 'Bring it up'}
-        <AtWork on={busy} />
+        <BusyDots on={busy} />
       </Button>
     </li>
   )

@@ -5,7 +5,7 @@ import { useBoardLive } from '#components/board/live/context.tsx'
 import { bidiIsolate } from '#components/board/live/words.ts'
 import { useBusy } from '#components/board/parts/act-button.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
-import { AtWork } from '#components/ui/at-work.tsx'
+import { BusyDots } from '#components/ui/at-work.tsx'
 import { Button } from '#components/ui/button.tsx'
 import type { LineView } from '#lib/board/view/view'
 
@@ -65,7 +65,7 @@ export function RemoveLineButton({ line, mine, author }: { line: LineView; mine:
       onBlur={() => arm(false)}
     >
       {word}
-      <AtWork on={busy} />
+      <BusyDots on={busy} />
     </Button>
   )
 }

@@ -4,7 +4,7 @@ import { type ReactNode, useId, useRef } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
 import { isSecondClick, useBusy } from '#components/board/parts/act-button.tsx'
-import { AtWork } from '#components/ui/at-work.tsx'
+import { BusyDots } from '#components/ui/at-work.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { REFUSALS } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
@@ -66,7 +66,7 @@ function Toggle({ topicId, title, hidden, own }: Props & { own: number }): React
       >
         <i aria-hidden="true" />
         {own > 0 ? 'Take back' : 'Vote'}
-        <AtWork on={busy} />
+        <BusyDots on={busy} />
       </Button>
       {refused ? <Hint id={hintId} text={hint} /> : null}
     </>
@@ -99,7 +99,7 @@ function Stack({ topicId, title, hidden, own }: Props & { own: number }): ReactN
         >
           <i aria-hidden="true" />
           {own > 0 ? 'Vote again' : 'Vote'}
-          <AtWork on={busy} />
+          <BusyDots on={busy} />
         </Button>
       )}
       {own > 0 ? (

@@ -5,7 +5,7 @@ import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
 import { isSecondClick, useBusy } from '#components/board/parts/act-button.tsx'
 import { Said } from '#components/board/parts/said.tsx'
-import { AtWork } from '#components/ui/at-work.tsx'
+import { BusyDots } from '#components/ui/at-work.tsx'
 import { Button } from '#components/ui/button.tsx'
 
 /** How many people are done voting, of those who are here. People who were done and have left still count. */
@@ -38,7 +38,7 @@ export function DoneButton(): ReactNode {
       >
         <i aria-hidden="true" />
         I’m done
-        <AtWork on={busy} />
+        <BusyDots on={busy} />
       </Button>
       <Said place="done" />
     </>
