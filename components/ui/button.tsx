@@ -1,6 +1,6 @@
 import Link from 'next/link'
 import type { ComponentProps, ReactNode } from 'react'
-import { type ButtonLook, buttonClass } from './button-class.ts'
+import { type ButtonStyle, buttonClass } from './button-class.ts'
 import { cx } from './cx.ts'
 import { LinkHint } from './nav-link.tsx'
 
@@ -17,7 +17,7 @@ export function Button({
   className,
   type = 'button',
   ...rest
-}: ButtonLook & ComponentProps<'button'>): ReactNode {
+}: ButtonStyle & ComponentProps<'button'>): ReactNode {
   return <button type={type} className={cx(buttonClass({ variant, size, wide }), className)} {...rest} />
 }
 
@@ -34,7 +34,7 @@ export function ButtonLink({
   plain = false,
   children,
   ...rest
-}: ButtonLook & LinkProps): ReactNode {
+}: ButtonStyle & LinkProps): ReactNode {
   const look = cx(buttonClass({ variant, size, wide }), className)
   if (plain)
     return (

@@ -4,7 +4,7 @@ import { type MouseEvent, type ReactNode, useId, useRef } from 'react'
 import { useFormStatus } from 'react-dom'
 import { BusyDots } from './at-work.tsx'
 import { Button } from './button.tsx'
-import { type ButtonLook, buttonClass } from './button-class.ts'
+import { type ButtonStyle, buttonClass } from './button-class.ts'
 import { useLeaving } from './use-leaving.ts'
 
 /**
@@ -18,7 +18,7 @@ export function ConfirmButton({
   no = 'Cancel',
   children,
   ...look
-}: ButtonLook & { question: string; text: string; yes: string; no?: string; children: ReactNode }): ReactNode {
+}: ButtonStyle & { question: string; text: string; yes: string; no?: string; children: ReactNode }): ReactNode {
   const id = useId()
   const dialog = useRef<HTMLDialogElement>(null)
   const [submitter, leaving] = useLeaving()

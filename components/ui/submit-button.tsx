@@ -3,7 +3,7 @@
 import type { ComponentProps, ReactNode } from 'react'
 import { useFormStatus } from 'react-dom'
 import { BusyDots } from './at-work.tsx'
-import { type ButtonLook, buttonClass } from './button-class.ts'
+import { type ButtonStyle, buttonClass } from './button-class.ts'
 import { cx } from './cx.ts'
 import { useLeaving } from './use-leaving.ts'
 
@@ -15,7 +15,7 @@ export function SubmitButton({
   className,
   children,
   ...rest
-}: ButtonLook & Omit<ComponentProps<'button'>, 'type' | 'ref'>): ReactNode {
+}: ButtonStyle & Omit<ComponentProps<'button'>, 'type' | 'ref'>): ReactNode {
   const [button, leaving] = useLeaving()
   const { pending, data } = useFormStatus()
   const acting = pending && (!rest.name || data?.get(rest.name) === String(rest.value ?? ''))
