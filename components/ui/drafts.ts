@@ -1,7 +1,7 @@
 const start = 'quorum draft '
 
 /** The session storage key of a draft. It includes the user, so that the next user of this device doesn't see it. */
-export function draftName(who: string, key: string): string {
+export function draftKey(who: string, key: string): string {
   return `${start}${who} ${key}`
 }
 

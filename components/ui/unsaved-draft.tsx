@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react'
 import { buttonClass } from './button-class.ts'
-import { autosaved, type Control, draftAt, draftName, fill, isBox, keepDraft, markSent } from './drafts.ts'
+import { autosaved, type Control, draftAt, draftKey, fill, isBox, keepDraft, markSent } from './drafts.ts'
 import { Notice } from './notice.tsx'
 
 type Values = Record<string, string>
@@ -96,7 +96,7 @@ export function UnsavedDraft({
   const [restored, setRestored] = useState(false)
   // The base version of the restored changes. It is in a ref, because React resets hidden fields on each render.
   const keptBasis = useRef<Values>({})
-  const key = draftName(who, `form ${name}`)
+  const key = draftKey(who, `form ${name}`)
   const pageId = useEffectEvent(() => autosave?.pageId)
 
   useEffect(() => {

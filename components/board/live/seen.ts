@@ -1,4 +1,4 @@
-import { draftAt, draftName, keepDraft } from '#components/ui/drafts.ts'
+import { draftAt, draftKey, keepDraft } from '#components/ui/drafts.ts'
 import type { Id } from '#lib/board/model/state'
 import type { BoardView } from '#lib/board/view/view'
 import type { GapTracker, LastSeen, SeenView } from './missed.ts'
@@ -10,7 +10,7 @@ export type LastSeenPort = { who(): Id | undefined; boardId: Id; view(): BoardVi
  * Phones discard hidden pages. Only ids and statuses are stored, no text.
  */
 export function createLastSeenStore(gap: GapTracker, { boardId, who, view }: LastSeenPort) {
-  const name = (): string => draftName(who() ?? '', `seen ${boardId}`)
+  const name = (): string => draftKey(who() ?? '', `seen ${boardId}`)
 
   function keep(): void {
     const { at, view: seen } = gap.seen(view())

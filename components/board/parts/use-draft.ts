@@ -3,7 +3,7 @@
 import { type RefObject, useEffect } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { viewerIdsOf } from '#components/board/live/store.ts'
-import { draftAt, draftName, keepDraft } from '#components/ui/drafts.ts'
+import { draftAt, draftKey, keepDraft } from '#components/ui/drafts.ts'
 
 /** Stored value of a checked checkbox. */
 export const checkedDraftValue = 'on'
@@ -36,5 +36,5 @@ export function useDraft(
 /** The storage key of a draft for the current user. Null if `key` is null. */
 export function useDraftKey(key: string | null): string | null {
   const who = useBoard(({ me, viewer }) => viewerIdsOf(me, viewer)[0] ?? '')
-  return key === null ? null : draftName(who, key)
+  return key === null ? null : draftKey(who, key)
 }

@@ -10,7 +10,7 @@ import { Said } from '#components/board/parts/said.tsx'
 import { TopicCard } from '#components/board/topics/card.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
-import { draftAt, draftName, keepDraft } from '#components/ui/drafts.ts'
+import { draftAt, draftKey, keepDraft } from '#components/ui/drafts.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import { counted } from '#lib/wording'
 import { needsDecision, TableList } from './table-list.tsx'
@@ -72,7 +72,7 @@ function RunButton(): ReactNode {
 function useRunningName(): string {
   const { boardId } = useBoardLive()
   const meId = useBoard(({ me }) => me?.id ?? '')
-  return draftName(meId, `runs ${boardId}`)
+  return draftKey(meId, `runs ${boardId}`)
 }
 
 /** Restores the "Run this table" choice after a reload, because phones discard hidden pages. */

@@ -5,7 +5,7 @@ import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { viewerIdsOf } from '#components/board/live/store.ts'
 import { bidiIsolate } from '#components/board/live/words.ts'
 import { Button } from '#components/ui/button.tsx'
-import { draftAt, draftName, keepDraft } from '#components/ui/drafts.ts'
+import { draftAt, draftKey, keepDraft } from '#components/ui/drafts.ts'
 import type { Id } from '#lib/board/model/state'
 import { LineForm } from './line-form.tsx'
 import { parseLineDraft } from './use-line-draft.ts'
@@ -31,7 +31,7 @@ export function UnsentNote(): ReactNode {
 
   useEffect(() => {
     const { view, me, viewer } = store.get()
-    const nameOf = (id: Id) => draftName(viewerIdsOf(me, viewer)[0] ?? '', `line ${id}`)
+    const nameOf = (id: Id) => draftKey(viewerIdsOf(me, viewer)[0] ?? '', `line ${id}`)
     const ended = last.current
     last.current = current
     // After a reload no topic has just ended, so look for a draft on any discussed topic.
