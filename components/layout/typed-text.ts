@@ -1,4 +1,4 @@
-import { type Control, draftAt, fill, isBox, keepDraft, markSent } from '#components/ui/drafts.ts'
+import { type Control, fill, isBox, keepDraft, markSent, readTabDraft } from '#components/ui/drafts.ts'
 import { say } from '#components/ui/toasts.ts'
 
 // Restores the text of a form whose submission caused an error. The text is in this tab’s session storage, so that it
@@ -84,6 +84,6 @@ function fillIn(fields: readonly TypedField[]): void {
 }
 
 function readKept(): Typed | null {
-  const kept = JSON.parse(draftAt(key) ?? 'null') as Typed | null
+  const kept = JSON.parse(readTabDraft(key) ?? 'null') as Typed | null
   return kept && Date.now() - kept.at < keptMs ? kept : null
 }

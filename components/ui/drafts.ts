@@ -5,7 +5,7 @@ export function draftKey(who: string, key: string): string {
   return `${start}${who} ${key}`
 }
 
-export function draftAt(name: string): string | null {
+export function readTabDraft(name: string): string | null {
   return attempt(() => sessionStorage.getItem(name))
 }
 
@@ -30,7 +30,7 @@ export function markSent(name: string | null): void {
 
 /** Deletes the draft of the submitted form. Call once the form has been saved. */
 export function forgetSent(): void {
-  const name = draftAt(sent)
+  const name = readTabDraft(sent)
   if (name !== null) keepDraft(name, '')
   markSent(null)
 }

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react'
 import { buttonClass } from './button-class.ts'
-import { autosaved, type Control, draftAt, draftKey, fill, isBox, keepDraft, markSent } from './drafts.ts'
+import { autosaved, type Control, draftKey, fill, isBox, keepDraft, markSent, readTabDraft } from './drafts.ts'
 import { Notice } from './notice.tsx'
 
 type Values = Record<string, string>
@@ -59,7 +59,7 @@ type Autosave = {
  * only copy, the server's. The exception is the Back button, which shows the same page from before the autosave.
  */
 function readKept(key: string, pageId: string | undefined): Values {
-  const { autosavedOn, autosavedField = '', ...kept } = JSON.parse(draftAt(key) ?? '{}') as Values
+  const { autosavedOn, autosavedField = '', ...kept } = JSON.parse(readTabDraft(key) ?? '{}') as Values
   if (autosavedOn !== pageId) delete kept[autosavedField]
   return kept
 }
@@ -70,7 +70,7 @@ function readKept(key: string, pageId: string | undefined): Values {
 function completeDiscard(key: string): void {
   const query = new URLSearchParams(location.search)
   const at = query.get('done') === 'discarded' ? query.get('at') : null
-  if (at === null || draftAt(`${key} discarded`) === at) return
+  if (at === null || readTabDraft(`${key} discarded`) === at) return
   keepDraft(key, '')
   keepDraft(`${key} discarded`, at)
 }

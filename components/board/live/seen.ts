@@ -1,4 +1,4 @@
-import { draftAt, draftKey, keepDraft } from '#components/ui/drafts.ts'
+import { draftKey, keepDraft, readTabDraft } from '#components/ui/drafts.ts'
 import type { Id } from '#lib/board/model/state'
 import type { BoardView } from '#lib/board/view/view'
 import type { GapTracker, LastSeen, SeenView } from './missed.ts'
@@ -27,7 +27,7 @@ export function createLastSeenStore(gap: GapTracker, { boardId, who, view }: Las
      * it.
      */
     start(): () => void {
-      gap.resume(leftIn(draftAt(name())))
+      gap.resume(leftIn(readTabDraft(name())))
       document.addEventListener('visibilitychange', look)
       window.addEventListener('pagehide', keep)
       return () => {

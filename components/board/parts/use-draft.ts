@@ -3,7 +3,7 @@
 import { type RefObject, useEffect } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { viewerIdsOf } from '#components/board/live/store.ts'
-import { draftAt, draftKey, keepDraft } from '#components/ui/drafts.ts'
+import { draftKey, keepDraft, readTabDraft } from '#components/ui/drafts.ts'
 
 /** Stored value of a checked checkbox. */
 export const checkedDraftValue = 'on'
@@ -20,7 +20,7 @@ export function useDraft(
 ): (text: string) => void {
   const name = useDraftKey(key)
   useEffect(() => {
-    const kept = name === null ? null : draftAt(name)
+    const kept = name === null ? null : readTabDraft(name)
     const input = field.current
     if (!kept || !input) return
     if (input.type === 'checkbox') return void Object.assign(input, { checked: true })

@@ -10,7 +10,7 @@ import { Said } from '#components/board/parts/said.tsx'
 import { TopicCard } from '#components/board/topics/card.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
-import { draftAt, draftKey, keepDraft } from '#components/ui/drafts.ts'
+import { draftKey, keepDraft, readTabDraft } from '#components/ui/drafts.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import { counted } from '#lib/wording'
 import { needsDecision, TableList } from './table-list.tsx'
@@ -80,7 +80,7 @@ function useKeptRunning(): void {
   const { store } = useBoardLive()
   const name = useRunningName()
   useEffect(() => {
-    const table = Number(draftAt(name))
+    const table = Number(readTabDraft(name))
     if (table) store.setRunsTable(table)
   }, [name, store])
 }

@@ -5,7 +5,7 @@ import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { viewerIdsOf } from '#components/board/live/store.ts'
 import { bidiIsolate } from '#components/board/live/words.ts'
 import { Button } from '#components/ui/button.tsx'
-import { draftAt, draftKey, keepDraft } from '#components/ui/drafts.ts'
+import { draftKey, keepDraft, readTabDraft } from '#components/ui/drafts.ts'
 import type { Id } from '#lib/board/model/state'
 import { LineForm } from './line-form.tsx'
 import { parseLineDraft } from './use-line-draft.ts'
@@ -35,9 +35,9 @@ export function UnsentNote(): ReactNode {
     const ended = last.current
     last.current = current
     // After a reload no topic has just ended, so look for a draft on any discussed topic.
-    const found = view.topics.find(({ id, status }) => status === 'discussed' && draftAt(nameOf(id)))
+    const found = view.topics.find(({ id, status }) => status === 'discussed' && readTabDraft(nameOf(id)))
     const topicId = ended === undefined ? found?.id : ended
-    if (!topicId || topicId === current || !draftAt(nameOf(topicId))) return
+    if (!topicId || topicId === current || !readTabDraft(nameOf(topicId))) return
     const field = focused.current
     const typing = field instanceof Element && !field.isConnected && document.activeElement === document.body
     leave({ topicId, name: nameOf(topicId), typing })
@@ -48,7 +48,7 @@ export function UnsentNote(): ReactNode {
   }, [left])
 
   if (!left || title === undefined || left.topicId === current) return null
-  const draft = draftAt(left.name)
+  const draft = readTabDraft(left.name)
   const discard = (
     <Button
       size="small"

@@ -1,7 +1,7 @@
 import { useEffect } from 'react'
 import { lineNames } from '#components/board/live/words.ts'
 import { useDraftKey } from '#components/board/parts/use-draft.ts'
-import { draftAt, keepDraft } from '#components/ui/drafts.ts'
+import { keepDraft, readTabDraft } from '#components/ui/drafts.ts'
 import type { LineKind } from '#lib/board/model/state'
 import type { LineView } from '#lib/board/view/view'
 
@@ -15,7 +15,7 @@ export type LineDraft = { kind: LineKind; text: string } & Pick<LineView, 'owner
 export function useLineDraft(key: string | null, onKept: (draft: LineDraft) => void): (draft: LineDraft) => void {
   const name = useDraftKey(key)
   useEffect(() => {
-    const kept = name === null ? null : draftAt(name)
+    const kept = name === null ? null : readTabDraft(name)
     if (kept) onKept(parseLineDraft(kept))
   }, [name, onKept])
   return (draft) => {
