@@ -1,4 +1,4 @@
-import { type Control, fill, isBox, keepDraft, markSent, readTabDraft } from '#components/ui/drafts.ts'
+import { type Control, fill, isBox, markSent, readTabDraft, storeTabDraft } from '#components/ui/drafts.ts'
 import { say } from '#components/ui/toasts.ts'
 
 // Restores the text of a form whose submission caused an error. The text is in this tab’s session storage, so that it
@@ -37,7 +37,7 @@ export function storeFailedForm(): TypedField[] {
   // The form was not saved, so the next successful save must not delete its draft.
   markSent(null)
   if (last?.path !== location.pathname || !last.fields.some(({ value }) => value.trim() !== '')) return []
-  if (!last.isKept) keepDraft(key, JSON.stringify(last))
+  if (!last.isKept) storeTabDraft(key, JSON.stringify(last))
   return last.fields.filter(({ value }) => value.trim() !== '')
 }
 
@@ -78,7 +78,7 @@ function fillIn(fields: readonly TypedField[]): void {
       const control = controlsOf(form).find((one) => one.name === name)
       if (control) fill(control, value)
     }
-    keepDraft(key, '')
+    storeTabDraft(key, '')
     say('Your text is back. Please send it again.')
   }, everyMs)
 }

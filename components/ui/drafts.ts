@@ -9,7 +9,7 @@ export function readTabDraft(name: string): string | null {
   return attempt(() => sessionStorage.getItem(name))
 }
 
-export function keepDraft(name: string, text: string): void {
+export function storeTabDraft(name: string, text: string): void {
   attempt(() => (text === '' ? sessionStorage.removeItem(name) : sessionStorage.setItem(name, text)))
 }
 
@@ -25,13 +25,13 @@ const sent = `${start}sent`
 
 /** Records which draft's form was submitted. Pass null if the submission was refused. */
 export function markSent(name: string | null): void {
-  keepDraft(sent, name ?? '')
+  storeTabDraft(sent, name ?? '')
 }
 
 /** Deletes the draft of the submitted form. Call once the form has been saved. */
 export function forgetSent(): void {
   const name = readTabDraft(sent)
-  if (name !== null) keepDraft(name, '')
+  if (name !== null) storeTabDraft(name, '')
   markSent(null)
 }
 

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react'
 import { buttonClass } from './button-class.ts'
-import { autosaved, type Control, draftKey, fill, isBox, keepDraft, markSent, readTabDraft } from './drafts.ts'
+import { autosaved, type Control, draftKey, fill, isBox, markSent, readTabDraft, storeTabDraft } from './drafts.ts'
 import { Notice } from './notice.tsx'
 
 type Values = Record<string, string>
@@ -71,8 +71,8 @@ function completeDiscard(key: string): void {
   const query = new URLSearchParams(location.search)
   const at = query.get('done') === 'discarded' ? query.get('at') : null
   if (at === null || readTabDraft(`${key} discarded`) === at) return
-  keepDraft(key, '')
-  keepDraft(`${key} discarded`, at)
+  storeTabDraft(key, '')
+  storeTabDraft(`${key} discarded`, at)
 }
 
 /**
@@ -120,7 +120,7 @@ export function UnsavedDraft({
       const now = changesOf({ ...valuesOf(form), ...keptBasis.current }, before)
       const [field] = controlsOf(form).find(([, { name, value }]) => name === 'markdown' && value === onServer) ?? []
       const mark = field && { autosavedField: field, autosavedOn: pageId() }
-      keepDraft(key, now ? JSON.stringify({ ...now, ...mark }) : '')
+      storeTabDraft(key, now ? JSON.stringify({ ...now, ...mark }) : '')
     }
     keep()
     const addBasis = ({ formData }: FormDataEvent): void => {
@@ -146,7 +146,7 @@ export function UnsavedDraft({
   const discard = (): void => {
     place.current?.closest('form')?.reset()
     keptBasis.current = {}
-    keepDraft(key, '')
+    storeTabDraft(key, '')
     setRestored(false)
   }
   const press = autosave

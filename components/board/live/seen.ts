@@ -1,4 +1,4 @@
-import { draftKey, keepDraft, readTabDraft } from '#components/ui/drafts.ts'
+import { draftKey, readTabDraft, storeTabDraft } from '#components/ui/drafts.ts'
 import type { Id } from '#lib/board/model/state'
 import type { BoardView } from '#lib/board/view/view'
 import type { GapTracker, LastSeen, SeenView } from './missed.ts'
@@ -14,7 +14,7 @@ export function createLastSeenStore(gap: GapTracker, { boardId, who, view }: Las
 
   function keep(): void {
     const { at, view: seen } = gap.seen(view())
-    keepDraft(name(), JSON.stringify({ at, view: outlineOf(seen) }))
+    storeTabDraft(name(), JSON.stringify({ at, view: outlineOf(seen) }))
   }
 
   function look(): void {

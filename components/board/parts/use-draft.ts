@@ -3,7 +3,7 @@
 import { type RefObject, useEffect } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { viewerIdsOf } from '#components/board/live/store.ts'
-import { draftKey, keepDraft, readTabDraft } from '#components/ui/drafts.ts'
+import { draftKey, readTabDraft, storeTabDraft } from '#components/ui/drafts.ts'
 
 /** Stored value of a checked checkbox. */
 export const checkedDraftValue = 'on'
@@ -29,7 +29,7 @@ export function useDraft(
     onKept?.(kept)
   }, [name, field, onKept])
   return (text) => {
-    if (name !== null) keepDraft(name, text)
+    if (name !== null) storeTabDraft(name, text)
   }
 }
 

@@ -10,7 +10,7 @@ import { Said } from '#components/board/parts/said.tsx'
 import { TopicCard } from '#components/board/topics/card.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
-import { draftKey, keepDraft, readTabDraft } from '#components/ui/drafts.ts'
+import { draftKey, readTabDraft, storeTabDraft } from '#components/ui/drafts.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import { counted } from '#lib/wording'
 import { needsDecision, TableList } from './table-list.tsx'
@@ -60,7 +60,7 @@ function RunButton(): ReactNode {
   const name = useRunningName()
   function toggle(): void {
     store.setRunsTable(runs ? null : table)
-    keepDraft(name, runs ? '' : String(table))
+    storeTabDraft(name, runs ? '' : String(table))
   }
   return (
     <Button size="small" variant="secondary" className="needs-script" onClick={toggle}>

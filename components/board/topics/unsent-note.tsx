@@ -5,7 +5,7 @@ import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { viewerIdsOf } from '#components/board/live/store.ts'
 import { bidiIsolate } from '#components/board/live/words.ts'
 import { Button } from '#components/ui/button.tsx'
-import { draftKey, keepDraft, readTabDraft } from '#components/ui/drafts.ts'
+import { draftKey, readTabDraft, storeTabDraft } from '#components/ui/drafts.ts'
 import type { Id } from '#lib/board/model/state'
 import { LineForm } from './line-form.tsx'
 import { parseLineDraft } from './use-line-draft.ts'
@@ -54,7 +54,7 @@ export function UnsentNote(): ReactNode {
       size="small"
       variant="quiet"
       onClick={() => {
-        keepDraft(left.name, '')
+        storeTabDraft(left.name, '')
         leave(null)
       }}
     >

@@ -1,7 +1,7 @@
 import { useEffect } from 'react'
 import { lineNames } from '#components/board/live/words.ts'
 import { useDraftKey } from '#components/board/parts/use-draft.ts'
-import { keepDraft, readTabDraft } from '#components/ui/drafts.ts'
+import { readTabDraft, storeTabDraft } from '#components/ui/drafts.ts'
 import type { LineKind } from '#lib/board/model/state'
 import type { LineView } from '#lib/board/view/view'
 
@@ -19,7 +19,7 @@ export function useLineDraft(key: string | null, onKept: (draft: LineDraft) => v
     if (kept) onKept(parseLineDraft(kept))
   }, [name, onKept])
   return (draft) => {
-    if (name !== null) keepDraft(name, draft.text === '' ? '' : JSON.stringify(draft))
+    if (name !== null) storeTabDraft(name, draft.text === '' ? '' : JSON.stringify(draft))
   }
 }
 
