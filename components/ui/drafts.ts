@@ -14,7 +14,7 @@ export function storeTabDraft(name: string, text: string): void {
 }
 
 /** Deletes all drafts of this tab. Called on sign-out. */
-export function forgetDrafts(): void {
+export function deleteAllDrafts(): void {
   attempt(() => {
     for (const name of Object.keys(sessionStorage)) if (name.startsWith(start)) sessionStorage.removeItem(name)
   })

@@ -1,4 +1,4 @@
-import { forgetDrafts } from '#components/ui/drafts.ts'
+import { deleteAllDrafts } from '#components/ui/drafts.ts'
 import { checkAdmission } from '#lib/board/decide/people'
 import type { Frames } from '#lib/board/live/frames'
 import type { BoardCommand } from '#lib/board/model/schema'
@@ -235,7 +235,7 @@ export function createBoardStore(first: Snapshot, opened: Viewer, now: () => num
     /** Ends the session: drops everything that only a member or moderator may have. */
     signOut(): void {
       if (!viewer.member) return
-      forgetDrafts()
+      deleteAllDrafts()
       viewer = { member: null, moderator: false, going: false }
       server = { ...server, me: null }
       draw({ viewer, signedOut: true, news: said('You’re signed out.', 'own') })
