@@ -1,4 +1,4 @@
-import { type Control, fill, isBox, markSent, readTabDraft, storeTabDraft } from '#components/ui/drafts.ts'
+import { type Control, fill, isBox, markDraftSubmitted, readTabDraft, storeTabDraft } from '#components/ui/drafts.ts'
 import { say } from '#components/ui/toasts.ts'
 
 // Restores the text of a form whose submission caused an error. The text is in this tab’s session storage, so that it
@@ -35,7 +35,7 @@ export function startFormRecovery(): void {
 /** Call after an error. Stores the last submitted form's values, and returns the fields that are not empty. */
 export function storeFailedForm(): TypedField[] {
   // The form was not saved, so the next successful save must not delete its draft.
-  markSent(null)
+  markDraftSubmitted(null)
   if (last?.path !== location.pathname || !last.fields.some(({ value }) => value.trim() !== '')) return []
   if (!last.isKept) storeTabDraft(key, JSON.stringify(last))
   return last.fields.filter(({ value }) => value.trim() !== '')

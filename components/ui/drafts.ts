@@ -24,7 +24,7 @@ export function deleteAllDrafts(): void {
 const sent = `${start}sent`
 
 /** Records which draft's form was submitted. Pass null if the submission was refused. */
-export function markSent(name: string | null): void {
+export function markDraftSubmitted(name: string | null): void {
   storeTabDraft(sent, name ?? '')
 }
 
@@ -32,7 +32,7 @@ export function markSent(name: string | null): void {
 export function forgetSent(): void {
   const name = readTabDraft(sent)
   if (name !== null) storeTabDraft(name, '')
-  markSent(null)
+  markDraftSubmitted(null)
 }
 
 /** Runs a storage call and returns null if it throws. Storage can be full or blocked, which only loses the draft. */

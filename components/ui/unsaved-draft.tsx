@@ -2,7 +2,16 @@
 
 import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react'
 import { buttonClass } from './button-class.ts'
-import { autosaved, type Control, draftKey, fill, isBox, markSent, readTabDraft, storeTabDraft } from './drafts.ts'
+import {
+  autosaved,
+  type Control,
+  draftKey,
+  fill,
+  isBox,
+  markDraftSubmitted,
+  readTabDraft,
+  storeTabDraft,
+} from './drafts.ts'
 import { Notice } from './notice.tsx'
 
 type Values = Record<string, string>
@@ -127,7 +136,7 @@ export function UnsavedDraft({
       for (const [name, value] of Object.entries(keptBasis.current)) formData.set(name, value)
     }
     const send = (): void => {
-      markSent(key)
+      markDraftSubmitted(key)
       // Clear the base version after this submission has read the form. The response brings the next one.
       setTimeout(() => {
         keptBasis.current = {}
@@ -141,7 +150,7 @@ export function UnsavedDraft({
   }, [key])
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: each answer that comes back here was no save
-  useEffect(() => markSent(null), [answer])
+  useEffect(() => markDraftSubmitted(null), [answer])
 
   const discard = (): void => {
     place.current?.closest('form')?.reset()
