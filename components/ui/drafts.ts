@@ -29,7 +29,7 @@ export function markDraftSubmitted(name: string | null): void {
 }
 
 /** Deletes the draft of the submitted form. Call once the form has been saved. */
-export function forgetSent(): void {
+export function deleteSubmittedDraft(): void {
   const name = readTabDraft(sent)
   if (name !== null) storeTabDraft(name, '')
   markDraftSubmitted(null)

@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useEffect, useState } from 'react'
-import { forgetSent } from './drafts.ts'
+import { deleteSubmittedDraft } from './drafts.ts'
 import { Notice } from './notice.tsx'
 import { say } from './toasts.ts'
 import { useHydrated } from './use-hydrated.ts'
@@ -16,7 +16,7 @@ export function SaidOnce({ title, className }: { title: string; className?: stri
   useEffect(() => {
     if (!asToast) return
     say(title)
-    forgetSent()
+    deleteSubmittedDraft()
     forget()
   }, [asToast, title])
   return asToast ? null : <Notice tone="success" title={title} {...(className && { className })} />
