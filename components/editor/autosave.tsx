@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react'
 import { formValues } from '#components/desk/form-state.ts'
-import { autosaved } from '#components/ui/drafts.ts'
+import { autosavedEvent } from '#components/ui/drafts.ts'
 import type { TextRef } from '#lib/notes/editor/schema'
 import { ok } from '#lib/result'
 import { type AutosaveState, createAutosaver } from './autosaver.ts'
@@ -18,7 +18,7 @@ export function Autosave({ text }: { text: TextRef }): ReactNode {
     if (!form) return ok(null)
     const { markdown = '', revision = '', formId = '', resumedId = '' } = formValues(new FormData(form))
     const sent = await send({ markdown, revision, formId, resumedId })
-    if (sent.ok) form.dispatchEvent(new CustomEvent(autosaved, { detail: markdown }))
+    if (sent.ok) form.dispatchEvent(new CustomEvent(autosavedEvent, { detail: markdown }))
     return sent
   })
 

@@ -45,7 +45,7 @@ function attempt<T>(work: () => T): T | null {
 }
 
 /** The name of the DOM event that a form gets once its `markdown` field is autosaved. `detail` is the saved text. */
-export const autosaved = 'autosaved'
+export const autosavedEvent = 'autosaved'
 
 export type Control = HTMLInputElement | HTMLTextAreaElement | HTMLSelectElement
 

@@ -3,7 +3,7 @@
 import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react'
 import { buttonClass } from './button-class.ts'
 import {
-  autosaved,
+  autosavedEvent,
   type Control,
   draftKey,
   fill,
@@ -144,7 +144,7 @@ export function UnsavedDraft({
     }
     const stop = new AbortController()
     form.addEventListener('formdata', addBasis, stop)
-    for (const type of ['input', 'change', autosaved]) form.addEventListener(type, keep, stop)
+    for (const type of ['input', 'change', autosavedEvent]) form.addEventListener(type, keep, stop)
     form.addEventListener('submit', send, stop)
     return () => stop.abort()
   }, [key])
