@@ -1,4 +1,11 @@
-import { type Control, fill, isBox, markDraftSubmitted, readTabDraft, storeTabDraft } from '#components/ui/drafts.ts'
+import {
+  type Control,
+  fill,
+  isCheckable,
+  markDraftSubmitted,
+  readTabDraft,
+  storeTabDraft,
+} from '#components/ui/drafts.ts'
 import { say } from '#components/ui/toasts.ts'
 
 // Restores the text of a form whose submission caused an error. The text is in this tab’s session storage, so that it
@@ -55,7 +62,7 @@ function controlsOf(form: HTMLFormElement): Control[] {
 
 function fieldsOf(form: HTMLFormElement): TypedField[] {
   return controlsOf(form)
-    .filter((control) => !isBox(control))
+    .filter((control) => !isCheckable(control))
     .map((control) => ({
       name: control.name,
       label: control.labels?.[0]?.firstChild?.textContent?.trim() || control.title || control.name,

@@ -49,11 +49,11 @@ export const autosavedEvent = 'autosaved'
 
 export type Control = HTMLInputElement | HTMLTextAreaElement | HTMLSelectElement
 
-export const isBox = (control: Control): control is HTMLInputElement => /^(?:checkbox|radio)$/.test(control.type)
+export const isCheckable = (control: Control): control is HTMLInputElement => /^(?:checkbox|radio)$/.test(control.type)
 
 /** Sets a value and fires the events of typing, so that React notices the change. */
 export function fill(control: Control, value: string): void {
-  if (isBox(control)) {
+  if (isCheckable(control)) {
     if (String(control.checked) !== value) control.click()
   } else if (control.value !== value) {
     Object.getOwnPropertyDescriptor(Object.getPrototypeOf(control), 'value')?.set?.call(control, value)

@@ -7,7 +7,7 @@ import {
   type Control,
   draftKey,
   fill,
-  isBox,
+  isCheckable,
   markDraftSubmitted,
   readTabDraft,
   storeTabDraft,
@@ -32,7 +32,7 @@ function controlsOf(form: HTMLFormElement): [string, Control][] {
   })
 }
 
-const currentValue = (control: Control): string => (isBox(control) ? String(control.checked) : control.value)
+const currentValue = (control: Control): string => (isCheckable(control) ? String(control.checked) : control.value)
 
 function valuesOf(form: HTMLFormElement, read = currentValue): Values {
   return Object.fromEntries(controlsOf(form).map(([name, control]) => [name, read(control)]))
@@ -40,7 +40,7 @@ function valuesOf(form: HTMLFormElement, read = currentValue): Values {
 
 /** The value that the server rendered. It differs from the current value if the user typed before hydration. */
 function sentValue(control: Control): string {
-  if (isBox(control)) return String(control.defaultChecked)
+  if (isCheckable(control)) return String(control.defaultChecked)
   return 'defaultValue' in control && control.type !== 'hidden' ? control.defaultValue : control.value
 }
 
