@@ -1,9 +1,9 @@
 import {
   type Control,
-  fill,
   isCheckable,
   markDraftSubmitted,
   readTabDraft,
+  setControlValue,
   storeTabDraft,
 } from '#components/ui/drafts.ts'
 import { say } from '#components/ui/toasts.ts'
@@ -83,7 +83,7 @@ function fillIn(fields: readonly TypedField[]): void {
     if (!form) return
     for (const { name, value } of fields) {
       const control = controlsOf(form).find((one) => one.name === name)
-      if (control) fill(control, value)
+      if (control) setControlValue(control, value)
     }
     storeTabDraft(key, '')
     say('Your text is back. Please send it again.')

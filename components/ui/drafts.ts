@@ -52,7 +52,7 @@ export type Control = HTMLInputElement | HTMLTextAreaElement | HTMLSelectElement
 export const isCheckable = (control: Control): control is HTMLInputElement => /^(?:checkbox|radio)$/.test(control.type)
 
 /** Sets a value and fires the events of typing, so that React notices the change. */
-export function fill(control: Control, value: string): void {
+export function setControlValue(control: Control, value: string): void {
   if (isCheckable(control)) {
     if (String(control.checked) !== value) control.click()
   } else if (control.value !== value) {

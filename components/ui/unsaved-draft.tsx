@@ -6,10 +6,10 @@ import {
   autosavedEvent,
   type Control,
   draftKey,
-  fill,
   isCheckable,
   markDraftSubmitted,
   readTabDraft,
+  setControlValue,
   storeTabDraft,
 } from './drafts.ts'
 import { Notice } from './notice.tsx'
@@ -119,7 +119,7 @@ export function UnsavedDraft({
         const value = kept[id]
         if (value === undefined) continue
         if (basis.includes(id)) keptBasis.current[id] = value
-        else if (currentValue(control) === sentValue(control)) fill(control, value)
+        else if (currentValue(control) === sentValue(control)) setControlValue(control, value)
       }
       setRestored(true)
     }
