@@ -1,5 +1,5 @@
 import {
-  type Control,
+  type FormControl,
   isCheckable,
   markDraftSubmitted,
   readTabDraft,
@@ -48,9 +48,9 @@ export function storeFailedForm(): TypedField[] {
   return last.fields.filter(({ value }) => value.trim() !== '')
 }
 
-function controlsOf(form: HTMLFormElement): Control[] {
+function controlsOf(form: HTMLFormElement): FormControl[] {
   return [...form.elements].filter(
-    (element): element is Control =>
+    (element): element is FormControl =>
       (element instanceof HTMLInputElement ||
         element instanceof HTMLTextAreaElement ||
         element instanceof HTMLSelectElement) &&

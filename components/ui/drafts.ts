@@ -47,12 +47,13 @@ function attempt<T>(work: () => T): T | null {
 /** The name of the DOM event that a form gets once its `markdown` field is autosaved. `detail` is the saved text. */
 export const autosavedEvent = 'autosaved'
 
-export type Control = HTMLInputElement | HTMLTextAreaElement | HTMLSelectElement
+export type FormControl = HTMLInputElement | HTMLTextAreaElement | HTMLSelectElement
 
-export const isCheckable = (control: Control): control is HTMLInputElement => /^(?:checkbox|radio)$/.test(control.type)
+export const isCheckable = (control: FormControl): control is HTMLInputElement =>
+  /^(?:checkbox|radio)$/.test(control.type)
 
 /** Sets a value and fires the events of typing, so that React notices the change. */
-export function setControlValue(control: Control, value: string): void {
+export function setControlValue(control: FormControl, value: string): void {
   if (isCheckable(control)) {
     if (String(control.checked) !== value) control.click()
   } else if (control.value !== value) {

@@ -4,8 +4,8 @@ import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'rea
 import { buttonClass } from './button-class.ts'
 import {
   autosavedEvent,
-  type Control,
   draftKey,
+  type FormControl,
   isCheckable,
   markDraftSubmitted,
   readTabDraft,
@@ -20,10 +20,10 @@ type Values = Record<string, string>
 const basis = ['revision', 'seen', 'opened']
 
 /** A form's editable controls and its base version fields, each with the key under which its value is stored. */
-function controlsOf(form: HTMLFormElement): [string, Control][] {
-  return [...form.elements].flatMap((element): [string, Control][] => {
+function controlsOf(form: HTMLFormElement): [string, FormControl][] {
+  return [...form.elements].flatMap((element): [string, FormControl][] => {
     if (!('value' in element) || !/^(?:input|textarea|select)$/i.test(element.tagName)) return []
-    const control = element as Control
+    const control = element as FormControl
     if (basis.includes(control.name)) return [[control.name, control]]
     const fixed = /^(?:hidden|file|password|submit)$/.test(control.type) || ('readOnly' in control && control.readOnly)
     // An editor's hidden textarea has passed its id to the editor, so it has the key in `data-draft`.
@@ -32,14 +32,14 @@ function controlsOf(form: HTMLFormElement): [string, Control][] {
   })
 }
 
-const currentValue = (control: Control): string => (isCheckable(control) ? String(control.checked) : control.value)
+const currentValue = (control: FormControl): string => (isCheckable(control) ? String(control.checked) : control.value)
 
 function valuesOf(form: HTMLFormElement, read = currentValue): Values {
   return Object.fromEntries(controlsOf(form).map(([name, control]) => [name, read(control)]))
 }
 
 /** The value that the server rendered. It differs from the current value if the user typed before hydration. */
-function sentValue(control: Control): string {
+function sentValue(control: FormControl): string {
   if (isCheckable(control)) return String(control.defaultChecked)
   return 'defaultValue' in control && control.type !== 'hidden' ? control.defaultValue : control.value
 }
