@@ -12,7 +12,7 @@ import { Page, PageHeader } from '#components/layout/page.tsx'
 import { OpenActions } from '#components/notes/open-actions.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
-import { Empty } from '#components/ui/empty.tsx'
+import { EmptyState } from '#components/ui/empty.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { mayEditEvents } from '#lib/events/policy'
 import { getDeskEvent, getNextEvent } from '#lib/events/queries'
@@ -70,7 +70,9 @@ export default async function DeskPage({ searchParams }: PageProps<'/organize'>)
             </EventLead>
           ) : (
             <Card className="mb-5">
-              <Empty className="py-4">No event is coming up. Once you publish one, its numbers show here.</Empty>
+              <EmptyState className="py-4">
+                No event is coming up. Once you publish one, its numbers show here.
+              </EmptyState>
             </Card>
           )}
           <ToDoList problems={problems} toDos={toDos} suggestions={suggestions}>

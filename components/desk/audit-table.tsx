@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { Empty } from '#components/ui/empty.tsx'
+import { EmptyState } from '#components/ui/empty.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { AuditRow, AuditSubject } from '#lib/events/audit/view'
@@ -24,7 +24,7 @@ export function AuditTable({
     <Table
       caption={caption}
       showCaption
-      empty={<Empty>No entries {of ? 'like this ' : ''}in the past year.</Empty>}
+      empty={<EmptyState>No entries {of ? 'like this ' : ''}in the past year.</EmptyState>}
       columns={[{ label: 'When' }, { label: 'Who' }, { label: 'Action' }, { label: 'Subject' }]}
       rows={rows.map((row) => ({
         key: row.id,

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { Badge } from '#components/ui/badge.tsx'
-import { Empty } from '#components/ui/empty.tsx'
+import { EmptyState } from '#components/ui/empty.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
@@ -26,7 +26,7 @@ export function PeopleTable({
       caption={caption}
       showCaption
       middle
-      empty={<Empty>No one with that name, email address or tag.</Empty>}
+      empty={<EmptyState>No one with that name, email address or tag.</EmptyState>}
       columns={[{ label: 'Name' }, { label: 'Email' }, { label: 'Role' }, { label: 'Since' }]}
       rows={people.map((person) => ({
         key: person.id,

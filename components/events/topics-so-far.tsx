@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { Section } from '#components/layout/page.tsx'
-import { Empty } from '#components/ui/empty.tsx'
+import { EmptyState } from '#components/ui/empty.tsx'
 import { counted } from '#lib/wording'
 import { BoardLink } from './board-link.tsx'
 import { type TopicLine, TopicNotes } from './topic-notes.tsx'
@@ -41,9 +41,9 @@ export function TopicsSoFar({
   if (topics.length + earlier.length === 0)
     return (
       <Section title={title}>
-        <Empty action={way} className="py-4!">
+        <EmptyState action={way} className="py-4!">
           {secret > 0 ? secretWords(secret) : 'No topics yet. Propose the first one.'}
-        </Empty>
+        </EmptyState>
       </Section>
     )
   const remarks = [

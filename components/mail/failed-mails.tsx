@@ -4,7 +4,7 @@ import { DeskTime } from '#components/desk/desk-time.tsx'
 import type { FormAction } from '#components/desk/form-state.ts'
 import { mailKindLabel } from '#components/desk/mail-kinds.ts'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
-import { Empty } from '#components/ui/empty.tsx'
+import { EmptyState } from '#components/ui/empty.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { zoneName } from '#lib/date-format'
@@ -25,7 +25,7 @@ export function FailedMails({
     <Table
       caption={`${counted(mails.length, 'email')}, latest first, in ${zoneName(zone)}`}
       showCaption
-      empty={<Empty>No emails have failed. We’ll list the ones we can’t deliver, with the reason.</Empty>}
+      empty={<EmptyState>No emails have failed. We’ll list the ones we can’t deliver, with the reason.</EmptyState>}
       columns={[
         { label: 'Email' },
         { label: 'To' },

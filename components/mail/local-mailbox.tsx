@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { cx } from '#components/ui/cx.ts'
-import { Empty } from '#components/ui/empty.tsx'
+import { EmptyState } from '#components/ui/empty.tsx'
 import { MailPreview } from './mail-preview.tsx'
 
 export type LocalMailView = {
@@ -43,7 +43,7 @@ export function LocalMailbox({
   href: (id: string) => string
 }): ReactNode {
   const open = mails.find(({ id }) => id === chosen) ?? mails[0]
-  if (!open) return <Empty>No emails yet. Save a seat or sign in, and the email shows up here.</Empty>
+  if (!open) return <EmptyState>No emails yet. Save a seat or sign in, and the email shows up here.</EmptyState>
   return (
     <div className="grid items-start gap-6 lg:grid-cols-[20rem_minmax(0,1fr)]">
       <OpenMail mail={open} />

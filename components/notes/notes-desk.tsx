@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
 import type { FormAction } from '#components/desk/form-state.ts'
 import type { TextFormAction } from '#components/editor/text-state.ts'
-import { Empty } from '#components/ui/empty.tsx'
+import { EmptyState } from '#components/ui/empty.tsx'
 import { TextArea } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
@@ -96,13 +96,13 @@ function Recipients({
 
 function NotBegun({ desk, begin }: { desk: DeskNotes; begin: FormAction }): ReactNode {
   const { event, board, notYet } = desk
-  if (notYet) return <Empty>{notYet}</Empty>
+  if (notYet) return <EmptyState>{notYet}</EmptyState>
   const words =
     board === 'closed'
       ? 'The board is closed. Use its topics and notes as your first draft.'
       : 'No notes yet. You can write them without a board, too.'
   return (
-    <Empty
+    <EmptyState
       action={
         <ActionForm action={begin} fields={{ eventId: event.id }} className="grid gap-4">
           <SubmitButton>{board === 'closed' ? 'Create a draft' : 'Start the notes'}</SubmitButton>
@@ -110,6 +110,6 @@ function NotBegun({ desk, begin }: { desk: DeskNotes; begin: FormAction }): Reac
       }
     >
       {words}
-    </Empty>
+    </EmptyState>
   )
 }

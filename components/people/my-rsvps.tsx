@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { Badge } from '#components/ui/badge.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
-import { Empty } from '#components/ui/empty.tsx'
+import { EmptyState } from '#components/ui/empty.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'
 import { formatDayAhead, formatTime, shortZoneName } from '#lib/date-format'
@@ -59,5 +59,5 @@ function NothingYet({ own }: { own: boolean }): ReactNode {
       See upcoming events
     </ButtonLink>
   )
-  return <Empty action={action}>No RSVPs yet. Save a seat at the next event.</Empty>
+  return <EmptyState action={action}>No RSVPs yet. Save a seat at the next event.</EmptyState>
 }

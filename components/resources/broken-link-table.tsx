@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { Empty } from '#components/ui/empty.tsx'
+import { EmptyState } from '#components/ui/empty.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
@@ -30,7 +30,7 @@ export function BrokenLinkTable({ links }: { links: readonly BrokenLink[] }): Re
       caption="Broken links"
       columns={[{ label: 'Link' }, { label: 'Fix it in' }]}
       rows={rows}
-      empty={<Empty>No broken links in published notes, pages, events, or site texts.</Empty>}
+      empty={<EmptyState>No broken links in published notes, pages, events, or site texts.</EmptyState>}
     />
   )
 }

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Chip, Chips } from '#components/ui/chip.tsx'
-import { Empty } from '#components/ui/empty.tsx'
+import { EmptyState } from '#components/ui/empty.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import { asTopic } from '#lib/resources/mentions/view'
@@ -30,7 +30,7 @@ export function ThingsToTry({
   )
   return (
     <>
-      <Empty action={action}>
+      <EmptyState action={action}>
         {wider === null ? (
           `Nothing found. Try different words${canPropose ? ', or bring it to the next event' : ''}.`
         ) : (
@@ -42,7 +42,7 @@ export function ThingsToTry({
             without them.
           </span>
         )}
-      </Empty>
+      </EmptyState>
       {tags.length > 0 ? (
         <section className="text-center">
           <h2 className="eyebrow mb-3">Or browse by tag</h2>

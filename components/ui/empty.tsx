@@ -14,7 +14,7 @@ export function EmptyCup({ className }: { className?: string }): ReactNode {
 }
 
 /** An empty state: a cup, a sentence on what to do, and optionally a button to do it. */
-export function Empty({
+export function EmptyState({
   children,
   action,
   className,

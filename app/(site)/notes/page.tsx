@@ -4,7 +4,7 @@ import { notFoundPage } from '#app/guard'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { NotesList } from '#components/notes/notes-list.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
-import { Empty } from '#components/ui/empty.tsx'
+import { EmptyState } from '#components/ui/empty.tsx'
 import { currentActor } from '#lib/auth/current'
 import { getNotesPage } from '#lib/notes/queries'
 import { paths } from '#lib/paths'
@@ -28,9 +28,9 @@ export default async function AllNotesPage({ searchParams }: PageProps<'/notes'>
       {notes.length > 0 ? (
         <NotesList notes={notes} />
       ) : (
-        <Empty action={<ButtonLink href={paths.events()}>See the events</ButtonLink>}>
+        <EmptyState action={<ButtonLink href={paths.events()}>See the events</ButtonLink>}>
           No notes yet. We’ll post them after the next event.
-        </Empty>
+        </EmptyState>
       )}
       {page > 1 || hasOlder ? (
         <nav aria-label="Pages" className="mt-8 flex flex-wrap justify-between gap-3">

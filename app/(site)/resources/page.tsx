@@ -6,7 +6,7 @@ import { Page, PageHeader } from '#components/layout/page.tsx'
 import { ItemList } from '#components/resources/item-list.tsx'
 import { LibraryFilter } from '#components/resources/library-filter.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
-import { Empty } from '#components/ui/empty.tsx'
+import { EmptyState } from '#components/ui/empty.tsx'
 import type { Actor } from '#lib/auth/actor'
 import { currentActor } from '#lib/auth/current'
 import { requestContext } from '#lib/http/context'
@@ -59,7 +59,7 @@ export default async function ResourcesPage({ searchParams }: Props): Promise<Re
         }
       />
       {isEmpty ? (
-        <Empty>Nothing here yet. We add what comes up at our table.</Empty>
+        <EmptyState>Nothing here yet. We add what comes up at our table.</EmptyState>
       ) : (
         <div className="library">
           <LibraryFilter {...{ wish, library, choices, search, href }} usualSort="recent" />
@@ -72,7 +72,7 @@ export default async function ResourcesPage({ searchParams }: Props): Promise<Re
               <Pager page={library.page} pages={library.pages} href={(page) => href({ ...wish, page })} />
             </section>
           ) : (
-            <Empty
+            <EmptyState
               className="self-start"
               action={
                 <ButtonLink href={paths.resources()} variant="secondary">
@@ -81,7 +81,7 @@ export default async function ResourcesPage({ searchParams }: Props): Promise<Re
               }
             >
               Nothing found. Try fewer words or filters.
-            </Empty>
+            </EmptyState>
           )}
         </div>
       )}

@@ -4,7 +4,7 @@ import { Page, PageHeader } from '#components/layout/page.tsx'
 import { SearchForm } from '#components/search/search-form.tsx'
 import { SearchResults } from '#components/search/search-results.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
-import { Empty } from '#components/ui/empty.tsx'
+import { EmptyState } from '#components/ui/empty.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { currentActor } from '#lib/auth/current'
 import { requestContext } from '#lib/http/context'
@@ -35,7 +35,7 @@ export default async function SearchPage({ searchParams }: PageProps<'/search'>)
           {found.value.results.length > 0 ? (
             <SearchResults results={found.value.results} />
           ) : page > 1 ? (
-            <Empty>No more results.</Empty>
+            <EmptyState>No more results.</EmptyState>
           ) : (
             <NoResults typed={q} />
           )}

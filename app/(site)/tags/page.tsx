@@ -5,7 +5,7 @@ import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { AdoptionCurve } from '#components/resources/adoption-curve.tsx'
 import { TagLinks } from '#components/resources/tag-links.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
-import { Empty } from '#components/ui/empty.tsx'
+import { EmptyState } from '#components/ui/empty.tsx'
 import { WayBack } from '#components/ui/way-back.tsx'
 import { currentActor } from '#lib/auth/current'
 import { paths } from '#lib/paths'
@@ -39,9 +39,9 @@ export default async function TagsPage({ searchParams }: PageProps<'/tags'>): Pr
             <Pager page={page} pages={pages} href={paths.tags} />
           </Section>
         ) : (
-          <Empty action={<ButtonLink href={paths.resources()}>See the library</ButtonLink>}>
+          <EmptyState action={<ButtonLink href={paths.resources()}>See the library</ButtonLink>}>
             No tags yet. They appear when something in the library has one.
-          </Empty>
+          </EmptyState>
         )}
       </div>
     </Page>

@@ -8,7 +8,7 @@ import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { ListFilter } from '#components/search/list-filter.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
-import { Empty } from '#components/ui/empty.tsx'
+import { EmptyState } from '#components/ui/empty.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { mayEditEvents } from '#lib/events/policy'
 import { getEventsPage } from '#lib/events/queries-lists'
@@ -52,7 +52,7 @@ export default async function DeskEventsPage({ searchParams }: PageProps<'/organ
         />
       ) : null}
       {filter && ahead.total + past.total === 0 ? (
-        <Empty>Nothing found. Try fewer words, or different ones.</Empty>
+        <EmptyState>Nothing found. Try fewer words, or different ones.</EmptyState>
       ) : null}
       {pastPage > 1 || (filter && ahead.total === 0) ? null : (
         <Section title="Upcoming" aside={count(ahead.total)}>
@@ -63,9 +63,9 @@ export default async function DeskEventsPage({ searchParams }: PageProps<'/organ
             announced={await getAnnounced(actor, ahead.events)}
             now={now}
             empty={
-              <Empty action={create}>
+              <EmptyState action={create}>
                 No upcoming events. Create the next one. It stays a draft until you publish it.
-              </Empty>
+              </EmptyState>
             }
           />
           <Pager page={ahead.page} pages={ahead.pages} href={(page) => paths.organizeEvents({ q, upcoming: page })} />

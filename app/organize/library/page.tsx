@@ -9,7 +9,7 @@ import { LibraryFilter } from '#components/resources/library-filter.tsx'
 import { ItemTable } from '#components/resources/library-tables.tsx'
 import { WaitingSuggestions } from '#components/resources/suggestion-lists.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
-import { Empty } from '#components/ui/empty.tsx'
+import { EmptyState } from '#components/ui/empty.tsx'
 import { paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/policy'
 import { getLibrary, getLibraryChoices } from '#lib/resources/queries-library'
@@ -55,11 +55,11 @@ export default async function LibraryDeskPage({ searchParams }: PageProps<'/orga
       {library.found > 0 ? (
         <ItemTable items={library.items} />
       ) : (
-        <Empty>
+        <EmptyState>
           {isFiltered(wish)
             ? 'Nothing found. Try fewer words or filters.'
             : 'Nothing here yet. Add a book, a talk, or a tool, or write a page.'}
-        </Empty>
+        </EmptyState>
       )}
       <Pager page={library.page} pages={library.pages} href={(page) => href({ ...wish, page })} />
     </Page>

@@ -6,7 +6,7 @@ import { Pager } from '#components/desk/pager.tsx'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { ReportCard } from '#components/people/reports/report-card.tsx'
-import { Empty } from '#components/ui/empty.tsx'
+import { EmptyState } from '#components/ui/empty.tsx'
 import { paths } from '#lib/paths'
 import { getReports } from '#lib/people/reports/queries'
 import { currentSite } from '#lib/site/current'
@@ -30,7 +30,7 @@ export default async function ReportsPage({ searchParams }: PageProps<'/organize
         lead="What people reported under the code of conduct. Only organizers can read this."
       />
       {reports.value.reports.length === 0 ? (
-        <Empty>No reports. If one comes in, we’ll email you.</Empty>
+        <EmptyState>No reports. If one comes in, we’ll email you.</EmptyState>
       ) : (
         <div className="grid max-w-[46rem] gap-6">
           {reports.value.reports.map((report) => (

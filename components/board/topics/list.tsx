@@ -7,7 +7,7 @@ import { useAfterHydration } from '#components/board/live/use-opened.ts'
 import { manualOrderSuffix } from '#components/board/live/words.ts'
 import { AllTopicsContext, allTopicsQuery } from '#components/board/parts/asked-whole.ts'
 import { cx } from '#components/ui/cx.ts'
-import { Empty } from '#components/ui/empty.tsx'
+import { EmptyState } from '#components/ui/empty.tsx'
 import { isSecret, type TopicStatus } from '#lib/board/model/state'
 import type { BoardView, TopicView } from '#lib/board/view/view'
 import { counted } from '#lib/wording'
@@ -73,7 +73,7 @@ export function TopicList({
       {status === 'open' ? <WhoReads /> : null}
       {status === 'open' ? <WhatIntroIs /> : null}
       {chips}
-      {ids.length === 0 ? <Empty className="py-6">{empty}</Empty> : null}
+      {ids.length === 0 ? <EmptyState className="py-6">{empty}</EmptyState> : null}
       <ul ref={list} className={cx('topics', grid && 'topics-grid', atOnce >= many && 'topics-many')}>
         {ids.slice(0, atOnce).map((id, at) => (
           <Fragment key={id}>

@@ -3,7 +3,7 @@
 import { type ReactNode, useState } from 'react'
 import { WithFace } from '#components/desk/with-face.tsx'
 import { Button } from '#components/ui/button.tsx'
-import { Empty } from '#components/ui/empty.tsx'
+import { EmptyState } from '#components/ui/empty.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -72,7 +72,7 @@ export function DoorList({
         />
       ) : null}
       {found.length > 0 ? null : shown.length === 0 ? (
-        <Empty>No RSVPs yet.</Empty>
+        <EmptyState>No RSVPs yet.</EmptyState>
       ) : (
         <p className="text-muted">No guest found. Try a part of the name.</p>
       )}

@@ -4,7 +4,7 @@ import { DeskTime } from '#components/desk/desk-time.tsx'
 import type { FormAction } from '#components/desk/form-state.ts'
 import { WithFace } from '#components/desk/with-face.tsx'
 import { Badge } from '#components/ui/badge.tsx'
-import { Empty } from '#components/ui/empty.tsx'
+import { EmptyState } from '#components/ui/empty.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -44,7 +44,7 @@ export function GuestTable({
       caption={caption(found, wish)}
       middle
       showCaption={found.found > 0}
-      empty={<Empty>{q ? 'No guest found. Try a part of the name.' : 'No one here.'}</Empty>}
+      empty={<EmptyState>{q ? 'No guest found. Try a part of the name.' : 'No one here.'}</EmptyState>}
       columns={[
         { label: 'Name' },
         ...(addresses ? [{ label: 'Email' }] : []),

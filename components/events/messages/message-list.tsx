@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { DeskTime } from '#components/desk/desk-time.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
-import { Empty } from '#components/ui/empty.tsx'
+import { EmptyState } from '#components/ui/empty.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { ListedMessage } from '#lib/events/messages/queries'
@@ -28,11 +28,11 @@ export function MessageList({
       <Table
         caption="Messages, latest first"
         empty={
-          <Empty>
+          <EmptyState>
             {eventId
               ? 'Anything else to tell guests, the waitlist, or subscribers? Write them a message.'
               : 'No messages yet.'}
-          </Empty>
+          </EmptyState>
         }
         columns={[{ label: 'Subject' }, { label: 'Status' }, { label: 'When' }, { label: 'Emails', end: true }]}
         rows={messages.map(({ id, subject, state, at, mailed }) => ({

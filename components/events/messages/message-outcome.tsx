@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { Pager } from '#components/desk/pager.tsx'
-import { Empty } from '#components/ui/empty.tsx'
+import { EmptyState } from '#components/ui/empty.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { MessageView } from '#lib/events/messages/queries'
@@ -40,7 +40,7 @@ export function MessageOutcome({
       </p>
       <Table
         caption="Recipients, failed ones first"
-        empty={<Empty>We keep delivery records for 30 days.</Empty>}
+        empty={<EmptyState>We keep delivery records for 30 days.</EmptyState>}
         columns={[{ label: 'To' }, { label: 'Status' }, { label: 'Reason' }]}
         rows={rows.map((row) => ({
           key: row.id,

@@ -3,7 +3,7 @@ import { ActionForm } from '#components/desk/action-form.tsx'
 import { DeskTime } from '#components/desk/desk-time.tsx'
 import type { FormAction } from '#components/desk/form-state.ts'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
-import { Empty } from '#components/ui/empty.tsx'
+import { EmptyState } from '#components/ui/empty.tsx'
 import { Table } from '#components/ui/table.tsx'
 import type { TokenView } from '#lib/people/access-tokens/view'
 
@@ -20,7 +20,7 @@ export function TokenTable({
   return (
     <Table
       caption="Access tokens"
-      empty={<Empty>No access tokens yet. Create one to let a program organize events.</Empty>}
+      empty={<EmptyState>No access tokens yet. Create one to let a program organize events.</EmptyState>}
       columns={[{ label: 'Name' }, { label: 'Created' }, { label: 'Last used' }, { label: 'Revoke', hideLabel: true }]}
       rows={tokens.map(({ id, name, owner, createdAt, usedAt }) => ({
         key: id,

@@ -1,6 +1,6 @@
 import { Fragment, type ReactNode } from 'react'
 import { DeskTime } from '#components/desk/desk-time.tsx'
-import { Empty } from '#components/ui/empty.tsx'
+import { EmptyState } from '#components/ui/empty.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
@@ -23,7 +23,7 @@ export function OfferTable({
   return (
     <Table
       caption={caption}
-      empty={<Empty>Nothing here. People can offer help on the “Get involved” page.</Empty>}
+      empty={<EmptyState>Nothing here. People can offer help on the “Get involved” page.</EmptyState>}
       columns={[
         { label: 'From' },
         { label: 'What' },

@@ -3,7 +3,7 @@ import { ActionForm } from '#components/desk/action-form.tsx'
 import { DeskTime } from '#components/desk/desk-time.tsx'
 import type { FormAction } from '#components/desk/form-state.ts'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
-import { Empty } from '#components/ui/empty.tsx'
+import { EmptyState } from '#components/ui/empty.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { type Subscriber, type SubscribersWish, sourceLabel } from '#lib/people/subscriptions/view'
 
@@ -30,7 +30,7 @@ export function SubscriberTable({
     <Table
       caption={search ? `${people} with “${search}”` : people}
       showCaption={found > 0}
-      empty={<Empty>{search ? 'No one with that name or email address.' : nobody}</Empty>}
+      empty={<EmptyState>{search ? 'No one with that name or email address.' : nobody}</EmptyState>}
       columns={[
         { label: 'Email' },
         { label: 'Confirmed' },

@@ -8,7 +8,7 @@ import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { DeadLinkTable } from '#components/resources/library-tables.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
-import { Empty } from '#components/ui/empty.tsx'
+import { EmptyState } from '#components/ui/empty.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { formatDay } from '#lib/date-format'
 import { paths } from '#lib/paths'
@@ -60,11 +60,11 @@ export default async function DeadLinksPage({
       />
       {gone ? <DeadLinkTable caption="Dead links" links={gone} /> : null}
       {dead > 0 ? null : (
-        <Empty>
+        <EmptyState>
           {total === 0
             ? 'We can visit the web address of each resource, and list those that no longer work.'
             : `We found no dead links${isRunning ? ' so far' : ''}.`}
-        </Empty>
+        </EmptyState>
       )}
       {unknown ? (
         <Section title="Couldn’t check">

@@ -6,7 +6,7 @@ import { DoneNotice } from '#components/desk/done-notice.tsx'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { NotesLinks, SuggestionList } from '#components/resources/suggestion-lists.tsx'
-import { Empty } from '#components/ui/empty.tsx'
+import { EmptyState } from '#components/ui/empty.tsx'
 import { getPastedAddresses } from '#lib/board/queries-links'
 import { paths } from '#lib/paths'
 import { getSuggestions } from '#lib/resources/suggestions/queries'
@@ -30,7 +30,9 @@ export default async function SuggestionsPage({
       <PageHeader title="Suggestions" />
       <div>
         {waiting + imported + ofNotes.length + ofBoards.length === 0 ? (
-          <Empty>Nothing to review. Links that members suggest, or share in notes and on boards, show up here.</Empty>
+          <EmptyState>
+            Nothing to review. Links that members suggest, or share in notes and on boards, show up here.
+          </EmptyState>
         ) : null}
         {waiting > 0 ? (
           <Section title="From members" aside={waiting}>

@@ -11,7 +11,7 @@ import { GuestTable } from '#components/events/guests/guest-table.tsx'
 import { EventFrame } from '#components/events/overview/event-frame.tsx'
 import { Section } from '#components/layout/page.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
-import { Empty } from '#components/ui/empty.tsx'
+import { EmptyState } from '#components/ui/empty.tsx'
 import { getWalkIns } from '#lib/events/check-in/queries'
 import { getAllGuests, getGuests, getRemovable, getToApprove } from '#lib/events/guests/queries'
 import { guestsWish } from '#lib/events/guests/schema'
@@ -75,7 +75,7 @@ export default async function GuestsPage({
         </Section>
       ) : null}
       {guests.counts.all === 0 ? (
-        <Empty>{nobody(event.status, past)}</Empty>
+        <EmptyState>{nobody(event.status, past)}</EmptyState>
       ) : (
         <>
           <GuestFilter eventId={id} wish={wish} found={guests} past={past} addresses={addresses} />
