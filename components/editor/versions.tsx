@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { DeskTime } from '#components/desk/desk-time.tsx'
-import { FormFold } from '#components/ui/form-fold.tsx'
+import { CollapsibleFields } from '#components/ui/form-fold.tsx'
 import type { TextHistory, VersionItem } from '#lib/site/versions/view'
 
 /** When a version was saved, and by whom. */
@@ -20,7 +20,7 @@ export function VersionLabel({ version, zone }: { version: VersionItem; zone: st
 export function VersionList({ history: { versions, timeZone } }: { history: TextHistory }): ReactNode {
   if (versions.length === 0) return null
   return (
-    <FormFold title="Versions" summary={String(versions.length)}>
+    <CollapsibleFields title="Versions" summary={String(versions.length)}>
       <p className="field-hint">Choose one to compare or restore it. Readers never see these.</p>
       <ol className="-m-1 grid max-h-80 overflow-y-auto p-1">
         {versions.map((version) => (
@@ -37,6 +37,6 @@ export function VersionList({ history: { versions, timeZone } }: { history: Text
           </li>
         ))}
       </ol>
-    </FormFold>
+    </CollapsibleFields>
   )
 }

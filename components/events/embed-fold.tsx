@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { CopyBox } from '#components/desk/copy-box.tsx'
-import { FormFold } from '#components/ui/form-fold.tsx'
+import { CollapsibleFields } from '#components/ui/form-fold.tsx'
 import { embedSnippets } from '#lib/events/view-embed'
 import { paths } from '#lib/paths'
 
@@ -8,7 +8,7 @@ import { paths } from '#lib/paths'
 export function EmbedFold({ name, siteUrl }: { name: string; siteUrl: string }): ReactNode {
   const { frame, readme } = embedSnippets(name, siteUrl)
   return (
-    <FormFold title="On other sites" summary="Snippets to copy">
+    <CollapsibleFields title="On other sites" summary="Snippets to copy">
       <div>
         <p>
           <strong>On a website.</strong> Paste this HTML to show your next three events. It stays up to date, and has no
@@ -35,6 +35,6 @@ export function EmbedFold({ name, siteUrl }: { name: string; siteUrl: string }):
         />
         <CopyBox label="Markdown for a README" text={readme} button="Copy Markdown" />
       </div>
-    </FormFold>
+    </CollapsibleFields>
   )
 }

@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react'
 import { ButtonLink } from '#components/ui/button.tsx'
-import { FormFold } from '#components/ui/form-fold.tsx'
+import { CollapsibleFields } from '#components/ui/form-fold.tsx'
 import { paths } from '#lib/paths'
 
 /** The collapsible section of the settings page that offers the whole community as a download. */
 export function ExportFold(): ReactNode {
   return (
-    <FormFold title="Export" summary="Take everything with you">
+    <CollapsibleFields title="Export" summary="Take everything with you">
       <p>
         One ZIP file with your events, notes and library as a website that opens in any browser. Another Quorum site can
         import it.
@@ -19,6 +19,6 @@ export function ExportFold(): ReactNode {
           Download export
         </ButtonLink>
       </p>
-    </FormFold>
+    </CollapsibleFields>
   )
 }

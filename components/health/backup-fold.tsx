@@ -1,13 +1,16 @@
 import type { ReactNode } from 'react'
 import { DeskTime } from '#components/desk/desk-time.tsx'
-import { FormFold } from '#components/ui/form-fold.tsx'
+import { CollapsibleFields } from '#components/ui/form-fold.tsx'
 import { formatTimestamp } from '#lib/date-format'
 import type { BackupStatus } from '#lib/health/queries'
 
 /** The collapsible settings section that shows when the last successful backup was made. */
 export function BackupFold({ daily, madeAt, zone }: BackupStatus & { zone: string }): ReactNode {
   return (
-    <FormFold title="Backups" summary={madeAt ? `Last one: ${formatTimestamp(madeAt, zone, null)}` : 'None yet'}>
+    <CollapsibleFields
+      title="Backups"
+      summary={madeAt ? `Last one: ${formatTimestamp(madeAt, zone, null)}` : 'None yet'}
+    >
       {madeAt ? (
         <p>
           Last good backup: <DeskTime at={madeAt} zone={zone} />
@@ -18,6 +21,6 @@ export function BackupFold({ daily, madeAt, zone }: BackupStatus & { zone: strin
           ? 'The site makes one every day, on its own server. Ask the person who runs it to keep a copy somewhere else.'
           : 'The site isn’t making daily backups right now. Ask the person who runs it how your data is backed up.'}
       </p>
-    </FormFold>
+    </CollapsibleFields>
   )
 }

@@ -7,7 +7,7 @@ import { PictureField } from '#components/desk/picture-field.tsx'
 import { useForm } from '#components/desk/use-form.ts'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
-import { FormFold } from '#components/ui/form-fold.tsx'
+import { CollapsibleFields } from '#components/ui/form-fold.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { paths } from '#lib/paths'
 
@@ -29,7 +29,7 @@ export function LogoForm({
   const logoUrl = version === null ? null : paths.logo(version)
   const seen = String(version ?? 0)
   return (
-    <FormFold
+    <CollapsibleFields
       title="Logo"
       summary={logoUrl ? 'On pages, emails, and link previews' : 'None yet'}
       open={open || failure !== null}
@@ -61,6 +61,6 @@ export function LogoForm({
           </ConfirmButton>
         </ActionForm>
       ) : null}
-    </FormFold>
+    </CollapsibleFields>
   )
 }

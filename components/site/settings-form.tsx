@@ -7,7 +7,7 @@ import { openedWith } from '#components/desk/saved-values.ts'
 import { useForm } from '#components/desk/use-form.ts'
 import { MarkdownEditor } from '#components/editor/markdown-editor.tsx'
 import { Select, TextArea, TextInput } from '#components/ui/field.tsx'
-import { FormFold } from '#components/ui/form-fold.tsx'
+import { CollapsibleFields } from '#components/ui/form-fold.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { SuggestInput, type Suggestion } from '#components/ui/suggest-input.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
@@ -89,7 +89,7 @@ export function SettingsForm({
       />
       <AccentField {...field('accent')} />
       <div className="border-line border-t">
-        <FormFold
+        <CollapsibleFields
           title="Contact and times"
           summary={values.contactEmail || 'No contact address yet'}
           open={hasError(['contactEmail', 'frequency', 'hourCycle'])}
@@ -115,8 +115,8 @@ export function SettingsForm({
               </option>
             ))}
           </Select>
-        </FormFold>
-        <FormFold
+        </CollapsibleFields>
+        <CollapsibleFields
           title="About page"
           summary="Who you are, format, popular topics"
           open={hasError(['topics', ...namesOf(aboutTexts)])}
@@ -133,21 +133,25 @@ export function SettingsForm({
             />
           ))}
           <TextArea {...field('topics')} label="Popular topics" optional hint="One topic per line." rows={5} />
-        </FormFold>
-        <FormFold title="Policies" summary="Code of conduct, privacy, imprint" open={hasError(namesOf(policyTexts))}>
+        </CollapsibleFields>
+        <CollapsibleFields
+          title="Policies"
+          summary="Code of conduct, privacy, imprint"
+          open={hasError(namesOf(policyTexts))}
+        >
           <p className="text-muted">These texts use Markdown.</p>
           {policyTexts.map(({ name, label, hint }) => (
             <TextArea key={name} {...field(name)} label={label} optional hint={hint} rows={6} />
           ))}
-        </FormFold>
-        <FormFold
+        </CollapsibleFields>
+        <CollapsibleFields
           title="New boards"
           summary={`Votes per person: ${values.votesEach}. Minutes per topic: ${values.ladder}.`}
           open={hasError(boardFields)}
         >
           <p className="text-muted">Existing boards keep their settings.</p>
           <BoardRuleFields field={field} values={typed} />
-        </FormFold>
+        </CollapsibleFields>
       </div>
       <div>
         <SubmitButton>Save</SubmitButton>

@@ -6,7 +6,7 @@ import { type ReactNode, useEffect, useRef } from 'react'
  * A collapsed section for rarely used form fields, labeled with a title and the current value. It opens when one of its
  * fields is invalid or is the target of the URL's fragment.
  */
-export function FormFold({
+export function CollapsibleFields({
   title,
   summary,
   open = false,

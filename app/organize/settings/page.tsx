@@ -10,7 +10,7 @@ import { Page, PageHeader } from '#components/layout/page.tsx'
 import { LogoForm } from '#components/site/logo-form.tsx'
 import { SettingsForm } from '#components/site/settings-form.tsx'
 import { settingsValues } from '#components/site/settings-values.ts'
-import { FormFold } from '#components/ui/form-fold.tsx'
+import { CollapsibleFields } from '#components/ui/form-fold.tsx'
 import { SaidOnce } from '#components/ui/said-once.tsx'
 import { zoneOptions } from '#lib/dates'
 import { env } from '#lib/env'
@@ -58,9 +58,9 @@ export default async function SiteSettingsPage({ searchParams }: PageProps<'/org
           remove={takeLogoAway}
           open={done === 'logo'}
         />
-        <FormFold title="Automatic emails" summary="Reminders and the thank-you" open={done === 'reminder'}>
+        <CollapsibleFields title="Automatic emails" summary="Reminders and the thank-you" open={done === 'reminder'}>
           <ReminderSwitches reminders={(await getReminders(actor, null)).reminders} action={remind} />
-        </FormFold>
+        </CollapsibleFields>
         <EmbedFold name={site.name} siteUrl={env().siteUrl} />
         <BackupFold {...backups} zone={site.timeZone} />
         <ExportFold />

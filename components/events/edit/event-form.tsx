@@ -8,7 +8,7 @@ import { SeriesPreview } from '#components/events/series/series-preview.tsx'
 import type { SeriesAction } from '#components/events/series/series-values.ts'
 import { isRepeating, patternFrom, seriesDefaults } from '#components/events/series/series-values.ts'
 import { TextArea } from '#components/ui/field.tsx'
-import { FormFold } from '#components/ui/form-fold.tsx'
+import { CollapsibleFields } from '#components/ui/form-fold.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { Suggestion } from '#components/ui/suggest-input.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -59,7 +59,7 @@ export function EventForm({
       when={<EventTimeFields field={field} zones={zones} isNew={!id} />}
       options={(live) => (
         <>
-          <FormFold
+          <CollapsibleFields
             title="Repeat"
             summary={seriesId ? 'In a series' : repeatWords(live)}
             open={hasError('repeat', ...seriesOptionNames)}
@@ -89,8 +89,8 @@ export function EventForm({
                 </div>
               </div>
             )}
-          </FormFold>
-          <FormFold
+          </CollapsibleFields>
+          <CollapsibleFields
             title="Links"
             summary={String(live.links?.split('\n').filter((line) => line.trim()).length || 'None')}
             open={hasError('links')}
@@ -103,7 +103,7 @@ export function EventForm({
               placeholder="Post on LinkedIn https://example.org/post"
               rows={3}
             />
-          </FormFold>
+          </CollapsibleFields>
         </>
       )}
     >

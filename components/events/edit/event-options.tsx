@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import type { FormValues } from '#components/desk/form-state.ts'
 import { RoleFields } from '#components/events/roles/role-fields.tsx'
 import { fieldId, TextArea, TextInput } from '#components/ui/field.tsx'
-import { FormFold } from '#components/ui/form-fold.tsx'
+import { CollapsibleFields } from '#components/ui/form-fold.tsx'
 import { eventRoles, wantedFields } from '#lib/events/roles/rules'
 import { questionSlots } from '#lib/events/rules-questions'
 import type { PictureView } from '#lib/site/pictures/view'
@@ -50,7 +50,7 @@ export function EventOptions({
   return (
     <>
       <div className="group-has-[option[value=online]:checked]/event:hidden">
-        <FormFold
+        <CollapsibleFields
           title="Getting there"
           summary={isElsewhere ? 'Another place' : summaryOf(way)}
           open={hasError('directions', 'doorCode', 'photo')}
@@ -74,10 +74,10 @@ export function EventOptions({
             maxLength={60}
           />
           <PictureFields fields={fields} name="photo" label="Photo" saved={photo} />
-        </FormFold>
+        </CollapsibleFields>
       </div>
       <div className="group-has-[option[value=in-person]:checked]/event:hidden">
-        <FormFold
+        <CollapsibleFields
           title="Passcode or dial-in"
           summary={live.joinDetails ? 'Set' : 'None'}
           open={hasError('joinDetails')}
@@ -89,9 +89,9 @@ export function EventOptions({
             hint="Only people with a seat online see it."
             rows={2}
           />
-        </FormFold>
+        </CollapsibleFields>
       </div>
-      <FormFold
+      <CollapsibleFields
         title="RSVPs"
         summary={summaryOf(rsvps, 'Open to everyone')}
         open={hasError('separateSeats', 'onlineSeats', 'rsvpHours', 'approves', 'plusOnes')}
@@ -136,15 +136,15 @@ export function EventOptions({
           inputMode="numeric"
           autoComplete="off"
         />
-      </FormFold>
-      <FormFold title="Questions" summary={String(questions || 'None')} open={hasError('question')}>
+      </CollapsibleFields>
+      <CollapsibleFields title="Questions" summary={String(questions || 'None')} open={hasError('question')}>
         <div id={fieldId('questions', field('questions').scope)} className="grid gap-5">
           <QuestionRows fields={fields} />
         </div>
-      </FormFold>
-      <FormFold title="Roles" summary={needed > 0 ? `${needed} needed` : 'None'} open={hasError('wanted')}>
+      </CollapsibleFields>
+      <CollapsibleFields title="Roles" summary={needed > 0 ? `${needed} needed` : 'None'} open={hasError('wanted')}>
         <RoleFields field={field} />
-      </FormFold>
+      </CollapsibleFields>
     </>
   )
 }

@@ -8,7 +8,7 @@ import { ConfirmChange } from '#components/events/edit/confirm-change.tsx'
 import { EventLayout } from '#components/events/edit/event-layout.tsx'
 import { EventTimeFields } from '#components/events/edit/event-time-fields.tsx'
 import { eventFormValues } from '#components/events/edit/form-fields.ts'
-import { FormFold } from '#components/ui/form-fold.tsx'
+import { CollapsibleFields } from '#components/ui/form-fold.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { Suggestion } from '#components/ui/suggest-input.tsx'
 import { needsConfirmation } from '#lib/events/changes/view'
@@ -57,9 +57,9 @@ export function SeriesForm({
         </>
       }
       options={(live) => (
-        <FormFold title="Series" summary={inviteWords(live)} open={fields.hasError(...seriesOptionNames)}>
+        <CollapsibleFields title="Series" summary={inviteWords(live)} open={fields.hasError(...seriesOptionNames)}>
           <SeriesOptions fields={fields} />
-        </FormFold>
+        </CollapsibleFields>
       )}
     >
       {() => (

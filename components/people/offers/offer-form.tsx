@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { Checkbox, TextArea, TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
-import { FormFold } from '#components/ui/form-fold.tsx'
+import { CollapsibleFields } from '#components/ui/form-fold.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { Draft } from '#lib/http/handler/drafts'
@@ -43,9 +43,9 @@ export function OfferForm({
       {side ? <input type="hidden" name="side" value={side} /> : null}
       {fields.filter((field) => !folded.includes(field)).map(asked)}
       {folded.length > 0 ? (
-        <FormFold title="Access, dates, and equipment" summary="Optional" open={kept !== null}>
+        <CollapsibleFields title="Access, dates, and equipment" summary="Optional" open={kept !== null}>
           {folded.map(asked)}
-        </FormFold>
+        </CollapsibleFields>
       ) : null}
       <TextInput
         {...tie('name')}
