@@ -3,7 +3,7 @@ import { privacyFacts } from '#components/site/privacy-words.ts'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { Facts } from '#components/ui/facts.tsx'
-import { HourRing } from '#components/ui/hour-ring.tsx'
+import { TopicTimeRing } from '#components/ui/hour-ring.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { DateTile } from '#components/ui/tile.tsx'
 import type { Privacy } from '#lib/board/model/state'
@@ -83,7 +83,7 @@ export function NotesAside({
           <h2 id="hour" className="eyebrow mb-3">
             Where the hour went
           </h2>
-          <HourRing
+          <TopicTimeRing
             parts={hour.map(({ title, spentMs, continued }) => ({ label: title, ms: spentMs, extensions: continued }))}
             wholeMs={Date.parse(event.endsAt) - Date.parse(event.startsAt)}
           />

@@ -38,7 +38,7 @@ export function hourMinutes(parts: readonly Pick<HourPart, 'ms'>[]): number[] {
 }
 
 /** A ring chart of the time spent on each topic of an event, with a legend. */
-export function HourRing({ parts, wholeMs }: { parts: readonly HourPart[]; wholeMs: number }): ReactNode {
+export function TopicTimeRing({ parts, wholeMs }: { parts: readonly HourPart[]; wholeMs: number }): ReactNode {
   const minutes = hourMinutes(parts)
   const total = minutes.reduce((sum, each) => sum + each, 0)
   return (

@@ -3,14 +3,14 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { sameItems } from '#components/board/live/index.ts'
-import { HourRing } from '#components/ui/hour-ring.tsx'
+import { TopicTimeRing } from '#components/ui/hour-ring.tsx'
 
 /** The discussed topics as a ring, each with the time that it took. */
 export function DiscussedRing({ event }: { event: { startsAt: string; endsAt: string } }): ReactNode {
   const discussed = useBoard((state) => state.view.topics.filter(({ status }) => status === 'discussed'), sameItems)
   if (discussed.length === 0) return null
   return (
-    <HourRing
+    <TopicTimeRing
       parts={discussed.map(({ title, spentMs, continued }) => ({ label: title, ms: spentMs, extensions: continued }))}
       wholeMs={Date.parse(event.endsAt) - Date.parse(event.startsAt)}
     />
