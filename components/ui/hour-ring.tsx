@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 
-export type HourPart = { label: string; ms: number; extensions: number }
+export type TopicTime = { label: string; ms: number; extensions: number }
 
 /** An arc of the ring with the positions of its notches, all in thousandths of the circle. */
 export type HourArc = { from: number; length: number; notches: number[] }
@@ -9,7 +9,7 @@ export type HourArc = { from: number; length: number; notches: number[] }
 const gap = 6
 
 /** One arc per topic, clockwise from the top. Its length shows the time spent, with a notch for each extension. */
-export function hourArcs(parts: readonly HourPart[], wholeMs: number): HourArc[] {
+export function hourArcs(parts: readonly TopicTime[], wholeMs: number): HourArc[] {
   const spent = parts.reduce((sum, part) => sum + part.ms, 0)
   const whole = Math.max(spent, wholeMs, 1)
   let at = 0
@@ -27,7 +27,7 @@ export function hourArcs(parts: readonly HourPart[], wholeMs: number): HourArc[]
  * Rounds each part to whole minutes, at least one, so that the sum stays right. Those with the largest remainder are rounded
  * up.
  */
-export function hourMinutes(parts: readonly Pick<HourPart, 'ms'>[]): number[] {
+export function hourMinutes(parts: readonly Pick<TopicTime, 'ms'>[]): number[] {
   const exact = parts.map(({ ms }) => ms / 60_000)
   const whole = exact.map((minutes) => Math.max(1, Math.floor(minutes)))
   const total = Math.round(exact.reduce((sum, minutes) => sum + minutes, 0))
@@ -38,7 +38,7 @@ export function hourMinutes(parts: readonly Pick<HourPart, 'ms'>[]): number[] {
 }
 
 /** A ring chart of the time spent on each topic of an event, with a legend. */
-export function TopicTimeRing({ parts, wholeMs }: { parts: readonly HourPart[]; wholeMs: number }): ReactNode {
+export function TopicTimeRing({ parts, wholeMs }: { parts: readonly TopicTime[]; wholeMs: number }): ReactNode {
   const minutes = hourMinutes(parts)
   const total = minutes.reduce((sum, each) => sum + each, 0)
   return (
