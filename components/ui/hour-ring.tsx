@@ -3,13 +3,13 @@ import type { ReactNode } from 'react'
 export type TopicTime = { label: string; ms: number; extensions: number }
 
 /** An arc of the ring with the positions of its notches, all in thousandths of the circle. */
-export type HourArc = { from: number; length: number; notches: number[] }
+export type RingArc = { from: number; length: number; notches: number[] }
 
 // The gap between two arcs, in thousandths of the circle.
 const gap = 6
 
 /** One arc per topic, clockwise from the top. Its length shows the time spent, with a notch for each extension. */
-export function hourArcs(parts: readonly TopicTime[], wholeMs: number): HourArc[] {
+export function hourArcs(parts: readonly TopicTime[], wholeMs: number): RingArc[] {
   const spent = parts.reduce((sum, part) => sum + part.ms, 0)
   const whole = Math.max(spent, wholeMs, 1)
   let at = 0
