@@ -9,7 +9,7 @@ export type RingArc = { from: number; length: number; notches: number[] }
 const gap = 6
 
 /** One arc per topic, clockwise from the top. Its length shows the time spent, with a notch for each extension. */
-export function hourArcs(parts: readonly TopicTime[], wholeMs: number): RingArc[] {
+export function ringArcsOf(parts: readonly TopicTime[], wholeMs: number): RingArc[] {
   const spent = parts.reduce((sum, part) => sum + part.ms, 0)
   const whole = Math.max(spent, wholeMs, 1)
   let at = 0
@@ -45,7 +45,7 @@ export function TopicTimeRing({ parts, wholeMs }: { parts: readonly TopicTime[];
     <figure className="hour">
       <svg viewBox="0 0 200 200" aria-hidden="true" className="hour-ring">
         <circle cx="100" cy="100" r="80" fill="none" strokeWidth="24" className="stroke-rim-soft" />
-        {hourArcs(parts, wholeMs).map(({ from, length, notches }) => (
+        {ringArcsOf(parts, wholeMs).map(({ from, length, notches }) => (
           <g key={from} fill="none">
             <circle {...arc(from, length)} strokeWidth="24" className="stroke-coffee" />
             {notches.map((notch) => (

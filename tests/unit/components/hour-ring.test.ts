@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import { hourArcs, hourMinutes } from '#components/ui/hour-ring.tsx'
+import { hourMinutes, ringArcsOf } from '#components/ui/hour-ring.tsx'
 
 const minute = 60_000
 const part = (minutes: number, extensions = 0) => ({ label: 'x', ms: minutes * minute, extensions })
 
 describe("the ring of an event's hour", () => {
   it('gives each topic an arc in proportion to its minutes, in order', () => {
-    const arcs = hourArcs([part(15), part(30)], 60 * minute)
+    const arcs = ringArcsOf([part(15), part(30)], 60 * minute)
     expect(arcs.map(({ from, length }) => [from, length])).toEqual([
       [0, 244],
       [250, 494],
@@ -14,23 +14,23 @@ describe("the ring of an event's hour", () => {
   })
 
   it('is exactly full if the discussion took longer than an hour', () => {
-    const arcs = hourArcs([part(50), part(50)], 60 * minute)
+    const arcs = ringArcsOf([part(50), part(50)], 60 * minute)
     expect(arcs.at(-1)).toMatchObject({ from: 500, length: 494 })
   })
 
   it('marks each extension with a notch in the arc', () => {
-    const [arc] = hourArcs([part(30, 2)], 60 * minute)
+    const [arc] = ringArcsOf([part(30, 2)], 60 * minute)
     expect(arc?.notches).toEqual([165, 329])
   })
 
   it.each([0, 1, 400])('has no negative length for a topic of %d ms', (ms) => {
-    const [arc] = hourArcs([{ label: 'x', ms, extensions: 0 }], 60 * minute)
+    const [arc] = ringArcsOf([{ label: 'x', ms, extensions: 0 }], 60 * minute)
     expect(arc?.length).toBeGreaterThanOrEqual(0)
   })
 
   it('supports events without any discussion time', () => {
-    expect(hourArcs([], 0)).toEqual([])
-    expect(hourArcs([part(0)], 0)).toEqual([{ from: 0, length: 0, notches: [] }])
+    expect(ringArcsOf([], 0)).toEqual([])
+    expect(ringArcsOf([part(0)], 0)).toEqual([{ from: 0, length: 0, notches: [] }])
   })
 })
 
