@@ -27,7 +27,7 @@ export function ringArcsOf(parts: readonly TopicTime[], wholeMs: number): RingAr
  * Rounds each part to whole minutes, at least one, so that the sum stays right. Those with the largest remainder are rounded
  * up.
  */
-export function hourMinutes(parts: readonly Pick<TopicTime, 'ms'>[]): number[] {
+export function roundToWholeMinutes(parts: readonly Pick<TopicTime, 'ms'>[]): number[] {
   const exact = parts.map(({ ms }) => ms / 60_000)
   const whole = exact.map((minutes) => Math.max(1, Math.floor(minutes)))
   const total = Math.round(exact.reduce((sum, minutes) => sum + minutes, 0))
@@ -39,7 +39,7 @@ export function hourMinutes(parts: readonly Pick<TopicTime, 'ms'>[]): number[] {
 
 /** A ring chart of the time spent on each topic of an event, with a legend. */
 export function TopicTimeRing({ parts, wholeMs }: { parts: readonly TopicTime[]; wholeMs: number }): ReactNode {
-  const minutes = hourMinutes(parts)
+  const minutes = roundToWholeMinutes(parts)
   const total = minutes.reduce((sum, each) => sum + each, 0)
   return (
     <figure className="hour">

@@ -9,7 +9,7 @@ import { TopicList } from '#components/board/topics/list.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { Facts } from '#components/ui/facts.tsx'
-import { hourMinutes } from '#components/ui/hour-ring.tsx'
+import { roundToWholeMinutes } from '#components/ui/hour-ring.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import { counted } from '#lib/wording'
@@ -29,7 +29,7 @@ export function ClosedSummary({ event, children }: { event: BoardEvent; children
   const isEarly = !practice && pageTime < Date.parse(event.startsAt)
   const wasHeld = !isEarly || discussed.length > 0
   const next = wasHeld ? event.next : null
-  const minutes = hourMinutes(discussed.map(({ spentMs: ms }) => ({ ms }))).reduce((sum, each) => sum + each, 0)
+  const minutes = roundToWholeMinutes(discussed.map(({ spentMs: ms }) => ({ ms }))).reduce((sum, each) => sum + each, 0)
   return (
     <div className="board-body board-closed">
       {isEarly ? <ClosedEarlyNotice /> : null}

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { hourMinutes, ringArcsOf } from '#components/ui/hour-ring.tsx'
+import { ringArcsOf, roundToWholeMinutes } from '#components/ui/hour-ring.tsx'
 
 const minute = 60_000
 const part = (minutes: number, extensions = 0) => ({ label: 'x', ms: minutes * minute, extensions })
@@ -35,7 +35,7 @@ describe("the ring of an event's hour", () => {
 })
 
 describe('minutes beside the ring', () => {
-  const minutesOf = (...seconds: number[]) => hourMinutes(seconds.map((each) => ({ ms: each * 1000 })))
+  const minutesOf = (...seconds: number[]) => roundToWholeMinutes(seconds.map((each) => ({ ms: each * 1000 })))
   it('add up to the total inside', () => {
     expect(minutesOf(50, 155, 40)).toEqual([1, 2, 1])
     expect(minutesOf(90, 90, 90)).toEqual([2, 2, 1])
