@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { LocalTime } from '#components/ui/local-time.tsx'
-import { sameTime } from '#components/ui/local-time-text.ts'
+import { sameTimeText } from '#components/ui/local-time-text.ts'
 import { DateTile } from '#components/ui/tile.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'
 import {
@@ -87,7 +87,9 @@ export function WhenRow({
 function ForReader({ event, zone }: { event: Timed; zone: string | null }): ReactNode {
   const { startsAt, endsAt, timeZone } = event
   if (zone)
-    return <TimeText write={(hourCycle) => timeForReader(startsAt, endsAt, timeZone, zone, hourCycle) ?? sameTime} />
+    return (
+      <TimeText write={(hourCycle) => timeForReader(startsAt, endsAt, timeZone, zone, hourCycle) ?? sameTimeText} />
+    )
   const [start, end] = [new Date(startsAt), new Date(endsAt)]
   return (
     <LocalTime start={startsAt} end={endsAt} zone={timeZone}>

@@ -1,2 +1,2 @@
 /** The text shown when an event's time is the same in the reader's time zone. */
-export const sameTime = 'That’s your local time'
+export const sameTimeText = 'That’s your local time'

@@ -3,7 +3,7 @@
 import { type ReactNode, useSyncExternalStore } from 'react'
 import { timeForReader } from '#lib/date-format'
 import { useHourCycle } from './hour-cycle.tsx'
-import { sameTime } from './local-time-text.ts'
+import { sameTimeText } from './local-time-text.ts'
 
 const neverChanges = () => () => undefined
 
@@ -34,5 +34,5 @@ export function LocalTime({
   const hourCycle = useHourCycle()
   const reader = useDeviceZone()
   if (reader === null) return children
-  return timeForReader(start, end, zone, reader, hourCycle) ?? sameTime
+  return timeForReader(start, end, zone, reader, hourCycle) ?? sameTimeText
 }
