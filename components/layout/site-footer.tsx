@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { CommunityLogo } from '#components/ui/community-logo.tsx'
 import { MailAddress } from '#components/ui/mail-address.tsx'
-import { halvesOf } from '#components/ui/mail-halves.ts'
+import { splitEmailAddress } from '#components/ui/mail-halves.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import { SubscribeForm } from './subscribe-form.tsx'
@@ -66,7 +66,7 @@ export function SiteFooter({
             </li>
             {contactEmail ? (
               <li className="col-span-2 text-muted">
-                <MailAddress {...halvesOf(contactEmail)} />
+                <MailAddress {...splitEmailAddress(contactEmail)} />
               </li>
             ) : null}
           </ul>

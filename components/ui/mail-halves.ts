@@ -1,11 +1,11 @@
 /** A mailto link. Escapes characters such as `&` and `?`, which have a meaning in URLs. */
 export function mailtoLink(address: string): string {
-  const { user, host } = halvesOf(address)
+  const { user, host } = splitEmailAddress(address)
   return `mailto:${encodeURIComponent(user)}@${host}`
 }
 
 /** Splits an email address at its last `@`. */
-export function halvesOf(address: string): { user: string; host: string } {
+export function splitEmailAddress(address: string): { user: string; host: string } {
   const at = address.lastIndexOf('@')
   return { user: address.slice(0, at), host: address.slice(at + 1) }
 }

@@ -7,7 +7,7 @@ import { LastingList } from '#components/privacy/lasting-list.tsx'
 import { Prose } from '#components/privacy/privacy-text.tsx'
 import { AboutText } from '#components/site/about-text.tsx'
 import { MailAddress } from '#components/ui/mail-address.tsx'
-import { halvesOf } from '#components/ui/mail-halves.ts'
+import { splitEmailAddress } from '#components/ui/mail-halves.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { currentActor } from '#lib/auth/current'
 import { env } from '#lib/env'
@@ -144,7 +144,7 @@ export default async function PrivacyPage(): Promise<ReactNode> {
         )}
         {site.contactEmail ? (
           <p className="mt-4">
-            Email <MailAddress {...halvesOf(site.contactEmail)} />
+            Email <MailAddress {...splitEmailAddress(site.contactEmail)} />
           </p>
         ) : null}
       </Section>
@@ -155,7 +155,7 @@ export default async function PrivacyPage(): Promise<ReactNode> {
 function Write({ contact }: { contact: string | null }): ReactNode {
   return contact ? (
     <>
-      email <MailAddress {...halvesOf(contact)} />
+      email <MailAddress {...splitEmailAddress(contact)} />
     </>
   ) : (
     <>talk to the organizers</>
