@@ -1,11 +1,11 @@
 import type { ComponentProps, ReactNode } from 'react'
-import { Anchor, Markdown } from '#components/ui/markdown.tsx'
+import { Markdown, MarkdownLink } from '#components/ui/markdown.tsx'
 import type { ReportText } from '#lib/import/view'
 import { renderMarkdown } from '#lib/markdown/render'
 
 /** Links open in a new tab, so that the preview stays open. */
 function OutsideLink(props: ComponentProps<'a'>): ReactNode {
-  return <Anchor {...props} target="_blank" />
+  return <MarkdownLink {...props} target="_blank" />
 }
 
 /** A text of an item as the site will show it. */

@@ -7,7 +7,7 @@ import { cx } from './cx.ts'
 /**
  * A link in rendered Markdown. Print styles append its URL, unless `data-bare` says that the text is the URL already.
  */
-export function Anchor({ href = '', children, ...rest }: ComponentProps<'a'>): ReactNode {
+export function MarkdownLink({ href = '', children, ...rest }: ComponentProps<'a'>): ReactNode {
   const outside = /^https?:/i.test(href)
   return (
     <a
@@ -79,7 +79,7 @@ export function Markdown({
     jsxs,
     // Use the `align` attribute, because our CSP blocks style attributes.
     tableCellAlignToStyle: false,
-    components: { ...shifted(shift), a: Anchor, pre: ScrollingCode, table: ScrollingTable, ...components },
+    components: { ...shifted(shift), a: MarkdownLink, pre: ScrollingCode, table: ScrollingTable, ...components },
   })
   return <div className={cx('prose-quorum', className)}>{content}</div>
 }

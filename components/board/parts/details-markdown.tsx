@@ -1,7 +1,7 @@
 'use client'
 
 import { type ComponentProps, type ReactNode, useMemo } from 'react'
-import { Anchor, Markdown } from '#components/ui/markdown.tsx'
+import { Markdown, MarkdownLink } from '#components/ui/markdown.tsx'
 import { renderMarkdown } from '#lib/markdown/render'
 
 /** Headings in details are shifted down by this many levels, because card titles are level 3. */
@@ -20,5 +20,5 @@ export default function DetailsMarkdown({ details, plain }: { details: string; p
 
 /** Links open in a new tab, so that the board stays open. */
 function OutsideLink(props: ComponentProps<'a'>): ReactNode {
-  return <Anchor {...props} target="_blank" />
+  return <MarkdownLink {...props} target="_blank" />
 }
