@@ -1,6 +1,6 @@
 import type { Root } from 'hast'
 import type { ReactNode } from 'react'
-import { Markdown, topHeading } from '#components/ui/markdown.tsx'
+import { Markdown, topHeadingLevel } from '#components/ui/markdown.tsx'
 
 /** Renders the Markdown preview as readers will see it. */
 export function TextPreview({ tree }: { tree: Root }): ReactNode {
@@ -12,7 +12,7 @@ export function TextPreview({ tree }: { tree: Root }): ReactNode {
       {tree.children.length > 0 ? (
         <Markdown
           tree={tree}
-          shift={2 - topHeading(tree)}
+          shift={2 - topHeadingLevel(tree)}
           className="entry [&_.broken-link]:text-no [&_.broken-link]:underline [&_.broken-link]:decoration-wavy"
         />
       ) : (

@@ -6,7 +6,7 @@ import { EntryRow } from '#components/search/entry-row.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { Icon } from '#components/ui/icon.tsx'
-import { Markdown, topHeading } from '#components/ui/markdown.tsx'
+import { Markdown, topHeadingLevel } from '#components/ui/markdown.tsx'
 import { mostDots, Pips } from '#components/ui/pips.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import {
@@ -27,7 +27,7 @@ type Text = { tree: Root; known: KnownLinks }
 const rootOf = (children: Element[]): Root => ({ type: 'root', children })
 
 /** How many levels to shift a text's headings so that the top level becomes h2. */
-const shiftOf = (tree: Root) => 2 - topHeading(tree)
+const shiftOf = (tree: Root) => 2 - topHeadingLevel(tree)
 
 /** The text of notes: takeaways first, then a card for each topic. With `next`, topics from a board can be proposed again. */
 export function NotesText({ tree, known, next }: Text & { next: NextBoard | null }): ReactNode {

@@ -50,7 +50,7 @@ function shifted(by: number): Components {
 }
 
 /** The highest heading level (1 to 6) in a tree; 1 without headings. */
-export function topHeading(tree: Root): number {
+export function topHeadingLevel(tree: Root): number {
   const levels = tree.children.flatMap((node) =>
     node.type === 'element' && headings.some((name) => name === node.tagName) ? Number(node.tagName.slice(1)) : [],
   )
