@@ -11,7 +11,7 @@ import { TimeLeft } from '#components/board/stage/time-left.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { CommunityLogo } from '#components/ui/community-logo.tsx'
 import { Icon } from '#components/ui/icon.tsx'
-import { LinkHint } from '#components/ui/nav-link.tsx'
+import { LinkProgress } from '#components/ui/nav-link.tsx'
 import { paths } from '#lib/paths'
 
 export type BoardEvent = {
@@ -51,7 +51,7 @@ export function BoardHeader({ event }: { event: BoardEvent }): ReactNode {
         aria-label={practice ? 'Home' : `Event page: ${event.title}`}
       >
         <CommunityLogo url={event.logoUrl} className={event.logoUrl ? 'h-9' : 'h-8'} />
-        <LinkHint />
+        <LinkProgress />
       </Link>
       <div className="board-name">
         <h1 dir="auto" className="heading">

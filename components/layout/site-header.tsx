@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { CommunityLogo } from '#components/ui/community-logo.tsx'
 import { Icon } from '#components/ui/icon.tsx'
-import { LinkHint, NavLink } from '#components/ui/nav-link.tsx'
+import { LinkProgress, NavLink } from '#components/ui/nav-link.tsx'
 import { paths } from '#lib/paths'
 import { AccountMenu } from './account-menu.tsx'
 
@@ -97,7 +97,7 @@ function Brand({ name, logoUrl }: { name: string; logoUrl: string | null }): Rea
       <span dir="auto" className="heading line-clamp-2 min-w-0 text-body leading-tight sm:text-lead">
         {name}
       </span>
-      <LinkHint />
+      <LinkProgress />
     </Link>
   )
 }

@@ -2,7 +2,7 @@ import Link from 'next/link'
 import type { ReactNode } from 'react'
 import { EventCover } from '#components/events/event-cover.tsx'
 import { Card } from '#components/ui/card.tsx'
-import { LinkHint } from '#components/ui/nav-link.tsx'
+import { LinkProgress } from '#components/ui/nav-link.tsx'
 import { formatDay } from '#lib/date-format'
 import type { NotesListItem } from '#lib/notes/view'
 import { paths } from '#lib/paths'
@@ -24,7 +24,7 @@ export function NotesList({ notes }: { notes: readonly NotesListItem[] }): React
             <h2 dir="auto" className="mt-1 text-lead leading-tight">
               <Link href={paths.notes(slug)} prefetch={false} className="card-link">
                 {title}
-                <LinkHint />
+                <LinkProgress />
               </Link>
             </h2>
             <div className="mt-2.5 text-[0.9375rem] text-muted leading-snug">

@@ -2,7 +2,7 @@ import Link from 'next/link'
 import type { ComponentProps, ReactNode } from 'react'
 import { type ButtonStyle, buttonClass } from './button-class.ts'
 import { cx } from './cx.ts'
-import { LinkHint } from './nav-link.tsx'
+import { LinkProgress } from './nav-link.tsx'
 
 type LinkProps = Pick<ComponentProps<'a'>, 'className' | 'children' | 'id' | 'aria-label' | 'aria-describedby'> & {
   href: string
@@ -45,7 +45,7 @@ export function ButtonLink({
   return (
     <Link href={href} prefetch={false} className={look} {...rest}>
       {children}
-      <LinkHint />
+      <LinkProgress />
     </Link>
   )
 }

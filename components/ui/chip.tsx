@@ -3,7 +3,7 @@ import Link from 'next/link'
 import type { ReactNode } from 'react'
 import { cx } from './cx.ts'
 import { Icon } from './icon.tsx'
-import { LinkHint } from './nav-link.tsx'
+import { LinkProgress } from './nav-link.tsx'
 
 /** A list of `Chip`s. */
 export function Chips({
@@ -47,7 +47,7 @@ export function Chip({
         {removable ? <span className="sr-only">Remove filter: </span> : null}
         {children} {count === undefined ? null : <span className="chip-count">{count.toLocaleString('en-US')}</span>}
         {removable ? <Icon of={X} size={14} /> : null}
-        <LinkHint />
+        <LinkProgress />
       </Link>
     </li>
   )

@@ -3,7 +3,7 @@
 import { Menu } from '@base-ui/react/menu'
 import Link from 'next/link'
 import { type ReactNode, type RefObject, useEffect, useRef } from 'react'
-import { LinkHint } from './nav-link.tsx'
+import { LinkProgress } from './nav-link.tsx'
 
 /** A menu of links and one action, below its anchor. The parent opens and closes it, and loads it on demand. */
 export default function LinkMenu({
@@ -42,7 +42,7 @@ export default function LinkMenu({
                 render={
                   <Link href={href} prefetch={false}>
                     {words}
-                    <LinkHint />
+                    <LinkProgress />
                   </Link>
                 }
               />

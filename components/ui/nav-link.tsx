@@ -6,7 +6,7 @@ import type { MouseEvent, ReactNode } from 'react'
 import { BusyDots } from './at-work.tsx'
 
 /** Shows a busy indicator inside a link while its page loads. The link needs `position: relative`. */
-export function LinkHint(): ReactNode {
+export function LinkProgress(): ReactNode {
   return <BusyDots on={useLinkStatus().pending} />
 }
 
@@ -38,7 +38,7 @@ export function NavLink({
   return (
     <Link href={href} prefetch={false} aria-current={here} onClick={closeMenu} className={classes}>
       {children}
-      <LinkHint />
+      <LinkProgress />
     </Link>
   )
 }

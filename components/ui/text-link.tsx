@@ -1,7 +1,7 @@
 import Link from 'next/link'
 import type { ReactNode } from 'react'
 import { cx } from './cx.ts'
-import { LinkHint } from './nav-link.tsx'
+import { LinkProgress } from './nav-link.tsx'
 
 /** A link within the site that shows progress while its page loads. */
 export function TextLink({
@@ -16,7 +16,7 @@ export function TextLink({
   return (
     <Link href={href} prefetch={false} className={cx('text-link', className)}>
       {children}
-      <LinkHint />
+      <LinkProgress />
     </Link>
   )
 }
