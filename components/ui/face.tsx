@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { cx } from './cx.ts'
-import { paperOf } from './paper.ts'
+import { paleColorStyle } from './paper.ts'
 
 type Size = 'small' | 'medium' | 'large'
 
@@ -20,7 +20,9 @@ export function initialsOf(name: string): string {
  * it, so write the name beside it.
  */
 export function Face({ name, size = 'medium' }: { name: string; size?: Size }): ReactNode {
-  return <span aria-hidden="true" className={look(size)} style={paperOf(name)} data-initials={initialsOf(name)} />
+  return (
+    <span aria-hidden="true" className={look(size)} style={paleColorStyle(name)} data-initials={initialsOf(name)} />
+  )
 }
 
 /** A row of the first few avatars, then "+N" for the rest of `total`. Renders nothing if there are no names. */

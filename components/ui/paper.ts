@@ -1,7 +1,7 @@
 import type { CSSProperties } from 'react'
 
 /** A style that sets `--paper` to one of the pale colors of tokens.css. The same seed always gives the same color. */
-export function paperOf(seed: string): CSSProperties {
+export function paleColorStyle(seed: string): CSSProperties {
   let hash = 0
   for (let at = 0; at < seed.length; at++) hash = (hash * 31 + seed.charCodeAt(at)) % 65_521
   return { '--paper': `var(--pale-${hash % 6})` } as CSSProperties

@@ -1,6 +1,6 @@
 import type { ComponentProps, ReactNode } from 'react'
 import { cx } from './cx.ts'
-import { paperOf } from './paper.ts'
+import { paleColorStyle } from './paper.ts'
 
 /** A sticky note, pale in both themes. Its color is derived from `seed`, which must not reveal the author. */
 export function StickyNote({
@@ -11,5 +11,5 @@ export function StickyNote({
 }: ComponentProps<'div'> & { as?: 'div' | 'li'; seed: string }): ReactNode {
   // Both tags take the props of a div.
   const Element = Tag as 'div'
-  return <Element data-theme="light" className={cx('sticky-note', className)} style={paperOf(seed)} {...rest} />
+  return <Element data-theme="light" className={cx('sticky-note', className)} style={paleColorStyle(seed)} {...rest} />
 }

@@ -4,7 +4,7 @@ import { PeopleList } from '#components/board/dialogs/people-list.tsx'
 import { StageNotes } from '#components/board/stage/notes.tsx'
 import { Stage } from '#components/board/stage/stage.tsx'
 import { TopicCard } from '#components/board/topics/card.tsx'
-import { paperOf } from '#components/ui/paper.ts'
+import { paleColorStyle } from '#components/ui/paper.ts'
 import type { Board } from '#lib/board/model/state'
 import { displayNameAmong } from '#lib/board/view/namesakes'
 import { aBoard, act, by, discussingTea, site, withTopics } from '#tests/unit/board/boards'
@@ -44,7 +44,7 @@ describe('faces', () => {
 it('colors a sticky note by its topic, not by its author', () => {
   for (const id of ['a', 'b', 'c']) {
     const board = act(aBoard(), by('ana'), { type: 'propose', id, title: 'Tea', details: '' })
-    expect(/^<li[^>]*>/.exec(card(board, 'bo', id))?.[0]).toContain(Object.values(paperOf(id))[0])
+    expect(/^<li[^>]*>/.exec(card(board, 'bo', id))?.[0]).toContain(Object.values(paleColorStyle(id))[0])
   }
 })
 
