@@ -1,4 +1,4 @@
-import { Picture, type PictureFacts } from '#components/ui/picture.tsx'
+import { LinkPreviewImage, type PictureFacts } from '#components/ui/picture.tsx'
 import { visitor } from '#lib/auth/actor'
 import { getCoverCopy } from '#lib/events/pictures/queries'
 import { tableOf } from '#lib/events/pictures/view'
@@ -25,7 +25,7 @@ export function answerWithPreview(
   const draw = async () => {
     const cover = photo ? await getPhotoCopy(visitor, photo) : event?.cover && (await getCoverCopy(visitor, event.id))
     const logo = await getPreviewLogo(visitor)
-    return Picture(facts, cover ? { logo, cover } : { logo, table: drawTable(table, 'preview') })
+    return LinkPreviewImage(facts, cover ? { logo, cover } : { logo, table: drawTable(table, 'preview') })
   }
   const shown = { ...facts, table, upload: (photo ?? event?.cover)?.url }
   return answerWithPicture(request, shown, draw, isForPost(request) ? postSize : pictureSize)

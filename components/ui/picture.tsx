@@ -47,7 +47,7 @@ const row: CSSProperties = { display: 'flex', alignItems: 'center' }
 const shadow = '7px 9px 0 rgba(0, 0, 0, 0.2)'
 
 /** The link preview image for other sites, 1200 × 630 pixels, rendered by next/og: a text card beside the cover. */
-export function Picture(facts: PictureFacts, { logo, cover, table }: Images = {}): ReactElement {
+export function LinkPreviewImage(facts: PictureFacts, { logo, cover, table }: Images = {}): ReactElement {
   const { accent = colors.rim } = facts
   return (
     <div

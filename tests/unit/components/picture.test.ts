@@ -2,7 +2,7 @@ import { inflateSync } from 'node:zlib'
 import sharp from 'sharp'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { eventPicture, notesPicture } from '#components/events/event-picture.ts'
-import { drawable, Picture, type PictureFacts } from '#components/ui/picture.tsx'
+import { drawable, LinkPreviewImage, type PictureFacts } from '#components/ui/picture.tsx'
 import { drawPicture } from '#lib/images/link-preview'
 
 const facts: PictureFacts = {
@@ -30,7 +30,7 @@ beforeEach(() => {
 afterEach(() => vi.unstubAllGlobals())
 
 async function draw(change: Partial<PictureFacts>): Promise<Buffer> {
-  const png = Buffer.from(await drawPicture(Picture({ ...facts, ...change })))
+  const png = Buffer.from(await drawPicture(LinkPreviewImage({ ...facts, ...change })))
   expect(png.subarray(1, 4).toString()).toBe('PNG')
   expect([png.readUInt32BE(16), png.readUInt32BE(20)]).toEqual([1200, 630])
   expect(asked).toEqual([])
