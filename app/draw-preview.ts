@@ -1,4 +1,4 @@
-import { LinkPreviewImage, type PictureFacts } from '#components/ui/picture.tsx'
+import { type LinkPreviewContent, LinkPreviewImage } from '#components/ui/picture.tsx'
 import { visitor } from '#lib/auth/actor'
 import { getCoverCopy } from '#lib/events/pictures/queries'
 import { tableOf } from '#lib/events/pictures/view'
@@ -17,7 +17,7 @@ export const isForPost = (request: Request): boolean => new URL(request.url).sea
  */
 export function answerWithPreview(
   request: Request,
-  facts: PictureFacts,
+  facts: LinkPreviewContent,
   event: EventView | null,
   photo?: { url: string },
 ): Promise<Response> {

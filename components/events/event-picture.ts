@@ -1,4 +1,4 @@
-import type { PictureFacts } from '#components/ui/picture.tsx'
+import type { LinkPreviewContent } from '#components/ui/picture.tsx'
 import { formatDay, formatTime, formatUpcomingDay, shortZoneName } from '#lib/date-format'
 import { isFull, people, rsvps, seatsNote } from '#lib/events/seats/view'
 import { type EventView, modeLabel } from '#lib/events/view'
@@ -20,7 +20,7 @@ const brandOf = ({ accent, logoVersion }: PicturedSite) => {
 }
 
 /** The attendance text, and how many dots to draw and fill. Without a seat limit, dots are padded only up to 7. */
-function dotsOf(event: Pictured, past: boolean): Pick<PictureFacts, 'count' | 'total' | 'filled'> {
+function dotsOf(event: Pictured, past: boolean): Pick<LinkPreviewContent, 'count' | 'total' | 'filled'> {
   const { going, came, capacity } = event
   if (past && came !== null) return { count: `${people(came)} came`, total: Math.max(came, 7), filled: came }
   if (past) return { count: going > 0 ? rsvps(going) : '', total: Math.max(going, 7), filled: going }
@@ -31,7 +31,7 @@ function dotsOf(event: Pictured, past: boolean): Pick<PictureFacts, 'count' | 't
 }
 
 /** The text and numbers on the preview picture of an event. */
-export function eventPicture(event: Pictured, site: PicturedSite, past: boolean): PictureFacts {
+export function eventPicture(event: Pictured, site: PicturedSite, past: boolean): LinkPreviewContent {
   const start = new Date(event.startsAt)
   const day = (past ? formatDay : formatUpcomingDay)(start, event.timeZone)
   const time = event.hasTime
@@ -49,7 +49,7 @@ export function eventPicture(event: Pictured, site: PicturedSite, past: boolean)
 }
 
 /** The text and numbers on the preview picture of an event’s notes. */
-export function notesPicture(event: Pictured, site: PicturedSite, topics: readonly string[]): PictureFacts {
+export function notesPicture(event: Pictured, site: PicturedSite, topics: readonly string[]): LinkPreviewContent {
   const day = formatDay(new Date(event.startsAt), event.timeZone)
   return {
     ...eventPicture(event, site, true),
@@ -60,7 +60,7 @@ export function notesPicture(event: Pictured, site: PicturedSite, topics: readon
 }
 
 /** The text and numbers on the preview picture of the site, with its next event if there is one. */
-export function sitePicture(site: PicturedSite & { tagline: string }, next: Pictured | null): PictureFacts {
+export function sitePicture(site: PicturedSite & { tagline: string }, next: Pictured | null): LinkPreviewContent {
   const about = next && eventPicture(next, site, false)
   const lines = about ? [`Next: ${about.lines[0]}`, about.lines[1] ?? ''] : [site.tagline]
   return {

@@ -11,7 +11,7 @@ const colors = {
   coffee: '#4f2f1e',
 }
 
-export type PictureFacts = {
+export type LinkPreviewContent = {
   /** The community's name, beside its logo. */
   kicker: string
   title: string
@@ -47,7 +47,7 @@ const row: CSSProperties = { display: 'flex', alignItems: 'center' }
 const shadow = '7px 9px 0 rgba(0, 0, 0, 0.2)'
 
 /** The link preview image for other sites, 1200 × 630 pixels, rendered by next/og: a text card beside the cover. */
-export function LinkPreviewImage(facts: PictureFacts, { logo, cover, table }: Images = {}): ReactElement {
+export function LinkPreviewImage(facts: LinkPreviewContent, { logo, cover, table }: Images = {}): ReactElement {
   const { accent = colors.rim } = facts
   return (
     <div
@@ -85,7 +85,7 @@ export function LinkPreviewImage(facts: PictureFacts, { logo, cover, table }: Im
   )
 }
 
-function Words({ logo, ...facts }: PictureFacts & { logo: Image | null }): ReactNode {
+function Words({ logo, ...facts }: LinkPreviewContent & { logo: Image | null }): ReactNode {
   const { kicker, title, instead, lines, count, total, filled, accent = colors.rim, rim = colors.rim } = facts
   const heading = drawable(title) ?? instead
   const [day, ...below] = lines.map(drawable).filter((line) => line !== null && line !== heading)

@@ -2,10 +2,10 @@ import { inflateSync } from 'node:zlib'
 import sharp from 'sharp'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { eventPicture, notesPicture } from '#components/events/event-picture.ts'
-import { drawable, LinkPreviewImage, type PictureFacts } from '#components/ui/picture.tsx'
+import { drawable, type LinkPreviewContent, LinkPreviewImage } from '#components/ui/picture.tsx'
 import { drawPicture } from '#lib/images/link-preview'
 
-const facts: PictureFacts = {
+const facts: LinkPreviewContent = {
   kicker: 'Distributed Systems Coffee Chat',
   title: 'Distributed Systems Coffee Chat',
   instead: 'Thursday, December 10, 2026',
@@ -29,7 +29,7 @@ beforeEach(() => {
 })
 afterEach(() => vi.unstubAllGlobals())
 
-async function draw(change: Partial<PictureFacts>): Promise<Buffer> {
+async function draw(change: Partial<LinkPreviewContent>): Promise<Buffer> {
   const png = Buffer.from(await drawPicture(LinkPreviewImage({ ...facts, ...change })))
   expect(png.subarray(1, 4).toString()).toBe('PNG')
   expect([png.readUInt32BE(16), png.readUInt32BE(20)]).toEqual([1200, 630])
