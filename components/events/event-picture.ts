@@ -42,7 +42,7 @@ export function eventPicture(event: Pictured, site: PicturedSite, past: boolean)
     ...brandOf(site),
     kicker: event.title === site.name ? 'Lean Coffee' : site.name,
     title: event.title,
-    instead: day,
+    fallbackTitle: day,
     lines: cancelled ? ['Canceled', day] : [day, [time, modeLabel(event.mode)].filter(Boolean).join(', ')],
     ...(cancelled ? { count: '', total: 7, filled: 0 } : dotsOf(event, past)),
   }
@@ -54,7 +54,7 @@ export function notesPicture(event: Pictured, site: PicturedSite, topics: readon
   return {
     ...eventPicture(event, site, true),
     lines: [`Notes · ${day.replace(/^\w+, /, '')}`],
-    instead: 'What we talked about',
+    fallbackTitle: 'What we talked about',
     topics,
   }
 }
@@ -67,7 +67,7 @@ export function sitePicture(site: PicturedSite & { tagline: string }, next: Pict
     ...brandOf(site),
     kicker: 'Lean Coffee',
     title: site.name,
-    instead: 'No agenda. You bring the questions.',
+    fallbackTitle: 'No agenda. You bring the questions.',
     lines,
     count: about?.count ?? '',
     total: about?.total ?? 7,

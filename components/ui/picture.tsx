@@ -16,7 +16,7 @@ export type LinkPreviewContent = {
   kicker: string
   title: string
   /** The fallback title, used if the fonts can't draw `title`. */
-  instead: string
+  fallbackTitle: string
   /** Lines of text below the title: first the date, then others in smaller type. */
   lines: readonly string[]
   /** The titles of the event's topics. */
@@ -86,7 +86,17 @@ export function LinkPreviewImage(facts: LinkPreviewContent, { logo, cover, table
 }
 
 function Words({ logo, ...facts }: LinkPreviewContent & { logo: Image | null }): ReactNode {
-  const { kicker, title, instead, lines, count, total, filled, accent = colors.rim, rim = colors.rim } = facts
+  const {
+    kicker,
+    title,
+    fallbackTitle: instead,
+    lines,
+    count,
+    total,
+    filled,
+    accent = colors.rim,
+    rim = colors.rim,
+  } = facts
   const heading = drawable(title) ?? instead
   const [day, ...below] = lines.map(drawable).filter((line) => line !== null && line !== heading)
   const topics = (facts.topics ?? []).flatMap((topic) => drawable(topic) ?? [])

@@ -8,7 +8,7 @@ import { drawPicture } from '#lib/images/link-preview'
 const facts: LinkPreviewContent = {
   kicker: 'Distributed Systems Coffee Chat',
   title: 'Distributed Systems Coffee Chat',
-  instead: 'Thursday, December 10, 2026',
+  fallbackTitle: 'Thursday, December 10, 2026',
   lines: ['Thursday, December 10', '6:00\u00a0PM PT, online'],
   count: '14 of 20 seats taken',
   total: 20,
