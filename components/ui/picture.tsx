@@ -97,15 +97,15 @@ function Words({ logo, ...facts }: LinkPreviewContent & { logo: Image | null }):
     accent = colors.rim,
     rim = colors.rim,
   } = facts
-  const heading = drawable(title) ?? instead
-  const [day, ...below] = lines.map(drawable).filter((line) => line !== null && line !== heading)
-  const topics = (facts.topics ?? []).flatMap((topic) => drawable(topic) ?? [])
+  const heading = toDrawableText(title) ?? instead
+  const [day, ...below] = lines.map(toDrawableText).filter((line) => line !== null && line !== heading)
+  const topics = (facts.topics ?? []).flatMap((topic) => toDrawableText(topic) ?? [])
   const shown = topics.slice(0, 3)
   const more = (facts.topics?.length ?? 0) - shown.length
   const foot = [count, shown.length > 0 && more > 0 ? `${more} more ${more === 1 ? 'topic' : 'topics'}` : '']
     .filter(Boolean)
     .join(' · ')
-  const name = drawable(kicker) ?? ''
+  const name = toDrawableText(kicker) ?? ''
   const brief = shown.length > 0
   return (
     <div style={{ ...column, flexGrow: 1, justifyContent: 'space-between', padding: '34px 38px' }}>
@@ -271,7 +271,7 @@ const letters = /[\p{L}\p{M}\p{N}]/u
  * Removes emoji and symbols that the preview image fonts lack, which the image library would otherwise download fonts
  * for. Returns null if the fonts lack any letter, since half a title would mislead.
  */
-export function drawable(text: string): string | null {
+export function toDrawableText(text: string): string | null {
   const composed = text.normalize('NFC').replace(/\s/g, ' ')
   // Variation selectors and the keycap are marks in Unicode, but belong to emoji.
   const signs = (composed.match(strange) ?? []).filter((sign) => !/[\uFE0E\uFE0F\u20E3]/u.test(sign))

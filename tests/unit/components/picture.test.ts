@@ -2,7 +2,7 @@ import { inflateSync } from 'node:zlib'
 import sharp from 'sharp'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { eventPicture, notesPicture } from '#components/events/event-picture.ts'
-import { drawable, type LinkPreviewContent, LinkPreviewImage } from '#components/ui/picture.tsx'
+import { type LinkPreviewContent, LinkPreviewImage, toDrawableText } from '#components/ui/picture.tsx'
 import { drawPicture } from '#lib/images/link-preview'
 
 const facts: LinkPreviewContent = {
@@ -38,7 +38,7 @@ async function draw(change: Partial<LinkPreviewContent>): Promise<Buffer> {
 }
 
 const everything = Array.from({ length: 0x2200 }, (_, at) => String.fromCodePoint(at))
-  .filter((sign) => /\S/.test(sign) && drawable(sign) === sign)
+  .filter((sign) => /\S/.test(sign) && toDrawableText(sign) === sign)
   .join(' ')
 
 describe('a link preview', () => {
@@ -134,5 +134,5 @@ describe('the text of a link preview', () => {
     ['hello мир', null],
     ['☕️', null],
     ['', null],
-  ])('%j is shown as %j', (text, expected) => expect(drawable(text)).toBe(expected))
+  ])('%j is shown as %j', (text, expected) => expect(toDrawableText(text)).toBe(expected))
 })
