@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { mostDots } from './pips.tsx'
+import { maxDots } from './pips.tsx'
 import { Ring } from './ring.tsx'
 
 /**
@@ -29,7 +29,7 @@ export function Cup({
         strokeWidth="4.5"
         strokeLinecap="round"
       />
-      {total > mostDots ? (
+      {total > maxDots ? (
         <text x="100" y="108" textAnchor="middle" fontSize="15" className="cup-note">
           {filled} of {total}
         </text>

@@ -1,6 +1,6 @@
 import type { CSSProperties, ReactElement, ReactNode } from 'react'
 import { logoDots } from './logo.tsx'
-import { mostDots } from './pips.tsx'
+import { maxDots } from './pips.tsx'
 
 // The light colors of tokens.css as hex codes: the image library supports neither oklch nor stylesheets.
 const colors = {
@@ -188,7 +188,7 @@ function Topics({ titles }: { titles: readonly string[] }): ReactNode {
 
 /** One dot per seat. If there are many seats, ten dots show the share that is taken. */
 function Seats({ total, filled, rim }: { total: number; filled: number; rim: string }): ReactNode {
-  const count = total > mostDots ? 10 : total
+  const count = total > maxDots ? 10 : total
   const taken = Math.floor((Math.min(filled, total) * count) / total)
   const [side, across] = count > 12 ? [14, Math.ceil(count / 2)] : [16, count]
   return (

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { cx } from './cx.ts'
 
 /** The most dots that are drawn. Larger totals are shown as a bar or an arc, with "n of m". */
-export const mostDots = 24
+export const maxDots = 24
 
 /**
  * A row of dots for votes or seats. `label` is the text for screen readers. `own` is how many of the filled ones are the
@@ -23,7 +23,7 @@ export function Pips({
   label: string
   className?: string
 }): ReactNode {
-  if (total > mostDots) return <PipsBar filled={filled} total={total} label={label} className={className} />
+  if (total > maxDots) return <PipsBar filled={filled} total={total} label={label} className={className} />
   const kinds = Array.from({ length: total }, (_, at) => (at < filled ? (at < own ? 'on own' : 'on') : undefined))
   const tens = Array.from({ length: Math.ceil(total / 10) }, (_, ten) => kinds.slice(ten * 10, ten * 10 + 10))
   return (

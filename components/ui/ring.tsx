@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { mostDots } from './pips.tsx'
+import { maxDots } from './pips.tsx'
 
 const radius = 88
 
@@ -18,7 +18,7 @@ export function ringDots(total: number): { x: number; y: number; r: number }[] {
 
 /** The dots around a cup, filled clockwise, or a single arc for many people. Must be inside a 200 × 200 SVG. */
 export function Ring({ total, filled }: { total: number; filled: number }): ReactNode {
-  if (total > mostDots) {
+  if (total > maxDots) {
     const share = Math.round((Math.min(filled, total) / total) * 1000)
     return (
       <g fill="none" strokeWidth="8" transform="rotate(-90 100 100)">

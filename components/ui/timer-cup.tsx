@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useState } from 'react'
-import { mostDots } from './pips.tsx'
+import { maxDots } from './pips.tsx'
 import { Ring } from './ring.tsx'
 
 /** Larger changes of the level, in thousandths, are animated. One second is less, even on a one-minute timer. */
@@ -33,7 +33,7 @@ export function TimerCup({
 }): ReactNode {
   const left = Math.round(Math.min(1, Math.max(0, fraction)) * 1000)
   const pours = useJump(left)
-  const under = total > mostDots ? `${filled} of ${total}` : note
+  const under = total > maxDots ? `${filled} of ${total}` : note
   return (
     <svg viewBox="0 0 200 200" role="img" aria-label={text} className={className}>
       <Ring total={total} filled={filled} />
