@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { maxDots } from './pips.tsx'
-import { Ring } from './ring.tsx'
+import { DotRing } from './ring.tsx'
 
 /**
  * Draws a head count as a full coffee cup seen from above, with one dot per person around it. `label` is the text for
@@ -19,7 +19,7 @@ export function Cup({
 }): ReactNode {
   return (
     <svg viewBox="0 0 200 200" role="img" aria-label={label} className={className}>
-      <Ring total={total} filled={filled} />
+      <DotRing total={total} filled={filled} />
       <circle cx="100" cy="100" r="70" className="fill-surface stroke-rim" strokeWidth="3.5" />
       <circle cx="100" cy="100" r="62.5" className="fill-coffee stroke-crema" strokeWidth="1.6" />
       <path

@@ -17,7 +17,7 @@ export function ringDots(total: number): { x: number; y: number; r: number }[] {
 }
 
 /** The dots around a cup, filled clockwise, or a single arc for many people. Must be inside a 200 × 200 SVG. */
-export function Ring({ total, filled }: { total: number; filled: number }): ReactNode {
+export function DotRing({ total, filled }: { total: number; filled: number }): ReactNode {
   if (total > maxDots) {
     const share = Math.round((Math.min(filled, total) / total) * 1000)
     return (

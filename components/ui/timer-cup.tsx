@@ -2,7 +2,7 @@
 
 import { type ReactNode, useState } from 'react'
 import { maxDots } from './pips.tsx'
-import { Ring } from './ring.tsx'
+import { DotRing } from './ring.tsx'
 
 /** Larger changes of the level, in thousandths, are animated. One second is less, even on a one-minute timer. */
 const jump = 50
@@ -36,7 +36,7 @@ export function TimerCup({
   const under = total > maxDots ? `${filled} of ${total}` : note
   return (
     <svg viewBox="0 0 200 200" role="img" aria-label={text} className={className}>
-      <Ring total={total} filled={filled} />
+      <DotRing total={total} filled={filled} />
       <circle cx="100" cy="100" r="60" fill="none" strokeWidth="27" className="stroke-rim-soft" />
       {over ? <circle cx="100" cy="100" r="72" fill="none" strokeWidth="3" className="stroke-now" /> : null}
       <g fill="none" transform="rotate(-90 100 100)">
