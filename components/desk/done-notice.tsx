@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { SaidOnce } from '#components/ui/said-once.tsx'
+import { FlashMessage } from '#components/ui/said-once.tsx'
 import { newId } from '#lib/ids'
 
 const words = {
@@ -80,7 +80,7 @@ export type Done = keyof typeof words
 export function DoneNotice({ done }: { done: string | string[] | undefined }): ReactNode {
   if (typeof done !== 'string' || !Object.hasOwn(words, done)) return null
   return (
-    <SaidOnce
+    <FlashMessage
       key={newId()}
       title={words[done as Done]}
       className="mb-8 group-has-[:is(.notice-error,[aria-invalid])]/desk:hidden"

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { useForm } from '#components/desk/use-form.ts'
 import { TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
-import { SaidOnce } from '#components/ui/said-once.tsx'
+import { FlashMessage } from '#components/ui/said-once.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { SuggestInput, type Suggestion } from '#components/ui/suggest-input.tsx'
 import type { Failure } from '#lib/result'
@@ -33,7 +33,7 @@ export function ProfileForm({
   return (
     <form action={submit} className="grid max-w-[28rem] gap-5">
       <FormErrors failure={failure} />
-      {state.saved ? <SaidOnce key={state.at} title="Saved." /> : null}
+      {state.saved ? <FlashMessage key={state.at} title="Saved." /> : null}
       <TextInput key={`name ${typed.name}`} {...field('name')} label="Name" autoComplete="name" required />
       <SuggestInput
         key={`zone ${typed.timeZone}`}

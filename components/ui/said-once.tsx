@@ -10,7 +10,7 @@ import { useHydrated } from './use-hydrated.ts'
  * The success message of an action. It is a notice after a page load, and a toast if the page was already open, which
  * avoids a layout shift. Give it a new `key` for each action, so that the same text shows again.
  */
-export function SaidOnce({ title, className }: { title: string; className?: string }): ReactNode {
+export function FlashMessage({ title, className }: { title: string; className?: string }): ReactNode {
   const open = useHydrated()
   const [asToast] = useState(open)
   useEffect(() => {

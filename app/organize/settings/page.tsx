@@ -11,7 +11,7 @@ import { LogoForm } from '#components/site/logo-form.tsx'
 import { SettingsForm } from '#components/site/settings-form.tsx'
 import { settingsValues } from '#components/site/settings-values.ts'
 import { CollapsibleFields } from '#components/ui/form-fold.tsx'
-import { SaidOnce } from '#components/ui/said-once.tsx'
+import { FlashMessage } from '#components/ui/said-once.tsx'
 import { zoneOptions } from '#lib/dates'
 import { env } from '#lib/env'
 import { getReminders } from '#lib/events/reminders/queries'
@@ -41,7 +41,7 @@ export default async function SiteSettingsPage({ searchParams }: PageProps<'/org
   return (
     <Page>
       <DeskNav active="settings" />
-      {said ? <SaidOnce key={since} title={said} className="mb-8" /> : null}
+      {said ? <FlashMessage key={since} title={said} className="mb-8" /> : null}
       <PageHeader title="Site settings" />
       <SettingsForm
         key={`form ${since}`}

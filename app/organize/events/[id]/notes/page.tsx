@@ -9,7 +9,7 @@ import { NotesDesk } from '#components/notes/notes-desk.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Notice } from '#components/ui/notice.tsx'
-import { SaidOnce } from '#components/ui/said-once.tsx'
+import { FlashMessage } from '#components/ui/said-once.tsx'
 import { formatDay } from '#lib/date-format'
 import { mayEditEvents } from '#lib/events/policy'
 import { getDeskEvent } from '#lib/events/queries'
@@ -46,7 +46,7 @@ export default async function NotesDeskPage({
   return (
     <Page>
       {hosts ? <EventNav id={id} active="notes" edits={mayEditEvents(actor)} /> : null}
-      {said ? <SaidOnce key={String(at)} title={said} className="mb-8" /> : null}
+      {said ? <FlashMessage key={String(at)} title={said} className="mb-8" /> : null}
       <PageHeader
         kicker={`Notes · ${formatDay(new Date(event.startsAt), event.timeZone)}`}
         title={event.title}
