@@ -21,7 +21,7 @@ const aliasFor = ({ aliases = [] }: Suggestion, typed: string) =>
   aliases.find((alias) => plain(` ${alias}`).includes(` ${plain(typed).trim()}`))
 
 /** Whether an option matches the typed text: "new york" finds America/New_York. */
-export function suits(option: Suggestion, typed: string): boolean {
+export function matchesSuggestion(option: Suggestion, typed: string): boolean {
   return plain(`${option.value} ${option.words}`).includes(plain(typed).trim()) || aliasFor(option, typed) !== undefined
 }
 
@@ -50,7 +50,7 @@ export function SuggestInput({
             name={name}
             defaultValue={defaultValue ?? ''}
             onValueChange={setTyped}
-            filter={suits}
+            filter={matchesSuggestion}
             limit={40}
           >
             <Autocomplete.Input

@@ -1,6 +1,6 @@
 import { timeZonesNames } from '@vvo/tzdb'
 import { expect, it } from 'vitest'
-import { suits } from '#components/ui/suggest-input.tsx'
+import { matchesSuggestion } from '#components/ui/suggest-input.tsx'
 import { currentZoneName, zoneName } from '#lib/date-format'
 import { readZone, timeZone, zoneOptions } from '#lib/dates'
 
@@ -47,7 +47,8 @@ it('returns the current name for every zone of Node and browsers', () => {
 it('offers each zone once, with its cities, old names and abbreviation', () => {
   const options = zoneOptions()
   expect(new Set(options.map(({ value }) => value)).size).toBe(options.length)
-  const found = (typed: string) => options.filter((option) => suits(option, typed)).map(({ value }) => value)
+  const found = (typed: string) =>
+    options.filter((option) => matchesSuggestion(option, typed)).map(({ value }) => value)
   expect(found('Kiev')).toEqual(['Europe/Kyiv'])
   expect(found('saigon')).toEqual(['Asia/Ho_Chi_Minh'])
   expect(found('san francisco')).toEqual(['America/Los_Angeles'])
@@ -64,6 +65,6 @@ it.each([
   ['dusseldorf', 'Europe/Berlin'],
 ])('suggests the zone of %j first, and reads it as typed', (typed, zone) => {
   for (const text of [typed, typed.slice(0, 7)])
-    expect(zoneOptions().find((option) => suits(option, text))?.value).toBe(zone)
+    expect(zoneOptions().find((option) => matchesSuggestion(option, text))?.value).toBe(zone)
   expect(readZone(typed)).toEqual({ zone })
 })
