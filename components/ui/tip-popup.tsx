@@ -4,7 +4,13 @@ import { Tooltip } from '@base-ui/react/tooltip'
 import { type ReactNode, useEffect } from 'react'
 
 /** A tooltip next to `anchor`, hidden while that is null. Escape closes it. Loaded on demand. */
-export default function TipPopup({ anchor, onClose }: { anchor: HTMLElement | null; onClose: () => void }): ReactNode {
+export default function TooltipPopup({
+  anchor,
+  onClose,
+}: {
+  anchor: HTMLElement | null
+  onClose: () => void
+}): ReactNode {
   useEffect(() => {
     if (!anchor) return
     const leave = (event: KeyboardEvent): void => {
