@@ -4,7 +4,7 @@ import { Monitor, Moon, Sun } from 'lucide'
 import { useRouter } from 'next/navigation'
 import { type ReactNode, type SubmitEvent, useState } from 'react'
 import { Icon } from '#components/ui/icon.tsx'
-import { Tips } from '#components/ui/tips.tsx'
+import { TooltipArea } from '#components/ui/tips.tsx'
 import { paths } from '#lib/paths'
 
 export type ThemeName = 'light' | 'dark' | 'system'
@@ -36,7 +36,7 @@ export function ThemeSwitch({ theme }: { theme: ThemeName }): ReactNode {
     if (sent?.ok) router.refresh()
   }
   return (
-    <Tips>
+    <TooltipArea>
       <form action={paths.api.theme()} method="post" onSubmit={choose} aria-label="Colors" className="theme-switch">
         {choices.map(({ theme: value, label, icon }) => (
           <button key={value} type="submit" name="theme" value={value} aria-pressed={chosen === value} data-tip={label}>
@@ -45,7 +45,7 @@ export function ThemeSwitch({ theme }: { theme: ThemeName }): ReactNode {
           </button>
         ))}
       </form>
-    </Tips>
+    </TooltipArea>
   )
 }
 

@@ -9,7 +9,7 @@ const tipped = (target: EventTarget): HTMLElement | null =>
   target instanceof Element ? target.closest<HTMLElement>('[data-tip]') : null
 
 /** Shows the `data-tip` of a hovered or focused element as a tooltip, for buttons that have only an icon. */
-export function Tips({ children }: { children: ReactNode }): ReactNode {
+export function TooltipArea({ children }: { children: ReactNode }): ReactNode {
   const [anchor, setAnchor] = useState<HTMLElement | null>(null)
   const [wanted, setWanted] = useState(false)
   const show = ({ target }: SyntheticEvent): void => {
