@@ -7,10 +7,10 @@ import { Icon } from './icon.tsx'
 import type { Said } from './toasts.ts'
 
 /** Renders toasts. Loaded on demand. */
-export default function ToastArea({ said }: { said: Said }): ReactNode {
+export default function ToastArea({ message: said }: { message: Said }): ReactNode {
   return (
     <Toast.Provider limit={2} timeout={6_000}>
-      <Feed said={said} />
+      <Feed message={said} />
       <Toast.Portal>
         <Toast.Viewport className="toasts">
           <Shown />
@@ -20,7 +20,7 @@ export default function ToastArea({ said }: { said: Said }): ReactNode {
   )
 }
 
-function Feed({ said }: { said: Said }): ReactNode {
+function Feed({ message: said }: { message: Said }): ReactNode {
   const { add } = Toast.useToastManager()
   const shown = useRef(0)
   useEffect(() => {

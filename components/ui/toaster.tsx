@@ -12,7 +12,7 @@ export function Toaster(): ReactNode {
   const said = useSyncExternalStore(watchSaid, lastSaid, nothing)
   return said ? (
     <Suspense>
-      <ToastArea said={said} />
+      <ToastArea message={said} />
     </Suspense>
   ) : null
 }
