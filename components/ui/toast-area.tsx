@@ -4,10 +4,10 @@ import { Toast } from '@base-ui/react/toast'
 import { CircleCheck, X } from 'lucide'
 import { type ReactNode, useEffect, useRef } from 'react'
 import { Icon } from './icon.tsx'
-import type { Said } from './toasts.ts'
+import type { ToastMessage } from './toasts.ts'
 
 /** Renders toasts. Loaded on demand. */
-export default function ToastArea({ message: said }: { message: Said }): ReactNode {
+export default function ToastArea({ message: said }: { message: ToastMessage }): ReactNode {
   return (
     <Toast.Provider limit={2} timeout={6_000}>
       <Feed message={said} />
@@ -20,7 +20,7 @@ export default function ToastArea({ message: said }: { message: Said }): ReactNo
   )
 }
 
-function Feed({ message: said }: { message: Said }): ReactNode {
+function Feed({ message: said }: { message: ToastMessage }): ReactNode {
   const { add } = Toast.useToastManager()
   const shown = useRef(0)
   useEffect(() => {

@@ -1,7 +1,7 @@
 /** A toast's message. `id` tells apart repeated messages with the same text. */
-export type Said = { id: number; text: string }
+export type ToastMessage = { id: number; text: string }
 
-let last: Said | null = null
+let last: ToastMessage | null = null
 const listeners = new Set<() => void>()
 
 export function say(text: string): void {
@@ -16,4 +16,4 @@ export function watchSaid(listener: () => void): () => void {
 }
 
 /** The latest toast; null if there was none. */
-export const lastSaid = (): Said | null => last
+export const lastSaid = (): ToastMessage | null => last
