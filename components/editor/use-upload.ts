@@ -1,5 +1,5 @@
 import { type RefObject, useEffect, useState } from 'react'
-import { say } from '#components/ui/toasts.ts'
+import { showToast } from '#components/ui/toasts.ts'
 import type { TextRef } from '#lib/notes/editor/schema'
 import { maxPictureBytes, pictureTooLarge } from '#lib/site/pictures/rules'
 import { useEditorAction } from './editor-actions.tsx'
@@ -30,7 +30,7 @@ export function useUpload(text: TextRef, field: RefObject<HTMLTextAreaElement | 
     const wait = (event: SubmitEvent) => {
       event.preventDefault()
       event.stopImmediatePropagation()
-      say('A picture is still uploading. Try again in a moment.')
+      showToast('A picture is still uploading. Try again in a moment.')
     }
     // Listen in the capture phase, so that autosave and the tab's draft don't mistake the blocked submit for a save.
     form.addEventListener('submit', wait, true)

@@ -6,7 +6,7 @@ import {
   setControlValue,
   storeTabDraft,
 } from '#components/ui/drafts.ts'
-import { say } from '#components/ui/toasts.ts'
+import { showToast } from '#components/ui/toasts.ts'
 
 // Restores the text of a form whose submission caused an error. The text is in this tab’s session storage, so that it
 // survives the error page and a reload. Signing out deletes it, like all drafts (components/ui/drafts.ts). Forms with
@@ -86,7 +86,7 @@ function fillIn(fields: readonly TypedField[]): void {
       if (control) setControlValue(control, value)
     }
     storeTabDraft(key, '')
-    say('Your text is back. Please send it again.')
+    showToast('Your text is back. Please send it again.')
   }, everyMs)
 }
 

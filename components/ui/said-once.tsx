@@ -3,7 +3,7 @@
 import { type ReactNode, useEffect, useState } from 'react'
 import { deleteSubmittedDraft } from './drafts.ts'
 import { Notice } from './notice.tsx'
-import { say } from './toasts.ts'
+import { showToast } from './toasts.ts'
 import { useHydrated } from './use-hydrated.ts'
 
 /**
@@ -15,7 +15,7 @@ export function FlashMessage({ title, className }: { title: string; className?: 
   const [asToast] = useState(open)
   useEffect(() => {
     if (!asToast) return
-    say(title)
+    showToast(title)
     deleteSubmittedDraft()
     forget()
   }, [asToast, title])

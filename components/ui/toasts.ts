@@ -4,7 +4,7 @@ export type ToastMessage = { id: number; text: string }
 let last: ToastMessage | null = null
 const listeners = new Set<() => void>()
 
-export function say(text: string): void {
+export function showToast(text: string): void {
   last = { id: (last?.id ?? 0) + 1, text }
   for (const listener of listeners) listener()
 }
