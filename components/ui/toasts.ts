@@ -10,7 +10,7 @@ export function showToast(text: string): void {
 }
 
 /** Subscribes to new toasts, in the form that `useSyncExternalStore` expects. */
-export function watchSaid(listener: () => void): () => void {
+export function subscribeToToasts(listener: () => void): () => void {
   listeners.add(listener)
   return () => listeners.delete(listener)
 }
