@@ -1,7 +1,7 @@
 'use client'
 
 import { lazy, type ReactNode, Suspense, useSyncExternalStore } from 'react'
-import { lastSaid, subscribeToToasts } from './toasts.ts'
+import { latestToast, subscribeToToasts } from './toasts.ts'
 
 // Loaded with the first toast.
 const ToastArea = lazy(() => import('./toast-area.tsx'))
@@ -9,7 +9,7 @@ const nothing = () => null
 
 /** Shows toasts. Use it once per page. */
 export function Toaster(): ReactNode {
-  const said = useSyncExternalStore(subscribeToToasts, lastSaid, nothing)
+  const said = useSyncExternalStore(subscribeToToasts, latestToast, nothing)
   return said ? (
     <Suspense>
       <ToastArea message={said} />

@@ -16,4 +16,4 @@ export function subscribeToToasts(listener: () => void): () => void {
 }
 
 /** The latest toast; null if there was none. */
-export const lastSaid = (): ToastMessage | null => last
+export const latestToast = (): ToastMessage | null => last
