@@ -5,7 +5,7 @@ import { useFormStatus } from 'react-dom'
 import { BusyDots } from './at-work.tsx'
 import { Button } from './button.tsx'
 import { type ButtonStyle, buttonClass } from './button-class.ts'
-import { useLeaving } from './use-leaving.ts'
+import { useNativeSubmitPending } from './use-leaving.ts'
 
 /**
  * Submits its form after a confirmation in a modal dialog. Without JavaScript, the browser opens the same element as a
@@ -21,7 +21,7 @@ export function ConfirmButton({
 }: ButtonStyle & { question: string; text: string; yes: string; no?: string; children: ReactNode }): ReactNode {
   const id = useId()
   const dialog = useRef<HTMLDialogElement>(null)
-  const [submitter, leaving] = useLeaving()
+  const [submitter, leaving] = useNativeSubmitPending()
   const busy = useFormStatus().pending || leaving
   const close = (): void => {
     dialog.current?.close()

@@ -5,7 +5,7 @@ import { useFormStatus } from 'react-dom'
 import { BusyDots } from './at-work.tsx'
 import { type ButtonStyle, buttonClass } from './button-class.ts'
 import { cx } from './cx.ts'
-import { useLeaving } from './use-leaving.ts'
+import { useNativeSubmitPending } from './use-leaving.ts'
 
 /** A submit button that shows a busy indicator below its label while its form is being submitted. */
 export function SubmitButton({
@@ -16,7 +16,7 @@ export function SubmitButton({
   children,
   ...rest
 }: ButtonStyle & Omit<ComponentProps<'button'>, 'type' | 'ref'>): ReactNode {
-  const [button, leaving] = useLeaving()
+  const [button, leaving] = useNativeSubmitPending()
   const { pending, data } = useFormStatus()
   const acting = pending && (!rest.name || data?.get(rest.name) === String(rest.value ?? ''))
   const busy = acting || leaving

@@ -4,7 +4,7 @@ import { type RefObject, useEffect, useRef, useState } from 'react'
  * Returns a ref for a button, and whether it is submitting a plain form, which loads a new page. The state resets if
  * the user returns with the Back button.
  */
-export function useLeaving(): [RefObject<HTMLButtonElement | null>, boolean] {
+export function useNativeSubmitPending(): [RefObject<HTMLButtonElement | null>, boolean] {
   const button = useRef<HTMLButtonElement>(null)
   const [leaving, setLeaving] = useState(false)
   useEffect(() => {
