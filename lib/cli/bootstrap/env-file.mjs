@@ -25,7 +25,7 @@ export function readEnvironmentText(text) {
  * Decodes a file as UTF-8, or as UTF-16 if it has that byte order mark, as files from PowerShell and Notepad may.
  * @type {(bytes: Buffer) => string}
  */
-export function decode(bytes) {
+export function decodeFile(bytes) {
   const encoding = { fffe: 'utf-16le', feff: 'utf-16be' }[bytes.toString('hex', 0, 2)] ?? 'utf-8'
   return new TextDecoder(encoding).decode(bytes)
 }

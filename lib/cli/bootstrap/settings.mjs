@@ -4,7 +4,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import process from 'node:process'
 import { environmentNames, problemsOf } from '../../env-rules.mjs'
-import { commentWarning, decode, readEnvironmentText, warningsOf } from './env-file.mjs'
+import { commentWarning, decodeFile, readEnvironmentText, warningsOf } from './env-file.mjs'
 
 /** @typedef {Record<string, string | undefined>} Env */
 /** @typedef {(message: string) => void} Warn */
@@ -143,7 +143,7 @@ function isInUse(file, settled) {
 /** @type {(file: string) => string} */
 function readText(file) {
   try {
-    return decode(readFileSync(file))
+    return decodeFile(readFileSync(file))
   } catch (error) {
     const { code, message } = /** @type {NodeJS.ErrnoException} */ (error)
     if (code === 'EACCES')
