@@ -7,7 +7,7 @@ import process from 'node:process'
 import { fileURLToPath } from 'node:url'
 import { giveUp } from '../programs/say.mjs'
 import { helpFor, operatorCommands } from './bootstrap/help.mjs'
-import { keep } from './bootstrap/keeper.mjs'
+import { supervise } from './bootstrap/keeper.mjs'
 import { ensureNode } from './bootstrap/node.mjs'
 import { SettingsError, settle } from './bootstrap/settings.mjs'
 
@@ -30,7 +30,7 @@ async function run(command, { args, env }) {
   // npm may install the platform-specific packages inside our package or next to it, so both places are searched.
   const places = createRequire(new URL('../../../../package.json', import.meta.url)).resolve.paths('quorum') ?? []
   const script = fileURLToPath(new URL('run-packed.js', import.meta.url))
-  keep(await ensureNode(), ['--disable-warning=ExperimentalWarning', script, command, ...args], {
+  supervise(await ensureNode(), ['--disable-warning=ExperimentalWarning', script, command, ...args], {
     cwd: home,
     stdio: 'inherit',
     // The site runs from a copy of our package in another folder, so it needs NODE_PATH to find those packages.

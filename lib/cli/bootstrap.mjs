@@ -8,7 +8,7 @@ import { ensureProgram } from '../programs/install.mjs'
 import { giveUp, say } from '../programs/say.mjs'
 import { helpFor } from './bootstrap/help.mjs'
 import { ensureDependencies } from './bootstrap/install.mjs'
-import { keep } from './bootstrap/keeper.mjs'
+import { supervise } from './bootstrap/keeper.mjs'
 import { ensureNode, linkNode } from './bootstrap/node.mjs'
 import { isFitForNpm } from './bootstrap/npm.mjs'
 import { SettingsError, settle } from './bootstrap/settings.mjs'
@@ -88,5 +88,5 @@ function handOver(node) {
   const inLib = join(root, 'lib', 'cli', `${command}.ts`)
   const script = existsSync(inLib) ? inLib : join(root, 'tests', 'commands', `${command}.ts`)
   const nodeArgs = ['--disable-warning=ExperimentalWarning', script, ...args]
-  keep(node, nodeArgs, { cwd: root, stdio: 'inherit', env: { ...env, PATH: path } })
+  supervise(node, nodeArgs, { cwd: root, stdio: 'inherit', env: { ...env, PATH: path } })
 }

@@ -28,7 +28,7 @@ function killedBy(signal, pid) {
  * children.
  * @type {(node: string, args: string[], options: { cwd: string, stdio: 'inherit', env: Partial<NodeJS.ProcessEnv> }) => void}
  */
-export function keep(node, args, options) {
+export function supervise(node, args, options) {
   /** @type {import('node:child_process').ChildProcess[]} */
   const children = []
   let successors = 0
