@@ -1,5 +1,5 @@
 // The format of systemd's EnvironmentFile= (systemd.exec). It is not a shell script, so `$` has no special meaning.
-import { nearest } from './nearest.mjs'
+import { closestMatch } from './nearest.mjs'
 
 /** @typedef {{ line: number, name: string, value: string, commented: boolean }} Assignment */
 /** @typedef {Assignment | { line: number, name: string, value: null }} Entry */
@@ -69,7 +69,7 @@ function aboutName({ name, value }, settings) {
   if (meant && words[0] === 'EXPORT') return `${meant} is ignored, as in systemd. Remove "export".`
   if (meant) return `${meant} is ignored. Write it as ${meant}=value.`
   // Short names get no suggestion, because unrelated ones are too similar, such as HOME and HOST.
-  const near = value !== null && /^[\w-]{6,40}$/.test(name) && nearest(name.toUpperCase(), settings)
+  const near = value !== null && /^[\w-]{6,40}$/.test(name) && closestMatch(name.toUpperCase(), settings)
   return near ? `there is no setting ${name}. Did you mean ${near}?` : null
 }
 

@@ -1,5 +1,5 @@
 // Descriptions of the commands, for `--help` and for mistyped commands.
-import { nearest } from './nearest.mjs'
+import { closestMatch } from './nearest.mjs'
 import { SettingsError } from './settings.mjs'
 
 /** @typedef {[usage: string, description: string]} Option */
@@ -85,7 +85,7 @@ export const operatorCommands = Object.keys(operator)
 export function helpFor(command, args, { call, commands }) {
   if (command === undefined || command === '--help' || command === '-h' || command === 'help') return overview(call)
   if (!commands.includes(command)) {
-    const near = nearest(command, commands)
+    const near = closestMatch(command, commands)
     throw new SettingsError(
       `There is no command ${JSON.stringify(command)}. ${near ? `Did you mean ${near}? ` : ''}There are: ${commands.join(', ')}.`,
     )
@@ -97,7 +97,7 @@ export function helpFor(command, args, { call, commands }) {
   for (const arg of args) {
     const [name = ''] = arg.split('=')
     if (!name.startsWith('--') || name === '--' || names.includes(name)) continue
-    const near = nearest(name, names)
+    const near = closestMatch(name, names)
     throw new SettingsError(
       `${command} has no option ${name}. ${near ? `Did you mean ${near}?` : `It has ${new Intl.ListFormat('en-US').format(names)}.`}`,
     )

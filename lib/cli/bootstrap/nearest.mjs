@@ -4,7 +4,7 @@
  * The known word with the smallest edit distance, if it is close enough.
  * @type {(word: string, known: readonly string[]) => string | null}
  */
-export function nearest(word, known) {
+export function closestMatch(word, known) {
   const ranked = known.map((name) => ({ name, edits: distance(word, name) })).sort((a, b) => a.edits - b.edits)
   return ranked.find(({ edits }) => edits <= Math.max(2, Math.floor(word.length / 3)))?.name ?? null
 }
