@@ -15,7 +15,7 @@ const isSince = (version) => process.versions.node.localeCompare(version, 'en', 
 const readsWindows1252 = () => new TextDecoder('windows-1252').decode(Uint8Array.of(0x80)) === '€'
 
 /** Whether the running Node is new enough for the site, and decodes Windows-1252 correctly. */
-export function isFitNode() {
+export function isSupportedNode() {
   return isSince(wantedNode) && readsWindows1252()
 }
 
@@ -24,7 +24,7 @@ export async function ensureNode() {
   // Release 0.1.0 installed Node as an npm package. npm prefers that Node to the machine's, but `npm ci` will delete
   // it.
   const stays = !/[\\/]node_modules[\\/]node-/.test(process.execPath)
-  if (isFitNode() && stays) return process.execPath
+  if (isSupportedNode() && stays) return process.execPath
   try {
     return await ensureProgram('nodejs')
   } catch (error) {

@@ -3,13 +3,13 @@ import { join } from 'node:path'
 import { root } from '#lib/cli/data-folder'
 import { noteFile, type PackedNote, packageFolder, unpackSite } from '#lib/cli/package/packed'
 import { wantedNode } from '../../programs/install.mjs'
-import { isFitNode } from '../bootstrap/node.mjs'
+import { isSupportedNode } from '../bootstrap/node.mjs'
 
 // Unpacks the package into FOLDER while the image is built, so that a container starts without installing anything. The
 // Dockerfile runs it after `pack`: node lib/cli/container/install.ts FOLDER.
 
 // A container runs on the Node of its base image, and never installs another.
-if (!isFitNode()) {
+if (!isSupportedNode()) {
   console.error(
     `The base image has Node ${process.versions.node}. Use the latest Node 24 (${wantedNode} or newer): build with --pull.`,
   )
