@@ -10,7 +10,7 @@ import { helpFor } from './bootstrap/help.mjs'
 import { ensureDependencies } from './bootstrap/install.mjs'
 import { supervise } from './bootstrap/keeper.mjs'
 import { ensureNode, linkNode } from './bootstrap/node.mjs'
-import { isFitForNpm } from './bootstrap/npm.mjs'
+import { canInstallWithThisNode } from './bootstrap/npm.mjs'
 import { SettingsError, settle } from './bootstrap/settings.mjs'
 
 const COMMANDS = [
@@ -54,7 +54,7 @@ if (command in TEST_MINUTES) say(`these tests take about ${TEST_MINUTES[command]
 const installing = ensureNode()
 // Installs PostgreSQL in parallel with `npm ci`, which uses one core. A failure is reported when the database opens.
 if (needsPostgres() && !existsSync(join(root, 'node_modules'))) ensureProgram('postgresql').catch(() => {})
-await ensureDependencies(root, isFitForNpm() ? process.execPath : await installing)
+await ensureDependencies(root, canInstallWithThisNode() ? process.execPath : await installing)
 const node = await installing
 linkNode(root, node)
 handOver(node)

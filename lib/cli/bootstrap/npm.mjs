@@ -7,7 +7,7 @@ import process from 'node:process'
  * Whether this Node is new enough for npm to install everything. npm silently skips optional packages whose `engines`
  * exclude it, and the native parts of Tailwind, Rolldown and others require 20.19, or 22.12 and newer.
  */
-export function isFitForNpm() {
+export function canInstallWithThisNode() {
   const [major = 0, minor = 0] = process.versions.node.split('.').map(Number)
   return (major === 20 && minor >= 19) || (major === 22 && minor >= 12) || major > 22
 }
