@@ -9,7 +9,7 @@ import { giveUp } from '../programs/say.mjs'
 import { helpFor, operatorCommands } from './bootstrap/help.mjs'
 import { supervise } from './bootstrap/keeper.mjs'
 import { ensureNode } from './bootstrap/node.mjs'
-import { SettingsError, settle } from './bootstrap/settings.mjs'
+import { resolveSettings, SettingsError } from './bootstrap/settings.mjs'
 
 const home = process.cwd()
 process.env.QUORUM_STARTED_AT = String(Date.now())
@@ -19,13 +19,13 @@ try {
   const [command = 'help', ...given] = process.argv.slice(2)
   const help = helpFor(command, given, { call: 'npx quorum', commands: operatorCommands })
   if (help) console.log(help)
-  else await run(command, settle(command, given, process.env, { home, call: 'npx quorum' }))
+  else await run(command, resolveSettings(command, given, process.env, { home, call: 'npx quorum' }))
 } catch (error) {
   if (!(error instanceof SettingsError)) throw error
   giveUp(error.message)
 }
 
-/** @type {(command: string, settled: ReturnType<typeof settle>) => Promise<void>} */
+/** @type {(command: string, settled: ReturnType<typeof resolveSettings>) => Promise<void>} */
 async function run(command, { args, env }) {
   // npm may install the platform-specific packages inside our package or next to it, so both places are searched.
   const places = createRequire(new URL('../../../../package.json', import.meta.url)).resolve.paths('quorum') ?? []

@@ -11,7 +11,7 @@ import { ensureDependencies } from './bootstrap/install.mjs'
 import { supervise } from './bootstrap/keeper.mjs'
 import { ensureNode, linkNode } from './bootstrap/node.mjs'
 import { canInstallWithThisNode } from './bootstrap/npm.mjs'
-import { SettingsError, settle } from './bootstrap/settings.mjs'
+import { resolveSettings, SettingsError } from './bootstrap/settings.mjs'
 
 const COMMANDS = [
   'start',
@@ -67,7 +67,7 @@ function settleOrGiveUp() {
       process.stdout.write(`${help}\n`)
       process.exit(0)
     }
-    return settle(command, given, process.env, { home: root })
+    return resolveSettings(command, given, process.env, { home: root })
   } catch (error) {
     if (error instanceof SettingsError) return giveUp(error.message)
     throw error

@@ -29,7 +29,7 @@ const namesSite = ['SITE_URL', 'DATABASE_URL', 'QUORUM_DATA']
  * @throws SettingsError with what to do
  * @type {(command: string, args: string[], env: Env, place: Place) => { args: string[], env: Env }}
  */
-export function settle(command, args, env, place) {
+export function resolveSettings(command, args, env, place) {
   const { warn = console.warn } = place
   const { file, rest } = takeFile(args)
   // Without these options, a dry run only reads its files.

@@ -5,7 +5,7 @@ import { statSync } from 'node:fs'
 import process from 'node:process'
 import { giveUp } from '../../programs/say.mjs'
 import { helpFor, operatorCommands } from '../bootstrap/help.mjs'
-import { SettingsError, settle } from '../bootstrap/settings.mjs'
+import { resolveSettings, SettingsError } from '../bootstrap/settings.mjs'
 
 const call = 'quorum'
 const home = process.cwd()
@@ -22,7 +22,7 @@ try {
 
 async function run() {
   leaveRoot()
-  const { args, env } = settle(command, given, process.env, { home, call })
+  const { args, env } = resolveSettings(command, given, process.env, { home, call })
   Object.assign(process.env, env, { QUORUM_HOME: home, QUORUM_CONTAINER: 'true' })
   process.argv.splice(2, Number.POSITIVE_INFINITY, ...args)
   await import(`../${command}.js`)

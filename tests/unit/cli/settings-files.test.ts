@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import fc from 'fast-check'
 import { beforeEach, expect, it } from 'vitest'
 import { readEnvironmentText } from '../../../lib/cli/bootstrap/env-file.mjs'
-import { SettingsError, settle } from '../../../lib/cli/bootstrap/settings.mjs'
+import { resolveSettings, SettingsError } from '../../../lib/cli/bootstrap/settings.mjs'
 import { environmentNames, problemsOf } from '../../../lib/env-rules.mjs'
 
 let home: string
@@ -20,7 +20,7 @@ const warn = (message: string) => void warnings.push(message)
 
 function startWith(content: string | Uint8Array) {
   writeFileSync(join(home, '.env'), content)
-  return settle('start', [`--env-file=${join(home, '.env')}`], {}, { home, warn }).env
+  return resolveSettings('start', [`--env-file=${join(home, '.env')}`], {}, { home, warn }).env
 }
 
 const plain = '# Our site\nPORT=3001\nMAIL_FROM="Café #1 <hello@example.org>"\nHOME=/srv\nNODE_ENV=production\n'
@@ -63,7 +63,7 @@ it('warns about the comment that makes a value invalid', () => {
 
 it('warns about a comment that systemd left in the environment', () => {
   const env = { QUORUM_DATA: '/data # the big disk', MAIL_FROM: 'Club #1 <hello@example.org>' }
-  expect(settle('start', [], env, { home, warn }).env).toEqual(env)
+  expect(resolveSettings('start', [], env, { home, warn }).env).toEqual(env)
   expect(warnings).toEqual([expect.stringContaining('part of QUORUM_DATA')])
 })
 
@@ -78,11 +78,11 @@ it.each([
 
 it('points out a .env that is not in use', () => {
   writeFileSync(join(home, '.env'), 'PORT=3001')
-  expect(settle('start', [], {}, { home, warn }).env).toEqual({})
-  settle('start', [], {}, { home, warn, call: 'npx quorum' })
-  settle('start', [], { PORT: '3001' }, { home, warn })
-  settle('db-studio', [], {}, { home, warn })
-  settle('check', [], {}, { home, warn })
+  expect(resolveSettings('start', [], {}, { home, warn }).env).toEqual({})
+  resolveSettings('start', [], {}, { home, warn, call: 'npx quorum' })
+  resolveSettings('start', [], { PORT: '3001' }, { home, warn })
+  resolveSettings('db-studio', [], {}, { home, warn })
+  resolveSettings('check', [], {}, { home, warn })
   expect(warnings).toEqual([
     'The file .env is not read automatically. To use it: npm start -- --env-file=.env',
     'The file .env is not read automatically. To use it: npx quorum start --env-file=.env',

@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { beforeEach, expect, it, onTestFinished } from 'vitest'
 import { signature } from '#lib/db/embedded/processes'
 import { needs } from '#tests/support/needs'
-import { settle } from '../../../lib/cli/bootstrap/settings.mjs'
+import { resolveSettings } from '../../../lib/cli/bootstrap/settings.mjs'
 
 let home: string
 let units: string
@@ -29,7 +29,7 @@ beforeEach(() => {
 })
 
 const ask = (command: string, env: Record<string, string> = {}, ...args: string[]) =>
-  settle(command, args, env, { home, units })
+  resolveSettings(command, args, env, { home, units })
 
 function note(port: number, site: { signature: string; data: string; settings: string[] }): void {
   mkdirSync(join(home, '.data', 'sites'), { recursive: true })
