@@ -1,7 +1,7 @@
 import { mkdirSync, rmSync, symlinkSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { type PackedNote, readPacked, unpackSite } from '#lib/cli/package/packed'
+import { type PackageMetadata, readPacked, unpackSite } from '#lib/cli/package/packed'
 import { isBuilt, markServed, stampBuild } from '#lib/cli/serve/builds'
 import { withLock } from '#lib/db/embedded/lock'
 import { home, root } from './data-folder.ts'
@@ -17,7 +17,7 @@ const copy = await ensureCopy(note)
 await import(pathToFileURL(join(copy, 'lib', 'cli', `${command}.js`)).href)
 
 /** Unpacks the site unless this version was unpacked before. Returns its folder. */
-async function ensureCopy(note: PackedNote): Promise<string> {
+async function ensureCopy(note: PackageMetadata): Promise<string> {
   const { build } = note
   const versions = join(home, '.data', 'versions')
   const version = join(versions, basename(build))

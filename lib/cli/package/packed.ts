@@ -4,7 +4,7 @@ import { root } from '#lib/cli/data-folder'
 import { unpack } from './archive.ts'
 
 /** The metadata that `npm pack` writes into the package. */
-export type PackedNote = {
+export type PackageMetadata = {
   /** The path of the build's folder in the package. */
   build: string
   /** The target of each symlink in the build, by its path. npm does not pack symlinks. */
@@ -21,13 +21,13 @@ export const noteFile = 'packed.json'
 export const archiveFile = 'site.br'
 
 /** Reads the metadata of the installed package that this process runs from. Returns null in a clone. */
-export function readPacked(): PackedNote | null {
+export function readPacked(): PackageMetadata | null {
   const file = join(root, noteFile)
-  return existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as PackedNote) : null
+  return existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as PackageMetadata) : null
 }
 
 /** Extracts the site from the package in `from` into the folder `to`, and recreates its symlinks. */
-export function unpackSite(from: string, { links }: PackedNote, to: string): void {
+export function unpackSite(from: string, { links }: PackageMetadata, to: string): void {
   unpack(readFileSync(join(from, archiveFile)), to)
   for (const [path, target] of Object.entries(links)) {
     mkdirSync(dirname(join(to, path)), { recursive: true })
