@@ -2,7 +2,7 @@ import { existsSync, globSync, lstatSync, mkdirSync, readFileSync, readlinkSync,
 import { stripTypeScriptTypes } from 'node:module'
 import { basename, dirname, join, posix } from 'node:path'
 import { addFolder, archiveOf, type Files } from '#lib/cli/package/archive'
-import { archiveFile, noteFile, type PackageMetadata, packageFolder } from '#lib/cli/package/packed'
+import { archiveFile, metadataFile, type PackageMetadata, packageFolder } from '#lib/cli/package/packed'
 import { ensureBuild, ensureClient } from '#lib/cli/serve/build'
 import { root } from './data-folder.ts'
 import { runCommand, step } from './steps.ts'
@@ -41,8 +41,8 @@ await runCommand(async (stops) => {
   files.set('package.json', Buffer.from(JSON.stringify(manifest)))
   const links = linksOf(build)
   const note: PackageMetadata = { build, links }
-  files.set(noteFile, Buffer.from(JSON.stringify(note)))
-  const outside = ['package.json', noteFile, ...withImports(files, ['lib/cli/bin.mjs', 'lib/cli/run-packed.js'])]
+  files.set(metadataFile, Buffer.from(JSON.stringify(note)))
+  const outside = ['package.json', metadataFile, ...withImports(files, ['lib/cli/bin.mjs', 'lib/cli/run-packed.js'])]
   const packages = packagesFor([...importedNames(files), ...Object.values(links).map(nameIn)])
   addFolder(files, join(root, 'public'), 'public', () => true)
   addFolder(files, join(root, build), build, (path) => !notServed.test(path))

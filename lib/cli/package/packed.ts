@@ -15,14 +15,14 @@ export type PackageMetadata = {
 export const packageFolder: string = join('.next', 'package')
 
 /** The path of the metadata file in the package. */
-export const noteFile = 'packed.json'
+export const metadataFile = 'packed.json'
 
 /** The path of the archive of the site's files in the package. */
 export const archiveFile = 'site.br'
 
 /** Reads the metadata of the installed package that this process runs from. Returns null in a clone. */
 export function readPacked(): PackageMetadata | null {
-  const file = join(root, noteFile)
+  const file = join(root, metadataFile)
   return existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as PackageMetadata) : null
 }
 
