@@ -1,7 +1,7 @@
 import { mkdirSync, rmSync, symlinkSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { type PackageMetadata, readPacked, unpackSite } from '#lib/cli/package/packed'
+import { type PackageMetadata, readPackageMetadata, unpackSite } from '#lib/cli/package/packed'
 import { isBuilt, markServed, stampBuild } from '#lib/cli/serve/builds'
 import { withLock } from '#lib/db/embedded/lock'
 import { home, root } from './data-folder.ts'
@@ -10,7 +10,7 @@ import { home, root } from './data-folder.ts'
 // package while the site runs, and a site loads some files lazily. For an upgrade, the running site's supervisor starts
 // this file of the new package, so its path and arguments must stay the same in all versions.
 
-const note = readPacked()
+const note = readPackageMetadata()
 if (!note) throw new Error('This file runs only in an installed package.')
 const [command] = process.argv.splice(2, 1)
 const copy = await ensureCopy(note)

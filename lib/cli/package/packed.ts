@@ -21,7 +21,7 @@ export const metadataFile = 'packed.json'
 export const archiveFile = 'site.br'
 
 /** Reads the metadata of the installed package that this process runs from. Returns null in a clone. */
-export function readPacked(): PackageMetadata | null {
+export function readPackageMetadata(): PackageMetadata | null {
   const file = join(root, metadataFile)
   return existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as PackageMetadata) : null
 }

@@ -1,7 +1,7 @@
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { root } from '#lib/cli/data-folder'
-import { readPacked } from '#lib/cli/package/packed'
+import { readPackageMetadata } from '#lib/cli/package/packed'
 import { Refusal } from '#lib/cli/refusal'
 import { runTool, type Tool } from '#lib/cli/run'
 import { step } from '#lib/cli/steps'
@@ -26,7 +26,7 @@ const CONFIGS = [
 
 /** Generates the Prisma client if the schema or Prisma has changed. */
 export async function ensureClient(): Promise<void> {
-  if (readPacked()) return
+  if (readPackageMetadata()) return
   await locked('generate', async () => {
     const hash = hashOf(root, ['prisma/schema', 'prisma.config.ts', 'package-lock.json'])
     const stamp = join(root, GENERATED, '.stamp')
@@ -46,7 +46,7 @@ export function currentBuild(): string {
  * relative to the repository.
  */
 export async function ensureBuild(): Promise<string> {
-  const packed = readPacked()
+  const packed = readPackageMetadata()
   if (packed) return packed.build
   const build = currentBuild()
   await locked('build', async () => {

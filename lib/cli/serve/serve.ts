@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { flushCompileCache } from 'node:module'
 import { dirname, join } from 'node:path'
 import { inContainer, root } from '#lib/cli/data-folder'
-import { readPacked } from '#lib/cli/package/packed'
+import { readPackageMetadata } from '#lib/cli/package/packed'
 import { toolSettings } from '#lib/cli/run'
 import { step } from '#lib/cli/steps'
 import type { Stops } from '#lib/cli/stops'
@@ -101,7 +101,7 @@ function settle(env: Env, build: string): () => void {
  * The folder that belongs to this version only: its build, or the copy that run-packed.ts made of an installed package.
  */
 export function ownFolder(build: string): string {
-  return readPacked() && !inContainer ? dirname(root) : join(root, build)
+  return readPackageMetadata() && !inContainer ? dirname(root) : join(root, build)
 }
 
 /** Starts the health checks and, in a process with a worker, the daily backup. */
