@@ -5,7 +5,7 @@ import { delimiter, dirname, join } from 'node:path'
 import { root } from './data-folder.ts'
 
 /** How a program ended: its exit code (128 plus the signal's number after a signal), and its output if captured. */
-export type Ended = { code: number; output: string }
+export type RunResult = { code: number; output: string }
 
 /**
  * Disables Next's telemetry and Prisma's update check. Also keeps Next from reading `.env`, whose settings would arrive
@@ -22,7 +22,7 @@ export type RunOptions = { show?: boolean; env?: Record<string, string>; timeout
  * Runs a program in the repository's folder, with this process's Node first in PATH, because the machine's may be
  * older. The exit code is 127 if the program cannot be started.
  */
-export function run(command: string, args: string[], options: RunOptions = {}): Promise<Ended> {
+export function run(command: string, args: string[], options: RunOptions = {}): Promise<RunResult> {
   const PATH = dirname(process.execPath) + delimiter + (process.env.PATH ?? '')
   return new Promise((resolve) => {
     const child = spawn(command, args, {
@@ -57,7 +57,7 @@ const packages = {
 export type Tool = keyof typeof packages
 
 /** Runs a tool's script with our Node. Windows cannot start the files in `node_modules/.bin` without a shell. */
-export function runTool(tool: Tool, args: string[], options?: RunOptions): Promise<Ended> {
+export function runTool(tool: Tool, args: string[], options?: RunOptions): Promise<RunResult> {
   const folder = join(root, 'node_modules', packages[tool])
   const { bin } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as { bin: Record<Tool, string> }
   return run(process.execPath, [join(folder, bin[tool]), ...args], options)
