@@ -11,7 +11,7 @@ export type RunResult = { code: number; output: string }
  * Disables Next's telemetry and Prisma's update check. Also keeps Next from reading `.env`, whose settings would arrive
  * unchecked and reach only a part of the site.
  */
-export const toolSettings = { NEXT_TELEMETRY_DISABLED: '1', CHECKPOINT_DISABLE: '1', __NEXT_PROCESSED_ENV: 'true' }
+export const toolEnvironment = { NEXT_TELEMETRY_DISABLED: '1', CHECKPOINT_DISABLE: '1', __NEXT_PROCESSED_ENV: 'true' }
 
 const running = new Set<ChildProcess>()
 
@@ -27,7 +27,7 @@ export function run(command: string, args: string[], options: RunOptions = {}): 
   return new Promise((resolve) => {
     const child = spawn(command, args, {
       cwd: root,
-      env: { ...process.env, ...toolSettings, PATH, ...options.env },
+      env: { ...process.env, ...toolEnvironment, PATH, ...options.env },
       timeout: options.timeoutMs,
       stdio: options.show ? 'inherit' : ['ignore', 'pipe', 'pipe'],
     })

@@ -3,7 +3,7 @@ import { flushCompileCache } from 'node:module'
 import { dirname, join } from 'node:path'
 import { inContainer, root } from '#lib/cli/data-folder'
 import { readPackageMetadata } from '#lib/cli/package/packed'
-import { toolSettings } from '#lib/cli/run'
+import { toolEnvironment } from '#lib/cli/run'
 import { step } from '#lib/cli/steps'
 import type { Stops } from '#lib/cli/stops'
 import type { Env } from '#lib/env'
@@ -30,7 +30,7 @@ export async function serve(stops: Stops, env: Env, serving: Serving): Promise<n
   // We handle signals ourselves: Next's handler would exit while jobs and streams are active.
   Object.assign(process.env, {
     NEXT_MANUAL_SIG_HANDLE: 'true',
-    ...toolSettings,
+    ...toolEnvironment,
     NEXT_SERVER_ACTIONS_ENCRYPTION_KEY: actionKey(env.secret),
     NEXTAUTH_URL: env.siteUrl,
     NODE_ENV: dev ? 'development' : 'production',
