@@ -64,6 +64,6 @@ export function runTool(tool: Tool, args: string[], options?: RunOptions): Promi
 }
 
 /** Stops all running child programs. */
-export function killRunning(): void {
+export function killChildProcesses(): void {
   for (const child of running) child.kill('SIGTERM')
 }

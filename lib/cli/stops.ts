@@ -1,6 +1,6 @@
 import { constants } from 'node:os'
 import { setTimeout as wait } from 'node:timers/promises'
-import { killRunning } from './run.ts'
+import { killChildProcesses } from './run.ts'
 
 /** Tracks the resources that a command opens, and closes them when it ends or gets a stop signal. */
 export type Stops = {
@@ -39,7 +39,7 @@ export function watchSignals(): Stops {
       return
     }
     stoppedAt = performance.now()
-    killRunning()
+    killChildProcesses()
     await opening
     await closeAll()
     process.exit(regular ? 0 : code)
