@@ -6,7 +6,7 @@ import { newClient } from '#lib/db/connection'
 import type { Env } from '#lib/env'
 import { backupFolder, home } from './data-folder.ts'
 import { Refusal } from './refusal.ts'
-import { runCommand, step } from './steps.ts'
+import { printStep, runCommand } from './steps.ts'
 
 // npm run backup [-- FOLDER]: saves the whole database as one file, in FOLDER or the default backup folder.
 
@@ -16,11 +16,11 @@ await runCommand(async (stops) => {
   await stops.open(() => insistOnPeople(env))
   const folder = process.argv[2] ? resolve(home, process.argv[2]) : backupFolder(env.mode)
   const { file, rows, bytes } = await stops.open(() => saveBackup(folder, env.directUrl))
-  step(`${rows} rows are backed up (${Math.ceil(bytes / 1024)} KB): ${file}`)
+  printStep(`${rows} rows are backed up (${Math.ceil(bytes / 1024)} KB): ${file}`)
   // Recording the backup can fail on a full disk or an unmigrated database. The backup itself is still good.
   await stops.open(() =>
     recordBackup(env.directUrl, 'command', new Date()).catch((error: Error) =>
-      step(`the backup is complete, but the site could not record it: ${error.message}`),
+      printStep(`the backup is complete, but the site could not record it: ${error.message}`),
     ),
   )
 })

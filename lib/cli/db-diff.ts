@@ -5,7 +5,7 @@ import { ensureClient } from '#lib/cli/serve/build'
 import { startEmbedded } from '#lib/db/embedded/start'
 import { diffSchema, writeMigration } from '#lib/db/migrate/diff'
 import { Refusal } from './refusal.ts'
-import { runCommand, step } from './steps.ts'
+import { printStep, runCommand } from './steps.ts'
 
 // npm run db:diff -- name: writes a migration for the changes in prisma/schema and prisma/sql, and regenerates the Prisma client.
 
@@ -23,7 +23,7 @@ await runCommand(async (stops) => {
     (database) => database.stop(),
   )
   const sql = await stops.open(() => diffSchema(scratch.url))
-  if (sql === null) return step('no changes: prisma/migrations already match prisma/schema and prisma/sql')
-  step(`prisma/migrations/${await writeMigration(name, sql, new Date())}/migration.sql is ready for your review`)
+  if (sql === null) return printStep('no changes: prisma/migrations already match prisma/schema and prisma/sql')
+  printStep(`prisma/migrations/${await writeMigration(name, sql, new Date())}/migration.sql is ready for your review`)
   await ensureClient()
 })

@@ -4,7 +4,7 @@ import { ensureClient } from '#lib/cli/serve/build'
 import { checkEnvironment, insistOnSite, openDatabase } from '#lib/cli/serve/site'
 import { call, home, root } from './data-folder.ts'
 import { Refusal } from './refusal.ts'
-import { runCommand, step } from './steps.ts'
+import { printStep, runCommand } from './steps.ts'
 
 // npm run export -- FOLDER: writes the whole community as files. See docs/export.md.
 
@@ -28,6 +28,6 @@ await runCommand(async (stops) => {
   await Promise.allSettled([saving])
   const saved = await stops.open(() => saving)
   if (!saved.ok) throw new Refusal(saved.failure.message)
-  step(`${saved.value.toLocaleString('en-US')} files are exported. Open ${join(folder, 'public', 'index.html')}`)
-  step(`${join(folder, 'private')} has email addresses and drafts. Don’t publish it.`)
+  printStep(`${saved.value.toLocaleString('en-US')} files are exported. Open ${join(folder, 'public', 'index.html')}`)
+  printStep(`${join(folder, 'private')} has email addresses and drafts. Don’t publish it.`)
 })

@@ -12,7 +12,7 @@ import { ok, type Result } from '#lib/result'
 import { call, home, root } from './data-folder.ts'
 import { flagFor, inWords, meansAdvice } from './import-words.ts'
 import { Refusal } from './refusal.ts'
-import { runCommand, step } from './steps.ts'
+import { printStep, runCommand } from './steps.ts'
 import type { Stops } from './stops.ts'
 
 // npm run import -- PATH: imports a file, a folder or an archive. See docs/import.md.
@@ -133,7 +133,7 @@ function progressPrinter(): (progress: Progress) => void {
   return ({ done, total, reading }) => {
     if (performance.now() - last < 2000) return
     last = performance.now()
-    step(`${reading ? 'Read' : 'Saved'} ${done} of ${total}`)
+    printStep(`${reading ? 'Read' : 'Saved'} ${done} of ${total}`)
   }
 }
 

@@ -3,7 +3,7 @@ import { checkEnvironment, insistOnSite, openDatabase } from '#lib/cli/serve/sit
 import { emailAddress } from '#lib/text'
 import { call } from './data-folder.ts'
 import { Refusal } from './refusal.ts'
-import { runCommand, step } from './steps.ts'
+import { printStep, runCommand } from './steps.ts'
 
 // npm run organizer -- address: makes this person an organizer and prints a sign-in link. For sites without an organizer, or
 // whose mails do not arrive.
@@ -17,6 +17,6 @@ await runCommand(async (stops) => {
   const { makeOrganizer } = await import('#lib/people/commands-make-organizer')
   const made = await stops.open(() => makeOrganizer(address.data))
   if (!made.ok) throw new Refusal(made.failure.message)
-  step(`${made.value.email} is an organizer. This link signs in, once, within ten minutes:`)
+  printStep(`${made.value.email} is an organizer. This link signs in, once, within ten minutes:`)
   console.log(`\n${made.value.link}\n`)
 })

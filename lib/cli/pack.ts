@@ -5,7 +5,7 @@ import { addFolder, archiveOf, type Files } from '#lib/cli/package/archive'
 import { archiveFile, metadataFile, type PackageMetadata, packageFolder } from '#lib/cli/package/packed'
 import { ensureBuild, ensureClient } from '#lib/cli/serve/build'
 import { root } from './data-folder.ts'
-import { runCommand, step } from './steps.ts'
+import { printStep, runCommand } from './steps.ts'
 
 // Writes the npm package into .next/package; bootstrap-pack.mjs runs this before npm packs. The package is one archive
 // and the code that unpacks it. The archive holds our code as JavaScript (Node strips no types below node_modules), the
@@ -51,7 +51,7 @@ await runCommand(async (stops) => {
   rmSync(stage, { recursive: true, force: true })
   for (const path of outside) write(path, files.get(path) as Buffer)
   write(archiveFile, archiveOf(files))
-  step(`the package is written, with its build and ${packages.size} npm packages`)
+  printStep(`the package is written, with its build and ${packages.size} npm packages`)
 })
 
 function write(path: string, content: Buffer | string): void {

@@ -4,7 +4,7 @@ import { restoreBackup } from '#lib/db/backup/restore'
 import { counted } from '#lib/wording'
 import { call, home } from './data-folder.ts'
 import { Refusal } from './refusal.ts'
-import { runCommand, step } from './steps.ts'
+import { printStep, runCommand } from './steps.ts'
 
 // npm run restore -- file: restores a backup into an empty database, and migrates it to this version.
 
@@ -14,8 +14,8 @@ await runCommand(async (stops) => {
   await checkEnvironment()
   const env = await connectDatabase(stops)
   const { madeAt, rows, migrated, tokens } = await stops.open(() => restoreBackup(env.directUrl, resolve(home, file)))
-  step(`${rows} rows are restored, as of ${madeAt}`)
-  if (migrated.length > 0) step(`applied ${counted(migrated.length, 'migration')}`)
+  printStep(`${rows} rows are restored, as of ${madeAt}`)
+  if (migrated.length > 0) printStep(`applied ${counted(migrated.length, 'migration')}`)
   if (tokens.length > 0) {
     console.log('\nThese access tokens work now. If one was revoked after the backup, revoke it again in Organize:')
     for (const { name, owner } of tokens) console.log(`  - ${name} (${owner})`)

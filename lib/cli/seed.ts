@@ -3,7 +3,7 @@ import { ensureClient } from '#lib/cli/serve/build'
 import { checkEnvironment, openDatabase } from '#lib/cli/serve/site'
 import { call } from './data-folder.ts'
 import { Refusal } from './refusal.ts'
-import { runCommand, step } from './steps.ts'
+import { printStep, runCommand } from './steps.ts'
 
 // npm run seed: loads the sample community. npm run seed -- --empty "Name": creates an empty community.
 
@@ -19,7 +19,7 @@ await runCommand(async (stops) => {
   await openDatabase(stops)
   const { seedEmpty, seedSample } = await import('#lib/sample/seed')
   await stops.open(() => (name === undefined ? seedSample() : seedEmpty(name)))
-  step(name === undefined ? 'sample community is loaded' : `${name} is ready, without events or people`)
+  printStep(name === undefined ? 'sample community is loaded' : `${name} is ready, without events or people`)
 })
 
 function readName(): string | undefined {

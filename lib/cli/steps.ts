@@ -11,7 +11,7 @@ const startedAt = Number(process.env.QUORUM_STARTED_AT ?? Date.now())
 const FULL_BYTES = 16 * 1024 * 1024
 
 /** Prints a step with the seconds since the command started. */
-export function step(text: string): void {
+export function printStep(text: string): void {
   const seconds = (Date.now() - startedAt) / 1000
   // With --json, standard output holds only the result.
   const print = process.argv.includes('--json') ? console.error : console.log

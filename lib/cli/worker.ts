@@ -1,7 +1,7 @@
 import { ensureClient } from '#lib/cli/serve/build'
 import { openWorker, watch } from '#lib/cli/serve/serve'
 import { checkEnvironment, openDatabase } from '#lib/cli/serve/site'
-import { runCommand, step } from './steps.ts'
+import { printStep, runCommand } from './steps.ts'
 
 // npm run worker: runs the job queue's worker as a separate process. The server then needs WORKER=apart.
 
@@ -11,6 +11,6 @@ await runCommand(async (stops) => {
   await openDatabase(stops)
   await watch(stops, { hasWorker: true })
   await stops.open(openWorker, (worker) => worker.stop(), 7_000)
-  step('worker runs')
+  printStep('worker runs')
   await stops.untilStopped()
 })

@@ -1,7 +1,7 @@
 import { parseArgs } from 'node:util'
 import { Refusal } from '#lib/cli/refusal'
 import { ensureBuild, ensureClient } from '#lib/cli/serve/build'
-import { runCommand, step } from '#lib/cli/steps'
+import { printStep, runCommand } from '#lib/cli/steps'
 import { full, quick } from '#tests/bench/bench'
 import { crowdPieces } from '#tests/bench/crowd'
 import { machineFacts } from '#tests/bench/facts'
@@ -25,9 +25,9 @@ await runCommand(async (stops) => {
   for (const name of names) {
     const measure = known[name]
     if (!measure) continue
-    step(`${name}: measuring`)
+    printStep(`${name}: measuring`)
     try {
-      const found = await measure({ stops, size: isQuick ? quick : full, say: step })
+      const found = await measure({ stops, size: isQuick ? quick : full, say: printStep })
       rows.push(...found.rows)
       notes.push(...found.notes)
     } catch (error) {

@@ -1,5 +1,5 @@
 import { ensureBuild, ensureClient } from '#lib/cli/serve/build'
-import { runCommand, step } from '#lib/cli/steps'
+import { printStep, runCommand } from '#lib/cli/steps'
 import { ensureChromium } from '#tests/commands/testing/browser'
 import { lint, playwright, types, vitest } from '#tests/commands/testing/suites'
 import { conclude, forgetSite, newTally } from '#tests/commands/testing/tally'
@@ -21,7 +21,7 @@ await runCommand(async (stops) => {
     const [typed] = await stops.open(() => Promise.all([tally.run('types', types), tally.run('lint', lint)]))
     // Unit tests run only if the types are right, because their failures would bury the type errors.
     if (typed.failed === 0) await stops.open(() => tally.run('unit and architecture', () => vitest('unit')))
-    else step('unit and architecture: not run, fix the types first')
+    else printStep('unit and architecture: not run, fix the types first')
   }
   const { browser, other } = groups
   if (other.some(needsBuild)) await stops.open(ensureBuild)

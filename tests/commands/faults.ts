@@ -1,7 +1,7 @@
 import { parseArgs } from 'node:util'
 import { Refusal } from '#lib/cli/refusal'
 import { ensureBuild, ensureClient } from '#lib/cli/serve/build'
-import { runCommand, step } from '#lib/cli/steps'
+import { printStep, runCommand } from '#lib/cli/steps'
 import type { Stops } from '#lib/cli/stops'
 import { forgetSite } from '#tests/commands/testing/tally'
 
@@ -29,7 +29,7 @@ async function runBoards(stops: Stops, { first, boards, seconds, keep }: Options
   const { FAULT_SECONDS, runFaults } = await import('#tests/faults/faults')
   await stops.open(ensureBuild)
   for (let seed = first; seed < first + boards; seed++) {
-    step(`seed ${seed}`)
+    printStep(`seed ${seed}`)
     const run = { seed, seconds: seconds ?? FAULT_SECONDS, keep, stops }
     const { breaches, summary } = await runFaults(run).catch(async (error: unknown) => {
       // After Ctrl-C a run fails because its site was closed. `open` never resolves after a stop, so this waits for the
@@ -38,7 +38,9 @@ async function runBoards(stops: Stops, { first, boards, seconds, keep }: Options
       throw error
     })
     await stops.closeAll()
-    step(`seed ${seed}: ${breaches.length === 0 ? `all holds; ${summary}` : `${breaches.length} breaches; ${summary}`}`)
+    printStep(
+      `seed ${seed}: ${breaches.length === 0 ? `all holds; ${summary}` : `${breaches.length} breaches; ${summary}`}`,
+    )
     for (const breach of breaches.slice(0, 20)) console.log(`  ${breach}`)
     if (breaches.length > 0) return false
   }

@@ -1,4 +1,4 @@
-import { runCommand, step } from '#lib/cli/steps'
+import { printStep, runCommand } from '#lib/cli/steps'
 import { lint } from '#tests/commands/testing/suites'
 
 // npm run lint: runs Biome's linter and checks the formatting.
@@ -6,5 +6,5 @@ import { lint } from '#tests/commands/testing/suites'
 await runCommand(async (stops) => {
   const { failed } = await stops.open(lint)
   if (failed > 0) process.exitCode = 1
-  else step('no lint or formatting errors')
+  else printStep('no lint or formatting errors')
 })

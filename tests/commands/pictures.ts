@@ -1,5 +1,5 @@
 import { ensureBuild, ensureClient } from '#lib/cli/serve/build'
-import { runCommand, step } from '#lib/cli/steps'
+import { printStep, runCommand } from '#lib/cli/steps'
 import { full } from '#tests/bench/bench'
 import { openSite } from '#tests/bench/site'
 import { ensureChromium } from '#tests/commands/testing/browser'
@@ -16,11 +16,11 @@ await runCommand(async (stops) => {
   const chromium = await ensureChromium()
   await stops.open(ensureClient)
   await stops.open(ensureBuild)
-  const site = await openSite({ stops, size: full, say: step })
+  const site = await openSite({ stops, size: full, say: printStep })
   if (process.argv[2] === 'all')
-    step(
-      `${await takeAllPictures(site, chromium, process.argv.slice(3), step)} pictures are in tests/.results/pictures`,
+    printStep(
+      `${await takeAllPictures(site, chromium, process.argv.slice(3), printStep)} pictures are in tests/.results/pictures`,
     )
-  else for (const path of await takePictures(site, chromium)) step(path)
+  else for (const path of await takePictures(site, chromium)) printStep(path)
   await stops.closeAll()
 })

@@ -1,5 +1,5 @@
 import { ensureClient } from '#lib/cli/serve/build'
-import { step } from '#lib/cli/steps'
+import { printStep } from '#lib/cli/steps'
 import { runTier } from '#tests/commands/testing/tier'
 
 // npm run test:slow: the tests that npm test leaves out.
@@ -13,5 +13,5 @@ await runTier('slow', async ({ tally, project, browser }) => {
   ])
   // A suite that skips all its tests would count as failed.
   if (process.env.SAMPLES_DIR) await tally.run('imports of real files', project('samples'))
-  else step('imports of real files: skipped, because SAMPLES_DIR is not set')
+  else printStep('imports of real files: skipped, because SAMPLES_DIR is not set')
 })

@@ -1,5 +1,5 @@
 import { ensureClient } from '#lib/cli/serve/build'
-import { runCommand, step } from '#lib/cli/steps'
+import { printStep, runCommand } from '#lib/cli/steps'
 import { types } from '#tests/commands/testing/suites'
 
 // npm run typecheck: generates the types of Prisma and Next, then runs the compiler.
@@ -8,5 +8,5 @@ await runCommand(async (stops) => {
   await stops.open(ensureClient)
   const { failed } = await stops.open(types)
   if (failed > 0) process.exitCode = 1
-  else step('no type errors')
+  else printStep('no type errors')
 })

@@ -4,7 +4,7 @@ import { root } from '#lib/cli/data-folder'
 import { readPackageMetadata } from '#lib/cli/package/packed'
 import { Refusal } from '#lib/cli/refusal'
 import { runTool, type Tool } from '#lib/cli/run'
-import { step } from '#lib/cli/steps'
+import { printStep } from '#lib/cli/steps'
 import { withLock } from '#lib/db/embedded/lock'
 import { actionSalt } from './action-keys.ts'
 import { isBuilt, stampBuild } from './builds.ts'
@@ -53,7 +53,7 @@ export async function ensureBuild(): Promise<string> {
     const hash = currentHash()
     copyBuilt(build, hash)
     if (isBuilt(join(root, build), hash)) return
-    step('building for production (half a minute or so)')
+    printStep('building for production (half a minute or so)')
     rmSync(join(root, build), { recursive: true, force: true })
     await trimFonts()
     // Next adds each build's folder to the tsconfig.json, unless that one extends another.

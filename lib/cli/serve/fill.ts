@@ -1,5 +1,5 @@
 import { backupFolder } from '#lib/cli/data-folder'
-import { step } from '#lib/cli/steps'
+import { printStep } from '#lib/cli/steps'
 import { saveBackup } from '#lib/db/backup/file'
 import { setBackups } from '#lib/db/backup/port'
 import type { Env } from '#lib/env'
@@ -21,7 +21,7 @@ export async function fillSite(env: Env): Promise<void> {
       // Loaded lazily, because it imports all languages of the code highlighter.
       const { seedSample } = await import('#lib/sample/seed')
       await seedSample()
-      step('loaded the sample community')
+      printStep('loaded the sample community')
     }
     await ensureNextMeeting()
   }

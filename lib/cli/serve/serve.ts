@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path'
 import { inContainer, root } from '#lib/cli/data-folder'
 import { readPackageMetadata } from '#lib/cli/package/packed'
 import { toolEnvironment } from '#lib/cli/run'
-import { step } from '#lib/cli/steps'
+import { printStep } from '#lib/cli/steps'
 import type { Stops } from '#lib/cli/stops'
 import type { Env } from '#lib/env'
 import { log } from '#lib/log'
@@ -67,7 +67,7 @@ export async function serve(stops: Stops, env: Env, serving: Serving): Promise<n
   )
   // Called this late because changing a V8 flag invalidates Node's compile cache.
   if (!dev) keepHeapSmall()
-  step(dev ? 'the development server is running' : 'the site is running')
+  printStep(dev ? 'the development server is running' : 'the site is running')
   console.log(inContainer ? containerBlock(env) : closingBlock(env))
   return stops.untilStopped()
 }

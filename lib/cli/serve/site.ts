@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { backupFolder, call, dataFolder, dataLasts, identityOf } from '#lib/cli/data-folder'
 import { Refusal } from '#lib/cli/refusal'
-import { step } from '#lib/cli/steps'
+import { printStep } from '#lib/cli/steps'
 import type { Stops } from '#lib/cli/stops'
 import { saveBackup } from '#lib/db/backup/file'
 import { isFree } from '#lib/db/embedded/port'
@@ -66,7 +66,7 @@ export async function connectDatabase(stops: Stops): Promise<Env> {
         () => keepDatabase(folder),
         (database) => database.stop(),
       )
-  if (embedded && !embedded.reused) step(`started PostgreSQL ${embedded.version}, with its data in ${folder}`)
+  if (embedded && !embedded.reused) printStep(`started PostgreSQL ${embedded.version}, with its data in ${folder}`)
   const data = { folder, lasts: dataLasts, embedded: embedded !== null }
   const env = judge({ ...identity, databaseUrl: embedded?.url ?? null, data })
   setEnv(env)
@@ -77,7 +77,7 @@ export async function connectDatabase(stops: Stops): Promise<Env> {
 export async function openDatabase(stops: Stops): Promise<Env> {
   const env = await connectDatabase(stops)
   const applied = await stops.open(() => migrate(env.directUrl, ([next = '']) => backUp(env, next)))
-  if (applied.length > 0) step(`applied ${counted(applied.length, 'migration')}`)
+  if (applied.length > 0) printStep(`applied ${counted(applied.length, 'migration')}`)
   await stops.open(
     () => import('#lib/db/client'),
     (client) => client.disconnect(),
@@ -87,7 +87,7 @@ export async function openDatabase(stops: Stops): Promise<Env> {
 
 async function backUp(env: Env, before: string): Promise<void> {
   const { file } = await saveBackup(backupFolder(env.mode), env.directUrl, before)
-  step(`backup before migrations: ${file}`)
+  printStep(`backup before migrations: ${file}`)
 }
 
 function judge(defaults: EnvDefaults | null): Env {

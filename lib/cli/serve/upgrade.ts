@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { home } from '#lib/cli/data-folder'
 import { Refusal } from '#lib/cli/refusal'
-import { step } from '#lib/cli/steps'
+import { printStep } from '#lib/cli/steps'
 import type { Stops } from '#lib/cli/stops'
 import { livesAs } from '#lib/db/embedded/processes'
 import type { Env } from '#lib/env'
@@ -21,17 +21,17 @@ const PATIENCE_MS = 90_000
  */
 export async function upgrade(stops: Stops, env: Env, site: RunningSite, build: string): Promise<void> {
   if (site.build === build) {
-    step('the site is already running, and nothing has changed since')
+    printStep('the site is already running, and nothing has changed since')
     console.log(waysIn(env))
     return
   }
   await openDatabase(stops)
-  step('the running site is handing over')
+  printStep('the running site is handing over')
   const keeper = pidOf(site.keeper ?? '')
   const { successors } = keptBy(keeper)
   process.kill(keeper, 'SIGUSR2')
   await stops.open(() => untilSucceeded(env.port, site, () => keptBy(keeper), successors))
-  step('the new version is running')
+  printStep('the new version is running')
   console.log(waysIn(env))
 }
 
@@ -67,6 +67,6 @@ async function untilSucceeded(port: number, before: RunningSite, look: () => Kep
 
 /** Stops the old version once the new one is loaded. The old one stops listening, then finishes its requests. */
 export function takeOver(site: RunningSite): void {
-  step('ready; the old version is finishing its open requests')
+  printStep('ready; the old version is finishing its open requests')
   process.kill(pidOf(site.signature), 'SIGTERM')
 }

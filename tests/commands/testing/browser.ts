@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { Refusal } from '#lib/cli/refusal'
 import { run, runTool } from '#lib/cli/run'
-import { step } from '#lib/cli/steps'
+import { printStep } from '#lib/cli/steps'
 import { installing } from '#tests/commands/testing/debian'
 import { findChromium } from '#tests/support/chromium'
 
@@ -21,7 +21,7 @@ export async function ensureChromium(): Promise<string> {
     await install()
     const installed = findChromium()
     if (installed) {
-      step(`Chromium is installed: ${installed}`)
+      printStep(`Chromium is installed: ${installed}`)
       return installed
     }
   }
@@ -35,7 +35,7 @@ export async function ensureChromium(): Promise<string> {
  * Downloads the browser first, because its host may be unreachable; then installs the libraries that it needs, if allowed.
  */
 async function byPlaywright(): Promise<void> {
-  step('no Chromium here, trying playwright install')
+  printStep('no Chromium here, trying playwright install')
   const env = { PLAYWRIGHT_DOWNLOAD_CONNECTION_TIMEOUT: '10000' }
   const { code } = await runTool('playwright', ['install', 'chromium'], { env, timeoutMs: PATIENCE_MS })
   if (code !== 0 || findChromium() || !(await mayInstall())) return
@@ -47,7 +47,7 @@ async function byDebian(): Promise<void> {
   if (process.getuid?.() !== 0 || !existsSync('/etc/debian_version')) return
   const env = { DEBIAN_FRONTEND: 'noninteractive' }
   for (const name of ['chromium-headless-shell', 'chromium']) {
-    step(`trying apt-get install ${name}`)
+    printStep(`trying apt-get install ${name}`)
     for (const [program, args] of installing(name)) await run(program, args, { env, timeoutMs: PATIENCE_MS })
     if (findChromium()) return
   }
@@ -60,7 +60,7 @@ async function byDebian(): Promise<void> {
 async function ensureFallbackFonts(): Promise<void> {
   if (process.getuid?.() !== 0 || !existsSync('/etc/debian_version')) return
   if (existsSync('/usr/share/fonts/truetype/liberation')) return
-  step('trying apt-get install fonts-liberation')
+  printStep('trying apt-get install fonts-liberation')
   const options = { env: { DEBIAN_FRONTEND: 'noninteractive' }, timeoutMs: PATIENCE_MS }
   for (const [program, args] of installing('fonts-liberation')) await run(program, args, options)
 }

@@ -1,7 +1,7 @@
 import { existsSync, globSync } from 'node:fs'
 import { Refusal } from '#lib/cli/refusal'
 import { run } from '#lib/cli/run'
-import { step } from '#lib/cli/steps'
+import { printStep } from '#lib/cli/steps'
 import { mayInstall } from '#tests/commands/testing/browser'
 import { installing } from '#tests/commands/testing/debian'
 
@@ -13,7 +13,7 @@ const PATIENCE_MS = 4 * 60_000
  */
 export async function findClock(): Promise<string | null> {
   if (!found() && existsSync('/etc/debian_version') && (await mayInstall())) {
-    step('trying apt-get install faketime')
+    printStep('trying apt-get install faketime')
     const options = { env: { DEBIAN_FRONTEND: 'noninteractive' }, timeoutMs: PATIENCE_MS }
     for (const [program, args] of installing('faketime'))
       await (process.getuid?.() === 0 ? run(program, args, options) : run('sudo', ['-n', program, ...args], options))
@@ -52,6 +52,6 @@ export async function askedClock(args: readonly string[]): Promise<Record<string
     throw new Refusal('The tests only accept a date: npm test -- --date 2028-02-29')
   const library = await findClock()
   if (!library) throw new Refusal('This needs libfaketime. Install the package "faketime".')
-  step(`for the tests it is ${moment.toISOString()}`)
+  printStep(`for the tests it is ${moment.toISOString()}`)
   return clockAt(library, moment)
 }

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { Refusal } from '#lib/cli/refusal'
 import { run } from '#lib/cli/run'
-import { step } from '#lib/cli/steps'
+import { printStep } from '#lib/cli/steps'
 import { missingPackages } from '#tests/browsers/programs'
 import { installing } from '#tests/commands/testing/debian'
 import { ensureProgram } from '../../../lib/programs/install.mjs'
@@ -16,7 +16,7 @@ const PATIENCE_MS = 10 * 60_000
 export async function ensureOtherBrowsers(): Promise<void> {
   const wanted = missingPackages()
   if (wanted.length > 0 && process.getuid?.() === 0 && existsSync('/etc/debian_version')) {
-    step(`trying apt-get install ${wanted.join(' ')}`)
+    printStep(`trying apt-get install ${wanted.join(' ')}`)
     const env = { DEBIAN_FRONTEND: 'noninteractive' }
     for (const [program, args] of installing(...wanted)) await run(program, args, { env, timeoutMs: PATIENCE_MS })
   }

@@ -1,4 +1,4 @@
-import { step } from '#lib/cli/steps'
+import { printStep } from '#lib/cli/steps'
 import { environmentNames } from '#lib/env'
 import { failures, hasFailed, type Result, skips } from '#tests/commands/testing/results'
 import { type Count, lastLine } from '#tests/commands/testing/suites'
@@ -25,7 +25,7 @@ export function newTally(): Tally {
       counts.push(count)
       results.push(...tests)
       if (failed > 0 && !tests.some(hasFailed)) results.push({ name, ms: 0, error: 'See its output above.' })
-      step(`${name}: ${lastLine(count)}`)
+      printStep(`${name}: ${lastLine(count)}`)
       return count
     },
     sum: () => ({ passed: add('passed'), failed: add('failed'), skipped: add('skipped') }),
