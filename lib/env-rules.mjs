@@ -93,7 +93,7 @@ export const environmentNames = Object.keys(rules)
  * All invalid and missing settings, one sentence each with what to do. An empty value counts as missing.
  * @type {(source: Record<string, string | undefined>) => string[]}
  */
-export function problemsOf(source) {
+export function settingProblemsOf(source) {
   const wrong = environmentNames.flatMap((name) => {
     const problem = source[name] ? rules[name]?.(source[name]) : null
     return problem ? [`${name} ${problem}.`] : []

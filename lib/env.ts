@@ -1,5 +1,5 @@
 import { isIP } from 'node:net'
-import { problemsOf, readHost } from './env-rules.mjs'
+import { readHost, settingProblemsOf } from './env-rules.mjs'
 
 export { environmentNames } from './env-rules.mjs'
 
@@ -67,7 +67,7 @@ export function readEnv(
   source: Record<string, string | undefined>,
   defaults: EnvDefaults | null,
 ): { ok: true; env: Env } | { ok: false; problems: string[] } {
-  const problems = problemsOf(source)
+  const problems = settingProblemsOf(source)
   if (problems.length > 0) return { ok: false, problems }
   const given = (name: string) => source[name] || null
   const siteUrl = given('SITE_URL')

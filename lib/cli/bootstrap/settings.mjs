@@ -3,7 +3,7 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import process from 'node:process'
-import { environmentNames, problemsOf } from '../../env-rules.mjs'
+import { environmentNames, settingProblemsOf } from '../../env-rules.mjs'
 import { commentWarning, decodeFile, readEnvironmentText, warningsOf } from './env-file.mjs'
 
 /** @typedef {Record<string, string | undefined>} Env */
@@ -46,7 +46,7 @@ export function resolveSettings(command, args, env, place) {
     // systemd and Docker treat a trailing comment in their environment file as part of the value.
     for (const name of environmentNames)
       if (/#\s|\s#[a-z]/i.test(env[name] ?? '')) warn(`Warning: ${commentWarning(name)}`)
-    const problems = problemsOf(settled)
+    const problems = settingProblemsOf(settled)
     if (problems.length > 0)
       throw new SettingsError(
         `Some settings are missing or invalid:\n${problems.map((problem) => `  - ${problem}`).join('\n')}`,

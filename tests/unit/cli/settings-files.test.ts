@@ -5,7 +5,7 @@ import fc from 'fast-check'
 import { beforeEach, expect, it } from 'vitest'
 import { readEnvironmentText } from '../../../lib/cli/bootstrap/env-file.mjs'
 import { resolveSettings, SettingsError } from '../../../lib/cli/bootstrap/settings.mjs'
-import { environmentNames, problemsOf } from '../../../lib/env-rules.mjs'
+import { environmentNames, settingProblemsOf } from '../../../lib/env-rules.mjs'
 
 let home: string
 let warnings: string[]
@@ -95,7 +95,7 @@ it('has a sample file with every setting, which only lacks the secret', () => {
   expect([startWith(sample), warnings]).toEqual([{}, []])
   const all = readEnvironmentText(sample.replace(/^#(?=[A-Z])/gm, ''))
   expect(Object.keys(all).toSorted()).toEqual(environmentNames.toSorted())
-  expect(problemsOf(all)).toEqual([expect.stringMatching(/^NEXTAUTH_SECRET is missing/)])
+  expect(settingProblemsOf(all)).toEqual([expect.stringMatching(/^NEXTAUTH_SECRET is missing/)])
 })
 
 it('reads back any quoted value', () => {
@@ -120,7 +120,7 @@ it('accepts or refuses any file of 100 KB within a second of CPU time', () => {
     const value = head.padEnd(100_000, run) + tail
     const before = process.threadCpuUsage()
     try {
-      problemsOf(Object.fromEntries(environmentNames.map((each) => [each, value])))
+      settingProblemsOf(Object.fromEntries(environmentNames.map((each) => [each, value])))
       startWith(`${name}=${value}`)
     } catch (error) {
       if (!(error instanceof SettingsError)) throw error
