@@ -36,10 +36,10 @@ const programs = {
 /** @typedef {keyof typeof programs} Program */
 
 /** The oldest Node that the site uses without installing its own. */
-export const wantedNode = programs.nodejs.since
+export const minimumNodeVersion = programs.nodejs.since
 
 /** The major version of Node that is installed with the site, and that the tests run on. */
-export const nodeMajor = Number.parseInt(wantedNode, 10)
+export const nodeMajor = Number.parseInt(minimumNodeVersion, 10)
 
 /** The major version of the PostgreSQL that is installed with the site. */
 export const postgresMajor = Number.parseInt(programs.postgresql.since, 10)

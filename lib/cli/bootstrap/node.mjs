@@ -2,7 +2,7 @@
 import { existsSync, mkdirSync, realpathSync, renameSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import process from 'node:process'
-import { ensureProgram, wantedNode } from '../../programs/install.mjs'
+import { ensureProgram, minimumNodeVersion } from '../../programs/install.mjs'
 import { giveUp, say } from '../../programs/say.mjs'
 
 /** The oldest Node that runs TypeScript. It is accepted if the required version cannot be installed. */
@@ -16,7 +16,7 @@ const readsWindows1252 = () => new TextDecoder('windows-1252').decode(Uint8Array
 
 /** Whether the running Node is new enough for the site, and decodes Windows-1252 correctly. */
 export function isSupportedNode() {
-  return isSince(wantedNode) && readsWindows1252()
+  return isSince(minimumNodeVersion) && readsWindows1252()
 }
 
 /** Returns the path of a suitable Node, and installs one if needed. Exits with a message if that fails. */
@@ -34,7 +34,7 @@ export async function ensureNode() {
       return process.execPath
     }
     return giveUp(
-      `${/** @type {Error} */ (error).message}\n\nTo start without this download, install Node ${wantedNode} or newer (this machine has ` +
+      `${/** @type {Error} */ (error).message}\n\nTo start without this download, install Node ${minimumNodeVersion} or newer (this machine has ` +
         `${process.versions.node}). Also install PostgreSQL 13 or newer, or set DATABASE_URL.`,
     )
   }

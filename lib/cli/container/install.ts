@@ -2,7 +2,7 @@ import { chmodSync, cpSync, globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { root } from '#lib/cli/data-folder'
 import { metadataFile, type PackageMetadata, packageFolder, unpackSite } from '#lib/cli/package/packed'
-import { wantedNode } from '../../programs/install.mjs'
+import { minimumNodeVersion } from '../../programs/install.mjs'
 import { isSupportedNode } from '../bootstrap/node.mjs'
 
 // Unpacks the package into FOLDER while the image is built, so that a container starts without installing anything. The
@@ -11,7 +11,7 @@ import { isSupportedNode } from '../bootstrap/node.mjs'
 // A container runs on the Node of its base image, and never installs another.
 if (!isSupportedNode()) {
   console.error(
-    `The base image has Node ${process.versions.node}. Use the latest Node 24 (${wantedNode} or newer): build with --pull.`,
+    `The base image has Node ${process.versions.node}. Use the latest Node 24 (${minimumNodeVersion} or newer): build with --pull.`,
   )
   process.exit(1)
 }

@@ -2,7 +2,7 @@ import { setFlagsFromString } from 'node:v8'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { keepHeapSmall } from '#lib/cli/serve/heap'
 import { trackStream } from '#lib/realtime/streams'
-import { wantedNode } from '../../../lib/programs/install.mjs'
+import { minimumNodeVersion } from '../../../lib/programs/install.mjs'
 
 vi.mock('node:v8', () => ({ setFlagsFromString: vi.fn() }))
 
@@ -10,7 +10,7 @@ const ownVersion = process.versions.node
 const setVersion = (value: string) => Object.defineProperty(process.versions, 'node', { value })
 
 beforeEach(() => {
-  setVersion(wantedNode)
+  setVersion(minimumNodeVersion)
   vi.stubEnv('NODE_OPTIONS', '')
   vi.useFakeTimers()
   vi.mocked(setFlagsFromString).mockClear()
@@ -44,7 +44,7 @@ it('leaves the heap alone if the operator has set a limit', () => {
 })
 
 it.each([-2, 1])('leaves the heap alone if Node is %i major versions from the tested one', (distance) => {
-  setVersion(`${Number.parseInt(wantedNode, 10) + distance}.18.0`)
+  setVersion(`${Number.parseInt(minimumNodeVersion, 10) + distance}.18.0`)
   keepHeapSmall()
   expect(flagsAfterASecond()).toEqual([])
 })
