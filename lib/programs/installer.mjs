@@ -27,7 +27,7 @@ export function hasGlibc() {
 }
 
 /** The URL and checksum of micromamba for this system. Throws if conda-forge's programs do not run here. */
-export function releaseHere() {
+export function micromambaRelease() {
   if (process.platform === 'linux' && !hasGlibc())
     throw new Error('Its programs need glibc, and this system has musl, as Alpine does.')
   const [name, sha256] = files[`${process.platform}-${process.arch}`] ?? []
@@ -38,9 +38,9 @@ export function releaseHere() {
 
 /**
  * Returns this machine's micromamba, or one in `folder`, which is downloaded the first time.
- * @type {(folder: string, release?: ReturnType<typeof releaseHere>) => Promise<string>}
+ * @type {(folder: string, release?: ReturnType<typeof micromambaRelease>) => Promise<string>}
  */
-export async function findInstaller(folder, { url, sha256 } = releaseHere()) {
+export async function findInstaller(folder, { url, sha256 } = micromambaRelease()) {
   if (spawnSync('micromamba', ['--version']).status === 0) return 'micromamba'
   const file = join(folder, process.platform === 'win32' ? 'micromamba.exe' : 'micromamba')
   if (existsSync(file)) return file
