@@ -5,7 +5,7 @@ import { delimiter, join } from 'node:path'
 import process from 'node:process'
 import { fileURLToPath } from 'node:url'
 import { ensureProgram } from '../programs/install.mjs'
-import { giveUp, say } from '../programs/say.mjs'
+import { giveUp, printProgress } from '../programs/say.mjs'
 import { helpFor } from './bootstrap/help.mjs'
 import { ensureDependencies } from './bootstrap/install.mjs'
 import { supervise } from './bootstrap/keeper.mjs'
@@ -50,7 +50,7 @@ process.env.QUORUM_PROGRAMS ||= join(root, '.data', 'programs')
 
 const [command = 'help', ...given] = process.argv.slice(2)
 const { args, env } = settleOrGiveUp()
-if (command in TEST_MINUTES) say(`these tests take about ${TEST_MINUTES[command]} minutes on two cores`)
+if (command in TEST_MINUTES) printProgress(`these tests take about ${TEST_MINUTES[command]} minutes on two cores`)
 const installing = ensureNode()
 // Installs PostgreSQL in parallel with `npm ci`, which uses one core. A failure is reported when the database opens.
 if (needsPostgres() && !existsSync(join(root, 'node_modules'))) ensureProgram('postgresql').catch(() => {})

@@ -7,7 +7,7 @@ import process from 'node:process'
 import { proxySettings } from './download.mjs'
 import { findInstaller } from './installer.mjs'
 import { withInstallLock } from './lock.mjs'
-import { say } from './say.mjs'
+import { printProgress } from './say.mjs'
 
 /** A program that could not be installed, with the reason for the site's operator. */
 export class ProgramError extends Error {
@@ -96,7 +96,7 @@ async function install(name) {
   mkdirSync(folder(), { recursive: true })
   await withInstallLock(join(folder(), 'install.lock'), async () => {
     if (findProgram(name)) return
-    say(`installing ${title} from conda-forge`)
+    printProgress(`installing ${title} from conda-forge`)
     // Removes what an interrupted installation may have left.
     rmSync(place, { recursive: true, force: true })
     const installer = await findInstaller(folder()).catch((error) => fail(title, error.message))

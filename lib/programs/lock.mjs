@@ -2,7 +2,7 @@
 import { linkSync, readFileSync, renameSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs'
 import process from 'node:process'
 import { setTimeout as wait } from 'node:timers/promises'
-import { say } from './say.mjs'
+import { printProgress } from './say.mjs'
 
 const BEAT_MS = 1_000
 const STALE_MS = 15_000
@@ -15,7 +15,7 @@ export async function withInstallLock(file, work) {
   let waiting = false
   while (!take(file)) {
     if (!waiting && isHeldByOthers(file)) {
-      say('waiting for another command to finish installing')
+      printProgress('waiting for another command to finish installing')
       waiting = true
     }
     await wait(200)

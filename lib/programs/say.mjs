@@ -5,7 +5,7 @@ import process from 'node:process'
  * Prints a step with the seconds since the command started.
  * @type {(text: string) => void}
  */
-export function say(text) {
+export function printProgress(text) {
   const seconds = (Date.now() - Number(process.env.QUORUM_STARTED_AT ?? Date.now())) / 1000
   // With --json, standard output holds only the result.
   const output = process.argv.includes('--json') ? process.stderr : process.stdout

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import process from 'node:process'
 import { hasGlibc } from '../../programs/installer.mjs'
 import { withInstallLock } from '../../programs/lock.mjs'
-import { giveUp, say } from '../../programs/say.mjs'
+import { giveUp, printProgress } from '../../programs/say.mjs'
 import { ciWithResolvedUrls } from './addresses.mjs'
 import { npm } from './npm.mjs'
 
@@ -19,13 +19,13 @@ export async function ensureDependencies(root, node) {
   mkdirSync(join(root, '.data'), { recursive: true })
   await withInstallLock(join(root, '.data', 'install.lock'), async () => {
     if (inPlace(root)) return
-    say('installing dependencies with npm ci (half a minute or so)')
+    printProgress('installing dependencies with npm ci (half a minute or so)')
     // No install scripts: some reject an old Node, others download files. We need none of them.
     const flags = ['--ignore-scripts', '--include=dev', '--include=optional']
     const putBack = keepEarlierDatabase(root)
     let run = await ciWithResolvedUrls(node, root, flags)
     if (run.code !== 0 && /EUSAGE|in sync/.test(run.output)) {
-      say('npm ci finds fault with the lockfile, trying npm install')
+      printProgress('npm ci finds fault with the lockfile, trying npm install')
       run = await npm(node, root, ['install', '--no-save', ...flags])
     }
     putBack()

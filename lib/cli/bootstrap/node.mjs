@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, realpathSync, renameSync, symlinkSync } from 'no
 import { join } from 'node:path'
 import process from 'node:process'
 import { ensureProgram, minimumNodeVersion } from '../../programs/install.mjs'
-import { giveUp, say } from '../../programs/say.mjs'
+import { giveUp, printProgress } from '../../programs/say.mjs'
 
 /** The oldest Node that runs TypeScript. It is accepted if the required version cannot be installed. */
 const oldest = '22.18'
@@ -29,8 +29,9 @@ export async function ensureNode() {
     return await ensureProgram('nodejs')
   } catch (error) {
     if (stays && isSince(oldest)) {
-      say(`using this machine's Node ${process.versions.node}`)
-      if (!readsWindows1252()) say('with this Node, imports of Windows-1252 files lose characters such as ’ and €')
+      printProgress(`using this machine's Node ${process.versions.node}`)
+      if (!readsWindows1252())
+        printProgress('with this Node, imports of Windows-1252 files lose characters such as ’ and €')
       return process.execPath
     }
     return giveUp(
