@@ -5,7 +5,7 @@ import { createRequire } from 'node:module'
 import { delimiter, join } from 'node:path'
 import process from 'node:process'
 import { fileURLToPath } from 'node:url'
-import { giveUp } from '../programs/say.mjs'
+import { exitWithError } from '../programs/say.mjs'
 import { helpFor, operatorCommands } from './bootstrap/help.mjs'
 import { supervise } from './bootstrap/keeper.mjs'
 import { ensureNode } from './bootstrap/node.mjs'
@@ -22,7 +22,7 @@ try {
   else await run(command, resolveSettings(command, given, process.env, { home, call: 'npx quorum' }))
 } catch (error) {
   if (!(error instanceof SettingsError)) throw error
-  giveUp(error.message)
+  exitWithError(error.message)
 }
 
 /** @type {(command: string, settled: ReturnType<typeof resolveSettings>) => Promise<void>} */

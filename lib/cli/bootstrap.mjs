@@ -5,7 +5,7 @@ import { delimiter, join } from 'node:path'
 import process from 'node:process'
 import { fileURLToPath } from 'node:url'
 import { ensureProgram } from '../programs/install.mjs'
-import { giveUp, printProgress } from '../programs/say.mjs'
+import { exitWithError, printProgress } from '../programs/say.mjs'
 import { helpFor } from './bootstrap/help.mjs'
 import { ensureDependencies } from './bootstrap/install.mjs'
 import { supervise } from './bootstrap/keeper.mjs'
@@ -69,7 +69,7 @@ function settleOrGiveUp() {
     }
     return resolveSettings(command, given, process.env, { home: root })
   } catch (error) {
-    if (error instanceof SettingsError) return giveUp(error.message)
+    if (error instanceof SettingsError) return exitWithError(error.message)
     throw error
   }
 }

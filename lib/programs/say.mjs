@@ -16,7 +16,7 @@ export function printProgress(text) {
  * Prints a message and exits with code 1.
  * @type {(message: string) => never}
  */
-export function giveUp(message) {
+export function exitWithError(message) {
   process.stderr.write(`\n${message}\n`)
   process.exit(1)
 }

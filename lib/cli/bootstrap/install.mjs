@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import process from 'node:process'
 import { hasGlibc } from '../../programs/installer.mjs'
 import { withInstallLock } from '../../programs/lock.mjs'
-import { giveUp, printProgress } from '../../programs/say.mjs'
+import { exitWithError, printProgress } from '../../programs/say.mjs'
 import { ciWithResolvedUrls } from './addresses.mjs'
 import { npm } from './npm.mjs'
 
@@ -30,7 +30,9 @@ export async function ensureDependencies(root, node) {
     }
     putBack()
     if (run.code !== 0) {
-      giveUp(`${run.output.trim()}\n\nThe dependencies could not be installed: npm says why, above. Then try again.`)
+      exitWithError(
+        `${run.output.trim()}\n\nThe dependencies could not be installed: npm says why, above. Then try again.`,
+      )
     }
     writeFileSync(stampFile(root), fingerprint(root))
   })

@@ -6,7 +6,7 @@ import { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { constants } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
-import { giveUp } from '../../programs/say.mjs'
+import { exitWithError } from '../../programs/say.mjs'
 
 /** @type {NodeJS.Signals[]} */
 const stopSignals = ['SIGINT', 'SIGTERM', 'SIGHUP']
@@ -48,7 +48,7 @@ export function supervise(node, args, options) {
     const child = spawn(node, args, { ...options, env: childEnv })
     children.push(child)
     tell()
-    child.on('error', (error) => giveUp(`Node could not be started (${node}): ${error.message}`))
+    child.on('error', (error) => exitWithError(`Node could not be started (${node}): ${error.message}`))
     child.on('exit', (code, signal) => {
       if (signal && !stopSignals.includes(signal)) process.stderr.write(`${killedBy(signal, child.pid)}\n`)
       children.splice(children.indexOf(child), 1)

@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, realpathSync, renameSync, symlinkSync } from 'no
 import { join } from 'node:path'
 import process from 'node:process'
 import { ensureProgram, minimumNodeVersion } from '../../programs/install.mjs'
-import { giveUp, printProgress } from '../../programs/say.mjs'
+import { exitWithError, printProgress } from '../../programs/say.mjs'
 
 /** The oldest Node that runs TypeScript. It is accepted if the required version cannot be installed. */
 const oldest = '22.18'
@@ -34,7 +34,7 @@ export async function ensureNode() {
         printProgress('with this Node, imports of Windows-1252 files lose characters such as ’ and €')
       return process.execPath
     }
-    return giveUp(
+    return exitWithError(
       `${/** @type {Error} */ (error).message}\n\nTo start without this download, install Node ${minimumNodeVersion} or newer (this machine has ` +
         `${process.versions.node}). Also install PostgreSQL 13 or newer, or set DATABASE_URL.`,
     )
