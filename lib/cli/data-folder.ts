@@ -16,7 +16,7 @@ export const inContainer: boolean = Boolean(process.env.QUORUM_CONTAINER)
  * A command as the user types it: with npm in a clone, with npx for an installed package, or as `quorum` in a
  * container.
  */
-export function call(command: string, rest = ''): string {
+export function commandLine(command: string, rest = ''): string {
   if (inContainer) return `quorum ${command}${rest && ` ${rest}`}`
   if (home !== root) return `npx quorum ${command}${rest && ` ${rest}`}`
   return command === 'start' ? 'npm start' : `npm run ${command}${rest && ` -- ${rest}`}`

@@ -1,7 +1,7 @@
 import { ensureClient } from '#lib/cli/serve/build'
 import { checkEnvironment, insistOnSite, openDatabase } from '#lib/cli/serve/site'
 import { emailAddress } from '#lib/text'
-import { call } from './data-folder.ts'
+import { commandLine } from './data-folder.ts'
 import { Refusal } from './refusal.ts'
 import { printStep, runCommand } from './steps.ts'
 
@@ -10,7 +10,7 @@ import { printStep, runCommand } from './steps.ts'
 
 await runCommand(async (stops) => {
   const address = emailAddress.safeParse(process.argv[2])
-  if (!address.success) throw new Refusal(`Name the address: ${call('organizer', 'you@example.org')}`)
+  if (!address.success) throw new Refusal(`Name the address: ${commandLine('organizer', 'you@example.org')}`)
   insistOnSite(await checkEnvironment())
   await stops.open(ensureClient)
   await openDatabase(stops)

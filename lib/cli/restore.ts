@@ -2,7 +2,7 @@ import { resolve } from 'node:path'
 import { checkEnvironment, connectDatabase } from '#lib/cli/serve/site'
 import { restoreBackup } from '#lib/db/backup/restore'
 import { counted } from '#lib/wording'
-import { call, home } from './data-folder.ts'
+import { commandLine, home } from './data-folder.ts'
 import { Refusal } from './refusal.ts'
 import { printStep, runCommand } from './steps.ts'
 
@@ -10,7 +10,8 @@ import { printStep, runCommand } from './steps.ts'
 
 await runCommand(async (stops) => {
   const [file, more] = process.argv.slice(2)
-  if (!file || more !== undefined) throw new Refusal(`Name the backup: ${call('restore', 'path/to/the.backup.gz')}`)
+  if (!file || more !== undefined)
+    throw new Refusal(`Name the backup: ${commandLine('restore', 'path/to/the.backup.gz')}`)
   await checkEnvironment()
   const env = await connectDatabase(stops)
   const { madeAt, rows, migrated, tokens } = await stops.open(() => restoreBackup(env.directUrl, resolve(home, file)))

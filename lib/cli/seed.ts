@@ -1,7 +1,7 @@
 import { parseArgs } from 'node:util'
 import { ensureClient } from '#lib/cli/serve/build'
 import { checkEnvironment, openDatabase } from '#lib/cli/serve/site'
-import { call } from './data-folder.ts'
+import { commandLine } from './data-folder.ts'
 import { Refusal } from './refusal.ts'
 import { printStep, runCommand } from './steps.ts'
 
@@ -12,7 +12,7 @@ await runCommand(async (stops) => {
   const { mode } = await checkEnvironment()
   if (mode === 'production' && name === undefined) {
     throw new Refusal(
-      `The sample community stays out of production. Start from a name: ${call('seed', '--empty "Name"')}`,
+      `The sample community stays out of production. Start from a name: ${commandLine('seed', '--empty "Name"')}`,
     )
   }
   await stops.open(ensureClient)
@@ -23,7 +23,7 @@ await runCommand(async (stops) => {
 })
 
 function readName(): string | undefined {
-  const usage = `${call('seed')}, or ${call('seed', '--empty "Name of the community"')}`
+  const usage = `${commandLine('seed')}, or ${commandLine('seed', '--empty "Name of the community"')}`
   try {
     const { empty } = parseArgs({ options: { empty: { type: 'string' } } }).values
     if (empty?.trim() === '') throw new Error('no name')

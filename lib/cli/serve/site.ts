@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { backupFolder, call, dataFolder, dataLasts, identityOf } from '#lib/cli/data-folder'
+import { backupFolder, commandLine, dataFolder, dataLasts, identityOf } from '#lib/cli/data-folder'
 import { Refusal } from '#lib/cli/refusal'
 import { printStep } from '#lib/cli/steps'
 import type { Stops } from '#lib/cli/stops'
@@ -49,7 +49,7 @@ export async function checkPort(env: Env): Promise<void> {
   const other = `PORT=${env.port + 1}`
   throw new Refusal(
     `Port ${env.port} of ${env.host} cannot be had: another program listens there, or this account may not. ` +
-      `Stop it, or take another port: ${other} ${call('start')}`,
+      `Stop it, or take another port: ${other} ${commandLine('start')}`,
   )
 }
 
