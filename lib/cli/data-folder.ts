@@ -33,7 +33,7 @@ export function backupFolder(mode: 'local' | 'production'): string {
 }
 
 /** Whether the data folder is persistent. In a container it is only on a volume, which entrypoint.sh detects. */
-export const dataLasts: boolean = !inContainer || Boolean(process.env.QUORUM_VOLUME)
+export const isDataPersistent: boolean = !inContainer || Boolean(process.env.QUORUM_VOLUME)
 
 /** Whether no command has used this data folder yet. */
 export function isNewFolder(folder: string): boolean {

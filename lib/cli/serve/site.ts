@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { backupFolder, commandLine, dataFolder, dataLasts, identityOf } from '#lib/cli/data-folder'
+import { backupFolder, commandLine, dataFolder, identityOf, isDataPersistent } from '#lib/cli/data-folder'
 import { Refusal } from '#lib/cli/refusal'
 import { printStep } from '#lib/cli/steps'
 import type { Stops } from '#lib/cli/stops'
@@ -67,7 +67,7 @@ export async function connectDatabase(stops: Stops): Promise<Env> {
         (database) => database.stop(),
       )
   if (embedded && !embedded.reused) printStep(`started PostgreSQL ${embedded.version}, with its data in ${folder}`)
-  const data = { folder, lasts: dataLasts, embedded: embedded !== null }
+  const data = { folder, lasts: isDataPersistent, embedded: embedded !== null }
   const env = judge({ ...identity, databaseUrl: embedded?.url ?? null, data })
   setEnv(env)
   return env
