@@ -14,7 +14,7 @@ import {
 } from '#lib/import/view'
 
 /** For each question that an import can ask, the hint about the option that answers it. */
-export const flagFor = {
+export const optionHints = {
   dates: 'Add --dates day-first or --dates month-first.',
   timeZone: 'Add it, as in --time-zone Europe/Berlin.',
 }

@@ -10,7 +10,7 @@ import { type ImportOptions, importOptions } from '#lib/import/schema'
 import { columnKinds, type Progress, type Report } from '#lib/import/view'
 import { ok, type Result } from '#lib/result'
 import { commandLine, home, root } from './data-folder.ts'
-import { flagFor, inWords, meansAdvice } from './import-words.ts'
+import { inWords, meansAdvice, optionHints } from './import-words.ts'
 import { Refusal } from './refusal.ts'
 import { printStep, runCommand } from './steps.ts'
 import type { Stops } from './stops.ts'
@@ -46,7 +46,7 @@ await runCommand(async (stops) => {
     )
     const questions = report.questions.map(({ name, message, ...origin }) => ({
       ...origin,
-      message: `${message} ${flagFor[name]}`,
+      message: `${message} ${optionHints[name]}`,
     }))
     const { found, counts, statusColumns, undecided } = report
     const problems = [...questions, ...report.problems]
@@ -146,7 +146,7 @@ function accepted<T>(result: Result<T>): T {
       'Nothing was imported. Say where the list is from, with --source "Our sign-up form". ' +
         'Add --agreed if these people agreed to be invited, or --ask "Your message" to email them one request.',
     )
-  const answers = Object.entries(flagFor).flatMap(([name, advice]) => (fields[name] ? advice : []))
+  const answers = Object.entries(optionHints).flatMap(([name, advice]) => (fields[name] ? advice : []))
   // Removes control characters, so that an imported file cannot send escape sequences to the terminal.
   throw new Refusal([message.replace(/\p{Cc}/gu, ' '), ...answers].join(' '))
 }
