@@ -23,7 +23,7 @@ export const meansAdvice =
   'Say what a value means with --means COLUMN:VALUE=yes or =no. --means COLUMN=yes accepts all unknown values of a column.'
 
 /** Formats an import's report as text for the terminal. */
-export function inWords(report: Report, options: ImportOptions, usesSite: boolean): string {
+export function formatReport(report: Report, options: ImportOptions, usesSite: boolean): string {
   const isPeople = report.items.length === 0
   const lines = [
     ...(isPeople ? peopleLines(report) : itemLines(report, options)),

@@ -10,7 +10,7 @@ import { type ImportOptions, importOptions } from '#lib/import/schema'
 import { columnKinds, type Progress, type Report } from '#lib/import/view'
 import { ok, type Result } from '#lib/result'
 import { commandLine, home, root } from './data-folder.ts'
-import { inWords, meansAdvice, optionHints } from './import-words.ts'
+import { formatReport, meansAdvice, optionHints } from './import-words.ts'
 import { Refusal } from './refusal.ts'
 import { printStep, runCommand } from './steps.ts'
 import type { Stops } from './stops.ts'
@@ -58,7 +58,7 @@ await runCommand(async (stops) => {
             ...(usesSite && { counts }),
             ...(statusColumns.length > 0 && { statusColumns, undecided }),
           })
-        : inWords({ ...report, problems }, options, usesSite),
+        : formatReport({ ...report, problems }, options, usesSite),
     )
   } catch (error) {
     if (values.json && error instanceof Refusal)
