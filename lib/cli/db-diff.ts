@@ -1,7 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { ensureClient } from '#lib/cli/serve/build'
+import { ensurePrismaClient } from '#lib/cli/serve/build'
 import { startEmbedded } from '#lib/db/embedded/start'
 import { diffSchema, writeMigration } from '#lib/db/migrate/diff'
 import { Refusal } from './refusal.ts'
@@ -25,5 +25,5 @@ await runCommand(async (stops) => {
   const sql = await stops.open(() => diffSchema(scratch.url))
   if (sql === null) return printStep('no changes: prisma/migrations already match prisma/schema and prisma/sql')
   printStep(`prisma/migrations/${await writeMigration(name, sql, new Date())}/migration.sql is ready for your review`)
-  await ensureClient()
+  await ensurePrismaClient()
 })

@@ -1,4 +1,4 @@
-import { ensureClient } from '#lib/cli/serve/build'
+import { ensurePrismaClient } from '#lib/cli/serve/build'
 import { fillSite } from '#lib/cli/serve/fill'
 import { trimFonts } from '#lib/cli/serve/fonts'
 import { serve } from '#lib/cli/serve/serve'
@@ -9,7 +9,7 @@ import { runCommand } from './steps.ts'
 
 await runCommand(async (stops) => {
   await checkPort(await checkEnvironment())
-  await stops.open(ensureClient)
+  await stops.open(ensurePrismaClient)
   await stops.open(trimFonts)
   const env = await openDatabase(stops)
   await stops.open(() => fillSite(env))

@@ -1,6 +1,6 @@
 import { join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
-import { ensureClient } from '#lib/cli/serve/build'
+import { ensurePrismaClient } from '#lib/cli/serve/build'
 import { checkEnvironment, insistOnSite, openDatabase } from '#lib/cli/serve/site'
 import { commandLine, home, root } from './data-folder.ts'
 import { Refusal } from './refusal.ts'
@@ -15,7 +15,7 @@ await runCommand(async (stops) => {
   // npm runs scripts in the repository's root. INIT_CWD is the folder in which the user typed the command.
   const folder = resolve((home === root && process.env.INIT_CWD) || home, name)
   insistOnSite(await checkEnvironment())
-  await stops.open(ensureClient)
+  await stops.open(ensurePrismaClient)
   await openDatabase(stops)
   const { exportToFolder } = await import('#lib/export/community/commands')
   const stopped = new AbortController()

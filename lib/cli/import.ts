@@ -117,7 +117,7 @@ async function runOnSite(
 ): Promise<Result<Report>> {
   const { checkEnvironment, insistOnSite, openDatabase } = await import('#lib/cli/serve/site')
   insistOnSite(await checkEnvironment())
-  await stops.open((await import('#lib/cli/serve/build')).ensureClient)
+  await stops.open((await import('#lib/cli/serve/build')).ensurePrismaClient)
   await openDatabase(stops)
   const { findEventBySlug } = await import('#lib/events/store')
   const eventId = event === undefined || isId(event) ? event : (await findEventBySlug(event))?.id

@@ -1,4 +1,4 @@
-import { ensureClient } from '#lib/cli/serve/build'
+import { ensurePrismaClient } from '#lib/cli/serve/build'
 import { checkEnvironment, insistOnSite, openDatabase } from '#lib/cli/serve/site'
 import { emailAddress } from '#lib/text'
 import { commandLine } from './data-folder.ts'
@@ -12,7 +12,7 @@ await runCommand(async (stops) => {
   const address = emailAddress.safeParse(process.argv[2])
   if (!address.success) throw new Refusal(`Name the address: ${commandLine('organizer', 'you@example.org')}`)
   insistOnSite(await checkEnvironment())
-  await stops.open(ensureClient)
+  await stops.open(ensurePrismaClient)
   await openDatabase(stops)
   const { makeOrganizer } = await import('#lib/people/commands-make-organizer')
   const made = await stops.open(() => makeOrganizer(address.data))

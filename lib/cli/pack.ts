@@ -3,7 +3,7 @@ import { stripTypeScriptTypes } from 'node:module'
 import { basename, dirname, join, posix } from 'node:path'
 import { addFolder, archiveOf, type Files } from '#lib/cli/package/archive'
 import { archiveFile, metadataFile, type PackageMetadata, packageFolder } from '#lib/cli/package/packed'
-import { ensureBuild, ensureClient } from '#lib/cli/serve/build'
+import { ensureBuild, ensurePrismaClient } from '#lib/cli/serve/build'
 import { root } from './data-folder.ts'
 import { printStep, runCommand } from './steps.ts'
 
@@ -31,7 +31,7 @@ const notServed =
   /\.map$|\.nft\.json$|^\/(?:cache|diagnostics|types|trace[\w-]*|quorum-users|quorum-compiled|node_modules)$/
 
 await runCommand(async (stops) => {
-  await stops.open(ensureClient)
+  await stops.open(ensurePrismaClient)
   const build = await stops.open(ensureBuild)
   const files: Files = new Map()
   for (const path of globSync('{lib,prisma}/**/*.{ts,mjs,sql,prisma,toml}', { cwd: root })) addSource(files, path)

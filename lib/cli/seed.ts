@@ -1,5 +1,5 @@
 import { parseArgs } from 'node:util'
-import { ensureClient } from '#lib/cli/serve/build'
+import { ensurePrismaClient } from '#lib/cli/serve/build'
 import { checkEnvironment, openDatabase } from '#lib/cli/serve/site'
 import { commandLine } from './data-folder.ts'
 import { Refusal } from './refusal.ts'
@@ -15,7 +15,7 @@ await runCommand(async (stops) => {
       `The sample community stays out of production. Start from a name: ${commandLine('seed', '--empty "Name"')}`,
     )
   }
-  await stops.open(ensureClient)
+  await stops.open(ensurePrismaClient)
   await openDatabase(stops)
   const { seedEmpty, seedSample } = await import('#lib/sample/seed')
   await stops.open(() => (name === undefined ? seedSample() : seedEmpty(name)))

@@ -1,4 +1,4 @@
-import { ensureBuild, ensureClient } from '#lib/cli/serve/build'
+import { ensureBuild, ensurePrismaClient } from '#lib/cli/serve/build'
 import { reuseCompiled } from '#lib/cli/serve/builds'
 import { fillSite } from '#lib/cli/serve/fill'
 import { shareInstance } from '#lib/cli/serve/instance'
@@ -27,7 +27,7 @@ await runCommand(async (stops) => {
   if (given.databaseUrl) await checkMigratable(given.directUrl)
   // Downloads PostgreSQL during the build. A failure is reported when the database opens.
   else binariesFor(dataFolder(given.mode)).catch(() => {})
-  await stops.open(ensureClient)
+  await stops.open(ensurePrismaClient)
   const build = await stops.open(ensureBuild)
   if (upgrades) return upgrade(stops, given, site, build)
   reuseCompiled(ownFolder(build))

@@ -1,4 +1,4 @@
-import { ensureClient } from '#lib/cli/serve/build'
+import { ensurePrismaClient } from '#lib/cli/serve/build'
 import { openWorker, watch } from '#lib/cli/serve/serve'
 import { checkEnvironment, openDatabase } from '#lib/cli/serve/site'
 import { printStep, runCommand } from './steps.ts'
@@ -7,7 +7,7 @@ import { printStep, runCommand } from './steps.ts'
 
 await runCommand(async (stops) => {
   await checkEnvironment()
-  await stops.open(ensureClient)
+  await stops.open(ensurePrismaClient)
   await openDatabase(stops)
   await watch(stops, { hasWorker: true })
   await stops.open(openWorker, (worker) => worker.stop(), 7_000)

@@ -1,6 +1,6 @@
 import { parseArgs } from 'node:util'
 import { Refusal } from '#lib/cli/refusal'
-import { ensureBuild, ensureClient } from '#lib/cli/serve/build'
+import { ensureBuild, ensurePrismaClient } from '#lib/cli/serve/build'
 import { printStep, runCommand } from '#lib/cli/steps'
 import { full, quick } from '#tests/bench/bench'
 import { crowdPieces } from '#tests/bench/crowd'
@@ -18,7 +18,7 @@ await runCommand(async (stops) => {
   const { names, isQuick } = readCommandLine()
   forgetSite()
   const facts = await machineFacts()
-  await stops.open(ensureClient)
+  await stops.open(ensurePrismaClient)
   if (names.some((name) => name !== 'starts')) await stops.open(ensureBuild)
   const rows: Row[] = []
   const notes: string[] = []

@@ -1,4 +1,4 @@
-import { ensureBuild, ensureClient } from '#lib/cli/serve/build'
+import { ensureBuild, ensurePrismaClient } from '#lib/cli/serve/build'
 import { printStep, runCommand } from '#lib/cli/steps'
 import { ensureChromium } from '#tests/commands/testing/browser'
 import { lint, playwright, types, vitest } from '#tests/commands/testing/suites'
@@ -15,7 +15,7 @@ const nameOf = (group: string[]) => (group.length === 1 ? (group[0] ?? '') : `${
 
 await runCommand(async (stops) => {
   forgetSite()
-  await stops.open(ensureClient)
+  await stops.open(ensurePrismaClient)
   const tally = newTally()
   if (files.length === 0) {
     const [typed] = await stops.open(() => Promise.all([tally.run('types', types), tally.run('lint', lint)]))

@@ -1,6 +1,6 @@
 import { parseArgs } from 'node:util'
 import { Refusal } from '#lib/cli/refusal'
-import { ensureBuild, ensureClient } from '#lib/cli/serve/build'
+import { ensureBuild, ensurePrismaClient } from '#lib/cli/serve/build'
 import { printStep, runCommand } from '#lib/cli/steps'
 import type { Stops } from '#lib/cli/stops'
 import { forgetSite } from '#tests/commands/testing/tally'
@@ -19,7 +19,7 @@ await runCommand(async (stops) => {
   const options = readCommandLine()
   forgetSite()
   // The tests are imported after this, because they load the Prisma client.
-  await stops.open(ensureClient)
+  await stops.open(ensurePrismaClient)
   if (!(await runBoards(stops, options)) || !(await playSeasons(stops, options))) process.exitCode = 1
 })
 

@@ -1,4 +1,4 @@
-import { ensureBuild, ensureClient } from '#lib/cli/serve/build'
+import { ensureBuild, ensurePrismaClient } from '#lib/cli/serve/build'
 import { printStep, runCommand } from '#lib/cli/steps'
 import { full } from '#tests/bench/bench'
 import { openSite } from '#tests/bench/site'
@@ -14,7 +14,7 @@ import { takePictures } from '#tests/pictures/take'
 await runCommand(async (stops) => {
   forgetSite()
   const chromium = await ensureChromium()
-  await stops.open(ensureClient)
+  await stops.open(ensurePrismaClient)
   await stops.open(ensureBuild)
   const site = await openSite({ stops, size: full, say: printStep })
   if (process.argv[2] === 'all')

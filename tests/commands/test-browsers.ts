@@ -1,4 +1,4 @@
-import { ensureBuild, ensureClient } from '#lib/cli/serve/build'
+import { ensureBuild, ensurePrismaClient } from '#lib/cli/serve/build'
 import { runCommand } from '#lib/cli/steps'
 import { ensureOtherBrowsers } from '#tests/commands/testing/other-browsers'
 import { vitest } from '#tests/commands/testing/suites'
@@ -9,7 +9,7 @@ import { conclude, forgetSite, newTally } from '#tests/commands/testing/tally'
 await runCommand(async (stops) => {
   forgetSite()
   await stops.open(ensureOtherBrowsers)
-  await stops.open(ensureClient)
+  await stops.open(ensurePrismaClient)
   await stops.open(ensureBuild)
   const tally = newTally()
   await stops.open(() => tally.run('WebKit and Firefox', () => vitest('browsers')))

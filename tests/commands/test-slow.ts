@@ -1,11 +1,11 @@
-import { ensureClient } from '#lib/cli/serve/build'
+import { ensurePrismaClient } from '#lib/cli/serve/build'
 import { printStep } from '#lib/cli/steps'
 import { runTier } from '#tests/commands/testing/tier'
 
 // npm run test:slow: the tests that npm test leaves out.
 
 await runTier('slow', async ({ tally, project, browser }) => {
-  await ensureClient()
+  await ensurePrismaClient()
   await Promise.all([
     tally.run('other paths in a browser', browser),
     tally.run('with sites of their own', project('own-sites')),

@@ -1,4 +1,4 @@
-import { ensureClient } from '#lib/cli/serve/build'
+import { ensurePrismaClient } from '#lib/cli/serve/build'
 import { advisories } from '#tests/commands/testing/advisories'
 import { lint, types } from '#tests/commands/testing/suites'
 import { runTier } from '#tests/commands/testing/tier'
@@ -6,7 +6,7 @@ import { runTier } from '#tests/commands/testing/tier'
 // npm test: types, lint, unit and integration tests, a journey over HTTP, and the main paths in a browser.
 
 await runTier('main', async ({ tally, project, browser }) => {
-  await Promise.all([ensureClient(), tally.run('advisories', advisories)])
+  await Promise.all([ensurePrismaClient(), tally.run('advisories', advisories)])
   // Types are checked before the build starts, because the build rewrites Next's type files.
   await tally.run('types', types)
   // Browser tests mostly wait, so they run in parallel with the others. Only their progress is shown.

@@ -1,11 +1,11 @@
-import { ensureClient } from '#lib/cli/serve/build'
+import { ensurePrismaClient } from '#lib/cli/serve/build'
 import { printStep, runCommand } from '#lib/cli/steps'
 import { types } from '#tests/commands/testing/suites'
 
 // npm run typecheck: generates the types of Prisma and Next, then runs the compiler.
 
 await runCommand(async (stops) => {
-  await stops.open(ensureClient)
+  await stops.open(ensurePrismaClient)
   const { failed } = await stops.open(types)
   if (failed > 0) process.exitCode = 1
   else printStep('no type errors')

@@ -25,7 +25,7 @@ const CONFIGS = [
 ]
 
 /** Generates the Prisma client if the schema or Prisma has changed. */
-export async function ensureClient(): Promise<void> {
+export async function ensurePrismaClient(): Promise<void> {
   if (readPackageMetadata()) return
   await locked('generate', async () => {
     const hash = hashOf(root, ['prisma/schema', 'prisma.config.ts', 'package-lock.json'])
