@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { cpSync, mkdirSync, readdirSync, readFileSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs'
 import { rm } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
-import { currentBuild, isOfBuild } from '#lib/cli/serve/build'
+import { currentBuild, isBuildOutput } from '#lib/cli/serve/build'
 import { copyFiles, shellEnv } from '#tests/bench/clone'
 import { freePort } from '#tests/support/ports'
 
@@ -23,7 +23,7 @@ export type RunningClone = {
 export async function runningClone(): Promise<RunningClone> {
   const folder = await copyFiles()
   const build = currentBuild()
-  cpSync(build, join(folder, build), { recursive: true, verbatimSymlinks: true, filter: isOfBuild })
+  cpSync(build, join(folder, build), { recursive: true, verbatimSymlinks: true, filter: isBuildOutput })
   linkPackages(folder)
   const port = await freePort()
   const env = { ...shellEnv(), PORT: String(port), LOG_LEVEL: 'error', NODE_OPTIONS: replaceNext(folder, build) }

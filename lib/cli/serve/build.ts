@@ -79,13 +79,13 @@ export async function ensureBuild(): Promise<string> {
 function copyBuilt(build: string, hash: string): void {
   const other = process.env.QUORUM_BUILDS && join(process.env.QUORUM_BUILDS, basename(build))
   if (other && isBuilt(other, hash) && !existsSync(join(root, build)))
-    cpSync(other, join(root, build), { recursive: true, verbatimSymlinks: true, filter: isOfBuild })
+    cpSync(other, join(root, build), { recursive: true, verbatimSymlinks: true, filter: isBuildOutput })
 }
 
 /**
  * Whether a path belongs to the build itself. Running sites add files to its folder, which may change during a copy.
  */
-export function isOfBuild(path: string): boolean {
+export function isBuildOutput(path: string): boolean {
   return !/quorum-(?:users|compiled)$/.test(path)
 }
 
