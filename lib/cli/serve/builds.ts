@@ -42,7 +42,7 @@ export function reuseCompiled(folder: string): void {
  * Runs in the background, because a build has many files. Deletes the stamp first, so that a partly deleted build does not
  * count as complete.
  */
-export async function forgetBuilds(builds: string, current: string): Promise<void> {
+export async function deleteOldBuilds(builds: string, current: string): Promise<void> {
   const others = readdirSync(builds)
     .map((name) => join(builds, name))
     .filter((folder) => folder !== current && !isServed(folder))

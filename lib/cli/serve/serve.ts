@@ -11,7 +11,7 @@ import { log } from '#lib/log'
 import { measureProcess } from '#lib/metrics/meters'
 import { measureRequests } from '#lib/metrics/requests'
 import { actionKey } from './action-keys.ts'
-import { forgetBuilds, markServed } from './builds.ts'
+import { deleteOldBuilds, markServed } from './builds.ts'
 import { closingBlock, containerBlock } from './closing.ts'
 import { keepHeapSmall } from './heap.ts'
 import { noteRunning, type RunningSite } from './running.ts'
@@ -91,7 +91,7 @@ function settle(env: Env, build: string): () => void {
   markServed(folder)
   // Node writes the compile cache only at exit, so a killed process would lose it.
   flushCompileCache()
-  forgetBuilds(dirname(folder), folder).catch((error: unknown) =>
+  deleteOldBuilds(dirname(folder), folder).catch((error: unknown) =>
     log().warn({ err: error }, 'could not delete old builds'),
   )
   return noteRunning(env.port, build)

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, utimesSync } from 'node:fs
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { forgetBuilds, stampBuild } from '#lib/cli/serve/builds'
+import { deleteOldBuilds, stampBuild } from '#lib/cli/serve/builds'
 
 it('keeps the build that ran before, whose files open pages still request, not one that never ran', async () => {
   const builds = mkdtempSync(join(tmpdir(), 'quorum-builds-'))
@@ -17,6 +17,6 @@ it('keeps the build that ran before, whose files open pages still request, not o
   make('older', 1, true)
   make('before', 2, true)
   make('crashed', 3, false)
-  await forgetBuilds(builds, make('current', 4, true))
+  await deleteOldBuilds(builds, make('current', 4, true))
   expect(readdirSync(builds).toSorted()).toEqual(['before', 'current'])
 })
