@@ -2,7 +2,7 @@ import { mkdirSync, rmSync, symlinkSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { type PackageMetadata, readPackageMetadata, unpackSite } from '#lib/cli/package/packed'
-import { isBuilt, markServed, stampBuild } from '#lib/cli/serve/builds'
+import { isBuilt, markBuildInUse, stampBuild } from '#lib/cli/serve/builds'
 import { withLock } from '#lib/db/embedded/lock'
 import { home, root } from './data-folder.ts'
 
@@ -32,6 +32,6 @@ async function ensureCopy(note: PackageMetadata): Promise<string> {
     stampBuild(version, build)
   })
   // Marks this version as in use, because the site deletes unused ones, and a worker may still run an older version.
-  markServed(version)
+  markBuildInUse(version)
   return copy
 }

@@ -23,7 +23,7 @@ export function stampBuild(folder: string, hash: string): void {
 }
 
 /** Registers this process as a user of the build. */
-export function markServed(folder: string): void {
+export function markBuildInUse(folder: string): void {
   mkdirSync(join(folder, USERS), { recursive: true })
   writeFileSync(join(folder, USERS, signature(process.pid)), '')
   utimesSync(join(folder, STAMP), new Date(), new Date())

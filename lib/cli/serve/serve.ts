@@ -11,7 +11,7 @@ import { log } from '#lib/log'
 import { measureProcess } from '#lib/metrics/meters'
 import { measureRequests } from '#lib/metrics/requests'
 import { actionKey } from './action-keys.ts'
-import { deleteOldBuilds, markServed } from './builds.ts'
+import { deleteOldBuilds, markBuildInUse } from './builds.ts'
 import { closingBlock, containerBlock } from './closing.ts'
 import { keepHeapSmall } from './heap.ts'
 import { noteRunning, type RunningSite } from './running.ts'
@@ -88,7 +88,7 @@ function configOf({ build, after }: Served): string {
  */
 function settle(env: Env, build: string): () => void {
   const folder = ownFolder(build)
-  markServed(folder)
+  markBuildInUse(folder)
   // Node writes the compile cache only at exit, so a killed process would lose it.
   flushCompileCache()
   deleteOldBuilds(dirname(folder), folder).catch((error: unknown) =>
