@@ -1,5 +1,5 @@
 import { ensureBuild, ensurePrismaClient } from '#lib/cli/serve/build'
-import { reuseCompiled } from '#lib/cli/serve/builds'
+import { enableBuildCompileCache } from '#lib/cli/serve/builds'
 import { fillSite } from '#lib/cli/serve/fill'
 import { shareInstance } from '#lib/cli/serve/instance'
 import { findRunning, pidOf } from '#lib/cli/serve/running'
@@ -30,7 +30,7 @@ await runCommand(async (stops) => {
   await stops.open(ensurePrismaClient)
   const build = await stops.open(ensureBuild)
   if (upgrades) return upgrade(stops, given, site, build)
-  reuseCompiled(ownFolder(build))
+  enableBuildCompileCache(ownFolder(build))
   const isNew = isNewFolder(dataFolder(given.mode))
   const opened = await openDatabase(stops)
   const env = await stops.open(() => shareInstance(opened, isNew))

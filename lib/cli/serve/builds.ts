@@ -33,7 +33,7 @@ export function markBuildInUse(folder: string): void {
  * Keeps compiled code in the build's folder, which saves the next start of this build a third of its CPU time. Call it
  * before loading the server. Without write access, Node compiles as usual.
  */
-export function reuseCompiled(folder: string): void {
+export function enableBuildCompileCache(folder: string): void {
   enableCompileCache(join(folder, COMPILED))
 }
 
