@@ -4,7 +4,7 @@ import type { Env } from '#lib/env'
 import { networkUrl } from '#lib/http/shared-url'
 
 /** The last output of `npm start`: the site's URL and, in local mode, the sign-in links. */
-export function closingBlock(env: Env, networks?: typeof networkInterfaces): string {
+export function startupBanner(env: Env, networks?: typeof networkInterfaces): string {
   return [waysIn(env, networks), '  Ctrl-C stops it.', ''].join('\n')
 }
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { closingBlock, containerBlock } from '#lib/cli/serve/closing'
+import { containerBlock, startupBanner } from '#lib/cli/serve/closing'
 import type { Env } from '#lib/env'
 
 const local = { mode: 'local', siteUrl: 'http://127.0.0.1:3000', host: '127.0.0.1', port: 3000 } as Env
@@ -7,7 +7,7 @@ const lan = { address: '192.0.2.7', family: 'IPv4', internal: false } as const
 const networks = () => ({ lan: [{ ...lan, netmask: '', mac: '', cidr: null }] })
 
 it('shows the sign-in links in local mode', () => {
-  const text = closingBlock(local, networks)
+  const text = startupBanner(local, networks)
   expect(text).toContain('http://127.0.0.1:3000/local/sign-in/organizer')
   expect(text).toContain('http://127.0.0.1:3000/local/sign-in/member')
   expect(text).toContain('http://127.0.0.1:3000/local/mail')
@@ -15,11 +15,11 @@ it('shows the sign-in links in local mode', () => {
 })
 
 it('shows no sign-in links in production', () => {
-  expect(closingBlock({ ...local, mode: 'production' }, networks)).not.toContain('/local/')
+  expect(startupBanner({ ...local, mode: 'production' }, networks)).not.toContain('/local/')
 })
 
 it('shows the network address with a QR code if HOST opens it', () => {
-  const text = closingBlock({ ...local, host: '0.0.0.0' }, networks)
+  const text = startupBanner({ ...local, host: '0.0.0.0' }, networks)
   expect(text).toContain('http://192.0.2.7:3000')
   expect(text).toMatch(/[█▀▄]{8}/)
 })
