@@ -9,7 +9,7 @@ export function startupBanner(env: Env, networks?: typeof networkInterfaces): st
 }
 
 /** The last output of a start in a container. It has no sign-in links, because they work only from the same machine. */
-export function containerBlock(env: Env): string {
+export function containerBanner(env: Env): string {
   const sample = [
     '  This is local mode, because SITE_URL is not set.',
     '  To sign in, run this in the container: quorum organizer you@example.org',

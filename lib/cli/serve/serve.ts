@@ -12,7 +12,7 @@ import { measureProcess } from '#lib/metrics/meters'
 import { measureRequests } from '#lib/metrics/requests'
 import { actionKey } from './action-keys.ts'
 import { deleteOldBuilds, markBuildInUse } from './builds.ts'
-import { containerBlock, startupBanner } from './closing.ts'
+import { containerBanner, startupBanner } from './closing.ts'
 import { keepHeapSmall } from './heap.ts'
 import { noteRunning, type RunningSite } from './running.ts'
 import { takeOver } from './upgrade.ts'
@@ -68,7 +68,7 @@ export async function serve(stops: Stops, env: Env, serving: Serving): Promise<n
   // Called this late because changing a V8 flag invalidates Node's compile cache.
   if (!dev) keepHeapSmall()
   printStep(dev ? 'the development server is running' : 'the site is running')
-  console.log(inContainer ? containerBlock(env) : startupBanner(env))
+  console.log(inContainer ? containerBanner(env) : startupBanner(env))
   return stops.untilStopped()
 }
 

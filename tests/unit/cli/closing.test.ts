@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { containerBlock, startupBanner } from '#lib/cli/serve/closing'
+import { containerBanner, startupBanner } from '#lib/cli/serve/closing'
 import type { Env } from '#lib/env'
 
 const local = { mode: 'local', siteUrl: 'http://127.0.0.1:3000', host: '127.0.0.1', port: 3000 } as Env
@@ -25,7 +25,7 @@ it('shows the network address with a QR code if HOST opens it', () => {
 })
 
 it('says how to sign in to local mode in a container, whose host the links would refuse', () => {
-  expect(containerBlock(local)).toContain('quorum organizer you@example.org')
-  expect(containerBlock(local)).not.toContain('/local/')
-  expect(containerBlock({ ...local, mode: 'production' }).trim()).toBe('Quorum is at  http://127.0.0.1:3000')
+  expect(containerBanner(local)).toContain('quorum organizer you@example.org')
+  expect(containerBanner(local)).not.toContain('/local/')
+  expect(containerBanner({ ...local, mode: 'production' }).trim()).toBe('Quorum is at  http://127.0.0.1:3000')
 })
