@@ -5,7 +5,7 @@ import { networkUrl } from '#lib/http/shared-url'
 
 /** The last output of `npm start`: the site's URL and, in local mode, the sign-in links. */
 export function startupBanner(env: Env, networks?: typeof networkInterfaces): string {
-  return [waysIn(env, networks), '  Ctrl-C stops it.', ''].join('\n')
+  return [siteLinks(env, networks), '  Ctrl-C stops it.', ''].join('\n')
 }
 
 /** The last output of a start in a container. It has no sign-in links, because they work only from the same machine. */
@@ -18,7 +18,7 @@ export function containerBanner(env: Env): string {
 }
 
 /** The site's URL and, in local mode, the sign-in links. */
-export function waysIn(env: Env, networks?: typeof networkInterfaces): string {
+export function siteLinks(env: Env, networks?: typeof networkInterfaces): string {
   const rows: [string, string][] = [['Quorum is at', env.siteUrl]]
   if (env.mode === 'local') {
     rows.push(['sign in as the organizer', `${env.siteUrl}/local/sign-in/organizer`])

@@ -7,7 +7,7 @@ import { printStep } from '#lib/cli/steps'
 import type { Stops } from '#lib/cli/stops'
 import { livesAs } from '#lib/db/embedded/processes'
 import type { Env } from '#lib/env'
-import { waysIn } from './closing.ts'
+import { siteLinks } from './closing.ts'
 import { findRunning, pidOf, type RunningSite } from './running.ts'
 import { openDatabase } from './site.ts'
 
@@ -22,7 +22,7 @@ const PATIENCE_MS = 90_000
 export async function upgrade(stops: Stops, env: Env, site: RunningSite, build: string): Promise<void> {
   if (site.build === build) {
     printStep('the site is already running, and nothing has changed since')
-    console.log(waysIn(env))
+    console.log(siteLinks(env))
     return
   }
   await openDatabase(stops)
@@ -32,7 +32,7 @@ export async function upgrade(stops: Stops, env: Env, site: RunningSite, build: 
   process.kill(keeper, 'SIGUSR2')
   await stops.open(() => untilSucceeded(env.port, site, () => keptBy(keeper), successors))
   printStep('the new version is running')
-  console.log(waysIn(env))
+  console.log(siteLinks(env))
 }
 
 /** The status file that the supervisor writes (lib/cli/bootstrap/keeper.mjs), from the first upgrade on. */
