@@ -4,13 +4,13 @@ import { log } from '#lib/log'
 const LOOK_MS = 1_000
 
 /** The data folder's database, available as long as this process runs. */
-export type KeptDatabase = Pick<Embedded, 'url' | 'port' | 'version' | 'reused' | 'stop'>
+export type SupervisedDatabase = Pick<Embedded, 'url' | 'port' | 'version' | 'reused' | 'stop'>
 
 /**
  * Starts or joins the data folder's database, and restarts it after a crash, because nothing else would. It keeps its port,
  * so that connection pools recover by themselves.
  */
-export async function keepDatabase(folder: string): Promise<KeptDatabase> {
+export async function keepDatabase(folder: string): Promise<SupervisedDatabase> {
   let current = await startEmbedded(folder)
   let reviving: Promise<void> | null = null
   const revive = async () => {
