@@ -10,7 +10,7 @@ export type SupervisedDatabase = Pick<Embedded, 'url' | 'port' | 'version' | 're
  * Starts or joins the data folder's database, and restarts it after a crash, because nothing else would. It keeps its port,
  * so that connection pools recover by themselves.
  */
-export async function keepDatabase(folder: string): Promise<SupervisedDatabase> {
+export async function superviseDatabase(folder: string): Promise<SupervisedDatabase> {
   let current = await startEmbedded(folder)
   let reviving: Promise<void> | null = null
   const revive = async () => {

@@ -10,7 +10,7 @@ import { migrate } from '#lib/db/migrate/migrate'
 import { insistOnDatabase, nameDatabase } from '#lib/db/migrate/preconditions'
 import { type Env, type EnvDefaults, modeOf, readEnv, setEnv } from '#lib/env'
 import { counted } from '#lib/wording'
-import { keepDatabase } from './database.ts'
+import { superviseDatabase } from './database.ts'
 
 /**
  * Checks the whole environment and an external database before any slow step.
@@ -63,7 +63,7 @@ export async function connectDatabase(stops: Stops): Promise<Env> {
   const embedded = process.env.DATABASE_URL
     ? null
     : await stops.open(
-        () => keepDatabase(folder),
+        () => superviseDatabase(folder),
         (database) => database.stop(),
       )
   if (embedded && !embedded.reused) printStep(`started PostgreSQL ${embedded.version}, with its data in ${folder}`)

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Client } from 'pg'
 import { expect, it, vi } from 'vitest'
-import { keepDatabase } from '#lib/cli/serve/database'
+import { superviseDatabase } from '#lib/cli/serve/database'
 import { startEmbedded } from '#lib/db/embedded/start'
 import { allowOutageLog } from '#tests/support/strict-log'
 
@@ -25,7 +25,7 @@ async function answers(url: string): Promise<boolean> {
 
 it('restarts a crashed database at the same URL while the site runs', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'quorum-kept-'))
-  const kept = await keepDatabase(folder)
+  const kept = await superviseDatabase(folder)
   try {
     // Joining returns the process id. Releasing it does not stop a database that others use.
     const joined = await startEmbedded(folder)
