@@ -1,5 +1,5 @@
 import { ensurePrismaClient } from '#lib/cli/serve/build'
-import { fillSite } from '#lib/cli/serve/fill'
+import { ensureInitialData } from '#lib/cli/serve/fill'
 import { trimFonts } from '#lib/cli/serve/fonts'
 import { serve } from '#lib/cli/serve/serve'
 import { checkEnvironment, checkPort, openDatabase } from '#lib/cli/serve/site'
@@ -12,6 +12,6 @@ await runCommand(async (stops) => {
   await stops.open(ensurePrismaClient)
   await stops.open(trimFonts)
   const env = await openDatabase(stops)
-  await stops.open(() => fillSite(env))
+  await stops.open(() => ensureInitialData(env))
   await serve(stops, env, 'dev')
 })

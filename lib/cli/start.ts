@@ -1,6 +1,6 @@
 import { ensureBuild, ensurePrismaClient } from '#lib/cli/serve/build'
 import { enableBuildCompileCache } from '#lib/cli/serve/builds'
-import { fillSite } from '#lib/cli/serve/fill'
+import { ensureInitialData } from '#lib/cli/serve/fill'
 import { shareInstance } from '#lib/cli/serve/instance'
 import { findRunning, pidOf } from '#lib/cli/serve/running'
 import { ownFolder, serve } from '#lib/cli/serve/serve'
@@ -34,6 +34,6 @@ await runCommand(async (stops) => {
   const isNew = isNewFolder(dataFolder(given.mode))
   const opened = await openDatabase(stops)
   const env = await stops.open(() => shareInstance(opened, isNew))
-  await stops.open(() => fillSite(env))
+  await stops.open(() => ensureInitialData(env))
   await serve(stops, env, { build, after })
 })

@@ -9,7 +9,7 @@ import type { Env } from '#lib/env'
  * if the database is empty, and a next event if none is planned. Also stores the UIDs of events, which must survive a change
  * of the site's URL.
  */
-export async function fillSite(env: Env): Promise<void> {
+export async function ensureInitialData(env: Env): Promise<void> {
   if (env.mode === 'local') {
     // Lets “Start your own community” make a backup before it replaces the sample.
     const folder = backupFolder(env.mode)
