@@ -1,7 +1,7 @@
 import { ensureBuild, ensurePrismaClient } from '#lib/cli/serve/build'
 import { enableBuildCompileCache } from '#lib/cli/serve/builds'
 import { ensureInitialData } from '#lib/cli/serve/fill'
-import { shareInstance } from '#lib/cli/serve/instance'
+import { adoptSharedInstanceId } from '#lib/cli/serve/instance'
 import { findRunning, pidOf } from '#lib/cli/serve/running'
 import { ownFolder, serve } from '#lib/cli/serve/serve'
 import { checkEnvironment, checkPort, openDatabase } from '#lib/cli/serve/site'
@@ -33,7 +33,7 @@ await runCommand(async (stops) => {
   enableBuildCompileCache(ownFolder(build))
   const isNew = isNewFolder(dataFolder(given.mode))
   const opened = await openDatabase(stops)
-  const env = await stops.open(() => shareInstance(opened, isNew))
+  const env = await stops.open(() => adoptSharedInstanceId(opened, isNew))
   await stops.open(() => ensureInitialData(env))
   await serve(stops, env, { build, after })
 })
