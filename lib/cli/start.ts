@@ -2,7 +2,7 @@ import { ensureBuild, ensurePrismaClient } from '#lib/cli/serve/build'
 import { enableBuildCompileCache } from '#lib/cli/serve/builds'
 import { ensureInitialData } from '#lib/cli/serve/fill'
 import { adoptSharedInstanceId } from '#lib/cli/serve/instance'
-import { findRunning, pidOf } from '#lib/cli/serve/running'
+import { findRunningSite, pidOf } from '#lib/cli/serve/running'
 import { ownFolder, serve } from '#lib/cli/serve/serve'
 import { checkEnvironment, checkPort, openDatabase } from '#lib/cli/serve/site'
 import { upgrade } from '#lib/cli/serve/upgrade'
@@ -18,7 +18,7 @@ import { runCommand } from './steps.ts'
 
 await runCommand(async (stops) => {
   const given = await checkEnvironment()
-  const site = findRunning(given.port)
+  const site = findRunningSite(given.port)
   const after = site && pidOf(site.signature) === Number(process.env.QUORUM_SUCCEEDS) ? site : null
   // Windows cannot upgrade a running site, because it has no SIGUSR2 to send to the supervisor.
   const upgrades =

@@ -8,7 +8,7 @@ import { environmentNames, modeOf } from '#lib/env'
 export type RunningSite = { signature: string; keeper: string | null; build: string }
 
 /** The running site for this data folder and port; null if there is none. */
-export function findRunning(port: number): RunningSite | null {
+export function findRunningSite(port: number): RunningSite | null {
   try {
     const site = JSON.parse(readFileSync(fileOf(port), 'utf8')) as RunningSite
     return livesAs(site.signature) ? site : null
@@ -29,7 +29,7 @@ export function noteRunning(port: number, build: string): () => void {
   renameSync(`${file}.${process.pid}`, file)
   if (keeper) noteHere(site.signature, port)
   return () => {
-    if (findRunning(port)?.signature === site.signature) rmSync(file, { force: true })
+    if (findRunningSite(port)?.signature === site.signature) rmSync(file, { force: true })
   }
 }
 

@@ -8,7 +8,7 @@ import type { Stops } from '#lib/cli/stops'
 import { livesAs } from '#lib/db/embedded/processes'
 import type { Env } from '#lib/env'
 import { siteLinks } from './closing.ts'
-import { findRunning, pidOf, type RunningSite } from './running.ts'
+import { findRunningSite, pidOf, type RunningSite } from './running.ts'
 import { openDatabase } from './site.ts'
 
 const POLL_MS = 50
@@ -51,7 +51,7 @@ async function untilSucceeded(port: number, before: RunningSite, look: () => Kep
   let came = false
   for (;;) {
     const { successors, children } = look()
-    const site = findRunning(port)
+    const site = findRunningSite(port)
     if (site && site.signature !== before.signature) return
     const lives = children.some((pid) => pid !== pidOf(before.signature))
     came ||= lives || successors > earlier
