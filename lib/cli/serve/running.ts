@@ -18,7 +18,7 @@ export function findRunningSite(port: number): RunningSite | null {
 }
 
 /** Registers this process as the running site. Returns the function that removes the entry. */
-export function noteRunning(port: number, build: string): () => void {
+export function registerRunningSite(port: number, build: string): () => void {
   // The variable may be inherited from another command, such as `npm test`, whose supervisor would restart that
   // command.
   const keeper = Number(process.env.QUORUM_KEEPER) === process.ppid ? process.ppid : 0

@@ -14,7 +14,7 @@ import { actionKey } from './action-keys.ts'
 import { deleteOldBuilds, markBuildInUse } from './builds.ts'
 import { containerBanner, startupBanner } from './closing.ts'
 import { keepHeapSmall } from './heap.ts'
-import { noteRunning, type RunningSite } from './running.ts'
+import { type RunningSite, registerRunningSite } from './running.ts'
 import { takeOver } from './upgrade.ts'
 
 /** The time limit for closing server and worker. A shutdown has ten seconds, of which the database needs little. */
@@ -94,7 +94,7 @@ function settle(env: Env, build: string): () => void {
   deleteOldBuilds(dirname(folder), folder).catch((error: unknown) =>
     log().warn({ err: error }, 'could not delete old builds'),
   )
-  return noteRunning(env.port, build)
+  return registerRunningSite(env.port, build)
 }
 
 /**
