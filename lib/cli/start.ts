@@ -3,7 +3,7 @@ import { enableBuildCompileCache } from '#lib/cli/serve/builds'
 import { ensureInitialData } from '#lib/cli/serve/fill'
 import { adoptSharedInstanceId } from '#lib/cli/serve/instance'
 import { findRunningSite, pidOf } from '#lib/cli/serve/running'
-import { ownFolder, serve } from '#lib/cli/serve/serve'
+import { serve, versionFolder } from '#lib/cli/serve/serve'
 import { checkEnvironment, checkPort, openDatabase } from '#lib/cli/serve/site'
 import { upgrade } from '#lib/cli/serve/upgrade'
 import { livesAs } from '#lib/db/embedded/processes'
@@ -30,7 +30,7 @@ await runCommand(async (stops) => {
   await stops.open(ensurePrismaClient)
   const build = await stops.open(ensureBuild)
   if (upgrades) return upgrade(stops, given, site, build)
-  enableBuildCompileCache(ownFolder(build))
+  enableBuildCompileCache(versionFolder(build))
   const isNew = isNewFolder(dataFolder(given.mode))
   const opened = await openDatabase(stops)
   const env = await stops.open(() => adoptSharedInstanceId(opened, isNew))

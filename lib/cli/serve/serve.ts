@@ -47,7 +47,7 @@ export async function serve(stops: Stops, env: Env, serving: Serving): Promise<n
         dev,
         port: env.port,
         host: env.host,
-        ...(!dev && { builds: dirname(ownFolder(serving.build)) }),
+        ...(!dev && { builds: dirname(versionFolder(serving.build)) }),
         ...(after && { takesOver: () => takeOver(after) }),
       })
       // Retries waiting emails again, because until now the old version's worker could take them, with its old
@@ -87,7 +87,7 @@ function configOf({ build, after }: Served): string {
  * Called once the site responds. Marks the build as used, deletes old ones, and registers the site for the next `npm start`.
  */
 function settle(env: Env, build: string): () => void {
-  const folder = ownFolder(build)
+  const folder = versionFolder(build)
   markBuildInUse(folder)
   // Node writes the compile cache only at exit, so a killed process would lose it.
   flushCompileCache()
@@ -100,7 +100,7 @@ function settle(env: Env, build: string): () => void {
 /**
  * The folder that belongs to this version only: its build, or the copy that run-packed.ts made of an installed package.
  */
-export function ownFolder(build: string): string {
+export function versionFolder(build: string): string {
   return readPackageMetadata() && !inContainer ? dirname(root) : join(root, build)
 }
 
