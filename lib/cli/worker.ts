@@ -1,5 +1,5 @@
 import { ensurePrismaClient } from '#lib/cli/serve/build'
-import { openWorker, watch } from '#lib/cli/serve/serve'
+import { openWorker, startHealthChecks } from '#lib/cli/serve/serve'
 import { checkEnvironment, openDatabase } from '#lib/cli/serve/site'
 import { printStep, runCommand } from './steps.ts'
 
@@ -9,7 +9,7 @@ await runCommand(async (stops) => {
   await checkEnvironment()
   await stops.open(ensurePrismaClient)
   await openDatabase(stops)
-  await watch(stops, { hasWorker: true })
+  await startHealthChecks(stops, { hasWorker: true })
   await stops.open(openWorker, (worker) => worker.stop(), 7_000)
   printStep('worker runs')
   await stops.untilStopped()

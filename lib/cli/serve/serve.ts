@@ -59,7 +59,7 @@ export async function serve(stops: Stops, env: Env, serving: Serving): Promise<n
       throw error
     }
   }
-  await watch(stops, { hasWorker: env.worker === 'inside' })
+  await startHealthChecks(stops, { hasWorker: env.worker === 'inside' })
   await stops.open(
     open,
     ({ server, worker, forget }) => Promise.all([server.close(), worker?.stop()]).finally(forget),
@@ -105,7 +105,7 @@ export function versionFolder(build: string): string {
 }
 
 /** Starts the health checks and, in a process with a worker, the daily backup. */
-export async function watch(stops: Stops, options: { hasWorker: boolean }): Promise<void> {
+export async function startHealthChecks(stops: Stops, options: { hasWorker: boolean }): Promise<void> {
   await stops.open(
     async () => (await import('#lib/health/watch')).startWatch(options),
     (started) => started.stop(),
