@@ -24,7 +24,7 @@ export async function checkEnvironment(): Promise<Env> {
 }
 
 /** The hint in error messages about how to choose another site. */
-export const nameSite =
+export const otherSiteHint =
   'If you meant another site, pass its settings: --env-file=/etc/quorum.env, or QUORUM_DATA and DATABASE_URL.'
 
 /** Describes the database without its password. */
@@ -40,7 +40,7 @@ export function whereIs({ mode, databaseUrl }: Env): string {
 export function insistOnSite(env: Env): void {
   const folder = dataFolder(env.mode)
   if (env.databaseUrl || ['postgres', 'postgres-elsewhere'].some((name) => existsSync(join(folder, name)))) return
-  throw new Refusal(`There is no site in ${folder} yet. Start it first. ${nameSite}`)
+  throw new Refusal(`There is no site in ${folder} yet. Start it first. ${otherSiteHint}`)
 }
 
 /** @throws Refusal if the port is in use */
