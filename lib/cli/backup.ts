@@ -1,5 +1,5 @@
 import { resolve } from 'node:path'
-import { checkEnvironment, connectDatabase, insistOnSite, otherSiteHint, whereIs } from '#lib/cli/serve/site'
+import { checkEnvironment, connectDatabase, describeDatabase, insistOnSite, otherSiteHint } from '#lib/cli/serve/site'
 import { saveBackup } from '#lib/db/backup/file'
 import { recordBackup } from '#lib/db/backup/record'
 import { newClient } from '#lib/db/connection'
@@ -35,5 +35,5 @@ async function insistOnPeople(env: Env): Promise<void> {
   } finally {
     await client.end()
   }
-  throw new Refusal(`There is nothing to back up: ${whereIs(env)} is empty. ${otherSiteHint}`)
+  throw new Refusal(`There is nothing to back up: ${describeDatabase(env)} is empty. ${otherSiteHint}`)
 }

@@ -28,7 +28,7 @@ export const otherSiteHint =
   'If you meant another site, pass its settings: --env-file=/etc/quorum.env, or QUORUM_DATA and DATABASE_URL.'
 
 /** Describes the database without its password. */
-export function whereIs({ mode, databaseUrl }: Env): string {
+export function describeDatabase({ mode, databaseUrl }: Env): string {
   if (!process.env.DATABASE_URL) return `the database in ${dataFolder(mode)}`
   return nameDatabase(databaseUrl, 'DATABASE_URL')
 }
