@@ -1,5 +1,11 @@
 import { resolve } from 'node:path'
-import { checkEnvironment, connectDatabase, describeDatabase, insistOnSite, otherSiteHint } from '#lib/cli/serve/site'
+import {
+  checkEnvironment,
+  connectDatabase,
+  describeDatabase,
+  otherSiteHint,
+  requireExistingSite,
+} from '#lib/cli/serve/site'
 import { saveBackup } from '#lib/db/backup/file'
 import { recordBackup } from '#lib/db/backup/record'
 import { newClient } from '#lib/db/connection'
@@ -11,7 +17,7 @@ import { printStep, runCommand } from './steps.ts'
 // npm run backup [-- FOLDER]: saves the whole database as one file, in FOLDER or the default backup folder.
 
 await runCommand(async (stops) => {
-  insistOnSite(await checkEnvironment())
+  requireExistingSite(await checkEnvironment())
   const env = await connectDatabase(stops)
   await stops.open(() => insistOnPeople(env))
   const folder = process.argv[2] ? resolve(home, process.argv[2]) : backupFolder(env.mode)

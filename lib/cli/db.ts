@@ -1,4 +1,4 @@
-import { checkEnvironment, connectDatabase, insistOnSite } from '#lib/cli/serve/site'
+import { checkEnvironment, connectDatabase, requireExistingSite } from '#lib/cli/serve/site'
 import { newClient } from '#lib/db/connection'
 import { counted } from '#lib/wording'
 import { Refusal } from './refusal.ts'
@@ -13,7 +13,7 @@ const tables = `
 
 await runCommand(async (stops) => {
   const text = process.argv.slice(2).join(' ').trim() || tables
-  insistOnSite(await checkEnvironment())
+  requireExistingSite(await checkEnvironment())
   const { directUrl } = await connectDatabase(stops)
   const client = newClient(directUrl, 'quorum db')
   await stops.open(

@@ -1,7 +1,7 @@
 import { join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { ensurePrismaClient } from '#lib/cli/serve/build'
-import { checkEnvironment, insistOnSite, openDatabase } from '#lib/cli/serve/site'
+import { checkEnvironment, openDatabase, requireExistingSite } from '#lib/cli/serve/site'
 import { commandLine, home, root } from './data-folder.ts'
 import { Refusal } from './refusal.ts'
 import { printStep, runCommand } from './steps.ts'
@@ -14,7 +14,7 @@ await runCommand(async (stops) => {
     throw new Refusal(`Name one folder, new or empty: ${commandLine('export', '../our-community')}`)
   // npm runs scripts in the repository's root. INIT_CWD is the folder in which the user typed the command.
   const folder = resolve((home === root && process.env.INIT_CWD) || home, name)
-  insistOnSite(await checkEnvironment())
+  requireExistingSite(await checkEnvironment())
   await stops.open(ensurePrismaClient)
   await openDatabase(stops)
   const { exportToFolder } = await import('#lib/export/community/commands')

@@ -115,7 +115,7 @@ async function runOnSite(
   options: ImportOptions,
   event?: string,
 ): Promise<Result<Report>> {
-  const { checkEnvironment, insistOnSite, openDatabase } = await import('#lib/cli/serve/site')
+  const { checkEnvironment, requireExistingSite: insistOnSite, openDatabase } = await import('#lib/cli/serve/site')
   insistOnSite(await checkEnvironment())
   await stops.open((await import('#lib/cli/serve/build')).ensurePrismaClient)
   await openDatabase(stops)

@@ -1,5 +1,5 @@
 import { ensurePrismaClient } from '#lib/cli/serve/build'
-import { checkEnvironment, insistOnSite, openDatabase } from '#lib/cli/serve/site'
+import { checkEnvironment, openDatabase, requireExistingSite } from '#lib/cli/serve/site'
 import { emailAddress } from '#lib/text'
 import { commandLine } from './data-folder.ts'
 import { Refusal } from './refusal.ts'
@@ -11,7 +11,7 @@ import { printStep, runCommand } from './steps.ts'
 await runCommand(async (stops) => {
   const address = emailAddress.safeParse(process.argv[2])
   if (!address.success) throw new Refusal(`Name the address: ${commandLine('organizer', 'you@example.org')}`)
-  insistOnSite(await checkEnvironment())
+  requireExistingSite(await checkEnvironment())
   await stops.open(ensurePrismaClient)
   await openDatabase(stops)
   const { makeOrganizer } = await import('#lib/people/commands-make-organizer')

@@ -37,7 +37,7 @@ export function describeDatabase({ mode, databaseUrl }: Env): string {
  * Fails if there is no site yet, so that a command for an existing site does not create an empty database.
  * @throws Refusal with how to specify the site
  */
-export function insistOnSite(env: Env): void {
+export function requireExistingSite(env: Env): void {
   const folder = dataFolder(env.mode)
   if (env.databaseUrl || ['postgres', 'postgres-elsewhere'].some((name) => existsSync(join(folder, name)))) return
   throw new Refusal(`There is no site in ${folder} yet. Start it first. ${otherSiteHint}`)
