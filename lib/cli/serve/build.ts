@@ -9,7 +9,7 @@ import { withLock } from '#lib/db/embedded/lock'
 import { actionSalt } from './action-keys.ts'
 import { isBuilt, stampBuild } from './builds.ts'
 import { trimFonts } from './fonts.ts'
-import { hashOf } from './stamp.ts'
+import { hashOfFiles } from './stamp.ts'
 
 const GENERATED = join('lib', 'db', 'generated')
 const BUILDS = join('.next', 'builds')
@@ -28,7 +28,7 @@ const CONFIGS = [
 export async function ensurePrismaClient(): Promise<void> {
   if (readPackageMetadata()) return
   await locked('generate', async () => {
-    const hash = hashOf(root, ['prisma/schema', 'prisma.config.ts', 'package-lock.json'])
+    const hash = hashOfFiles(root, ['prisma/schema', 'prisma.config.ts', 'package-lock.json'])
     const stamp = join(root, GENERATED, '.stamp')
     if (holds(stamp, hash)) return
     await insist(['prisma', 'generate'], 'The Prisma client could not be made.')
@@ -90,7 +90,7 @@ export function isBuildOutput(path: string): boolean {
 }
 
 function currentHash(): string {
-  return hashOf(root, [...SOURCES, ...CONFIGS], [GENERATED])
+  return hashOfFiles(root, [...SOURCES, ...CONFIGS], [GENERATED])
 }
 
 function holds(stamp: string, hash: string): boolean {

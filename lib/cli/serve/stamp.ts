@@ -7,7 +7,7 @@ import { join } from 'node:path'
  * modification times, so that clones of the same sources agree.
  * @param without - paths below `base` to exclude
  */
-export function hashOf(base: string, names: readonly string[], without: readonly string[] = []): string {
+export function hashOfFiles(base: string, names: readonly string[], without: readonly string[] = []): string {
   const hash = createHash('sha256')
   const add = (path: string): void => {
     const found =

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { beforeEach, expect, it, onTestFinished } from 'vitest'
-import { hashOf } from '#lib/cli/serve/stamp'
+import { hashOfFiles } from '#lib/cli/serve/stamp'
 
 let base: string
 
@@ -14,7 +14,7 @@ beforeEach(() => {
   writeFileSync(join(base, 'app', 'made', 'client.ts'), 'made')
 })
 
-const hash = () => hashOf(base, ['app', 'proxy.ts'], ['app/made'])
+const hash = () => hashOfFiles(base, ['app', 'proxy.ts'], ['app/made'])
 
 it('depends on content, not on time', () => {
   const before = hash()
