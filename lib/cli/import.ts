@@ -13,7 +13,7 @@ import { commandLine, home, root } from './data-folder.ts'
 import { formatReport, meansAdvice, optionHints } from './import-words.ts'
 import { Refusal } from './refusal.ts'
 import { printStep, runCommand } from './steps.ts'
-import type { Stops } from './stops.ts'
+import type { Lifecycle } from './stops.ts'
 
 // npm run import -- PATH: imports a file, a folder or an archive. See docs/import.md.
 
@@ -110,7 +110,7 @@ async function readOnly(source: Source, options: ImportOptions): Promise<Result<
  * build.
  */
 async function runOnSite(
-  stops: Stops,
+  stops: Lifecycle,
   source: Source,
   options: ImportOptions,
   event?: string,

@@ -2,7 +2,7 @@ import { isDiskFull, measureDisk } from '#lib/db/disk'
 import { modeOf } from '#lib/env'
 import { dataFolder, home, root } from './data-folder.ts'
 import { Refusal } from './refusal.ts'
-import { type Stops, watchSignals } from './stops.ts'
+import { type Lifecycle, watchSignals } from './stops.ts'
 
 /** The command's start time. The bootstrap sets it, so that all printed steps count from the same moment. */
 const startedAt = Number(process.env.QUORUM_STARTED_AT ?? Date.now())
@@ -22,7 +22,7 @@ export function printStep(text: string): void {
  * Runs a command in the repository's folder, closes its resources and exits: with process.exitCode, or with 1 and a message.
  * `DEBUG=1` shows the stack trace.
  */
-export async function runCommand(work: (stops: Stops) => Promise<void>): Promise<void> {
+export async function runCommand(work: (stops: Lifecycle) => Promise<void>): Promise<void> {
   process.chdir(root)
   const stops = watchSignals()
   try {

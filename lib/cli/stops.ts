@@ -3,7 +3,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { killChildProcesses } from './run.ts'
 
 /** Tracks the resources that a command opens, and closes them when it ends or gets a stop signal. */
-export type Stops = {
+export type Lifecycle = {
   /**
    * Opens a resource and registers how to close it. After a stop was requested it never resolves, so that the command does
    * not continue; a resource that was just being opened is still closed.
@@ -23,7 +23,7 @@ const SAME_SIGNAL_MS = 700
 const CLOSE_MS = 1_500
 
 /** Closes all resources and exits on Ctrl-C, SIGTERM and SIGHUP. A second Ctrl-C exits at once. */
-export function watchSignals(): Stops {
+export function watchSignals(): Lifecycle {
   const closers: (() => Promise<unknown>)[] = []
   let opening: Promise<unknown> = Promise.resolve()
   let stoppedAt = 0

@@ -1,4 +1,4 @@
-import type { Stops } from '#lib/cli/stops'
+import type { Lifecycle } from '#lib/cli/stops'
 import type { Row } from '#tests/bench/table'
 
 /** The amount of work behind each figure. */
@@ -125,7 +125,7 @@ export const quick: Size = {
 }
 
 /** The context of a part. Resources opened through `stops` are always closed. */
-export type Bench = { stops: Stops; size: Size; say(text: string): void }
+export type Bench = { stops: Lifecycle; size: Size; say(text: string): void }
 
 /** The results of a part; `notes` explain how the figures were measured. */
 export type Findings = { rows: Row[]; notes: string[] }

@@ -2,7 +2,7 @@ import { parseArgs } from 'node:util'
 import { Refusal } from '#lib/cli/refusal'
 import { ensureBuild, ensurePrismaClient } from '#lib/cli/serve/build'
 import { printStep, runCommand } from '#lib/cli/steps'
-import type { Stops } from '#lib/cli/stops'
+import type { Lifecycle } from '#lib/cli/stops'
 import { forgetSite } from '#tests/commands/testing/tally'
 
 // npm run faults: runs two randomized tests that check invariants. One sends commands to a board while faults occur;
@@ -24,7 +24,7 @@ await runCommand(async (stops) => {
 })
 
 /** Returns whether all invariants held. */
-async function runBoards(stops: Stops, { first, boards, seconds, keep }: Options): Promise<boolean> {
+async function runBoards(stops: Lifecycle, { first, boards, seconds, keep }: Options): Promise<boolean> {
   if (boards === 0) return true
   const { FAULT_SECONDS, runFaults } = await import('#tests/faults/faults')
   await stops.open(ensureBuild)
@@ -48,7 +48,7 @@ async function runBoards(stops: Stops, { first, boards, seconds, keep }: Options
 }
 
 /** Returns whether all invariants held. */
-async function playSeasons(stops: Stops, { first, seasons, keep }: Options): Promise<boolean> {
+async function playSeasons(stops: Lifecycle, { first, seasons, keep }: Options): Promise<boolean> {
   if (seasons === 0) return true
   const { openSeasonDatabase } = await import('#tests/season/database')
   const { playSeason } = await import('#tests/season/season')

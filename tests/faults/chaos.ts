@@ -1,5 +1,5 @@
 import type { Board, Id } from '#lib/board/model/state'
-import type { Stops } from '#lib/cli/stops'
+import type { Lifecycle } from '#lib/cli/stops'
 import { everythingWentWrong } from '#tests/faults/checks/answers'
 import { Client } from '#tests/faults/client'
 import { noDamage, runGremlins } from '#tests/faults/gremlins'
@@ -27,7 +27,7 @@ const EARLIER_TOPICS = 40
 
 /** Runs the clients with all kinds of faults for `seconds`, then the checks. */
 export async function runChaos(
-  stops: Stops,
+  stops: Lifecycle,
   site: Site,
   seed: number,
   seconds: number,

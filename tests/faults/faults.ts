@@ -1,4 +1,4 @@
-import type { Stops } from '#lib/cli/stops'
+import type { Lifecycle } from '#lib/cli/stops'
 import { takeFailures } from '#tests/faults/broken'
 import { runChaos } from '#tests/faults/chaos'
 import { onePerson } from '#tests/faults/one-person'
@@ -10,7 +10,7 @@ import { stalledReaders } from '#tests/faults/stalled'
 export const FAULT_SECONDS = 60
 
 /** The options of a run. `keep` leaves its data for inspection. */
-export type Run = { seed: number; seconds: number; keep: boolean; stops: Stops }
+export type Run = { seed: number; seconds: number; keep: boolean; stops: Lifecycle }
 
 /**
  * Runs all fault tests on a separate site: secrecy of hidden votes, a guest who signs in, stalled readers, then a long

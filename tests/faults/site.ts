@@ -1,5 +1,5 @@
 import { identityOf } from '#lib/cli/data-folder'
-import type { Stops } from '#lib/cli/stops'
+import type { Lifecycle } from '#lib/cli/stops'
 import { disconnect } from '#lib/db/client'
 import { readEnv, setEnv } from '#lib/env'
 import { OwnDatabase } from '#tests/faults/own-database'
@@ -20,7 +20,7 @@ export type Site = {
 const CLOSE_MS = 20_000
 
 /** Starts everything on free ports, with a separate data folder that is deleted at the end unless `keep` is set. */
-export async function openSite(stops: Stops, keep: boolean): Promise<Site> {
+export async function openSite(stops: Lifecycle, keep: boolean): Promise<Site> {
   const folder = await stops.open(
     () => makeSiteFolder('faults-'),
     async (path) => (keep ? undefined : removeSiteFolder(path)),

@@ -1,4 +1,4 @@
-import type { Stops } from '#lib/cli/stops'
+import type { Lifecycle } from '#lib/cli/stops'
 import { disconnect } from '#lib/db/client'
 import { startEmbedded } from '#lib/db/embedded/start'
 import { migrate } from '#lib/db/migrate/migrate'
@@ -8,7 +8,7 @@ import { installClock } from '#tests/season/clock'
 import { makeSiteFolder, removeSiteFolder } from '#tests/support/site-folder'
 
 /** Starts a PostgreSQL for the seasons of `npm run faults`, and lets this process use it. */
-export async function openSeasonDatabase(stops: Stops, keep: boolean): Promise<void> {
+export async function openSeasonDatabase(stops: Lifecycle, keep: boolean): Promise<void> {
   const folder = await stops.open(
     () => makeSiteFolder('season-'),
     async (made) => (keep ? console.log(`The data of the last season is in ${made}`) : removeSiteFolder(made)),

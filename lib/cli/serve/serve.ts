@@ -5,7 +5,7 @@ import { inContainer, root } from '#lib/cli/data-folder'
 import { readPackageMetadata } from '#lib/cli/package/packed'
 import { toolEnvironment } from '#lib/cli/run'
 import { printStep } from '#lib/cli/steps'
-import type { Stops } from '#lib/cli/stops'
+import type { Lifecycle } from '#lib/cli/stops'
 import type { Env } from '#lib/env'
 import { log } from '#lib/log'
 import { measureProcess } from '#lib/metrics/meters'
@@ -25,7 +25,7 @@ export type Serving = Served | 'dev'
 type Served = { build: string; after: RunningSite | null }
 
 /** Starts server and worker in this process, prints the site's URL, and runs until stopped. */
-export async function serve(stops: Stops, env: Env, serving: Serving): Promise<never> {
+export async function serve(stops: Lifecycle, env: Env, serving: Serving): Promise<never> {
   const dev = serving === 'dev'
   // We handle signals ourselves: Next's handler would exit while jobs and streams are active.
   Object.assign(process.env, {
@@ -105,7 +105,7 @@ export function versionFolder(build: string): string {
 }
 
 /** Starts the health checks and, in a process with a worker, the daily backup. */
-export async function startHealthChecks(stops: Stops, options: { hasWorker: boolean }): Promise<void> {
+export async function startHealthChecks(stops: Lifecycle, options: { hasWorker: boolean }): Promise<void> {
   await stops.open(
     async () => (await import('#lib/health/watch')).startWatch(options),
     (started) => started.stop(),

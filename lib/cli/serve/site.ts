@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { backupFolder, commandLine, dataFolder, identityOf, isDataPersistent } from '#lib/cli/data-folder'
 import { Refusal } from '#lib/cli/refusal'
 import { printStep } from '#lib/cli/steps'
-import type { Stops } from '#lib/cli/stops'
+import type { Lifecycle } from '#lib/cli/stops'
 import { saveBackup } from '#lib/db/backup/file'
 import { isFree } from '#lib/db/embedded/port'
 import { migrate } from '#lib/db/migrate/migrate'
@@ -57,7 +57,7 @@ export async function checkPort(env: Env): Promise<void> {
  * Starts or joins the data folder's database, or uses the external one, and sets the environment for all modules. Does not
  * migrate.
  */
-export async function connectDatabase(stops: Stops): Promise<Env> {
+export async function connectDatabase(stops: Lifecycle): Promise<Env> {
   const folder = dataFolder(modeOf(process.env))
   const identity = identityOf(folder)
   const embedded = process.env.DATABASE_URL
@@ -74,7 +74,7 @@ export async function connectDatabase(stops: Stops): Promise<Env> {
 }
 
 /** Connects and migrates the database, with a backup before any change. */
-export async function openDatabase(stops: Stops): Promise<Env> {
+export async function openDatabase(stops: Lifecycle): Promise<Env> {
   const env = await connectDatabase(stops)
   const applied = await stops.open(() => migrate(env.directUrl, ([next = '']) => backUp(env, next)))
   if (applied.length > 0) printStep(`applied ${counted(applied.length, 'migration')}`)

@@ -4,7 +4,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { home } from '#lib/cli/data-folder'
 import { Refusal } from '#lib/cli/refusal'
 import { printStep } from '#lib/cli/steps'
-import type { Stops } from '#lib/cli/stops'
+import type { Lifecycle } from '#lib/cli/stops'
 import { livesAs } from '#lib/db/embedded/processes'
 import type { Env } from '#lib/env'
 import { siteLinks } from './closing.ts'
@@ -19,7 +19,7 @@ const PATIENCE_MS = 90_000
  * Upgrades a running site to a finished build: migrates the database, then has the supervisor start the new version.
  * The old version serves until the new one responds, and continues if anything fails.
  */
-export async function upgrade(stops: Stops, env: Env, site: RunningSite, build: string): Promise<void> {
+export async function upgrade(stops: Lifecycle, env: Env, site: RunningSite, build: string): Promise<void> {
   if (site.build === build) {
     printStep('the site is already running, and nothing has changed since')
     console.log(siteLinks(env))
