@@ -70,7 +70,7 @@ export function formatDayAhead(at: Date, timeZone: string, now: Date): string {
 }
 
 /** "Dec" and "10" in the zone, for a date tile. */
-export function tileOf(at: Date, timeZone: string): { month: string; day: string } {
+export function dateTileOf(at: Date, timeZone: string): { month: string; day: string } {
   const [month = '', day = ''] = formatter(timeZone, { month: 'short', day: 'numeric' }).format(at).split(' ')
   return { month, day }
 }

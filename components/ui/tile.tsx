@@ -1,11 +1,11 @@
 import type { IconNode } from 'lucide'
 import type { ReactNode } from 'react'
-import { tileOf } from '#lib/date-format'
+import { dateTileOf } from '#lib/date-format'
 import { Icon } from './icon.tsx'
 
 /** A small calendar tile with month and day. Screen readers skip it, so write the date beside it. */
 export function DateTile({ at, timeZone }: { at: Date; timeZone: string }): ReactNode {
-  const { month, day } = tileOf(at, timeZone)
+  const { month, day } = dateTileOf(at, timeZone)
   return <span aria-hidden="true" className="tile date-tile" data-month={month} data-day={day} />
 }
 

@@ -1,5 +1,5 @@
 import { visitor } from '#lib/auth/actor'
-import { formatEventTime, tileOf, timeForReader } from '#lib/date-format'
+import { dateTileOf, formatEventTime, timeForReader } from '#lib/date-format'
 import { db, type Tx } from '#lib/db/client'
 import { env } from '#lib/env'
 import { addLinksOf, calendarHost, invitationOf, manageLink, withdrawalOf } from '#lib/events/calendar/queries'
@@ -68,7 +68,7 @@ export async function eventCard(
   return {
     title: event.title,
     facts: [when, ...(theirs ? [theirs] : []), ...whereFacts(event, joinUrl)],
-    tile: tileOf(event.startsAt, event.timeZone),
+    tile: dateTileOf(event.startsAt, event.timeZone),
     // A draft's cover is not public, and a canceled event's cover would distract from the cancellation.
     cover: event.status === 'published' ? await mailCover(event) : undefined,
     canceled: event.status === 'cancelled',
