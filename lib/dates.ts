@@ -46,7 +46,7 @@ export function instantOf(wall: WallTime): Date | 'gap' {
  * An error message for a local time that a daylight saving change skips or repeats. It names both times that could be
  * meant. Null for all other times.
  */
-export function clockTrouble({ date, time, timeZone }: WallTime): string | null {
+export function clockChangeError({ date, time, timeZone }: WallTime): string | null {
   if (time === null) return null
   const local = Temporal.PlainDateTime.from(`${date}T${time}`)
   const earlier = local.toZonedDateTime(timeZone, { disambiguation: 'earlier' })

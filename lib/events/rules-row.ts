@@ -1,4 +1,4 @@
-import { clockTrouble, dayAfter, dayOf, instantOf } from '#lib/dates'
+import { clockChangeError, dayAfter, dayOf, instantOf } from '#lib/dates'
 import type { Event } from '#lib/db/generated/client'
 import { renderMarkdown } from '#lib/markdown/render'
 import { type Failure, fail, ok, type Result } from '#lib/result'
@@ -31,9 +31,9 @@ const endDay = ({ date, startTime, endTime }: WallTimes) =>
 /** The refusal for a start or end that a clock change skips or repeats; null if there is none. */
 export function judgeClocks(event: WallTimes): { ok: false; failure: Failure } | null {
   const { date, startTime = null, endTime = null, timeZone } = event
-  const start = clockTrouble({ date, time: startTime, timeZone })
+  const start = clockChangeError({ date, time: startTime, timeZone })
   if (start) return wrongField('startTime', start)
-  const end = clockTrouble({ date: endDay(event), time: endTime, timeZone })
+  const end = clockChangeError({ date: endDay(event), time: endTime, timeZone })
   return end === null ? null : wrongField('endTime', end)
 }
 

@@ -10,7 +10,7 @@ import {
   shortZoneName,
   zoneName,
 } from '#lib/date-format'
-import { clockTrouble, instantOf, isDate, isTimeZone } from '#lib/dates'
+import { clockChangeError, instantOf, isDate, isTimeZone } from '#lib/dates'
 
 const instant = (date: string, time: string | null, timeZone: string) => {
   const at = instantOf({ date, time, timeZone })
@@ -77,7 +77,7 @@ it.each([
   [pacific, '2027-11-07', '02:00', null],
   ['UTC', '2027-03-14', '02:30', null],
 ])('names both times that could be meant when clocks change in %s on %s at %s', (timeZone, date, time, words) => {
-  const said = clockTrouble({ date, time, timeZone })?.replaceAll('\u00a0', ' ') ?? null
+  const said = clockChangeError({ date, time, timeZone })?.replaceAll('\u00a0', ' ') ?? null
   if (words === null) expect(said).toBeNull()
   else expect(said).toContain(words)
 })
