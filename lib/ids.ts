@@ -13,7 +13,7 @@ export function isId(text: string): boolean {
 }
 
 /** Digits and capitals that neither look nor sound alike: Crockford's base 32 without 0 and 1. */
-export const codeSigns = '23456789ABCDEFGHJKMNPQRSTVWXYZ'
+export const codeAlphabet = '23456789ABCDEFGHJKMNPQRSTVWXYZ'
 
 /**
  * A code of six characters that is easy to read aloud or to copy from a screen. 29 bits are enough for a URL, but not for a
@@ -25,6 +25,6 @@ export function newShortCode(): string {
   while (fair.length < 6) fair.push(...crypto.getRandomValues(new Uint8Array(12)).filter((byte) => byte < 240))
   return fair
     .slice(0, 6)
-    .map((byte) => codeSigns[byte % codeSigns.length])
+    .map((byte) => codeAlphabet[byte % codeAlphabet.length])
     .join('')
 }

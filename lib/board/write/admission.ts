@@ -1,7 +1,7 @@
 import { sameBytes, sign } from '#lib/auth/key'
 import type { Board, Id } from '#lib/board/model/state'
 import { type Me, privateView } from '#lib/board/view/view'
-import { codeSigns as signs } from '#lib/ids'
+import { codeAlphabet as signs } from '#lib/ids'
 
 // A board has two codes. The join code in its short address is public and leads to the board. The admission code is
 // secret and lets people take part, if the board requires it.
