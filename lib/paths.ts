@@ -35,7 +35,7 @@ export function tagSlug(name: string): string {
 const tagPart = (name: string) => part(tagSlug(name).replace(/^\.\.?$/, '$& '))
 
 /** Decodes a path parameter, which Next leaves encoded. Returns an empty string if it is malformed. */
-export function decodedPart(text: string): string {
+export function decodePathParam(text: string): string {
   try {
     return decodeURIComponent(text)
   } catch {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { decodedPart, paths } from '#lib/paths'
+import { decodePathParam, paths } from '#lib/paths'
 import { saveTag } from '#lib/resources/tags/commands'
 import { getTag, getTagPage, getTags } from '#lib/resources/tags/queries'
 import { describeTags } from '#lib/resources/tags/store'
@@ -33,11 +33,15 @@ it('gives each tag an address of its own', async () => {
   await aPaper('All', null, names)
   const found = names.map(
     async (name) =>
-      (await getTag(visitor, decodedPart(new URL(paths.tag(name), 'http://example.org').pathname.split('/')[2] ?? '')))
-        ?.name,
+      (
+        await getTag(
+          visitor,
+          decodePathParam(new URL(paths.tag(name), 'http://example.org').pathname.split('/')[2] ?? ''),
+        )
+      )?.name,
   )
   expect(await Promise.all(found)).toEqual(names)
-  for (const name of ['', 'a\0b', decodedPart('%')]) expect(await getTag(visitor, name)).toBeNull()
+  for (const name of ['', 'a\0b', decodePathParam('%')]) expect(await getTag(visitor, name)).toBeNull()
 })
 
 it('gathers the discussions, talks and interviews of a tag', async () => {

@@ -14,7 +14,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import { WayBack } from '#components/ui/way-back.tsx'
 import { currentActor } from '#lib/auth/current'
 import { env } from '#lib/env'
-import { decodedPart, paths } from '#lib/paths'
+import { decodePathParam, paths } from '#lib/paths'
 import { getBacklinks, getNextBoard } from '#lib/resources/mentions/queries'
 import { getEntry } from '#lib/resources/queries'
 import { contentsOf, entryKinds, minutesToRead } from '#lib/resources/view-entry'
@@ -25,7 +25,7 @@ import { pageNumber } from '#lib/text'
 type Props = PageProps<'/resources/[slug]'>
 
 // Cached, because metadata and page both need the entry.
-const entryOf = cache(async (slug: string) => getEntry(await currentActor(), decodedPart(slug)))
+const entryOf = cache(async (slug: string) => getEntry(await currentActor(), decodePathParam(slug)))
 
 export async function generateMetadata({ params }: Props): Promise<Metadata> {
   const entry = await entryOf((await params).slug)

@@ -12,14 +12,14 @@ import { Card } from '#components/ui/card.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { WayBack } from '#components/ui/way-back.tsx'
 import { currentActor } from '#lib/auth/current'
-import { decodedPart, paths } from '#lib/paths'
+import { decodePathParam, paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/policy'
 import { getTag, getTagPage } from '#lib/resources/tags/queries'
 
 type Props = PageProps<'/tags/[tag]'>
 
 // Cached, because metadata and page both need the tag.
-const tagOf = cache(async (name: string) => getTag(await currentActor(), decodedPart(name)))
+const tagOf = cache(async (name: string) => getTag(await currentActor(), decodePathParam(name)))
 
 export async function generateMetadata({ params }: Props): Promise<Metadata> {
   const tag = await tagOf((await params).tag)

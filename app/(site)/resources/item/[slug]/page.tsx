@@ -14,7 +14,7 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { WayBack } from '#components/ui/way-back.tsx'
 import { currentActor } from '#lib/auth/current'
-import { decodedPart, paths } from '#lib/paths'
+import { decodePathParam, paths } from '#lib/paths'
 import { getNextBoard, getResourcePage } from '#lib/resources/mentions/queries'
 import { resourceKinds } from '#lib/resources/view'
 import { pageNumber } from '#lib/text'
@@ -24,7 +24,7 @@ type Props = PageProps<'/resources/item/[slug]'>
 const cached = cache(async (slug: string, page: number) => getResourcePage(await currentActor(), slug, page))
 
 async function resourceOf({ params, searchParams }: Props) {
-  return cached(decodedPart((await params).slug), pageNumber.parse((await searchParams).page))
+  return cached(decodePathParam((await params).slug), pageNumber.parse((await searchParams).page))
 }
 
 export async function generateMetadata(props: Props): Promise<Metadata> {
@@ -41,7 +41,7 @@ export default async function ResourcePage(props: Props): Promise<ReactNode> {
   const [resource, next] = await Promise.all([resourceOf(props), getNextBoard(await currentActor())])
   if (!resource) return notFoundPage('We can’t find that in our library. It may have been removed.')
   const { id, slug, kind, title, author, year, line, url, tags, mentions, related } = resource
-  if (slug !== decodedPart((await props.params).slug)) redirect(paths.resource(slug))
+  if (slug !== decodePathParam((await props.params).slug)) redirect(paths.resource(slug))
   return (
     <Page>
       <PageHeader

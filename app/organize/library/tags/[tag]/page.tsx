@@ -5,7 +5,7 @@ import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { TagForm } from '#components/resources/tag-form.tsx'
 import { tagValues } from '#components/resources/tag-values.ts'
-import { decodedPart, paths } from '#lib/paths'
+import { decodePathParam, paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/policy'
 import { getTag } from '#lib/resources/tags/queries'
 import { writeTag } from './actions.ts'
@@ -13,7 +13,7 @@ import { writeTag } from './actions.ts'
 export const metadata: Metadata = { title: 'Organize: tag', robots: { index: false } }
 
 export default async function TagDeskPage({ params }: PageProps<'/organize/library/tags/[tag]'>): Promise<ReactNode> {
-  const name = decodedPart((await params).tag)
+  const name = decodePathParam((await params).tag)
   const actor = await requireMember(paths.organizeTag(name))
   if (!mayEditLibrary(actor)) return forbiddenPage('Only organizers can edit the library.')
   const tag = await getTag(actor, name)
