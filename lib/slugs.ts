@@ -28,7 +28,7 @@ export const numberedSlug = (wanted: string, attempt: number): string =>
   attempt === 1 ? wanted : `${wanted}-${attempt}`
 
 /** Returns a function that makes slugs unique: it returns the wanted slug or, if that is taken, adds a number. */
-export function slugDispenser(isTaken: (slug: string) => boolean): (wanted: string) => string {
+export function uniqueSlugMaker(isTaken: (slug: string) => boolean): (wanted: string) => string {
   const given = new Set<string>()
   // Resumes at the last attempt, so that many equal titles take linear time.
   const attempts = new Map<string, number>()

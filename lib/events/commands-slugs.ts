@@ -1,5 +1,5 @@
 import type { Tx } from '#lib/db/client'
-import { eventSlugOf, numberedSlug, slugDispenser } from '#lib/slugs'
+import { eventSlugOf, numberedSlug, uniqueSlugMaker } from '#lib/slugs'
 import * as store from './store-slugs.ts'
 
 /** A slug from the date and the title, with a number added if another event has it or had it before. */
@@ -16,6 +16,6 @@ export async function freeSlug(tx: Tx, eventId: string, event: { title: string; 
 export async function slugMaker(tx: Tx): Promise<(event: { title: string; date: string }) => string> {
   await store.lockSlugs(tx)
   const taken = await store.readTakenSlugs(tx)
-  const dispense = slugDispenser((slug) => taken.has(slug))
+  const dispense = uniqueSlugMaker((slug) => taken.has(slug))
   return (event) => dispense(eventSlugOf(event))
 }

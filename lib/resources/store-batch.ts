@@ -2,7 +2,7 @@ import type { Tx } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
 import { formerRank } from '#lib/resources/mentions/rules'
-import { librarySlugOf, slugDispenser } from '#lib/slugs'
+import { librarySlugOf, uniqueSlugMaker } from '#lib/slugs'
 import { withoutTracking } from '#lib/tracking'
 import { lockLibrary } from './store.ts'
 import type { ResourceKind } from './view.ts'
@@ -77,5 +77,5 @@ async function slugMaker(tx: Tx): Promise<(wanted: string) => string> {
     select: { key: true },
   })
   const taken = new Set(keys.map(({ key }) => key))
-  return slugDispenser((slug) => taken.has(paths.resource(slug)))
+  return uniqueSlugMaker((slug) => taken.has(paths.resource(slug)))
 }

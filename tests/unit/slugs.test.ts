@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { librarySlugOf, slugDispenser, slugFrom, storedSlug } from '#lib/slugs'
+import { librarySlugOf, slugFrom, storedSlug, uniqueSlugMaker } from '#lib/slugs'
 
 it.each([
   ['Zürich Café Größe', 'zurich-cafe-grosse'],
@@ -38,7 +38,7 @@ it('makes only letters, digits and single hyphens, which the check accepts', () 
 })
 
 it('numbers a slug that is taken', () => {
-  const freeSlug = slugDispenser((slug) => slug === 'tea-2')
+  const freeSlug = uniqueSlugMaker((slug) => slug === 'tea-2')
   expect(['tea', 'tea', 'tea-3', 'tea'].map(freeSlug)).toEqual(['tea', 'tea-3', 'tea-3-2', 'tea-4'])
 })
 

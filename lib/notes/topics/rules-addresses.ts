@@ -1,4 +1,4 @@
-import { slugDispenser, topicSlugOf } from '#lib/slugs'
+import { topicSlugOf, uniqueSlugMaker } from '#lib/slugs'
 import type { Section } from './rules.ts'
 
 /** A topic as it was saved. Its `formerSlugs` redirect to `slug`. */
@@ -27,7 +27,7 @@ export function addressTopics(
     return before?.slug && topicSlugOf(before.title) === topicSlugOf(section.title) ? before.slug : null
   }
   const kept = new Set(sections.map(keptSlug))
-  const freeSlug = slugDispenser((slug) => kept.has(slug))
+  const freeSlug = uniqueSlugMaker((slug) => kept.has(slug))
   return sections.map((section) => {
     const slug = keptSlug(section) ?? freeSlug(topicSlugOf(section.title))
     const before = earlier.get(section)
