@@ -78,7 +78,7 @@ function unkeepable(what: string, refused: RegExp): (issue: { input?: unknown })
 const isKeepable = (text: string, refused: RegExp): boolean => text.isWellFormed() && !has(refused, text)
 
 /** Whether a text contains a visible character. */
-export function hasWords(text: string): boolean {
+export function hasVisibleText(text: string): boolean {
   return has(visible, text)
 }
 
@@ -119,7 +119,7 @@ export function label(what: string, max: number): z.ZodString {
     .trim()
     .normalize('NFC')
     .max(max, `${what} can have up to ${max} characters.`)
-    .refine(hasWords, `${what} is missing.`)
+    .refine(hasVisibleText, `${what} is missing.`)
     .refine((text) => isKeepable(text, control), { error: unkeepable(what, control) })
     .refine(
       (text) => withoutInvisible(text) === text,
@@ -204,7 +204,7 @@ export const tagList = prose('The tags', tagLimits.count * (tagLimits.length + '
       text
         .split(',')
         .map((tag) => tag.trim())
-        .filter(hasWords),
+        .filter(hasVisibleText),
     ),
   ])
   .refine((tags) => tags.length <= tagLimits.count, `You can add up to ${tagLimits.count} tags.`)

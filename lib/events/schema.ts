@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { isDate, timeZone } from '#lib/dates'
-import { choice, emailAddress, hasWords, id, label, optional, prose, webAddress } from '#lib/text'
+import { choice, emailAddress, hasVisibleText, id, label, optional, prose, webAddress } from '#lib/text'
 import { eachSetting, plusOnes } from './schema-settings.ts'
 
 export const eventModes = ['in-person', 'online', 'hybrid'] as const
@@ -187,7 +187,7 @@ export const anyEventBody = z.preprocess(
 export type EventRecord = z.output<typeof anyEventBody>
 
 export const cancelBody = z.object({
-  reason: prose('The reason', 1000).refine(hasWords, 'Give a reason, in a sentence.'),
+  reason: prose('The reason', 1000).refine(hasVisibleText, 'Give a reason, in a sentence.'),
 })
 
 export const moderatorBody = z.object({ email: emailAddress })

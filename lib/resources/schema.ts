@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { asAddress } from '#lib/markdown/addresses'
-import { clipped, hasWords, label, optional, prose, tagList, webAddress } from '#lib/text'
+import { clipped, hasVisibleText, label, optional, prose, tagList, webAddress } from '#lib/text'
 import { kindOrder, type ResourceKind } from './view.ts'
 import { type EntryKind, entryKinds } from './view-entry.ts'
 
@@ -42,7 +42,7 @@ const isDay = (text: string) => {
 export const entryBody = z.object({
   kind: z.enum(Object.keys(entryKinds) as [EntryKind], 'Choose a type.'),
   title: label('The title', 120),
-  description: prose('The description', 300, 'one').refine(hasWords, 'Describe it in a sentence.'),
+  description: prose('The description', 300, 'one').refine(hasVisibleText, 'Describe it in a sentence.'),
   author: optional(label('The author', 80)),
   day: z
     .string('The date is missing.')

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { seatWish } from '#lib/events/schema'
-import { emailAddress, hasWords, id, label, optional, pageNumber, prose, searchText } from '#lib/text'
+import { emailAddress, hasVisibleText, id, label, optional, pageNumber, prose, searchText } from '#lib/text'
 import { guestSorts, guestsShown, mostToApprove } from './view.ts'
 
 /** The query string of a guest list. Invalid values are ignored. */
@@ -15,7 +15,7 @@ export const guestsWish = z
 
 /** The reason for a removal, which the guest reads. */
 export const removalReason = optional(
-  prose('The reason', 1000).refine(hasWords, 'Give a reason in words, or leave it blank.'),
+  prose('The reason', 1000).refine(hasVisibleText, 'Give a reason in words, or leave it blank.'),
 )
 
 export const guestAddition = z.object({ id, name: label('The name', 60), email: emailAddress, ...seatWish })

@@ -1,12 +1,12 @@
 import { z } from 'zod'
 import { isDate } from '#lib/dates'
 import { hour, seatWish } from '#lib/events/schema'
-import { checkbox, choice, hasWords, id, label, optional, pageNumber, prose, revisionNumber } from '#lib/text'
+import { checkbox, choice, hasVisibleText, id, label, optional, pageNumber, prose, revisionNumber } from '#lib/text'
 
 const text = {
   revision: revisionNumber.default(0),
   subject: label('The subject', 150),
-  markdown: prose('The message', 20_000).refine(hasWords, 'Write the message first.'),
+  markdown: prose('The message', 20_000).refine(hasVisibleText, 'Write the message first.'),
   tag: optional(label('The tag', 40).toLowerCase()).describe('Also sends the message to everyone with this tag.'),
   pool: seatWish.mode.describe('Limits guests and the waitlist to those in person or those online.'),
   date: optional(z.string().refine(isDate, 'Enter the date as 2026-12-10.')).describe(

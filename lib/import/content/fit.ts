@@ -4,7 +4,7 @@ import type { Gathering, Item, PlannedEvent } from '#lib/import/model'
 import { wholeSentences } from '#lib/import/sentences'
 import { limits } from '#lib/import/view'
 import { costsTooMuch } from '#lib/markdown/limits'
-import { clipped, hasWords, prose, tagLimits, webAddress } from '#lib/text'
+import { clipped, hasVisibleText, prose, tagLimits, webAddress } from '#lib/text'
 
 /** Thrown for an item that can't be brought within the site's limits. */
 class Unfit extends Error {}
@@ -39,7 +39,7 @@ class Fitting {
   }
 
   title(text: string, most: number): string {
-    if (!hasWords(text)) throw new Unfit('It has no title.')
+    if (!hasVisibleText(text)) throw new Unfit('It has no title.')
     return this.line(text, 'title', most)
   }
 
@@ -64,7 +64,7 @@ class Fitting {
           .replace(/[\s,]+/g, ' ')
           .trim(),
       )
-      .filter(hasWords)
+      .filter(hasVisibleText)
     const different = [...Map.groupBy(all, (tag) => tag.toLowerCase()).values()].flatMap(([first]) => first ?? [])
     const tags = different.filter((tag) => tag.length <= tagLimits.length).slice(0, tagLimits.count)
     const others = different.filter((tag) => !tags.includes(tag))

@@ -1,9 +1,9 @@
 import { z } from 'zod'
-import { emailAddress, hasWords, id, optional, prose, revisionNumber } from '#lib/text'
+import { emailAddress, hasVisibleText, id, optional, prose, revisionNumber } from '#lib/text'
 
 /** A report under the code of conduct. */
 export const reportBody = z.object({
-  what: prose('What happened', 4000).refine(hasWords, 'Tell us what happened.'),
+  what: prose('What happened', 4000).refine(hasVisibleText, 'Tell us what happened.'),
   place: optional(prose('Where and when', 300, 'one')),
   contact: optional(emailAddress),
 })
