@@ -97,7 +97,7 @@ export const linkToken = z.string().max(200)
 export const checkbox = z.preprocess((value) => value === true || value === 'on' || value === 'true', z.boolean())
 
 /** An optional boolean: a checkbox in a form, or a boolean in JSON. */
-export const choice = z.union([z.boolean(), z.stringbool()], 'Check the box or leave it blank.').optional()
+export const optionalBoolean = z.union([z.boolean(), z.stringbool()], 'Check the box or leave it blank.').optional()
 
 /** The text of a list's search field. Invalid input counts as empty. */
 export const searchText = z

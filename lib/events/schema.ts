@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { isDate, timeZone } from '#lib/dates'
-import { choice, emailAddress, hasVisibleText, id, label, optional, prose, webAddress } from '#lib/text'
+import { emailAddress, hasVisibleText, id, label, optional, optionalBoolean, prose, webAddress } from '#lib/text'
 import { eachSetting, plusOnes } from './schema-settings.ts'
 
 export const eventModes = ['in-person', 'online', 'hybrid'] as const
@@ -52,7 +52,7 @@ export const rsvpBody = z.object({
   topic: optional(label('The topic', 140)),
   ...seatWish,
   ...answers,
-  subscribe: choice.describe('Whether to subscribe to future events once the RSVP is confirmed.'),
+  subscribe: optionalBoolean.describe('Whether to subscribe to future events once the RSVP is confirmed.'),
 })
 
 /** A request for the link of an RSVP. */
@@ -63,13 +63,15 @@ export const rsvpActionBody = z.discriminatedUnion('action', [
   z.object({
     action: z.literal('confirm'),
     name: label('Your name', 60).optional().describe('Ignored if the email address already has a name.'),
-    asPlusOne: choice.describe('If the email address already has an RSVP, adds a plus-one to it.'),
+    asPlusOne: optionalBoolean.describe('If the email address already has an RSVP, adds a plus-one to it.'),
     topic: optional(label('The topic', 140)),
     mode: optional(seatMode).describe('Defaults to the choice in the RSVP form.'),
     plusOnes: optional(plusOnes),
     ...answers,
-    subscribe: choice.describe('Whether to subscribe to future events. Defaults to the choice in the RSVP form.'),
-    named: choice.describe('Whether the event’s page may show the guest’s name.'),
+    subscribe: optionalBoolean.describe(
+      'Whether to subscribe to future events. Defaults to the choice in the RSVP form.',
+    ),
+    named: optionalBoolean.describe('Whether the event’s page may show the guest’s name.'),
     timeZone: optional(timeZone).catch(undefined).describe('The guest’s time zone, for times in emails.'),
   }),
   z.object({
@@ -77,7 +79,7 @@ export const rsvpActionBody = z.discriminatedUnion('action', [
     id: optional(id).describe('An id for the topic, made by the client, so that a retry creates no duplicate.'),
     name: label('Your name', 60).optional(),
     topic: optional(label('The topic', 140)),
-    named: choice,
+    named: optionalBoolean,
   }),
   z.object({ action: z.literal('cancel') }),
   z.object({ action: z.literal('keep') }).describe('Answers “Still coming?” with yes.'),
@@ -88,7 +90,7 @@ export const rsvpActionBody = z.discriminatedUnion('action', [
   z.object({ action: z.literal('accept') }).describe('Accepts the seats offered to a guest on the waitlist.'),
   z.object({ action: z.literal('party'), plusOnes }).describe('Changes the number of plus-ones.'),
   z
-    .object({ action: z.literal('save'), plusOnes: optional(plusOnes), ...answers, named: choice })
+    .object({ action: z.literal('save'), plusOnes: optional(plusOnes), ...answers, named: optionalBoolean })
     .describe('Replaces all answers, and saves `plusOnes` and `named` if they are sent.'),
   z
     .object({

@@ -1,12 +1,12 @@
 import { z } from 'zod'
-import { choice, optional, prose } from '#lib/text'
+import { optional, optionalBoolean, prose } from '#lib/text'
 
 /** The organizer's choice of who is emailed about a change. */
 export const emailChoices = {
-  emailGuests: choice.describe(
+  emailGuests: optionalBoolean.describe(
     'Whether to email the guests. Defaults to true. People who get or lose a seat are always emailed.',
   ),
-  emailInvited: choice.describe(
+  emailInvited: optionalBoolean.describe(
     'Whether to email invited people who haven’t answered about a new time or place, or a cancellation. Defaults to false.',
   ),
 }
@@ -15,7 +15,7 @@ export const emailChoices = {
 export const choiceFields = {
   ...emailChoices,
   note: optional(prose('The note', 1000)).describe('A note for the emails. People who were only invited don’t get it.'),
-  samePlace: choice.describe(
+  samePlace: optionalBoolean.describe(
     'Whether a new `place` only renames the old one, which keeps its directions, door code and photo. Defaults to false.',
   ),
 }

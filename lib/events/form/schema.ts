@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { altText } from '#lib/events/pictures/schema'
 import { largestSeed } from '#lib/events/pictures/view'
 import { venueBody } from '#lib/events/venue/schema'
-import { choice, id, optional, revisionNumber } from '#lib/text'
+import { id, optional, optionalBoolean, revisionNumber } from '#lib/text'
 
 const badSeed = 'Shuffle the cover again.'
 const { directions, doorCode } = venueBody.shape
@@ -16,8 +16,8 @@ export const extrasBody = z.object({
   photoId: optional(id),
   /** The seed of the generated cover, if it was shuffled. */
   coverSeed: optional(z.coerce.number(badSeed).int(badSeed).min(1, badSeed).max(largestSeed, badSeed)),
-  coverRemoved: choice,
-  photoRemoved: choice,
+  coverRemoved: optionalBoolean,
+  photoRemoved: optionalBoolean,
   /**
    * The values when the form was opened. Only changed ones are saved, so a door code is never copied to a new place.
    */

@@ -1,7 +1,17 @@
 import { z } from 'zod'
 import { isDate } from '#lib/dates'
 import { hour, seatWish } from '#lib/events/schema'
-import { checkbox, choice, hasVisibleText, id, label, optional, pageNumber, prose, revisionNumber } from '#lib/text'
+import {
+  checkbox,
+  hasVisibleText,
+  id,
+  label,
+  optional,
+  optionalBoolean,
+  pageNumber,
+  prose,
+  revisionNumber,
+} from '#lib/text'
 
 const text = {
   revision: revisionNumber.default(0),
@@ -38,7 +48,7 @@ export const messageChoice = z.object({ id, eventId })
 export const messageParams = z.object({ eventId: id, messageId: id })
 export const messageQuery = z.object({ page: pageNumber })
 
-const group = choice.default(false)
+const group = optionalBoolean.default(false)
 
 /** What an organizer does to a message, in the API. */
 export const messageActionBody = z.discriminatedUnion('action', [

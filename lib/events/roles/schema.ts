@@ -1,13 +1,17 @@
 import { z } from 'zod'
-import { choice, emailAddress, id } from '#lib/text'
+import { emailAddress, id, optionalBoolean } from '#lib/text'
 import { eventRoles } from './rules.ts'
 
 export const eventRole = z.enum(eventRoles, 'Choose a role.')
 
 /** Gives a role to someone by email address. `claimed` is sent by Accept and Decline, which answer a member's claim. */
-export const roleAssignment = z.object({ email: emailAddress, role: eventRole.default('moderator'), claimed: choice })
+export const roleAssignment = z.object({
+  email: emailAddress,
+  role: eventRole.default('moderator'),
+  claimed: optionalBoolean,
+})
 /** Takes a role from someone. */
-export const roleRemoval = z.object({ personId: id, role: eventRole.default('moderator'), claimed: choice })
+export const roleRemoval = z.object({ personId: id, role: eventRole.default('moderator'), claimed: optionalBoolean })
 
 /** What an organizer does to an event's roles, in the API. */
 export const roleActionBody = z.discriminatedUnion('action', [

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { altText, pictureFile } from '#lib/events/pictures/schema'
-import { checkbox, choice, id, label, optional, prose, revisionNumber } from '#lib/text'
+import { checkbox, id, label, optional, optionalBoolean, prose, revisionNumber } from '#lib/text'
 
 /** The form for the directions, door code and photo of an event's place. `id` is the event's id. */
 export const venueBody = z.object({
@@ -18,5 +18,5 @@ export const venueBody = z.object({
 export type VenueInput = z.output<typeof venueBody>
 
 /** The API's body for a place's details. It includes the photo, in base64. */
-export const placeBody = venueBody.omit({ id: true }).extend({ picture: pictureFile, removePhoto: choice })
+export const placeBody = venueBody.omit({ id: true }).extend({ picture: pictureFile, removePhoto: optionalBoolean })
 export type PlaceInput = z.output<typeof placeBody>

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { operation } from '#lib/http/handler/operation'
 import { slugParams } from '#lib/slugs'
-import { choice, emailAddress, linkToken } from '#lib/text'
+import { emailAddress, linkToken, optionalBoolean } from '#lib/text'
 
 export const askForNotes = operation({
   method: 'POST',
@@ -11,7 +11,7 @@ export const askForNotes = operation({
     'Requests an event’s notes by email, and with `subscribe` emails about future events. Sends one email with a link; nothing else happens until it is confirmed.',
   form: true,
   params: slugParams,
-  body: z.object({ email: emailAddress, subscribe: choice }),
+  body: z.object({ email: emailAddress, subscribe: optionalBoolean }),
   examples: [{ email: 'ana@example.org' }, { email: 'bo@example.org', subscribe: true }],
   answers: { 202: z.strictObject({}) },
   refusals: { 404: ['no-such-event'], 409: ['event-cancelled'], 429: ['too-many'] },

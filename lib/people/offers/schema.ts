@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { personName } from '#lib/people/schema'
-import { checkbox, choice, emailAddress, id, label, linkToken, optional, pageNumber, prose } from '#lib/text'
+import { checkbox, emailAddress, id, label, linkToken, optional, optionalBoolean, pageNumber, prose } from '#lib/text'
 import { currentState } from './rules-states.ts'
 import { offerStates } from './view.ts'
 import { offerFilters, talkSides } from './view-forms.ts'
@@ -42,9 +42,9 @@ export const offerBody = z.discriminatedUnion(
         venue: label('The room', 140),
         city: label('The city', 80),
         capacity,
-        stepFree: choice,
-        restroom: choice,
-        hearingLoop: choice,
+        stepFree: optionalBoolean,
+        restroom: optionalBoolean,
+        hearingLoop: optionalBoolean,
         accessibility: words('The answer about accessibility', 1000),
         from: optional(day),
         until: optional(day),

@@ -22,7 +22,7 @@ import { paths } from '#lib/paths'
 import { switchSubscription } from '#lib/people/subscriptions/commands'
 import type { Result } from '#lib/result'
 import { storedSlug } from '#lib/slugs'
-import { choice, id, optional } from '#lib/text'
+import { id, optional, optionalBoolean } from '#lib/text'
 
 const Form = z.object({
   eventId: id,
@@ -32,7 +32,7 @@ const Form = z.object({
   ...answers,
   /** The browser’s time zone, for times in emails. */
   timeZone: optional(timeZone).catch(undefined),
-  subscribe: choice,
+  subscribe: optionalBoolean,
   /** The series to become a regular of. */
   series: id.optional(),
 })
