@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { importsOf, readSources, readTopLevel, type Source } from '#tests/support/architecture-files'
-import { importCycles, judgeImport, strayFile } from '#tests/support/architecture-imports'
+import { importCycles, judgeImport, misplacedFileProblem } from '#tests/support/architecture-imports'
 import { topLevel } from '#tests/support/architecture-layout'
 import * as check from '#tests/support/architecture-text'
 import { needs } from '#tests/support/needs'
@@ -23,7 +23,7 @@ describe('the file tree', () => {
   })
 
   it('has only known kinds of files in lib/', () => {
-    expect(sources.flatMap(({ path }) => strayFile(path) ?? [])).toEqual([])
+    expect(sources.flatMap(({ path }) => misplacedFileProblem(path) ?? [])).toEqual([])
   })
 
   it('imports only what the layout allows', () => {
@@ -164,14 +164,14 @@ describe('the checks', () => {
       'lib/venues/store.ts',
       'lib/people/utils.ts',
     ])
-      expect(strayFile(path), path).not.toBeNull()
+      expect(misplacedFileProblem(path), path).not.toBeNull()
     const known = [
       'lib/events/rsvp/approval.ts',
       'lib/events/commands.ts',
       'lib/events/series/store.ts',
       'lib/board/store/read.ts',
     ]
-    for (const path of [...known, 'lib/http/anything.ts']) expect(strayFile(path), path).toBeNull()
+    for (const path of [...known, 'lib/http/anything.ts']) expect(misplacedFileProblem(path), path).toBeNull()
     expect(topLevel.has('src')).toBe(false)
   })
 

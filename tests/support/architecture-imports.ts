@@ -31,7 +31,7 @@ export function placeOf(path: string): Place | null {
 }
 
 /** What is wrong with the location of a file in lib/; null if it is fine. */
-export function strayFile(path: string): string | null {
+export function misplacedFileProblem(path: string): string | null {
   if (!path.startsWith('lib/') || kernel.test(path) || path === 'lib/wire.ts' || path.startsWith('lib/cli/'))
     return null
   const place = placeOf(path)
