@@ -5,12 +5,12 @@ import {
   componentFolders,
   type Domain,
   domains,
+  type FileKind,
   furtherRooms,
   innerRooms,
   kernel,
   kernelLike,
   notForApp,
-  type Room,
   rooms,
   serverPackages,
   sharedByRooms,
@@ -18,7 +18,7 @@ import {
 } from '#tests/support/architecture-layout'
 
 /** The domain and kind of a file in lib/. The kind is null if the domain does not allow the file's name. */
-export type Place = { domain: Domain; room: Room | null }
+export type Place = { domain: Domain; room: FileKind | null }
 
 /** The domain and kind of a file; null for the kernel, the CLI and wire.ts. */
 export function placeOf(path: string): Place | null {
@@ -124,7 +124,7 @@ function isUpward(domain: Domain, path: string, target: string): boolean {
   return from >= 0 && !sharedByRooms.test(target) && (to < 0 || to > from)
 }
 
-const isStoreFood = (room: Room | null) => room === 'pure' || room === 'store'
+const isStoreFood = (room: FileKind | null) => room === 'pure' || room === 'store'
 
 /** Whether a function takes the caller's transaction. Constants and types of other domains are allowed too. */
 function takesTx(name: string, text: string): boolean {

@@ -34,13 +34,13 @@ export const componentFolders: readonly string[] = ['ui', 'layout', 'desk', 'edi
  * The kinds of files in a domain: pure (browser-safe), store, queries and commands (for app/), mail templates, and inner
  * (server only, not for app/). A small subject is one file with its name, which holds its commands, SQL and emails.
  */
-export type Room = 'pure' | 'store' | 'queries' | 'commands' | 'mail' | 'inner' | 'subject'
+export type FileKind = 'pure' | 'store' | 'queries' | 'commands' | 'mail' | 'inner' | 'subject'
 
 /** Names that say nothing about a subject. */
 export const vagueName = /^(?:helpers?|utils?|common|shared|misc|index|types)$/
 
 /** The kind of a file by its name, or by the part before a hyphen, as in commands-tags.ts. */
-export const rooms: Readonly<Record<string, Room>> = {
+export const rooms: Readonly<Record<string, FileKind>> = {
   schema: 'pure',
   api: 'pure',
   rules: 'pure',
@@ -52,11 +52,11 @@ export const rooms: Readonly<Record<string, Room>> = {
   mail: 'mail',
 }
 
-const all = (room: Room, names: string): Record<string, Room> =>
+const all = (room: FileKind, names: string): Record<string, FileKind> =>
   Object.fromEntries(names.split(/\s+/).map((name) => [name, room]))
 
 /** File names that only some domains allow, with their kind. */
-export const furtherRooms: Readonly<Partial<Record<Domain, Readonly<Record<string, Room>>>>> = {
+export const furtherRooms: Readonly<Partial<Record<Domain, Readonly<Record<string, FileKind>>>>> = {
   site: { current: 'queries' },
   import: { model: 'pure' },
 
@@ -69,7 +69,7 @@ export const furtherRooms: Readonly<Partial<Record<Domain, Readonly<Record<strin
  * Domains that have a folder for each layer, with the kind of its files. Each folder may import from those before it.
  * In other domains, a folder holds one subject, and file names give the kind as usual.
  */
-export const innerRooms: Readonly<Partial<Record<Domain, Readonly<Record<string, Room>>>>> = {
+export const innerRooms: Readonly<Partial<Record<Domain, Readonly<Record<string, FileKind>>>>> = {
   board: { ...all('pure', 'model rules evolve decide view'), store: 'store', ...all('inner', 'write live') },
 }
 
