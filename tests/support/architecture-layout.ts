@@ -40,7 +40,7 @@ export type FileKind = 'pure' | 'store' | 'queries' | 'commands' | 'mail' | 'inn
 export const vagueName = /^(?:helpers?|utils?|common|shared|misc|index|types)$/
 
 /** The kind of a file by its name, or by the part before a hyphen, as in commands-tags.ts. */
-export const rooms: Readonly<Record<string, FileKind>> = {
+export const fileKinds: Readonly<Record<string, FileKind>> = {
   schema: 'pure',
   api: 'pure',
   rules: 'pure',
