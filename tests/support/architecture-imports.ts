@@ -5,9 +5,9 @@ import {
   componentFolders,
   type Domain,
   domains,
+  extraFileKinds,
   type FileKind,
   fileKinds,
-  furtherRooms,
   innerRooms,
   kernel,
   kernelLike,
@@ -26,7 +26,7 @@ export function placeOf(path: string): Place | null {
   const domain = domains.find((one) => one === folder)
   if (!domain || name === undefined) return null
   if (inner !== undefined && innerRooms[domain]) return { domain, room: innerRooms[domain][inner] ?? null }
-  const known = furtherRooms[domain]?.[name] ?? fileKinds[name] ?? fileKinds[name.split('-')[0] ?? '']
+  const known = extraFileKinds[domain]?.[name] ?? fileKinds[name] ?? fileKinds[name.split('-')[0] ?? '']
   return { domain, room: known ?? (vagueName.test(name) ? null : 'subject') }
 }
 

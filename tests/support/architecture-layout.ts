@@ -56,7 +56,7 @@ const all = (room: FileKind, names: string): Record<string, FileKind> =>
   Object.fromEntries(names.split(/\s+/).map((name) => [name, room]))
 
 /** File names that only some domains allow, with their kind. */
-export const furtherRooms: Readonly<Partial<Record<Domain, Readonly<Record<string, FileKind>>>>> = {
+export const extraFileKinds: Readonly<Partial<Record<Domain, Readonly<Record<string, FileKind>>>>> = {
   site: { current: 'queries' },
   import: { model: 'pure' },
 
