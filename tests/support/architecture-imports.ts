@@ -8,9 +8,9 @@ import {
   extraFileKinds,
   type FileKind,
   fileKinds,
-  innerRooms,
   kernel,
   kernelLike,
+  layerFolders,
   notForApp,
   serverPackages,
   sharedByRooms,
@@ -25,7 +25,7 @@ export function placeOf(path: string): Place | null {
   const [, folder, inner, name] = /^lib\/([a-z]+)\/(?:([a-z-]+)\/)?([a-z-]+)\.ts$/.exec(path) ?? []
   const domain = domains.find((one) => one === folder)
   if (!domain || name === undefined) return null
-  if (inner !== undefined && innerRooms[domain]) return { domain, room: innerRooms[domain][inner] ?? null }
+  if (inner !== undefined && layerFolders[domain]) return { domain, room: layerFolders[domain][inner] ?? null }
   const known = extraFileKinds[domain]?.[name] ?? fileKinds[name] ?? fileKinds[name.split('-')[0] ?? '']
   return { domain, room: known ?? (vagueName.test(name) ? null : 'subject') }
 }
@@ -119,7 +119,7 @@ function fromLib(path: string, to: Import, read: (path: string) => string): stri
 
 /** Whether a file in a domain's folder imports from a later folder, or from the files for app/. */
 function isUpward(domain: Domain, path: string, target: string): boolean {
-  const order = Object.keys(innerRooms[domain] ?? {})
+  const order = Object.keys(layerFolders[domain] ?? {})
   const [from, to] = [path, target].map((file) => order.indexOf(file.split('/')[2] ?? '')) as [number, number]
   return from >= 0 && !sharedByRooms.test(target) && (to < 0 || to > from)
 }

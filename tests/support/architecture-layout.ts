@@ -69,7 +69,7 @@ export const extraFileKinds: Readonly<Partial<Record<Domain, Readonly<Record<str
  * Domains that have a folder for each layer, with the kind of its files. Each folder may import from those before it.
  * In other domains, a folder holds one subject, and file names give the kind as usual.
  */
-export const innerRooms: Readonly<Partial<Record<Domain, Readonly<Record<string, FileKind>>>>> = {
+export const layerFolders: Readonly<Partial<Record<Domain, Readonly<Record<string, FileKind>>>>> = {
   board: { ...all('pure', 'model rules evolve decide view'), store: 'store', ...all('inner', 'write live') },
 }
 
