@@ -13,7 +13,7 @@ import {
   layerFolders,
   notForApp,
   serverPackages,
-  sharedByRooms,
+  sharedByLayers,
   vagueName,
 } from '#tests/support/architecture-layout'
 
@@ -121,7 +121,7 @@ function fromLib(path: string, to: Import, read: (path: string) => string): stri
 function isUpward(domain: Domain, path: string, target: string): boolean {
   const order = Object.keys(layerFolders[domain] ?? {})
   const [from, to] = [path, target].map((file) => order.indexOf(file.split('/')[2] ?? '')) as [number, number]
-  return from >= 0 && !sharedByRooms.test(target) && (to < 0 || to > from)
+  return from >= 0 && !sharedByLayers.test(target) && (to < 0 || to > from)
 }
 
 const isStoreFood = (room: FileKind | null) => room === 'pure' || room === 'store'

@@ -74,7 +74,7 @@ export const layerFolders: Readonly<Partial<Record<Domain, Readonly<Record<strin
 }
 
 /** Files outside the layer folders that every layer may import. */
-export const sharedByRooms = /^lib\/board\/(?:identity|server-time)\.ts$/
+export const sharedByLayers = /^lib\/board\/(?:identity|server-time)\.ts$/
 
 /** Files and folders of lib/ that belong to the kernel. */
 export const kernel =
