@@ -97,7 +97,7 @@ export const notForApp = /^lib\/(?:db|jobs|realtime|cli)\//
  * Files that are exempt from a check: for raw HTML (escaped JSON-LD), for comparing `endsAt`, and for reading guests'
  * names.
  */
-export const mayName = {
+export const exemptFiles = {
   dangerousHtml: ['components/ui/json-ld.tsx'],
   /** These files validate or change an event's planned times, so they may compare `endsAt`. */
   plannedEnd: ['lib/events/rules-row.ts', 'lib/events/rules-status.ts', 'lib/import/content/fit.ts'],

@@ -2,7 +2,7 @@ import { basename, dirname } from 'node:path'
 import type { Source } from '#tests/support/architecture-files'
 import { importsOf } from '#tests/support/architecture-files'
 import { isPure, placeOf } from '#tests/support/architecture-imports'
-import { mayName } from '#tests/support/architecture-layout'
+import { exemptFiles } from '#tests/support/architecture-layout'
 
 // Each check returns one line per violation.
 
@@ -39,7 +39,7 @@ export function strayQueries({ path, text }: Source): string[] {
 
 /** User text must never become HTML. */
 export function dangerousHtml({ path, text }: Source): string[] {
-  if (!/^(?:app|components|lib)\//.test(path) || mayName.dangerousHtml.includes(path)) return []
+  if (!/^(?:app|components|lib)\//.test(path) || exemptFiles.dangerousHtml.includes(path)) return []
   return /dangerouslySetInnerHTML|\.(?:inner|outer)HTML\b|insertAdjacentHTML/.test(text) ? [`${path}: raw HTML`] : []
 }
 
@@ -75,7 +75,7 @@ export function testsWithoutHelpers({ path, text }: Source): string[] {
 
 /** Only `overAt` says whether an event is over. On a board, `endsAt` is mostly that of a timer. */
 export function comparedEnds({ path, text }: Source): string[] {
-  if (!/^(?:app|components|lib)\/(?!board\/)/.test(path) || mayName.plannedEnd.includes(path)) return []
+  if (!/^(?:app|components|lib)\/(?!board\/)/.test(path) || exemptFiles.plannedEnd.includes(path)) return []
   const found = bare(text).match(
     /\bendsAt"?\)? (?:[<>]=?|BETWEEN) | [<>]=? (?:new Date\(|Date\.parse\()?[\w.]*"?\bendsAt|\bendsAt: \{ [gl]te?:/g,
   )
@@ -84,7 +84,7 @@ export function comparedEnds({ path, text }: Source): string[] {
 
 /** The names of an event's guests come from `joinPerson`, which knows what the viewer may see. */
 export function guestNames({ path, text }: Source): string[] {
-  if (!path.startsWith('lib/') || mayName.guestNames.includes(path)) return []
+  if (!path.startsWith('lib/') || exemptFiles.guestNames.includes(path)) return []
   const joins = bare(text)
     .split(/\n(?=\S)/)
     .filter((part) => /"Rsvp"/.test(part) && /JOIN "Person"/.test(part) && /"name"/.test(part))
