@@ -1,6 +1,6 @@
 import { request as programs } from '@playwright/test'
 import { afterAll, afterEach, describe, expect, it } from 'vitest'
-import { clockAt, findClock } from '#tests/commands/testing/clock'
+import { clockAt, findLibfaketime } from '#tests/commands/testing/clock'
 import { meetingRow } from '#tests/support/meeting'
 import { moveDate } from '#tests/support/moved-date'
 import { needs } from '#tests/support/needs'
@@ -11,7 +11,7 @@ import { awaitMail, freshAddress, linkTo, monthlyMeeting } from '#tests/support/
 // A site, its database and its clients on dates that often cause bugs. `npm test -- --date 2027-01-31` runs everything on
 // any other day.
 
-const library = await findClock()
+const library = await findLibfaketime()
 const timeZone = 'America/Los_Angeles'
 const day = 86_400_000
 

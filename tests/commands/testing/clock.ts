@@ -11,7 +11,7 @@ const PATIENCE_MS = 4 * 60_000
  * The path of libfaketime, which changes the date for programs. Installed from Debian's packages if possible; null if
  * unavailable.
  */
-export async function findClock(): Promise<string | null> {
+export async function findLibfaketime(): Promise<string | null> {
   if (!found() && existsSync('/etc/debian_version') && (await mayInstall())) {
     printStep('trying apt-get install faketime')
     const options = { env: { DEBIAN_FRONTEND: 'noninteractive' }, timeoutMs: PATIENCE_MS }
@@ -50,7 +50,7 @@ export async function askedClock(args: readonly string[]): Promise<Record<string
   const moment = new Date(/^\d{4}-\d\d-\d\d$/.test(date) ? `${date}T12:00:00Z` : date)
   if (flag !== '--date' || more.length > 0 || Number.isNaN(moment.getTime()))
     throw new Refusal('The tests only accept a date: npm test -- --date 2028-02-29')
-  const library = await findClock()
+  const library = await findLibfaketime()
   if (!library) throw new Refusal('This needs libfaketime. Install the package "faketime".')
   printStep(`for the tests it is ${moment.toISOString()}`)
   return clockAt(library, moment)
