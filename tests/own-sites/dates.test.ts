@@ -1,6 +1,6 @@
 import { request as programs } from '@playwright/test'
 import { afterAll, afterEach, describe, expect, it } from 'vitest'
-import { clockAt, findLibfaketime } from '#tests/commands/testing/clock'
+import { fakeTimeEnv, findLibfaketime } from '#tests/commands/testing/clock'
 import { meetingRow } from '#tests/support/meeting'
 import { moveDate } from '#tests/support/moved-date'
 import { needs } from '#tests/support/needs'
@@ -37,7 +37,7 @@ describe('the sample community', needs('the package faketime', library), () => {
     await site?.stop()
     // A site that stops waits only briefly for its database, which must not keep the last date.
     await (await site?.database())?.stop()
-    const clocks = clockAt(library ?? '', new Date(moment))
+    const clocks = fakeTimeEnv(library ?? '', new Date(moment))
     moveBack = moveDate(new Date(moment))
     if (site) await site.start(clocks)
     else site = await OwnSite.start('dates', () => clocks)

@@ -26,7 +26,7 @@ function found(): string | null {
 }
 
 /** An environment in which a program and its children start at this date and time. */
-export function clockAt(library: string, moment: Date): Record<string, string> {
+export function fakeTimeEnv(library: string, moment: Date): Record<string, string> {
   // libfaketime counts from the machine's clock, which this process doesn't see under `--date`.
   const own = Number(process.env.FAKETIME ?? 0)
   const seconds = Math.round((moment.getTime() - Date.now()) / 1000) + own
@@ -53,5 +53,5 @@ export async function askedClock(args: readonly string[]): Promise<Record<string
   const library = await findLibfaketime()
   if (!library) throw new Refusal('This needs libfaketime. Install the package "faketime".')
   printStep(`for the tests it is ${moment.toISOString()}`)
-  return clockAt(library, moment)
+  return fakeTimeEnv(library, moment)
 }
