@@ -44,7 +44,7 @@ export function fakeTimeEnv(library: string, moment: Date): Record<string, strin
  * The environment for `npm test -- --date 2028-02-29`, optionally with a time: 2027-03-14T01:59:50-08:00.
  * @throws Refusal if the date is invalid or libfaketime is unavailable
  */
-export async function askedClock(args: readonly string[]): Promise<Record<string, string>> {
+export async function fakeTimeEnvFromArgs(args: readonly string[]): Promise<Record<string, string>> {
   const [flag, date = '', ...more] = args
   if (flag === undefined) return {}
   const moment = new Date(/^\d{4}-\d\d-\d\d$/.test(date) ? `${date}T12:00:00Z` : date)

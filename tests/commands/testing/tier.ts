@@ -1,7 +1,7 @@
 import { ensureBuild } from '#lib/cli/serve/build'
 import { runCommand } from '#lib/cli/steps'
 import { ensureChromium } from '#tests/commands/testing/browser'
-import { askedClock } from '#tests/commands/testing/clock'
+import { fakeTimeEnvFromArgs } from '#tests/commands/testing/clock'
 import { slowest } from '#tests/commands/testing/results'
 import { type Count, forgetData, type Project, playwright, vitest } from '#tests/commands/testing/suites'
 import { conclude, forgetSite, newTally, type Tally } from '#tests/commands/testing/tally'
@@ -15,7 +15,7 @@ type Suites = { tally: Tally; project(name: Project): () => Promise<Count>; brow
  */
 export function runTier(tier: 'main' | 'slow', run: (suites: Suites) => Promise<void>): Promise<void> {
   return runCommand(async (stops) => {
-    const env = await askedClock(process.argv.slice(2))
+    const env = await fakeTimeEnvFromArgs(process.argv.slice(2))
     forgetSite()
     forgetData()
     const tally = newTally()
