@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { installing } from '#tests/commands/testing/debian'
+import { aptInstallCommands } from '#tests/commands/testing/debian'
 import { makeCertificate } from '#tests/support/certificate'
 
 /** A running nginx with the example configuration of lib/cli/deploy. */
@@ -14,7 +14,7 @@ export function findNginx(): string | null {
   if (!found() && process.getuid?.() === 0 && existsSync('/etc/debian_version')) {
     // In runlevel 1, packages do not start their services.
     const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive', RUNLEVEL: '1' }
-    for (const [file, args] of installing('nginx', 'openssl')) spawnSync(file, args, { env, timeout: 240_000 })
+    for (const [file, args] of aptInstallCommands('nginx', 'openssl')) spawnSync(file, args, { env, timeout: 240_000 })
   }
   return found()
 }

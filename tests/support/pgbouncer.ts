@@ -7,7 +7,7 @@ import { vi } from 'vitest'
 import { newClient } from '#lib/db/connection'
 import { serviceUser } from '#lib/db/embedded/account'
 import { choosePort } from '#lib/db/embedded/port'
-import { installing } from '#tests/commands/testing/debian'
+import { aptInstallCommands } from '#tests/commands/testing/debian'
 
 /** A running PgBouncer. `url` leads to the same database through it. */
 export type PgBouncer = { url: string; stop(): Promise<void>; restart(): Promise<void> }
@@ -17,7 +17,7 @@ export function findPgBouncer(): string | null {
   if (!found() && process.getuid?.() === 0 && existsSync('/etc/debian_version')) {
     // In runlevel 1, packages do not start their services.
     const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive', RUNLEVEL: '1' }
-    for (const [file, args] of installing('pgbouncer')) spawnSync(file, args, { env, timeout: 240_000 })
+    for (const [file, args] of aptInstallCommands('pgbouncer')) spawnSync(file, args, { env, timeout: 240_000 })
   }
   return found()
 }

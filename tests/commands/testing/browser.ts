@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import { Refusal } from '#lib/cli/refusal'
 import { run, runTool } from '#lib/cli/run'
 import { printStep } from '#lib/cli/steps'
-import { installing } from '#tests/commands/testing/debian'
+import { aptInstallCommands } from '#tests/commands/testing/debian'
 import { findChromium } from '#tests/support/chromium'
 
 const PATIENCE_MS = 4 * 60_000
@@ -48,7 +48,7 @@ async function byDebian(): Promise<void> {
   const env = { DEBIAN_FRONTEND: 'noninteractive' }
   for (const name of ['chromium-headless-shell', 'chromium']) {
     printStep(`trying apt-get install ${name}`)
-    for (const [program, args] of installing(name)) await run(program, args, { env, timeoutMs: PATIENCE_MS })
+    for (const [program, args] of aptInstallCommands(name)) await run(program, args, { env, timeoutMs: PATIENCE_MS })
     if (findChromium()) return
   }
 }
@@ -62,7 +62,7 @@ async function ensureFallbackFonts(): Promise<void> {
   if (existsSync('/usr/share/fonts/truetype/liberation')) return
   printStep('trying apt-get install fonts-liberation')
   const options = { env: { DEBIAN_FRONTEND: 'noninteractive' }, timeoutMs: PATIENCE_MS }
-  for (const [program, args] of installing('fonts-liberation')) await run(program, args, options)
+  for (const [program, args] of aptInstallCommands('fonts-liberation')) await run(program, args, options)
 }
 
 /**

@@ -3,7 +3,7 @@ import { Refusal } from '#lib/cli/refusal'
 import { run } from '#lib/cli/run'
 import { printStep } from '#lib/cli/steps'
 import { mayInstall } from '#tests/commands/testing/browser'
-import { installing } from '#tests/commands/testing/debian'
+import { aptInstallCommands } from '#tests/commands/testing/debian'
 
 const PATIENCE_MS = 4 * 60_000
 
@@ -15,7 +15,7 @@ export async function findLibfaketime(): Promise<string | null> {
   if (!found() && existsSync('/etc/debian_version') && (await mayInstall())) {
     printStep('trying apt-get install faketime')
     const options = { env: { DEBIAN_FRONTEND: 'noninteractive' }, timeoutMs: PATIENCE_MS }
-    for (const [program, args] of installing('faketime'))
+    for (const [program, args] of aptInstallCommands('faketime'))
       await (process.getuid?.() === 0 ? run(program, args, options) : run('sudo', ['-n', program, ...args], options))
   }
   return found()

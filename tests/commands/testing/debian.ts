@@ -2,7 +2,7 @@
 const oneAtATime = ['/tmp/quorum-apt.lock', 'apt-get']
 
 /** The commands that install Debian packages, each as a program with its arguments. For root. */
-export function installing(...packages: string[]): [string, string[]][] {
+export function aptInstallCommands(...packages: string[]): [string, string[]][] {
   return [
     ['flock', [...oneAtATime, 'update']],
     ['flock', [...oneAtATime, 'install', '-y', '--no-install-recommends', ...packages]],

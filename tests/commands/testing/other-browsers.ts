@@ -3,7 +3,7 @@ import { Refusal } from '#lib/cli/refusal'
 import { run } from '#lib/cli/run'
 import { printStep } from '#lib/cli/steps'
 import { missingPackages } from '#tests/browsers/programs'
-import { installing } from '#tests/commands/testing/debian'
+import { aptInstallCommands } from '#tests/commands/testing/debian'
 import { ensureProgram } from '../../../lib/programs/install.mjs'
 
 const PATIENCE_MS = 10 * 60_000
@@ -18,7 +18,8 @@ export async function ensureOtherBrowsers(): Promise<void> {
   if (wanted.length > 0 && process.getuid?.() === 0 && existsSync('/etc/debian_version')) {
     printStep(`trying apt-get install ${wanted.join(' ')}`)
     const env = { DEBIAN_FRONTEND: 'noninteractive' }
-    for (const [program, args] of installing(...wanted)) await run(program, args, { env, timeoutMs: PATIENCE_MS })
+    for (const [program, args] of aptInstallCommands(...wanted))
+      await run(program, args, { env, timeoutMs: PATIENCE_MS })
   }
   const missing = missingPackages()
   if (missing.length > 0)
