@@ -54,7 +54,7 @@ export async function playwright(
 }
 
 /** Deletes the data of test sites. */
-export function forgetData(): void {
+export function deleteTestSiteData(): void {
   rmSync(join(root, '.data', 'e2e'), { recursive: true, force: true })
 }
 

@@ -3,7 +3,7 @@ import { runCommand } from '#lib/cli/steps'
 import { ensureChromium } from '#tests/commands/testing/browser'
 import { fakeTimeEnvFromArgs } from '#tests/commands/testing/clock'
 import { slowest } from '#tests/commands/testing/results'
-import { type Count, forgetData, type Project, playwright, vitest } from '#tests/commands/testing/suites'
+import { type Count, deleteTestSiteData, type Project, playwright, vitest } from '#tests/commands/testing/suites'
 import { conclude, forgetSite, newTally, type Tally } from '#tests/commands/testing/tally'
 
 /** The suites of a run. Those that need the production build wait for it. */
@@ -17,7 +17,7 @@ export function runTier(tier: 'main' | 'slow', run: (suites: Suites) => Promise<
   return runCommand(async (stops) => {
     const env = await fakeTimeEnvFromArgs(process.argv.slice(2))
     forgetSite()
-    forgetData()
+    deleteTestSiteData()
     const tally = newTally()
     // Chromium is installed, if needed, while the first suites run.
     const chromium = ensureChromium()
@@ -31,7 +31,7 @@ export function runTier(tier: 'main' | 'slow', run: (suites: Suites) => Promise<
       return playwright(await chromium, { env: { ...env, QUORUM_E2E_TIER: tier } })
     }
     await stops.open(() => run({ tally, project, browser }))
-    forgetData()
+    deleteTestSiteData()
     console.log(`\nThe slowest tests:\n${slowest(tally.results()).join('\n')}`)
     process.exitCode = conclude(tally) ? 0 : 1
   })
