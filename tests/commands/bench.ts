@@ -7,7 +7,7 @@ import { crowdPieces } from '#tests/bench/crowd'
 import { machineFacts } from '#tests/bench/facts'
 import { parts } from '#tests/bench/parts'
 import { type Row, renderTable } from '#tests/bench/table'
-import { forgetSite } from '#tests/commands/testing/tally'
+import { clearSiteSettings } from '#tests/commands/testing/tally'
 
 // npm run bench [-- PART...]: prints performance figures, each next to a baseline from the same run. With --quick, each
 // part takes one second, as a smoke test.
@@ -16,7 +16,7 @@ const known = { ...parts, ...crowdPieces }
 
 await runCommand(async (stops) => {
   const { names, isQuick } = readCommandLine()
-  forgetSite()
+  clearSiteSettings()
   const facts = await machineFacts()
   await stops.open(ensurePrismaClient)
   if (names.some((name) => name !== 'starts')) await stops.open(ensureBuild)

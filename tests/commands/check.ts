@@ -2,7 +2,7 @@ import { ensureBuild, ensurePrismaClient } from '#lib/cli/serve/build'
 import { printStep, runCommand } from '#lib/cli/steps'
 import { ensureChromium } from '#tests/commands/testing/browser'
 import { lint, playwright, types, vitest } from '#tests/commands/testing/suites'
-import { conclude, forgetSite, newTally } from '#tests/commands/testing/tally'
+import { clearSiteSettings, conclude, newTally } from '#tests/commands/testing/tally'
 
 // npm run check: types, lint and unit tests, before every commit. `npm run check -- FILE...` runs only these test files,
 // with the right Node; for those that need a site it builds and starts one.
@@ -14,7 +14,7 @@ const groups = { browser: files.filter(isBrowser), other: files.filter((file) =>
 const nameOf = (group: string[]) => (group.length === 1 ? (group[0] ?? '') : `${group.length} files`)
 
 await runCommand(async (stops) => {
-  forgetSite()
+  clearSiteSettings()
   await stops.open(ensurePrismaClient)
   const tally = newTally()
   if (files.length === 0) {

@@ -3,7 +3,7 @@ import { Refusal } from '#lib/cli/refusal'
 import { ensureBuild, ensurePrismaClient } from '#lib/cli/serve/build'
 import { printStep, runCommand } from '#lib/cli/steps'
 import type { Lifecycle } from '#lib/cli/stops'
-import { forgetSite } from '#tests/commands/testing/tally'
+import { clearSiteSettings } from '#tests/commands/testing/tally'
 
 // npm run faults: runs two randomized tests that check invariants. One sends commands to a board while faults occur;
 // the other simulates seasons of events.
@@ -17,7 +17,7 @@ const usualSeasons = 50
 
 await runCommand(async (stops) => {
   const options = readCommandLine()
-  forgetSite()
+  clearSiteSettings()
   // The tests are imported after this, because they load the Prisma client.
   await stops.open(ensurePrismaClient)
   if (!(await runBoards(stops, options)) || !(await playSeasons(stops, options))) process.exitCode = 1

@@ -3,7 +3,7 @@ import { printStep, runCommand } from '#lib/cli/steps'
 import { full } from '#tests/bench/bench'
 import { openSite } from '#tests/bench/site'
 import { ensureChromium } from '#tests/commands/testing/browser'
-import { forgetSite } from '#tests/commands/testing/tally'
+import { clearSiteSettings } from '#tests/commands/testing/tally'
 import { takeAllPictures } from '#tests/pictures/all'
 import { takePictures } from '#tests/pictures/take'
 
@@ -12,7 +12,7 @@ import { takePictures } from '#tests/pictures/take'
 // contains one of them.
 
 await runCommand(async (stops) => {
-  forgetSite()
+  clearSiteSettings()
   const chromium = await ensureChromium()
   await stops.open(ensurePrismaClient)
   await stops.open(ensureBuild)

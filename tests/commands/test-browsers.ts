@@ -2,12 +2,12 @@ import { ensureBuild, ensurePrismaClient } from '#lib/cli/serve/build'
 import { runCommand } from '#lib/cli/steps'
 import { ensureOtherBrowsers } from '#tests/commands/testing/other-browsers'
 import { vitest } from '#tests/commands/testing/suites'
-import { conclude, forgetSite, newTally } from '#tests/commands/testing/tally'
+import { clearSiteSettings, conclude, newTally } from '#tests/commands/testing/tally'
 
 // npm run test:browsers: plays a guest's path in WebKit and Firefox, on the production build.
 
 await runCommand(async (stops) => {
-  forgetSite()
+  clearSiteSettings()
   await stops.open(ensureOtherBrowsers)
   await stops.open(ensurePrismaClient)
   await stops.open(ensureBuild)

@@ -46,6 +46,6 @@ export function conclude(tally: Tally): boolean {
 }
 
 /** Removes the settings of a local site from the environment, because tests bring their own. */
-export function forgetSite(): void {
+export function clearSiteSettings(): void {
   for (const name of environmentNames) delete process.env[name]
 }

@@ -4,7 +4,7 @@ import { ensureChromium } from '#tests/commands/testing/browser'
 import { fakeTimeEnvFromArgs } from '#tests/commands/testing/clock'
 import { slowest } from '#tests/commands/testing/results'
 import { type Count, deleteTestSiteData, type Project, playwright, vitest } from '#tests/commands/testing/suites'
-import { conclude, forgetSite, newTally, type Tally } from '#tests/commands/testing/tally'
+import { clearSiteSettings, conclude, newTally, type Tally } from '#tests/commands/testing/tally'
 
 /** The suites of a run. Those that need the production build wait for it. */
 type Suites = { tally: Tally; project(name: Project): () => Promise<Count>; browser(): Promise<Count> }
@@ -16,7 +16,7 @@ type Suites = { tally: Tally; project(name: Project): () => Promise<Count>; brow
 export function runTier(tier: 'main' | 'slow', run: (suites: Suites) => Promise<void>): Promise<void> {
   return runCommand(async (stops) => {
     const env = await fakeTimeEnvFromArgs(process.argv.slice(2))
-    forgetSite()
+    clearSiteSettings()
     deleteTestSiteData()
     const tally = newTally()
     // Chromium is installed, if needed, while the first suites run.
