@@ -2,7 +2,7 @@ import { ensureBuild, ensurePrismaClient } from '#lib/cli/serve/build'
 import { printStep, runCommand } from '#lib/cli/steps'
 import { ensureChromium } from '#tests/commands/testing/browser'
 import { lint, playwright, types, vitest } from '#tests/commands/testing/suites'
-import { clearSiteSettings, conclude, newTally } from '#tests/commands/testing/tally'
+import { clearSiteSettings, newTally, printSummary } from '#tests/commands/testing/tally'
 
 // npm run check: types, lint and unit tests, before every commit. `npm run check -- FILE...` runs only these test files,
 // with the right Node; for those that need a site it builds and starts one.
@@ -33,5 +33,5 @@ await runCommand(async (stops) => {
         return playwright(await ensureChromium(), { files: browser })
       }),
     )
-  process.exitCode = conclude(tally) ? 0 : 1
+  process.exitCode = printSummary(tally) ? 0 : 1
 })

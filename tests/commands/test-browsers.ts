@@ -2,7 +2,7 @@ import { ensureBuild, ensurePrismaClient } from '#lib/cli/serve/build'
 import { runCommand } from '#lib/cli/steps'
 import { ensureOtherBrowsers } from '#tests/commands/testing/other-browsers'
 import { vitest } from '#tests/commands/testing/suites'
-import { clearSiteSettings, conclude, newTally } from '#tests/commands/testing/tally'
+import { clearSiteSettings, newTally, printSummary } from '#tests/commands/testing/tally'
 
 // npm run test:browsers: plays a guest's path in WebKit and Firefox, on the production build.
 
@@ -13,5 +13,5 @@ await runCommand(async (stops) => {
   await stops.open(ensureBuild)
   const tally = newTally()
   await stops.open(() => tally.run('WebKit and Firefox', () => vitest('browsers')))
-  process.exitCode = conclude(tally) ? 0 : 1
+  process.exitCode = printSummary(tally) ? 0 : 1
 })

@@ -37,7 +37,7 @@ export function newTally(): Tally {
  * Prints the skipped and failed tests again, because the suites' own reports are thousands of lines up, and then the
  * total. Returns true if at least one test ran and none failed.
  */
-export function conclude(tally: Tally): boolean {
+export function printSummary(tally: Tally): boolean {
   const sum = tally.sum()
   if (sum.skipped > 0) console.log(`\nSkipped:\n${skips(tally.results()).join('\n')}`)
   if (sum.failed > 0) console.log(`\nFailed:\n${failures(tally.results()).join('\n')}`)

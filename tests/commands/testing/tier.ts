@@ -4,7 +4,7 @@ import { ensureChromium } from '#tests/commands/testing/browser'
 import { fakeTimeEnvFromArgs } from '#tests/commands/testing/clock'
 import { slowest } from '#tests/commands/testing/results'
 import { type Count, deleteTestSiteData, type Project, playwright, vitest } from '#tests/commands/testing/suites'
-import { clearSiteSettings, conclude, newTally, type Tally } from '#tests/commands/testing/tally'
+import { clearSiteSettings, newTally, printSummary, type Tally } from '#tests/commands/testing/tally'
 
 /** The suites of a run. Those that need the production build wait for it. */
 type Suites = { tally: Tally; project(name: Project): () => Promise<Count>; browser(): Promise<Count> }
@@ -33,6 +33,6 @@ export function runTier(tier: 'main' | 'slow', run: (suites: Suites) => Promise<
     await stops.open(() => run({ tally, project, browser }))
     deleteTestSiteData()
     console.log(`\nThe slowest tests:\n${slowest(tally.results()).join('\n')}`)
-    process.exitCode = conclude(tally) ? 0 : 1
+    process.exitCode = printSummary(tally) ? 0 : 1
   })
 }

@@ -2,7 +2,7 @@ import { resolve } from 'node:path'
 import { afterEach, expect, it, vi } from 'vitest'
 import { resultsIn, slowest } from '#tests/commands/testing/results'
 import { countPlaywright, countVitest, lastLine } from '#tests/commands/testing/suites'
-import { conclude, newTally } from '#tests/commands/testing/tally'
+import { newTally, printSummary } from '#tests/commands/testing/tally'
 
 afterEach(() => vi.restoreAllMocks())
 
@@ -68,7 +68,7 @@ it('ends with the reasons for skips and each failed test with its error, and nam
   await tally.run('browser', async () => countPlaywright(JSON.stringify(browser)))
   await tally.run('lint', async () => ({ passed: 0, failed: 1, skipped: 0 }))
   log.mockClear()
-  expect(conclude(tally)).toBe(false)
+  expect(printSummary(tally)).toBe(false)
   expect(log.mock.calls.join('\n').split('\n')).toEqual([
     '',
     'Skipped:',
