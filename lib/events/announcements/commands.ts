@@ -59,7 +59,7 @@ async function startAnnouncement(tx: Tx, eventId: string): Promise<boolean> {
 }
 
 /** Starts the announcements that are due. The caller must lock the events. Without subscribers, they stay due. */
-export async function announceDue(tx: Tx, which: { seriesId: string } | { eventId: string }): Promise<void> {
+export async function startDueAnnouncements(tx: Tx, which: { seriesId: string } | { eventId: string }): Promise<void> {
   for (const { id, due } of await store.listUnannounced(tx, which)) if (due) await startAnnouncement(tx, id)
 }
 
@@ -67,7 +67,7 @@ export async function announceDue(tx: Tx, which: { seriesId: string } | { eventI
 export async function announceAllDue(): Promise<void> {
   for (const { id: eventId } of (await store.listUnannounced(db())).filter(({ due }) => due))
     await transaction(async (tx) => {
-      if (await lockSeats(tx, eventId)) await announceDue(tx, { eventId })
+      if (await lockSeats(tx, eventId)) await startDueAnnouncements(tx, { eventId })
     })
 }
 

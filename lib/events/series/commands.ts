@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { recordAct } from '#lib/auth/audit'
 import { allOrNothing, clockTimestamp, transaction } from '#lib/db/client'
-import { announceDue } from '#lib/events/announcements/commands'
+import { startDueAnnouncements } from '#lib/events/announcements/commands'
 import { applyChanges, withManyGuests } from '#lib/events/changes/commands'
 import type { Choices } from '#lib/events/changes/schema'
 import { saveExtras } from '#lib/events/form/commands-extras'
@@ -37,7 +37,7 @@ export async function createSeries(
     const series = await store.createSeries(tx, { ...row.value, ...cover, id: newId() })
     const made = await fillSeries(tx, series, await clockTimestamp(tx), copyOf)
     if (made.length === 0) return allPast()
-    await announceDue(tx, { seriesId: series.id })
+    await startDueAnnouncements(tx, { seriesId: series.id })
     await recordAct(tx, actor, { act: 'series-created', subject: 'series', subjectId: series.id })
     const saved = await saveExtras(tx, { of: 'series', id: series.id }, input, extras)
     return saved.ok ? ok({ id: series.id }) : saved
@@ -71,7 +71,7 @@ export async function editSeries(
     await store.setSeriesDates(tx, events)
     await applyChanges(tx, actor, changes, choices)
     await fillSeries(tx, await store.updateSeries(tx, id, { ...next.value, skipped }, now), now)
-    await announceDue(tx, { seriesId: id })
+    await startDueAnnouncements(tx, { seriesId: id })
     await recordAct(tx, actor, { act: 'series-edited', subject: 'series', subjectId: id })
     return saveExtras(tx, { of: 'series', id }, input, extras)
   }, withManyGuests)
@@ -139,7 +139,7 @@ export async function publishDrafts(actor: Actor, id: string): Promise<Result<nu
       actor,
       drafts.map((event) => ({ event, status: 'published' })),
     )
-    await announceDue(tx, { seriesId: id })
+    await startDueAnnouncements(tx, { seriesId: id })
     return ok(null)
   })
 }
