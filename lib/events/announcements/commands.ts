@@ -64,7 +64,7 @@ export async function startDueAnnouncements(tx: Tx, which: { seriesId: string } 
 }
 
 /** Starts the due announcements of all events. Idempotent, also with two workers. */
-export async function announceAllDue(): Promise<void> {
+export async function startAllDueAnnouncements(): Promise<void> {
   for (const { id: eventId } of (await store.listUnannounced(db())).filter(({ due }) => due))
     await transaction(async (tx) => {
       if (await lockSeats(tx, eventId)) await startDueAnnouncements(tx, { eventId })

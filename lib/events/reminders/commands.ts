@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { recordAct } from '#lib/auth/audit'
 import { transaction } from '#lib/db/client'
-import { announceAllDue } from '#lib/events/announcements/commands'
+import { startAllDueAnnouncements } from '#lib/events/announcements/commands'
 import { mayEditEvents } from '#lib/events/policy'
 import { noSuchEvent } from '#lib/events/rules'
 import { sendDueInvitations } from '#lib/events/series/commands-regulars'
@@ -15,7 +15,7 @@ import { claimRoleReminders } from './store-role-holders.ts'
 /** The job `remind-guests`, every few minutes: sends the invitations and reminders that are due. Idempotent, also with two workers. */
 export async function remindGuests(): Promise<void> {
   await sendDueInvitations()
-  await announceAllDue()
+  await startAllDueAnnouncements()
   for (const reminder of reminders) {
     while ((await remindSome(reminder)) === mailBatch);
     while ((await remindHelpers(reminder)) === mailBatch);

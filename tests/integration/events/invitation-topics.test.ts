@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { db } from '#lib/db/client'
-import { announceAllDue, announceEvent } from '#lib/events/announcements/commands'
+import { announceEvent, startAllDueAnnouncements } from '#lib/events/announcements/commands'
 import { getAnnouncement } from '#lib/events/announcements/queries'
 import { remindGuests } from '#lib/events/reminders/commands'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
@@ -50,7 +50,7 @@ it('keeps the topics of a scheduled invitation, also left-over ones after the bo
   valued(await announceEvent(olive, event.id, { action: 'save', topics: (await preview()).topics }))
   await propose(unseen)
   await db().event.update({ where: { id: event.id }, data: { inviteDays: 14 } })
-  await announceAllDue()
+  await startAllDueAnnouncements()
   const text = await received()
   expect(text).toContain('- Left over')
   expect(text).not.toContain(unseen)
@@ -60,7 +60,7 @@ it.each(['by itself', 'by a program'])('has no topics if it is sent %s without a
   const { event, olive, received, propose } = await scene()
   await propose(unseen)
   await db().event.update({ where: { id: event.id }, data: { inviteDays: 14 } })
-  if (how === 'by itself') await announceAllDue()
+  if (how === 'by itself') await startAllDueAnnouncements()
   else valued(await announceEvent(olive, event.id))
   const text = await received()
   expect(text).toContain('Save my seat')
