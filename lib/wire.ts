@@ -2,7 +2,7 @@ import { clearBoardAttendance } from '#lib/board/commands-attendance'
 import { guestTopics } from '#lib/board/commands-carry'
 import { stillInterestedBlocks } from '#lib/board/mail'
 import { transaction } from '#lib/db/client'
-import { writeAnnouncement } from '#lib/events/announcements/commands'
+import { queueAnnouncementMails } from '#lib/events/announcements/commands'
 import { announcementMails } from '#lib/events/announcements/mail'
 import { changeMails, seriesMail } from '#lib/events/changes/mail'
 import { invitedMails } from '#lib/events/changes/mail-invited'
@@ -73,7 +73,7 @@ export const workers: Workers = {
   'event-put-off': ({ eventId }) => transaction((tx) => clearBoardAttendance(tx, eventId)),
   'person-renamed': ({ personId }) => updateDraftsOfPerson(personId),
   'redraft-notes': ({ boardId }) => redraftFromBoard(boardId),
-  'announce-event': ({ eventId }) => writeAnnouncement(eventId),
+  'announce-event': ({ eventId }) => queueAnnouncementMails(eventId),
   'send-message': ({ messageId }) => sendMessages(messageId),
   'thank-guests': ({ eventId }) => thankGuests(eventId),
   'send-requested-notes': ({ eventId }) => sendRequestedNotes(eventId),

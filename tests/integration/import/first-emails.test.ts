@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { db } from '#lib/db/client'
-import { announceEvent, writeAnnouncement } from '#lib/events/announcements/commands'
+import { announceEvent, queueAnnouncementMails } from '#lib/events/announcements/commands'
 import { acceptInvitation } from '#lib/events/announcements/invitation'
 import { remindGuests } from '#lib/events/reminders/commands'
 import { importFile } from '#lib/import/commands'
@@ -14,7 +14,7 @@ it('tells an imported subscriber why they are invited, and does not ask for thei
   const [olga, event] = [await aMember('Olga', 'organizer'), await anEvent()]
   valued(await importFile(olga, file, agreed))
   valued(await announceEvent(olga, event.id))
-  await writeAnnouncement(event.id)
+  await queueAnnouncementMails(event.id)
   await deliver()
   const [mail] = await mailbox('ana@example.org')
   expect(mail?.text).toContain('Our form')
