@@ -13,7 +13,7 @@ import { unsubscribeToken, whySubscribed } from '#lib/people/subscriptions/queri
 import { getSite } from '#lib/site/queries'
 import { invitationToken } from './invitation.ts'
 import { judgeAnnouncement } from './rules.ts'
-import { seenTeaser } from './seen-topics.ts'
+import { approvedTeaser } from './seen-topics.ts'
 import { isRecipient, type Recipient } from './store.ts'
 
 const seatLabel = (event: Event) => (event.approves ? 'Ask for a seat' : 'Save my seat')
@@ -92,10 +92,10 @@ export const announcementMails = (teaser: Teaser): Pick<MailTemplates, 'event-an
   'event-announced': async ({ eventId, subscriptionId }, to) => {
     const event = await store.findEvent(eventId)
     if (!event || !judgeAnnouncement(event, new Date()).ok) return null
-    if (!subscriptionId) return testMail(event, await seenTeaser(event, teaser))
+    if (!subscriptionId) return testMail(event, await approvedTeaser(event, teaser))
     const reader = { id: subscriptionId, email: to }
     return (await isRecipient(eventId, reader))
-      ? announcementMail(event, reader, await seenTeaser(event, teaser))
+      ? announcementMail(event, reader, await approvedTeaser(event, teaser))
       : null
   },
 })

@@ -10,7 +10,7 @@ import type { RenderedMail } from '#lib/mail/kinds'
 import { ok, organizersOnly, type Result } from '#lib/result'
 import { announcementMail } from './mail.ts'
 import { judgeAnnouncement } from './rules.ts'
-import { previewTeaser, seenTeaser } from './seen-topics.ts'
+import { approvedTeaser, previewTeaser } from './seen-topics.ts'
 import { countRecipients, findAnnouncement, listUnannounced } from './store.ts'
 
 /** Whether an event was announced to subscribers, or can be. */
@@ -52,7 +52,7 @@ export async function getAnnouncement(
   if (!event || !standing) return noSuchEvent()
   const isDone = standing.state === 'sent' && standing.late === 0
   const { blocks, topics } = isDone
-    ? { blocks: await seenTeaser(event, teaser), topics: event.inviteTopics }
+    ? { blocks: await approvedTeaser(event, teaser), topics: event.inviteTopics }
     : await previewTeaser(event, teaser)
   return ok({ event, standing, mail: await announcementMail(event, null, blocks), topics })
 }

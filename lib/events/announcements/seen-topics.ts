@@ -20,6 +20,6 @@ export async function previewTeaser(
 }
 
 /** The teaser for a real email: only the topics that an organizer has previewed. */
-export function seenTeaser(event: { id: string; inviteTopics: string }, teaser: Teaser): Promise<MailBlock[]> {
+export function approvedTeaser(event: { id: string; inviteTopics: string }, teaser: Teaser): Promise<MailBlock[]> {
   return teaser(event, (title) => event.inviteTopics.includes(hashOf(title)))
 }

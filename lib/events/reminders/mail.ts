@@ -1,6 +1,6 @@
 import { visitor } from '#lib/auth/actor'
 import { env } from '#lib/env'
-import { seenTeaser } from '#lib/events/announcements/seen-topics'
+import { approvedTeaser } from '#lib/events/announcements/seen-topics'
 import { manageLink } from '#lib/events/calendar/queries'
 import { joinUrlOf } from '#lib/events/join/queries-link'
 import { becauseOfRsvp, eventCard, rsvpForMail, subjectOf, type Teaser, zoneOf } from '#lib/events/mail-parts'
@@ -72,7 +72,7 @@ export const reminderMails = (teaser: Teaser): Pick<MailTemplates, 'event-remind
         ...duty,
         { text: 'Your seat is saved. What should we talk about? Propose a topic, or vote on what’s there.' },
         { link: { label: 'See the topics', url: env().siteUrl + paths.event(event.slug) } },
-        ...(await seenTeaser(event, teaser)),
+        ...(await approvedTeaser(event, teaser)),
         ...(await arrival(rsvp, link)),
         { text: 'Can’t make it?', links: [{ label: 'Change or cancel your RSVP', url: link }] },
       ],
