@@ -84,7 +84,7 @@ async function writeBatch(eventId: string): Promise<boolean> {
   return transaction(async (tx) => {
     const announcement = await store.lockAnnouncement(tx, eventId)
     if (!announcement || announcement.finishedAt) return false
-    const next = await store.takeRecipients(tx, eventId, announcement.reached, mailBatch)
+    const next = await store.claimRecipients(tx, eventId, announcement.reached, mailBatch)
     const mails = next.map(({ id: subscriptionId, email: to }) => ({
       kind: 'event-announced' as const,
       to,

@@ -21,7 +21,7 @@ export async function countRecipients(tx: Tx, eventId: string): Promise<number> 
 }
 
 /** Marks the recipients after a given subscription as invited, and returns them in id order. */
-export async function takeRecipients(
+export async function claimRecipients(
   tx: Tx,
   eventId: string,
   after: string | null,
