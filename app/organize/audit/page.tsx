@@ -8,7 +8,7 @@ import { Pager } from '#components/desk/pager.tsx'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { zoneName } from '#lib/date-format'
-import { getAudit } from '#lib/events/audit/queries'
+import { getAuditLog } from '#lib/events/audit/queries'
 import { auditWish } from '#lib/events/audit/schema'
 import { auditSubjects } from '#lib/events/audit/view'
 import { paths } from '#lib/paths'
@@ -20,7 +20,7 @@ export const metadata: Metadata = { title: 'Organize: audit log', robots: { inde
 export default async function AuditPage({ searchParams }: PageProps<'/organize/audit'>): Promise<ReactNode> {
   const actor = await requireMember(paths.organizeAudit())
   const { of, page } = auditWish.parse(await searchParams)
-  const log = await getAudit(actor, { subject: of, page })
+  const log = await getAuditLog(actor, { subject: of, page })
   if (!log.ok) return refusedPage(log.failure)
   const zone = actor.timeZone ?? (await currentSite()).timeZone
   const { rows, pages, total } = log.value

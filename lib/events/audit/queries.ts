@@ -4,7 +4,7 @@ import { listAudit } from './store.ts'
 import { type AuditPage, type AuditSubject, auditPageSize } from './view.ts'
 
 /** A page of the audit log, newest first; the last page if `page` is too high. For organizers. */
-export async function getAudit(
+export async function getAuditLog(
   actor: Actor,
   wish: { subject: AuditSubject | null; page: number },
 ): Promise<Result<AuditPage>> {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { type Member, visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { getAudit } from '#lib/events/audit/queries'
+import { getAuditLog } from '#lib/events/audit/queries'
 import { setRole } from '#lib/people/commands'
 import { importsOf, readSources } from '#tests/support/architecture-files'
 import { type Case, deskCommands } from '#tests/support/desk-commands'
@@ -54,21 +54,21 @@ it('can be read by organizers only, by page and kind of subject', async () => {
   await someEntries(olga, 52)
   const wish = { subject: null, page: 1 }
   for (const actor of [visitor, await aMember('Sam')])
-    expect(await getAudit(actor, wish)).toMatchObject({ failure: { code: 'organizers-only' } })
+    expect(await getAuditLog(actor, wish)).toMatchObject({ failure: { code: 'organizers-only' } })
 
-  const first = valued(await getAudit(olga, wish))
+  const first = valued(await getAuditLog(olga, wish))
   expect(first).toMatchObject({ page: 1, pages: 2, total: 52 })
   expect(first.rows).toHaveLength(50)
   expect(first.rows[0]).toMatchObject({ act: 'role-changed', title: 'Mia', by: { kind: 'person', name: 'Olga' } })
-  expect(valued(await getAudit(olga, { subject: 'person', page: 99 }))).toMatchObject({ page: 2, rows: [{}, {}] })
-  expect(valued(await getAudit(olga, { subject: 'event', page: 1 }))).toMatchObject({ rows: [], total: 0, pages: 1 })
+  expect(valued(await getAuditLog(olga, { subject: 'person', page: 99 }))).toMatchObject({ page: 2, rows: [{}, {}] })
+  expect(valued(await getAuditLog(olga, { subject: 'event', page: 1 }))).toMatchObject({ rows: [], total: 0, pages: 1 })
 })
 
 it('shows current names, and none of deleted people', async () => {
   const olga = await aMember('Olga', 'organizer')
   await someEntries(olga, 1)
   await db().person.update({ where: { id: olga.id }, data: { name: 'Olga Other' } })
-  const page = () => getAudit(olga, { subject: null, page: 1 }).then(valued)
+  const page = () => getAuditLog(olga, { subject: null, page: 1 }).then(valued)
   expect((await page()).rows[0]).toMatchObject({ by: { kind: 'person', name: 'Olga Other' } })
   await db().person.deleteMany()
   expect((await page()).rows[0]).toMatchObject({ by: { kind: 'gone' }, title: null })
