@@ -9,7 +9,7 @@ import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { zoneName } from '#lib/date-format'
 import { getAuditLog } from '#lib/events/audit/queries'
-import { auditWish } from '#lib/events/audit/schema'
+import { auditQuery } from '#lib/events/audit/schema'
 import { auditSubjects } from '#lib/events/audit/view'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/current'
@@ -19,7 +19,7 @@ export const metadata: Metadata = { title: 'Organize: audit log', robots: { inde
 
 export default async function AuditPage({ searchParams }: PageProps<'/organize/audit'>): Promise<ReactNode> {
   const actor = await requireMember(paths.organizeAudit())
-  const { of, page } = auditWish.parse(await searchParams)
+  const { of, page } = auditQuery.parse(await searchParams)
   const log = await getAuditLog(actor, { subject: of, page })
   if (!log.ok) return refusedPage(log.failure)
   const zone = actor.timeZone ?? (await currentSite()).timeZone
