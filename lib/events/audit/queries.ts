@@ -1,6 +1,6 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { ok, organizersOnly, type Result } from '#lib/result'
-import { listAudit } from './store.ts'
+import { listAuditEntries } from './store.ts'
 import { type AuditPage, type AuditSubject, auditPageSize } from './view.ts'
 
 /** A page of the audit log, newest first; the last page if `page` is too high. For organizers. */
@@ -10,9 +10,9 @@ export async function getAuditLog(
 ): Promise<Result<AuditPage>> {
   if (!isOrganizer(actor)) return organizersOnly('see this')
   const range = (page: number) => ({ limit: auditPageSize, offset: (page - 1) * auditPageSize })
-  const asked = await listAudit(wish.subject, range(wish.page))
+  const asked = await listAuditEntries(wish.subject, range(wish.page))
   const pages = Math.max(1, Math.ceil(asked.total / auditPageSize))
   const page = Math.min(wish.page, pages)
-  const { rows, total } = page === wish.page ? asked : await listAudit(wish.subject, range(page))
+  const { rows, total } = page === wish.page ? asked : await listAuditEntries(wish.subject, range(page))
   return ok({ rows, page, pages, total })
 }

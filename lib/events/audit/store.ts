@@ -5,7 +5,7 @@ import type { AuditRow, AuditSubject } from './view.ts'
 type Row = Omit<AuditRow, 'by'> & { actorId: string | null; actorName: string | null }
 
 /** Entries of the audit log, newest first, with current names and titles; and their total number. */
-export async function listAudit(
+export async function listAuditEntries(
   subject: AuditSubject | null,
   range: { limit: number; offset: number },
 ): Promise<{ rows: AuditRow[]; total: number }> {
