@@ -77,7 +77,7 @@ export function calendarEvent(
 }
 
 /** The fields that an RSVP link's token is built from. */
-export type HeldRsvp = {
+export type RsvpTokenFields = {
   id: string
   event: { id: string; endsAt: Date }
   person: { email: string }
@@ -85,12 +85,12 @@ export type HeldRsvp = {
 }
 
 /** The token in the links of an RSVP. */
-export function rsvpToken({ id, event, person, generation }: HeldRsvp): string {
+export function rsvpToken({ id, event, person, generation }: RsvpTokenFields): string {
   return makeToken(id, linkExpiry(event.endsAt), rsvpScope({ eventId: event.id, email: person.email, generation }))
 }
 
 /** The URL of the page where a guest confirms, changes or cancels an RSVP. */
-export function manageLink(rsvp: HeldRsvp): string {
+export function manageLink(rsvp: RsvpTokenFields): string {
   return env().siteUrl + paths.rsvp(rsvpToken(rsvp))
 }
 
@@ -98,7 +98,7 @@ export function manageLink(rsvp: HeldRsvp): string {
 export type AddLinks = OutlookLinks & { google: string; file: string }
 
 /** The “Add to calendar” links of a guest with a seat. They include the guest's link to join. */
-export function addLinksOf(rsvp: HeldRsvp & { event: Told; sequence: number }, community: string): AddLinks {
+export function addLinksOf(rsvp: RsvpTokenFields & { event: Told; sequence: number }, community: string): AddLinks {
   const { event, sequence } = rsvp
   const entry = { ...calendarEvent(event, sequence, community, joinUrlOf(rsvp)), title: event.title }
   const file = `${paths.eventCalendar(event.slug)}?rsvp=${rsvpToken(rsvp)}`
@@ -107,7 +107,7 @@ export function addLinksOf(rsvp: HeldRsvp & { event: Told; sequence: number }, c
 
 /** The iCalendar invitation (METHOD:REQUEST) for a guest with a seat. */
 export async function invitationOf(
-  rsvp: HeldRsvp & { event: Told; person: { name: string; email: string }; sequence: number },
+  rsvp: RsvpTokenFields & { event: Told; person: { name: string; email: string }; sequence: number },
   community: string,
 ): Promise<string> {
   const { event, person, sequence } = rsvp
