@@ -10,7 +10,7 @@ import { placeLabel } from '#lib/events/view'
 import { excerptOf } from '#lib/markdown/excerpt'
 import { findCalendarOwner } from '#lib/people/calendar/queries'
 import { externalSiteName, getSite } from '#lib/site/queries'
-import { aboutEvent, calendarEvent, eventUrl, organizerOf } from './queries.ts'
+import { aboutEvent, calendarEvent, calendarOrganizerOf, eventUrl } from './queries.ts'
 import { calendarSpan } from './rules-feeds.ts'
 import * as store from './store-feeds.ts'
 
@@ -19,7 +19,7 @@ export async function getPublicCalendar(actor: Actor): Promise<string> {
   const [site, events] = await Promise.all([getSite(actor), store.listPublicEvents(calendarSpan(new Date()))])
   const name = externalSiteName(site)
   const entries = events.map((event) => entryOf(event, name, { sequence: event.sequence }))
-  return toFeed(name, entries, organizerOf(name))
+  return toFeed(name, entries, calendarOrganizerOf(name))
 }
 
 /**
@@ -33,7 +33,7 @@ export async function getOwnCalendar(actor: Actor, token: string): Promise<strin
   return toFeed(
     `My events, ${name}`,
     events.map((event) => ownEntryOf(event, name)),
-    organizerOf(name),
+    calendarOrganizerOf(name),
   )
 }
 

@@ -45,7 +45,7 @@ export function uidOf(event: { id: string; uid?: string | null }): string {
  * The iCalendar ORGANIZER. It has the sender's address, because email programs distrust invitations where the two
  * differ.
  */
-export function organizerOf(community: string): CalendarPerson {
+export function calendarOrganizerOf(community: string): CalendarPerson {
   return { name: community, email: senderOf(env().mailFrom) }
 }
 
@@ -122,7 +122,7 @@ export async function invitationOf(
   ].join('\n\n')
   const attendee = { name: person.name || person.email, email: person.email }
   const entry = { ...calendarEvent(event, sequence, community, joinUrl), description }
-  return toCalendar({ method: 'REQUEST', attendee, replies }, entry, organizerOf(community))
+  return toCalendar({ method: 'REQUEST', attendee, replies }, entry, calendarOrganizerOf(community))
 }
 
 /** The iCalendar cancellation (METHOD:CANCEL) that removes a canceled event or RSVP from a guest's calendar. */
@@ -134,7 +134,7 @@ export function withdrawalOf(
   const { event, person } = rsvp
   const attendee = { name: person.name || person.email, email: person.email }
   const entry = { ...calendarEvent(event, sequence, community, null), description: eventUrl(event) }
-  return toCalendar({ method: 'CANCEL', attendee }, entry, organizerOf(community))
+  return toCalendar({ method: 'CANCEL', attendee }, entry, calendarOrganizerOf(community))
 }
 
 /** The paragraphs of a calendar entry's description: an excerpt, and the link to the event's page. */
@@ -146,5 +146,5 @@ export function aboutEvent(event: { slug: string; summaryTree: Root }): string[]
 export function publicationOf(event: Event, community: string): string {
   const description = aboutEvent({ ...event, summaryTree: event.summaryTree as unknown as Root }).join('\n\n')
   const entry = { ...calendarEvent(event, event.sequence, community, null), title: event.title, description }
-  return toCalendar({ method: 'PUBLISH' }, entry, organizerOf(community))
+  return toCalendar({ method: 'PUBLISH' }, entry, calendarOrganizerOf(community))
 }
