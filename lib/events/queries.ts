@@ -2,7 +2,13 @@ import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { checkToken, readToken } from '#lib/auth/token'
 import { db } from '#lib/db/client'
 import type { Person, Rsvp } from '#lib/db/generated/client'
-import { type AddLinks, addLinksOf, invitationOf, publicationOf, rsvpToken } from '#lib/events/calendar/queries'
+import {
+  type AddToCalendarLinks,
+  addLinksOf,
+  invitationOf,
+  publicationOf,
+  rsvpToken,
+} from '#lib/events/calendar/queries'
 import { judgeDoorHost } from '#lib/events/check-in/queries'
 import { countAttendance } from '#lib/events/check-in/store-came'
 import { judgeHost } from '#lib/events/guests/queries'
@@ -65,7 +71,7 @@ export async function getEventCalendar(
 }
 
 /** The “Add to calendar” links for the page of an RSVP link; null if the guest has no seat. */
-export async function getAddLinks(actor: Actor, link: RsvpLinkView): Promise<AddLinks | null> {
+export async function getAddLinks(actor: Actor, link: RsvpLinkView): Promise<AddToCalendarLinks | null> {
   if (link.state !== 'going' || link.personId === null || link.event.status !== 'published') return null
   const seat = await findRsvp(db(), link.event.id, link.personId)
   const rsvp = seat && (await findRsvpForMail(seat.id, link.email))

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
-import type { AddLinks } from '#lib/events/calendar/queries'
+import type { AddToCalendarLinks } from '#lib/events/calendar/queries'
 
 /** Links that add an event to the guest's own calendar. */
-export function AddToCalendar({ links }: { links: AddLinks }): ReactNode {
+export function AddToCalendar({ links }: { links: AddToCalendarLinks }): ReactNode {
   return (
     <>
       Add to <Out to={links.google}>Google Calendar</Out>, <Out to={links.outlook}>Outlook.com</Out>,{' '}

@@ -95,10 +95,13 @@ export function manageLink(rsvp: RsvpTokenFields): string {
 }
 
 /** The “Add to calendar” links. `file` is the path of the .ics file on this site. */
-export type AddLinks = OutlookLinks & { google: string; file: string }
+export type AddToCalendarLinks = OutlookLinks & { google: string; file: string }
 
 /** The “Add to calendar” links of a guest with a seat. They include the guest's link to join. */
-export function addLinksOf(rsvp: RsvpTokenFields & { event: Told; sequence: number }, community: string): AddLinks {
+export function addLinksOf(
+  rsvp: RsvpTokenFields & { event: Told; sequence: number },
+  community: string,
+): AddToCalendarLinks {
   const { event, sequence } = rsvp
   const entry = { ...calendarEvent(event, sequence, community, joinUrlOf(rsvp)), title: event.title }
   const file = `${paths.eventCalendar(event.slug)}?rsvp=${rsvpToken(rsvp)}`
