@@ -2,7 +2,13 @@ import { visitor } from '#lib/auth/actor'
 import { dateTileOf, formatEventTime, timeForReader } from '#lib/date-format'
 import { db, type Tx } from '#lib/db/client'
 import { env } from '#lib/env'
-import { addLinksOf, calendarHost, invitationOf, manageLink, withdrawalOf } from '#lib/events/calendar/queries'
+import {
+  addToCalendarLinksOf,
+  calendarHost,
+  invitationOf,
+  manageLink,
+  withdrawalOf,
+} from '#lib/events/calendar/queries'
 import { joinUrlOf } from '#lib/events/join/queries-link'
 import { markJoinLink } from '#lib/events/join/store'
 import { mailCover } from '#lib/events/pictures/mail'
@@ -145,7 +151,7 @@ export async function invite(
   const site = await getSite(visitor)
   const link = manageLink(rsvp)
   const joinUrl = joinUrlOf(rsvp)
-  const add = addLinksOf(rsvp, site.name)
+  const add = addToCalendarLinksOf(rsvp, site.name)
   const mail = layMail(
     subjectOf(subject, event),
     site,

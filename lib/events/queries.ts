@@ -4,7 +4,7 @@ import { db } from '#lib/db/client'
 import type { Person, Rsvp } from '#lib/db/generated/client'
 import {
   type AddToCalendarLinks,
-  addLinksOf,
+  addToCalendarLinksOf,
   invitationOf,
   publicationOf,
   rsvpToken,
@@ -75,7 +75,7 @@ export async function getAddLinks(actor: Actor, link: RsvpLinkView): Promise<Add
   if (link.state !== 'going' || link.personId === null || link.event.status !== 'published') return null
   const seat = await findRsvp(db(), link.event.id, link.personId)
   const rsvp = seat && (await findRsvpForMail(seat.id, link.email))
-  return rsvp && addLinksOf(rsvp, (await getSite(actor)).name)
+  return rsvp && addToCalendarLinksOf(rsvp, (await getSite(actor)).name)
 }
 
 /** The RSVP of the token or the actor, if it has a seat. */

@@ -98,7 +98,7 @@ export function manageLink(rsvp: RsvpTokenFields): string {
 export type AddToCalendarLinks = OutlookLinks & { google: string; file: string }
 
 /** The “Add to calendar” links of a guest with a seat. They include the guest's link to join. */
-export function addLinksOf(
+export function addToCalendarLinksOf(
   rsvp: RsvpTokenFields & { event: Told; sequence: number },
   community: string,
 ): AddToCalendarLinks {
