@@ -5,7 +5,7 @@ import { env } from '#lib/env'
 import {
   addToCalendarLinksOf,
   calendarHost,
-  invitationOf,
+  invitationIcsOf,
   manageLink,
   withdrawalOf,
 } from '#lib/events/calendar/queries'
@@ -183,7 +183,7 @@ export async function invite(
   if (joinUrl) await markJoinLink(rsvpId)
   // A regular gets the calendar attachment later, shortly before the event.
   if (sequence < 0) return mail
-  return { ...mail, calendar: { method: 'REQUEST', text: await invitationOf(rsvp, site.name) } }
+  return { ...mail, calendar: { method: 'REQUEST', text: await invitationIcsOf(rsvp, site.name) } }
 }
 
 /**

@@ -5,7 +5,7 @@ import type { Person, Rsvp } from '#lib/db/generated/client'
 import {
   type AddToCalendarLinks,
   addToCalendarLinksOf,
-  invitationOf,
+  invitationIcsOf,
   publicationOf,
   rsvpToken,
 } from '#lib/events/calendar/queries'
@@ -67,7 +67,7 @@ export async function getEventCalendar(
   const { name } = await getSite(actor)
   const rsvp = event.status === 'published' ? await findSeat(actor, event.id, token) : null
   if (!rsvp) return { method: 'PUBLISH', text: publicationOf(event, name) }
-  return { method: 'REQUEST', text: await invitationOf({ ...rsvp, event: attended(event, rsvp.mode) }, name) }
+  return { method: 'REQUEST', text: await invitationIcsOf({ ...rsvp, event: attended(event, rsvp.mode) }, name) }
 }
 
 /** The “Add to calendar” links for the page of an RSVP link; null if the guest has no seat. */

@@ -109,7 +109,7 @@ export function addToCalendarLinksOf(
 }
 
 /** The iCalendar invitation (METHOD:REQUEST) for a guest with a seat. */
-export async function invitationOf(
+export async function invitationIcsOf(
   rsvp: RsvpTokenFields & { event: Told; person: { name: string; email: string }; sequence: number },
   community: string,
 ): Promise<string> {
