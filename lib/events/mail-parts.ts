@@ -5,9 +5,9 @@ import { env } from '#lib/env'
 import {
   addToCalendarLinksOf,
   calendarHost,
+  cancellationIcsOf,
   invitationIcsOf,
   manageLink,
-  withdrawalOf,
 } from '#lib/events/calendar/queries'
 import { joinUrlOf } from '#lib/events/join/queries-link'
 import { markJoinLink } from '#lib/events/join/store'
@@ -197,7 +197,7 @@ export function withWithdrawal(
 ): RenderedMail {
   return sequence === null
     ? mail
-    : { ...mail, calendar: { method: 'CANCEL', text: withdrawalOf(rsvp, sequence, community) } }
+    : { ...mail, calendar: { method: 'CANCEL', text: cancellationIcsOf(rsvp, sequence, community) } }
 }
 
 /** The button for someone whose event or RSVP is canceled. */

@@ -129,7 +129,7 @@ export async function invitationIcsOf(
 }
 
 /** The iCalendar cancellation (METHOD:CANCEL) that removes a canceled event or RSVP from a guest's calendar. */
-export function withdrawalOf(
+export function cancellationIcsOf(
   rsvp: { event: Told; person: { name: string; email: string } },
   sequence: number,
   community: string,

@@ -1,5 +1,5 @@
 import { visitor } from '#lib/auth/actor'
-import { manageLink, withdrawalOf } from '#lib/events/calendar/queries'
+import { cancellationIcsOf, manageLink } from '#lib/events/calendar/queries'
 import { newsForRole } from '#lib/events/changes/mail'
 import { changeWords } from '#lib/events/changes/rules-notices'
 import { guestState } from '#lib/events/guests/rules'
@@ -77,7 +77,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, Asking>> = {
       becauseOfRsvp(),
     )
     const guest = { event, person: { name: '', email: to } }
-    return { ...mail, calendar: { method: 'CANCEL', text: withdrawalOf(guest, sequence, site.name) } }
+    return { ...mail, calendar: { method: 'CANCEL', text: cancellationIcsOf(guest, sequence, site.name) } }
   },
   // Shows no name or topic, since someone else may have entered this email address.
   'rsvp-request': async ({ requestId }, to) => {
