@@ -6,7 +6,7 @@ import {
   type AddToCalendarLinks,
   addToCalendarLinksOf,
   invitationIcsOf,
-  publicationOf,
+  publicIcsOf,
   rsvpToken,
 } from '#lib/events/calendar/queries'
 import { judgeDoorHost } from '#lib/events/check-in/queries'
@@ -66,7 +66,7 @@ export async function getEventCalendar(
   if (!event || event.status === 'draft') return null
   const { name } = await getSite(actor)
   const rsvp = event.status === 'published' ? await findSeat(actor, event.id, token) : null
-  if (!rsvp) return { method: 'PUBLISH', text: publicationOf(event, name) }
+  if (!rsvp) return { method: 'PUBLISH', text: publicIcsOf(event, name) }
   return { method: 'REQUEST', text: await invitationIcsOf({ ...rsvp, event: attended(event, rsvp.mode) }, name) }
 }
 

@@ -146,7 +146,7 @@ export function aboutEvent(event: { slug: string; summaryTree: Root }): string[]
 }
 
 /** A public calendar entry, without the link to join. */
-export function publicationOf(event: Event, community: string): string {
+export function publicIcsOf(event: Event, community: string): string {
   const description = aboutEvent({ ...event, summaryTree: event.summaryTree as unknown as Root }).join('\n\n')
   const entry = { ...calendarEvent(event, event.sequence, community, null), title: event.title, description }
   return toCalendar({ method: 'PUBLISH' }, entry, calendarOrganizerOf(community))
