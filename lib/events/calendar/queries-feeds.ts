@@ -10,7 +10,7 @@ import { placeLabel } from '#lib/events/view'
 import { excerptOf } from '#lib/markdown/excerpt'
 import { findCalendarOwner } from '#lib/people/calendar/queries'
 import { externalSiteName, getSite } from '#lib/site/queries'
-import { aboutEvent, calendarEvent, calendarOrganizerOf, eventUrl } from './queries.ts'
+import { calendarDescriptionOf, calendarEvent, calendarOrganizerOf, eventUrl } from './queries.ts'
 import { calendarSpan } from './rules-feeds.ts'
 import * as store from './store-feeds.ts'
 
@@ -41,7 +41,7 @@ type Own = { sequence: number; joinUrl?: string | null; tentative?: boolean; tit
 
 function entryOf(event: store.PublicEvent, community: string, own: Own): FeedEvent {
   const { sequence, joinUrl = null, tentative = false, title = event.title, first = [] } = own
-  const description = [...first, ...aboutEvent(event)].join('\n\n')
+  const description = [...first, ...calendarDescriptionOf(event)].join('\n\n')
   const entry = calendarEvent(event, sequence, community, joinUrl)
   return { ...entry, title, description, tentative, stampedAt: event.updatedAt }
 }

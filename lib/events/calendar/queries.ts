@@ -141,13 +141,15 @@ export function cancellationIcsOf(
 }
 
 /** The paragraphs of a calendar entry's description: an excerpt, and the link to the event's page. */
-export function aboutEvent(event: { slug: string; summaryTree: Root }): string[] {
+export function calendarDescriptionOf(event: { slug: string; summaryTree: Root }): string[] {
   return [excerptOf(event.summaryTree, 400), `Details and topics: ${eventUrl(event)}`].filter(Boolean)
 }
 
 /** A public calendar entry, without the link to join. */
 export function publicIcsOf(event: Event, community: string): string {
-  const description = aboutEvent({ ...event, summaryTree: event.summaryTree as unknown as Root }).join('\n\n')
+  const description = calendarDescriptionOf({ ...event, summaryTree: event.summaryTree as unknown as Root }).join(
+    '\n\n',
+  )
   const entry = { ...calendarEvent(event, event.sequence, community, null), title: event.title, description }
   return toCalendar({ method: 'PUBLISH' }, entry, calendarOrganizerOf(community))
 }
