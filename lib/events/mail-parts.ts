@@ -7,7 +7,7 @@ import {
   calendarHost,
   cancellationIcsOf,
   invitationIcsOf,
-  manageLink,
+  manageRsvpUrl,
 } from '#lib/events/calendar/queries'
 import { joinUrlOf } from '#lib/events/join/queries-link'
 import { markJoinLink } from '#lib/events/join/store'
@@ -149,7 +149,7 @@ export async function invite(
   const { event, plusOnes } = rsvp
   if (isOver(event)) return null
   const site = await getSite(visitor)
-  const link = manageLink(rsvp)
+  const link = manageRsvpUrl(rsvp)
   const joinUrl = joinUrlOf(rsvp)
   const add = addToCalendarLinksOf(rsvp, site.name)
   const mail = layMail(

@@ -90,7 +90,7 @@ export function rsvpToken({ id, event, person, generation }: RsvpTokenFields): s
 }
 
 /** The URL of the page where a guest confirms, changes or cancels an RSVP. */
-export function manageLink(rsvp: RsvpTokenFields): string {
+export function manageRsvpUrl(rsvp: RsvpTokenFields): string {
   return env().siteUrl + paths.rsvp(rsvpToken(rsvp))
 }
 
@@ -121,7 +121,7 @@ export async function invitationIcsOf(
     ...(joinUrl ? [`Join online: ${mailedUrl(joinUrl)}`] : []),
     ...(details ? [details] : []),
     `See the topics: ${eventUrl(event)}`,
-    `Can’t make it? ${replies ? 'Answer “No”, or cancel here' : 'A “No” in your calendar doesn’t reach us. Cancel here'}: ${manageLink(rsvp)}`,
+    `Can’t make it? ${replies ? 'Answer “No”, or cancel here' : 'A “No” in your calendar doesn’t reach us. Cancel here'}: ${manageRsvpUrl(rsvp)}`,
   ].join('\n\n')
   const attendee = { name: person.name || person.email, email: person.email }
   const entry = { ...calendarEvent(event, sequence, community, joinUrl), description }

@@ -1,6 +1,6 @@
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { eventUrl, manageLink } from '#lib/events/calendar/queries'
+import { eventUrl, manageRsvpUrl } from '#lib/events/calendar/queries'
 import { guestState } from '#lib/events/guests/rules'
 import {
   becauseOfRsvp,
@@ -180,7 +180,7 @@ async function entryOf({ kind, payload }: MailPart, to: string) {
   const standing = rsvp
     ? {
         text: standings[guestState(rsvp, rsvp.person)] ?? 'Your RSVP has ended.',
-        links: [{ label: 'See or change your RSVP', url: manageLink(rsvp) }],
+        links: [{ label: 'See or change your RSVP', url: manageRsvpUrl(rsvp) }],
       }
     : reader
       ? { text: 'You’re invited.', links: [reader.button.link] }

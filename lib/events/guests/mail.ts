@@ -1,7 +1,7 @@
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
-import { manageLink } from '#lib/events/calendar/queries'
+import { manageRsvpUrl } from '#lib/events/calendar/queries'
 import { eventCard, isOver, subjectOf } from '#lib/events/mail-parts'
 import { findRequestForMail } from '#lib/events/rsvp/store'
 import type { MailTemplates } from '#lib/mail/kinds'
@@ -12,7 +12,7 @@ import { getSite } from '#lib/site/queries'
 
 /** The button with which an imported guest confirms their RSVP request. */
 export function askedButton(event: Event, { id, email }: { id: string; email: string }): { link: MailLink } {
-  return { link: { label: 'Review and confirm', url: manageLink({ id, event, person: { email }, generation: 0 }) } }
+  return { link: { label: 'Review and confirm', url: manageRsvpUrl({ id, event, person: { email }, generation: 0 }) } }
 }
 
 /** Asks someone on an imported list to RSVP, with the organizer's own message. */

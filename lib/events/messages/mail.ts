@@ -5,7 +5,7 @@ import type { Event, GuestMessage } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { seatButton } from '#lib/events/announcements/mail'
 import { isRecipient, type Recipient } from '#lib/events/announcements/store'
-import { manageLink } from '#lib/events/calendar/queries'
+import { manageRsvpUrl } from '#lib/events/calendar/queries'
 import { joinUrlOf } from '#lib/events/join/queries-link'
 import { becauseOfRsvp, eventCard, forSubscriber, isOver, rsvpForMail, zoneOf } from '#lib/events/mail-parts'
 import { judgeInTime, judgeOpen } from '#lib/events/rules'
@@ -47,7 +47,7 @@ async function readerOf(
     if (!rsvp || rsvp.status === 'cancelled') return null
     const reader = { why: becauseOfRsvp(rsvp), blocks: [], zone: zoneOf(rsvp) }
     if (rsvp.event.status === 'cancelled') return published ? null : reader
-    const link = { label: 'Change or cancel your RSVP', url: manageLink(rsvp) }
+    const link = { label: 'Change or cancel your RSVP', url: manageRsvpUrl(rsvp) }
     const joinUrl = rsvp.status === 'going' && !isOver(rsvp.event) ? joinUrlOf(rsvp) : null
     return { ...reader, attended: rsvp.event, joinUrl, blocks: [{ text: 'Can’t make it?', links: [link] }] }
   }

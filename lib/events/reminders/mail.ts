@@ -1,7 +1,7 @@
 import { visitor } from '#lib/auth/actor'
 import { env } from '#lib/env'
 import { approvedTeaser } from '#lib/events/announcements/seen-topics'
-import { manageLink } from '#lib/events/calendar/queries'
+import { manageRsvpUrl } from '#lib/events/calendar/queries'
 import { joinUrlOf } from '#lib/events/join/queries-link'
 import { becauseOfRsvp, eventCard, rsvpForMail, subjectOf, type Teaser, zoneOf } from '#lib/events/mail-parts'
 import { rolesOf } from '#lib/events/roles/store'
@@ -29,7 +29,7 @@ export const reminderMails = (teaser: Teaser): Pick<MailTemplates, 'event-remind
     }
     const site = await getSite(visitor)
     const joinUrl = joinUrlOf(rsvp)
-    const link = manageLink(rsvp)
+    const link = manageRsvpUrl(rsvp)
     const roles = await rolesOf(event.id, rsvp.personId)
     const duty = roles.length > 0 ? [{ text: `You’re ${doingWords(roles)} at this event. Thank you!` }] : []
     if (reminder === 'hour')

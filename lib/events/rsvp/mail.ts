@@ -1,5 +1,5 @@
 import { visitor } from '#lib/auth/actor'
-import { cancellationIcsOf, manageLink } from '#lib/events/calendar/queries'
+import { cancellationIcsOf, manageRsvpUrl } from '#lib/events/calendar/queries'
 import { newsForRole } from '#lib/events/changes/mail'
 import { changeWords } from '#lib/events/changes/rules-notices'
 import { guestState } from '#lib/events/guests/rules'
@@ -85,7 +85,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, Asking>> = {
     if (request?.event.status !== 'published' || isOver(request.event)) return null
     const { event } = request
     const site = await getSite(visitor)
-    const url = manageLink({ id: request.id, event, person: { email: to }, generation: 0 })
+    const url = manageRsvpUrl({ id: request.id, event, person: { email: to }, generation: 0 })
     return layMail(
       subjectOf('Confirm your RSVP', event),
       site,
@@ -147,7 +147,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, Asking>> = {
         ...(regular ? [{ text: regularNews }] : []),
         ...(note ? [{ text: note }] : []),
         await eventCard(event, site, false, zoneOf(rsvp)),
-        { link: { label: 'View or cancel your RSVP', url: manageLink(rsvp) } },
+        { link: { label: 'View or cancel your RSVP', url: manageRsvpUrl(rsvp) } },
       ],
       becauseOfRsvp(rsvp),
     )
@@ -171,7 +171,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, Asking>> = {
       [
         { text: `${seats} opened up for you. Accept by ${deadline}. ${otherwise}` },
         await eventCard(event, site, false, zone),
-        { link: { label: 'Accept or decline', url: manageLink(rsvp) } },
+        { link: { label: 'Accept or decline', url: manageRsvpUrl(rsvp) } },
       ],
       becauseOfRsvp(rsvp),
     )
@@ -208,7 +208,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, Asking>> = {
             { text: said },
             ...duty,
             about,
-            { link: { label: waited ? 'Rejoin the waitlist' : 'Undo', url: manageLink(rsvp) } },
+            { link: { label: waited ? 'Rejoin the waitlist' : 'Undo', url: manageRsvpUrl(rsvp) } },
           ],
       becauseOfRsvp(rsvp),
     )
