@@ -4,7 +4,7 @@ export type FeedSpan = {
   endedAfter: Date
   /** Canceled events are included if they were last changed after this time. */
   cancelledAfter: Date
-  most: number
+  limit: number
 }
 
 const day = 86_400_000
@@ -15,5 +15,5 @@ const day = 86_400_000
  */
 export function calendarSpan(now: Date): FeedSpan {
   const before = (days: number) => new Date(now.getTime() - days * day)
-  return { endedAfter: before(365), cancelledAfter: before(30), most: 1_000 }
+  return { endedAfter: before(365), cancelledAfter: before(30), limit: 1_000 }
 }

@@ -31,7 +31,7 @@ export type PublicEvent = Omit<Row, 'summaryTree'> & { summaryTree: Root }
 
 const toPublic = <R extends Row>(row: R) => ({ ...row, summaryTree: row.summaryTree as unknown as Root })
 
-const within = ({ endedAfter, cancelledAfter, most }: FeedSpan) =>
+const within = ({ endedAfter, cancelledAfter, limit: most }: FeedSpan) =>
   ({
     where: {
       OR: [
