@@ -3,7 +3,7 @@ import { recordAct } from '#lib/auth/audit'
 import { allOrNothing, transaction } from '#lib/db/client'
 import { calendarHost } from '#lib/events/calendar/queries'
 import { applyChanges, withManyGuests } from '#lib/events/changes/commands'
-import type { Request } from '#lib/events/changes/commands-requests'
+import type { ChangeRequest } from '#lib/events/changes/commands-requests'
 import { readRequest } from '#lib/events/changes/commands-requests'
 import type { Choices } from '#lib/events/changes/schema'
 import { saveExtras } from '#lib/events/form/commands-extras'
@@ -97,7 +97,7 @@ export function restoreEvent(actor: Actor, id: string, choices?: Choices): Promi
 async function changeEvent(
   actor: Actor,
   id: string,
-  request: Request,
+  request: ChangeRequest,
   choices?: Choices,
   extras?: Extras,
 ): Promise<Result<Outcome>> {

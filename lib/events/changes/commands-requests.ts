@@ -17,13 +17,16 @@ import { readTies } from './store-ties.ts'
 type Edit = { action: 'edit'; revision: number; input: EventInput | EventRecord }
 
 /** An organizer's request to edit an event or change its status. */
-export type Request = Edit | { action: 'publish' | 'unpublish' | 'restore' } | { action: 'cancel'; reason: string }
+export type ChangeRequest =
+  | Edit
+  | { action: 'publish' | 'unpublish' | 'restore' }
+  | { action: 'cancel'; reason: string }
 
 /**
  * Locks an event and its series, and returns the changes that a request causes: first to the event, then the
  * renumbering of other events in its series. Empty if the event already has the requested status. Writes nothing.
  */
-export async function readRequest(tx: Tx, id: string, request: Request): Promise<Result<Change[]>> {
+export async function readRequest(tx: Tx, id: string, request: ChangeRequest): Promise<Result<Change[]>> {
   const series = await lockSeriesOf(tx, id)
   const seats = await lockSeats(tx, id)
   if (!seats) return noSuchEvent()
@@ -58,7 +61,7 @@ function editOf({ event, now }: LockedSeats, { revision, input }: Edit, isExpect
 
 function statusChangeOf(
   { event, now }: LockedSeats,
-  request: Exclude<Request, Edit>,
+  request: Exclude<ChangeRequest, Edit>,
   series: Series | null,
   titles: readonly string[],
 ): Result<Change | null> {
