@@ -4,7 +4,7 @@ import { allOrNothing, transaction } from '#lib/db/client'
 import { calendarHost } from '#lib/events/calendar/queries'
 import { applyChanges, withManyGuests } from '#lib/events/changes/commands'
 import type { ChangeRequest } from '#lib/events/changes/commands-requests'
-import { readRequest } from '#lib/events/changes/commands-requests'
+import { changesForRequest } from '#lib/events/changes/commands-requests'
 import type { Choices } from '#lib/events/changes/schema'
 import { saveExtras } from '#lib/events/form/commands-extras'
 import type { Extras } from '#lib/events/form/schema'
@@ -103,7 +103,7 @@ async function changeEvent(
 ): Promise<Result<Outcome>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   return allOrNothing(async (tx) => {
-    const changes = await readRequest(tx, id, request)
+    const changes = await changesForRequest(tx, id, request)
     if (!changes.ok) return changes
     const done = (await applyChanges(tx, actor, changes.value, choices)).find(({ after }) => after.id === id)
     if (done?.refusal) return { ok: false, failure: done.refusal }
