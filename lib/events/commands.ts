@@ -2,7 +2,7 @@ import type { Actor } from '#lib/auth/actor'
 import { recordAct } from '#lib/auth/audit'
 import { allOrNothing, transaction } from '#lib/db/client'
 import { calendarHost } from '#lib/events/calendar/queries'
-import { applyChanges, withManyGuests } from '#lib/events/changes/commands'
+import { applyChanges, longTransaction } from '#lib/events/changes/commands'
 import type { ChangeRequest } from '#lib/events/changes/commands-requests'
 import { changesForRequest } from '#lib/events/changes/commands-requests'
 import type { Choices } from '#lib/events/changes/schema'
@@ -114,7 +114,7 @@ async function changeEvent(
       request.action === 'edit' ? await saveExtras(tx, { of: 'event', id }, request.input, extras) : ok(null)
     if (!saved.ok) return saved
     return ok({ mailed: done?.notices.length ?? 0, stopped: done?.stoppedMessages.length ?? 0 })
-  }, withManyGuests)
+  }, longTransaction)
 }
 
 /** Deletes a draft that has no topics, notes or sent invitations. Its series then skips that date. */

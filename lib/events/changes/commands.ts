@@ -24,7 +24,7 @@ import * as store from './store.ts'
 /**
  * Options for a transaction that applies changes. With thousands of guests, a small server exceeds the default timeout.
  */
-export const withManyGuests = { timeout: 60_000 }
+export const longTransaction = { timeout: 60_000 }
 
 /** Computes the consequences of a change without writing anything. `actor` is null for a job. */
 export async function planChange(

@@ -2,7 +2,7 @@ import type { Actor } from '#lib/auth/actor'
 import { recordAct } from '#lib/auth/audit'
 import { dayOf } from '#lib/dates'
 import { allOrNothing, type Tx, transaction } from '#lib/db/client'
-import { applyChanges, planChange, withManyGuests } from '#lib/events/changes/commands'
+import { applyChanges, longTransaction, planChange } from '#lib/events/changes/commands'
 import type { Change } from '#lib/events/changes/rules'
 import { mayEditEvents } from '#lib/events/policy'
 import { noSuchSeries } from '#lib/events/rules'
@@ -51,7 +51,7 @@ export async function endSeries(actor: Actor, id: string, end: SeriesEnd): Promi
     await store.updateSeries(tx, id, { rule: ruleOf({ ...pattern, until }), skipped }, now)
     await recordAct(tx, actor, { act: 'series-ended', subject: 'series', subjectId: id })
     return ok(null)
-  }, withManyGuests)
+  }, longTransaction)
 }
 
 /**

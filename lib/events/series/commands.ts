@@ -2,7 +2,7 @@ import type { Actor } from '#lib/auth/actor'
 import { recordAct } from '#lib/auth/audit'
 import { allOrNothing, clockTimestamp, transaction } from '#lib/db/client'
 import { startDueAnnouncements } from '#lib/events/announcements/commands'
-import { applyChanges, withManyGuests } from '#lib/events/changes/commands'
+import { applyChanges, longTransaction } from '#lib/events/changes/commands'
 import type { Choices } from '#lib/events/changes/schema'
 import { saveExtras } from '#lib/events/form/commands-extras'
 import type { Extras } from '#lib/events/form/schema'
@@ -74,7 +74,7 @@ export async function editSeries(
     await startDueAnnouncements(tx, { seriesId: id })
     await recordAct(tx, actor, { act: 'series-edited', subject: 'series', subjectId: id })
     return saveExtras(tx, { of: 'series', id }, input, extras)
-  }, withManyGuests)
+  }, longTransaction)
 }
 
 /**
