@@ -23,7 +23,7 @@ const openings = {
 type Invited = { button: { link: MailLink }; last: MailBlock[]; why: string; headers?: Record<string, string> }
 
 /** Null unless this address was invited to the event, and has not answered. */
-export async function readInvited(event: Event, to: string): Promise<Invited | null> {
+export async function readInviteeParts(event: Event, to: string): Promise<Invited | null> {
   const [reader] = await listInvited(db(), event.id, to)
   if (!reader) return null
   if (reader.askedFrom !== null)
@@ -39,7 +39,7 @@ export const invitedMails: Pick<MailTemplates, 'invitation-changed'> = {
   'invitation-changed': async ({ eventId, news, before }, to) => {
     const event = await findEvent(eventId)
     if (event?.status !== (news === 'cancelled' ? 'cancelled' : 'published') || isOver(event)) return null
-    const reader = await readInvited(event, to)
+    const reader = await readInviteeParts(event, to)
     if (!reader) return null
     const site = await getSite(visitor)
     const changes = before && changeWords(before, event, false, site.hourCycle)

@@ -24,7 +24,7 @@ import type { EventBefore, MailPart, MailPayloads, MailTemplates, RenderedMail }
 import { isolate, layMail, type MailBlock } from '#lib/mail/layout'
 import { readUnheard } from '#lib/mail/store-unsent'
 import { getSite } from '#lib/site/queries'
-import { readInvited } from './mail-invited.ts'
+import { readInviteeParts } from './mail-invited.ts'
 import { changeWords } from './rules-notices.ts'
 
 const becauseOfRole = 'You got this email because of your role at this event.'
@@ -176,7 +176,7 @@ async function entryOf({ kind, payload }: MailPart, to: string) {
   const rsvp = 'rsvpId' in payload && payload.rsvpId ? await rsvpForMail(payload.rsvpId, to) : null
   const event = rsvp?.event ?? ('eventId' in payload ? await findEvent(payload.eventId) : null)
   if (!event) return null
-  const reader = kind === 'invitation-changed' ? await readInvited(event, to) : null
+  const reader = kind === 'invitation-changed' ? await readInviteeParts(event, to) : null
   const standing = rsvp
     ? {
         text: standings[guestState(rsvp, rsvp.person)] ?? 'Your RSVP has ended.',
