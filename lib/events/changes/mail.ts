@@ -58,7 +58,7 @@ async function inviteAgain(
   const { rsvpId, sequence } = own.payload
   const rsvp = await rsvpForMail(rsvpId, to)
   if (rsvp?.status === 'cancelled')
-    return newsForRole(rsvp, own.kind === 'event-changed' ? 'changed' : 'restored', own.payload)
+    return roleNewsMail(rsvp, own.kind === 'event-changed' ? 'changed' : 'restored', own.payload)
   const kinds = ['event-changed' as const, ...openings.map(([kind]) => kind)]
   const parts = [...(await readUnheard(db(), { kinds, to, rsvpId })), own]
   const [, subject = 'Changed', opening] = openings.find(([kind]) => parts.some((part) => part.kind === kind)) ?? []
@@ -75,7 +75,7 @@ async function inviteAgain(
 /**
  * The email for a guest who canceled before it was sent, but has a role and still needs it. Null if they have no role.
  */
-export function newsForRole(
+export function roleNewsMail(
   { eventId, person }: RsvpForMail,
   news: MailPayloads['role-news']['news'],
   words: Pick<MailPayloads['role-news'], 'before' | 'note'> = {},
@@ -92,7 +92,7 @@ export const changeMails: Pick<
   'event-restored': (payload, to) => inviteAgain({ kind: 'event-restored', payload }, to),
   'event-cancelled': async ({ rsvpId, sequence }, to) => {
     const rsvp = await rsvpForMail(rsvpId, to)
-    if (rsvp?.status === 'cancelled') return newsForRole(rsvp, 'cancelled')
+    if (rsvp?.status === 'cancelled') return roleNewsMail(rsvp, 'cancelled')
     if (rsvp?.event.status !== 'cancelled' || isOver(rsvp.event)) return null
     if (sequence !== null && rsvp.sequence !== sequence) return null
     const { event } = rsvp

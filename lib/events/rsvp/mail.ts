@@ -1,6 +1,6 @@
 import { visitor } from '#lib/auth/actor'
 import { cancellationIcsOf, manageRsvpUrl } from '#lib/events/calendar/queries'
-import { newsForRole } from '#lib/events/changes/mail'
+import { roleNewsMail } from '#lib/events/changes/mail'
 import { changeWords } from '#lib/events/changes/rules-notices'
 import { guestState } from '#lib/events/guests/rules'
 import {
@@ -109,7 +109,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, Asking>> = {
     const { rsvpId, changed, restored, before, note, lost, sequence, regular, added } = payload
     const rsvp = await rsvpForMail(rsvpId, to)
     if (rsvp?.status === 'cancelled' && (changed || restored))
-      return newsForRole(rsvp, changed ? 'changed' : 'restored', payload)
+      return roleNewsMail(rsvp, changed ? 'changed' : 'restored', payload)
     if (rsvp?.status !== 'waitlisted' || rsvp.event.status !== 'published' || isOver(rsvp.event)) return null
     if (sequence !== undefined && rsvp.sequence !== sequence) return null
     const { event } = rsvp
