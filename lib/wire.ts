@@ -4,7 +4,7 @@ import { stillInterestedBlocks } from '#lib/board/mail'
 import { transaction } from '#lib/db/client'
 import { queueAnnouncementMails } from '#lib/events/announcements/commands'
 import { announcementMails } from '#lib/events/announcements/mail'
-import { changeMails, seriesMail } from '#lib/events/changes/mail'
+import { changeMails, mergedSeriesMail } from '#lib/events/changes/mail'
 import { invitedMails } from '#lib/events/changes/mail-invited'
 import { tellWebhooks } from '#lib/events/commands-webhooks'
 import { guestMails } from '#lib/events/guests/mail'
@@ -52,7 +52,7 @@ export const mailTemplates: MailTemplates = {
   ...eventMails,
   ...changeMails,
   ...invitedMails,
-  'series-changed': (payload, to) => seriesMail(mailTemplates, payload, to),
+  'series-changed': (payload, to) => mergedSeriesMail(mailTemplates, payload, to),
   ...announcementMails(mailTeaser),
   ...reminderMails(mailTeaser),
   ...roleHolderMails,

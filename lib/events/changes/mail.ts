@@ -192,7 +192,7 @@ async function entryOf({ kind, payload }: MailPart, to: string) {
  * Merges several emails about one change. Each part is first rendered alone, to check that it is still current and to
  * get its calendar file.
  */
-export async function seriesMail(
+export async function mergedSeriesMail(
   templates: MailTemplates,
   { parts }: MailPayloads['series-changed'],
   to: string,
