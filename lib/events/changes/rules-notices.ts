@@ -7,7 +7,7 @@ import { isolate } from '#lib/mail/layout'
 import { withAnd } from '#lib/wording'
 
 /** The fields of an event that appear in emails and calendars. */
-export type Told = {
+export type NotifiedFields = {
   title: string
   mode: string
   startsAt: Date
@@ -26,7 +26,7 @@ export type Told = {
 export type EventChange = 'title' | 'time' | 'place' | 'mode' | 'link' | 'details'
 
 /** Lists what an edit changes, of the things that guests are told about. */
-export function changesOf(before: Told, after: Told): EventChange[] {
+export function changesOf(before: NotifiedFields, after: NotifiedFields): EventChange[] {
   const changed: Record<EventChange, boolean> = {
     title: before.title !== after.title,
     time: before.startsAt.getTime() !== after.startsAt.getTime() || before.endsAt.getTime() !== after.endsAt.getTime(),
@@ -45,8 +45,8 @@ export function changesOf(before: Told, after: Told): EventChange[] {
  */
 export function newsFor(
   rsvp: { status: string; mode: string | null; hasJoinLink: boolean },
-  before: Told,
-  after: Told,
+  before: NotifiedFields,
+  after: NotifiedFields,
 ): EventBefore | null {
   const [was, is] = [attended(before, rsvp.mode), attended(after, rsvp.mode)]
   const hasSeat = rsvp.status === 'going'
@@ -64,7 +64,7 @@ export function newsFor(
 }
 
 /** The old values that the email about an edit compares with. */
-export function beforeEdit(event: Told, after: Told): EventBefore {
+export function beforeEdit(event: NotifiedFields, after: NotifiedFields): EventBefore {
   const { title, mode, startsAt, endsAt, timeZone, place } = event
   const changes = changesOf(event, after)
   const online = {
@@ -75,7 +75,7 @@ export function beforeEdit(event: Told, after: Told): EventBefore {
   return { title, mode, startsAt: startsAt.toISOString(), endsAt: endsAt.toISOString(), timeZone, place, ...online }
 }
 
-type Now = Told & { startTime: string | null }
+type Now = NotifiedFields & { startTime: string | null }
 
 /** One change: its name for the headline, and a sentence with the new and the old value. */
 type News = { name: string; detail: string }

@@ -7,7 +7,7 @@ import type { EventBefore } from '#lib/mail/kinds'
 import type { PlainMail } from '#lib/mail/outbox'
 import type { Failure } from '#lib/result'
 import type { WebhookKind } from '#lib/site/webhooks/view'
-import { beforeEdit, changesOf, type EventChange, newsFor, type Told } from './rules-notices.ts'
+import { beforeEdit, changesOf, type EventChange, type NotifiedFields, newsFor } from './rules-notices.ts'
 import { isDeletion, ownTextOf, type Removal, refusalOf } from './rules-removal.ts'
 import { modeAfter, type SeatChanges, seatChangesOf } from './rules-seats.ts'
 import type { Guest, Invitee, RoleHolder, Situation, Version } from './rules-situation.ts'
@@ -78,12 +78,12 @@ function versionAfter({ event, row, cancelReason, removal, ...change }: Change, 
   }
 }
 
-function snapshotOf({ title, mode, separateSeats, place, timeZone, startsAt, endsAt }: Told) {
+function snapshotOf({ title, mode, separateSeats, place, timeZone, startsAt, endsAt }: NotifiedFields) {
   return { title, mode, separateSeats, place, timeZone, startsAt: startsAt.toISOString(), endsAt: endsAt.toISOString() }
 }
 
 /** The event as its guests last saw it. Edits to a canceled event are not emailed, so they are left out. */
-export function asKnown(event: Version): Told {
+export function asKnown(event: Version): NotifiedFields {
   const known = event.status === 'cancelled' ? (event.cancelledAs as ReturnType<typeof snapshotOf> | null) : null
   return known ? { ...event, ...known, startsAt: new Date(known.startsAt), endsAt: new Date(known.endsAt) } : event
 }
