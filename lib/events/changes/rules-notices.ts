@@ -43,7 +43,7 @@ export function changesOf(before: NotifiedFields, after: NotifiedFields): EventC
  * told about title and link. With separate seats, guests are told only about the way they attend. A personal link
  * redirects to the new meeting URL, so its holder isn't told about that.
  */
-export function newsFor(
+export function changeNoticeFor(
   rsvp: { status: string; mode: string | null; hasJoinLink: boolean },
   before: NotifiedFields,
   after: NotifiedFields,

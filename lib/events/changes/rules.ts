@@ -7,7 +7,7 @@ import type { EventBefore } from '#lib/mail/kinds'
 import type { PlainMail } from '#lib/mail/outbox'
 import type { Failure } from '#lib/result'
 import type { WebhookKind } from '#lib/site/webhooks/view'
-import { beforeEdit, changesOf, type EventChange, type NotifiedFields, newsFor } from './rules-notices.ts'
+import { beforeEdit, changeNoticeFor, changesOf, type EventChange, type NotifiedFields } from './rules-notices.ts'
 import { isDeletion, ownTextOf, type Removal, refusalOf } from './rules-removal.ts'
 import { modeAfter, type SeatChanges, seatChangesOf } from './rules-seats.ts'
 import type { Guest, Invitee, RoleHolder, Situation, Version } from './rules-situation.ts'
@@ -212,7 +212,7 @@ function guestNotice(telling: Telling, guest: Guest): Notice | null {
   const to = person.email
   const losesOffer = guest.status !== 'going' && seats.withdrawn.includes(rsvpId)
   const lost = seats.unseated.includes(rsvpId) ? ('seat' as const) : losesOffer ? ('offer' as const) : null
-  const news = newsFor({ ...guest, mode: modeAfter(before, after, guest.mode) }, asKnown(before), after)
+  const news = changeNoticeFor({ ...guest, mode: modeAfter(before, after, guest.mode) }, asKnown(before), after)
   if (!lost && (telling.emailGuests === false || (headline === 'changed' && !news))) return null
   const group = guest.status === 'going' ? 'going' : guest.awaitsApproval ? 'unapproved' : 'waiting'
   const sequence = sequenceAfter(guest, after.sequence)
