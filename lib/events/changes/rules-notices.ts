@@ -60,11 +60,11 @@ export function changeNoticeFor(
   }
   const changes = changesOf(was, is).filter((what) => matters[what])
   const choice = after.separateSeats && before.mode !== 'hybrid'
-  return changes.length > 0 || choice ? { ...beforeEdit(was, is), link: changes.includes('link'), choice } : null
+  return changes.length > 0 || choice ? { ...valuesBeforeEdit(was, is), link: changes.includes('link'), choice } : null
 }
 
 /** The old values that the email about an edit compares with. */
-export function beforeEdit(event: NotifiedFields, after: NotifiedFields): EventBefore {
+export function valuesBeforeEdit(event: NotifiedFields, after: NotifiedFields): EventBefore {
   const { title, mode, startsAt, endsAt, timeZone, place } = event
   const changes = changesOf(event, after)
   const online = {

@@ -7,7 +7,7 @@ import type { EventBefore } from '#lib/mail/kinds'
 import type { PlainMail } from '#lib/mail/outbox'
 import type { Failure } from '#lib/result'
 import type { WebhookKind } from '#lib/site/webhooks/view'
-import { beforeEdit, changeNoticeFor, changesOf, type EventChange, type NotifiedFields } from './rules-notices.ts'
+import { changeNoticeFor, changesOf, type EventChange, type NotifiedFields, valuesBeforeEdit } from './rules-notices.ts'
 import { isDeletion, ownTextOf, type Removal, refusalOf } from './rules-removal.ts'
 import { modeAfter, type SeatChanges, seatChangesOf } from './rules-seats.ts'
 import type { Guest, Invitee, RoleHolder, Situation, Version } from './rules-situation.ts'
@@ -168,7 +168,7 @@ function toldOf(telling: Telling, situation: Situation): Pick<Consequences, 'not
   const covered = new Set(notices.map(({ mail }) => mail.to))
   const invited = situation.invited.filter(({ email }) => !covered.has(email))
   // Without the note: it is written for guests, and may hold a door code.
-  const payload = { eventId: after.id, news, before: beforeEdit(known, after) }
+  const payload = { eventId: after.id, news, before: valuesBeforeEdit(known, after) }
   const toInvited = (telling.emailInvited ? invited : []).map(
     ({ email: to }): Notice => ({
       group: 'invited',
@@ -192,7 +192,7 @@ function noticesOf(telling: Telling, { guests, helpers }: Situation): Notice[] {
     const moderates = roles.some(({ role }) => role === 'moderator')
     const matters = changesOf(known, after).some((what) => moderates || (what !== 'link' && what !== 'details'))
     if (covered.has(to) || (headline === 'changed' && !matters)) return []
-    const payload = { eventId: after.id, news: headline, ...said(beforeEdit(known, after), telling) }
+    const payload = { eventId: after.id, news: headline, ...said(valuesBeforeEdit(known, after), telling) }
     return [{ group: 'role', mail: { kind: 'role-news', to, payload } }]
   })
   return [...toGuests, ...toHelpers]
