@@ -10,7 +10,7 @@ import { layMail, type MailBlock, type MailLink } from '#lib/mail/layout'
 import { unsubscribeToken, whySubscribed } from '#lib/people/subscriptions/queries'
 import { becauseImported } from '#lib/people/subscriptions/rules'
 import { getSite } from '#lib/site/queries'
-import { changeWords } from './rules-notices.ts'
+import { summarizeChanges } from './rules-notices.ts'
 import { listInvited } from './store-ties.ts'
 
 const openings = {
@@ -42,7 +42,7 @@ export const invitedMails: Pick<MailTemplates, 'invitation-changed'> = {
     const reader = await readInviteeParts(event, to)
     if (!reader) return null
     const site = await getSite(visitor)
-    const changes = before && changeWords(before, event, false, site.hourCycle)
+    const changes = before && summarizeChanges(before, event, false, site.hourCycle)
     if (news === 'changed' && !changes) return null
     const [subject, opening] = openings[news]
     const first = changes ? `${opening} ${changes.headline}` : opening

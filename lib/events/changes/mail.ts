@@ -25,7 +25,7 @@ import { isolate, layMail, type MailBlock } from '#lib/mail/layout'
 import { readUnheard } from '#lib/mail/store-unsent'
 import { getSite } from '#lib/site/queries'
 import { readInviteeParts } from './mail-invited.ts'
-import { changeWords } from './rules-notices.ts'
+import { summarizeChanges } from './rules-notices.ts'
 
 const becauseOfRole = 'You got this email because of your role at this event.'
 
@@ -66,7 +66,7 @@ async function inviteAgain(
   const any = (flag: 'link' | 'details' | 'choice') => edits.some((edit) => edit[flag])
   const before = edits[0] && { ...edits[0], link: any('link'), details: any('details'), choice: any('choice') }
   return invite(rsvpId, to, sequence, subject, (event, site) => {
-    const changes = before && changeWords(before, event, true, site.hourCycle)
+    const changes = before && summarizeChanges(before, event, true, site.hourCycle)
     const news = [...(opening ? [opening] : []), ...(changes ? [changes.headline, ...changes.details] : [])]
     return [{ news: news.length > 0 ? news : ['This event has changed. Here’s what’s new.'] }, ...notes]
   })
@@ -140,7 +140,7 @@ export const changeMails: Pick<
       )
     }
     const moderates = roles.includes('moderator') && !invited
-    const changes = before && changeWords(before, event, moderates, site.hourCycle)
+    const changes = before && summarizeChanges(before, event, moderates, site.hourCycle)
     if (news === 'changed' && !changes) return null
     return layMail(
       subjectOf(news === 'changed' ? 'Changed' : 'Back on', event),
@@ -218,7 +218,7 @@ export async function mergedSeriesMail(
       : ['Changed', 'changed']
   const blocks = entries.map(async ({ event, zone, standing, hasSeat, part }): Promise<MailBlock[]> => {
     const [before] = newsIn([part]).edits
-    const headline = before && changeWords(before, event, hasSeat, site.hourCycle)?.headline
+    const headline = before && summarizeChanges(before, event, hasSeat, site.hourCycle)?.headline
     const about = { ...(await eventCard(event, site, false, zone)), cover: undefined }
     return isCancelled
       ? [about]

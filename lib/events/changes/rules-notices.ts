@@ -132,7 +132,7 @@ function newsOf(before: EventBefore, now: Now, knowsLink: boolean, hourCycle: Ho
 }
 
 /** A headline, and a sentence for each change. Null if later edits have undone all changes. */
-export function changeWords(
+export function summarizeChanges(
   before: EventBefore,
   now: Now,
   knowsLink: boolean,

@@ -3,7 +3,7 @@ import { people } from '#lib/events/seats/view'
 import { isolate } from '#lib/mail/layout'
 import { counted, withAnd } from '#lib/wording'
 import { asKnown, type Consequences, type Notice } from './rules.ts'
-import { changeWords, valuesBeforeEdit } from './rules-notices.ts'
+import { summarizeChanges, valuesBeforeEdit } from './rules-notices.ts'
 
 /** What an organizer confirms before a change is saved. */
 export type Confirmation = {
@@ -82,7 +82,8 @@ function seatEffects(plans: readonly Consequences[]): string[] {
 /** The consequences of changes to one or more events, in words. */
 export function confirmationOf(plans: readonly Consequences[], hourCycle: HourCycle): Confirmation {
   const first = plans.find(({ changes }) => changes.length > 0)
-  const words = first && changeWords(valuesBeforeEdit(asKnown(first.before), first.after), first.after, true, hourCycle)
+  const words =
+    first && summarizeChanges(valuesBeforeEdit(asKnown(first.before), first.after), first.after, true, hourCycle)
   const effects = plans.flatMap(({ deletion, clearsAttendance, reminders, stoppedMessages, thanksAt, webhook }) => [
     ...(deletion?.ownText.length ? [`This also deletes what you added to it: ${withAnd(deletion.ownText)}.`] : []),
     ...(clearsAttendance ? ['Check-ins, ratings and the count of who came start again for the new date.'] : []),

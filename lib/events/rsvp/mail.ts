@@ -1,7 +1,7 @@
 import { visitor } from '#lib/auth/actor'
 import { cancellationIcsOf, manageRsvpUrl } from '#lib/events/calendar/queries'
 import { roleNewsMail } from '#lib/events/changes/mail'
-import { changeWords } from '#lib/events/changes/rules-notices'
+import { summarizeChanges } from '#lib/events/changes/rules-notices'
 import { guestState } from '#lib/events/guests/rules'
 import {
   type Ask,
@@ -114,7 +114,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, Asking>> = {
     if (sequence !== undefined && rsvp.sequence !== sequence) return null
     const { event } = rsvp
     const site = await getSite(visitor)
-    const changes = before && changeWords(before, event, false, site.hourCycle)
+    const changes = before && summarizeChanges(before, event, false, site.hourCycle)
     const awaitsApproval = guestState(rsvp, rsvp.person) === 'to-approve'
     const standing = awaitsApproval
       ? 'We’ll email you once an organizer has approved your RSVP.'
