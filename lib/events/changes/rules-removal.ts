@@ -43,7 +43,7 @@ export const isDeletion = (removal: Removal | undefined): boolean =>
   removal !== undefined && removal !== 'unpublish' && removal !== 'skip'
 
 /** Whether anything that depends on the event (invitations, topics, people) blocks this removal. */
-export const isTied = (removal: Removal, ties: readonly Tie[]): boolean =>
+export const isRemovalBlocked = (removal: Removal, ties: readonly Tie[]): boolean =>
   ties.some((tie) => obstacles[removal].includes(tie))
 
 const texts: readonly OwnSetting[] = ['title', 'summary', 'questions', 'cover']

@@ -5,7 +5,7 @@ import { db } from '#lib/db/client'
 import type { Event, Series } from '#lib/db/generated/client'
 import { listUnannounced } from '#lib/events/announcements/store'
 import { previewChanges } from '#lib/events/changes/queries'
-import { isTied } from '#lib/events/changes/rules-removal'
+import { isRemovalBlocked } from '#lib/events/changes/rules-removal'
 import { readTies } from '#lib/events/changes/store-ties'
 import type { Confirmation } from '#lib/events/changes/view'
 import { mayEditEvents } from '#lib/events/policy'
@@ -67,7 +67,7 @@ export async function getDeskSeries(actor: Actor, id: string): Promise<Result<De
           going: going.get(event.id) ?? 0,
           ownFields: groupsOf(ownSettingsOf(event)),
           ownSettings: ownSettingsOf(event),
-          begun: isTied('skip', ties.get(event.id) ?? []) || event.startsAt <= now,
+          begun: isRemovalBlocked('skip', ties.get(event.id) ?? []) || event.startsAt <= now,
           unannounced: unannounced.has(event.id),
           invitesAt: unannounced.get(event.id) ?? null,
         },
