@@ -58,7 +58,11 @@ export function ownTextOf(event: Version): string[] {
 }
 
 /** Why an event has to stay as it is; null if it can be removed in this way. */
-export function refusalOf(removal: Removal, event: Version, { ties, guests, walkIns }: Situation): Failure | null {
+export function removalRefusalOf(
+  removal: Removal,
+  event: Version,
+  { ties, guests, walkIns }: Situation,
+): Failure | null {
   const atStake: Record<Stake, boolean> = {
     invitations: ties.includes('invitations'),
     writing: ties.includes('writing'),

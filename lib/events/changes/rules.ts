@@ -8,7 +8,7 @@ import type { PlainMail } from '#lib/mail/outbox'
 import type { Failure } from '#lib/result'
 import type { WebhookKind } from '#lib/site/webhooks/view'
 import { changeNoticeFor, changesOf, type EventChange, type NotifiedFields, valuesBeforeEdit } from './rules-notices.ts'
-import { isDeletion, ownTextOf, type Removal, refusalOf } from './rules-removal.ts'
+import { isDeletion, ownTextOf, type Removal, removalRefusalOf } from './rules-removal.ts'
 import { modeAfter, type SeatChanges, seatChangesOf } from './rules-seats.ts'
 import type { Guest, Invitee, RoleHolder, Situation, Version } from './rules-situation.ts'
 import type { Choices } from './schema.ts'
@@ -130,7 +130,7 @@ export function consequencesOf(change: Change, found: Situation, choices: Choice
   return {
     before,
     after,
-    refusal: removal ? refusalOf(removal, before, found) : null,
+    refusal: removal ? removalRefusalOf(removal, before, found) : null,
     deletion: isDeletion(removal) ? { ownText: ownTextOf(before) } : null,
     released: removal === 'skip' ? found.guests.map(({ id }) => id) : [],
     changes,
