@@ -1,6 +1,6 @@
 import { type OwnSetting, ownSettingsOf, settingWords } from '#lib/events/series/rules-settings'
 import { type Failure, fail } from '#lib/result'
-import type { Situation, Tie, Version } from './rules-situation.ts'
+import type { EventVersion, Situation, Tie } from './rules-situation.ts'
 
 /** The ways in which an event leaves the site. The first two make it a draft, and the others delete it. */
 export type Removal = 'unpublish' | 'skip' | 'delete-draft' | 'end-series' | 'delete-series' | 'edit-series'
@@ -49,7 +49,7 @@ export const isRemovalBlocked = (removal: Removal, ties: readonly Tie[]): boolea
 const texts: readonly OwnSetting[] = ['title', 'summary', 'questions', 'cover']
 
 /** Labels for the texts that were written for this event alone, not for its series. */
-export function ownTextOf(event: Version): string[] {
+export function ownTextOf(event: EventVersion): string[] {
   return [
     ...ownSettingsOf(event).flatMap((name) => (texts.includes(name) ? settingWords([name]) : [])),
     ...(Array.isArray(event.links) && event.links.length > 0 ? ['links'] : []),
@@ -60,7 +60,7 @@ export function ownTextOf(event: Version): string[] {
 /** Why an event has to stay as it is; null if it can be removed in this way. */
 export function removalRefusalOf(
   removal: Removal,
-  event: Version,
+  event: EventVersion,
   { ties, guests, walkIns }: Situation,
 ): Failure | null {
   const atStake: Record<Stake, boolean> = {

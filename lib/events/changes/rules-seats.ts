@@ -1,6 +1,6 @@
 import { attended } from '#lib/events/rules'
 import { admitInTurn, type Pool, poolOf, reconcile, type SeatPlan, waitlistCloses } from '#lib/events/seats/rules'
-import type { Guest, Situation, Version } from './rules-situation.ts'
+import type { EventVersion, Guest, Situation } from './rules-situation.ts'
 
 /** What a change does to seats. The lists hold the ids of RSVPs. */
 export type SeatChanges = {
@@ -21,7 +21,7 @@ export type SeatChanges = {
 }
 
 /** How a guest attends after a change. When an online event gets separate seats, guests who never chose stay online. */
-export function modeAfter(before: Version, after: Version, mode: string | null): string | null {
+export function modeAfter(before: EventVersion, after: EventVersion, mode: string | null): string | null {
   return mode ?? (after.separateSeats && before.mode === 'online' ? 'online' : null)
 }
 
@@ -29,7 +29,11 @@ const idsOf = (rsvps: readonly { id: string }[]) => rsvps.map(({ id }) => id)
 const sizeOf = ({ plusOnes }: Guest) => 1 + plusOnes
 
 /** Who loses, keeps and gets a seat or an offer. */
-export function seatChangesOf(before: Version, after: Version, { now, walkIns, ...situation }: Situation): SeatChanges {
+export function seatChangesOf(
+  before: EventVersion,
+  after: EventVersion,
+  { now, walkIns, ...situation }: Situation,
+): SeatChanges {
   const guests = (now < after.overAt ? situation.guests : []).map((guest) => ({
     ...guest,
     mode: modeAfter(before, after, guest.mode),
@@ -94,7 +98,7 @@ export function seatChangesOf(before: Version, after: Version, { now, walkIns, .
 }
 
 /** Whether the change removes a guest's kind of seat (in person or online), so that they need the other kind. */
-function isDisplaced(before: Version, after: Version, mode: string | null): boolean {
+function isDisplaced(before: EventVersion, after: EventVersion, mode: string | null): boolean {
   const [was, is] = [attended(before, mode).mode, attended(after, mode).mode]
   if (was === is || was === 'hybrid') return false
   return is !== 'hybrid' || (before.separateSeats && was === 'online')

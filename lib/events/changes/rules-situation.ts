@@ -2,7 +2,7 @@ import type { Event, Rsvp } from '#lib/db/generated/client'
 import type { EventRole } from '#lib/events/roles/rules'
 
 /** An event before or after a change. */
-export type Version = Omit<Event, 'summaryTree'>
+export type EventVersion = Omit<Event, 'summaryTree'>
 
 /** An RSVP that is not canceled. */
 export type Guest = Rsvp & { person: { email: string } }

@@ -10,7 +10,7 @@ import type { WebhookKind } from '#lib/site/webhooks/view'
 import { changeNoticeFor, changesOf, type EventChange, type NotifiedFields, valuesBeforeEdit } from './rules-notices.ts'
 import { isDeletion, ownTextOf, type Removal, removalRefusalOf } from './rules-removal.ts'
 import { modeAfter, type SeatChanges, seatChangesOf } from './rules-seats.ts'
-import type { Guest, Invitee, RoleHolder, Situation, Version } from './rules-situation.ts'
+import type { EventVersion, Guest, Invitee, RoleHolder, Situation } from './rules-situation.ts'
 import type { Choices } from './schema.ts'
 
 /**
@@ -34,8 +34,8 @@ export type Notice = {
 
 /** Everything that a change causes. The organizer confirms it, then `applyChanges` applies it. */
 export type Consequences = {
-  before: Version
-  after: Version
+  before: EventVersion
+  after: EventVersion
   /** Why the event cannot be removed. If set, no part of the change is applied. */
   refusal: Failure | null
   /** Set if the event is deleted. `ownText` lists its own texts, which are lost with it. */
@@ -62,7 +62,7 @@ export type Consequences = {
   webhook: WebhookKind | null
 }
 
-function versionAfter({ event, row, cancelReason, removal, ...change }: Change, { closedAt }: Situation): Version {
+function versionAfter({ event, row, cancelReason, removal, ...change }: Change, { closedAt }: Situation): EventVersion {
   const status = removal === 'skip' || removal === 'unpublish' ? 'draft' : (change.status ?? event.status)
   const skippedFrom = removal === 'skip' ? event.status : change.status ? null : event.skippedFrom
   const after = { ...event, ...row, status, skippedFrom, overAt: closedAt ?? (row ?? event).endsAt }
@@ -83,7 +83,7 @@ function snapshotOf({ title, mode, separateSeats, place, timeZone, startsAt, end
 }
 
 /** The event as its guests last saw it. Edits to a canceled event are not emailed, so they are left out. */
-export function asKnown(event: Version): NotifiedFields {
+export function asKnown(event: EventVersion): NotifiedFields {
   const known = event.status === 'cancelled' ? (event.cancelledAs as ReturnType<typeof snapshotOf> | null) : null
   return known ? { ...event, ...known, startsAt: new Date(known.startsAt), endsAt: new Date(known.endsAt) } : event
 }
@@ -91,7 +91,7 @@ export function asKnown(event: Version): NotifiedFields {
 /** The kind of change that emails and webhooks report. */
 type Headline = 'published' | 'changed' | 'cancelled' | 'restored'
 
-function headlineOf(before: Version, after: Version, now: Date): Headline | null {
+function headlineOf(before: EventVersion, after: EventVersion, now: Date): Headline | null {
   if (before.status === 'draft') return after.status === 'published' ? 'published' : null
   if (now >= after.overAt) return null
   if (before.status === 'cancelled') return after.status === 'published' ? 'restored' : null
@@ -149,9 +149,13 @@ export function consequencesOf(change: Change, found: Situation, choices: Choice
   }
 }
 
-type Telling = Choices & { headline: Headline; before: Version; after: Version; seats: SeatChanges }
+type Telling = Choices & { headline: Headline; before: EventVersion; after: EventVersion; seats: SeatChanges }
 
-function deletionNotices({ title, overAt }: Version, { now, helpers }: Situation, { emailGuests }: Choices): Notice[] {
+function deletionNotices(
+  { title, overAt }: EventVersion,
+  { now, helpers }: Situation,
+  { emailGuests }: Choices,
+): Notice[] {
   const readers = new Set(now < overAt && emailGuests !== false ? helpers.map(({ email }) => email) : [])
   return [...readers].map((to) => ({ group: 'role', mail: { kind: 'event-deleted', to, payload: { title } } }))
 }

@@ -8,7 +8,7 @@ import { questionsOf, reviseQuestions } from '#lib/events/rules-questions'
 import { listExpected } from '#lib/events/seats/store-rsvps'
 import { notify } from '#lib/realtime/port'
 import type { Change } from './rules.ts'
-import type { RoleHolder, Situation, Version } from './rules-situation.ts'
+import type { EventVersion, RoleHolder, Situation } from './rules-situation.ts'
 import { listInvited, readTies } from './store-ties.ts'
 
 /** Everyone with a role at an event, also moderators who have not signed in yet. */
@@ -55,7 +55,7 @@ export async function stopMessages(tx: Tx, messages: readonly { id: string }[]):
 }
 
 /** Saves a change to a locked event, and updates its board for everyone who has it open. */
-export async function saveChange(tx: Tx, { event, row }: Change, after: Version, now: Date): Promise<void> {
+export async function saveChange(tx: Tx, { event, row }: Change, after: EventVersion, now: Date): Promise<void> {
   const { id, status, skippedFrom, sequence, cancelReason, cancelledAs } = after
   const fields = row && {
     ...row,
