@@ -1,12 +1,12 @@
 import { type OwnSetting, ownSettingsOf, settingWords } from '#lib/events/series/rules-settings'
 import { type Failure, fail } from '#lib/result'
-import type { EventVersion, Situation, Tie } from './rules-situation.ts'
+import type { Dependency, EventVersion, Situation } from './rules-situation.ts'
 
 /** The ways in which an event leaves the site. The first two make it a draft, and the others delete it. */
 export type Removal = 'unpublish' | 'skip' | 'delete-draft' | 'end-series' | 'delete-series' | 'edit-series'
 
 /** What a removal could break or destroy. `text` and `settings` mean the event's own, not those of its series. */
-type Stake = Tie | 'guests' | 'text' | 'settings'
+type Stake = Dependency | 'guests' | 'text' | 'settings'
 
 /**
  * What blocks each kind of removal. An event's own text is deleted only if an organizer deletes that draft, after a
@@ -43,7 +43,7 @@ export const isDeletion = (removal: Removal | undefined): boolean =>
   removal !== undefined && removal !== 'unpublish' && removal !== 'skip'
 
 /** Whether anything that depends on the event (invitations, topics, people) blocks this removal. */
-export const isRemovalBlocked = (removal: Removal, ties: readonly Tie[]): boolean =>
+export const isRemovalBlocked = (removal: Removal, ties: readonly Dependency[]): boolean =>
   ties.some((tie) => obstacles[removal].includes(tie))
 
 const texts: readonly OwnSetting[] = ['title', 'summary', 'questions', 'cover']

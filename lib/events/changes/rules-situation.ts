@@ -20,7 +20,7 @@ export type Invitee = { id: string; email: string; name: string | null; askedFro
  * A kind of record that depends on an event: sent invitations, `writing` (topics or notes), or `people` (anything else
  * of theirs, such as an RSVP, a role or a message).
  */
-export type Tie = 'invitations' | 'writing' | 'people'
+export type Dependency = 'invitations' | 'writing' | 'people'
 
 /** The data besides the event itself that is needed to compute the consequences of a change. */
 export type Situation = {
@@ -36,7 +36,7 @@ export type Situation = {
   helpers: readonly RoleHolder[]
   invited: readonly Invitee[]
   /** Loaded only for a removal; otherwise empty. */
-  ties: readonly Tie[]
+  ties: readonly Dependency[]
   /** Scheduled messages whose sending has not started. */
   messages: readonly { id: string; subject: string; sendAt: Date | null }[]
   /** Whether the notes are published, so that guests get them after the end. */

@@ -1,6 +1,6 @@
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import type { Invitee, Tie } from './rules-situation.ts'
+import type { Dependency, Invitee } from './rules-situation.ts'
 
 /** SQL for an event's sent messages to subscribers. They contain an RSVP button, so they count as invitations. */
 const messagesToSubscribers = (eventId: Prisma.Sql) =>
@@ -16,8 +16,8 @@ const askedGuests = (eventId: Prisma.Sql) => Prisma.sql`
  * Which kinds of records depend on each of these events. Two don't count: the seat of a regular who wasn't notified
  * yet, and merely joining the board.
  */
-export async function readTies(tx: Tx, eventIds: readonly string[]): Promise<ReadonlyMap<string, Tie[]>> {
-  const rows = await tx.$queryRaw<{ id: string; ties: Tie[] }[]>`
+export async function readTies(tx: Tx, eventIds: readonly string[]): Promise<ReadonlyMap<string, Dependency[]>> {
+  const rows = await tx.$queryRaw<{ id: string; ties: Dependency[] }[]>`
     SELECT e."id", array_remove(ARRAY[
       CASE WHEN e."overAt" > clock_timestamp() AND (
            EXISTS (SELECT 1 FROM "Announcement" a WHERE a."eventId" = e."id" AND (a."mailed" > 0 OR a."finishedAt" IS NULL))
