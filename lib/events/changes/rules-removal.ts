@@ -1,6 +1,6 @@
 import { type OwnSetting, ownSettingsOf, settingWords } from '#lib/events/series/rules-settings'
 import { type Failure, fail } from '#lib/result'
-import type { Dependency, EventVersion, Situation } from './rules-situation.ts'
+import type { ChangeContext, Dependency, EventVersion } from './rules-situation.ts'
 
 /** The ways in which an event leaves the site. The first two make it a draft, and the others delete it. */
 export type Removal = 'unpublish' | 'skip' | 'delete-draft' | 'end-series' | 'delete-series' | 'edit-series'
@@ -61,7 +61,7 @@ export function ownTextOf(event: EventVersion): string[] {
 export function removalRefusalOf(
   removal: Removal,
   event: EventVersion,
-  { ties, guests, walkIns }: Situation,
+  { ties, guests, walkIns }: ChangeContext,
 ): Failure | null {
   const atStake: Record<Stake, boolean> = {
     invitations: ties.includes('invitations'),

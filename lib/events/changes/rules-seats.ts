@@ -1,6 +1,6 @@
 import { attended } from '#lib/events/rules'
 import { admitInTurn, type Pool, poolOf, reconcile, type SeatPlan, waitlistCloses } from '#lib/events/seats/rules'
-import type { EventVersion, Guest, Situation } from './rules-situation.ts'
+import type { ChangeContext, EventVersion, Guest } from './rules-situation.ts'
 
 /** What a change does to seats. The lists hold the ids of RSVPs. */
 export type SeatChanges = {
@@ -32,7 +32,7 @@ const sizeOf = ({ plusOnes }: Guest) => 1 + plusOnes
 export function seatChangesOf(
   before: EventVersion,
   after: EventVersion,
-  { now, walkIns, ...situation }: Situation,
+  { now, walkIns, ...situation }: ChangeContext,
 ): SeatChanges {
   const guests = (now < after.overAt ? situation.guests : []).map((guest) => ({
     ...guest,

@@ -23,7 +23,7 @@ export type Invitee = { id: string; email: string; name: string | null; askedFro
 export type Dependency = 'invitations' | 'writing' | 'people'
 
 /** The data besides the event itself that is needed to compute the consequences of a change. */
-export type Situation = {
+export type ChangeContext = {
   now: Date
   /** When the board was closed, if that falls between the event's new start and end. Otherwise null. */
   closedAt: Date | null

@@ -10,7 +10,7 @@ import type { WebhookKind } from '#lib/site/webhooks/view'
 import { changeNoticeFor, changesOf, type EventChange, type NotifiedFields, valuesBeforeEdit } from './rules-notices.ts'
 import { isDeletion, ownTextOf, type Removal, removalRefusalOf } from './rules-removal.ts'
 import { modeAfter, type SeatChanges, seatChangesOf } from './rules-seats.ts'
-import type { EventVersion, Guest, Invitee, RoleHolder, Situation } from './rules-situation.ts'
+import type { ChangeContext, EventVersion, Guest, Invitee, RoleHolder } from './rules-situation.ts'
 import type { Choices } from './schema.ts'
 
 /**
@@ -54,7 +54,7 @@ export type Consequences = {
   /** Reminders that were already sent, and will be sent again before the new date. */
   reminders: Reminder[]
   /** Scheduled messages that become drafts, since they may say "See you tomorrow". */
-  stoppedMessages: Situation['messages']
+  stoppedMessages: ChangeContext['messages']
   /** The new time of the thank-you email. */
   thanksAt: Date | null
   /** Set if the new place lacks the old one's directions, door code and photo. They are copied only if `isSame`. */
@@ -62,7 +62,10 @@ export type Consequences = {
   webhook: WebhookKind | null
 }
 
-function versionAfter({ event, row, cancelReason, removal, ...change }: Change, { closedAt }: Situation): EventVersion {
+function versionAfter(
+  { event, row, cancelReason, removal, ...change }: Change,
+  { closedAt }: ChangeContext,
+): EventVersion {
   const status = removal === 'skip' || removal === 'unpublish' ? 'draft' : (change.status ?? event.status)
   const skippedFrom = removal === 'skip' ? event.status : change.status ? null : event.skippedFrom
   const after = { ...event, ...row, status, skippedFrom, overAt: closedAt ?? (row ?? event).endsAt }
@@ -99,7 +102,7 @@ function headlineOf(before: EventVersion, after: EventVersion, now: Date): Headl
 }
 
 /** Every consequence of a change to an event, whether it comes from a form, the API or a series. */
-export function consequencesOf(change: Change, found: Situation, choices: Choices = {}): Consequences {
+export function consequencesOf(change: Change, found: ChangeContext, choices: Choices = {}): Consequences {
   const { event: before, removal } = change
   const after = versionAfter(change, found)
   const situation = removal === 'skip' ? { ...found, guests: [] } : found
@@ -153,7 +156,7 @@ type Telling = Choices & { headline: Headline; before: EventVersion; after: Even
 
 function deletionNotices(
   { title, overAt }: EventVersion,
-  { now, helpers }: Situation,
+  { now, helpers }: ChangeContext,
   { emailGuests }: Choices,
 ): Notice[] {
   const readers = new Set(now < overAt && emailGuests !== false ? helpers.map(({ email }) => email) : [])
@@ -163,7 +166,7 @@ function deletionNotices(
 /**
  * Who is emailed about a change. Invitations state only time and place, so other edits don't concern invited people.
  */
-function toldOf(telling: Telling, situation: Situation): Pick<Consequences, 'notices' | 'invited'> {
+function toldOf(telling: Telling, situation: ChangeContext): Pick<Consequences, 'notices' | 'invited'> {
   const { headline: news, before, after } = telling
   const notices = noticesOf(telling, situation)
   const known = asKnown(before)
@@ -183,7 +186,7 @@ function toldOf(telling: Telling, situation: Situation): Pick<Consequences, 'not
 }
 
 /** One email for each person. Someone with both an RSVP and a role gets the guest's email. */
-function noticesOf(telling: Telling, { guests, helpers }: Situation): Notice[] {
+function noticesOf(telling: Telling, { guests, helpers }: ChangeContext): Notice[] {
   const { headline, after } = telling
   if (headline === 'published')
     return helpers.map((helper) => ({ group: 'role', mail: publishedMail(after.id, helper) }))

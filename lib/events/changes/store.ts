@@ -8,7 +8,7 @@ import { questionsOf, reviseQuestions } from '#lib/events/rules-questions'
 import { listExpected } from '#lib/events/seats/store-rsvps'
 import { notify } from '#lib/realtime/port'
 import type { Change } from './rules.ts'
-import type { EventVersion, RoleHolder, Situation } from './rules-situation.ts'
+import type { ChangeContext, EventVersion, RoleHolder } from './rules-situation.ts'
 import { listInvited, readTies } from './store-ties.ts'
 
 /** Everyone with a role at an event, also moderators who have not signed in yet. */
@@ -18,10 +18,13 @@ async function listHelpers(tx: Tx, eventId: string): Promise<RoleHolder[]> {
 }
 
 /** Reads what the consequences of a change depend on. */
-export async function readSituation(tx: Tx, { event, row, removal }: Change, now: Date): Promise<Situation> {
+export async function readSituation(tx: Tx, { event, row, removal }: Change, now: Date): Promise<ChangeContext> {
   const eventId = event.id
   const { startsAt, endsAt } = row ?? event
-  type Facts = Pick<Situation, 'closedAt' | 'walkIns' | 'hasAttendance' | 'hasNotes' | 'knownPlaces' | 'webhookKinds'>
+  type Facts = Pick<
+    ChangeContext,
+    'closedAt' | 'walkIns' | 'hasAttendance' | 'hasNotes' | 'knownPlaces' | 'webhookKinds'
+  >
   const [facts] = await tx.$queryRaw<[Facts]>`
     SELECT closed_between(${eventId}::uuid, ${startsAt}::timestamptz, ${endsAt}::timestamptz) AS "closedAt",
       (SELECT count(*)::int FROM "WalkIn" WHERE "eventId" = ${eventId}::uuid) AS "walkIns",
