@@ -35,8 +35,8 @@ export async function planChange(
   choices?: Choices,
 ): Promise<Consequences> {
   const situation = await store.readSituation(tx, change, now)
-  const helpers = situation.helpers.filter(({ email }) => !actor || !isSelf(actor, email))
-  return consequencesOf(change, { ...situation, helpers }, choices)
+  const helpers = situation.roleHolders.filter(({ email }) => !actor || !isSelf(actor, email))
+  return consequencesOf(change, { ...situation, roleHolders: helpers }, choices)
 }
 
 /**

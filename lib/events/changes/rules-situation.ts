@@ -33,7 +33,7 @@ export type ChangeContext = {
   /** Whether anyone is recorded as having attended, or has rated the event on the board. */
   hasAttendance: boolean
   /** People with a role, except the organizer who makes the change. */
-  helpers: readonly RoleHolder[]
+  roleHolders: readonly RoleHolder[]
   invited: readonly Invitee[]
   /** Loaded only for a removal; otherwise empty. */
   ties: readonly Dependency[]

@@ -156,7 +156,7 @@ type Telling = Choices & { headline: Headline; before: EventVersion; after: Even
 
 function deletionNotices(
   { title, overAt }: EventVersion,
-  { now, helpers }: ChangeContext,
+  { now, roleHolders: helpers }: ChangeContext,
   { emailGuests }: Choices,
 ): Notice[] {
   const readers = new Set(now < overAt && emailGuests !== false ? helpers.map(({ email }) => email) : [])
@@ -186,7 +186,7 @@ function toldOf(telling: Telling, situation: ChangeContext): Pick<Consequences, 
 }
 
 /** One email for each person. Someone with both an RSVP and a role gets the guest's email. */
-function noticesOf(telling: Telling, { guests, helpers }: ChangeContext): Notice[] {
+function noticesOf(telling: Telling, { guests, roleHolders: helpers }: ChangeContext): Notice[] {
   const { headline, after } = telling
   if (headline === 'published')
     return helpers.map((helper) => ({ group: 'role', mail: publishedMail(after.id, helper) }))

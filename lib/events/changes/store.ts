@@ -43,7 +43,7 @@ export async function readSituation(tx: Tx, { event, row, removal }: Change, now
     now,
     messages,
     guests: await listExpected(tx, eventId),
-    helpers: await listHelpers(tx, eventId),
+    roleHolders: await listHelpers(tx, eventId),
     invited: removal ? [] : await listInvited(tx, eventId),
     ties: (removal && (await readTies(tx, [eventId])).get(eventId)) ?? [],
   }
