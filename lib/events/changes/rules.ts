@@ -86,7 +86,7 @@ function snapshotOf({ title, mode, separateSeats, place, timeZone, startsAt, end
 }
 
 /** The event as its guests last saw it. Edits to a canceled event are not emailed, so they are left out. */
-export function asKnown(event: EventVersion): NotifiedFields {
+export function asKnownToGuests(event: EventVersion): NotifiedFields {
   const known = event.status === 'cancelled' ? (event.cancelledAs as ReturnType<typeof snapshotOf> | null) : null
   return known ? { ...event, ...known, startsAt: new Date(known.startsAt), endsAt: new Date(known.endsAt) } : event
 }
@@ -108,7 +108,7 @@ export function consequencesOf(change: Change, found: ChangeContext, choices: Ch
   const situation = removal === 'skip' ? { ...found, guests: [] } : found
   const { now, guests, messages, knownPlaces } = situation
   const headline = headlineOf(before, after, now)
-  const changes = changesOf(asKnown(before), after)
+  const changes = changesOf(asKnownToGuests(before), after)
   // Published notes mean that the event did take place, so its attendance stays.
   const clearsAttendance = isPutOff(before, after, now) && situation.hasAttendance && !situation.hasNotes
   const seats = seatChangesOf(before, after, clearsAttendance ? { ...situation, walkIns: 0 } : situation)
@@ -169,7 +169,7 @@ function deletionNotices(
 function toldOf(telling: Telling, situation: ChangeContext): Pick<Consequences, 'notices' | 'invited'> {
   const { headline: news, before, after } = telling
   const notices = noticesOf(telling, situation)
-  const known = asKnown(before)
+  const known = asKnownToGuests(before)
   const isMoved = changesOf(known, after).some((what) => what === 'time' || what === 'place' || what === 'mode')
   if (news === 'published' || (news === 'changed' && !isMoved)) return { notices, invited: [] }
   const covered = new Set(notices.map(({ mail }) => mail.to))
@@ -194,7 +194,7 @@ function noticesOf(telling: Telling, { guests, roleHolders: helpers }: ChangeCon
   if (telling.emailGuests === false) return toGuests
   const seated = guests.filter(({ status }) => status === 'going').map(({ person }) => person.email)
   const covered = new Set([...seated, ...toGuests.map(({ mail }) => mail.to)])
-  const known = asKnown(telling.before)
+  const known = asKnownToGuests(telling.before)
   const toHelpers = [...Map.groupBy(helpers, ({ email }) => email)].flatMap(([to, roles]): Notice[] => {
     const moderates = roles.some(({ role }) => role === 'moderator')
     const matters = changesOf(known, after).some((what) => moderates || (what !== 'link' && what !== 'details'))
@@ -219,7 +219,7 @@ function guestNotice(telling: Telling, guest: Guest): Notice | null {
   const to = person.email
   const losesOffer = guest.status !== 'going' && seats.withdrawn.includes(rsvpId)
   const lost = seats.unseated.includes(rsvpId) ? ('seat' as const) : losesOffer ? ('offer' as const) : null
-  const news = changeNoticeFor({ ...guest, mode: modeAfter(before, after, guest.mode) }, asKnown(before), after)
+  const news = changeNoticeFor({ ...guest, mode: modeAfter(before, after, guest.mode) }, asKnownToGuests(before), after)
   if (!lost && (telling.emailGuests === false || (headline === 'changed' && !news))) return null
   const group = guest.status === 'going' ? 'going' : guest.awaitsApproval ? 'unapproved' : 'waiting'
   const sequence = sequenceAfter(guest, after.sequence)

@@ -2,7 +2,7 @@ import type { HourCycle } from '#lib/date-format'
 import { people } from '#lib/events/seats/view'
 import { isolate } from '#lib/mail/layout'
 import { counted, withAnd } from '#lib/wording'
-import { asKnown, type Consequences, type Notice } from './rules.ts'
+import { asKnownToGuests, type Consequences, type Notice } from './rules.ts'
 import { summarizeChanges, valuesBeforeEdit } from './rules-notices.ts'
 
 /** What an organizer confirms before a change is saved. */
@@ -83,7 +83,8 @@ function seatEffects(plans: readonly Consequences[]): string[] {
 export function confirmationOf(plans: readonly Consequences[], hourCycle: HourCycle): Confirmation {
   const first = plans.find(({ changes }) => changes.length > 0)
   const words =
-    first && summarizeChanges(valuesBeforeEdit(asKnown(first.before), first.after), first.after, true, hourCycle)
+    first &&
+    summarizeChanges(valuesBeforeEdit(asKnownToGuests(first.before), first.after), first.after, true, hourCycle)
   const effects = plans.flatMap(({ deletion, clearsAttendance, reminders, stoppedMessages, thanksAt, webhook }) => [
     ...(deletion?.ownText.length ? [`This also deletes what you added to it: ${withAnd(deletion.ownText)}.`] : []),
     ...(clearsAttendance ? ['Check-ins, ratings and the count of who came start again for the new date.'] : []),
