@@ -12,7 +12,7 @@ import { lockSeriesOf } from '#lib/events/series/store'
 import { lockSeats } from '#lib/events/store'
 import { editedMeanwhile, fail, ok, type Result } from '#lib/result'
 import type { Change } from './rules.ts'
-import { readTies } from './store-ties.ts'
+import { readDependencies } from './store-ties.ts'
 
 type Edit = { action: 'edit'; revision: number; input: EventInput | EventRecord }
 
@@ -42,7 +42,7 @@ export async function changesForRequest(tx: Tx, id: string, request: ChangeReque
 }
 
 async function isInvitationOut(tx: Tx, id: string): Promise<boolean> {
-  return (await readTies(tx, [id])).get(id)?.includes('invitations') ?? false
+  return (await readDependencies(tx, [id])).get(id)?.includes('invitations') ?? false
 }
 
 function editOf({ event, now }: LockedSeats, { revision, input }: Edit, isExpected: boolean): Result<Change> {

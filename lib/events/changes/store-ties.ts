@@ -16,7 +16,10 @@ const askedGuests = (eventId: Prisma.Sql) => Prisma.sql`
  * Which kinds of records depend on each of these events. Two don't count: the seat of a regular who wasn't notified
  * yet, and merely joining the board.
  */
-export async function readTies(tx: Tx, eventIds: readonly string[]): Promise<ReadonlyMap<string, Dependency[]>> {
+export async function readDependencies(
+  tx: Tx,
+  eventIds: readonly string[],
+): Promise<ReadonlyMap<string, Dependency[]>> {
   const rows = await tx.$queryRaw<{ id: string; ties: Dependency[] }[]>`
     SELECT e."id", array_remove(ARRAY[
       CASE WHEN e."overAt" > clock_timestamp() AND (

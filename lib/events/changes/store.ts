@@ -9,7 +9,7 @@ import { listExpected } from '#lib/events/seats/store-rsvps'
 import { notify } from '#lib/realtime/port'
 import type { Change } from './rules.ts'
 import type { ChangeContext, EventVersion, RoleHolder } from './rules-situation.ts'
-import { listInvited, readTies } from './store-ties.ts'
+import { listInvited, readDependencies } from './store-ties.ts'
 
 /** Everyone with a role at an event, also moderators who have not signed in yet. */
 async function listHelpers(tx: Tx, eventId: string): Promise<RoleHolder[]> {
@@ -45,7 +45,7 @@ export async function readSituation(tx: Tx, { event, row, removal }: Change, now
     guests: await listExpected(tx, eventId),
     roleHolders: await listHelpers(tx, eventId),
     invited: removal ? [] : await listInvited(tx, eventId),
-    ties: (removal && (await readTies(tx, [eventId])).get(eventId)) ?? [],
+    ties: (removal && (await readDependencies(tx, [eventId])).get(eventId)) ?? [],
   }
 }
 
