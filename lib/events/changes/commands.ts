@@ -34,7 +34,7 @@ export async function planChange(
   now: Date,
   choices?: Choices,
 ): Promise<Consequences> {
-  const situation = await store.readSituation(tx, change, now)
+  const situation = await store.readChangeContext(tx, change, now)
   const helpers = situation.roleHolders.filter(({ email }) => !actor || !isSelf(actor, email))
   return consequencesOf(change, { ...situation, roleHolders: helpers }, choices)
 }

@@ -18,7 +18,7 @@ async function listHelpers(tx: Tx, eventId: string): Promise<RoleHolder[]> {
 }
 
 /** Reads what the consequences of a change depend on. */
-export async function readSituation(tx: Tx, { event, row, removal }: Change, now: Date): Promise<ChangeContext> {
+export async function readChangeContext(tx: Tx, { event, row, removal }: Change, now: Date): Promise<ChangeContext> {
   const eventId = event.id
   const { startsAt, endsAt } = row ?? event
   type Facts = Pick<
