@@ -120,7 +120,7 @@ async function carryOut(tx: Tx, plan: Consequences, now: Date, post: Post): Prom
   if (plan.opens && after.seriesId) await seatLater(tx, eventId)
 
   // Reminders need no update: their job computes their times from the event's start.
-  if (plan.stoppedMessages.length > 0) await store.stopMessages(tx, plan.stoppedMessages)
+  if (plan.stoppedMessages.length > 0) await store.unscheduleMessages(tx, plan.stoppedMessages)
   if (thanksAt) await enqueueJob(tx, 'thank-guests', { eventId }, { key: `thanks:${eventId}`, runAt: thanksAt })
   // A trigger enqueues `event.published`.
   if (plan.webhook === 'event.changed') {

@@ -52,7 +52,7 @@ export async function readChangeContext(tx: Tx, { event, row, removal }: Change,
 const scheduled = { sendAt: { not: null }, reached: null, finishedAt: null }
 
 /** Makes messages drafts again, unless their first emails went out meanwhile. */
-export async function stopMessages(tx: Tx, messages: readonly { id: string }[]): Promise<void> {
+export async function unscheduleMessages(tx: Tx, messages: readonly { id: string }[]): Promise<void> {
   const where = { id: { in: messages.map(({ id }) => id) }, ...scheduled }
   await tx.guestMessage.updateMany({ where, data: { sendAt: null, revision: { increment: 1 } } })
 }
