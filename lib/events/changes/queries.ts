@@ -8,7 +8,7 @@ import { getSite } from '#lib/site/queries'
 import { planChange } from './commands.ts'
 import { type ChangeRequest, changesForRequest } from './commands-requests.ts'
 import { asKnownToGuests, type Change, type Consequences } from './rules.ts'
-import { countOutdated } from './store.ts'
+import { countOutdatedMails } from './store.ts'
 import { type Confirmation, confirmationOf } from './view.ts'
 
 /** What these changes would do, and what their new starts mean in the guests' time zones. For organizers. */
@@ -53,5 +53,5 @@ export async function previewRemoval(actor: Actor, event: Event): Promise<Result
 
 /** The emails about an event that were dropped because they were out of date, by kind. For organizers. */
 export async function getOutdatedMails(actor: Actor, eventId: string): Promise<{ kind: string; count: number }[]> {
-  return mayEditEvents(actor) ? countOutdated(db(), eventId) : []
+  return mayEditEvents(actor) ? countOutdatedMails(db(), eventId) : []
 }

@@ -95,7 +95,7 @@ export async function inviteLater(tx: Tx, ids: readonly string[], near: Date): P
 }
 
 /** Counts by kind the emails about an event that were dropped because they were out of date at sending time. */
-export async function countOutdated(tx: Tx, eventId: string): Promise<{ kind: string; count: number }[]> {
+export async function countOutdatedMails(tx: Tx, eventId: string): Promise<{ kind: string; count: number }[]> {
   // `rsvp-link` is excluded, because that email is also dropped if the address has no RSVP.
   return tx.$queryRaw`
     SELECT m."kind", count(*)::int AS "count" FROM "OutgoingMail" m
