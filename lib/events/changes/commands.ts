@@ -111,7 +111,7 @@ async function carryOut(tx: Tx, plan: Consequences, now: Date, post: Post): Prom
     await assignModes(tx, eventId, before.mode === 'online' ? 'online' : 'in-person')
   if (before.separateSeats && !after.separateSeats) await dropWishes(tx, eventId)
   if (plan.released.length > 0) await store.releaseSeats(tx, plan.released)
-  if (seats.requeued.length > 0) await store.requeue(tx, seats.requeued, now)
+  if (seats.requeued.length > 0) await store.moveToWaitlistEnd(tx, seats.requeued, now)
   if (seats.withdrawn.length > 0) await offerSeats(tx, seats.withdrawn, null)
   if (seats.shortened.length > 0) await offer(tx, seats.shortened, new Date(+after.startsAt - waitlistCloses), post)
   if (plan.opens) await seatSpeakers(tx, eventId)

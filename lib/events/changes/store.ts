@@ -82,7 +82,7 @@ export async function releaseSeats(tx: Tx, ids: readonly string[]): Promise<void
 }
 
 /** Puts RSVPs at the end of the waitlist, in this order. */
-export async function requeue(tx: Tx, ids: readonly string[], now: Date): Promise<void> {
+export async function moveToWaitlistEnd(tx: Tx, ids: readonly string[], now: Date): Promise<void> {
   await tx.$executeRaw`
     UPDATE "Rsvp" r SET "status" = 'waitlisted', "queuedAt" = ${now}::timestamptz + n.place * interval '1 microsecond'
       FROM unnest(${[...ids]}::uuid[]) WITH ORDINALITY AS n(id, place) WHERE r."id" = n.id`
