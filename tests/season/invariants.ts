@@ -4,7 +4,7 @@ import { formatEventTime } from '#lib/date-format'
 import { db } from '#lib/db/client'
 import type { Rsvp } from '#lib/db/generated/client'
 import { getInvitation } from '#lib/events/announcements/invitation'
-import { getDoor } from '#lib/events/check-in/queries'
+import { getCheckInList } from '#lib/events/check-in/queries'
 import { getGuests } from '#lib/events/guests/queries'
 import { getEvent } from '#lib/events/queries'
 import { questionsOf } from '#lib/events/rules-questions'
@@ -120,7 +120,7 @@ async function checkCounts({ organizer }: World, event: StoredEvent): Promise<vo
   const [page, list, door] = await Promise.all([
     getEvent(visitor, event.slug),
     getGuests(organizer, event.id, { search: '', show: 'all', sort: 'order', page: 1 }).then(valued),
-    getDoor(organizer, event.id).then(valued),
+    getCheckInList(organizer, event.id).then(valued),
   ])
   const going = event.rsvps.filter(isGoing)
   const waiting = event.rsvps.filter(isWaiting)

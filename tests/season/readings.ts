@@ -6,7 +6,7 @@ import { getEarlierTopics } from '#lib/board/queries-carry'
 import { getTopicsAndGuests } from '#lib/board/queries-gathering'
 import { getInvitation } from '#lib/events/announcements/invitation'
 import { getPublicCalendar } from '#lib/events/calendar/queries-feeds'
-import { getDoor, getWalkIns } from '#lib/events/check-in/queries'
+import { getCheckInList, getWalkIns } from '#lib/events/check-in/queries'
 import { getAllGuests, getLatestGuests } from '#lib/events/guests/queries'
 import { getDeskEvent, getEvent } from '#lib/events/queries'
 import { getEventRoles } from '#lib/events/roles/queries'
@@ -129,7 +129,7 @@ const sources: Record<string, Source> = {
       Promise.all([getAllGuests(actor, event.id), getWalkIns(actor, event.id), getGuestsFile(actor, event.id)]),
     differsBy: amongHosts,
   },
-  'the check-in page': { read: ({ actor, event }) => getDoor(actor, event.id), differsBy: amongHosts },
+  'the check-in page': { read: ({ actor, event }) => getCheckInList(actor, event.id), differsBy: amongHosts },
 }
 
 /** What people read of an event: everything, or only what is read often. */

@@ -26,7 +26,7 @@ export async function judgeDoorHost(actor: Actor, eventId: string): Promise<Resu
 }
 
 /** The check-in list of an event, for everyone who may check guests in. Only organizers see email addresses. */
-export async function getDoor(actor: Actor, eventId: string): Promise<Result<{ guests: DoorGuest[] }>> {
+export async function getCheckInList(actor: Actor, eventId: string): Promise<Result<{ guests: DoorGuest[] }>> {
   const event = await judgeDoorHost(actor, eventId)
   return event.ok ? ok({ guests: await listDoorGuests(eventId, actor) }) : event
 }

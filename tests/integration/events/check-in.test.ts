@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { db } from '#lib/db/client'
 import { checkIn } from '#lib/events/check-in/commands'
-import { getDoor } from '#lib/events/check-in/queries'
+import { getCheckInList } from '#lib/events/check-in/queries'
 import { getGuests } from '#lib/events/guests/queries'
 import { guestsWish } from '#lib/events/guests/schema'
 import { claimRole } from '#lib/events/roles/commands'
@@ -22,7 +22,7 @@ it('lets two hosts check guests in at once, and shows who came and who did not',
   for (const guest of [ana, bo]) valued(await rsvpAsMember(guest, event.id))
   const tick = { personId: ana.id, came: true }
   for (const done of await Promise.all([olga, mo, mo].map((host) => checkIn(host, event.id, tick)))) valued(done)
-  const { guests } = valued(await getDoor(mo, event.id))
+  const { guests } = valued(await getCheckInList(mo, event.id))
   expect(guests.map(({ name, came }) => [name, came])).toEqual([
     ['Ana', true],
     ['Bo', false],
@@ -39,7 +39,7 @@ it('lets two hosts check guests in at once, and shows who came and who did not',
   valued(await checkIn(olga, event.id, tick))
   expect(await db().rsvp.findFirstOrThrow({ where: { personId: ana.id } })).toEqual(first)
   valued(await checkIn(olga, event.id, { ...tick, came: false }))
-  expect(valued(await getDoor(olga, event.id)).guests.some(({ came }) => came)).toBe(false)
+  expect(valued(await getCheckInList(olga, event.id)).guests.some(({ came }) => came)).toBe(false)
 })
 
 it('refuses guests, moderators of other events, and people without an RSVP', async () => {
@@ -53,7 +53,7 @@ it('refuses guests, moderators of other events, and people without an RSVP', asy
   await db().eventModerator.create({ data: { eventId: other.id, personId: ana.id } })
   const tick = { personId: ana.id, came: true }
   expect(codeOf(await checkIn(ana, event.id, tick))).toBe('organizers-only')
-  expect(codeOf(await getDoor(ana, event.id))).toBe('organizers-only')
+  expect(codeOf(await getCheckInList(ana, event.id))).toBe('organizers-only')
   expect(codeOf(await checkIn(olga, other.id, tick))).toBe('no-such-guest')
   expect(codeOf(await checkIn(olga, olga.id, tick))).toBe('no-such-event')
 })
@@ -64,7 +64,7 @@ it('lets hosts check guests in without email addresses, once an organizer accept
   valued(await rsvpAsMember(bo, event.id))
   valued(await claimRole(ana, event.id, 'host'))
   const tick = { personId: bo.id, came: true }
-  expect(codeOf(await getDoor(ana, event.id))).toBe('organizers-only')
+  expect(codeOf(await getCheckInList(ana, event.id))).toBe('organizers-only')
   expect(codeOf(await checkIn(ana, event.id, tick))).toBe('organizers-only')
   const isWaiting = async () => valued(await getDeskRoles(olga, event.id)).people.map(({ waits }) => waits)
   expect(await isWaiting()).toEqual([true])
@@ -74,11 +74,11 @@ it('lets hosts check guests in without email addresses, once an organizer accept
   expect(await isWaiting()).toEqual([false])
   expect(await queued()).toEqual([`event-role-assigned ${ana.email}`])
   valued(await checkIn(ana, event.id, tick))
-  expect(valued(await getDoor(ana, event.id)).guests).toMatchObject([
+  expect(valued(await getCheckInList(ana, event.id)).guests).toMatchObject([
     { name: 'Ana', email: null },
     { name: 'Bo', email: null, came: true },
   ])
   expect(codeOf(await getGuests(ana, event.id, guestsWish.parse({})))).toBe('organizers-only')
   valued(await removeRole(olga, event.id, { role: 'host', personId: ana.id }))
-  expect(codeOf(await getDoor(ana, event.id))).toBe('organizers-only')
+  expect(codeOf(await getCheckInList(ana, event.id))).toBe('organizers-only')
 })

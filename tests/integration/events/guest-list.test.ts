@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { Member } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { getDoor } from '#lib/events/check-in/queries'
+import { getCheckInList } from '#lib/events/check-in/queries'
 import { addGuest, removeGuest } from '#lib/events/guests/commands'
 import { getGuests, getRemovable } from '#lib/events/guests/queries'
 import { guestsWish } from '#lib/events/guests/schema'
@@ -59,7 +59,7 @@ it('keeps email addresses from moderators, also in searches', async () => {
   expect(await find(mo, 'secret@')).toEqual([])
   expect(await find(mo, 'ana')).toEqual([['Ana', null]])
   const unaddressed = { guests: [{ name: 'Ana', email: null }] }
-  expect(valued(await getDoor(mo, event.id))).toMatchObject(unaddressed)
+  expect(valued(await getCheckInList(mo, event.id))).toMatchObject(unaddressed)
   expect(valued(await getGuestList(mo, event.id))).toMatchObject(unaddressed)
   expect(codeOf(await getGuestsFile(mo, event.id))).toBe('organizers-only')
 })

@@ -6,7 +6,7 @@ import { db, transaction } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { getOwnCalendar } from '#lib/events/calendar/queries-feeds'
 import { addWalkIn, checkIn } from '#lib/events/check-in/commands'
-import { getDoor } from '#lib/events/check-in/queries'
+import { getCheckInList } from '#lib/events/check-in/queries'
 import { blockPerson } from '#lib/events/commands-block'
 import { addGuest, approveGuest, approveGuests, declineGuest, removeGuest } from '#lib/events/guests/commands'
 import { getGuests } from '#lib/events/guests/queries'
@@ -92,7 +92,7 @@ it('shows the same state in lists, counts, the export, calendars and emails', as
   for (const email of ['new@example.org', guests.going.email]) await aRequest(event, email)
   expect(valued(await getRsvpLink(visitor, link)).state).toBe('unconfirmed')
   expect(byName(valued(await getGuestList(olga, event.id)).guests)).toEqual(asNamed)
-  expect(byName(valued(await getDoor(olga, event.id)).guests)).toEqual(asNamed)
+  expect(byName(valued(await getCheckInList(olga, event.id)).guests)).toEqual(asNamed)
   for (const state of rsvpStates) {
     expect(await getMyRsvps(guests[state])).toMatchObject([{ state }])
     expect(await getEvent(guests[state], event.slug)).toMatchObject({ going: 1, waiting: 2, mine: { state } })
@@ -238,7 +238,7 @@ describe('the door', () => {
     valued(await addWalkIn(mo, event.id, { id: newId(), name: 'Typed', email: absent.email }))
     valued(await addWalkIn(mo, event.id, { id: newId(), name: 'Other', email: guest.email }))
     const here = async (viewer: Member) =>
-      valued(await getDoor(viewer, event.id)).guests.flatMap(({ name, came }) => (came ? name : []))
+      valued(await getCheckInList(viewer, event.id)).guests.flatMap(({ name, came }) => (came ? name : []))
     expect(await here(mo)).toEqual(['Other', 'Typed'])
     expect(await here(olga)).toEqual(['Other', 'Private'])
     expect(valued(await getGuests(mo, event.id, guestsWish.parse({ q: 'Private' }))).found).toBe(0)
@@ -253,7 +253,7 @@ describe('a host', () => {
     const doorAfterUndo = async (host: Member) => {
       for (const command of [rsvpAsMember, cancelAsMember, undoCancelAsMember])
         expect(codeOf(await command(host, event.id))).toBe('ok')
-      return codeOf(await getDoor(host, event.id))
+      return codeOf(await getCheckInList(host, event.id))
     }
     const volunteer = await aMember('Val')
     valued(await claimRole(volunteer, event.id, 'host'))

@@ -3,7 +3,7 @@ import { type Member, visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { checkIn } from '#lib/events/check-in/commands'
-import { getDoor } from '#lib/events/check-in/queries'
+import { getCheckInList } from '#lib/events/check-in/queries'
 import { hereWords } from '#lib/events/check-in/view'
 import { cancelEvent, editEvent } from '#lib/events/commands'
 import { getGuests } from '#lib/events/guests/queries'
@@ -53,14 +53,14 @@ it('leads to the meeting from 15 minutes before the start, and counts the guest 
   const first = await db().rsvp.findFirstOrThrow({ where: { personId: ana.id } })
   expect(valued(await joinByLink(link))).toEqual({ to: event.joinUrl })
   expect(await db().rsvp.findFirstOrThrow({ where: { personId: ana.id } })).toEqual(first)
-  const { guests } = valued(await getDoor(olga, event.id))
+  const { guests } = valued(await getCheckInList(olga, event.id))
   expect(guests).toMatchObject([
     { name: 'Ana', came: true, online: true },
     { name: 'Bo', came: false, online: false },
   ])
   expect(hereWords(guests)).toBe('1 of 2 here')
   valued(await checkIn(olga, event.id, { personId: ana.id, came: false }))
-  expect(valued(await getDoor(olga, event.id)).guests.filter(({ came, online }) => came || online)).toEqual([])
+  expect(valued(await getCheckInList(olga, event.id)).guests.filter(({ came, online }) => came || online)).toEqual([])
   valued(await joinByLink(his))
   expect(valued(await getGuests(olga, event.id, guestsWish.parse({ show: 'came' }))).guests).toMatchObject([
     { name: 'Bo', cameOnline: true },

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { addWalkIn, checkIn } from '#lib/events/check-in/commands'
-import { getDoor } from '#lib/events/check-in/queries'
+import { getCheckInList } from '#lib/events/check-in/queries'
 import { countUnthanked } from '#lib/events/feedback/store'
 import { seatGuest } from '#lib/events/guests/commands'
 import { getDeskEvent, getEvent } from '#lib/events/queries'
@@ -35,7 +35,7 @@ it('seats everyone who is in the room, though the event is full, and takes it ba
   expect(valued(await addWalkIn(olga, event.id, { ...named, id: newId() })).personId).toBe(di)
   valued(await checkIn(mo, event.id, { personId: bo.id, came: true }))
   const list = async () =>
-    valued(await getDoor(mo, event.id)).guests.map(
+    valued(await getCheckInList(mo, event.id)).guests.map(
       ({ name, status, came }) => `${name} ${status}${came ? ' here' : ''}`,
     )
   expect(await list()).toEqual(['Ana going', 'Bo going here', 'Cy going here', 'Di going here'])

@@ -1,10 +1,10 @@
 import { checkInGuest, readDoor } from '#lib/events/check-in/api'
 import { checkIn } from '#lib/events/check-in/commands'
-import { getDoor } from '#lib/events/check-in/queries'
+import { getCheckInList } from '#lib/events/check-in/queries'
 import { handle } from '#lib/http/handler/handle'
 
 /** The guest list with check-ins, for organizers and the event's moderators. */
-export const GET = handle(readDoor, ({ actor, params }) => getDoor(actor, params.eventId))
+export const GET = handle(readDoor, ({ actor, params }) => getCheckInList(actor, params.eventId))
 
 /** Checks in a guest. It has no rate limit, because hosts check in many guests in quick succession. */
 export const POST = handle(checkInGuest, ({ actor, params, body }) => checkIn(actor, params.eventId, body))
