@@ -10,7 +10,7 @@ import { findRsvp, lockSeats } from '#lib/events/store'
 import { lockPerson, lockPersonByEmail, savePerson } from '#lib/people/store'
 import { fail, ok, type Result } from '#lib/result'
 import { judgeDoorHost } from './queries.ts'
-import { judgeDoor, mayLetIn, notLetIn, sharesName } from './rules.ts'
+import { judgeDoor, mayCheckIn, notLetIn, sharesName } from './rules.ts'
 import { setCame } from './store.ts'
 import * as walkIns from './store-walk-ins.ts'
 
@@ -51,7 +51,7 @@ async function markHere(
   const state = guestState(rsvp, person)
   // A guest must not bypass approval by canceling their RSVP.
   const judged = state === 'cancelled' && rsvp.awaitsApproval ? 'to-approve' : state
-  if (!mayLetIn(judged, isOrganizer(actor))) return notLetIn(isOrganizer(actor))
+  if (!mayCheckIn(judged, isOrganizer(actor))) return notLetIn(isOrganizer(actor))
   if (judgeDoor(event, now).ok) {
     await walkIns.seatAtDoor(tx, rsvp)
     await releaseTopics(tx, [rsvp])

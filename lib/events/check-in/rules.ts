@@ -21,7 +21,7 @@ export function judgeDoor(event: { status: string; startsAt: Date }, now: Date):
 }
 
 /** Whether a guest in this state may be checked in. Unapproved, declined and removed guests need an organizer. */
-export function mayLetIn(state: RsvpState, isOrganizer: boolean): boolean {
+export function mayCheckIn(state: RsvpState, isOrganizer: boolean): boolean {
   return isOrganizer ? state !== 'blocked' : state !== 'to-approve' && !isTurnedAway(state)
 }
 

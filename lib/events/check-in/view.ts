@@ -1,6 +1,6 @@
 import type { RsvpState, RsvpStatus } from '#lib/events/guests/rules'
 import { stateNames } from '#lib/events/guests/view'
-import { hasTyped, mayLetIn } from './rules.ts'
+import { hasTyped, mayCheckIn } from './rules.ts'
 
 /** A row of the check-in list. */
 export type DoorGuest = {
@@ -99,6 +99,6 @@ export function findAtDoor(guests: readonly DoorGuest[], typed: string): DoorGue
 /** The label of a guest's check-in button; null if the viewer may not check them in. */
 export function doorAction({ came, state }: DoorGuest, isOrganizer: boolean): string | null {
   if (came) return 'Undo'
-  if (mayLetIn(state, false)) return 'Check in'
-  return mayLetIn(state, isOrganizer) ? 'Let in' : null
+  if (mayCheckIn(state, false)) return 'Check in'
+  return mayCheckIn(state, isOrganizer) ? 'Let in' : null
 }
