@@ -10,7 +10,7 @@ import { findRsvp, lockSeats } from '#lib/events/store'
 import { lockPerson, lockPersonByEmail, savePerson } from '#lib/people/store'
 import { fail, ok, type Result } from '#lib/result'
 import { judgeDoorHost } from './queries.ts'
-import { judgeDoor, mayCheckIn, notLetIn, sharesName } from './rules.ts'
+import { checkInRefused, judgeDoor, mayCheckIn, sharesName } from './rules.ts'
 import { setCame } from './store.ts'
 import * as walkIns from './store-walk-ins.ts'
 
@@ -51,7 +51,7 @@ async function markHere(
   const state = guestState(rsvp, person)
   // A guest must not bypass approval by canceling their RSVP.
   const judged = state === 'cancelled' && rsvp.awaitsApproval ? 'to-approve' : state
-  if (!mayCheckIn(judged, isOrganizer(actor))) return notLetIn(isOrganizer(actor))
+  if (!mayCheckIn(judged, isOrganizer(actor))) return checkInRefused(isOrganizer(actor))
   if (judgeDoor(event, now).ok) {
     await walkIns.seatAtDoor(tx, rsvp)
     await releaseTopics(tx, [rsvp])
@@ -86,7 +86,7 @@ export async function addWalkIn(
     if (!seats) return noSuchEvent()
     const open = judgeDoor(seats.event, seats.now)
     if (!open.ok) return open
-    if (owner?.removedAt) return notLetIn(isOrganizer(actor))
+    if (owner?.removedAt) return checkInRefused(isOrganizer(actor))
     const rsvp = owner && (await findRsvp(tx, eventId, owner.id))
     // If the address belongs to a guest with another name, ignore it: a host must not learn whose address it is.
     const listedAs = rsvp && (rsvp.doorName ?? owner.name)

@@ -28,7 +28,7 @@ export function mayCheckIn(state: RsvpState, isOrganizer: boolean): boolean {
 /**
  * The refusal when a guest may not be checked in. Hosts get no reason, since they could type anyone's email address.
  */
-export function notLetIn(isOrganizer: boolean): ReturnType<typeof fail> {
+export function checkInRefused(isOrganizer: boolean): ReturnType<typeof fail> {
   const message = isOrganizer
     ? 'That person is blocked. Unblock them first.'
     : 'Ask an organizer to check this person in.'
