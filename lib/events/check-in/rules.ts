@@ -36,7 +36,7 @@ export function checkInRefused(isOrganizer: boolean): ReturnType<typeof fail> {
 }
 
 /** Whether a text has all typed words. Accents, apostrophes, hyphens and spaces don't matter: "obrien" finds O’Brien. */
-export function hasTyped(text: string, typed: string): boolean {
+export function matchesSearch(text: string, typed: string): boolean {
   // Unicode counts the apostrophes in names like Kaʻiulani as letters.
   const wordsOf = (any: string) => foldText(any).replace(/[ʹ-ʿ]/g, '').split(' ')
   const letters = wordsOf(text).join('')

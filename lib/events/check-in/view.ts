@@ -1,6 +1,6 @@
 import type { RsvpState, RsvpStatus } from '#lib/events/guests/rules'
 import { stateNames } from '#lib/events/guests/view'
-import { hasTyped, mayCheckIn } from './rules.ts'
+import { matchesSearch, mayCheckIn } from './rules.ts'
 
 /** A row of the check-in list. */
 export type DoorGuest = {
@@ -93,7 +93,7 @@ export function doorNote({ came, online, seatOnline, state, plusOnes }: DoorGues
 
 /** The guests whose name, or email address if it is shown, has all typed words. */
 export function findAtDoor(guests: readonly DoorGuest[], typed: string): DoorGuest[] {
-  return guests.filter(({ name, email }) => hasTyped(`${name} ${email ?? ''}`, typed))
+  return guests.filter(({ name, email }) => matchesSearch(`${name} ${email ?? ''}`, typed))
 }
 
 /** The label of a guest's check-in button; null if the viewer may not check them in. */
