@@ -2,7 +2,7 @@ import type { Root } from 'hast'
 import { db, type Tx } from '#lib/db/client'
 import { type Event, Prisma } from '#lib/db/generated/client'
 import { prepared } from '#lib/db/prepared'
-import { peopleWhoCame } from '#lib/events/check-in/store-came'
+import { attendanceCount } from '#lib/events/check-in/store-came'
 import { walkIns } from '#lib/events/check-in/store-walk-ins'
 import type { RsvpState } from '#lib/events/guests/rules'
 import { onWaitlist, stateOf } from '#lib/events/guests/store-state'
@@ -50,7 +50,7 @@ const settingsJson = Prisma.raw(publicSettings.map((name) => `'${name}', e."${na
 // The counts are indexed subqueries, so a page of events needs only one query.
 const columns = Prisma.sql`
   e."id", e."slug", e."title", e."status"::text AS "status", e."mode", e."startsAt", e."endsAt", e."overAt", e."timeZone",
-  e."startTime", e."place", ${totalSeats} AS "capacity", ${poolsJson} AS "pools", ${peopleWhoCame} AS "came", e."sequence", e."links",
+  e."startTime", e."place", ${totalSeats} AS "capacity", ${poolsJson} AS "pools", ${attendanceCount} AS "came", e."sequence", e."links",
   ${coverJson} AS "cover", ${generatedCoverJson} AS "generatedCover",
   ${settingColumns}, ${rsvpsUntil} AS "rsvpsUntil",
   (SELECT ${people} FROM "Rsvp" q WHERE q."eventId" = e."id" AND q."status" = 'going') + ${walkIns} AS "going",
@@ -218,7 +218,7 @@ export async function readEventsJson(which: {
       'overAt', ${iso(Prisma.sql`e."overAt"`)}, 'timeZone', e."timeZone",
       'hasTime', e."startTime" IS NOT NULL, 'place', CASE WHEN e."mode" <> 'online' THEN e."place" END,
       'capacity', ${totalSeats}, 'going', coalesce(r."going", 0) + ${walkIns}, 'waiting', coalesce(r."waiting", 0),
-      'offered', coalesce(r."offered", 0), 'pools', ${poolsJson}, 'came', ${peopleWhoCame}, ${settingsJson},
+      'offered', coalesce(r."offered", 0), 'pools', ${poolsJson}, 'came', ${attendanceCount}, ${settingsJson},
       'rsvpsUntil', ${iso(rsvpsUntil)},
       'hasNotes', n."eventId" IS NOT NULL, 'sequence', e."sequence", 'links', e."links",
       'cover', ${coverJson}, 'generatedCover', ${generatedCoverJson})::text AS "json"

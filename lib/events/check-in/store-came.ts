@@ -59,7 +59,7 @@ const byRecords = Prisma.sql`CASE WHEN e."overAt" <= clock_timestamp() AND ${isC
 /**
  * SQL: the attendance of event `e`; null if it is not over or wasn't counted. A number in published notes overrides it.
  */
-export const peopleWhoCame: Prisma.Sql = Prisma.sql`coalesce(
+export const attendanceCount: Prisma.Sql = Prisma.sql`coalesce(
   (SELECT n."came" FROM "Notes" n WHERE n."eventId" = e."id" AND n."status" = 'published'), ${byRecords})`
 
 /** SQL: the recorded attendance of event `e`, if that number depends on the board's participants. Otherwise null. */
@@ -69,7 +69,7 @@ export const cameWithBoard: Prisma.Sql = Prisma.sql`CASE WHEN ${onBoard} > 0
 /** An event's attendance; null if it is not over or wasn't counted. */
 export async function countAttendance(tx: Tx, eventId: string): Promise<number | null> {
   const [row] = await tx.$queryRaw<{ came: number | null }[]>`
-    SELECT ${peopleWhoCame} AS "came" FROM "Event" e WHERE e."id" = ${eventId}::uuid`
+    SELECT ${attendanceCount} AS "came" FROM "Event" e WHERE e."id" = ${eventId}::uuid`
   return row?.came ?? null
 }
 

@@ -1,6 +1,6 @@
 import type { Tx } from '#lib/db/client'
 import { calendarHost } from '#lib/events/calendar/queries'
-import { cameWithBoard, peopleWhoCame } from '#lib/events/check-in/store-came'
+import { attendanceCount, cameWithBoard } from '#lib/events/check-in/store-came'
 import { withoutHiddenComments } from '#lib/markdown/comments'
 import { readLogo } from '#lib/site/store'
 import { type ListName, listNames, manifest, manifestFile, pictureFile } from './schema.ts'
@@ -24,7 +24,7 @@ export async function* privateFiles(tx: Tx): AsyncGenerator<ExportFile> {
   yield { path: 'people.csv', content: inPieces(store.listPeople(tx), peopleCsv) }
   yield { path: 'subscribers.csv', content: inPieces(store.listRecords(tx, 'subscribers'), subscriptionsCsv) }
   yield { path: 'rsvps.csv', content: inPieces(store.listRsvps(tx), rsvpsCsv) }
-  for await (const batch of listEvents(tx, 'drafts', peopleWhoCame))
+  for await (const batch of listEvents(tx, 'drafts', attendanceCount))
     yield* batch.map((event) => draft(`event-${fileNameOf(event)}`, eventSheet(event, site?.hourCycle ?? 'h12')))
   for await (const batch of listPages(tx, 'drafts'))
     yield* batch.map((page) => draft(`page-${fileNameOf(page)}`, pageSheet(page)))

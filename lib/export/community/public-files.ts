@@ -2,7 +2,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import { type FeedEvent, toFeed } from '#lib/calendar/ics'
 import type { Tx } from '#lib/db/client'
 import { uidOf } from '#lib/events/calendar/queries'
-import { peopleWhoCame } from '#lib/events/check-in/store-came'
+import { attendanceCount } from '#lib/events/check-in/store-came'
 import { linksIn } from '#lib/markdown/wiki'
 import { paths } from '#lib/paths'
 import { findTargets, resolveTree } from '#lib/resources/mentions/store'
@@ -50,7 +50,7 @@ export async function* publicFiles(tx: Tx): AsyncGenerator<ExportFile> {
   }
 
   yield* filesOf([homeSheet(site, texts, events), ...frame.smallPrint, ...eventListSheets(events), ...library])
-  for await (const batch of store.listEvents(tx, 'published', peopleWhoCame))
+  for await (const batch of store.listEvents(tx, 'published', attendanceCount))
     yield* filesOf(batch.map((event) => eventSheet(event, site.hourCycle)))
   for await (const batch of store.listPages(tx, 'published')) yield* filesOf(batch.map(pageSheet))
   yield { path: 'calendar.ics', content: calendarOf(site.name, events) }
