@@ -63,7 +63,7 @@ export const attendanceCount: Prisma.Sql = Prisma.sql`coalesce(
   (SELECT n."came" FROM "Notes" n WHERE n."eventId" = e."id" AND n."status" = 'published'), ${byRecords})`
 
 /** SQL: the recorded attendance of event `e`, if that number depends on the board's participants. Otherwise null. */
-export const cameWithBoard: Prisma.Sql = Prisma.sql`CASE WHEN ${onBoard} > 0
+export const attendanceNeedingBoard: Prisma.Sql = Prisma.sql`CASE WHEN ${onBoard} > 0
   AND (${byRecords} > ${byCheckInOrLink} OR NOT ${hasCheckIns}) THEN ${byRecords} END`
 
 /** An event's attendance; null if it is not over or wasn't counted. */

@@ -1,6 +1,6 @@
 import type { Tx } from '#lib/db/client'
 import { calendarHost } from '#lib/events/calendar/queries'
-import { attendanceCount, cameWithBoard } from '#lib/events/check-in/store-came'
+import { attendanceCount, attendanceNeedingBoard } from '#lib/events/check-in/store-came'
 import { withoutHiddenComments } from '#lib/markdown/comments'
 import { readLogo } from '#lib/site/store'
 import { type ListName, listNames, manifest, manifestFile, pictureFile } from './schema.ts'
@@ -41,7 +41,7 @@ async function* lists(tx: Tx): AsyncGenerator<ExportFile> {
   const unused = new Map((await Array.fromAsync(store.listRecords(tx, 'pictures'))).flat().map((one) => [one.id, one]))
   const all = [...unused.values()]
   async function* linesOf(name: ListName): AsyncGenerator<string[]> {
-    for await (const batch of store.listRecords(tx, name, cameWithBoard)) {
+    for await (const batch of store.listRecords(tx, name, attendanceNeedingBoard)) {
       const lines = batch.map((record) => JSON.stringify(finished(record)))
       for (const [id] of lines.join().matchAll(/[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/g)) unused.delete(id)
       yield lines
