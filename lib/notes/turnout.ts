@@ -2,7 +2,7 @@ import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { averageRatingOf } from '#lib/board/view/ratings'
 import { db } from '#lib/db/client'
 import { prepared } from '#lib/db/prepared'
-import { addsToCount, hasCheckIns, isCounted, knownVisits } from '#lib/events/check-in/store-came'
+import { addsToCount, hasCheckIns, isAttendanceKnown, knownVisits } from '#lib/events/check-in/store-came'
 import { judgeHost } from '#lib/events/guests/queries'
 import { getEventsById } from '#lib/events/queries-lists'
 import type { EventView } from '#lib/events/view'
@@ -65,7 +65,7 @@ type Counts = { id: string; returning: number; first: number; topics: number | n
 async function readCounts(ids: readonly string[]): Promise<Map<string, Counts>> {
   const rows = await db().$queryRaw<Counts[]>`
     ${prepared} WITH held AS MATERIALIZED (
-      SELECT e."id", e."startsAt", ${isCounted} AS "counted", ${hasCheckIns} AS "checkedIn" FROM "Event" e
+      SELECT e."id", e."startsAt", ${isAttendanceKnown} AS "counted", ${hasCheckIns} AS "checkedIn" FROM "Event" e
        WHERE e."status" = 'published' AND e."startsAt" <= now()),
     guests AS (SELECT DISTINCT v."eventId", v."personId" FROM ${knownVisits} v JOIN "Event" e ON e."id" = v."eventId"
        WHERE e."id" = ANY(${ids}::uuid[]) AND ${addsToCount}),

@@ -49,11 +49,11 @@ const knownPeople = Prisma.sql`(SELECT count(*) FROM (
  * SQL: whether the records are enough to count the attendance of event `e`. A moderator alone on the board is not
  * enough. Neither are a hybrid event's personal links, which miss the people in the room.
  */
-export const isCounted: Prisma.Sql = Prisma.sql`(${hasCheckIns} OR ${onBoard} > 1
+export const isAttendanceKnown: Prisma.Sql = Prisma.sql`(${hasCheckIns} OR ${onBoard} > 1
   OR e."mode" = 'online' AND EXISTS (SELECT FROM "Rsvp" c WHERE c."eventId" = e."id" AND c."cameAt" IS NOT NULL))`
 
 /** SQL: the largest of three counts. It can be too low, but counts no one twice, except a guest with two browsers. */
-const byRecords = Prisma.sql`CASE WHEN e."overAt" <= clock_timestamp() AND ${isCounted}
+const byRecords = Prisma.sql`CASE WHEN e."overAt" <= clock_timestamp() AND ${isAttendanceKnown}
   THEN greatest(${knownPeople}, ${byCheckInOrLink}, ${onBoard})::int END`
 
 /**
