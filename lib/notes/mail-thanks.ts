@@ -5,7 +5,7 @@ import { formatEventTime, type HourCycle } from '#lib/date-format'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { env } from '#lib/env'
-import { countAttendance, hasCome } from '#lib/events/check-in/store-came'
+import { countAttendance, hasAttended } from '#lib/events/check-in/store-came'
 import { feedbackExpiry, feedbackScope } from '#lib/events/feedback/rules'
 import { findGuest, findNextDate, untakeThanks } from '#lib/events/feedback/store'
 import { readEventCard } from '#lib/events/mail-parts'
@@ -75,7 +75,7 @@ export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
     const rsvp = await findGuest(db(), rsvpId)
     if (!rsvp || rsvp.person.email !== to) return null
     const { event, thankedAt } = rsvp
-    const came = await hasCome(db(), rsvpId)
+    const came = await hasAttended(db(), rsvpId)
     const seated = rsvp.status === 'going'
     // People without a seat, such as those on the waitlist, are thanked only if they came.
     if (!seated && !came) return null

@@ -74,7 +74,7 @@ export async function countAttendance(tx: Tx, eventId: string): Promise<number |
 }
 
 /** Whether the guest with this RSVP is known to have come. */
-export async function hasCome(tx: Tx, rsvpId: string): Promise<boolean> {
+export async function hasAttended(tx: Tx, rsvpId: string): Promise<boolean> {
   return (
     (await tx.$queryRaw<unknown[]>`SELECT 1 FROM "Rsvp" r WHERE r."id" = ${rsvpId}::uuid AND ${guestCame}`).length > 0
   )
