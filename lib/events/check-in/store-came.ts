@@ -19,7 +19,7 @@ export const knownVisits: Prisma.Sql = Prisma.sql`(
    WHERE ${attendedOnBoard} AND a."personId" IS NOT NULL AND (a."listed" OR NOT held."chathamHouse"))`
 
 /** SQL: whether the guest with RSVP `r` is known to have attended. */
-export const guestCame: Prisma.Sql = Prisma.sql`EXISTS (SELECT FROM ${knownVisits} v
+export const guestAttended: Prisma.Sql = Prisma.sql`EXISTS (SELECT FROM ${knownVisits} v
   WHERE v."eventId" = r."eventId" AND v."personId" = r."personId")`
 
 /** SQL: whether anyone was checked in at event `e`. Only then are no-shows known. */
@@ -76,7 +76,8 @@ export async function countAttendance(tx: Tx, eventId: string): Promise<number |
 /** Whether the guest with this RSVP is known to have come. */
 export async function hasAttended(tx: Tx, rsvpId: string): Promise<boolean> {
   return (
-    (await tx.$queryRaw<unknown[]>`SELECT 1 FROM "Rsvp" r WHERE r."id" = ${rsvpId}::uuid AND ${guestCame}`).length > 0
+    (await tx.$queryRaw<unknown[]>`SELECT 1 FROM "Rsvp" r WHERE r."id" = ${rsvpId}::uuid AND ${guestAttended}`).length >
+    0
   )
 }
 

@@ -1,6 +1,6 @@
 import { db, type Tx } from '#lib/db/client'
 import { type Event, Prisma } from '#lib/db/generated/client'
-import { guestCame } from '#lib/events/check-in/store-came'
+import { guestAttended } from '#lib/events/check-in/store-came'
 import { type ThanksDue, thanksFor } from './rules.ts'
 
 const old = Prisma.sql`make_interval(secs => ${thanksFor / 1000})`
@@ -8,7 +8,7 @@ const old = Prisma.sql`make_interval(secs => ${thanksFor / 1000})`
 // SQL for the guests who are still due a thank-you email: they had a seat, or attended without one.
 const unthanked = (eventId: string) => Prisma.sql`
   "Rsvp" r JOIN "Event" e ON e."id" = r."eventId" JOIN "Person" p ON p."id" = r."personId"
-   WHERE r."eventId" = ${eventId}::uuid AND (r."status" = 'going' OR ${guestCame})
+   WHERE r."eventId" = ${eventId}::uuid AND (r."status" = 'going' OR ${guestAttended})
      AND r."thankedAt" IS NULL AND p."removedAt" IS NULL
      AND e."status" = 'published' AND e."overAt" > clock_timestamp() - ${old}
      AND NOT 'thanks' = ANY(e."mutedReminders") AND NOT EXISTS (SELECT 1 FROM "Site" s WHERE 'thanks' = ANY(s."mutedReminders"))`

@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import { guestCame, hasCheckIns } from '#lib/events/check-in/store-came'
+import { guestAttended, hasCheckIns } from '#lib/events/check-in/store-came'
 import { isStillComing } from '#lib/events/reminders/store'
 import { isPersonLike, isPersonNamed } from '#lib/search/store'
 import { joinPerson } from './store-names.ts'
@@ -19,7 +19,7 @@ import {
 const pageSize = 50
 
 const columns = Prisma.sql`p."id", p."name", p."email", r."status"::text AS "status", r."createdAt" AS "askedAt", r."cameAt", r."cameOnline",
-  ${guestCame} AS "came", r."wantedMode" AS "wanted", r."plusOnes", r."answers", r."offeredUntil", ${stateOf('r')} AS "state",
+  ${guestAttended} AS "came", r."wantedMode" AS "wanted", r."plusOnes", r."answers", r."offeredUntil", ${stateOf('r')} AS "state",
   CASE WHEN e."chathamHouse" THEN '{}' ELSE r."heldTopics" END AS "heldTopics",
   ${isStillComing} AS "stillComing",
   CASE WHEN e."separateSeats" THEN coalesce(r."mode", 'in-person') END AS "mode"`
@@ -32,9 +32,9 @@ const orders: Record<GuestSort, Prisma.Sql> = {
 
 function isShown(eventId: string, show: GuestsShown): Prisma.Sql {
   if (show === 'all') return Prisma.sql`true`
-  if (show === 'came') return guestCame
+  if (show === 'came') return guestAttended
   if (show === 'absent')
-    return Prisma.sql`r."status" = 'going' AND NOT ${guestCame}
+    return Prisma.sql`r."status" = 'going' AND NOT ${guestAttended}
       AND (SELECT ${hasCheckIns} FROM "Event" e WHERE e."id" = ${eventId}::uuid)`
   return show === 'waitlisted' ? onWaitlist('r') : Prisma.sql`${stateOf('r')} = ${show}`
 }
@@ -127,7 +127,7 @@ export type PastSeat = { id: string; title: string; startsAt: Date; timeZone: st
 /** The last 20 past events at which a person had a seat, latest first. */
 export async function listPastSeats(personId: string): Promise<PastSeat[]> {
   return db().$queryRaw<PastSeat[]>`
-    SELECT e."id", e."title", e."startsAt", e."timeZone", ${guestCame} AS "came" FROM "Rsvp" r JOIN "Event" e ON e."id" = r."eventId"
+    SELECT e."id", e."title", e."startsAt", e."timeZone", ${guestAttended} AS "came" FROM "Rsvp" r JOIN "Event" e ON e."id" = r."eventId"
      WHERE r."personId" = ${personId}::uuid AND r."status" = 'going' AND e."status" = 'published' AND e."overAt" <= now()
      ORDER BY e."startsAt" DESC LIMIT 20`
 }
