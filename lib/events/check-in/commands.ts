@@ -11,7 +11,7 @@ import { lockPerson, lockPersonByEmail, savePerson } from '#lib/people/store'
 import { fail, ok, type Result } from '#lib/result'
 import { judgeDoorHost } from './queries.ts'
 import { checkInRefused, judgeDoor, mayCheckIn, sharesName } from './rules.ts'
-import { setCame } from './store.ts'
+import { setCheckIn } from './store.ts'
 import * as walkIns from './store-walk-ins.ts'
 
 /**
@@ -56,13 +56,13 @@ async function markHere(
     await walkIns.seatAtDoor(tx, rsvp)
     await releaseTopics(tx, [rsvp])
   }
-  return ok((await setCame(tx, event.id, person.id, now)) === 'changed')
+  return ok((await setCheckIn(tx, event.id, person.id, now)) === 'changed')
 }
 
 /** Undoes a check-in, and frees a seat given at the door. Returns false if the guest wasn't checked in. */
 async function markAway(tx: Tx, eventId: string, personId: string): Promise<boolean> {
   const gone = await walkIns.removeWalkIn(tx, { eventId, personId })
-  const done = gone ? 'changed' : await setCame(tx, eventId, personId, null)
+  const done = gone ? 'changed' : await setCheckIn(tx, eventId, personId, null)
   if (gone || (await walkIns.unseatAtDoor(tx, { eventId, personId }))) await reconcileSeats(tx, eventId)
   return done === 'changed'
 }

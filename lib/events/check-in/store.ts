@@ -25,7 +25,7 @@ export async function listDoorGuests(eventId: string, viewer: Actor): Promise<Do
  * Sets or clears a guest's check-in time. A repeat keeps the first time. Returns null if there is no such RSVP.
  * @param online - whether they joined by their personal link
  */
-export async function setCame(
+export async function setCheckIn(
   tx: Tx,
   eventId: string,
   personId: string,

@@ -1,5 +1,5 @@
 import { clockTimestamp, transaction } from '#lib/db/client'
-import { setCame } from '#lib/events/check-in/store'
+import { setCheckIn } from '#lib/events/check-in/store'
 import { fail, ok, type Result } from '#lib/result'
 import { openJoinLink } from './queries.ts'
 import { type JoinBarrier, judgeJoin } from './rules.ts'
@@ -27,7 +27,7 @@ export async function joinByLink(text: string): Promise<Result<{ to: string }>> 
     const now = await clockTimestamp(tx)
     const judged = judgeJoin(rsvp, rsvp.event, now)
     if ('barrier' in judged) return fail('conflict', codes[judged.barrier], cannotJoinWords[judged.barrier])
-    if (now < rsvp.event.overAt) await setCame(tx, rsvp.eventId, rsvp.personId, now, true)
+    if (now < rsvp.event.overAt) await setCheckIn(tx, rsvp.eventId, rsvp.personId, now, true)
     return ok(judged)
   })
 }
