@@ -1,12 +1,19 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
-import { type Arrival, addTick, afterSaving, type DoorGuest, type Tick, withTicks } from '#lib/events/check-in/view'
+import {
+  type Arrival,
+  addTick,
+  afterSaving,
+  type DoorGuest,
+  type PendingCheckIn,
+  withTicks,
+} from '#lib/events/check-in/view'
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
 
 /** How often to poll for other hosts' check-ins, and to retry unsaved ones. */
 const everyMs = 5_000
 
-function restore(key: string): Tick[] {
+function restore(key: string): PendingCheckIn[] {
   try {
     const kept = JSON.parse(localStorage.getItem(key) ?? '[]')
     return Array.isArray(kept) ? kept : []
@@ -15,7 +22,7 @@ function restore(key: string): Tick[] {
   }
 }
 
-function keep(key: string, ticks: readonly Tick[]): void {
+function keep(key: string, ticks: readonly PendingCheckIn[]): void {
   try {
     if (ticks.length === 0) localStorage.removeItem(key)
     else localStorage.setItem(key, JSON.stringify(ticks))
@@ -27,7 +34,7 @@ function keep(key: string, ticks: readonly Tick[]): void {
 type Problem = { code?: string; detail?: string }
 
 /** Posts a check-in. `personId` is the id that the server gave a walk-in guest, or else null. */
-async function send(eventId: string, tick: Tick): Promise<{ answer: Response; personId: string | null }> {
+async function send(eventId: string, tick: PendingCheckIn): Promise<{ answer: Response; personId: string | null }> {
   const answer = await fetch('personId' in tick ? paths.api.checkIn(eventId) : paths.api.walkIns(eventId), {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
@@ -58,16 +65,16 @@ type Door = {
 export function useDoor(eventId: string, first: readonly DoorGuest[]): Door {
   const key = `door ${eventId}`
   const [guests, setGuests] = useState(first)
-  const [ticks, setTicks] = useState<readonly Tick[]>([])
+  const [ticks, setTicks] = useState<readonly PendingCheckIn[]>([])
   const [signedOut, setSignedOut] = useState(false)
   const [refused, setRefused] = useState<string | null>(null)
-  const pending = useRef<readonly Tick[]>([])
+  const pending = useRef<readonly PendingCheckIn[]>([])
   const busy = useRef(false)
   /** Maps the temporary ids of walk-in guests added on this page to the ids that the server gave them. */
   const named = useRef(new Map<string, string>())
 
   const set = useCallback(
-    (next: readonly Tick[]) => {
+    (next: readonly PendingCheckIn[]) => {
       pending.current = next
       keep(key, next)
       setTicks(next)
@@ -121,7 +128,7 @@ export function useDoor(eventId: string, first: readonly DoorGuest[]): Door {
     }
   }, [key, set, sync])
 
-  const queue = (tick: Tick) => {
+  const queue = (tick: PendingCheckIn) => {
     setRefused(null)
     set(addTick(pending.current, tick))
     void sync()

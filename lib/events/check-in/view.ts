@@ -24,12 +24,12 @@ export type DoorGuest = {
 export type Arrival = { id: string; name: string; email: string }
 
 /** A check-in, an undo or a walk-in that a host has entered and the server has not confirmed yet. */
-export type Tick = { personId: string; came: boolean } | Arrival
+export type PendingCheckIn = { personId: string; came: boolean } | Arrival
 
-const isArrival = (tick: Tick): tick is Arrival => !('personId' in tick)
+const isArrival = (tick: PendingCheckIn): tick is Arrival => !('personId' in tick)
 
 /** The guest list with the unsaved check-ins applied. New walk-ins come first. */
-export function withTicks(guests: readonly DoorGuest[], ticks: readonly Tick[]): DoorGuest[] {
+export function withTicks(guests: readonly DoorGuest[], ticks: readonly PendingCheckIn[]): DoorGuest[] {
   const known = new Set(guests.map(({ personId }) => personId))
   const arrived = ticks
     .filter(isArrival)
@@ -56,12 +56,16 @@ const newGuest = {
 } as const
 
 /** Queues a check-in. It replaces earlier ones for the same guest. */
-export function addTick(ticks: readonly Tick[], tick: Tick): Tick[] {
+export function addTick(ticks: readonly PendingCheckIn[], tick: PendingCheckIn): PendingCheckIn[] {
   return [...ticks.filter((one) => isArrival(one) || isArrival(tick) || one.personId !== tick.personId), tick]
 }
 
 /** Removes a saved check-in from the queue. If the server gave a walk-in another id, later entries get that id. */
-export function afterSaving(ticks: readonly Tick[], saved: Tick, personId: string | null): Tick[] {
+export function afterSaving(
+  ticks: readonly PendingCheckIn[],
+  saved: PendingCheckIn,
+  personId: string | null,
+): PendingCheckIn[] {
   const left = ticks.filter((one) => one !== saved)
   if (!isArrival(saved) || personId === null) return left
   return left.map((one) => (!isArrival(one) && one.personId === saved.id ? { ...one, personId } : one))
