@@ -5,7 +5,7 @@ import {
   afterSaving,
   type DoorGuest,
   type PendingCheckIn,
-  withTicks,
+  withPendingCheckIns,
 } from '#lib/events/check-in/view'
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
@@ -97,10 +97,10 @@ export function useDoor(eventId: string, first: readonly DoorGuest[]): Door {
           setRefused('name' in tick ? `${tick.name}: ${detail}` : detail)
           // Keep the queue: someone without permission to save check-ins may have signed in on this device.
           if (code === 'organizers-only') return
-        } else if ('personId' in tick) setGuests((all) => withTicks(all, [tick]))
+        } else if ('personId' in tick) setGuests((all) => withPendingCheckIns(all, [tick]))
         else if (personId) {
           named.current.set(tick.id, personId)
-          setGuests((all) => withTicks(all, [{ ...tick, id: personId }]))
+          setGuests((all) => withPendingCheckIns(all, [{ ...tick, id: personId }]))
         }
         set(afterSaving(pending.current, tick, personId))
       }
@@ -134,7 +134,7 @@ export function useDoor(eventId: string, first: readonly DoorGuest[]): Door {
     void sync()
   }
   return {
-    shown: withTicks(guests, ticks),
+    shown: withPendingCheckIns(guests, ticks),
     waiting: ticks.length,
     signedOut,
     refused,

@@ -29,7 +29,7 @@ export type PendingCheckIn = { personId: string; came: boolean } | Arrival
 const isArrival = (tick: PendingCheckIn): tick is Arrival => !('personId' in tick)
 
 /** The guest list with the unsaved check-ins applied. New walk-ins come first. */
-export function withTicks(guests: readonly DoorGuest[], ticks: readonly PendingCheckIn[]): DoorGuest[] {
+export function withPendingCheckIns(guests: readonly DoorGuest[], ticks: readonly PendingCheckIn[]): DoorGuest[] {
   const known = new Set(guests.map(({ personId }) => personId))
   const arrived = ticks
     .filter(isArrival)

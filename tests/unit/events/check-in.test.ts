@@ -7,7 +7,7 @@ import {
   doorNote,
   findAtDoor,
   hereWords,
-  withTicks,
+  withPendingCheckIns,
 } from '#lib/events/check-in/view'
 
 const guest = (name: string, change: Partial<DoorGuest> = {}): DoorGuest => ({
@@ -33,8 +33,12 @@ it('shows ticks that are not saved yet, the latest for each guest', () => {
     came: false,
   })
   expect(ticks).toHaveLength(2)
-  expect(withTicks(guests, ticks).map(({ came }) => came)).toEqual([false, false, false])
-  expect(withTicks(guests, [{ personId: 'Cy', came: true }]).map(({ came }) => came)).toEqual([false, true, true])
+  expect(withPendingCheckIns(guests, ticks).map(({ came }) => came)).toEqual([false, false, false])
+  expect(withPendingCheckIns(guests, [{ personId: 'Cy', came: true }]).map(({ came }) => came)).toEqual([
+    false,
+    true,
+    true,
+  ])
 })
 
 it('counts who is here among the people with a seat, and walk-ins', () => {
@@ -52,9 +56,9 @@ it('counts people, with those whom guests bring along', () => {
 it('shows people without an RSVP until they are taken back', () => {
   const cy = { id: 'new', name: 'Cy', email: 'cy@example.org' }
   const away = { personId: 'new', came: false }
-  expect(withTicks(guests, [cy])[0]).toMatchObject({ personId: 'new', name: 'Cy', came: true })
+  expect(withPendingCheckIns(guests, [cy])[0]).toMatchObject({ personId: 'new', name: 'Cy', came: true })
   const both = addTick(addTick([], cy), away)
-  expect(withTicks(guests, both)).toHaveLength(guests.length)
+  expect(withPendingCheckIns(guests, both)).toHaveLength(guests.length)
   // The site knows the email address, and so another id.
   expect(afterSaving(both, cy, 'known')).toEqual([{ personId: 'known', came: false }])
   expect(afterSaving(both, away, null)).toEqual([cy])
