@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
 import {
   type Arrival,
-  addTick,
+  addPendingCheckIn,
   afterSaving,
   type DoorGuest,
   type PendingCheckIn,
@@ -130,7 +130,7 @@ export function useDoor(eventId: string, first: readonly DoorGuest[]): Door {
 
   const queue = (tick: PendingCheckIn) => {
     setRefused(null)
-    set(addTick(pending.current, tick))
+    set(addPendingCheckIn(pending.current, tick))
     void sync()
   }
   return {

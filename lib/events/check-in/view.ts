@@ -56,7 +56,7 @@ const newGuest = {
 } as const
 
 /** Queues a check-in. It replaces earlier ones for the same guest. */
-export function addTick(ticks: readonly PendingCheckIn[], tick: PendingCheckIn): PendingCheckIn[] {
+export function addPendingCheckIn(ticks: readonly PendingCheckIn[], tick: PendingCheckIn): PendingCheckIn[] {
   return [...ticks.filter((one) => isArrival(one) || isArrival(tick) || one.personId !== tick.personId), tick]
 }
 

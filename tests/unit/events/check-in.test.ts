@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import {
-  addTick,
+  addPendingCheckIn,
   afterSaving,
   type DoorGuest,
   doorAction,
@@ -28,10 +28,13 @@ const guest = (name: string, change: Partial<DoorGuest> = {}): DoorGuest => ({
 const guests = [guest('José'), guest('Bo', { came: true }), guest('Cy', { state: 'waitlisted' })]
 
 it('shows ticks that are not saved yet, the latest for each guest', () => {
-  const ticks = addTick(addTick(addTick([], { personId: 'José', came: true }), { personId: 'Bo', came: false }), {
-    personId: 'José',
-    came: false,
-  })
+  const ticks = addPendingCheckIn(
+    addPendingCheckIn(addPendingCheckIn([], { personId: 'José', came: true }), { personId: 'Bo', came: false }),
+    {
+      personId: 'José',
+      came: false,
+    },
+  )
   expect(ticks).toHaveLength(2)
   expect(withPendingCheckIns(guests, ticks).map(({ came }) => came)).toEqual([false, false, false])
   expect(withPendingCheckIns(guests, [{ personId: 'Cy', came: true }]).map(({ came }) => came)).toEqual([
@@ -57,7 +60,7 @@ it('shows people without an RSVP until they are taken back', () => {
   const cy = { id: 'new', name: 'Cy', email: 'cy@example.org' }
   const away = { personId: 'new', came: false }
   expect(withPendingCheckIns(guests, [cy])[0]).toMatchObject({ personId: 'new', name: 'Cy', came: true })
-  const both = addTick(addTick([], cy), away)
+  const both = addPendingCheckIn(addPendingCheckIn([], cy), away)
   expect(withPendingCheckIns(guests, both)).toHaveLength(guests.length)
   // The site knows the email address, and so another id.
   expect(afterSaving(both, cy, 'known')).toEqual([{ personId: 'known', came: false }])
