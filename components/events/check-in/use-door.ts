@@ -2,9 +2,9 @@ import { useCallback, useEffect, useRef, useState } from 'react'
 import {
   type Arrival,
   addPendingCheckIn,
-  afterSaving,
   type DoorGuest,
   type PendingCheckIn,
+  removeSavedCheckIn,
   withPendingCheckIns,
 } from '#lib/events/check-in/view'
 import { newId } from '#lib/ids'
@@ -102,7 +102,7 @@ export function useDoor(eventId: string, first: readonly DoorGuest[]): Door {
           named.current.set(tick.id, personId)
           setGuests((all) => withPendingCheckIns(all, [{ ...tick, id: personId }]))
         }
-        set(afterSaving(pending.current, tick, personId))
+        set(removeSavedCheckIn(pending.current, tick, personId))
       }
       const answer = await fetch(paths.api.checkIn(eventId), {
         cache: 'no-store',

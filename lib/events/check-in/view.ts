@@ -61,7 +61,7 @@ export function addPendingCheckIn(ticks: readonly PendingCheckIn[], tick: Pendin
 }
 
 /** Removes a saved check-in from the queue. If the server gave a walk-in another id, later entries get that id. */
-export function afterSaving(
+export function removeSavedCheckIn(
   ticks: readonly PendingCheckIn[],
   saved: PendingCheckIn,
   personId: string | null,

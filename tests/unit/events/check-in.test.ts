@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest'
 import {
   addPendingCheckIn,
-  afterSaving,
   type DoorGuest,
   doorAction,
   doorNote,
   findAtDoor,
   hereWords,
+  removeSavedCheckIn,
   withPendingCheckIns,
 } from '#lib/events/check-in/view'
 
@@ -63,8 +63,8 @@ it('shows people without an RSVP until they are taken back', () => {
   const both = addPendingCheckIn(addPendingCheckIn([], cy), away)
   expect(withPendingCheckIns(guests, both)).toHaveLength(guests.length)
   // The site knows the email address, and so another id.
-  expect(afterSaving(both, cy, 'known')).toEqual([{ personId: 'known', came: false }])
-  expect(afterSaving(both, away, null)).toEqual([cy])
+  expect(removeSavedCheckIn(both, cy, 'known')).toEqual([{ personId: 'known', came: false }])
+  expect(removeSavedCheckIn(both, away, null)).toEqual([cy])
 })
 
 it('tells the host who joins online, and need not be looked for at the door', () => {
