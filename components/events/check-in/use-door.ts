@@ -1,10 +1,10 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
 import {
-  type Arrival,
   addPendingCheckIn,
   type DoorGuest,
   type PendingCheckIn,
   removeSavedCheckIn,
+  type WalkInInput,
   withPendingCheckIns,
 } from '#lib/events/check-in/view'
 import { newId } from '#lib/ids'
@@ -55,7 +55,7 @@ type Door = {
   refused: string | null
   tick: (tick: { personId: string; came: boolean }) => void
   /** Adds someone who came without an RSVP. Returns the id for `tick`. */
-  add: (who: Omit<Arrival, 'id'>) => string
+  add: (who: Omit<WalkInInput, 'id'>) => string
 }
 
 /**

@@ -2,7 +2,7 @@ import { type ReactNode, type SubmitEvent, useEffect, useRef, useState } from 'r
 import { Button } from '#components/ui/button.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
-import type { Arrival } from '#lib/events/check-in/view'
+import type { WalkInInput } from '#lib/events/check-in/view'
 
 /**
  * Hosts can add walk-in guests from `at` on. `now` is whether that time had come on the server, so hydration matches.
@@ -20,7 +20,7 @@ export function WalkInForm({
   /** The name that the host searched for without a match. It prefills the form. */
   missing: string
   /** Adds the guest, and returns the id to pass to `undo`. */
-  add: (who: Omit<Arrival, 'id'>) => string
+  add: (who: Omit<WalkInInput, 'id'>) => string
   undo: (id: string) => void
 }): ReactNode {
   const isOpen = useDoorTime(opens)

@@ -21,12 +21,12 @@ export type DoorGuest = {
 }
 
 /** Someone who came without an RSVP, as the host typed it. */
-export type Arrival = { id: string; name: string; email: string }
+export type WalkInInput = { id: string; name: string; email: string }
 
 /** A check-in, an undo or a walk-in that a host has entered and the server has not confirmed yet. */
-export type PendingCheckIn = { personId: string; came: boolean } | Arrival
+export type PendingCheckIn = { personId: string; came: boolean } | WalkInInput
 
-const isArrival = (tick: PendingCheckIn): tick is Arrival => !('personId' in tick)
+const isArrival = (tick: PendingCheckIn): tick is WalkInInput => !('personId' in tick)
 
 /** The guest list with the unsaved check-ins applied. New walk-ins come first. */
 export function withPendingCheckIns(guests: readonly DoorGuest[], ticks: readonly PendingCheckIn[]): DoorGuest[] {
