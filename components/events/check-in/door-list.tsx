@@ -7,7 +7,7 @@ import { EmptyState } from '#components/ui/empty.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { type DoorGuest, doorAction, doorNote, findAtDoor, hereWords } from '#lib/events/check-in/view'
+import { checkInSummary, type DoorGuest, doorAction, doorNote, findAtDoor } from '#lib/events/check-in/view'
 import { nameOf } from '#lib/events/guests/view'
 import { paths } from '#lib/paths'
 import { counted } from '#lib/wording'
@@ -36,7 +36,7 @@ export function DoorList({
   return (
     <div className="grid max-w-[46rem] gap-6">
       <p role="status" className="text-title">
-        {hereWords(shown)}
+        {checkInSummary(shown)}
       </p>
       {waiting > 0 || signedOut ? (
         <Notice tone="warning" title={signedOut ? 'You’re signed out.' : unsaved(waiting)}>

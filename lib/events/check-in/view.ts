@@ -75,7 +75,7 @@ export function removeSavedCheckIn(
 const peopleIn = (guests: readonly DoorGuest[]) => guests.reduce((sum, { plusOnes }) => sum + 1 + plusOnes, 0)
 
 /** A summary such as "12 of 40 here, 5 of them online". It counts plus-ones, and walk-ins without a seat. */
-export function hereWords(guests: readonly DoorGuest[]): string {
+export function checkInSummary(guests: readonly DoorGuest[]): string {
   const came = guests.filter((guest) => guest.came)
   const here = peopleIn(came)
   const expected = peopleIn(guests.filter((guest) => guest.came || guest.state === 'going'))

@@ -4,7 +4,7 @@ import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { checkIn } from '#lib/events/check-in/commands'
 import { getCheckInList } from '#lib/events/check-in/queries'
-import { hereWords } from '#lib/events/check-in/view'
+import { checkInSummary } from '#lib/events/check-in/view'
 import { cancelEvent, editEvent } from '#lib/events/commands'
 import { getGuests } from '#lib/events/guests/queries'
 import { guestsWish } from '#lib/events/guests/schema'
@@ -58,7 +58,7 @@ it('leads to the meeting from 15 minutes before the start, and counts the guest 
     { name: 'Ana', came: true, online: true },
     { name: 'Bo', came: false, online: false },
   ])
-  expect(hereWords(guests)).toBe('1 of 2 here')
+  expect(checkInSummary(guests)).toBe('1 of 2 here')
   valued(await checkIn(olga, event.id, { personId: ana.id, came: false }))
   expect(valued(await getCheckInList(olga, event.id)).guests.filter(({ came, online }) => came || online)).toEqual([])
   valued(await joinByLink(his))

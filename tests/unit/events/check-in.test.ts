@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest'
 import {
   addPendingCheckIn,
+  checkInSummary,
   type DoorGuest,
   doorAction,
   doorNote,
   findAtDoor,
-  hereWords,
   removeSavedCheckIn,
   withPendingCheckIns,
 } from '#lib/events/check-in/view'
@@ -45,15 +45,17 @@ it('shows ticks that are not saved yet, the latest for each guest', () => {
 })
 
 it('counts who is here among the people with a seat, and walk-ins', () => {
-  expect(hereWords(guests)).toBe('1 of 2 here')
+  expect(checkInSummary(guests)).toBe('1 of 2 here')
   const all = guests.map((each) => ({ ...each, came: true }))
-  expect(hereWords(all)).toBe('3 of 3 here')
-  expect(hereWords(all.map((each) => ({ ...each, online: each.name === 'Bo' })))).toBe('3 of 3 here, 1 of them online')
+  expect(checkInSummary(all)).toBe('3 of 3 here')
+  expect(checkInSummary(all.map((each) => ({ ...each, online: each.name === 'Bo' })))).toBe(
+    '3 of 3 here, 1 of them online',
+  )
 })
 
 it('counts people, with those whom guests bring along', () => {
   const party = [guest('Ana', { plusOnes: 2, came: true }), guest('Bo', { plusOnes: 1 })]
-  expect(hereWords(party)).toBe('3 of 5 here')
+  expect(checkInSummary(party)).toBe('3 of 5 here')
 })
 
 it('shows people without an RSVP until they are taken back', () => {
