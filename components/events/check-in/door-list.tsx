@@ -7,7 +7,7 @@ import { EmptyState } from '#components/ui/empty.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { checkInSummary, type DoorGuest, doorAction, doorNote, findAtDoor } from '#lib/events/check-in/view'
+import { checkInStatusText, checkInSummary, type DoorGuest, doorAction, findAtDoor } from '#lib/events/check-in/view'
 import { nameOf } from '#lib/events/guests/view'
 import { paths } from '#lib/paths'
 import { counted } from '#lib/wording'
@@ -81,7 +81,7 @@ export function DoorList({
           <li key={guest.personId} className="flex items-center justify-between gap-4 border-b border-line pb-2">
             <WithFace name={guest.name}>
               <bdi>{nameOf(guest)}</bdi>
-              <span className="block font-normal text-fine text-muted">{doorNote(guest)}</span>
+              <span className="block font-normal text-fine text-muted">{checkInStatusText(guest)}</span>
             </WithFace>
             <DoorButton
               guest={guest}

@@ -85,7 +85,7 @@ export function checkInSummary(guests: readonly DoorGuest[]): string {
 }
 
 /** What a host needs to know about a guest at a glance: "Here · +1", "Joins online", "On the waitlist". */
-export function doorNote({ came, online, seatOnline, state, plusOnes }: DoorGuest): string {
+export function checkInStatusText({ came, online, seatOnline, state, plusOnes }: DoorGuest): string {
   const said = [
     came ? (online ? 'Here online' : 'Here') : null,
     state === 'going' ? null : stateNames[state],

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
 import {
   addPendingCheckIn,
+  checkInStatusText,
   checkInSummary,
   type DoorGuest,
   doorAction,
-  doorNote,
   findAtDoor,
   removeSavedCheckIn,
   withPendingCheckIns,
@@ -71,10 +71,10 @@ it('shows people without an RSVP until they are taken back', () => {
 
 it('tells the host who joins online, and need not be looked for at the door', () => {
   const online = { seatOnline: true, plusOnes: 1 }
-  expect(doorNote(guest('Ana', online))).toBe('Joins online · +1')
-  expect(doorNote(guest('Ana', { ...online, came: true }))).toBe('Here · +1')
-  expect(doorNote(guest('Ana', { seatOnline: true, state: 'waitlisted' }))).toBe('On the waitlist')
-  expect(doorNote(guest('Ana'))).toBe('')
+  expect(checkInStatusText(guest('Ana', online))).toBe('Joins online · +1')
+  expect(checkInStatusText(guest('Ana', { ...online, came: true }))).toBe('Here · +1')
+  expect(checkInStatusText(guest('Ana', { seatOnline: true, state: 'waitlisted' }))).toBe('On the waitlist')
+  expect(checkInStatusText(guest('Ana'))).toBe('')
 })
 
 it('finds a guest by parts of name and address, without accents', () => {
@@ -102,5 +102,5 @@ it.each([
   ['blocked', 'Blocked', null, null],
 ] as const)('labels a guest who is %s, with a button for those who may use it', (state, ...shown) => {
   const one = guest('Ana', { state })
-  expect([doorNote(one), doorAction(one, false), doorAction(one, true)]).toEqual(shown)
+  expect([checkInStatusText(one), doorAction(one, false), doorAction(one, true)]).toEqual(shown)
 })
