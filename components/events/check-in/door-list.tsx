@@ -7,7 +7,13 @@ import { EmptyState } from '#components/ui/empty.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { checkInStatusText, checkInSummary, type DoorGuest, doorAction, findAtDoor } from '#lib/events/check-in/view'
+import {
+  checkInStatusText,
+  checkInSummary,
+  type DoorGuest,
+  doorAction,
+  searchCheckInList,
+} from '#lib/events/check-in/view'
 import { nameOf } from '#lib/events/guests/view'
 import { paths } from '#lib/paths'
 import { counted } from '#lib/wording'
@@ -32,7 +38,7 @@ export function DoorList({
 }): ReactNode {
   const { shown, waiting, signedOut, refused, tick, add } = useDoor(eventId, guests)
   const [typed, setTyped] = useState('')
-  const found = findAtDoor(shown, typed)
+  const found = searchCheckInList(shown, typed)
   return (
     <div className="grid max-w-[46rem] gap-6">
       <p role="status" className="text-title">

@@ -96,7 +96,7 @@ export function checkInStatusText({ came, online, seatOnline, state, plusOnes }:
 }
 
 /** The guests whose name, or email address if it is shown, has all typed words. */
-export function findAtDoor(guests: readonly DoorGuest[], typed: string): DoorGuest[] {
+export function searchCheckInList(guests: readonly DoorGuest[], typed: string): DoorGuest[] {
   return guests.filter(({ name, email }) => matchesSearch(`${name} ${email ?? ''}`, typed))
 }
 

@@ -5,8 +5,8 @@ import {
   checkInSummary,
   type DoorGuest,
   doorAction,
-  findAtDoor,
   removeSavedCheckIn,
+  searchCheckInList,
   withPendingCheckIns,
 } from '#lib/events/check-in/view'
 
@@ -78,10 +78,10 @@ it('tells the host who joins online, and need not be looked for at the door', ()
 })
 
 it('finds a guest by parts of name and address, without accents', () => {
-  expect(findAtDoor(guests, 'jose').map(({ name }) => name)).toEqual(['José'])
-  expect(findAtDoor(guests, 'EXAMPLE bo').map(({ name }) => name)).toEqual(['Bo'])
-  expect(findAtDoor(guests, ' ')).toHaveLength(3)
-  expect(findAtDoor(guests, 'nobody')).toEqual([])
+  expect(searchCheckInList(guests, 'jose').map(({ name }) => name)).toEqual(['José'])
+  expect(searchCheckInList(guests, 'EXAMPLE bo').map(({ name }) => name)).toEqual(['Bo'])
+  expect(searchCheckInList(guests, ' ')).toHaveLength(3)
+  expect(searchCheckInList(guests, 'nobody')).toEqual([])
 })
 
 it.each([
@@ -91,7 +91,7 @@ it.each([
   ['delacruz', 'Ana De La Cruz'],
   ['kaiulani', 'Kaʻiulani'],
 ])('finds %s in %s', (typed, name) => {
-  expect(findAtDoor([...guests, guest(name, { email: null })], typed)).toMatchObject([{ name }])
+  expect(searchCheckInList([...guests, guest(name, { email: null })], typed)).toMatchObject([{ name }])
 })
 
 it.each([
