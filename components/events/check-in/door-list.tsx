@@ -8,10 +8,10 @@ import { TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import {
+  checkInButtonLabel,
   checkInStatusText,
   checkInSummary,
   type DoorGuest,
-  doorAction,
   searchCheckInList,
 } from '#lib/events/check-in/view'
 import { nameOf } from '#lib/events/guests/view'
@@ -113,7 +113,7 @@ function DoorButton({
   isOrganizer: boolean
   onClick: () => void
 }): ReactNode {
-  const label = doorAction(guest, isOrganizer)
+  const label = checkInButtonLabel(guest, isOrganizer)
   if (!label) return isOrganizer ? null : <span className="shrink-0 text-fine text-muted">Ask an organizer</span>
   return (
     <Button

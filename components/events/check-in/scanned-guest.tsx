@@ -4,7 +4,7 @@ import type { FormAction } from '#components/desk/form-state.ts'
 import { Card } from '#components/ui/card.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import { type DoorGuest, doorAction } from '#lib/events/check-in/view'
+import { checkInButtonLabel, type DoorGuest } from '#lib/events/check-in/view'
 import type { RsvpState } from '#lib/events/guests/rules'
 import { nameOf } from '#lib/events/guests/view'
 import { people } from '#lib/events/seats/view'
@@ -39,7 +39,7 @@ export function ScannedGuest({
       </Notice>
     )
   const { personId, state, plusOnes, came } = guest
-  const label = doorAction(guest, isOrganizer)
+  const label = checkInButtonLabel(guest, isOrganizer)
   return (
     <Card as="section" className="mb-8 grid gap-4" aria-label="Scanned guest">
       <h2 className="text-title wrap-anywhere">

@@ -101,7 +101,7 @@ export function searchCheckInList(guests: readonly DoorGuest[], typed: string): 
 }
 
 /** The label of a guest's check-in button; null if the viewer may not check them in. */
-export function doorAction({ came, state }: DoorGuest, isOrganizer: boolean): string | null {
+export function checkInButtonLabel({ came, state }: DoorGuest, isOrganizer: boolean): string | null {
   if (came) return 'Undo'
   if (mayCheckIn(state, false)) return 'Check in'
   return mayCheckIn(state, isOrganizer) ? 'Let in' : null

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
 import {
   addPendingCheckIn,
+  checkInButtonLabel,
   checkInStatusText,
   checkInSummary,
   type DoorGuest,
-  doorAction,
   removeSavedCheckIn,
   searchCheckInList,
   withPendingCheckIns,
@@ -102,5 +102,5 @@ it.each([
   ['blocked', 'Blocked', null, null],
 ] as const)('labels a guest who is %s, with a button for those who may use it', (state, ...shown) => {
   const one = guest('Ana', { state })
-  expect([checkInStatusText(one), doorAction(one, false), doorAction(one, true)]).toEqual(shown)
+  expect([checkInStatusText(one), checkInButtonLabel(one, false), checkInButtonLabel(one, true)]).toEqual(shown)
 })
