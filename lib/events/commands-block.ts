@@ -50,7 +50,7 @@ export async function blockPerson(actor: Actor, personId: string): Promise<Resul
 }
 
 /** Unblocks a person, as a member without moderator roles. Their canceled RSVPs stay canceled. Idempotent. */
-export async function reinstatePerson(actor: Actor, personId: string): Promise<Result<null>> {
+export async function unblockPerson(actor: Actor, personId: string): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly('block people')
   return transaction(async (tx) => {
     const person = await lockPerson(tx, personId)

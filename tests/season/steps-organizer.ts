@@ -3,7 +3,7 @@ import { db } from '#lib/db/client'
 import { announceEvent } from '#lib/events/announcements/commands'
 import type { Choices } from '#lib/events/changes/schema'
 import { cancelEvent, deleteDraft, editEvent, publishEvent, restoreEvent, withdrawEvent } from '#lib/events/commands'
-import { blockPerson, reinstatePerson } from '#lib/events/commands-block'
+import { blockPerson, unblockPerson } from '#lib/events/commands-block'
 import { addGuest, approveGuest, removeGuest, seatGuest } from '#lib/events/guests/commands'
 import { writeMessage } from '#lib/events/messages/commands'
 import { messageBody } from '#lib/events/messages/schema'
@@ -200,7 +200,7 @@ export const approve = step(
 )
 
 const block = step('PERSON is blocked or unblocked', {}, async ({ world, person }) => {
-  const done = await (person.blocked ? reinstatePerson : blockPerson)(world.organizer, person.id)
+  const done = await (person.blocked ? unblockPerson : blockPerson)(world.organizer, person.id)
   if (done.ok) person.blocked = !person.blocked
   if (done.ok && !person.blocked) await signIn(person)
   return done

@@ -11,7 +11,7 @@ import {
   restoreEvent,
   withdrawEvent,
 } from '#lib/events/commands'
-import { blockPerson, reinstatePerson } from '#lib/events/commands-block'
+import { blockPerson, unblockPerson } from '#lib/events/commands-block'
 import { stopMessage, writeMessage } from '#lib/events/messages/commands'
 import { messageBody } from '#lib/events/messages/schema'
 import { chooseModerator, releaseModerator, withdrawInvitation } from '#lib/events/moderators/commands'
@@ -315,7 +315,7 @@ export const deskCommands: Record<string, () => Promise<Case>> = {
   },
   reinstatePerson: async () => {
     const { id } = await aPerson('Mo', { removedAt: new Date() })
-    return { run: (actor) => reinstatePerson(actor, id), act: 'person-reinstated', subjectId: id, again: 'ok' }
+    return { run: (actor) => unblockPerson(actor, id), act: 'person-reinstated', subjectId: id, again: 'ok' }
   },
   forgetPerson: async () => {
     const { id: personId, email } = await aPerson('Mo')

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { actorOf, sessionCookie } from '#lib/auth/session'
 import { db } from '#lib/db/client'
-import { blockPerson, reinstatePerson } from '#lib/events/commands-block'
+import { blockPerson, unblockPerson } from '#lib/events/commands-block'
 import { chooseModerator } from '#lib/events/moderators/commands'
 import { getPersonAtDesk } from '#lib/events/queries-people'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
@@ -23,7 +23,7 @@ it('ends all sessions of a removed person at once', async () => {
   expect(await actorOf(cookie)).toEqual(visitor)
   expect(await db().session.count({ where: { personId: mia.id } })).toBe(0)
   expect(codeOf(await rsvpAsMember(mia, (await anEvent()).id))).toBe('removed')
-  valued(await reinstatePerson(olga, mia.id))
+  valued(await unblockPerson(olga, mia.id))
   expect(await actorOf(cookie)).toEqual(visitor)
 })
 
@@ -46,7 +46,7 @@ it('takes away the events that they moderate, with an audit entry for each; rein
   const [olga, mia, event] = [await aMember('Olga', 'organizer'), await aMember('Mia'), await anEvent()]
   valued(await chooseModerator(olga, event.id, mia.email))
   valued(await blockPerson(olga, mia.id))
-  valued(await reinstatePerson(olga, mia.id))
+  valued(await unblockPerson(olga, mia.id))
   expect(await db().eventModerator.count()).toBe(0)
   expect(await db().auditEntry.findMany({ where: { act: 'moderator-released' } })).toMatchObject([
     { actorId: olga.id, subjectId: event.id, detail: { personId: mia.id } },
@@ -63,7 +63,7 @@ it('keeps one organizer if two remove each other at once, and no one removes the
 
 it('needs an organizer and a known person', async () => {
   const [olga, mia] = [await aMember('Olga', 'organizer'), await aMember('Mia')]
-  for (const command of [blockPerson, reinstatePerson]) {
+  for (const command of [blockPerson, unblockPerson]) {
     expect(codeOf(await command(mia, olga.id))).toBe('organizers-only')
     expect(codeOf(await command(olga, newId()))).toBe('no-such-person')
   }
@@ -78,7 +78,7 @@ it('makes no removed person a moderator, also not for after they are reinstated'
   expect(await chooseModerator(olga, event.id, mia.email)).toMatchObject({
     failure: { fields: { email: [expect.stringContaining('blocked')] } },
   })
-  valued(await reinstatePerson(olga, mia.id))
+  valued(await unblockPerson(olga, mia.id))
   expect(await db().eventModerator.count()).toBe(0)
   valued(await chooseModerator(olga, event.id, mia.email))
   await Promise.all([blockPerson(olga, mia.id), chooseModerator(olga, event.id, mia.email)])

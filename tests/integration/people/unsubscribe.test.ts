@@ -1,7 +1,7 @@
 import { beforeEach, expect, it } from 'vitest'
 import { type Member, visitor } from '#lib/auth/actor'
 import { db, transaction } from '#lib/db/client'
-import { blockPerson, reinstatePerson } from '#lib/events/commands-block'
+import { blockPerson, unblockPerson } from '#lib/events/commands-block'
 import { countAddressees } from '#lib/events/messages/store'
 import { newId } from '#lib/ids'
 import { allowAddress } from '#lib/mail/commands'
@@ -41,7 +41,7 @@ const steps = {
   },
   async unblocking() {
     valued(await blockPerson(olga, ana.id))
-    valued(await reinstatePerson(olga, ana.id))
+    valued(await unblockPerson(olga, ana.id))
   },
   async expiry() {
     await db().subscription.updateMany({ data: { endedAt: fromNow(-2_000 * day) } })

@@ -5,7 +5,7 @@ import { runForm } from '#app/run-form'
 import type { FormState } from '#components/desk/form-state.ts'
 import { currentActor } from '#lib/auth/current'
 import { hideName } from '#lib/board/commands-hide-name'
-import { blockPerson, reinstatePerson } from '#lib/events/commands-block'
+import { blockPerson, unblockPerson } from '#lib/events/commands-block'
 import { showDone } from '#lib/http/show-done'
 import { paths } from '#lib/paths'
 import { setRole } from '#lib/people/commands'
@@ -53,7 +53,7 @@ export async function changeTags(_before: FormState, form: FormData): Promise<Fo
 /** Blocks or unblocks a person. */
 export async function remove(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, removalBody, {
-    command: (actor, { personId, to }) => (to === 'removed' ? blockPerson : reinstatePerson)(actor, personId),
+    command: (actor, { personId, to }) => (to === 'removed' ? blockPerson : unblockPerson)(actor, personId),
     done: ({ personId, to }) => showDone(paths.organizePerson(personId), to),
   })
 }
