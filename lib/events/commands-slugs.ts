@@ -3,7 +3,7 @@ import { eventSlugOf, numberedSlug, uniqueSlugMaker } from '#lib/slugs'
 import * as store from './store-slugs.ts'
 
 /** A slug from the date and the title, with a number added if another event has it or had it before. */
-export async function freeSlug(tx: Tx, eventId: string, event: { title: string; date: string }): Promise<string> {
+export async function unusedSlug(tx: Tx, eventId: string, event: { title: string; date: string }): Promise<string> {
   await store.lockSlugs(tx)
   const wanted = eventSlugOf(event)
   for (let attempt = 1; ; attempt++) {
@@ -12,7 +12,7 @@ export async function freeSlug(tx: Tx, eventId: string, event: { title: string; 
   }
 }
 
-/** Like `freeSlug` for many new events: returns a function that makes unused slugs without further queries. */
+/** Like `unusedSlug` for many new events: returns a function that makes unused slugs without further queries. */
 export async function slugMaker(tx: Tx): Promise<(event: { title: string; date: string }) => string> {
   await store.lockSlugs(tx)
   const taken = await store.readTakenSlugs(tx)

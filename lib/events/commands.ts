@@ -14,7 +14,7 @@ import { editedSettings } from '#lib/events/series/rules-settings'
 import { addOwnFields, lockSeriesOf, setSkipped } from '#lib/events/series/store'
 import { newId } from '#lib/ids'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
-import { freeSlug } from './commands-slugs.ts'
+import { unusedSlug } from './commands-slugs.ts'
 import { mayEditEvents } from './policy.ts'
 import { noSuchEvent } from './rules.ts'
 import { judgeClocks, judgeComplete, toRow } from './rules-row.ts'
@@ -39,7 +39,7 @@ export async function createEvent(
   if (trouble) return trouble
   return allOrNothing(async (tx) => {
     const id = newId()
-    const slug = await freeSlug(tx, id, input)
+    const slug = await unusedSlug(tx, id, input)
     const cover = copyOf ? await findCover(tx, { of: 'event', id: copyOf }) : {}
     const privacy = copyOf ? await store.sharedPrivacy(tx, { id: copyOf }) : {}
     if (!(await store.createEvent(tx, { ...row.value, ...cover, ...privacy, id, slug })))

@@ -3,7 +3,7 @@ import { recordAct } from '#lib/auth/audit'
 import { clockTimestamp, type Tx } from '#lib/db/client'
 import { lockAnnouncement } from '#lib/events/announcements/store'
 import { clearCheckIns } from '#lib/events/check-in/store'
-import { freeSlug } from '#lib/events/commands-slugs'
+import { unusedSlug } from '#lib/events/commands-slugs'
 import { reminderTimes } from '#lib/events/reminders/rules'
 import { seatSpeakers } from '#lib/events/roles/planned-offers'
 import { approveAll, offer, type Post, reconcileSeats } from '#lib/events/seats/commands'
@@ -94,7 +94,7 @@ async function carryOut(tx: Tx, plan: Consequences, now: Date, post: Post): Prom
   const { before, after, notices, seats, place, thanksAt } = plan
   const eventId = after.id
   if (before.date !== after.date || before.title !== after.title)
-    await changeSlug(tx, before, await freeSlug(tx, eventId, after))
+    await changeSlug(tx, before, await unusedSlug(tx, eventId, after))
   if (plan.clearsAttendance) {
     await enqueueJob(tx, 'event-put-off', { eventId })
     await clearCheckIns(tx, eventId)

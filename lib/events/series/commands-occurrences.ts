@@ -4,7 +4,7 @@ import type { Series } from '#lib/db/generated/client'
 import { calendarHost } from '#lib/events/calendar/queries'
 import { applyChanges } from '#lib/events/changes/commands'
 import type { Change } from '#lib/events/changes/rules'
-import { freeSlug } from '#lib/events/commands-slugs'
+import { unusedSlug } from '#lib/events/commands-slugs'
 import { numberIn } from '#lib/events/rules-copy'
 import { rowOf, toRow } from '#lib/events/rules-row'
 import type { EventMode } from '#lib/events/schema'
@@ -124,7 +124,7 @@ async function createOccurrence(
   const row = toRow({ ...series, mode: series.mode as EventMode, title, date, links: [] })
   if (!row.ok) throw new Error(`A series has an event that can’t be saved: ${row.failure.message}`)
   const id = newId()
-  const slug = await freeSlug(tx, id, row.value)
+  const slug = await unusedSlug(tx, id, row.value)
   const { id: seriesId, coverId, coverAlt } = series
   if (!(await createEvent(tx, { ...row.value, ...privacy, id, slug, seriesId, seriesDate: date, coverId, coverAlt })))
     throw new Error('A free address was taken.')
