@@ -13,7 +13,7 @@ export async function unusedSlug(tx: Tx, eventId: string, event: { title: string
 }
 
 /** Like `unusedSlug` for many new events: returns a function that makes unused slugs without further queries. */
-export async function slugMaker(tx: Tx): Promise<(event: { title: string; date: string }) => string> {
+export async function createSlugGenerator(tx: Tx): Promise<(event: { title: string; date: string }) => string> {
   await store.lockSlugs(tx)
   const taken = await store.readTakenSlugs(tx)
   const dispense = uniqueSlugMaker((slug) => taken.has(slug))

@@ -1,7 +1,7 @@
 import { dayOf } from '#lib/dates'
 import type { Tx } from '#lib/db/client'
 import { uidOf } from '#lib/events/calendar/queries'
-import { slugMaker } from '#lib/events/commands-slugs'
+import { createSlugGenerator } from '#lib/events/commands-slugs'
 import { countWaiting } from '#lib/events/feedback/store'
 import { mergeSettings, toRow } from '#lib/events/rules-row'
 import { ruleOf } from '#lib/events/series/rules'
@@ -144,7 +144,7 @@ export async function writePlaces(
 ): Promise<void> {
   if (places.size === 0) return
   const { tx } = writing
-  const slugOf = await slugMaker(tx)
+  const slugOf = await createSlugGenerator(tx)
   await inBatches([...places], {
     lengthOf: ([{ summary, notes = '' }]) => summary.length + notes.length,
     async prepare([planned, { id, isThere }]) {
