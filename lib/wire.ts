@@ -6,7 +6,7 @@ import { queueAnnouncementMails } from '#lib/events/announcements/commands'
 import { announcementMails } from '#lib/events/announcements/mail'
 import { changeMails, mergedSeriesMail } from '#lib/events/changes/mail'
 import { invitedMails } from '#lib/events/changes/mail-invited'
-import { tellWebhooks } from '#lib/events/commands-webhooks'
+import { queueWebhookDeliveries } from '#lib/events/commands-webhooks'
 import { guestMails } from '#lib/events/guests/mail'
 import { sendMessages } from '#lib/events/messages/commands'
 import { messageMails } from '#lib/events/messages/mail'
@@ -83,7 +83,7 @@ export const workers: Workers = {
   'ask-approval': () => askOrganizers(),
   'extend-series': () => extendAllSeries(),
   'remind-guests': () => remindGuests(),
-  'tell-webhooks': (fact) => tellWebhooks(fact),
+  'tell-webhooks': (fact) => queueWebhookDeliveries(fact),
   'send-webhook': ({ deliveryId }, attempt) => sendWebhook(deliveryId, attempt),
   'render-texts': () => renderStoredTexts(),
   'check-links': () => checkLinks(),

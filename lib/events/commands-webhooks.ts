@@ -31,7 +31,15 @@ const news: Record<RsvpState, string> = {
  * The job `tell-webhooks`, enqueued in the same transaction as the change: queues a delivery for each subscribed
  * webhook. The message has no guest's name. Does nothing if the event has become a draft again.
  */
-export async function tellWebhooks({ kind, subjectId, status, detail, deleted, at, messageId }: Fact): Promise<void> {
+export async function queueWebhookDeliveries({
+  kind,
+  subjectId,
+  status,
+  detail,
+  deleted,
+  at,
+  messageId,
+}: Fact): Promise<void> {
   const stored = kind === 'rsvp.changed' ? await findRsvpFact(subjectId) : null
   const rsvp = stored ?? deleted
   const row = await findEvent(rsvp?.eventId ?? subjectId)

@@ -12,7 +12,7 @@ import {
   restoreEvent,
   withdrawEvent,
 } from '#lib/events/commands'
-import { tellWebhooks } from '#lib/events/commands-webhooks'
+import { queueWebhookDeliveries } from '#lib/events/commands-webhooks'
 import { sendMessages, writeMessage } from '#lib/events/messages/commands'
 import { messageBody } from '#lib/events/messages/schema'
 import { cancelAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
@@ -222,7 +222,7 @@ it('takes scheduled messages, the thank-you, reminders and webhooks along when i
   const jobs = await db().$queryRaw<{ key: string; run_at: Date; payload: Tasks['tell-webhooks'] }[]>`
     SELECT key, run_at, payload FROM graphile_worker._private_jobs`
   expect(jobs.find(({ key }) => key === `thanks:${id}`)?.run_at).toEqual((await read()).endsAt)
-  for (const { payload } of jobs) if (payload.kind === 'event.changed') await tellWebhooks(payload)
+  for (const { payload } of jobs) if (payload.kind === 'event.changed') await queueWebhookDeliveries(payload)
   expect(await db().webhookDelivery.findMany()).toMatchObject([{ body: expect.stringContaining('Updated: Tea') }])
 })
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { db } from '#lib/db/client'
-import { tellWebhooks } from '#lib/events/commands-webhooks'
+import { queueWebhookDeliveries } from '#lib/events/commands-webhooks'
 import { removeGuest } from '#lib/events/guests/commands'
 import { newId } from '#lib/ids'
 import type { Tasks } from '#lib/jobs/queue'
@@ -26,7 +26,7 @@ it('tells webhooks about the seat that a deleted account gives up', async () => 
   // Only these jobs, so that nothing is sent.
   const jobs = await db().$queryRaw<{ payload: Tasks['tell-webhooks'] }[]>`
     SELECT payload FROM graphile_worker._private_jobs WHERE payload ->> 'kind' = 'rsvp.changed' ORDER BY id`
-  for (const { payload } of jobs) await tellWebhooks(payload)
+  for (const { payload } of jobs) await queueWebhookDeliveries(payload)
   const messages = await db().webhookDelivery.findMany({ orderBy: { createdAt: 'asc' } })
   expect(messages.map(({ body }) => JSON.parse(body).data.rsvp)).toMatchObject([
     { id, personId: ana.id, status: 'cancelled' },

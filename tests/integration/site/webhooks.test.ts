@@ -7,7 +7,7 @@ import { webhookHeaders } from '#lib/auth/webhook-key'
 import { db } from '#lib/db/client'
 import { env, setEnv } from '#lib/env'
 import { createEvent, publishEvent } from '#lib/events/commands'
-import { tellWebhooks } from '#lib/events/commands-webhooks'
+import { queueWebhookDeliveries } from '#lib/events/commands-webhooks'
 import { cancelAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { eventBody, type RsvpAction } from '#lib/events/schema'
 import { newId } from '#lib/ids'
@@ -59,10 +59,10 @@ afterEach(() => setEnv(usual))
 
 /** Runs the jobs that tell webhooks, then one attempt for each message. */
 async function tell(last = true): Promise<void> {
-  const facts = await db().$queryRaw<{ payload: Parameters<typeof tellWebhooks>[0] }[]>`
+  const facts = await db().$queryRaw<{ payload: Parameters<typeof queueWebhookDeliveries>[0] }[]>`
     SELECT payload FROM graphile_worker._private_jobs j JOIN graphile_worker._private_tasks t ON t.id = j.task_id
      WHERE t.identifier = 'tell-webhooks' ORDER BY j.id`
-  for (const { payload } of facts) await tellWebhooks(payload)
+  for (const { payload } of facts) await queueWebhookDeliveries(payload)
   const waiting = await db().webhookDelivery.findMany({ where: { sentAt: null }, orderBy: { createdAt: 'asc' } })
   for (const { id } of waiting) await sendWebhook(id, { attempt: 1, last }).catch(() => undefined)
 }
