@@ -77,7 +77,7 @@ export async function publishEvent(actor: Actor, id: string): Promise<Result<nul
 type Outcome = { mailed: number; stopped: number }
 
 /** Makes a published event a draft again, unless people have RSVP’d or were invited. Idempotent. */
-export function withdrawEvent(actor: Actor, id: string): Promise<Result<Outcome>> {
+export function unpublishEvent(actor: Actor, id: string): Promise<Result<Outcome>> {
   return changeEvent(actor, id, { action: 'unpublish' })
 }
 

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { db } from '#lib/db/client'
 import { announceEvent } from '#lib/events/announcements/commands'
 import type { Choices } from '#lib/events/changes/schema'
-import { cancelEvent, deleteDraft, editEvent, publishEvent, restoreEvent, withdrawEvent } from '#lib/events/commands'
+import { cancelEvent, deleteDraft, editEvent, publishEvent, restoreEvent, unpublishEvent } from '#lib/events/commands'
 import { blockPerson, unblockPerson } from '#lib/events/commands-block'
 import { addGuest, approveGuest, removeGuest, seatGuest } from '#lib/events/guests/commands'
 import { writeMessage } from '#lib/events/messages/commands'
@@ -144,7 +144,7 @@ export const publish = step('The first draft is published', {}, async ({ world }
 })
 
 const takeBack = step('EVENT is unpublished, or deleted if it is a draft', {}, async ({ world, event }) => {
-  if (event.status !== 'draft') return withdrawEvent(world.organizer, event.id)
+  if (event.status !== 'draft') return unpublishEvent(world.organizer, event.id)
   const done = await deleteDraft(world.organizer, event.id)
   if (done.ok) world.editedByHand.delete(event.id)
   return done

@@ -9,7 +9,7 @@ import {
   editEvent,
   publishEvent,
   restoreEvent,
-  withdrawEvent,
+  unpublishEvent,
 } from '#lib/events/commands'
 import { blockPerson, unblockPerson } from '#lib/events/commands-block'
 import { stopMessage, writeMessage } from '#lib/events/messages/commands'
@@ -171,7 +171,7 @@ export const deskCommands: Record<string, () => Promise<Case>> = {
   },
   withdrawEvent: async () => {
     const { id } = await anEvent()
-    return { run: (actor) => withdrawEvent(actor, id), act: 'event-withdrawn', subjectId: id, again: 'ok' }
+    return { run: (actor) => unpublishEvent(actor, id), act: 'event-withdrawn', subjectId: id, again: 'ok' }
   },
   deleteDraft: async () => {
     const { id } = await anEvent({ status: 'draft' })

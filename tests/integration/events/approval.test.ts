@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { type Member, visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
-import { editEvent, withdrawEvent } from '#lib/events/commands'
+import { editEvent, unpublishEvent } from '#lib/events/commands'
 import { addGuest, approveGuest, removeGuest } from '#lib/events/guests/commands'
 import { getEvent, getRsvpLink } from '#lib/events/queries'
 import { cancelByLink, rsvpAsMember, undoCancelByLink } from '#lib/events/rsvp/commands'
@@ -50,7 +50,7 @@ it('gives seats only to guests whom an organizer has approved', async () => {
   const [ana, bo, cy] = [await comes(event, 'ana'), await comes(event, 'bo'), await comes(event, 'cy')]
   expect(await standing(event)).toEqual({ ana: 'asks', bo: 'asks', cy: 'asks' })
   expect(await getEvent(visitor, event.slug)).toMatchObject({ approves: true, going: 0, waiting: 0 })
-  expect(codeOf(await withdrawEvent(olga, event.id))).toBe('people-come')
+  expect(codeOf(await unpublishEvent(olga, event.id))).toBe('people-come')
   await deliver()
   expect((await news('ana'))?.subject).toBe('We got your RSVP: Coffee Chat')
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { announceEvent } from '#lib/events/announcements/commands'
-import { cancelEvent, withdrawEvent } from '#lib/events/commands'
+import { cancelEvent, unpublishEvent } from '#lib/events/commands'
 import { importFile } from '#lib/import/commands'
 import { runDueJobs } from '#tests/support/due-jobs'
 import { anEvent, aRequest, codeOf, valued } from '#tests/support/factories'
@@ -30,10 +30,10 @@ async function lastMail() {
 
 it('keeps the event published for their button, but not for an unconfirmed form', async () => {
   const { olga, first } = await asked()
-  expect(codeOf(await withdrawEvent(olga, first))).toBe('people-come')
+  expect(codeOf(await unpublishEvent(olga, first))).toBe('people-come')
   const other = await anEvent()
   await aRequest(other, email)
-  valued(await withdrawEvent(olga, other.id))
+  valued(await unpublishEvent(olga, other.id))
 })
 
 it('tells them of a cancellation, and why they get the email', async () => {

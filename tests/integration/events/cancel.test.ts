@@ -4,7 +4,7 @@ import { runBoardCommand } from '#lib/board/commands'
 import { getBoard } from '#lib/board/queries'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
-import { cancelEvent, publishEvent, restoreEvent, withdrawEvent } from '#lib/events/commands'
+import { cancelEvent, publishEvent, restoreEvent, unpublishEvent } from '#lib/events/commands'
 import { getEvent, getEventCalendar, getMyRsvps, getNextEvent } from '#lib/events/queries'
 import { cancelAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { cancelBody } from '#lib/events/schema'
@@ -87,7 +87,7 @@ it('works only for upcoming published events', async () => {
   expect(codeOf(await cancelEvent(olga, draft.id, reason))).toBe('event-draft')
   expect(codeOf(await restoreEvent(olga, cancelledLongAgo.id))).toBe('event-over')
   expect(codeOf(await restoreEvent(olga, draft.id))).toBe('event-draft')
-  for (const command of [restoreEvent, withdrawEvent])
+  for (const command of [restoreEvent, unpublishEvent])
     expect(codeOf(await command(olga, newId()))).toBe('no-such-event')
   expect(codeOf(await cancelEvent(olga, newId(), reason))).toBe('no-such-event')
   for (const empty of ['', '  \n ', '\u200b']) expect(cancelBody.safeParse({ reason: empty }).success).toBe(false)
@@ -128,13 +128,13 @@ it('sends no outdated mail if undone before delivery', async () => {
 
 it('unpublishes an event only without guests and waitlist', async () => {
   const { event, olga, ana, bo } = await aFullEvent()
-  expect(codeOf(await withdrawEvent(olga, event.id))).toBe('people-come')
+  expect(codeOf(await unpublishEvent(olga, event.id))).toBe('people-come')
   for (const who of [ana, bo]) valued(await cancelAsMember(who, event.id))
-  valued(await withdrawEvent(olga, event.id))
-  valued(await withdrawEvent(olga, event.id))
+  valued(await unpublishEvent(olga, event.id))
+  valued(await unpublishEvent(olga, event.id))
   expect(await read(event.id)).toMatchObject({ status: 'draft', sequence: 4 })
   expect(await getEvent(ana, event.slug)).toBeNull()
   valued(await publishEvent(olga, event.id))
   valued(await cancelEvent(olga, event.id, reason))
-  expect(codeOf(await withdrawEvent(olga, event.id))).toBe('event-cancelled')
+  expect(codeOf(await unpublishEvent(olga, event.id))).toBe('event-cancelled')
 })

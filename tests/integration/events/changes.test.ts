@@ -10,7 +10,7 @@ import {
   editEvent,
   publishEvent,
   restoreEvent,
-  withdrawEvent,
+  unpublishEvent,
 } from '#lib/events/commands'
 import { queueWebhookDeliveries } from '#lib/events/commands-webhooks'
 import { sendMessages, writeMessage } from '#lib/events/messages/commands'
@@ -83,7 +83,7 @@ it('tells people with a role but no seat of a move, a cancellation and a restore
     [() => edit(startingIn(22 * day), { note: 'The room was taken.' }), /^Changed.*New time.*The room was taken/s],
     [() => cancelEvent(olga, id, 'Snow.'), /^Canceled.*Snow/s],
     [() => restoreEvent(olga, id), /^Back on/],
-    [() => withdrawEvent(olga, id), /^On hold/],
+    [() => unpublishEvent(olga, id), /^On hold/],
     [() => deleteDraft(olga, id), /^Canceled.*won’t take place/s],
   ] as const) {
     await step()

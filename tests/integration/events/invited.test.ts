@@ -4,7 +4,7 @@ import { announceEvent } from '#lib/events/announcements/commands'
 import { acceptInvitation } from '#lib/events/announcements/invitation'
 import { previewRequest } from '#lib/events/changes/queries'
 import { needsConfirmation } from '#lib/events/changes/view'
-import { cancelEvent, editEvent, restoreEvent, withdrawEvent } from '#lib/events/commands'
+import { cancelEvent, editEvent, restoreEvent, unpublishEvent } from '#lib/events/commands'
 import { blockPerson } from '#lib/events/commands-block'
 import { writeMessage } from '#lib/events/messages/commands'
 import { messageBody } from '#lib/events/messages/schema'
@@ -158,7 +158,7 @@ it('counts a message to subscribers as an invitation', async () => {
     where: { id: (await aSubscriber('late')).id },
     data: { confirmedAt: '2098-01-01T00:00:00Z' },
   })
-  expect(codeOf(await withdrawEvent(olga, first))).toBe('people-come')
+  expect(codeOf(await unpublishEvent(olga, first))).toBe('people-come')
   await editOne(first, earlier, tell)
   expect(await told()).toEqual([sue.email])
 })

@@ -4,7 +4,7 @@ import { dayOf } from '#lib/dates'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { env, setEnv } from '#lib/env'
-import { cancelEvent, withdrawEvent } from '#lib/events/commands'
+import { cancelEvent, unpublishEvent } from '#lib/events/commands'
 import { sendMessages, stopMessage, writeMessage } from '#lib/events/messages/commands'
 import { getMessage, getMessages } from '#lib/events/messages/queries'
 import { messageBody } from '#lib/events/messages/schema'
@@ -248,7 +248,7 @@ it('is a draft again once its event is unpublished', async () => {
   await sendMessages(sent.id)
   expect(await db().outgoingMail.count({ where: { recipient: 'eve@example.org' } })).toBe(1)
   const id = await aDueMessage(olga, event, { subscribers: true })
-  expect(valued(await withdrawEvent(olga, event.id))).toEqual({ mailed: 0, stopped: 1 })
+  expect(valued(await unpublishEvent(olga, event.id))).toEqual({ mailed: 0, stopped: 1 })
   await sendMessages(id)
   await deliver()
   expect(await mailbox('eve@example.org')).toEqual([])

@@ -5,7 +5,7 @@ import { db } from '#lib/db/client'
 import { announceEvent } from '#lib/events/announcements/commands'
 import { getInvitation } from '#lib/events/announcements/invitation'
 import { previewRemoval } from '#lib/events/changes/queries'
-import { cancelEvent, deleteDraft, publishEvent, withdrawEvent } from '#lib/events/commands'
+import { cancelEvent, deleteDraft, publishEvent, unpublishEvent } from '#lib/events/commands'
 import { getEvent } from '#lib/events/queries'
 import { getEventsJson, getEventsPage } from '#lib/events/queries-lists'
 import { publishDrafts, restoreSeriesDate, skipSeriesDate } from '#lib/events/series/commands'
@@ -173,7 +173,7 @@ describe('invitations that are out', () => {
     expect(await previewRemoval(olga, await read(second))).toMatchObject({
       failure: { message: expect.stringContaining('People were invited') },
     })
-    expect(codeOf(await withdrawEvent(olga, second))).toBe('people-come')
+    expect(codeOf(await unpublishEvent(olga, second))).toBe('people-come')
     expect(codeOf(await skipSeriesDate(olga, id, february))).toBe('people-come')
     await editAll({ until: '2099-01-31' })
     valued(await deleteSeries(olga, id))
@@ -192,7 +192,7 @@ describe('invitations that are out', () => {
   it('no longer count once the event is over', async () => {
     const { olga, second } = await announced()
     await db().event.update({ where: { id: second }, data: { startsAt: fromNow(-2 * hour), endsAt: fromNow(-hour) } })
-    valued(await withdrawEvent(olga, second))
+    valued(await unpublishEvent(olga, second))
     valued(await deleteDraft(olga, second))
   })
 })
@@ -202,7 +202,7 @@ it('is not stopped by people who only joined the board, but by their topics', as
   await aGuest(second)
   valued(await skipSeriesDate(olga, id, february))
   valued(await restoreSeriesDate(olga, id, february))
-  valued(await withdrawEvent(olga, second))
+  valued(await unpublishEvent(olga, second))
   valued(await deleteDraft(olga, second))
   const guest = await aGuest(first)
   await aTopic(guest, first, 'Tea')

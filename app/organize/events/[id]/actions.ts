@@ -5,7 +5,7 @@ import { z } from 'zod'
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/desk/form-state.ts'
 import { choiceFields } from '#lib/events/changes/schema'
-import { deleteDraft, publishEvent, restoreEvent, withdrawEvent } from '#lib/events/commands'
+import { deleteDraft, publishEvent, restoreEvent, unpublishEvent } from '#lib/events/commands'
 import { showDone } from '#lib/http/show-done'
 import { paths } from '#lib/paths'
 import { id } from '#lib/text'
@@ -31,7 +31,7 @@ export async function restore(_before: FormState, form: FormData): Promise<FormS
 /** Makes a published event a draft again. */
 export async function withdraw(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, Which, {
-    command: (actor, { id }) => withdrawEvent(actor, id),
+    command: (actor, { id }) => unpublishEvent(actor, id),
     done: ({ id }, { stopped }) =>
       redirect(`${paths.organizeEvent(id)}?done=${stopped ? 'withdrawn-stopped' : 'withdrawn'}`),
   })

@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { changeEventStatus } from '#lib/events/api-organizers'
-import { cancelEvent, deleteDraft, publishEvent, restoreEvent, withdrawEvent } from '#lib/events/commands'
+import { cancelEvent, deleteDraft, publishEvent, restoreEvent, unpublishEvent } from '#lib/events/commands'
 import type { EventStatusAction } from '#lib/events/schema-organizers'
 import { handle } from '#lib/http/handler/handle'
 import { runForActor } from '#lib/http/run-action'
@@ -8,7 +8,7 @@ import { ok, type Result } from '#lib/result'
 
 function act(actor: Actor, eventId: string, wish: EventStatusAction): Promise<Result<unknown>> {
   if (wish.action === 'publish') return publishEvent(actor, eventId)
-  if (wish.action === 'unpublish') return withdrawEvent(actor, eventId)
+  if (wish.action === 'unpublish') return unpublishEvent(actor, eventId)
   if (wish.action === 'delete') return deleteDraft(actor, eventId)
   return wish.action === 'cancel' ? cancelEvent(actor, eventId, wish.reason, wish) : restoreEvent(actor, eventId, wish)
 }
