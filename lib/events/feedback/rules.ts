@@ -3,7 +3,7 @@ import type { TokenScope } from '#lib/auth/token'
 const day = 86_400_000
 
 /** In ms: notes that are published later than this after the event are not emailed to its guests. */
-export const thanksFor = 30 * day
+export const thanksWindowMs = 30 * day
 
 /** How many guests and requesters still wait for the notes email. `isQueued` is true if it is already scheduled. */
 export type ThanksDue = { guests: number; asked: number; isQueued: boolean }

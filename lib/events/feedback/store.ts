@@ -1,9 +1,9 @@
 import { db, type Tx } from '#lib/db/client'
 import { type Event, Prisma } from '#lib/db/generated/client'
 import { guestAttended } from '#lib/events/check-in/store-came'
-import { type ThanksDue, thanksFor } from './rules.ts'
+import { type ThanksDue, thanksWindowMs } from './rules.ts'
 
-const old = Prisma.sql`make_interval(secs => ${thanksFor / 1000})`
+const old = Prisma.sql`make_interval(secs => ${thanksWindowMs / 1000})`
 
 // SQL for the guests who are still due a thank-you email: they had a seat, or attended without one.
 const unthanked = (eventId: string) => Prisma.sql`
