@@ -7,7 +7,7 @@ import { TextArea } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import type { ThanksDue } from '#lib/events/feedback/rules'
+import type { PendingThanks } from '#lib/events/feedback/rules'
 import type { BoardRecord } from '#lib/notes/board-privacy'
 import type { DeskNotes } from '#lib/notes/view'
 import { paths } from '#lib/paths'
@@ -32,7 +32,7 @@ export function NotesDesk({
   record?: BoardRecord | null
   write: TextFormAction
   begin: FormAction
-  thanks?: ThanksDue | null
+  thanks?: PendingThanks | null
   /** Whether the event has ended. The notes are not emailed before that. */
   isOver?: boolean
 }): ReactNode {
@@ -75,7 +75,7 @@ function Recipients({
   eventId,
   isDraft,
   isOver,
-}: ThanksDue & { eventId: string; isDraft: boolean; isOver: boolean }): ReactNode {
+}: PendingThanks & { eventId: string; isDraft: boolean; isOver: boolean }): ReactNode {
   const groups = [
     guests > 0 && `the ${guests === 1 ? 'guest' : `${guests} guests`} who had a seat or came`,
     asked > 0 && `the ${asked === 1 ? 'person' : `${asked} people`} who asked for them`,

@@ -6,7 +6,7 @@ const day = 86_400_000
 export const thanksWindowMs = 30 * day
 
 /** How many guests and requesters still wait for the notes email. `isQueued` is true if it is already scheduled. */
-export type ThanksDue = { guests: number; asked: number; isQueued: boolean }
+export type PendingThanks = { guests: number; asked: number; isQueued: boolean }
 
 /** What the token in a thank-you email is signed for: one guest’s feedback on one event. */
 export function feedbackScope(guest: { eventId: string; email: string }): TokenScope {

@@ -1,7 +1,7 @@
 import { db, type Tx } from '#lib/db/client'
 import { type Event, Prisma } from '#lib/db/generated/client'
 import { guestAttended } from '#lib/events/check-in/store-came'
-import { type ThanksDue, thanksWindowMs } from './rules.ts'
+import { type PendingThanks, thanksWindowMs } from './rules.ts'
 
 const old = Prisma.sql`make_interval(secs => ${thanksWindowMs / 1000})`
 
@@ -41,8 +41,8 @@ export const waitingForNotes = Prisma.sql`(SELECT count(DISTINCT q."email")::int
 export const notesAreQueued = Prisma.sql`EXISTS (SELECT FROM graphile_worker.jobs j WHERE j."key" = 'thanks:' || e."id")`
 
 /** Counts who still waits for an event's notes email; null if there is no such event. */
-export async function readThanksDue(eventId: string): Promise<ThanksDue | null> {
-  const [row] = await db().$queryRaw<Omit<ThanksDue, 'guests'>[]>`
+export async function readThanksDue(eventId: string): Promise<PendingThanks | null> {
+  const [row] = await db().$queryRaw<Omit<PendingThanks, 'guests'>[]>`
     SELECT ${waitingForNotes} AS "asked", ${notesAreQueued} AS "isQueued" FROM "Event" e WHERE e."id" = ${eventId}::uuid`
   return row ? { ...row, guests: await countUnthanked(eventId) } : null
 }

@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import type { Event } from '#lib/db/generated/client'
-import type { ThanksDue } from '#lib/events/feedback/rules'
+import type { PendingThanks } from '#lib/events/feedback/rules'
 import { readThanksDue } from '#lib/events/feedback/store'
 import { mayEditEvents } from '#lib/events/policy'
 import { noSuchEvent } from '#lib/events/rules'
@@ -54,6 +54,6 @@ export async function getRemindersOf(
 }
 
 /** How many people get the notes by email when they are next published or saved. Null for everyone but organizers. */
-export async function getThanksDue(actor: Actor, eventId: string): Promise<ThanksDue | null> {
+export async function getThanksDue(actor: Actor, eventId: string): Promise<PendingThanks | null> {
   return mayEditEvents(actor) && isId(eventId) ? readThanksDue(eventId) : null
 }
