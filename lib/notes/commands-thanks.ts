@@ -1,5 +1,5 @@
 import { clockTimestamp, db, type Tx, transaction } from '#lib/db/client'
-import { notesAreQueued, takeThanks } from '#lib/events/feedback/store'
+import { claimUnthankedGuests, notesAreQueued } from '#lib/events/feedback/store'
 import { enqueueJob } from '#lib/jobs/queue'
 import { enqueueMails, mailBatch } from '#lib/mail/outbox'
 import { sendRequestedNotes } from '#lib/notes/requests/commands'
@@ -31,7 +31,7 @@ export async function thankSooner(eventId: string): Promise<void> {
 
 function thankSome(eventId: string): Promise<number> {
   return transaction(async (tx) => {
-    const guests = await takeThanks(tx, eventId, mailBatch)
+    const guests = await claimUnthankedGuests(tx, eventId, mailBatch)
     const mails = guests.map(({ rsvpId, email: to }) => ({ kind: 'event-thanks' as const, to, payload: { rsvpId } }))
     await enqueueMails(tx, mails, { bulk: true })
     return guests.length

@@ -17,7 +17,11 @@ const unthanked = (eventId: string) => Prisma.sql`
  * Marks up to `limit` guests as thanked, and returns them. It waits for locked rows instead of skipping them: the job
  * runs once, and an unmarked guest who also requested the notes would get that other email instead.
  */
-export async function takeThanks(tx: Tx, eventId: string, limit: number): Promise<{ rsvpId: string; email: string }[]> {
+export async function claimUnthankedGuests(
+  tx: Tx,
+  eventId: string,
+  limit: number,
+): Promise<{ rsvpId: string; email: string }[]> {
   return tx.$queryRaw`
     WITH due AS (
       SELECT r."id", p."email" FROM ${unthanked(eventId)} AND e."overAt" <= clock_timestamp()
