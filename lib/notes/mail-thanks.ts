@@ -7,7 +7,7 @@ import type { Event } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { countAttendance, hasAttended } from '#lib/events/check-in/store-came'
 import { feedbackExpiry, feedbackScope } from '#lib/events/feedback/rules'
-import { findGuest, findNextDate, untakeThanks } from '#lib/events/feedback/store'
+import { findGuest, findNextDate, resetThanked } from '#lib/events/feedback/store'
 import { readEventCard } from '#lib/events/mail-parts'
 import type { MailTemplates } from '#lib/mail/kinds'
 import { isolate, layMail, type MailBlock } from '#lib/mail/layout'
@@ -81,7 +81,7 @@ export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
     if (!seated && !came) return null
     const notes = (await readMeeting(db(), { id: event.id }))?.notes
     if (notes?.status !== 'published' || event.status !== 'published') {
-      await untakeThanks(db(), rsvpId)
+      await resetThanked(db(), rsvpId)
       return null
     }
     const site = await getSite(visitor)

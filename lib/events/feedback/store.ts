@@ -60,7 +60,7 @@ export async function countWaiting(tx: Tx): Promise<Map<string, number>> {
 }
 
 /** Marks a guest as not thanked, if the notes were unpublished before sending. The next publication sends the email. */
-export async function untakeThanks(tx: Tx, rsvpId: string): Promise<void> {
+export async function resetThanked(tx: Tx, rsvpId: string): Promise<void> {
   await tx.rsvp.updateMany({ where: { id: rsvpId }, data: { thankedAt: null } })
 }
 
