@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import type { Event } from '#lib/db/generated/client'
 import type { PendingThanks } from '#lib/events/feedback/rules'
-import { readThanksDue } from '#lib/events/feedback/store'
+import { readPendingThanks } from '#lib/events/feedback/store'
 import { mayEditEvents } from '#lib/events/policy'
 import { noSuchEvent } from '#lib/events/rules'
 import { findEvent } from '#lib/events/store'
@@ -55,5 +55,5 @@ export async function getRemindersOf(
 
 /** How many people get the notes by email when they are next published or saved. Null for everyone but organizers. */
 export async function getThanksDue(actor: Actor, eventId: string): Promise<PendingThanks | null> {
-  return mayEditEvents(actor) && isId(eventId) ? readThanksDue(eventId) : null
+  return mayEditEvents(actor) && isId(eventId) ? readPendingThanks(eventId) : null
 }
