@@ -52,7 +52,7 @@ export async function readPendingThanks(eventId: string): Promise<PendingThanks 
 }
 
 /** How many people have requested notes and not yet received them, by event id. */
-export async function countWaiting(tx: Tx): Promise<Map<string, number>> {
+export async function countOpenNotesRequests(tx: Tx): Promise<Map<string, number>> {
   const rows = await tx.$queryRaw<{ id: string; asked: number }[]>`
     SELECT e."id", ${waitingForNotes} AS "asked" FROM "Event" e
      WHERE e."id" IN (SELECT "eventId" FROM "NotesRequest" WHERE "sentAt" IS NULL)`

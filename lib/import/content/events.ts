@@ -2,7 +2,7 @@ import { dayOf } from '#lib/dates'
 import type { Tx } from '#lib/db/client'
 import { uidOf } from '#lib/events/calendar/queries'
 import { createSlugGenerator } from '#lib/events/commands-slugs'
-import { countWaiting } from '#lib/events/feedback/store'
+import { countOpenNotesRequests } from '#lib/events/feedback/store'
 import { mergeSettings, toRow } from '#lib/events/rules-row'
 import { ruleOf } from '#lib/events/series/rules'
 import { createSeries, setSkipped } from '#lib/events/series/store'
@@ -41,7 +41,7 @@ export async function placeEvents(
     ),
     ({ date }) => date,
   )
-  const waiting = await countWaiting(tx)
+  const waiting = await countOpenNotesRequests(tx)
   const places: Places = new Map()
   const added: KnownEvent[] = []
   const { calendar = [], others = [] } = Object.groupBy(verdicts, ({ item }) =>
