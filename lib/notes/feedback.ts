@@ -8,7 +8,7 @@ import { prepared } from '#lib/db/prepared'
 import { linkParticipant } from '#lib/events/check-in/store-came'
 import { feedbackScope } from '#lib/events/feedback/rules'
 import type { Feedback } from '#lib/events/feedback/schema'
-import { findGuest, findNextDate, listComments, saveComment, saveRating } from '#lib/events/feedback/store'
+import { findGuest, findNextPublishedEvent, listComments, saveComment, saveRating } from '#lib/events/feedback/store'
 import { removedPerson } from '#lib/people/rules'
 import { lockPerson } from '#lib/people/store'
 import { subscribeConfirmed } from '#lib/people/subscriptions/commands'
@@ -44,7 +44,7 @@ export async function getFeedbackLink(actor: Actor, text: string): Promise<Feedb
   const rsvp = await openFeedbackLink(db(), text, new Date())
   if (!rsvp) return null
   const { event, person } = rsvp
-  const next = await findNextDate(db(), event.seriesId, event.id)
+  const next = await findNextPublishedEvent(db(), event.seriesId, event.id)
   const { hourCycle } = await getSite(actor)
   return {
     title: event.title,

@@ -7,7 +7,7 @@ import type { Event } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { countAttendance, hasAttended } from '#lib/events/check-in/store-came'
 import { feedbackExpiry, feedbackScope } from '#lib/events/feedback/rules'
-import { findGuest, findNextDate, resetThanked } from '#lib/events/feedback/store'
+import { findGuest, findNextPublishedEvent, resetThanked } from '#lib/events/feedback/store'
 import { readEventCard } from '#lib/events/mail-parts'
 import type { MailTemplates } from '#lib/mail/kinds'
 import { isolate, layMail, type MailBlock } from '#lib/mail/layout'
@@ -45,7 +45,7 @@ export async function notesBlocks(
   const card = await readEventCard(db(), event.id, { hourCycle })
   // Use the notes' link preview: it shows their first photo in a format that all email programs support.
   const photo = { url: siteUrl + paths.notesPicture(event.slug), alt: '', width: 1200, height: 630 }
-  const next = await findNextDate(db(), event.seriesId, event.id)
+  const next = await findNextPublishedEvent(db(), event.seriesId, event.id)
   return [
     ...(next
       ? [

@@ -2,7 +2,7 @@ import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { env } from '#lib/env'
 import { countAttendance } from '#lib/events/check-in/store-came'
-import { findNextDate } from '#lib/events/feedback/store'
+import { findNextPublishedEvent } from '#lib/events/feedback/store'
 import { getPicture } from '#lib/events/pictures/queries'
 import { listCovers } from '#lib/events/pictures/store'
 import { isId } from '#lib/ids'
@@ -68,7 +68,7 @@ async function recapFor({ event, notes }: store.Meeting, came: number | null): P
   if (notes?.status !== 'published' || event.status === 'draft') return null
   const url = env().siteUrl + paths.notes(event.slug)
   const row = await db().event.findUnique({ where: { id: event.id }, select: { seriesId: true } })
-  const next = await findNextDate(db(), row?.seriesId ?? null, event.id)
+  const next = await findNextPublishedEvent(db(), row?.seriesId ?? null, event.id)
   const said = { url, topics: topicsOf(notes.tree), excerpt: excerptOf(notes.tree, 300), came }
   return recapOf(event, said, next && { ...next, url: env().siteUrl + paths.event(next.slug) })
 }

@@ -87,9 +87,9 @@ export async function listComments(tx: Tx, eventId: string): Promise<string[]> {
 }
 
 /** The next published event of this series, or else of the site. Excludes `afterId`, which may have been held early. */
-export async function findNextDate(tx: Tx, seriesId: string | null, afterId?: string): Promise<Event | null> {
+export async function findNextPublishedEvent(tx: Tx, seriesId: string | null, afterId?: string): Promise<Event | null> {
   const among = { ...(seriesId && { seriesId }), ...(afterId && { id: { not: afterId } }) }
   const where = { status: 'published' as const, startsAt: { gt: new Date() }, ...among }
   const next = await tx.event.findFirst({ where, orderBy: { startsAt: 'asc' } })
-  return next ?? (seriesId ? findNextDate(tx, null, afterId) : null)
+  return next ?? (seriesId ? findNextPublishedEvent(tx, null, afterId) : null)
 }

@@ -2,7 +2,7 @@ import type { Actor } from '#lib/auth/actor'
 import { checkToken, readToken } from '#lib/auth/token'
 import { formatEventTime } from '#lib/date-format'
 import { db, type Tx } from '#lib/db/client'
-import { findNextDate } from '#lib/events/feedback/store'
+import { findNextPublishedEvent } from '#lib/events/feedback/store'
 import { readMeeting } from '#lib/notes/store'
 import { getSite } from '#lib/site/queries'
 import { notesRequestScope } from './rules.ts'
@@ -42,7 +42,7 @@ export async function getNotesLink(_actor: Actor, text: string): Promise<NotesLi
 
 /** The next event after this one, with its formatted time: the next in its series, or else the site's next. */
 export async function getNextDate(actor: Actor, eventId: string): Promise<{ slug: string; when: string } | null> {
-  const next = await findNextDate(db(), await findSeriesId(db(), eventId), eventId)
+  const next = await findNextPublishedEvent(db(), await findSeriesId(db(), eventId), eventId)
   if (!next) return null
   const { hourCycle } = await getSite(actor)
   return { slug: next.slug, when: formatEventTime({ ...next, hasTime: next.startTime !== null }, hourCycle) }

@@ -4,7 +4,7 @@ import { getBoard } from '#lib/board/queries'
 import { db } from '#lib/db/client'
 import { getAnnouncementState } from '#lib/events/announcements/queries'
 import { cancelEvent, editEvent } from '#lib/events/commands'
-import { findNextDate } from '#lib/events/feedback/store'
+import { findNextPublishedEvent } from '#lib/events/feedback/store'
 import { getEvent, getMyRsvps, getNextEvent } from '#lib/events/queries'
 import { getEventsPage, getUpcomingEvents } from '#lib/events/queries-lists'
 import { requestRsvp, rsvpAsMember } from '#lib/events/rsvp/commands'
@@ -118,7 +118,7 @@ it('ends nothing by closing a board before the start, or after the end', async (
     await close(id)
     expect((await rowOf(id)).overAt).toEqual(endsAt)
   }
-  expect((await findNextDate(db(), null))?.id).toBe(later.id)
+  expect((await findNextPublishedEvent(db(), null))?.id).toBe(later.id)
   expect(codeOf(await requestRsvp(later.slug, wish))).toBe('accepted')
 })
 
