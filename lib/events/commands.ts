@@ -6,7 +6,7 @@ import { applyChanges, longTransaction } from '#lib/events/changes/commands'
 import type { ChangeRequest } from '#lib/events/changes/commands-requests'
 import { changesForRequest } from '#lib/events/changes/commands-requests'
 import type { Choices } from '#lib/events/changes/schema'
-import { saveExtras } from '#lib/events/form/commands-extras'
+import { saveCoverAndVenue } from '#lib/events/form/commands-extras'
 import type { Extras } from '#lib/events/form/schema'
 import { findCover } from '#lib/events/pictures/store'
 import { fillSeries } from '#lib/events/series/commands-occurrences'
@@ -46,7 +46,7 @@ export async function createEvent(
       throw new Error('A free address was taken.')
     await fixUids(tx, calendarHost(), id)
     await recordAct(tx, actor, { act: 'event-created', subject: 'event', subjectId: id })
-    const saved = await saveExtras(tx, { of: 'event', id }, input, extras)
+    const saved = await saveCoverAndVenue(tx, { of: 'event', id }, input, extras)
     return saved.ok ? ok({ id, slug }) : saved
   })
 }
@@ -111,7 +111,7 @@ async function changeEvent(
     if (request.action === 'edit' && done?.after.seriesId)
       await addOwnFields(tx, id, editedSettings(done.before, { ...done.after, title: request.input.title }))
     const saved =
-      request.action === 'edit' ? await saveExtras(tx, { of: 'event', id }, request.input, extras) : ok(null)
+      request.action === 'edit' ? await saveCoverAndVenue(tx, { of: 'event', id }, request.input, extras) : ok(null)
     if (!saved.ok) return saved
     return ok({ mailed: done?.notices.length ?? 0, stopped: done?.stoppedMessages.length ?? 0 })
   }, longTransaction)

@@ -11,7 +11,7 @@ import { coverVersion } from '#lib/site/pictures/view'
 import type { Extras } from './schema.ts'
 
 /** Saves the cover and the venue details of a locked event or series. On a refusal, the caller must roll back. */
-export async function saveExtras(
+export async function saveCoverAndVenue(
   tx: Tx,
   owner: CoverOwner,
   { place }: { place?: string | undefined },

@@ -4,7 +4,7 @@ import { allOrNothing, clockTimestamp, transaction } from '#lib/db/client'
 import { startDueAnnouncements } from '#lib/events/announcements/commands'
 import { applyChanges, longTransaction } from '#lib/events/changes/commands'
 import type { Choices } from '#lib/events/changes/schema'
-import { saveExtras } from '#lib/events/form/commands-extras'
+import { saveCoverAndVenue } from '#lib/events/form/commands-extras'
 import type { Extras } from '#lib/events/form/schema'
 import { findCover } from '#lib/events/pictures/store'
 import { mayEditEvents } from '#lib/events/policy'
@@ -39,7 +39,7 @@ export async function createSeries(
     if (made.length === 0) return allPast()
     await startDueAnnouncements(tx, { seriesId: series.id })
     await recordAct(tx, actor, { act: 'series-created', subject: 'series', subjectId: series.id })
-    const saved = await saveExtras(tx, { of: 'series', id: series.id }, input, extras)
+    const saved = await saveCoverAndVenue(tx, { of: 'series', id: series.id }, input, extras)
     return saved.ok ? ok({ id: series.id }) : saved
   })
 }
@@ -73,7 +73,7 @@ export async function editSeries(
     await fillSeries(tx, await store.updateSeries(tx, id, { ...next.value, skipped }, now), now)
     await startDueAnnouncements(tx, { seriesId: id })
     await recordAct(tx, actor, { act: 'series-edited', subject: 'series', subjectId: id })
-    return saveExtras(tx, { of: 'series', id }, input, extras)
+    return saveCoverAndVenue(tx, { of: 'series', id }, input, extras)
   }, longTransaction)
 }
 
