@@ -10,7 +10,7 @@ import { coverVersion } from '#lib/site/pictures/view'
 export type SavedExtras = {
   cover: PictureView | null
   /** The generated cover; null for a series, whose events each have their own. */
-  table?: Table | null
+  coverSpec?: Table | null
   photo: PictureView | null
   values: Record<string, string>
 }
@@ -37,5 +37,5 @@ export async function getExtras(
   )
   const seen = { coverSeen: coverVersion(cover), placeSeen: place ?? '', placeRevision: String(venue?.revision ?? 0) }
   const event = owner?.of === 'event' ? await getCovers(actor, owner.id) : null
-  return { cover, table: event && tableOf(event), photo, values: { ...values, ...seen } }
+  return { cover, coverSpec: event && tableOf(event), photo, values: { ...values, ...seen } }
 }
