@@ -12,7 +12,7 @@ import { CollapsibleFields } from '#components/ui/form-fold.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { Suggestion } from '#components/ui/suggest-input.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import type { SavedExtras } from '#lib/events/form/queries'
+import type { SavedCoverAndVenue } from '#lib/events/form/queries'
 import { patternWords } from '#lib/events/series/rules'
 import { paths } from '#lib/paths'
 import { Choice } from './choice.tsx'
@@ -36,7 +36,7 @@ export function EventForm({
   who: string
   action: SeriesAction
   values: FormValues
-  extras: SavedExtras
+  extras: SavedCoverAndVenue
   seriesId?: string | null
   /** Suggested time zones. Others can be typed. */
   zones: readonly Suggestion[]

@@ -7,7 +7,7 @@ import { formValues } from '#components/desk/form-state.ts'
 import { MarkdownEditor } from '#components/editor/markdown-editor.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
-import type { SavedExtras } from '#lib/events/form/queries'
+import type { SavedCoverAndVenue } from '#lib/events/form/queries'
 import { Choice } from './choice.tsx'
 import { EventOptions } from './event-options.tsx'
 import type { Fields } from './form-fields.ts'
@@ -29,7 +29,7 @@ export function EventLayout({
   children,
 }: {
   fields: Fields
-  extras: SavedExtras
+  extras: SavedCoverAndVenue
   /** The person and the name under which the unsaved draft is stored. */
   draft: { who: string; name: string }
   when: ReactNode

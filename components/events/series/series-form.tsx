@@ -12,7 +12,7 @@ import { CollapsibleFields } from '#components/ui/form-fold.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { Suggestion } from '#components/ui/suggest-input.tsx'
 import { needsConfirmation } from '#lib/events/changes/view'
-import type { SavedExtras } from '#lib/events/form/queries'
+import type { SavedCoverAndVenue } from '#lib/events/form/queries'
 import { type repeats, weekdayNames } from '#lib/events/series/rules'
 import { inviteWords, SeriesOptions, seriesOptionNames } from './series-options.tsx'
 import { SeriesPreview } from './series-preview.tsx'
@@ -31,7 +31,7 @@ export function SeriesForm({
   who: string
   action: SeriesAction
   values: FormValues
-  extras: SavedExtras
+  extras: SavedCoverAndVenue
   zones: readonly Suggestion[]
   /** The label of the button that saves. */
   button: string

@@ -7,7 +7,7 @@ import type { PictureView } from '#lib/site/pictures/view'
 import { coverVersion } from '#lib/site/pictures/view'
 
 /** The saved cover and venue photo for an event's form, and the initial values of their fields. */
-export type SavedExtras = {
+export type SavedCoverAndVenue = {
   cover: PictureView | null
   /** The generated cover; null for a series, whose events each have their own. */
   coverSpec?: Table | null
@@ -20,7 +20,7 @@ export async function getExtras(
   actor: Actor,
   owner: CoverOwner | null,
   place: string | null | undefined,
-): Promise<SavedExtras> {
+): Promise<SavedCoverAndVenue> {
   const cover = owner && (await getDeskCover(actor, owner))
   const [venue, photo] = place ? [await getVenue(actor, place), await getPhoto(actor, { place })] : [null, null]
   const texts = Object.entries({
