@@ -16,7 +16,7 @@ export type SavedCoverAndVenue = {
 }
 
 /** The cover of an event or series, and the venue details, for the edit form. For organizers. */
-export async function getExtras(
+export async function getCoverAndVenue(
   actor: Actor,
   owner: CoverOwner | null,
   place: string | null | undefined,

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { db, transaction } from '#lib/db/client'
 import { announceEvent } from '#lib/events/announcements/commands'
 import { createEvent, editEvent } from '#lib/events/commands'
-import { getExtras } from '#lib/events/form/queries'
+import { getCoverAndVenue } from '#lib/events/form/queries'
 import { extrasBody } from '#lib/events/form/schema'
 import { removeCover } from '#lib/events/pictures/commands'
 import { getEvent } from '#lib/events/queries'
@@ -38,7 +38,7 @@ async function anOpenForm() {
   await cleanUp()
   const extras = extrasBody.parse({ coverId, directions: 'Upstairs', doorCode: '4711' })
   const { id } = valued(await createEvent(olga, anyEventBody.parse(typed), undefined, extras))
-  const { values } = await getExtras(olga, { of: 'event', id }, 'Cafe')
+  const { values } = await getCoverAndVenue(olga, { of: 'event', id }, 'Cafe')
   const save = (change: object) =>
     editEvent(olga, id, 0, anyEventBody.parse({ ...typed, ...change }), {}, extrasBody.parse({ ...values, ...change }))
   return { olga, id, values, save }

@@ -8,7 +8,7 @@ import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { keptPrivacy } from '#components/site/privacy-words.ts'
 import { zoneOptions } from '#lib/dates'
-import { getExtras } from '#lib/events/form/queries'
+import { getCoverAndVenue } from '#lib/events/form/queries'
 import { mayEditEvents } from '#lib/events/policy'
 import { getDeskEvent } from '#lib/events/queries'
 import { getCopyTitle, getLatestEvent } from '#lib/events/queries-lists'
@@ -40,7 +40,7 @@ export default async function NewEventPage({ searchParams }: PageProps<'/organiz
         who={actor.id}
         action={saveNewEvent}
         values={values}
-        extras={await getExtras(actor, copied?.ok ? { of: 'event', id: copied.value.id } : null, values.place)}
+        extras={await getCoverAndVenue(actor, copied?.ok ? { of: 'event', id: copied.value.id } : null, values.place)}
         zones={zoneOptions()}
         button="Save draft"
         hint="Only organizers see it until you publish it."

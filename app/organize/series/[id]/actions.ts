@@ -8,7 +8,7 @@ import { afterStaleSave } from '#components/events/edit/event-values.ts'
 import { type SeriesState, seriesValues, seriesWords } from '#components/events/series/series-values.ts'
 import { currentActor } from '#lib/auth/current'
 import { choicesBody } from '#lib/events/changes/schema'
-import { getExtras } from '#lib/events/form/queries'
+import { getCoverAndVenue } from '#lib/events/form/queries'
 import { readEventForm } from '#lib/events/form/submit'
 import { editSeries, publishDrafts, restoreSeriesDate, skipSeriesDate } from '#lib/events/series/commands'
 import { deleteSeries, endSeries } from '#lib/events/series/commands-end'
@@ -53,7 +53,7 @@ export async function saveSeries(_before: SeriesState, form: FormData): Promise<
 async function meanwhile(typed: FormValues, seriesId: string, failure: Failure): Promise<SeriesState> {
   const found = await getDeskSeries(await currentActor(), seriesId)
   if (!found.ok) return { failure: found.failure, values: typed, plan: null }
-  const extras = await getExtras(await currentActor(), { of: 'series', id: seriesId }, found.value.place)
+  const extras = await getCoverAndVenue(await currentActor(), { of: 'series', id: seriesId }, found.value.place)
   return afterStaleSave(failure, typed, { ...seriesValues(found.value), ...extras.values }, seriesWords)
 }
 

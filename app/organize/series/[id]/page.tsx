@@ -13,7 +13,7 @@ import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { formatDay } from '#lib/date-format'
 import { zoneOptions } from '#lib/dates'
-import { getExtras } from '#lib/events/form/queries'
+import { getCoverAndVenue } from '#lib/events/form/queries'
 import { getDeskSeries } from '#lib/events/series/queries'
 import { patternOf, patternWords } from '#lib/events/series/rules'
 import { seriesName } from '#lib/events/series/rules-titles'
@@ -57,7 +57,7 @@ export default async function SeriesPage({
           who={actor.id}
           action={saveSeries}
           values={seriesValues(series)}
-          extras={await getExtras(actor, { of: 'series', id }, series.place)}
+          extras={await getCoverAndVenue(actor, { of: 'series', id }, series.place)}
           zones={zoneOptions()}
           button="Save series"
         />

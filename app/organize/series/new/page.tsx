@@ -6,7 +6,7 @@ import { newSeriesValues } from '#components/events/series/series-values.ts'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { dayOf, zoneOptions } from '#lib/dates'
-import { getExtras } from '#lib/events/form/queries'
+import { getCoverAndVenue } from '#lib/events/form/queries'
 import { mayEditEvents } from '#lib/events/policy'
 import { getDeskEvent } from '#lib/events/queries'
 import { getCopyTitle, getLatestEvent } from '#lib/events/queries-lists'
@@ -37,7 +37,7 @@ export default async function NewSeriesPage({ searchParams }: PageProps<'/organi
         who={actor.id}
         action={saveNewSeries}
         values={values}
-        extras={await getExtras(actor, repeated && { of: 'event', id: repeated.id }, values.place)}
+        extras={await getCoverAndVenue(actor, repeated && { of: 'event', id: repeated.id }, values.place)}
         zones={zoneOptions()}
         button="Create series"
       />

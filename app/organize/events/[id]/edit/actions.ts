@@ -9,7 +9,7 @@ import { previewRequest } from '#lib/events/changes/queries'
 import { choicesBody } from '#lib/events/changes/schema'
 import { needsConfirmation } from '#lib/events/changes/view'
 import { editEvent } from '#lib/events/commands'
-import { getExtras } from '#lib/events/form/queries'
+import { getCoverAndVenue } from '#lib/events/form/queries'
 import { readEventForm } from '#lib/events/form/submit'
 import { getDeskEvent } from '#lib/events/queries'
 import { anyEventBody } from '#lib/events/schema'
@@ -56,6 +56,6 @@ async function meanwhile(
 ): Promise<FormState> {
   const event = await getDeskEvent(await currentActor(), eventId)
   if (!event.ok) return { failure: event.failure, values: typed }
-  const extras = await getExtras(await currentActor(), { of: 'event', id: eventId }, event.value.place)
+  const extras = await getCoverAndVenue(await currentActor(), { of: 'event', id: eventId }, event.value.place)
   return afterStaleSave(failure, typed, { ...eventValues(event.value), ...extras.values })
 }

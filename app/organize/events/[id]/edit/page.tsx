@@ -5,7 +5,7 @@ import { EventForm } from '#components/events/edit/event-form.tsx'
 import { eventValues } from '#components/events/edit/event-values.ts'
 import { EventFrame } from '#components/events/overview/event-frame.tsx'
 import { zoneOptions } from '#lib/dates'
-import { getExtras } from '#lib/events/form/queries'
+import { getCoverAndVenue } from '#lib/events/form/queries'
 import { mayEditEvents } from '#lib/events/policy'
 import { type DeskEvent, getDeskEvent } from '#lib/events/queries'
 import { paths } from '#lib/paths'
@@ -31,7 +31,7 @@ export default async function EditEventPage({
         who={actor.id}
         action={saveEvent}
         values={eventValues(event)}
-        extras={await getExtras(actor, { of: 'event', id }, place)}
+        extras={await getCoverAndVenue(actor, { of: 'event', id }, place)}
         seriesId={event.seriesId}
         zones={zoneOptions()}
         button="Save"
