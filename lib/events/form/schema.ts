@@ -9,7 +9,7 @@ const { directions, doorCode } = venueBody.shape
 const texts = { coverAlt: optional(altText), photoAlt: optional(altText), directions, doorCode }
 
 /** The cover and venue fields of the form for an event or a series. */
-export const extrasBody = z.object({
+export const coverAndVenueBody = z.object({
   ...texts,
   /** Pictures that were uploaded with the form. */
   coverId: optional(id),
@@ -30,4 +30,4 @@ export const extrasBody = z.object({
   placeSeen: z.string().default(''),
   placeRevision: revisionNumber.default(0),
 })
-export type Extras = z.output<typeof extrasBody>
+export type Extras = z.output<typeof coverAndVenueBody>

@@ -14,7 +14,7 @@ import { preparePicture, readUpload } from '#lib/site/pictures/queries'
 import { createPicture } from '#lib/site/pictures/store'
 import { questionsFromRows } from './rules.ts'
 import type { Extras } from './schema.ts'
-import { extrasBody } from './schema.ts'
+import { coverAndVenueBody } from './schema.ts'
 
 type Values = Record<string, string>
 
@@ -45,7 +45,7 @@ export async function readEventForm(
     if (!questions.ok) return { values, failure: questions.failure }
     values.questions = questions.value
   }
-  const extras = parse(extrasBody, values)
+  const extras = parse(coverAndVenueBody, values)
   return extras.ok ? { values, failure: null, extras: extras.value } : { values, failure: extras.failure }
 }
 

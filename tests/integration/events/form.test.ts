@@ -4,7 +4,7 @@ import { db, transaction } from '#lib/db/client'
 import { announceEvent } from '#lib/events/announcements/commands'
 import { createEvent, editEvent } from '#lib/events/commands'
 import { getCoverAndVenue } from '#lib/events/form/queries'
-import { extrasBody } from '#lib/events/form/schema'
+import { coverAndVenueBody } from '#lib/events/form/schema'
 import { removeCover } from '#lib/events/pictures/commands'
 import { getEvent } from '#lib/events/queries'
 import { getPersonAtDesk } from '#lib/events/queries-people'
@@ -36,11 +36,18 @@ async function anOpenForm() {
   const olga = await aMember('Olga', 'organizer')
   const coverId = await anUpload()
   await cleanUp()
-  const extras = extrasBody.parse({ coverId, directions: 'Upstairs', doorCode: '4711' })
+  const extras = coverAndVenueBody.parse({ coverId, directions: 'Upstairs', doorCode: '4711' })
   const { id } = valued(await createEvent(olga, anyEventBody.parse(typed), undefined, extras))
   const { values } = await getCoverAndVenue(olga, { of: 'event', id }, 'Cafe')
   const save = (change: object) =>
-    editEvent(olga, id, 0, anyEventBody.parse({ ...typed, ...change }), {}, extrasBody.parse({ ...values, ...change }))
+    editEvent(
+      olga,
+      id,
+      0,
+      anyEventBody.parse({ ...typed, ...change }),
+      {},
+      coverAndVenueBody.parse({ ...values, ...change }),
+    )
   return { olga, id, values, save }
 }
 
@@ -48,7 +55,7 @@ it('describes a cover without a description by each event’s current title', as
   const { olga, id, save } = await anOpenForm()
   valued(await save({ title: 'Coffee' }))
   valued(await createEvent(olga, anyEventBody.parse({ ...typed, date: '2099-08-13', title: 'Cocoa' }), id))
-  valued(await createSeries(olga, seriesInput(), undefined, extrasBody.parse({ coverId: await anUpload() })))
+  valued(await createSeries(olga, seriesInput(), undefined, coverAndVenueBody.parse({ coverId: await anUpload() })))
   const events = await db().event.findMany({ orderBy: { startsAt: 'asc' } })
   const alts = await Promise.all(events.map(async ({ slug }) => (await getEvent(olga, slug))?.cover?.alt))
   expect(alts).toEqual(['Coffee Chat #07', 'Coffee Chat #08', 'Coffee Chat #09', 'Coffee', 'Cocoa'])

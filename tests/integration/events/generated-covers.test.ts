@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { createEvent, editEvent, publishEvent } from '#lib/events/commands'
-import { extrasBody } from '#lib/events/form/schema'
+import { coverAndVenueBody } from '#lib/events/form/schema'
 import { shuffleCover } from '#lib/events/pictures/commands'
 import { getCoverCopy } from '#lib/events/pictures/queries'
 import { tableCount } from '#lib/events/pictures/view-colors'
@@ -43,15 +43,15 @@ it('keeps a cover when its event moves, until an organizer shuffles it', async (
   const olga = await aMember('Olga', 'organizer')
   const { id } = valued(await createEvent(olga, input()))
   const first = await seedOf(id)
-  valued(await editEvent(olga, id, 0, input({ date: '2099-08-01' }), {}, extrasBody.parse({ coverSeed: '' })))
+  valued(await editEvent(olga, id, 0, input({ date: '2099-08-01' }), {}, coverAndVenueBody.parse({ coverSeed: '' })))
   expect(codeOf(await shuffleCover(await aMember('Mo'), id))).toBe('organizers-only')
   expect(await seedOf(id)).toBe(first)
   valued(await shuffleCover(olga, id))
   expect(await seedOf(id)).toBe(first + 1)
-  valued(await editEvent(olga, id, 1, input({ date: '2099-08-01' }), {}, extrasBody.parse({ coverSeed: '77' })))
+  valued(await editEvent(olga, id, 1, input({ date: '2099-08-01' }), {}, coverAndVenueBody.parse({ coverSeed: '77' })))
   expect(await seedOf(id)).toBe(77)
   for (const coverSeed of ['0', '1.5', 'x', '9999999999'])
-    expect(extrasBody.safeParse({ coverSeed }).success).toBe(false)
+    expect(coverAndVenueBody.safeParse({ coverSeed }).success).toBe(false)
 })
 
 it('gives emails a PNG file once the event is published, and a new one after Shuffle', async () => {
