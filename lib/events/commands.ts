@@ -7,7 +7,7 @@ import type { ChangeRequest } from '#lib/events/changes/commands-requests'
 import { changesForRequest } from '#lib/events/changes/commands-requests'
 import type { Choices } from '#lib/events/changes/schema'
 import { saveCoverAndVenue } from '#lib/events/form/commands-extras'
-import type { Extras } from '#lib/events/form/schema'
+import type { CoverAndVenue } from '#lib/events/form/schema'
 import { findCover } from '#lib/events/pictures/store'
 import { fillSeries } from '#lib/events/series/commands-occurrences'
 import { editedSettings } from '#lib/events/series/rules-settings'
@@ -30,7 +30,7 @@ export async function createEvent(
   actor: Actor,
   input: EventInput | EventRecord,
   copyOf?: string,
-  extras?: Extras,
+  extras?: CoverAndVenue,
 ): Promise<Result<{ id: string; slug: string }>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   const row = toRow(input)
@@ -61,7 +61,7 @@ export async function editEvent(
   revision: number,
   input: EventInput | EventRecord,
   choices?: Choices,
-  extras?: Extras,
+  extras?: CoverAndVenue,
 ): Promise<Result<null>> {
   const done = await changeEvent(actor, id, { action: 'edit', revision, input }, choices, extras)
   return done.ok ? ok(null) : done
@@ -99,7 +99,7 @@ async function changeEvent(
   id: string,
   request: ChangeRequest,
   choices?: Choices,
-  extras?: Extras,
+  extras?: CoverAndVenue,
 ): Promise<Result<Outcome>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   return allOrNothing(async (tx) => {

@@ -8,14 +8,14 @@ import { paths } from '#lib/paths'
 import { editedMeanwhile, ok, type Result } from '#lib/result'
 import { hasPicture } from '#lib/site/pictures/store'
 import { coverVersion } from '#lib/site/pictures/view'
-import type { Extras } from './schema.ts'
+import type { CoverAndVenue } from './schema.ts'
 
 /** Saves the cover and the venue details of a locked event or series. On a refusal, the caller must roll back. */
 export async function saveCoverAndVenue(
   tx: Tx,
   owner: CoverOwner,
   { place }: { place?: string | undefined },
-  extras: Extras | undefined,
+  extras: CoverAndVenue | undefined,
 ): Promise<Result<null>> {
   if (!extras) return ok(null)
   for (const name of ['cover', 'photo'] as const) {
@@ -29,7 +29,7 @@ export async function saveCoverAndVenue(
   return cover.ok && place ? changeVenue(tx, place, extras) : cover
 }
 
-async function changeCover(tx: Tx, owner: CoverOwner, extras: Extras): Promise<Result<null>> {
+async function changeCover(tx: Tx, owner: CoverOwner, extras: CoverAndVenue): Promise<Result<null>> {
   if (!extras.coverId && !extras.coverRemoved && extras.coverAlt === extras.coverAltWas) return ok(null)
   const before = await findCover(tx, owner)
   const saved = before.coverId ? { url: paths.storedPicture(before.coverId), alt: before.coverAlt } : null
@@ -39,7 +39,7 @@ async function changeCover(tx: Tx, owner: CoverOwner, extras: Extras): Promise<R
   return ok(null)
 }
 
-async function changeVenue(tx: Tx, place: string, extras: Extras): Promise<Result<null>> {
+async function changeVenue(tx: Tx, place: string, extras: CoverAndVenue): Promise<Result<null>> {
   const { directions, doorCode, photoId, photoAlt } = extras
   const changed = {
     ...(directions !== extras.directionsWas && { directions: directions ?? '' }),

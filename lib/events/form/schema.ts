@@ -30,4 +30,4 @@ export const coverAndVenueBody = z.object({
   placeSeen: z.string().default(''),
   placeRevision: revisionNumber.default(0),
 })
-export type Extras = z.output<typeof coverAndVenueBody>
+export type CoverAndVenue = z.output<typeof coverAndVenueBody>

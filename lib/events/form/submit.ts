@@ -13,7 +13,7 @@ import { type Failure, ok, organizersOnly } from '#lib/result'
 import { preparePicture, readUpload } from '#lib/site/pictures/queries'
 import { createPicture } from '#lib/site/pictures/store'
 import { questionsFromRows } from './rules.ts'
-import type { Extras } from './schema.ts'
+import type { CoverAndVenue } from './schema.ts'
 import { coverAndVenueBody } from './schema.ts'
 
 type Values = Record<string, string>
@@ -25,7 +25,7 @@ type Values = Record<string, string>
 export async function readEventForm(
   form: FormData,
   typed: Values,
-): Promise<{ values: Values; failure: Failure } | { values: Values; failure: null; extras: Extras }> {
+): Promise<{ values: Values; failure: Failure } | { values: Values; failure: null; extras: CoverAndVenue }> {
   const values = { ...typed }
   const refused: Failure[] = []
   for (const name of ['cover', 'photo']) {
@@ -52,7 +52,7 @@ export async function readEventForm(
 /** Creates a series if the organizer has previewed exactly these dates. Otherwise returns the preview. */
 export async function createSeenSeries(
   values: Values,
-  extras: Extras,
+  extras: CoverAndVenue,
 ): Promise<Result<{ id: string } | { plan: SeriesPlan }>> {
   const series = parse(seriesBody, values)
   if (!series.ok) return series

@@ -5,7 +5,7 @@ import { startDueAnnouncements } from '#lib/events/announcements/commands'
 import { applyChanges, longTransaction } from '#lib/events/changes/commands'
 import type { Choices } from '#lib/events/changes/schema'
 import { saveCoverAndVenue } from '#lib/events/form/commands-extras'
-import type { Extras } from '#lib/events/form/schema'
+import type { CoverAndVenue } from '#lib/events/form/schema'
 import { findCover } from '#lib/events/pictures/store'
 import { mayEditEvents } from '#lib/events/policy'
 import { noSuchSeries } from '#lib/events/rules'
@@ -27,7 +27,7 @@ export async function createSeries(
   actor: Actor,
   input: SeriesInput,
   copyOf?: string,
-  extras?: Extras,
+  extras?: CoverAndVenue,
 ): Promise<Result<{ id: string }>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   const row = readSeries(input)
@@ -54,7 +54,7 @@ export async function editSeries(
   revision: number,
   input: SeriesInput,
   choices?: Choices,
-  extras?: Extras,
+  extras?: CoverAndVenue,
 ): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   return allOrNothing<null>(async (tx) => {
