@@ -50,7 +50,7 @@ export async function readEventForm(
 }
 
 /** Creates a series if the organizer has previewed exactly these dates. Otherwise returns the preview. */
-export async function createSeenSeries(
+export async function previewOrCreateSeries(
   values: Values,
   extras: CoverAndVenue,
 ): Promise<Result<{ id: string } | { plan: SeriesPlan }>> {

@@ -3,7 +3,7 @@
 import { redirect } from 'next/navigation'
 import { formValues } from '#components/desk/form-state.ts'
 import type { SeriesState } from '#components/events/series/series-values.ts'
-import { createSeenSeries, readEventForm } from '#lib/events/form/submit'
+import { previewOrCreateSeries, readEventForm } from '#lib/events/form/submit'
 import { paths } from '#lib/paths'
 
 /** Previews the dates of a new series. Creates it with its first events once the organizer has seen them. */
@@ -11,7 +11,7 @@ export async function saveNewSeries(_before: SeriesState, form: FormData): Promi
   const read = await readEventForm(form, formValues(form))
   if (read.failure) return read
   const { values, extras } = read
-  const series = await createSeenSeries(values, extras)
+  const series = await previewOrCreateSeries(values, extras)
   if (!series.ok) return { failure: series.failure, values }
   if ('plan' in series.value) return { failure: null, values, ...series.value }
   redirect(`${paths.organizeSeries(series.value.id)}?done=series-created`)
