@@ -2,7 +2,7 @@ import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { seatButton } from '#lib/events/announcements/mail'
-import { askedButton } from '#lib/events/guests/mail'
+import { confirmRequestButton } from '#lib/events/guests/mail'
 import { eventCard, forSubscriber, isOver, subjectOf, upcomingLink } from '#lib/events/mail-parts'
 import { findEvent } from '#lib/events/store'
 import type { MailTemplates } from '#lib/mail/kinds'
@@ -27,7 +27,7 @@ export async function readInviteeParts(event: Event, to: string): Promise<Invite
   const [reader] = await listInvited(db(), event.id, to)
   if (!reader) return null
   if (reader.askedFrom !== null)
-    return { button: askedButton(event, reader), last: [], why: becauseImported(reader.askedFrom) }
+    return { button: confirmRequestButton(event, reader), last: [], why: becauseImported(reader.askedFrom) }
   const { block, headers } = forSubscriber(unsubscribeToken(reader.id))
   return { button: seatButton(event, reader), last: [block], why: await whySubscribed(reader.id), headers }
 }

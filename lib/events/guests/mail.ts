@@ -11,7 +11,7 @@ import { hasUnsubscribed } from '#lib/people/subscriptions/store'
 import { getSite } from '#lib/site/queries'
 
 /** The button with which an imported guest confirms their RSVP request. */
-export function askedButton(event: Event, { id, email }: { id: string; email: string }): { link: MailLink } {
+export function confirmRequestButton(event: Event, { id, email }: { id: string; email: string }): { link: MailLink } {
   return { link: { label: 'Review and confirm', url: manageRsvpUrl({ id, event, person: { email }, generation: 0 }) } }
 }
 
@@ -27,7 +27,7 @@ export const guestMails: Pick<MailTemplates, 'guest-asked'> = {
       [
         ...message.split(/\n+/).map((text) => ({ text })),
         await eventCard(event, site, false),
-        askedButton(event, { id: requestId, email: to }),
+        confirmRequestButton(event, { id: requestId, email: to }),
         { small: 'This link works for 7 days. Not interested? Ignore this email, and nothing happens.' },
       ],
       becauseImported(source),
