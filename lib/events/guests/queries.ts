@@ -35,7 +35,7 @@ export async function getAllGuests(
 }
 
 /** The guests who await approval. Empty if the actor may not see the guests. */
-export async function getToApprove(actor: Actor, eventId: string): Promise<DeskGuest[]> {
+export async function getGuestsToApprove(actor: Actor, eventId: string): Promise<DeskGuest[]> {
   return (await judgeHost(actor, eventId)).ok ? store.listToApprove(eventId, actor) : []
 }
 

@@ -13,7 +13,7 @@ import { Section } from '#components/layout/page.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { EmptyState } from '#components/ui/empty.tsx'
 import { getWalkIns } from '#lib/events/check-in/queries'
-import { getAllGuests, getGuests, getRemovable, getToApprove } from '#lib/events/guests/queries'
+import { getAllGuests, getGuests, getGuestsToApprove, getRemovable } from '#lib/events/guests/queries'
 import { guestsWish } from '#lib/events/guests/schema'
 import { nameOf } from '#lib/events/guests/view'
 import { mayEditEvents, maySeeAddresses } from '#lib/events/policy'
@@ -50,7 +50,7 @@ export default async function GuestsPage({
   const going = copied?.ok ? copied.value.guests.filter(({ state }) => state === 'going') : []
   const walkIns = await getWalkIns(actor, id)
   const declines = leaving?.state === 'to-approve'
-  const toApprove = past || leaving ? [] : await getToApprove(actor, id)
+  const toApprove = past || leaving ? [] : await getGuestsToApprove(actor, id)
   const { search: q, show, sort } = wish
   const href = (page: number) => paths.organizeGuests(id, { q, show, sort, page })
   return (
