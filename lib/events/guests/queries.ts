@@ -40,7 +40,7 @@ export async function getGuestsToApprove(actor: Actor, eventId: string): Promise
 }
 
 /** The guest whom an organizer is about to remove or decline; null if there is none. */
-export async function getRemovable(actor: Actor, eventId: string, personId: unknown): Promise<DeskGuest | null> {
+export async function getRemovableGuest(actor: Actor, eventId: string, personId: unknown): Promise<DeskGuest | null> {
   if (!mayEditEvents(actor) || typeof personId !== 'string' || !isId(personId)) return null
   const guest = await store.readGuest(eventId, personId, actor)
   return isExpected(guest?.state) ? guest : null

@@ -3,7 +3,7 @@ import type { Member } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { getCheckInList } from '#lib/events/check-in/queries'
 import { addGuest, removeGuest } from '#lib/events/guests/commands'
-import { getGuests, getRemovable } from '#lib/events/guests/queries'
+import { getGuests, getRemovableGuest } from '#lib/events/guests/queries'
 import { guestsWish } from '#lib/events/guests/schema'
 import { getGuestList } from '#lib/events/queries-organizers'
 import { getGuestsFile } from '#lib/export/queries'
@@ -69,15 +69,15 @@ it('tells a removed guest the reason, and offers nobody else for removal', async
   valued(await addGuest(olga, event.id, { name: 'Ana', email: ana.email }))
   await deliver()
   expect((await mailbox(ana.email))[0]?.text).toMatch(/^An organizer saved you a seat\./)
-  expect(await getRemovable(olga, event.id, ana.id)).toMatchObject({ email: ana.email })
-  expect(await getRemovable(ana, event.id, ana.id)).toBeNull()
-  for (const id of [olga.id, 'nobody', undefined]) expect(await getRemovable(olga, event.id, id)).toBeNull()
+  expect(await getRemovableGuest(olga, event.id, ana.id)).toMatchObject({ email: ana.email })
+  expect(await getRemovableGuest(ana, event.id, ana.id)).toBeNull()
+  for (const id of [olga.id, 'nobody', undefined]) expect(await getRemovableGuest(olga, event.id, id)).toBeNull()
   valued(await removeGuest(olga, event.id, ana.id, 'The room got smaller.'))
   await deliver()
   const [last] = await mailbox(ana.email)
   expect(last?.text).toContain('An organizer canceled your RSVP for this event.')
   expect(last?.text).toContain('The room got smaller.')
-  expect(await getRemovable(olga, event.id, ana.id)).toBeNull()
+  expect(await getRemovableGuest(olga, event.id, ana.id)).toBeNull()
 })
 
 it('writes a guest list for other programs, without formulas', async () => {

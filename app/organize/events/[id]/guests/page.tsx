@@ -13,7 +13,7 @@ import { Section } from '#components/layout/page.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { EmptyState } from '#components/ui/empty.tsx'
 import { getWalkIns } from '#lib/events/check-in/queries'
-import { getAllGuests, getGuests, getGuestsToApprove, getRemovable } from '#lib/events/guests/queries'
+import { getAllGuests, getGuests, getGuestsToApprove, getRemovableGuest } from '#lib/events/guests/queries'
 import { guestsWish } from '#lib/events/guests/schema'
 import { nameOf } from '#lib/events/guests/view'
 import { mayEditEvents, maySeeAddresses } from '#lib/events/policy'
@@ -40,7 +40,7 @@ export default async function GuestsPage({
   if (!list.ok) return refusedPage(list.failure)
   const event = found.value
   const guests = list.value
-  const leaving = await getRemovable(actor, id, asked.remove)
+  const leaving = await getRemovableGuest(actor, id, asked.remove)
   const now = new Date()
   const past = event.overAt <= now
   const edits = mayEditEvents(actor)
