@@ -27,7 +27,7 @@ function merged(zones: readonly ZoneCount[]): ZoneCount[] {
  * Describes a start time in the guests' zones: "9:00 PM in Berlin for 12 guests, the next day 4:00 AM in Tokyo for 2."
  * A second sentence says for how many it is at night. Null if all have the event's local time and it is not at night.
  */
-export function startForGuests(
+export function describeLocalStart(
   start: { startsAt: Date; timeZone: string },
   zones: readonly ZoneCount[],
   hourCycle: HourCycle,
@@ -60,7 +60,7 @@ export function startsForGuests(
   hourCycle: HourCycle,
 ): NewStart[] {
   const said = events.flatMap((event) => {
-    const lines = startForGuests(event, event.zones, hourCycle)
+    const lines = describeLocalStart(event, event.zones, hourCycle)
     return lines ? [{ startsAt: event.startsAt.toISOString(), forGuests: lines.join(' ') }] : []
   })
   return [...Map.groupBy(said, ({ forGuests }) => forGuests)].map(([forGuests, same]) => ({
