@@ -55,7 +55,7 @@ export function describeLocalStart(
 export type NewStart = { startsAt: string[]; forGuests: string }
 
 /** Describes several start times in the guests' time zones. Events with the same description share an entry. */
-export function startsForGuests(
+export function describeLocalStarts(
   events: readonly { startsAt: Date; timeZone: string; zones: readonly ZoneCount[] }[],
   hourCycle: HourCycle,
 ): NewStart[] {
