@@ -8,7 +8,7 @@ import { EmptyState } from '#components/ui/empty.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { isExpected, isOnWaitlist, isTurnedAway } from '#lib/events/guests/rules'
+import { isEndedByOrganizer, isExpected, isOnWaitlist } from '#lib/events/guests/rules'
 import { type DeskGuest, type GuestsPage, type GuestsWish, nameOf, stateNames } from '#lib/events/guests/view'
 import { people } from '#lib/events/seats/view'
 import { modeNames } from '#lib/events/view'
@@ -125,7 +125,7 @@ function Status({
   /** Whether it is known who did not come: see `hasCheckIns`. */
   counted: boolean
 }): ReactNode {
-  if (came && !isTurnedAway(state))
+  if (came && !isEndedByOrganizer(state))
     return (
       <Badge tone="yes">
         {past ? 'Came' : 'Here'}

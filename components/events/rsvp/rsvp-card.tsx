@@ -10,7 +10,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { RememberedSeat } from '#lib/events/announcements/view'
-import { isExpected, isTurnedAway } from '#lib/events/guests/rules'
+import { isEndedByOrganizer, isExpected } from '#lib/events/guests/rules'
 import type { EventRole } from '#lib/events/roles/rules'
 import { type UndoView, undoWords } from '#lib/events/rsvp/view-undo'
 import { isFull } from '#lib/events/seats/view'
@@ -218,7 +218,7 @@ function MemberAnswer({
       <ZoneField />
       <input type="hidden" name="eventId" value={event.id} />
       <input type="hidden" name="slug" value={event.slug} />
-      {mine && isTurnedAway(mine.state) ? <TurnedAway state={mine.state} /> : null}
+      {mine && isEndedByOrganizer(mine.state) ? <TurnedAway state={mine.state} /> : null}
       <p>
         You’re signed in as <strong dir="auto">{name}</strong>. One click does it.
       </p>

@@ -1,4 +1,4 @@
-import { isTurnedAway, type RsvpState } from '#lib/events/guests/rules'
+import { isEndedByOrganizer, type RsvpState } from '#lib/events/guests/rules'
 import { noSuchEvent } from '#lib/events/rules'
 import { waitlistCloses } from '#lib/events/seats/rules'
 import { fail, ok, type Result } from '#lib/result'
@@ -22,7 +22,7 @@ export function judgeDoor(event: { status: string; startsAt: Date }, now: Date):
 
 /** Whether a guest in this state may be checked in. Unapproved, declined and removed guests need an organizer. */
 export function mayCheckIn(state: RsvpState, isOrganizer: boolean): boolean {
-  return isOrganizer ? state !== 'blocked' : state !== 'to-approve' && !isTurnedAway(state)
+  return isOrganizer ? state !== 'blocked' : state !== 'to-approve' && !isEndedByOrganizer(state)
 }
 
 /**

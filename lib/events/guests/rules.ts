@@ -53,6 +53,6 @@ export function isExpected(state: GuestState | undefined): boolean {
 }
 
 /** Whether an organizer ended the guest's RSVP. */
-export function isTurnedAway(state: GuestState): boolean {
+export function isEndedByOrganizer(state: GuestState): boolean {
   return state === 'declined' || state === 'removed' || state === 'blocked'
 }
