@@ -22,7 +22,7 @@ import { getWaitingTopics } from '#lib/board/queries-carry'
 import { getTopicsAndGuests } from '#lib/board/queries-gathering'
 import { zoneName } from '#lib/date-format'
 import { getRememberedSeat } from '#lib/events/announcements/invitation'
-import { isExpected } from '#lib/events/guests/rules'
+import { isActiveRsvp } from '#lib/events/guests/rules'
 import { getNextEvent } from '#lib/events/queries'
 import { getLaterEvents, getRecentEvents } from '#lib/events/queries-lists'
 import { getTeasers } from '#lib/notes/queries-highlights'
@@ -53,7 +53,7 @@ export default async function HomePage(): Promise<ReactNode> {
   const board = gathering?.board ?? null
   const state = next?.mine?.state ?? remembered?.state
   // Members RSVP on the event’s page.
-  const form = actor.kind === 'visitor' && next !== null && !next.rsvpsClosed && !isExpected(state)
+  const form = actor.kind === 'visitor' && next !== null && !next.rsvpsClosed && !isActiveRsvp(state)
   const invite = <SubscribeOffer subscribed={subscribed} source="home" />
   return (
     <Page tight>

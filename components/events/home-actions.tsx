@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { formatShortDay } from '#lib/date-format'
-import { isExpected, type RsvpState } from '#lib/events/guests/rules'
+import { isActiveRsvp, type RsvpState } from '#lib/events/guests/rules'
 import { isFull } from '#lib/events/seats/view'
 import type { EventPageView, EventView } from '#lib/events/view'
 import { paths } from '#lib/paths'
@@ -27,7 +27,7 @@ export function HomeActions({
   form: boolean
 }): ReactNode {
   const free = later.find((event) => !isFull(event))
-  if (isExpected(state)) return <ButtonLink href={toForm(next)}>View my RSVP</ButtonLink>
+  if (isActiveRsvp(state)) return <ButtonLink href={toForm(next)}>View my RSVP</ButtonLink>
   if (next.moderates || next.rsvpsClosed) return <ButtonLink href={toForm(next)}>Event details</ButtonLink>
   const way = form ? { href: `#${homeForm}`, plain: true } : { href: toForm(next) }
   if (!isFull(next)) return <ButtonLink {...way}>{next.approves ? 'Ask for a seat' : 'Save a seat'}</ButtonLink>

@@ -12,7 +12,7 @@ import {
 import { judgeDoorHost } from '#lib/events/check-in/queries'
 import { countAttendance } from '#lib/events/check-in/store-came'
 import { judgeHost } from '#lib/events/guests/queries'
-import { type GuestState, guestState, isExpected } from '#lib/events/guests/rules'
+import { type GuestState, guestState, isActiveRsvp } from '#lib/events/guests/rules'
 import { isNamed } from '#lib/events/guests/store-names'
 import { asksStillComing } from '#lib/events/reminders/rules'
 import type { EventRole } from '#lib/events/roles/rules'
@@ -95,7 +95,7 @@ async function holderOf(eventId: string, text: string): Promise<string | null> {
 
 /** The address of the page where the actor changes their RSVP to this event; null if they have none. */
 export async function getMyRsvpLink(actor: Actor, event: Pick<EventPageView, 'id' | 'mine'>): Promise<string | null> {
-  if (actor.kind !== 'member' || !isExpected(event.mine?.state)) return null
+  if (actor.kind !== 'member' || !isActiveRsvp(event.mine?.state)) return null
   const [row, rsvp] = await Promise.all([findEvent(event.id), findRsvpWithPerson(event.id, actor.id)])
   return row && rsvp && paths.rsvp(rsvpToken({ ...rsvp, event: row }))
 }
@@ -203,7 +203,7 @@ export async function getRsvpLink(actor: Actor, text: string): Promise<Result<Rs
 
 function knownOf(person: Person, rsvp: Rsvp | null, typed: string): RsvpLinkView['known'] {
   const earlier = rsvp && { state: guestState(rsvp, person), plusOnes: rsvp.plusOnes }
-  return { otherName: isOtherName(person, typed) ? typed : null, rsvp: isExpected(earlier?.state) ? earlier : null }
+  return { otherName: isOtherName(person, typed) ? typed : null, rsvp: isActiveRsvp(earlier?.state) ? earlier : null }
 }
 
 /** Whether this visitor would be signed in by Confirm, and may change the name and propose topics. */

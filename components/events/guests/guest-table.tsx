@@ -8,7 +8,7 @@ import { EmptyState } from '#components/ui/empty.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { isEndedByOrganizer, isExpected, isOnWaitlist } from '#lib/events/guests/rules'
+import { isActiveRsvp, isEndedByOrganizer, isOnWaitlist } from '#lib/events/guests/rules'
 import { type DeskGuest, type GuestsPage, type GuestsWish, nameOf, stateNames } from '#lib/events/guests/view'
 import { people } from '#lib/events/seats/view'
 import { modeNames } from '#lib/events/view'
@@ -84,7 +84,7 @@ export function GuestTable({
             : []),
           ...(inCompany ? [guest.plusOnes === 0 ? '' : people(guest.plusOnes)] : []),
           <DeskTime key="asked" at={guest.askedAt} zone={zone} />,
-          !isExpected(guest.state) ? null : (
+          !isActiveRsvp(guest.state) ? null : (
             <span key="change" className="flex flex-wrap items-center gap-3">
               {seat && isOnWaitlist(guest.state) ? (
                 <ActionForm action={seat} fields={{ id: eventId, personId: guest.id }}>

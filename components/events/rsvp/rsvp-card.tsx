@@ -10,7 +10,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { RememberedSeat } from '#lib/events/announcements/view'
-import { isEndedByOrganizer, isExpected } from '#lib/events/guests/rules'
+import { isActiveRsvp, isEndedByOrganizer } from '#lib/events/guests/rules'
 import type { EventRole } from '#lib/events/roles/rules'
 import { type UndoView, undoWords } from '#lib/events/rsvp/view-undo'
 import { isFull } from '#lib/events/seats/view'
@@ -63,7 +63,7 @@ export function rsvpStanding({ event, past, member, remembered }: RsvpCardProps)
   // With approval, being full doesn't matter yet: an organizer decides before anyone goes on the waitlist.
   const full = isFull(event) && !event.approves
   const state = event.mine?.state ?? remembered?.state
-  const answered = isExpected(state)
+  const answered = isActiveRsvp(state)
   // Moderators need no seat, so they are not offered the waitlist.
   const undo = event.moderates && !member?.undo?.seat ? null : (member?.undo ?? null)
   const upcoming = event.status === 'published' && !past
@@ -179,8 +179,8 @@ function MemberAnswer({
   draft: Draft | null
 }): ReactNode {
   const { mine } = event
-  if (event.moderates && !isExpected(mine?.state)) return <Moderating event={event} acts={acts} full={full} />
-  if (mine && isExpected(mine.state))
+  if (event.moderates && !isActiveRsvp(mine?.state)) return <Moderating event={event} acts={acts} full={full} />
+  if (mine && isActiveRsvp(mine.state))
     return (
       <form action={acts.cancel} className="grid gap-4">
         <input type="hidden" name="eventId" value={event.id} />

@@ -8,7 +8,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import { QrCode } from '#components/ui/qr-code.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { isExpected } from '#lib/events/guests/rules'
+import { isActiveRsvp } from '#lib/events/guests/rules'
 import type { RsvpLinkView } from '#lib/events/queries'
 import { doingWords } from '#lib/events/roles/view'
 import { undoWords } from '#lib/events/rsvp/view-undo'
@@ -70,7 +70,7 @@ export function RsvpLinkCard(props: RsvpLinkCardProps): ReactNode {
         </>
       ) : link.state === 'unconfirmed' ? (
         <ConfirmRsvp {...props} />
-      ) : isExpected(link.state) ? (
+      ) : isActiveRsvp(link.state) ? (
         <Manage {...props} />
       ) : (
         <Undo {...props} />

@@ -14,7 +14,7 @@ import { isolate } from '#lib/mail/layout'
 import { removedPerson } from '#lib/people/rules'
 import { lockPerson, lockPersonByEmail } from '#lib/people/store'
 import { editedMeanwhile, fail, ok, organizersOnly, type Result } from '#lib/result'
-import { guestState, isExpected, isOnWaitlist, type RsvpState, type RsvpStatus } from './rules.ts'
+import { guestState, isActiveRsvp, isOnWaitlist, type RsvpState, type RsvpStatus } from './rules.ts'
 
 /** Someone on the guest list, with their RSVP after a change. */
 export type ChangedGuest = { personId: string; status: RsvpStatus; state: RsvpState }
@@ -161,7 +161,7 @@ export async function declineGuest(
 
 async function turnAway(tx: Tx, actor: Actor, guest: LockedGuest, reason?: string): Promise<Result<null>> {
   const { seats, person, rsvp, state } = guest
-  if (!isExpected(state)) return ok(null)
+  if (!isActiveRsvp(state)) return ok(null)
   const done = await cancelLocked(tx, seats, rsvp, person.email, { byDesk: true, ...(reason && { reason }) })
   const detail = { personId: person.id }
   if (done.ok) await recordAct(tx, actor, { act: 'guest-removed', subject: 'event', subjectId: rsvp.eventId, detail })

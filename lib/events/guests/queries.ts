@@ -7,7 +7,7 @@ import { findEvent } from '#lib/events/store'
 import { listModerators } from '#lib/events/store-read'
 import { isId } from '#lib/ids'
 import { fail, ok, type Result, signInFirst } from '#lib/result'
-import { isExpected } from './rules.ts'
+import { isActiveRsvp } from './rules.ts'
 import * as store from './store.ts'
 import { listLatestNames, listNames } from './store-names.ts'
 import type { DeskGuest, GuestsPage, GuestsWish } from './view.ts'
@@ -43,7 +43,7 @@ export async function getGuestsToApprove(actor: Actor, eventId: string): Promise
 export async function getRemovableGuest(actor: Actor, eventId: string, personId: unknown): Promise<DeskGuest | null> {
   if (!mayEditEvents(actor) || typeof personId !== 'string' || !isId(personId)) return null
   const guest = await store.readGuest(eventId, personId, actor)
-  return isExpected(guest?.state) ? guest : null
+  return isActiveRsvp(guest?.state) ? guest : null
 }
 
 /** Returns an event with its moderators if the actor is an organizer, or one of them and the event is published. */

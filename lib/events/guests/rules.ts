@@ -48,7 +48,7 @@ export function isOnWaitlist(state: GuestState): boolean {
 }
 
 /** Whether a guest has a seat or may still get one. False for someone without an RSVP. */
-export function isExpected(state: GuestState | undefined): boolean {
+export function isActiveRsvp(state: GuestState | undefined): boolean {
   return state !== undefined && (state === 'going' || state === 'to-approve' || isOnWaitlist(state))
 }
 

@@ -1,5 +1,5 @@
 import type { TokenScope } from '#lib/auth/token'
-import { guestState, isExpected, type StateColumns } from '#lib/events/guests/rules'
+import { guestState, isActiveRsvp, type StateColumns } from '#lib/events/guests/rules'
 import { attended, joinLink } from '#lib/events/rules'
 
 /** In ms: how long before the start of an event its meeting opens. */
@@ -46,7 +46,7 @@ export function judgeJoin(rsvp: Seat, whole: Meeting, now: Date): { to: string }
   if (event.status === 'cancelled') return { barrier: 'event-canceled' }
   if (event.overAt.getTime() + late <= now.getTime()) return { barrier: 'over' }
   const state = guestState(rsvp, rsvp.person)
-  if (!isExpected(state)) return { barrier: 'canceled' }
+  if (!isActiveRsvp(state)) return { barrier: 'canceled' }
   if (state !== 'going') return { barrier: state === 'to-approve' ? 'unapproved' : 'waitlisted' }
   if (event.mode === 'in-person') return { barrier: 'in-person' }
   if (now < opensAt(event)) return { barrier: 'early' }

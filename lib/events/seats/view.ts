@@ -1,5 +1,5 @@
 import { cityOf, formatTime, formatUpcomingDay, type HourCycle, shortZoneName, showsSameTime } from '#lib/date-format'
-import { isExpected, type RsvpState } from '#lib/events/guests/rules'
+import { isActiveRsvp, type RsvpState } from '#lib/events/guests/rules'
 import type { SeatMode } from '#lib/events/schema'
 import type { Pools } from '#lib/events/view'
 import { counted } from '#lib/wording'
@@ -58,7 +58,7 @@ export function seatsNote(event: Seats): string {
 /** A sentence about free seats for visitors without an RSVP, or the number of guests for people who have one. */
 export function seatsInvite(event: Seats & { mine: { state: RsvpState } | null }): string {
   const { going, capacity, mine } = event
-  if (isExpected(mine?.state)) return seatsTaken(event)
+  if (isActiveRsvp(mine?.state)) return seatsTaken(event)
   if (isFull(event)) return 'Full for now, but seats do open up.'
   const free = freeOf(event)
   if (capacity !== null && free !== null) return `${free} of ${seats(capacity)} left. One could be yours.`

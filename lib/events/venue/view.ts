@@ -1,4 +1,4 @@
-import { type GuestState, isExpected } from '#lib/events/guests/rules'
+import { type GuestState, isActiveRsvp } from '#lib/events/guests/rules'
 import type { EventMode } from '#lib/events/schema'
 import { placeInWords, placeLabel } from '#lib/events/view'
 
@@ -33,7 +33,7 @@ export function whereLabel(
   past: boolean,
   seat: { state: GuestState | undefined; access: EventAccess | null },
 ): string {
-  const hasLeft = seat.state !== undefined && seat.state !== 'unconfirmed' && !isExpected(seat.state)
+  const hasLeft = seat.state !== undefined && seat.state !== 'unconfirmed' && !isActiveRsvp(seat.state)
   return !past && (seat.access?.joinUrl || hasLeft)
     ? placeInWords(event)
     : placeLabel(event, past, seat.state === 'going')

@@ -13,7 +13,7 @@ import { RemovalForm } from '#components/people/removal-form.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Facts } from '#components/ui/facts.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { isExpected } from '#lib/events/guests/rules'
+import { isActiveRsvp } from '#lib/events/guests/rules'
 import { getPersonAtDesk } from '#lib/events/queries-people'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/current'
@@ -83,7 +83,7 @@ export default async function PersonPage({
           personId={id}
           removed={removed !== null}
           self={actor.id === id}
-          ahead={rsvps.filter(({ state }) => isExpected(state)).length}
+          ahead={rsvps.filter(({ state }) => isActiveRsvp(state)).length}
         />
       </Section>
       {actor.id === id ? null : (

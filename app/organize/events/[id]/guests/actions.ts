@@ -3,7 +3,7 @@
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/desk/form-state.ts'
 import { addGuest, approveGuests, declineGuest, removeGuest, seatGuest } from '#lib/events/guests/commands'
-import { isExpected, type RsvpState } from '#lib/events/guests/rules'
+import { isActiveRsvp, type RsvpState } from '#lib/events/guests/rules'
 import { guestAddition, guestApproval, guestRemoval } from '#lib/events/guests/schema'
 import { showDone } from '#lib/http/show-done'
 import { paths } from '#lib/paths'
@@ -22,7 +22,7 @@ export async function approve(_before: FormState, form: FormData): Promise<FormS
   return runForm(form, guestApproval, {
     command: (actor, { id, personId }) => approveGuests(actor, id, personId),
     done: ({ id }, guests) => {
-      const states = guests.map(({ state }) => state).filter(isExpected)
+      const states = guests.map(({ state }) => state).filter(isActiveRsvp)
       const done = states.every((state) => state === 'going') ? 'approved' : 'approved-full'
       showDone(paths.organizeGuests(id), states.length > 0 ? done : 'guest-gone')
     },
