@@ -4,7 +4,7 @@ import { emailAddress, hasVisibleText, id, label, optional, pageNumber, prose, s
 import { guestSorts, guestsShown, mostToApprove } from './view.ts'
 
 /** The query string of a guest list. Invalid values are ignored. */
-export const guestsWish = z
+export const guestListQuery = z
   .object({
     q: searchText,
     show: z.enum(guestsShown).catch('all'),

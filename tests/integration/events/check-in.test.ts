@@ -3,7 +3,7 @@ import { db } from '#lib/db/client'
 import { checkIn } from '#lib/events/check-in/commands'
 import { getCheckInList } from '#lib/events/check-in/queries'
 import { getGuests } from '#lib/events/guests/queries'
-import { guestsWish } from '#lib/events/guests/schema'
+import { guestListQuery } from '#lib/events/guests/schema'
 import { claimRole } from '#lib/events/roles/commands'
 import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
 import { getDeskRoles } from '#lib/events/roles/queries'
@@ -27,7 +27,7 @@ it('lets two hosts check guests in at once, and shows who came and who did not',
     ['Ana', true],
     ['Bo', false],
   ])
-  const list = (show: string) => getGuests(olga, event.id, guestsWish.parse({ show }))
+  const list = (show: string) => getGuests(olga, event.id, guestListQuery.parse({ show }))
   expect(valued(await list('came'))).toMatchObject({
     found: 1,
     guests: [{ name: 'Ana' }],
@@ -78,7 +78,7 @@ it('lets hosts check guests in without email addresses, once an organizer accept
     { name: 'Ana', email: null },
     { name: 'Bo', email: null, came: true },
   ])
-  expect(codeOf(await getGuests(ana, event.id, guestsWish.parse({})))).toBe('organizers-only')
+  expect(codeOf(await getGuests(ana, event.id, guestListQuery.parse({})))).toBe('organizers-only')
   valued(await removeRole(olga, event.id, { role: 'host', personId: ana.id }))
   expect(codeOf(await getCheckInList(ana, event.id))).toBe('organizers-only')
 })

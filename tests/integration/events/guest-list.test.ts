@@ -4,7 +4,7 @@ import { db } from '#lib/db/client'
 import { getCheckInList } from '#lib/events/check-in/queries'
 import { addGuest, removeGuest } from '#lib/events/guests/commands'
 import { getGuests, getRemovableGuest } from '#lib/events/guests/queries'
-import { guestsWish } from '#lib/events/guests/schema'
+import { guestListQuery } from '#lib/events/guests/schema'
 import { getGuestList } from '#lib/events/queries-organizers'
 import { getGuestsFile } from '#lib/export/queries'
 import { newId } from '#lib/ids'
@@ -27,7 +27,7 @@ it('searches, filters and sorts the guests of an event in pages', async () => {
   }))
   await db().rsvp.createMany({ data: rsvps })
   const ask = async (wish: Record<string, string>, eventId = event.id) =>
-    valued(await getGuests(olga, eventId, guestsWish.parse(wish)))
+    valued(await getGuests(olga, eventId, guestListQuery.parse(wish)))
 
   const all = await ask({})
   expect(all).toMatchObject({
@@ -46,7 +46,7 @@ it('searches, filters and sorts the guests of an event in pages', async () => {
   expect(await ask({ q: 'g57@', show: 'going' })).toMatchObject({ found: 0 })
   expect(await ask({ q: 'Gueest' })).toMatchObject({ similar: true, found: 60 })
   expect(await ask({}, other.id)).toMatchObject({ found: 0, guests: [] })
-  expect(codeOf(await getGuests(await aMember('Mia'), event.id, guestsWish.parse({})))).toBe('organizers-only')
+  expect(codeOf(await getGuests(await aMember('Mia'), event.id, guestListQuery.parse({})))).toBe('organizers-only')
 })
 
 it('keeps email addresses from moderators, also in searches', async () => {
@@ -54,7 +54,7 @@ it('keeps email addresses from moderators, also in searches', async () => {
   await db().eventModerator.create({ data: { eventId: event.id, personId: mo.id } })
   valued(await addGuest(olga, event.id, { name: 'Ana', email: 'secret@example.org' }))
   const find = async (actor: Member, q: string) =>
-    valued(await getGuests(actor, event.id, guestsWish.parse({ q }))).guests.map(({ name, email }) => [name, email])
+    valued(await getGuests(actor, event.id, guestListQuery.parse({ q }))).guests.map(({ name, email }) => [name, email])
   expect(await find(olga, 'secret@')).toEqual([['Ana', 'secret@example.org']])
   expect(await find(mo, 'secret@')).toEqual([])
   expect(await find(mo, 'ana')).toEqual([['Ana', null]])

@@ -11,7 +11,7 @@ import { blockPerson } from '#lib/events/commands-block'
 import { addGuest, approveGuest, approveGuests, declineGuest, removeGuest } from '#lib/events/guests/commands'
 import { getGuests } from '#lib/events/guests/queries'
 import { guestState, isOnWaitlist, type RsvpState, rsvpStates } from '#lib/events/guests/rules'
-import { guestsWish } from '#lib/events/guests/schema'
+import { guestListQuery } from '#lib/events/guests/schema'
 import { onWaitlist, stateOf, toApprove } from '#lib/events/guests/store-state'
 import { getDeskEvent, getEvent, getMyRsvps, getRsvpLink } from '#lib/events/queries'
 import { getGuestList } from '#lib/events/queries-organizers'
@@ -97,7 +97,7 @@ it('shows the same state in lists, counts, the export, calendars and emails', as
     expect(await getMyRsvps(guests[state])).toMatchObject([{ state }])
     expect(await getEvent(guests[state], event.slug)).toMatchObject({ going: 1, waiting: 2, mine: { state } })
   }
-  expect(valued(await getGuests(olga, event.id, guestsWish.parse({ show: 'declined' })))).toMatchObject({
+  expect(valued(await getGuests(olga, event.id, guestListQuery.parse({ show: 'declined' })))).toMatchObject({
     guests: [{ name: 'declined' }],
     counts: { all: 8, going: 1, waitlisted: 2, 'to-approve': 1, cancelled: 1, declined: 1, removed: 1, blocked: 1 },
     unconfirmed: 1,
@@ -241,7 +241,7 @@ describe('the door', () => {
       valued(await getCheckInList(viewer, event.id)).guests.flatMap(({ name, came }) => (came ? name : []))
     expect(await here(mo)).toEqual(['Other', 'Typed'])
     expect(await here(olga)).toEqual(['Other', 'Private'])
-    expect(valued(await getGuests(mo, event.id, guestsWish.parse({ q: 'Private' }))).found).toBe(0)
+    expect(valued(await getGuests(mo, event.id, guestListQuery.parse({ q: 'Private' }))).found).toBe(0)
     valued(await addWalkIn(mo, event.id, { id: newId(), name: 'Gus Grant', email: guest.email }))
     expect(await here(mo)).toEqual(['Gus', 'Other', 'Typed'])
   })

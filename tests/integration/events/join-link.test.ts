@@ -7,7 +7,7 @@ import { getCheckInList } from '#lib/events/check-in/queries'
 import { checkInSummary } from '#lib/events/check-in/view'
 import { cancelEvent, editEvent } from '#lib/events/commands'
 import { getGuests } from '#lib/events/guests/queries'
-import { guestsWish } from '#lib/events/guests/schema'
+import { guestListQuery } from '#lib/events/guests/schema'
 import { joinByLink } from '#lib/events/join/commands'
 import { getJoinLink, getMyJoinPath } from '#lib/events/join/queries'
 import { countAddressees } from '#lib/events/messages/store'
@@ -62,7 +62,7 @@ it('leads to the meeting from 15 minutes before the start, and counts the guest 
   valued(await checkIn(olga, event.id, { personId: ana.id, came: false }))
   expect(valued(await getCheckInList(olga, event.id)).guests.filter(({ came, online }) => came || online)).toEqual([])
   valued(await joinByLink(his))
-  expect(valued(await getGuests(olga, event.id, guestsWish.parse({ show: 'came' }))).guests).toMatchObject([
+  expect(valued(await getGuests(olga, event.id, guestListQuery.parse({ show: 'came' }))).guests).toMatchObject([
     { name: 'Bo', cameOnline: true },
   ])
 })

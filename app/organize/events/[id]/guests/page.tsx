@@ -14,7 +14,7 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { EmptyState } from '#components/ui/empty.tsx'
 import { getWalkIns } from '#lib/events/check-in/queries'
 import { getAllGuests, getGuests, getGuestsToApprove, getRemovableGuest } from '#lib/events/guests/queries'
-import { guestsWish } from '#lib/events/guests/schema'
+import { guestListQuery } from '#lib/events/guests/schema'
 import { nameOf } from '#lib/events/guests/view'
 import { mayEditEvents, maySeeAddresses } from '#lib/events/policy'
 import { getDeskEvent } from '#lib/events/queries'
@@ -34,7 +34,7 @@ export default async function GuestsPage({
   const { id } = await params
   const actor = await requireMember(paths.organizeGuests(id))
   const asked = await searchParams
-  const wish = guestsWish.parse(asked)
+  const wish = guestListQuery.parse(asked)
   const [found, list] = await Promise.all([getDeskEvent(actor, id), getGuests(actor, id, wish)])
   if (!found.ok) return refusedPage(found.failure)
   if (!list.ok) return refusedPage(list.failure)
