@@ -13,7 +13,7 @@ export const agreedToBeNamed = (eventId: string) => Prisma.sql`(
   UNION SELECT "personId" FROM "EventModerator" WHERE "eventId" = ${eventId}::uuid AND "named")`
 
 /** Whether the site may show the name of the person `p`: they have one, and no organizer hid it or blocked them. */
-export const isPresentable = Prisma.sql`NOT p."nameHidden" AND p."removedAt" IS NULL AND p."name" <> ''`
+export const isNameVisible = Prisma.sql`NOT p."nameHidden" AND p."removedAt" IS NULL AND p."name" <> ''`
 
 /** The names of guests with a seat who chose to be named, first RSVP first. Only of a published event that is not over. */
 export async function listNames(eventId: string, limit: number): Promise<string[]> {
@@ -22,7 +22,7 @@ export async function listNames(eventId: string, limit: number): Promise<string[
       JOIN "Rsvp" r ON r."personId" = n."personId" AND r."eventId" = ${eventId}::uuid AND r."status" = 'going'
       JOIN "Event" e ON e."id" = r."eventId" AND e."status" = 'published' AND e."overAt" > clock_timestamp()
       JOIN "Person" p ON p."id" = r."personId"
-     WHERE ${isPresentable} ORDER BY r."queuedAt", r."id" LIMIT ${limit}`
+     WHERE ${isNameVisible} ORDER BY r."queuedAt", r."id" LIMIT ${limit}`
   return found.map(({ name }) => name)
 }
 
@@ -56,7 +56,7 @@ export function joinPerson(viewer: Actor): Prisma.Sql {
 export async function listLatestNames(viewer: Actor, eventId: string): Promise<string[]> {
   const found = await db().$queryRaw<{ name: string }[]>`
     SELECT p."name" FROM "Rsvp" r ${joinPerson(viewer)}
-     WHERE r."eventId" = ${eventId}::uuid AND r."status" = 'going' AND ${isPresentable} ORDER BY r."queuedAt" DESC, r."id" LIMIT 8`
+     WHERE r."eventId" = ${eventId}::uuid AND r."status" = 'going' AND ${isNameVisible} ORDER BY r."queuedAt" DESC, r."id" LIMIT 8`
   return found.map(({ name }) => name)
 }
 

@@ -1,7 +1,7 @@
 import { db, type Tx } from '#lib/db/client'
 import type { Event, Rsvp } from '#lib/db/generated/client'
 import { prepared } from '#lib/db/prepared'
-import { agreedToBeNamed, isPresentable } from '#lib/events/guests/store-names'
+import { agreedToBeNamed, isNameVisible } from '#lib/events/guests/store-names'
 import { type EventRole, eventRoles, rolesLeft, type WantedRoles } from './rules.ts'
 
 /** Someone with a role at an event. */
@@ -23,7 +23,7 @@ export type Holder = {
 async function listHolders(tx: Tx, eventId: string): Promise<Holder[]> {
   return tx.$queryRaw<Holder[]>`
     ${prepared} SELECT h."role", p."id" AS "personId", p."name", p."email", h."waits",
-      p."id" IN ${agreedToBeNamed(eventId)} AS "agreed", p."id" IN ${agreedToBeNamed(eventId)} AND ${isPresentable} AS "named",
+      p."id" IN ${agreedToBeNamed(eventId)} AS "agreed", p."id" IN ${agreedToBeNamed(eventId)} AND ${isNameVisible} AS "named",
       EXISTS (SELECT 1 FROM "Rsvp" r WHERE r."eventId" = ${eventId}::uuid AND r."personId" = p."id"
         AND r."status" = 'going') AS "hasSeat"
       FROM (
