@@ -9,7 +9,7 @@ import { isId } from '#lib/ids'
 import { fail, ok, type Result, signInFirst } from '#lib/result'
 import { isActiveRsvp } from './rules.ts'
 import * as store from './store.ts'
-import { listLatestNames, listNames } from './store-names.ts'
+import { listLatestNames, listPublicGuestNames } from './store-names.ts'
 import type { DeskGuest, GuestsPage, GuestsWish } from './view.ts'
 
 type ListedModerator = Awaited<ReturnType<typeof listModerators>>[number]
@@ -62,7 +62,7 @@ const mostNames = 500
 
 /** The names of guests who chose to be named, for everyone; none once the event is over or canceled. */
 export async function getGuestNames(_actor: Actor, eventId: string): Promise<string[]> {
-  return listNames(eventId, mostNames)
+  return listPublicGuestNames(eventId, mostNames)
 }
 
 /** The names of the last few guests who got a seat, and how many have not confirmed. For organizers and the event's moderators. */

@@ -16,7 +16,7 @@ export const agreedToBeNamed = (eventId: string) => Prisma.sql`(
 export const isNameVisible = Prisma.sql`NOT p."nameHidden" AND p."removedAt" IS NULL AND p."name" <> ''`
 
 /** The names of guests with a seat who chose to be named, first RSVP first. Only of a published event that is not over. */
-export async function listNames(eventId: string, limit: number): Promise<string[]> {
+export async function listPublicGuestNames(eventId: string, limit: number): Promise<string[]> {
   const found = await db().$queryRaw<{ name: string }[]>`
     SELECT p."name" FROM ${agreedToBeNamed(eventId)} n
       JOIN "Rsvp" r ON r."personId" = n."personId" AND r."eventId" = ${eventId}::uuid AND r."status" = 'going'
