@@ -5,7 +5,7 @@ import { prepared } from '#lib/db/prepared'
 import { attendanceCount } from '#lib/events/check-in/store-came'
 import { walkIns } from '#lib/events/check-in/store-walk-ins'
 import type { RsvpState } from '#lib/events/guests/rules'
-import { onWaitlist, stateOf } from '#lib/events/guests/store-state'
+import { guestStateSql, onWaitlist } from '#lib/events/guests/store-state'
 import type { DeskGuest } from '#lib/events/guests/view'
 import { coverJson, generatedCoverJson } from '#lib/events/pictures/store'
 import { isAhead, isOffered, people, peopleWhere, poolsJson, totalSeats } from '#lib/events/seats/store-pools'
@@ -62,7 +62,7 @@ const pageColumns = (
   personId: string | null,
 ) => Prisma.sql`${columns}, e."summary", e."summaryTree", e."cancelReason", e."questions", e."questionList",
   mine."answers" AS "mine_answers",
-  ${stateOf('mine')} AS "mine",
+  ${guestStateSql('mine')} AS "mine",
   CASE WHEN e."separateSeats" THEN coalesce(mine."mode", 'in-person') END AS "mine_mode", mine."wantedMode" AS "mine_wanted",
   mine."plusOnes" AS "mine_plus_ones", mine."offeredUntil" AS "mine_offered_until",
   CASE WHEN ${onWaitlist('mine')} OR mine."wantedMode" IS NOT NULL
@@ -272,7 +272,7 @@ export type MyRsvp = {
 /** A person’s RSVPs to events that are not over, soonest first. */
 export async function listMyRsvps(personId: string): Promise<MyRsvp[]> {
   return db().$queryRaw<MyRsvp[]>`
-    SELECT e."slug", e."title", e."startsAt", e."timeZone", ${stateOf('r')} AS "state",
+    SELECT e."slug", e."title", e."startsAt", e."timeZone", ${guestStateSql('r')} AS "state",
       e."status" = 'cancelled' AS "off"
       FROM "Rsvp" r JOIN "Event" e ON e."id" = r."eventId"
      WHERE r."personId" = ${personId}::uuid AND ${isUpcoming} AND e."status" <> 'draft'
@@ -285,7 +285,7 @@ export type PartyCount = Pick<DeskGuest, 'state' | 'mode'> & { rsvps: number; pe
 /** Counts an event's RSVPs by state and mode in SQL, so that its pages need not load every guest. */
 export async function countParties(eventId: string): Promise<PartyCount[]> {
   return db().$queryRaw<PartyCount[]>`
-    ${prepared} SELECT ${stateOf('r')} AS "state", CASE WHEN e."separateSeats" THEN coalesce(r."mode", 'in-person') END AS "mode",
+    ${prepared} SELECT ${guestStateSql('r')} AS "state", CASE WHEN e."separateSeats" THEN coalesce(r."mode", 'in-person') END AS "mode",
            count(*)::int AS "rsvps", (count(*) + sum(r."plusOnes"))::int AS "people"
       FROM "Rsvp" r JOIN "Event" e ON e."id" = r."eventId"
      WHERE r."eventId" = ${eventId}::uuid GROUP BY 1, 2`

@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { db, type Tx } from '#lib/db/client'
 import { joinPerson } from '#lib/events/guests/store-names'
-import { stateOf } from '#lib/events/guests/store-state'
+import { guestStateSql } from '#lib/events/guests/store-state'
 import type { DoorGuest } from './view.ts'
 
 /** The check-in list: everyone with an RSVP, and walk-ins. Guests with a seat come first, sorted by name. */
@@ -12,7 +12,7 @@ export async function listDoorGuests(eventId: string, viewer: Actor): Promise<Do
       FROM (
       SELECT p."id" AS "personId", p."name", p."email", r."status", r."plusOnes", r."cameAt" IS NOT NULL AS "came",
              r."cameOnline" AS "online", e."separateSeats" AND r."mode" IS NOT DISTINCT FROM 'online' AS "seatOnline",
-             r."seatedFrom" IS NOT DISTINCT FROM 'none' AS "walkIn", ${stateOf('r')} AS "state"
+             r."seatedFrom" IS NOT DISTINCT FROM 'none' AS "walkIn", ${guestStateSql('r')} AS "state"
         FROM "Rsvp" r JOIN "Event" e ON e."id" = r."eventId"
         ${joinPerson(viewer)} WHERE r."eventId" = ${eventId}::uuid
       UNION ALL

@@ -4,7 +4,7 @@ import { Prisma } from '#lib/db/generated/client'
 type Alias = 'r' | 'q' | 'mine'
 
 /** In SQL: `guestState` of an RSVP; null if a join found none. */
-export function stateOf(alias: Alias): Prisma.Sql {
+export function guestStateSql(alias: Alias): Prisma.Sql {
   const r = Prisma.raw(alias)
   return Prisma.sql`CASE ${r}."status"
     WHEN 'going' THEN 'going'

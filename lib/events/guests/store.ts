@@ -5,7 +5,7 @@ import { guestAttended, hasCheckIns } from '#lib/events/check-in/store-came'
 import { isStillComing } from '#lib/events/reminders/store'
 import { isPersonLike, isPersonNamed } from '#lib/search/store'
 import { joinPerson } from './store-names.ts'
-import { onWaitlist, stateOf, toApprove } from './store-state.ts'
+import { guestStateSql, onWaitlist, toApprove } from './store-state.ts'
 import {
   type DeskGuest,
   type GuestSort,
@@ -19,7 +19,7 @@ import {
 const pageSize = 50
 
 const columns = Prisma.sql`p."id", p."name", p."email", r."status"::text AS "status", r."createdAt" AS "askedAt", r."cameAt", r."cameOnline",
-  ${guestAttended} AS "came", r."wantedMode" AS "wanted", r."plusOnes", r."answers", r."offeredUntil", ${stateOf('r')} AS "state",
+  ${guestAttended} AS "came", r."wantedMode" AS "wanted", r."plusOnes", r."answers", r."offeredUntil", ${guestStateSql('r')} AS "state",
   CASE WHEN e."chathamHouse" THEN '{}' ELSE r."heldTopics" END AS "heldTopics",
   ${isStillComing} AS "stillComing",
   CASE WHEN e."separateSeats" THEN coalesce(r."mode", 'in-person') END AS "mode"`
@@ -36,7 +36,7 @@ function isShown(eventId: string, show: GuestsShown): Prisma.Sql {
   if (show === 'absent')
     return Prisma.sql`r."status" = 'going' AND NOT ${guestAttended}
       AND (SELECT ${hasCheckIns} FROM "Event" e WHERE e."id" = ${eventId}::uuid)`
-  return show === 'waitlisted' ? onWaitlist('r') : Prisma.sql`${stateOf('r')} = ${show}`
+  return show === 'waitlisted' ? onWaitlist('r') : Prisma.sql`${guestStateSql('r')} = ${show}`
 }
 
 /**
