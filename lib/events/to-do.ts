@@ -2,7 +2,7 @@ import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { prepared } from '#lib/db/prepared'
 import { notesAreQueued, waitingForNotes } from '#lib/events/feedback/store'
-import { toApprove } from '#lib/events/guests/store-state'
+import { awaitsApprovalSql } from '#lib/events/guests/store-state'
 
 /** An item on the organizers' to-do list. The first five kinds are about an event. */
 export type ToDo = {
@@ -28,7 +28,7 @@ export async function getToDos(actor: Actor): Promise<ToDo[]> {
       SELECT 1 AS rank, 'reports' AS kind, NULL::uuid AS id, NULL::text AS title, NULL::timestamptz AS at, count(*)
         FROM "Report" WHERE "closedAt" IS NULL
       UNION ALL SELECT 2, 'approve', e."id", e."title", e."startsAt", count(*) FROM "Event" e JOIN "Rsvp" r ON r."eventId" = e."id"
-       WHERE ${toApprove('r')} AND e."status" = 'published' AND e."overAt" > now() GROUP BY e."id"
+       WHERE ${awaitsApprovalSql('r')} AND e."status" = 'published' AND e."overAt" > now() GROUP BY e."id"
       UNION ALL SELECT 3, 'failed-mails', NULL, NULL, NULL, count(*) FROM "OutgoingMail" WHERE "failedAt" > now() - interval '7 days'
       UNION ALL SELECT 4, 'offers', NULL, NULL, NULL, count(*) FROM "Offer" WHERE "state" = 'new' AND "confirmedAt" IS NOT NULL
       UNION ALL SELECT 5, 'notes', e."id", e."title", e."startsAt", 1 FROM "Event" e

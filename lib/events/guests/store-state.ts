@@ -26,6 +26,6 @@ export function onWaitlist(alias: Alias): Prisma.Sql {
 }
 
 /** In SQL: whether the state of an RSVP is `to-approve`. */
-export function toApprove(alias: Alias): Prisma.Sql {
+export function awaitsApprovalSql(alias: Alias): Prisma.Sql {
   return Prisma.raw(`(${alias}."status" = 'waitlisted' AND ${alias}."awaitsApproval")`)
 }

@@ -5,7 +5,7 @@ import { guestAttended, hasCheckIns } from '#lib/events/check-in/store-came'
 import { isStillComing } from '#lib/events/reminders/store'
 import { isPersonLike, isPersonNamed } from '#lib/search/store'
 import { joinPerson } from './store-names.ts'
-import { guestStateSql, onWaitlist, toApprove } from './store-state.ts'
+import { awaitsApprovalSql, guestStateSql, onWaitlist } from './store-state.ts'
 import {
   type DeskGuest,
   type GuestSort,
@@ -109,7 +109,7 @@ export async function listToApprove(eventId: string, viewer: Actor): Promise<Des
   return db().$queryRaw<DeskGuest[]>`
     SELECT ${columns} FROM "Rsvp" r ${joinPerson(viewer)}
       JOIN "Event" e ON e."id" = r."eventId"
-     WHERE r."eventId" = ${eventId}::uuid AND ${toApprove('r')}
+     WHERE r."eventId" = ${eventId}::uuid AND ${awaitsApprovalSql('r')}
      ORDER BY r."queuedAt", r."id" LIMIT ${mostToApprove}`
 }
 

@@ -1,7 +1,7 @@
 import { type Actor, isOrganizer, visitor } from '#lib/auth/actor'
 import { db, type Tx, transaction } from '#lib/db/client'
 import { env } from '#lib/env'
-import { toApprove } from '#lib/events/guests/store-state'
+import { awaitsApprovalSql } from '#lib/events/guests/store-state'
 import { rsvps } from '#lib/events/seats/view'
 import { enqueueJob } from '#lib/jobs/queue'
 import type { MailTemplates } from '#lib/mail/kinds'
@@ -74,7 +74,7 @@ export type Waiting = { id: string; title: string; count: number }
 export async function listWaiting(): Promise<Waiting[]> {
   return db().$queryRaw<Waiting[]>`
     SELECT e."id", e."title", count(*)::int AS "count" FROM "Rsvp" r JOIN "Event" e ON e."id" = r."eventId"
-     WHERE ${toApprove('r')} AND e."status" = 'published' AND e."overAt" > clock_timestamp()
+     WHERE ${awaitsApprovalSql('r')} AND e."status" = 'published' AND e."overAt" > clock_timestamp()
      GROUP BY e."id" ORDER BY e."startsAt", e."id"`
 }
 
