@@ -5,7 +5,7 @@ import { prepared } from '#lib/db/prepared'
 import { attendanceCount } from '#lib/events/check-in/store-came'
 import { walkIns } from '#lib/events/check-in/store-walk-ins'
 import type { RsvpState } from '#lib/events/guests/rules'
-import { guestStateSql, onWaitlist } from '#lib/events/guests/store-state'
+import { guestStateSql, onWaitlistSql } from '#lib/events/guests/store-state'
 import type { DeskGuest } from '#lib/events/guests/view'
 import { coverJson, generatedCoverJson } from '#lib/events/pictures/store'
 import { isAhead, isOffered, people, peopleWhere, poolsJson, totalSeats } from '#lib/events/seats/store-pools'
@@ -54,7 +54,7 @@ const columns = Prisma.sql`
   ${coverJson} AS "cover", ${generatedCoverJson} AS "generatedCover",
   ${settingColumns}, ${rsvpsUntil} AS "rsvpsUntil",
   (SELECT ${people} FROM "Rsvp" q WHERE q."eventId" = e."id" AND q."status" = 'going') + ${walkIns} AS "going",
-  (SELECT ${people} FROM "Rsvp" q WHERE q."eventId" = e."id" AND ${onWaitlist('q')}) AS "waiting",
+  (SELECT ${people} FROM "Rsvp" q WHERE q."eventId" = e."id" AND ${onWaitlistSql('q')}) AS "waiting",
   (SELECT ${people} FROM "Rsvp" q WHERE q."eventId" = e."id" AND ${isOffered}) AS "offered",
   EXISTS (SELECT 1 FROM "Notes" n WHERE n."eventId" = e."id" AND n."status" = 'published') AS "hasNotes"`
 
@@ -65,7 +65,7 @@ const pageColumns = (
   ${guestStateSql('mine')} AS "mine",
   CASE WHEN e."separateSeats" THEN coalesce(mine."mode", 'in-person') END AS "mine_mode", mine."wantedMode" AS "mine_wanted",
   mine."plusOnes" AS "mine_plus_ones", mine."offeredUntil" AS "mine_offered_until",
-  CASE WHEN ${onWaitlist('mine')} OR mine."wantedMode" IS NOT NULL
+  CASE WHEN ${onWaitlistSql('mine')} OR mine."wantedMode" IS NOT NULL
     THEN (SELECT count(*)::int FROM "Rsvp" q WHERE ${isAhead}) END AS "place_in_queue",
   coalesce(${rsvpsUntil} <= clock_timestamp(), false) AS "rsvpsClosed",
   EXISTS (SELECT 1 FROM "EventModerator" m WHERE m."eventId" = e."id" AND m."personId" = ${personId}::uuid) AS "moderates",
@@ -225,7 +225,7 @@ export async function readEventsJson(which: {
       FROM "Event" e
       LEFT JOIN LATERAL (
         SELECT ${peopleWhere(Prisma.sql`q."status" = 'going'`)} AS "going",
-          ${peopleWhere(onWaitlist('q'))} AS "waiting",
+          ${peopleWhere(onWaitlistSql('q'))} AS "waiting",
           ${peopleWhere(isOffered)} AS "offered"
           FROM "Rsvp" q WHERE q."eventId" = e."id") r ON true
       LEFT JOIN "Notes" n ON n."eventId" = e."id" AND n."status" = 'published'

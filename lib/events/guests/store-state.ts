@@ -21,7 +21,7 @@ export function guestStateSql(alias: Alias): Prisma.Sql {
 // The two conditions below test the columns directly, not the derived state, so that counts use the status index.
 
 /** In SQL: `isOnWaitlist` of an RSVP. */
-export function onWaitlist(alias: Alias): Prisma.Sql {
+export function onWaitlistSql(alias: Alias): Prisma.Sql {
   return Prisma.raw(`(${alias}."status" = 'waitlisted' AND NOT ${alias}."awaitsApproval")`)
 }
 

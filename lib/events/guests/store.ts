@@ -5,7 +5,7 @@ import { guestAttended, hasCheckIns } from '#lib/events/check-in/store-came'
 import { isStillComing } from '#lib/events/reminders/store'
 import { isPersonLike, isPersonNamed } from '#lib/search/store'
 import { joinPerson } from './store-names.ts'
-import { awaitsApprovalSql, guestStateSql, onWaitlist } from './store-state.ts'
+import { awaitsApprovalSql, guestStateSql, onWaitlistSql } from './store-state.ts'
 import {
   type DeskGuest,
   type GuestSort,
@@ -36,7 +36,7 @@ function isShown(eventId: string, show: GuestsShown): Prisma.Sql {
   if (show === 'absent')
     return Prisma.sql`r."status" = 'going' AND NOT ${guestAttended}
       AND (SELECT ${hasCheckIns} FROM "Event" e WHERE e."id" = ${eventId}::uuid)`
-  return show === 'waitlisted' ? onWaitlist('r') : Prisma.sql`${guestStateSql('r')} = ${show}`
+  return show === 'waitlisted' ? onWaitlistSql('r') : Prisma.sql`${guestStateSql('r')} = ${show}`
 }
 
 /**

@@ -3,7 +3,7 @@ import { db, type Tx } from '#lib/db/client'
 import { type EventStatus, type GuestMessage, Prisma } from '#lib/db/generated/client'
 import { json } from '#lib/db/json'
 import { hasCheckIns, knownVisits } from '#lib/events/check-in/store-came'
-import { onWaitlist } from '#lib/events/guests/store-state'
+import { onWaitlistSql } from '#lib/events/guests/store-state'
 import { chosenIn } from './rules.ts'
 
 /** Someone who gets a message, with the reason: an RSVP, a subscription, a tag, or none for guests of the last event. */
@@ -36,7 +36,7 @@ const addresseesOf = (eventId: string | null, audience: readonly string[]) => Pr
   (SELECT p."email", r."id" AS "rsvpId", NULL::uuid AS "subscriptionId", false AS "tagged"
      FROM "Rsvp" r JOIN "Person" p ON p."id" = r."personId"
     WHERE r."eventId" = ${eventId}::uuid AND p."removedAt" IS NULL
-      AND (r."status" = 'going' AND 'going' = ANY(${audience}) OR ${onWaitlist('r')} AND 'waitlist' = ANY(${audience}))
+      AND (r."status" = 'going' AND 'going' = ANY(${audience}) OR ${onWaitlistSql('r')} AND 'waitlist' = ANY(${audience}))
       AND ${isInPool(chosenIn(audience, 'pool'))}
    UNION ALL
    SELECT p."email", NULL, NULL, false FROM ${cameLastTime(eventId)} c JOIN "Person" p ON p."id" = c."personId"

@@ -1,11 +1,11 @@
 import type { Tx } from '#lib/db/client'
 import { Prisma, type Rsvp } from '#lib/db/generated/client'
 import { walkIns } from '#lib/events/check-in/store-walk-ins'
-import { onWaitlist } from '#lib/events/guests/store-state'
+import { onWaitlistSql } from '#lib/events/guests/store-state'
 import type { SeatMode } from '#lib/events/schema'
 
 /** In SQL: whether the RSVP `q` waits for a seat. */
-export const isWaiting: Prisma.Sql = Prisma.sql`(${onWaitlist('q')} OR q."wantedMode" IS NOT NULL)`
+export const isWaiting: Prisma.Sql = Prisma.sql`(${onWaitlistSql('q')} OR q."wantedMode" IS NOT NULL)`
 
 /** In SQL: whether the seats that the RSVP `q` waits for are held for it. */
 export const isOffered: Prisma.Sql = Prisma.sql`q."offeredUntil" IS NOT NULL`

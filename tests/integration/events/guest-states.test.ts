@@ -12,7 +12,7 @@ import { addGuest, approveGuest, approveGuests, declineGuest, removeGuest } from
 import { getGuests } from '#lib/events/guests/queries'
 import { guestState, isOnWaitlist, type RsvpState, rsvpStates } from '#lib/events/guests/rules'
 import { guestListQuery } from '#lib/events/guests/schema'
-import { awaitsApprovalSql, guestStateSql, onWaitlist } from '#lib/events/guests/store-state'
+import { awaitsApprovalSql, guestStateSql, onWaitlistSql } from '#lib/events/guests/store-state'
 import { getDeskEvent, getEvent, getMyRsvps, getRsvpLink } from '#lib/events/queries'
 import { getGuestList } from '#lib/events/queries-organizers'
 import { claimRole } from '#lib/events/roles/commands'
@@ -80,7 +80,7 @@ it('gives the same state in SQL as in code, for all values of the columns', asyn
       const { id } = await aPerson(newId(), { removedAt })
       await db().rsvp.create({ data: { id, eventId, personId: id, queuedAt: now, ...row } })
       const found = await db().$queryRaw`
-        SELECT ${guestStateSql('r')} AS state, ${onWaitlist('r')} AS waits, ${awaitsApprovalSql('r')} AS asks FROM "Rsvp" r WHERE id = ${id}::uuid`
+        SELECT ${guestStateSql('r')} AS state, ${onWaitlistSql('r')} AS waits, ${awaitsApprovalSql('r')} AS asks FROM "Rsvp" r WHERE id = ${id}::uuid`
       const state = guestState(row, { removedAt })
       expect(found).toEqual([{ state, waits: isOnWaitlist(state), asks: state === 'to-approve' }])
     }
