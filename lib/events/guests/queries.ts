@@ -36,7 +36,7 @@ export async function getAllGuests(
 
 /** The guests who await approval. Empty if the actor may not see the guests. */
 export async function getGuestsToApprove(actor: Actor, eventId: string): Promise<DeskGuest[]> {
-  return (await judgeHost(actor, eventId)).ok ? store.listToApprove(eventId, actor) : []
+  return (await judgeHost(actor, eventId)).ok ? store.listGuestsToApprove(eventId, actor) : []
 }
 
 /** The guest whom an organizer is about to remove or decline; null if there is none. */

@@ -105,7 +105,7 @@ export async function listAllGuests(eventId: string, viewer: Actor): Promise<Des
 }
 
 /** The RSVPs that wait for approval, oldest first. */
-export async function listToApprove(eventId: string, viewer: Actor): Promise<DeskGuest[]> {
+export async function listGuestsToApprove(eventId: string, viewer: Actor): Promise<DeskGuest[]> {
   return db().$queryRaw<DeskGuest[]>`
     SELECT ${columns} FROM "Rsvp" r ${joinPerson(viewer)}
       JOIN "Event" e ON e."id" = r."eventId"

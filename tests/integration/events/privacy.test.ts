@@ -5,7 +5,7 @@ import { getPrivacy } from '#lib/board/privacy'
 import { getBoard } from '#lib/board/queries'
 import { db } from '#lib/db/client'
 import { getAllGuests } from '#lib/events/guests/queries'
-import { listToApprove } from '#lib/events/guests/store'
+import { listGuestsToApprove } from '#lib/events/guests/store'
 import { newId } from '#lib/ids'
 import { importFile } from '#lib/import/commands'
 import { seedEmpty } from '#lib/sample/seed'
@@ -85,7 +85,7 @@ it.each([true, false])('lists a held topic beside its guest only without the rul
   }
   await db().rsvp.create({ data: { id: newId(), eventId, personId: (await aPerson('Zora')).id, ...waiting } })
   const lists = [
-    await listToApprove(eventId, await aMember('Moderator')),
+    await listGuestsToApprove(eventId, await aMember('Moderator')),
     valued(await getAllGuests(await aMember('Olga', 'organizer'), eventId)),
     asText(await exported()),
   ].map((list) => JSON.stringify(list))
