@@ -6,8 +6,8 @@ import {
   type GuestsPage,
   type GuestsShown,
   type GuestsWish,
+  guestListFilters,
   guestSorts,
-  guestsShown,
   stateNames,
 } from '#lib/events/guests/view'
 import { paths } from '#lib/paths'
@@ -55,7 +55,7 @@ export function GuestFilter({
       />
       <FilterLinks
         label="Show"
-        links={guestsShown
+        links={guestListFilters
           .filter((each) => each === show || counts[each] > 0 || alwaysShown.includes(each))
           .map((each) => ({
             label: words[each],

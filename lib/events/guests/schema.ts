@@ -1,13 +1,13 @@
 import { z } from 'zod'
 import { seatWish } from '#lib/events/schema'
 import { emailAddress, hasVisibleText, id, label, optional, pageNumber, prose, searchText } from '#lib/text'
-import { guestSorts, guestsShown, mostToApprove } from './view.ts'
+import { guestListFilters, guestSorts, mostToApprove } from './view.ts'
 
 /** The query string of a guest list. Invalid values are ignored. */
 export const guestListQuery = z
   .object({
     q: searchText,
-    show: z.enum(guestsShown).catch('all'),
+    show: z.enum(guestListFilters).catch('all'),
     sort: z.enum(guestSorts).catch('order'),
     page: pageNumber,
   })

@@ -12,7 +12,7 @@ import {
   type GuestsPage,
   type GuestsShown,
   type GuestsWish,
-  guestsShown,
+  guestListFilters,
   mostToApprove,
 } from './view.ts'
 
@@ -79,7 +79,7 @@ async function countWhere(
 }
 
 async function countGuests(eventId: string): Promise<GuestsPage['counts']> {
-  const each = guestsShown.map(
+  const each = guestListFilters.map(
     (show) => Prisma.sql`count(*) FILTER (WHERE ${isShown(eventId, show)})::int AS "${Prisma.raw(show)}"`,
   )
   const [counts] = await db().$queryRaw<[GuestsPage['counts']]>`

@@ -14,7 +14,7 @@ export const stateNames: Readonly<Record<RsvpState, string>> = {
   blocked: 'Blocked',
 }
 
-export const guestsShown = [
+export const guestListFilters = [
   'all',
   'going',
   'waitlisted',
@@ -27,7 +27,7 @@ export const guestsShown = [
   'absent',
 ] as const
 /** A filter of the guest list. `came`: known to have attended. `absent`: a no-show at an event with check-ins. */
-export type GuestsShown = (typeof guestsShown)[number]
+export type GuestsShown = (typeof guestListFilters)[number]
 
 /** `order`: guests with a seat, the waitlist in order, cancellations. `latest`: the last RSVP first. */
 export const guestSorts = ['order', 'name', 'latest'] as const
