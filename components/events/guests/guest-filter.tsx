@@ -2,9 +2,9 @@ import type { ReactNode } from 'react'
 import { FilterLinks } from '#components/desk/filter-links.tsx'
 import { ListFilter } from '#components/search/list-filter.tsx'
 import {
+  type GuestListFilter,
   type GuestSort,
   type GuestsPage,
-  type GuestsShown,
   type GuestsWish,
   guestListFilters,
   guestSorts,
@@ -12,7 +12,7 @@ import {
 } from '#lib/events/guests/view'
 import { paths } from '#lib/paths'
 
-const shownWords = (past: boolean): Record<GuestsShown, string> => ({
+const shownWords = (past: boolean): Record<GuestListFilter, string> => ({
   ...stateNames,
   all: 'All',
   going: past ? 'Had a seat' : 'Going',
@@ -20,7 +20,7 @@ const shownWords = (past: boolean): Record<GuestsShown, string> => ({
   came: past ? 'Came' : 'Here',
   absent: past ? 'No-shows' : 'Not here yet',
 })
-const alwaysShown: readonly GuestsShown[] = ['all', 'going', 'waitlisted', 'cancelled']
+const alwaysShown: readonly GuestListFilter[] = ['all', 'going', 'waitlisted', 'cancelled']
 const sortWords: Record<GuestSort, string> = { order: 'By status', name: 'By name', latest: 'Latest first' }
 
 /** Searches, filters and sorts the guest list. Plain forms and links, which work without JavaScript. */

@@ -8,9 +8,9 @@ import { joinPerson } from './store-names.ts'
 import { awaitsApprovalSql, guestStateSql, onWaitlistSql } from './store-state.ts'
 import {
   type DeskGuest,
+  type GuestListFilter,
   type GuestSort,
   type GuestsPage,
-  type GuestsShown,
   type GuestsWish,
   guestListFilters,
   mostToApprove,
@@ -30,7 +30,7 @@ const orders: Record<GuestSort, Prisma.Sql> = {
   latest: Prisma.sql`r."createdAt" DESC, r."id"`,
 }
 
-function isShown(eventId: string, show: GuestsShown): Prisma.Sql {
+function isShown(eventId: string, show: GuestListFilter): Prisma.Sql {
   if (show === 'all') return Prisma.sql`true`
   if (show === 'came') return guestAttended
   if (show === 'absent')
@@ -68,7 +68,7 @@ export async function listGuestsPage(
 
 async function countWhere(
   eventId: string,
-  show: GuestsShown,
+  show: GuestListFilter,
   person: Prisma.Sql,
   condition: Prisma.Sql,
 ): Promise<number> {

@@ -27,14 +27,14 @@ export const guestListFilters = [
   'absent',
 ] as const
 /** A filter of the guest list. `came`: known to have attended. `absent`: a no-show at an event with check-ins. */
-export type GuestsShown = (typeof guestListFilters)[number]
+export type GuestListFilter = (typeof guestListFilters)[number]
 
 /** `order`: guests with a seat, the waitlist in order, cancellations. `latest`: the last RSVP first. */
 export const guestSorts = ['order', 'name', 'latest'] as const
 export type GuestSort = (typeof guestSorts)[number]
 
 /** The options of a guest list. `search` matches names, and for organizers also email addresses. */
-export type GuestsWish = { search: string; show: GuestsShown; sort: GuestSort; page: number }
+export type GuestsWish = { search: string; show: GuestListFilter; sort: GuestSort; page: number }
 
 /** An RSVP with its person, for organizers and the event's moderators. */
 export type DeskGuest = {
@@ -79,7 +79,7 @@ export type GuestsPage = {
   /** Whether no one matches the search, so that the list has people with similar names instead. */
   similar: boolean
   /** The number of RSVPs for each filter, without plus-ones. */
-  counts: Record<GuestsShown, number>
+  counts: Record<GuestListFilter, number>
   /** How many more people filled in the form, and have not confirmed. */
   unconfirmed: number
   /** The number of guests on earlier pages. */
