@@ -3,9 +3,9 @@ import { FilterLinks } from '#components/desk/filter-links.tsx'
 import { ListFilter } from '#components/search/list-filter.tsx'
 import {
   type GuestListFilter,
+  type GuestListOptions,
   type GuestSort,
   type GuestsPage,
-  type GuestsWish,
   guestListFilters,
   guestSorts,
   stateNames,
@@ -32,7 +32,7 @@ export function GuestFilter({
   addresses,
 }: {
   eventId: string
-  wish: GuestsWish
+  wish: GuestListOptions
   found: GuestsPage
   past: boolean
   /** Whether the viewer sees email addresses. */

@@ -9,7 +9,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { isActiveRsvp, isEndedByOrganizer, isOnWaitlist } from '#lib/events/guests/rules'
-import { type DeskGuest, type GuestsPage, type GuestsWish, nameOf, stateNames } from '#lib/events/guests/view'
+import { type DeskGuest, type GuestListOptions, type GuestsPage, nameOf, stateNames } from '#lib/events/guests/view'
 import { people } from '#lib/events/seats/view'
 import { modeNames } from '#lib/events/view'
 import { paths } from '#lib/paths'
@@ -27,7 +27,7 @@ export function GuestTable({
 }: {
   eventId: string
   found: GuestsPage
-  wish: GuestsWish
+  wish: GuestListOptions
   zone: string
   past: boolean
   /** The action that gives a waitlisted guest a seat. Null if the viewer may not change the list. */
@@ -137,7 +137,7 @@ function Status({
   return <span className="text-muted">{stateNames[state]}</span>
 }
 
-function caption({ found, similar }: GuestsPage, { search, show }: GuestsWish): string {
+function caption({ found, similar }: GuestsPage, { search, show }: GuestListOptions): string {
   const rsvps = counted(found, 'RSVP')
   if (search) return `${rsvps} with ${similar ? 'a name like ' : ''}“${search}”`
   if (show === 'waitlisted') return `${rsvps} on the waitlist, next first`

@@ -10,12 +10,12 @@ import { fail, ok, type Result, signInFirst } from '#lib/result'
 import { isActiveRsvp } from './rules.ts'
 import * as store from './store.ts'
 import { listLatestNames, listPublicGuestNames } from './store-names.ts'
-import type { DeskGuest, GuestsPage, GuestsWish } from './view.ts'
+import type { DeskGuest, GuestListOptions, GuestsPage } from './view.ts'
 
 type ListedModerator = Awaited<ReturnType<typeof listModerators>>[number]
 
 /** A page of an event's guests, for organizers. Its moderators get it once it is published, without email addresses. */
-export async function getGuests(actor: Actor, eventId: string, wish: GuestsWish): Promise<Result<GuestsPage>> {
+export async function getGuests(actor: Actor, eventId: string, wish: GuestListOptions): Promise<Result<GuestsPage>> {
   const event = await judgeHost(actor, eventId)
   return event.ok ? ok(await store.listGuestsPage(eventId, wish, actor)) : event
 }

@@ -9,9 +9,9 @@ import { awaitsApprovalSql, guestStateSql, onWaitlistSql } from './store-state.t
 import {
   type DeskGuest,
   type GuestListFilter,
+  type GuestListOptions,
   type GuestSort,
   type GuestsPage,
-  type GuestsWish,
   guestListFilters,
   mostToApprove,
 } from './view.ts'
@@ -45,7 +45,7 @@ function isShown(eventId: string, show: GuestListFilter): Prisma.Sql {
  */
 export async function listGuestsPage(
   eventId: string,
-  { search, show, sort, page }: GuestsWish,
+  { search, show, sort, page }: GuestListOptions,
   viewer: Actor,
 ): Promise<GuestsPage> {
   const person = joinPerson(viewer)

@@ -34,7 +34,7 @@ export const guestSorts = ['order', 'name', 'latest'] as const
 export type GuestSort = (typeof guestSorts)[number]
 
 /** The options of a guest list. `search` matches names, and for organizers also email addresses. */
-export type GuestsWish = { search: string; show: GuestListFilter; sort: GuestSort; page: number }
+export type GuestListOptions = { search: string; show: GuestListFilter; sort: GuestSort; page: number }
 
 /** An RSVP with its person, for organizers and the event's moderators. */
 export type DeskGuest = {
