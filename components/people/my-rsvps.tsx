@@ -6,7 +6,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'
 import { formatDayAhead, formatTime, shortZoneName } from '#lib/date-format'
 import type { RsvpState } from '#lib/events/guests/rules'
-import { stateNames } from '#lib/events/guests/view'
+import { guestStateLabels } from '#lib/events/guests/view'
 import { paths } from '#lib/paths'
 
 type Rsvp = {
@@ -18,7 +18,7 @@ type Rsvp = {
   off: boolean
 }
 
-const ownNames = { ...stateNames, going: 'You’re going', 'to-approve': 'Waiting for approval' }
+const ownNames = { ...guestStateLabels, going: 'You’re going', 'to-approve': 'Waiting for approval' }
 const toneOf = (state: RsvpState) => (state === 'going' ? 'yes' : 'quiet')
 
 /** A person’s RSVPs to upcoming events. `own` is true in their own settings, and false on the organizers' page. */
@@ -44,7 +44,7 @@ export function MyRsvps({ rsvps, own }: { rsvps: readonly Rsvp[]; own: boolean }
           {rsvp.off ? (
             <Badge tone="no">Event canceled</Badge>
           ) : (
-            <Badge tone={toneOf(rsvp.state)}>{(own ? ownNames : stateNames)[rsvp.state]}</Badge>
+            <Badge tone={toneOf(rsvp.state)}>{(own ? ownNames : guestStateLabels)[rsvp.state]}</Badge>
           )}
         </li>
       ))}

@@ -8,12 +8,12 @@ import {
   type GuestsPage,
   guestListFilters,
   guestSorts,
-  stateNames,
+  guestStateLabels,
 } from '#lib/events/guests/view'
 import { paths } from '#lib/paths'
 
 const shownWords = (past: boolean): Record<GuestListFilter, string> => ({
-  ...stateNames,
+  ...guestStateLabels,
   all: 'All',
   going: past ? 'Had a seat' : 'Going',
   waitlisted: 'Waitlist',

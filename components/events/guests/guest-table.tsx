@@ -9,7 +9,13 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { isActiveRsvp, isEndedByOrganizer, isOnWaitlist } from '#lib/events/guests/rules'
-import { type DeskGuest, type GuestListOptions, type GuestsPage, nameOf, stateNames } from '#lib/events/guests/view'
+import {
+  type DeskGuest,
+  type GuestListOptions,
+  type GuestsPage,
+  guestStateLabels,
+  nameOf,
+} from '#lib/events/guests/view'
 import { people } from '#lib/events/seats/view'
 import { modeNames } from '#lib/events/view'
 import { paths } from '#lib/paths'
@@ -134,7 +140,7 @@ function Status({
     )
   if (state === 'going' && past) return <span className="text-muted">{counted ? 'Didn’t come' : 'Had a seat'}</span>
   if (state === 'going') return <Badge tone="yes">{stillComing ? 'Still coming' : 'Going'}</Badge>
-  return <span className="text-muted">{stateNames[state]}</span>
+  return <span className="text-muted">{guestStateLabels[state]}</span>
 }
 
 function caption({ found, similar }: GuestsPage, { search, show }: GuestListOptions): string {
@@ -146,5 +152,5 @@ function caption({ found, similar }: GuestsPage, { search, show }: GuestListOpti
     ? `${rsvps} with a seat`
     : show === 'all'
       ? rsvps
-      : `${rsvps} ${stateNames[show].toLowerCase()}`
+      : `${rsvps} ${guestStateLabels[show].toLowerCase()}`
 }

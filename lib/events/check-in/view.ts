@@ -1,5 +1,5 @@
 import type { RsvpState, RsvpStatus } from '#lib/events/guests/rules'
-import { stateNames } from '#lib/events/guests/view'
+import { guestStateLabels } from '#lib/events/guests/view'
 import { matchesSearch, mayCheckIn } from './rules.ts'
 
 /** A row of the check-in list. */
@@ -88,7 +88,7 @@ export function checkInSummary(guests: readonly DoorGuest[]): string {
 export function checkInStatusText({ came, online, seatOnline, state, plusOnes }: DoorGuest): string {
   const said = [
     came ? (online ? 'Here online' : 'Here') : null,
-    state === 'going' ? null : stateNames[state],
+    state === 'going' ? null : guestStateLabels[state],
     state === 'going' && seatOnline && !came ? 'Joins online' : null,
     plusOnes > 0 ? `+${plusOnes}` : null,
   ]

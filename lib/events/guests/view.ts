@@ -3,7 +3,7 @@ import type { SeatMode } from '#lib/events/schema'
 import type { RsvpState, RsvpStatus } from './rules.ts'
 
 /** The label of each RSVP state in lists. */
-export const stateNames: Readonly<Record<RsvpState, string>> = {
+export const guestStateLabels: Readonly<Record<RsvpState, string>> = {
   going: 'Going',
   offered: 'Seat offered',
   waitlisted: 'On the waitlist',
