@@ -14,7 +14,7 @@ import {
   type DoorGuest,
   searchCheckInList,
 } from '#lib/events/check-in/view'
-import { nameOf } from '#lib/events/guests/view'
+import { guestDisplayName } from '#lib/events/guests/view'
 import { paths } from '#lib/paths'
 import { counted } from '#lib/wording'
 import { useDoor } from './use-door.ts'
@@ -86,7 +86,7 @@ export function DoorList({
         {found.slice(0, mostShown).map((guest) => (
           <li key={guest.personId} className="flex items-center justify-between gap-4 border-b border-line pb-2">
             <WithFace name={guest.name}>
-              <bdi>{nameOf(guest)}</bdi>
+              <bdi>{guestDisplayName(guest)}</bdi>
               <span className="block font-normal text-fine text-muted">{checkInStatusText(guest)}</span>
             </WithFace>
             <DoorButton
@@ -119,7 +119,7 @@ function DoorButton({
     <Button
       type="button"
       variant={guest.came || guest.state !== 'going' ? 'quiet' : 'secondary'}
-      aria-label={`${label} ${nameOf(guest)}`}
+      aria-label={`${label} ${guestDisplayName(guest)}`}
       onClick={onClick}
     >
       {label}

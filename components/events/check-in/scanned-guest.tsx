@@ -6,7 +6,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { checkInButtonLabel, type DoorGuest } from '#lib/events/check-in/view'
 import type { RsvpState } from '#lib/events/guests/rules'
-import { nameOf } from '#lib/events/guests/view'
+import { guestDisplayName } from '#lib/events/guests/view'
 import { people } from '#lib/events/seats/view'
 
 const standing: Record<RsvpState, string> = {
@@ -43,7 +43,7 @@ export function ScannedGuest({
   return (
     <Card as="section" className="mb-8 grid gap-4" aria-label="Scanned guest">
       <h2 className="text-title wrap-anywhere">
-        <bdi>{nameOf(guest)}</bdi>
+        <bdi>{guestDisplayName(guest)}</bdi>
       </h2>
       <p>
         {standing[state]}

@@ -5,7 +5,7 @@ import { Section } from '#components/layout/page.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Face } from '#components/ui/face.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import { type DeskGuest, nameOf } from '#lib/events/guests/view'
+import { type DeskGuest, guestDisplayName } from '#lib/events/guests/view'
 import type { DeskEvent } from '#lib/events/queries'
 import { people } from '#lib/events/seats/view'
 import { modeLabel } from '#lib/events/view'
@@ -47,7 +47,7 @@ export function Approvals({
             <Face name={who.name} />
             <span className="min-w-0 flex-1 basis-56">
               <span dir="auto" className="block font-semibold wrap-anywhere">
-                {nameOf(who)}
+                {guestDisplayName(who)}
               </span>
               <span className="block text-fine text-muted wrap-anywhere">
                 {[who.email, mode && modeLabel(mode), plusOnes > 0 && `brings ${people(plusOnes)}`]
@@ -66,11 +66,11 @@ export function Approvals({
               <span className="flex flex-wrap gap-3">
                 <ActionForm action={approve} fields={{ id: event.id, personId: id }}>
                   <SubmitButton size="small" variant={guests.length > 1 ? 'secondary' : 'primary'}>
-                    Approve <span className="sr-only">{nameOf(who)}</span>
+                    Approve <span className="sr-only">{guestDisplayName(who)}</span>
                   </SubmitButton>
                 </ActionForm>
                 <ButtonLink href={paths.organizeGuests(event.id, { remove: id })} variant="secondary" size="small">
-                  Decline <span className="sr-only">{nameOf(who)}</span>
+                  Decline <span className="sr-only">{guestDisplayName(who)}</span>
                 </ButtonLink>
               </span>
             ) : null}

@@ -13,8 +13,8 @@ import {
   type DeskGuest,
   type GuestListOptions,
   type GuestsPage,
+  guestDisplayName,
   guestStateLabels,
-  nameOf,
 } from '#lib/events/guests/view'
 import { people } from '#lib/events/seats/view'
 import { modeNames } from '#lib/events/view'
@@ -98,7 +98,7 @@ export function GuestTable({
                     Give seat
                     <span className="sr-only">
                       {' to '}
-                      <bdi>{nameOf(guest)}</bdi>
+                      <bdi>{guestDisplayName(guest)}</bdi>
                     </span>
                   </SubmitButton>
                 </ActionForm>
@@ -110,7 +110,7 @@ export function GuestTable({
                 {guest.state === 'to-approve' ? 'Decline' : 'Remove'}
                 <span className="sr-only">
                   {' '}
-                  <bdi>{nameOf(guest)}</bdi>
+                  <bdi>{guestDisplayName(guest)}</bdi>
                 </span>
               </TextLink>
             </span>

@@ -4,7 +4,7 @@ import type { FormAction } from '#components/desk/form-state.ts'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { nameOf } from '#lib/events/guests/view'
+import { guestDisplayName } from '#lib/events/guests/view'
 import { type HolderView, neededWords, roleNames, roleWords } from '#lib/events/roles/view'
 import { paths } from '#lib/paths'
 import { RoleForm } from './role-form.tsx'
@@ -33,7 +33,7 @@ export function EventRoles({
       ) : (
         <ul className="border-line border-t">
           {people.map((person) => (
-            <Row key={`${person.role} ${person.personId}`} name={nameOf(person)} detail={detailOf(person)}>
+            <Row key={`${person.role} ${person.personId}`} name={guestDisplayName(person)} detail={detailOf(person)}>
               {actions ? <Acts eventId={eventId} person={person} actions={actions} /> : null}
             </Row>
           ))}
@@ -101,14 +101,14 @@ function Acts({
           className="grid gap-2"
         >
           <SubmitButton size="small">
-            Accept <span className="sr-only">{nameOf(person)}</span>
+            Accept <span className="sr-only">{guestDisplayName(person)}</span>
           </SubmitButton>
         </ActionForm>
       ) : null}
       <Remove
         action={actions.remove}
         fields={{ id: eventId, personId, role, claimed: waits ? 'on' : 'off' }}
-        name={nameOf(person)}
+        name={guestDisplayName(person)}
         duty={role}
         waits={waits}
       />

@@ -66,7 +66,7 @@ export type DeskGuest = {
 }
 
 /** What to call a guest in a list. Someone whom an organizer invited to moderate may have no name. */
-export function nameOf({ name, email }: { name: string; email: string | null }): string {
+export function guestDisplayName({ name, email }: { name: string; email: string | null }): string {
   return name || email || 'No name yet'
 }
 

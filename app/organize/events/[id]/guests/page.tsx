@@ -15,7 +15,7 @@ import { EmptyState } from '#components/ui/empty.tsx'
 import { getWalkIns } from '#lib/events/check-in/queries'
 import { getAllGuests, getGuests, getGuestsToApprove, getRemovableGuest } from '#lib/events/guests/queries'
 import { guestListQuery } from '#lib/events/guests/schema'
-import { nameOf } from '#lib/events/guests/view'
+import { guestDisplayName } from '#lib/events/guests/view'
 import { mayEditEvents, maySeeAddresses } from '#lib/events/policy'
 import { getDeskEvent } from '#lib/events/queries'
 import { people } from '#lib/events/seats/view'
@@ -62,7 +62,7 @@ export default async function GuestsPage({
         approve={changes ? approve : null}
       />
       {changes && leaving ? (
-        <Section title={`${declines ? 'Decline' : 'Remove'} ${nameOf(leaving)}?`} className="mb-12">
+        <Section title={`${declines ? 'Decline' : 'Remove'} ${guestDisplayName(leaving)}?`} className="mb-12">
           <RemoveGuestForm
             key={leaving.id}
             who={actor.id}
