@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { seatWish } from '#lib/events/schema'
 import { emailAddress, hasVisibleText, id, label, optional, pageNumber, prose, searchText } from '#lib/text'
-import { guestListFilters, guestSorts, mostToApprove } from './view.ts'
+import { guestListFilters, guestSorts, maxToApprove } from './view.ts'
 
 /** The query string of a guest list. Invalid values are ignored. */
 export const guestListQuery = z
@@ -27,5 +27,5 @@ export const guestApproval = z.object({
   personId: z
     .string()
     .transform((ids) => ids.split(' '))
-    .pipe(z.array(id).max(mostToApprove)),
+    .pipe(z.array(id).max(maxToApprove)),
 })

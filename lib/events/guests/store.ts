@@ -13,7 +13,7 @@ import {
   type GuestSort,
   type GuestsPage,
   guestListFilters,
-  mostToApprove,
+  maxToApprove,
 } from './view.ts'
 
 const pageSize = 50
@@ -110,7 +110,7 @@ export async function listGuestsToApprove(eventId: string, viewer: Actor): Promi
     SELECT ${columns} FROM "Rsvp" r ${joinPerson(viewer)}
       JOIN "Event" e ON e."id" = r."eventId"
      WHERE r."eventId" = ${eventId}::uuid AND ${awaitsApprovalSql('r')}
-     ORDER BY r."queuedAt", r."id" LIMIT ${mostToApprove}`
+     ORDER BY r."queuedAt", r."id" LIMIT ${maxToApprove}`
 }
 
 /** One guest of an event, for organizers; null if that person has no RSVP. */

@@ -87,4 +87,4 @@ export type GuestsPage = {
 }
 
 /** The most RSVPs that the approval list shows at once. */
-export const mostToApprove = 100
+export const maxToApprove = 100
