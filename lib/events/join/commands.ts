@@ -1,7 +1,7 @@
 import { clockTimestamp, transaction } from '#lib/db/client'
 import { setCheckIn } from '#lib/events/check-in/store'
 import { fail, ok, type Result } from '#lib/result'
-import { openJoinLink } from './queries.ts'
+import { resolveJoinLink } from './queries.ts'
 import { type JoinBarrier, judgeJoin } from './rules.ts'
 import { cannotJoinWords } from './view.ts'
 
@@ -22,7 +22,7 @@ const codes: Readonly<Record<JoinBarrier, string>> = {
  */
 export async function joinByLink(text: string): Promise<Result<{ to: string }>> {
   return transaction(async (tx) => {
-    const rsvp = await openJoinLink(tx, text)
+    const rsvp = await resolveJoinLink(tx, text)
     if (!rsvp) return fail('not-found', 'bad-link', 'This link no longer works, or part of it is missing.')
     const now = await clockTimestamp(tx)
     const judged = judgeJoin(rsvp, rsvp.event, now)

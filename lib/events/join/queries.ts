@@ -13,7 +13,7 @@ type Joining = NonNullable<Awaited<ReturnType<typeof findJoining>>>
  * The RSVP of a personal link; null if the link is not valid. It does not expire before the event is over, even if the event
  * is moved.
  */
-export async function openJoinLink(tx: Tx, text: string): Promise<Joining | null> {
+export async function resolveJoinLink(tx: Tx, text: string): Promise<Joining | null> {
   const token = readToken(text)
   const rsvp = token && (await findJoining(tx, token.id))
   if (!rsvp || rsvp.person.removedAt || rsvp.event.status === 'draft') return null
@@ -43,7 +43,7 @@ export type JoinView = {
 
 /** What the page of a personal link shows; null if the link is not valid. Changes nothing. */
 export async function getJoinLink(_actor: Actor, text: string): Promise<JoinView | null> {
-  const rsvp = await openJoinLink(db(), text)
+  const rsvp = await resolveJoinLink(db(), text)
   if (!rsvp) return null
   const { event, person } = rsvp
   const judged = judgeJoin(rsvp, event, new Date())
