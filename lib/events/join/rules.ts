@@ -11,7 +11,7 @@ export function opensAt({ startsAt }: { startsAt: Date }): Date {
 }
 
 /** In ms: how long the meeting stays open after the event is over, for guests who reconnect while it runs over. */
-export const late = 60 * 60_000
+export const staysOpenMs = 60 * 60_000
 
 /** The scope of a personal link's token. It leaves out the email address, so the link survives a change of address. */
 export function joinScope(rsvp: { eventId: string; generation: number }): TokenScope {
@@ -44,7 +44,7 @@ type Meeting = {
 export function judgeJoin(rsvp: Seat, whole: Meeting, now: Date): { to: string } | { barrier: JoinBarrier } {
   const event = attended(whole, rsvp.mode)
   if (event.status === 'cancelled') return { barrier: 'event-canceled' }
-  if (event.overAt.getTime() + late <= now.getTime()) return { barrier: 'over' }
+  if (event.overAt.getTime() + staysOpenMs <= now.getTime()) return { barrier: 'over' }
   const state = guestState(rsvp, rsvp.person)
   if (!isActiveRsvp(state)) return { barrier: 'canceled' }
   if (state !== 'going') return { barrier: state === 'to-approve' ? 'unapproved' : 'waitlisted' }

@@ -1,6 +1,6 @@
 import { db, type Tx } from '#lib/db/client'
 import { prepared } from '#lib/db/prepared'
-import { late } from '#lib/events/join/rules'
+import { staysOpenMs } from '#lib/events/join/rules'
 import type { EventAccess, Venue } from './view.ts'
 
 /** A place's directions and door code; null if none were saved. */
@@ -48,7 +48,7 @@ export async function readAccess(eventId: string, personId: string | null): Prom
       LATERAL (SELECT ${personId}::uuid IS NULL OR EXISTS (
         SELECT 1 FROM "EventModerator" m WHERE m."eventId" = e."id" AND m."personId" = ${personId}::uuid) AS desk) who,
       LATERAL (SELECT e."mode" <> 'in-person' AND (desk OR NOT e."separateSeats" OR r."mode" = 'online') AS online) how
-     WHERE e."id" = ${eventId}::uuid AND e."status" = 'published' AND e."overAt" + make_interval(secs => ${late / 1_000}) > clock_timestamp()
+     WHERE e."id" = ${eventId}::uuid AND e."status" = 'published' AND e."overAt" + make_interval(secs => ${staysOpenMs / 1_000}) > clock_timestamp()
        AND (desk OR r."id" IS NOT NULL)`
   return row
 }
