@@ -4,7 +4,7 @@ import { db, type Tx } from '#lib/db/client'
 import { attended, joinDetailsOf } from '#lib/events/rules'
 import type { EventPageView } from '#lib/events/view'
 import { joinPath } from './queries-link.ts'
-import { type JoinBarrier, joinScope, judgeJoin, opensAt } from './rules.ts'
+import { type JoinBarrier, joinScope, judgeJoin, meetingOpensAt } from './rules.ts'
 import { findJoining, findSeatOf } from './store.ts'
 
 type Joining = NonNullable<Awaited<ReturnType<typeof findJoining>>>
@@ -53,7 +53,7 @@ export async function getJoinLink(_actor: Actor, text: string): Promise<JoinView
     barrier,
     title: event.title,
     slug: event.slug,
-    opensAt: opensAt(event).toISOString(),
+    opensAt: meetingOpensAt(event).toISOString(),
     startsAt: event.startsAt.toISOString(),
     endsAt: event.endsAt.toISOString(),
     overAt: event.overAt.toISOString(),

@@ -6,7 +6,7 @@ import { attended, joinLink } from '#lib/events/rules'
 const early = 15 * 60_000
 
 /** When guests can join online. */
-export function opensAt({ startsAt }: { startsAt: Date }): Date {
+export function meetingOpensAt({ startsAt }: { startsAt: Date }): Date {
   return new Date(startsAt.getTime() - early)
 }
 
@@ -49,7 +49,7 @@ export function judgeJoin(rsvp: Seat, whole: Meeting, now: Date): { to: string }
   if (!isActiveRsvp(state)) return { barrier: 'canceled' }
   if (state !== 'going') return { barrier: state === 'to-approve' ? 'unapproved' : 'waitlisted' }
   if (event.mode === 'in-person') return { barrier: 'in-person' }
-  if (now < opensAt(event)) return { barrier: 'early' }
+  if (now < meetingOpensAt(event)) return { barrier: 'early' }
   const to = joinLink(event)
   return to === null ? { barrier: 'no-address' } : { to }
 }
