@@ -5,9 +5,9 @@ import { attended, joinDetailsOf } from '#lib/events/rules'
 import type { EventPageView } from '#lib/events/view'
 import { joinPath } from './queries-link.ts'
 import { type JoinBarrier, joinScope, judgeJoin, meetingOpensAt } from './rules.ts'
-import { findJoining, findSeatOf } from './store.ts'
+import { findRsvpForJoin, findSeatOf } from './store.ts'
 
-type Joining = NonNullable<Awaited<ReturnType<typeof findJoining>>>
+type Joining = NonNullable<Awaited<ReturnType<typeof findRsvpForJoin>>>
 
 /**
  * The RSVP of a personal link; null if the link is not valid. It does not expire before the event is over, even if the event
@@ -15,7 +15,7 @@ type Joining = NonNullable<Awaited<ReturnType<typeof findJoining>>>
  */
 export async function resolveJoinLink(tx: Tx, text: string): Promise<Joining | null> {
   const token = readToken(text)
-  const rsvp = token && (await findJoining(tx, token.id))
+  const rsvp = token && (await findRsvpForJoin(tx, token.id))
   if (!rsvp || rsvp.person.removedAt || rsvp.event.status === 'draft') return null
   return checkToken(token, joinScope(rsvp), new Date()) === 'bad' ? null : rsvp
 }

@@ -1,7 +1,7 @@
 import { db, type Tx } from '#lib/db/client'
 
 /** An RSVP with its person and event, for a personal link; null if there is none. */
-export async function findJoining(tx: Tx, id: string) {
+export async function findRsvpForJoin(tx: Tx, id: string) {
   const event = { include: { notes: { select: { status: true } } } } as const
   return tx.rsvp.findUnique({ where: { id }, include: { person: true, event } })
 }
