@@ -10,7 +10,7 @@ import {
   manageRsvpUrl,
 } from '#lib/events/calendar/queries'
 import { joinUrlOf } from '#lib/events/join/queries-link'
-import { markJoinLink } from '#lib/events/join/store'
+import { markJoinLinkSent } from '#lib/events/join/store'
 import { mailCover } from '#lib/events/pictures/mail'
 import { arrival } from '#lib/events/venue/mail'
 import { takesReplies } from '#lib/mail/inbound/queries'
@@ -180,7 +180,7 @@ export async function invite(
     ],
     becauseOfRsvp(rsvp),
   )
-  if (joinUrl) await markJoinLink(rsvpId)
+  if (joinUrl) await markJoinLinkSent(rsvpId)
   // A regular gets the calendar attachment later, shortly before the event.
   if (sequence < 0) return mail
   return { ...mail, calendar: { method: 'REQUEST', text: await invitationIcsOf(rsvp, site.name) } }

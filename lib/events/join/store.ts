@@ -13,6 +13,6 @@ export async function findSeatOf(eventId: string, personId: string) {
 }
 
 /** Records that the guest was sent their personal link, so that a change of the meeting's URL needs no email. */
-export async function markJoinLink(rsvpId: string): Promise<void> {
+export async function markJoinLinkSent(rsvpId: string): Promise<void> {
   await db().rsvp.updateMany({ where: { id: rsvpId, hasJoinLink: false }, data: { hasJoinLink: true } })
 }
