@@ -5,7 +5,7 @@ import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { JoinView } from '#lib/events/join/queries'
-import { cannotJoinWords } from '#lib/events/join/view'
+import { joinBarrierMessages } from '#lib/events/join/view'
 import { paths } from '#lib/paths'
 import type { Failure } from '#lib/result'
 import { JoinDetails } from './getting-there.tsx'
@@ -38,7 +38,7 @@ export function JoinCard({
   if (barrier)
     return (
       <Card as="section" className="grid gap-5">
-        <Notice tone={barrier === 'event-canceled' ? 'warning' : 'info'} title={cannotJoinWords[barrier]} />
+        <Notice tone={barrier === 'event-canceled' ? 'warning' : 'info'} title={joinBarrierMessages[barrier]} />
         <Next token={token} link={link} now={now} />
       </Card>
     )

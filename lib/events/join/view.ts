@@ -1,7 +1,7 @@
 import type { JoinBarrier } from './rules.ts'
 
 /** Why someone cannot join the meeting, in a sentence. */
-export const cannotJoinWords: Readonly<Record<JoinBarrier, string>> = {
+export const joinBarrierMessages: Readonly<Record<JoinBarrier, string>> = {
   'event-canceled': 'This event is canceled.',
   over: 'This event is over.',
   canceled: 'Your RSVP is canceled, so you can’t join this event.',
