@@ -37,7 +37,7 @@ export async function rsvpForMail(id: string, to: string): Promise<RsvpForMail |
 type EventForMail = RsvpForMail['event']
 
 /** The guest’s time zone: the one in their settings, or that of the browser that confirmed. */
-export const zoneOf = (rsvp: RsvpForMail): string | null => rsvp.person.timeZone ?? rsvp.timeZone
+export const guestTimeZoneOf = (rsvp: RsvpForMail): string | null => rsvp.person.timeZone ?? rsvp.timeZone
 
 function whereFacts(event: EventForMail, joinUrl: string | null | false): (string | MailLink)[] {
   const place = event.place ? [event.place] : []
@@ -158,7 +158,7 @@ export async function invite(
     [
       ...news(event, site).map((text) => (typeof text === 'string' ? { text } : text)),
       ...(plusOnes > 0 ? [{ text: `You have ${1 + plusOnes} seats: yours, and ${guests(plusOnes)}.` }] : []),
-      await eventCard(event, site, joinUrl, zoneOf(rsvp)),
+      await eventCard(event, site, joinUrl, guestTimeZoneOf(rsvp)),
       ...(await arrival(rsvp, link)),
       { link: { label: 'See the topics', url: env().siteUrl + paths.event(event.slug) } },
       {

@@ -5,6 +5,7 @@ import { guestState } from '#lib/events/guests/rules'
 import {
   becauseOfRsvp,
   eventCard,
+  guestTimeZoneOf,
   invite,
   isOver,
   type RsvpForMail,
@@ -12,7 +13,6 @@ import {
   subjectOf,
   upcomingLink,
   withWithdrawal,
-  zoneOf,
 } from '#lib/events/mail-parts'
 import { findRoleHolder } from '#lib/events/reminders/store-role-holders'
 import { doingWords } from '#lib/events/roles/view'
@@ -103,7 +103,7 @@ export const changeMails: Pick<
       [
         { news: ['This event is canceled.'] },
         ...paragraphs(event.cancelReason),
-        await eventCard(event, site, false, zoneOf(rsvp)),
+        await eventCard(event, site, false, guestTimeZoneOf(rsvp)),
         upcomingLink(),
         { small: 'You don’t need to do anything. If it’s back on, we’ll email you.' },
       ],
@@ -185,7 +185,7 @@ async function entryOf({ kind, payload }: MailPart, to: string) {
     : reader
       ? { text: 'You’re invited.', links: [reader.button.link] }
       : { text: 'You have a role.', links: [{ label: 'Event details', url: eventUrl(event) }] }
-  return { event, reader, zone: rsvp && zoneOf(rsvp), standing, hasSeat: rsvp?.status === 'going' }
+  return { event, reader, zone: rsvp && guestTimeZoneOf(rsvp), standing, hasSeat: rsvp?.status === 'going' }
 }
 
 /**

@@ -3,7 +3,7 @@ import { env } from '#lib/env'
 import { approvedTeaser } from '#lib/events/announcements/seen-topics'
 import { manageRsvpUrl } from '#lib/events/calendar/queries'
 import { joinUrlOf } from '#lib/events/join/queries-link'
-import { becauseOfRsvp, eventCard, rsvpForMail, subjectOf, type Teaser, zoneOf } from '#lib/events/mail-parts'
+import { becauseOfRsvp, eventCard, guestTimeZoneOf, rsvpForMail, subjectOf, type Teaser } from '#lib/events/mail-parts'
 import { rolesOf } from '#lib/events/roles/store'
 import { doingWords } from '#lib/events/roles/view'
 import { arrival } from '#lib/events/venue/mail'
@@ -38,7 +38,7 @@ export const reminderMails = (teaser: Teaser): Pick<MailTemplates, 'event-remind
         site,
         [
           { text: 'We start within the hour. See you there.' },
-          await eventCard(event, site, false, zoneOf(rsvp)),
+          await eventCard(event, site, false, guestTimeZoneOf(rsvp)),
           ...(joinUrl
             ? [{ link: { label: 'Join', url: joinUrl } }, { small: 'You can join 15 minutes before the start.' }]
             : [{ link: { label: 'Show my ticket', url: link } }]),
@@ -49,7 +49,7 @@ export const reminderMails = (teaser: Teaser): Pick<MailTemplates, 'event-remind
         ],
         becauseOfRsvp(rsvp),
       )
-    const about = await eventCard(event, site, joinUrl, zoneOf(rsvp))
+    const about = await eventCard(event, site, joinUrl, guestTimeZoneOf(rsvp))
     if (reminder === 'day')
       return layMail(
         `Still coming? ${isolate(event.title)}`,

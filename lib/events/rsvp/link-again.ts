@@ -1,7 +1,7 @@
 import { visitor } from '#lib/auth/actor'
 import { clockTimestamp, db, transaction } from '#lib/db/client'
 import { manageRsvpUrl } from '#lib/events/calendar/queries'
-import { becauseOfRsvp, eventCard, rsvpForMail, subjectOf, zoneOf } from '#lib/events/mail-parts'
+import { becauseOfRsvp, eventCard, guestTimeZoneOf, rsvpForMail, subjectOf } from '#lib/events/mail-parts'
 import { judgeOpen, noSuchEvent } from '#lib/events/rules'
 import { findEventBySlug } from '#lib/events/store'
 import type { RenderedMail } from '#lib/mail/kinds'
@@ -35,7 +35,7 @@ export async function mailLink(rsvpId: string, to: string): Promise<RenderedMail
     site,
     [
       { text: 'Here’s the link to your RSVP again.' },
-      await eventCard(rsvp.event, site, false, zoneOf(rsvp)),
+      await eventCard(rsvp.event, site, false, guestTimeZoneOf(rsvp)),
       { link: { label: 'See or change your RSVP', url: manageRsvpUrl(rsvp) } },
       { small: 'Didn’t ask for it? Ignore this email. Your RSVP stays as it is.' },
     ],
@@ -68,7 +68,7 @@ export async function mailDeclined(rsvpId: string, to: string): Promise<Rendered
       {
         text: 'A calendar answered “No” for you, but from another email address. So we haven’t canceled your RSVP yet.',
       },
-      await eventCard(rsvp.event, site, false, zoneOf(rsvp)),
+      await eventCard(rsvp.event, site, false, guestTimeZoneOf(rsvp)),
       { link: { label: 'Change or cancel your RSVP', url: manageRsvpUrl(rsvp) } },
       { small: 'Still going? Ignore this email. Your RSVP stays as it is.' },
     ],

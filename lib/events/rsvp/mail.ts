@@ -7,13 +7,13 @@ import {
   type Ask,
   becauseOfRsvp,
   eventCard,
+  guestTimeZoneOf,
   invite,
   isOver,
   rsvpForMail,
   subjectOf,
   upcomingLink,
   withWithdrawal,
-  zoneOf,
 } from '#lib/events/mail-parts'
 import { roleMails } from '#lib/events/moderators/mail-roles'
 import { eventRoles } from '#lib/events/roles/rules'
@@ -146,7 +146,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, Asking>> = {
         ...(rsvp.plusOnes > 0 ? [{ text: `You need ${1 + rsvp.plusOnes} seats together.` }] : []),
         ...(regular ? [{ text: regularNews }] : []),
         ...(note ? [{ text: note }] : []),
-        await eventCard(event, site, false, zoneOf(rsvp)),
+        await eventCard(event, site, false, guestTimeZoneOf(rsvp)),
         { link: { label: 'View or cancel your RSVP', url: manageRsvpUrl(rsvp) } },
       ],
       becauseOfRsvp(rsvp),
@@ -159,7 +159,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, Asking>> = {
     if (rsvp.offeredUntil <= new Date()) return null
     const { event, plusOnes, wantedMode } = rsvp
     const site = await getSite(visitor)
-    const zone = zoneOf(rsvp)
+    const zone = guestTimeZoneOf(rsvp)
     const deadline = deadlineWords(rsvp.offeredUntil, event.timeZone, site.hourCycle, zone)
     const seats = openedSeats(1 + plusOnes, wantedMode as SeatMode | null)
     const otherwise = wantedMode
@@ -185,7 +185,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, Asking>> = {
     // A moderator role here was only a claim that no organizer had accepted, so it isn't mentioned.
     const roles = eventRoles.filter((role) => role !== 'moderator' && rsvp.freedRoles.includes(role))
     const duty = roles.length > 0 ? [{ text: `You’re no longer ${doingWords(roles)} at this event.` }] : []
-    const about = await eventCard(event, site, false, zoneOf(rsvp))
+    const about = await eventCard(event, site, false, guestTimeZoneOf(rsvp))
     const waited = rsvp.cancelledFrom === 'waitlisted' && !rsvp.awaitsApproval
     const said = expired
       ? 'You didn’t accept the seat in time, so you’re off the waitlist. Still want to come? You can rejoin it.'
