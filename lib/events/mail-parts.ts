@@ -98,7 +98,7 @@ export function subjectOf(news: string, event: { title: string }): string {
  * The footer that says why a guest gets an email. For an imported RSVP it names the source, as the site may be new to
  * them.
  */
-export function becauseOfRsvp(rsvp?: { importedFrom: string | null }): string {
+export function rsvpFooterReason(rsvp?: { importedFrom: string | null }): string {
   return rsvp?.importedFrom
     ? becauseImported(rsvp.importedFrom)
     : 'You got this email because of your RSVP to this event.'
@@ -178,7 +178,7 @@ export async function invite(
       },
       ...(await ask({ personId: rsvp.person.id, eventId: event.id }, link)),
     ],
-    becauseOfRsvp(rsvp),
+    rsvpFooterReason(rsvp),
   )
   if (joinUrl) await markJoinLinkSent(rsvpId)
   // A regular gets the calendar attachment later, shortly before the event.

@@ -3,12 +3,12 @@ import { db } from '#lib/db/client'
 import { eventUrl, manageRsvpUrl } from '#lib/events/calendar/queries'
 import { guestState } from '#lib/events/guests/rules'
 import {
-  becauseOfRsvp,
   eventCard,
   guestTimeZoneOf,
   invite,
   isOver,
   type RsvpForMail,
+  rsvpFooterReason,
   rsvpForMail,
   subjectOf,
   upcomingLink,
@@ -107,7 +107,7 @@ export const changeMails: Pick<
         upcomingLink(),
         { small: 'You don’t need to do anything. If it’s back on, we’ll email you.' },
       ],
-      becauseOfRsvp(rsvp),
+      rsvpFooterReason(rsvp),
     )
     return withWithdrawal(mail, rsvp, sequence, site.name)
   },

@@ -7,7 +7,14 @@ import { seatButton } from '#lib/events/announcements/mail'
 import { isRecipient, type Recipient } from '#lib/events/announcements/store'
 import { manageRsvpUrl } from '#lib/events/calendar/queries'
 import { joinUrlOf } from '#lib/events/join/queries-link'
-import { becauseOfRsvp, eventCard, forSubscriber, guestTimeZoneOf, isOver, rsvpForMail } from '#lib/events/mail-parts'
+import {
+  eventCard,
+  forSubscriber,
+  guestTimeZoneOf,
+  isOver,
+  rsvpFooterReason,
+  rsvpForMail,
+} from '#lib/events/mail-parts'
 import { judgeInTime, judgeOpen } from '#lib/events/rules'
 import { findEvent } from '#lib/events/store'
 import type { MailPayloads, MailTemplates, RenderedMail } from '#lib/mail/kinds'
@@ -45,7 +52,7 @@ async function readerOf(
   if (rsvpId) {
     const rsvp = await rsvpForMail(rsvpId, to)
     if (!rsvp || rsvp.status === 'cancelled') return null
-    const reader = { why: becauseOfRsvp(rsvp), blocks: [], zone: guestTimeZoneOf(rsvp) }
+    const reader = { why: rsvpFooterReason(rsvp), blocks: [], zone: guestTimeZoneOf(rsvp) }
     if (rsvp.event.status === 'cancelled') return published ? null : reader
     const link = { label: 'Change or cancel your RSVP', url: manageRsvpUrl(rsvp) }
     const joinUrl = rsvp.status === 'going' && !isOver(rsvp.event) ? joinUrlOf(rsvp) : null
@@ -75,7 +82,7 @@ async function buttonFor(event: Event, { subscriber }: Reader): Promise<MailBloc
 export async function messageMail(
   message: Pick<GuestMessage, 'subject' | 'tree'>,
   event: Event | null,
-  reader: Reader = { why: event ? becauseOfRsvp() : forSubscriber('preview').why, blocks: [] },
+  reader: Reader = { why: event ? rsvpFooterReason() : forSubscriber('preview').why, blocks: [] },
 ): Promise<RenderedMail> {
   const site = await getSite(visitor)
   const mail = layMail(

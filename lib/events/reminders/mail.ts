@@ -3,7 +3,14 @@ import { env } from '#lib/env'
 import { approvedTeaser } from '#lib/events/announcements/seen-topics'
 import { manageRsvpUrl } from '#lib/events/calendar/queries'
 import { joinUrlOf } from '#lib/events/join/queries-link'
-import { becauseOfRsvp, eventCard, guestTimeZoneOf, rsvpForMail, subjectOf, type Teaser } from '#lib/events/mail-parts'
+import {
+  eventCard,
+  guestTimeZoneOf,
+  rsvpFooterReason,
+  rsvpForMail,
+  subjectOf,
+  type Teaser,
+} from '#lib/events/mail-parts'
 import { rolesOf } from '#lib/events/roles/store'
 import { doingWords } from '#lib/events/roles/view'
 import { arrival } from '#lib/events/venue/mail'
@@ -47,7 +54,7 @@ export const reminderMails = (teaser: Teaser): Pick<MailTemplates, 'event-remind
           { text: 'Got a topic?', links: [{ label: 'Open the board', url: env().siteUrl + paths.board(event.slug) }] },
           { text: 'Can’t make it?', links: [{ label: 'Cancel your RSVP', url: link }] },
         ],
-        becauseOfRsvp(rsvp),
+        rsvpFooterReason(rsvp),
       )
     const about = await eventCard(event, site, joinUrl, guestTimeZoneOf(rsvp))
     if (reminder === 'day')
@@ -62,7 +69,7 @@ export const reminderMails = (teaser: Teaser): Pick<MailTemplates, 'event-remind
           ...duty,
           ...(await arrival(rsvp, link)),
         ],
-        becauseOfRsvp(rsvp),
+        rsvpFooterReason(rsvp),
       )
     return layMail(
       subjectOf('Coming up', event),
@@ -76,7 +83,7 @@ export const reminderMails = (teaser: Teaser): Pick<MailTemplates, 'event-remind
         ...(await arrival(rsvp, link)),
         { text: 'Can’t make it?', links: [{ label: 'Change or cancel your RSVP', url: link }] },
       ],
-      becauseOfRsvp(rsvp),
+      rsvpFooterReason(rsvp),
     )
   },
 })

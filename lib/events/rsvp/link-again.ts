@@ -1,7 +1,7 @@
 import { visitor } from '#lib/auth/actor'
 import { clockTimestamp, db, transaction } from '#lib/db/client'
 import { manageRsvpUrl } from '#lib/events/calendar/queries'
-import { becauseOfRsvp, eventCard, guestTimeZoneOf, rsvpForMail, subjectOf } from '#lib/events/mail-parts'
+import { eventCard, guestTimeZoneOf, rsvpFooterReason, rsvpForMail, subjectOf } from '#lib/events/mail-parts'
 import { judgeOpen, noSuchEvent } from '#lib/events/rules'
 import { findEventBySlug } from '#lib/events/store'
 import type { RenderedMail } from '#lib/mail/kinds'
@@ -39,7 +39,7 @@ export async function mailLink(rsvpId: string, to: string): Promise<RenderedMail
       { link: { label: 'See or change your RSVP', url: manageRsvpUrl(rsvp) } },
       { small: 'Didn’t ask for it? Ignore this email. Your RSVP stays as it is.' },
     ],
-    becauseOfRsvp(rsvp),
+    rsvpFooterReason(rsvp),
   )
 }
 
@@ -72,6 +72,6 @@ export async function mailDeclined(rsvpId: string, to: string): Promise<Rendered
       { link: { label: 'Change or cancel your RSVP', url: manageRsvpUrl(rsvp) } },
       { small: 'Still going? Ignore this email. Your RSVP stays as it is.' },
     ],
-    becauseOfRsvp(rsvp),
+    rsvpFooterReason(rsvp),
   )
 }

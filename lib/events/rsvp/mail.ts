@@ -5,11 +5,11 @@ import { summarizeChanges } from '#lib/events/changes/rules-notices'
 import { guestState } from '#lib/events/guests/rules'
 import {
   type Ask,
-  becauseOfRsvp,
   eventCard,
   guestTimeZoneOf,
   invite,
   isOver,
+  rsvpFooterReason,
   rsvpForMail,
   subjectOf,
   upcomingLink,
@@ -74,7 +74,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, Asking>> = {
         await eventCard(event, site, false),
         upcomingLink(),
       ],
-      becauseOfRsvp(),
+      rsvpFooterReason(),
     )
     const guest = { event, person: { name: '', email: to } }
     return { ...mail, calendar: { method: 'CANCEL', text: cancellationIcsOf(guest, sequence, site.name) } }
@@ -149,7 +149,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, Asking>> = {
         await eventCard(event, site, false, guestTimeZoneOf(rsvp)),
         { link: { label: 'View or cancel your RSVP', url: manageRsvpUrl(rsvp) } },
       ],
-      becauseOfRsvp(rsvp),
+      rsvpFooterReason(rsvp),
     )
     return withWithdrawal(mail, rsvp, sequence ?? null, site.name)
   },
@@ -173,7 +173,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, Asking>> = {
         await eventCard(event, site, false, zone),
         { link: { label: 'Accept or decline', url: manageRsvpUrl(rsvp) } },
       ],
-      becauseOfRsvp(rsvp),
+      rsvpFooterReason(rsvp),
     )
   },
   'rsvp-cancelled': async ({ rsvpId, sequence, byDesk, expired, reason }, to) => {
@@ -210,7 +210,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, Asking>> = {
             about,
             { link: { label: waited ? 'Rejoin the waitlist' : 'Undo', url: manageRsvpUrl(rsvp) } },
           ],
-      becauseOfRsvp(rsvp),
+      rsvpFooterReason(rsvp),
     )
     return withWithdrawal(mail, rsvp, sequence, site.name)
   },
