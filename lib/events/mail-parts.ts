@@ -105,7 +105,7 @@ export function rsvpFooterReason(rsvp?: { importedFrom: string | null }): string
 }
 
 /** The footer, unsubscribe link and headers of every email to a subscriber. `token` is their unsubscribe token. */
-export function forSubscriber(token: string): { why: string; block: MailBlock; headers: Record<string, string> } {
+export function subscriberFooter(token: string): { why: string; block: MailBlock; headers: Record<string, string> } {
   const { siteUrl } = env()
   const leave = { label: 'Unsubscribe', url: siteUrl + paths.unsubscribe(token) }
   return {

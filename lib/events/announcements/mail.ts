@@ -2,7 +2,7 @@ import type { Root } from 'hast'
 import { visitor } from '#lib/auth/actor'
 import type { Event } from '#lib/db/generated/client'
 import { env } from '#lib/env'
-import { eventCard, forSubscriber, subjectOf, type Teaser } from '#lib/events/mail-parts'
+import { eventCard, subjectOf, subscriberFooter, type Teaser } from '#lib/events/mail-parts'
 import * as store from '#lib/events/store'
 import type { MailTemplates, RenderedMail } from '#lib/mail/kinds'
 import { becauseOrganizer, layMail, type MailBlock, type MailLink } from '#lib/mail/layout'
@@ -65,7 +65,7 @@ export async function announcementMail(
   reader: Recipient | null,
   teaser: MailBlock[],
 ): Promise<RenderedMail> {
-  const { why, block, headers } = forSubscriber(reader ? unsubscribeToken(reader.id) : 'preview')
+  const { why, block, headers } = subscriberFooter(reader ? unsubscribeToken(reader.id) : 'preview')
   const mail = await layInvitation(event, teaser, {
     subject: 'You’re invited',
     button: seatButton(event, reader),

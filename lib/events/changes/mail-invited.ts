@@ -3,7 +3,7 @@ import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { seatButton } from '#lib/events/announcements/mail'
 import { confirmRequestButton } from '#lib/events/guests/mail'
-import { eventCard, forSubscriber, isOver, subjectOf, upcomingLink } from '#lib/events/mail-parts'
+import { eventCard, isOver, subjectOf, subscriberFooter, upcomingLink } from '#lib/events/mail-parts'
 import { findEvent } from '#lib/events/store'
 import type { MailTemplates } from '#lib/mail/kinds'
 import { layMail, type MailBlock, type MailLink } from '#lib/mail/layout'
@@ -28,7 +28,7 @@ export async function readInviteeParts(event: Event, to: string): Promise<Invite
   if (!reader) return null
   if (reader.askedFrom !== null)
     return { button: confirmRequestButton(event, reader), last: [], why: becauseImported(reader.askedFrom) }
-  const { block, headers } = forSubscriber(unsubscribeToken(reader.id))
+  const { block, headers } = subscriberFooter(unsubscribeToken(reader.id))
   return { button: seatButton(event, reader), last: [block], why: await whySubscribed(reader.id), headers }
 }
 

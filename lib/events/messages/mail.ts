@@ -9,11 +9,11 @@ import { manageRsvpUrl } from '#lib/events/calendar/queries'
 import { joinUrlOf } from '#lib/events/join/queries-link'
 import {
   eventCard,
-  forSubscriber,
   guestTimeZoneOf,
   isOver,
   rsvpFooterReason,
   rsvpForMail,
+  subscriberFooter,
 } from '#lib/events/mail-parts'
 import { judgeInTime, judgeOpen } from '#lib/events/rules'
 import { findEvent } from '#lib/events/store'
@@ -61,12 +61,12 @@ async function readerOf(
   if (subscriptionId) {
     if (!(await isStillSubscribed(subscriptionId, to))) return null
     const why = await whySubscribed(subscriptionId)
-    const { block, headers } = forSubscriber(unsubscribeToken(subscriptionId))
+    const { block, headers } = subscriberFooter(unsubscribeToken(subscriptionId))
     return { why, blocks: [block], headers, subscriber: { id: subscriptionId, email: to } }
   }
   const guest = await findPersonByEmail(db(), to)
   if (!guest || guest.removedAt || (await hasUnsubscribed(db(), to))) return null
-  const { block, headers } = forSubscriber(unsubscribeToken(guest.id))
+  const { block, headers } = subscriberFooter(unsubscribeToken(guest.id))
   const reason = tagged ? 'you’re part of our community' : 'you came to our last event'
   return { why: `You got this email because ${reason}.`, blocks: [block], zone: guest.timeZone, headers }
 }
@@ -82,7 +82,7 @@ async function buttonFor(event: Event, { subscriber }: Reader): Promise<MailBloc
 export async function messageMail(
   message: Pick<GuestMessage, 'subject' | 'tree'>,
   event: Event | null,
-  reader: Reader = { why: event ? rsvpFooterReason() : forSubscriber('preview').why, blocks: [] },
+  reader: Reader = { why: event ? rsvpFooterReason() : subscriberFooter('preview').why, blocks: [] },
 ): Promise<RenderedMail> {
   const site = await getSite(visitor)
   const mail = layMail(

@@ -13,7 +13,7 @@ import { saveDailyBackup } from '#lib/db/backup/file'
 import { restoreBackup } from '#lib/db/backup/restore'
 import { db, transaction } from '#lib/db/client'
 import { type Env, env, setEnv } from '#lib/env'
-import { forSubscriber } from '#lib/events/mail-parts'
+import { subscriberFooter } from '#lib/events/mail-parts'
 import { alertOrganizers } from '#lib/health/alerts'
 import { backUpIfDue } from '#lib/health/daily-backup'
 import { getBackupStatus, getProblems, readHealth } from '#lib/health/queries'
@@ -300,7 +300,7 @@ describe('the email to organizers', () => {
     use({ backups: 'off', mailBroadcastUrl: broadcast.url })
     const mail = { kind: 'test', to: 'subscriber@example.org', payload: { personId: '' } } as const
     const { id } = await transaction((tx) => enqueueMail(tx, mail))
-    const test = async () => ({ subject: 'Hi', text: 'Hi', html: 'Hi', headers: forSubscriber('token').headers })
+    const test = async () => ({ subject: 'Hi', text: 'Hi', html: 'Hi', headers: subscriberFooter('token').headers })
     await expect(sendQueuedMail({ ...mailTemplates, test }, id, { attempt: 1, last: false })).rejects.toThrow()
     await email('ana')
     await db().$executeRaw`UPDATE "OutgoingMail" SET "sentAt" = "sentAt" + interval '5 minutes'`

@@ -6,7 +6,7 @@ import { visitor } from '#lib/auth/actor'
 import { db, transaction } from '#lib/db/client'
 import { isOutage } from '#lib/db/outage'
 import { env, setEnv } from '#lib/env'
-import { forSubscriber } from '#lib/events/mail-parts'
+import { subscriberFooter } from '#lib/events/mail-parts'
 import { cancelByLink, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { enqueueMail } from '#lib/mail/outbox'
 import { getFailedMails, getHeldMails } from '#lib/mail/queries'
@@ -300,7 +300,7 @@ it('sends only emails to subscribers through MAIL_BROADCAST_URL, and names that 
   onTestFinished(closeTransport)
   setEnv({ ...local, mailUrl: smtp.url, mailBroadcastUrl: broadcast.url })
   const mailId = await aMail('subscriber@example.org')
-  const render = async () => ({ subject: 'Hi', text: 'Hi', html: 'Hi', headers: forSubscriber('token').headers })
+  const render = async () => ({ subject: 'Hi', text: 'Hi', html: 'Hi', headers: subscriberFooter('token').headers })
   const announce = () =>
     sendQueuedMail({ ...mailTemplates, 'rsvp-request': render }, mailId, { attempt: 1, last: false })
   broadcast.replies.login = '535 wrong password'
