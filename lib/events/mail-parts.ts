@@ -128,7 +128,7 @@ const guests = (count: number) => (count === 1 ? 'one for your guest' : `${count
 export type Teaser = (event: { id: string }, mayShow: (title: string) => boolean) => Promise<MailBlock[]>
 
 /** Builds extra questions for an email, with a link to answer them. `lib/wire.ts` supplies it from the board. */
-export type Ask = (guest: { personId: string; eventId: string }, link: string) => Promise<MailBlock[]>
+export type ExtraQuestions = (guest: { personId: string; eventId: string }, link: string) => Promise<MailBlock[]>
 
 /**
  * An invitation email with its calendar attachment. Null if the event is unpublished or over, or a newer email to this
@@ -142,7 +142,7 @@ export async function invite(
   sequence: number,
   subject: string,
   news: (event: EventForMail, site: SiteView) => (string | MailBlock)[],
-  ask: Ask = async () => [],
+  ask: ExtraQuestions = async () => [],
 ): Promise<RenderedMail | null> {
   const rsvp = await rsvpForMail(rsvpId, to)
   if (rsvp?.status !== 'going' || rsvp.sequence !== sequence || rsvp.event.status !== 'published') return null

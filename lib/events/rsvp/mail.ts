@@ -4,7 +4,7 @@ import { roleNewsMail } from '#lib/events/changes/mail'
 import { summarizeChanges } from '#lib/events/changes/rules-notices'
 import { guestState } from '#lib/events/guests/rules'
 import {
-  type Ask,
+  type ExtraQuestions,
   eventCard,
   guestTimeZoneOf,
   invite,
@@ -226,7 +226,7 @@ const switchedNews = ({ mode }: { mode: string }) => [
  * The emails that confirm a seat.
  * @param ask - adds questions to the guest
  */
-export function seatMails(ask?: Ask): Pick<MailTemplates, Asking> {
+export function seatMails(ask?: ExtraQuestions): Pick<MailTemplates, Asking> {
   return {
     'rsvp-confirmed': ({ rsvpId, sequence, regular, added }, to) => {
       const saved = `${added ? 'An organizer saved you a seat' : 'Your seat is saved'}. See you there.`
