@@ -5,7 +5,7 @@ import { guestState } from '#lib/events/guests/rules'
 import {
   eventCard,
   guestTimeZoneOf,
-  invite,
+  invitationMail,
   isOver,
   type RsvpForMail,
   rsvpFooterReason,
@@ -65,7 +65,7 @@ async function inviteAgain(
   const { edits, notes } = newsIn(parts)
   const any = (flag: 'link' | 'details' | 'choice') => edits.some((edit) => edit[flag])
   const before = edits[0] && { ...edits[0], link: any('link'), details: any('details'), choice: any('choice') }
-  return invite(rsvpId, to, sequence, subject, (event, site) => {
+  return invitationMail(rsvpId, to, sequence, subject, (event, site) => {
     const changes = before && summarizeChanges(before, event, true, site.hourCycle)
     const news = [...(opening ? [opening] : []), ...(changes ? [changes.headline, ...changes.details] : [])]
     return [{ news: news.length > 0 ? news : ['This event has changed. Here’s what’s new.'] }, ...notes]

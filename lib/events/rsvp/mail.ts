@@ -7,7 +7,7 @@ import {
   type ExtraQuestions,
   eventCard,
   guestTimeZoneOf,
-  invite,
+  invitationMail,
   isOver,
   rsvpFooterReason,
   rsvpForMail,
@@ -230,11 +230,11 @@ export function seatMails(ask?: ExtraQuestions): Pick<MailTemplates, Asking> {
   return {
     'rsvp-confirmed': ({ rsvpId, sequence, regular, added }, to) => {
       const saved = `${added ? 'An organizer saved you a seat' : 'Your seat is saved'}. See you there.`
-      return invite(rsvpId, to, sequence, 'Your seat is saved', () => [regular ? regularNews : saved], ask)
+      return invitationMail(rsvpId, to, sequence, 'Your seat is saved', () => [regular ? regularNews : saved], ask)
     },
     'rsvp-seated': ({ rsvpId, sequence, switched, approved }, to) =>
       approved
-        ? invite(
+        ? invitationMail(
             rsvpId,
             to,
             sequence,
@@ -243,7 +243,7 @@ export function seatMails(ask?: ExtraQuestions): Pick<MailTemplates, Asking> {
             ask,
           )
         : switched
-          ? invite(rsvpId, to, sequence, 'You switched', switchedNews, ask)
-          : invite(rsvpId, to, sequence, 'You got a seat', () => ['A seat opened up, and it’s yours.'], ask),
+          ? invitationMail(rsvpId, to, sequence, 'You switched', switchedNews, ask)
+          : invitationMail(rsvpId, to, sequence, 'You got a seat', () => ['A seat opened up, and it’s yours.'], ask),
   }
 }
