@@ -189,7 +189,7 @@ export async function invitationMail(
 /**
  * Attaches the cancellation that removes the event from a guest's calendar. `sequence` is null if it was never added.
  */
-export function withWithdrawal(
+export function withCalendarCancellation(
   mail: RenderedMail,
   rsvp: RsvpForMail,
   sequence: number | null,

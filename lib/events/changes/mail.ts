@@ -12,7 +12,7 @@ import {
   rsvpForMail,
   subjectOf,
   upcomingLink,
-  withWithdrawal,
+  withCalendarCancellation,
 } from '#lib/events/mail-parts'
 import { findRoleHolder } from '#lib/events/reminders/store-role-holders'
 import { doingWords } from '#lib/events/roles/view'
@@ -109,7 +109,7 @@ export const changeMails: Pick<
       ],
       rsvpFooterReason(rsvp),
     )
-    return withWithdrawal(mail, rsvp, sequence, site.name)
+    return withCalendarCancellation(mail, rsvp, sequence, site.name)
   },
   'event-deleted': async ({ title }) =>
     layMail(

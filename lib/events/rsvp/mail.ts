@@ -13,7 +13,7 @@ import {
   rsvpForMail,
   subjectOf,
   upcomingLink,
-  withWithdrawal,
+  withCalendarCancellation,
 } from '#lib/events/mail-parts'
 import { roleMails } from '#lib/events/moderators/mail-roles'
 import { eventRoles } from '#lib/events/roles/rules'
@@ -151,7 +151,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, Asking>> = {
       ],
       rsvpFooterReason(rsvp),
     )
-    return withWithdrawal(mail, rsvp, sequence ?? null, site.name)
+    return withCalendarCancellation(mail, rsvp, sequence ?? null, site.name)
   },
   'seat-offered': async ({ rsvpId, until }, to) => {
     const rsvp = await rsvpForMail(rsvpId, to)
@@ -212,7 +212,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, Asking>> = {
           ],
       rsvpFooterReason(rsvp),
     )
-    return withWithdrawal(mail, rsvp, sequence, site.name)
+    return withCalendarCancellation(mail, rsvp, sequence, site.name)
   },
 }
 
