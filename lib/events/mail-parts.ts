@@ -125,7 +125,7 @@ const guests = (count: number) => (count === 1 ? 'one for your guest' : `${count
  * Builds an email's preview of an event's topics: those that `mayShow` allows, and what is left from the last event.
  * `lib/wire.ts` supplies it from the board and the notes.
  */
-export type Teaser = (event: { id: string }, mayShow: (title: string) => boolean) => Promise<MailBlock[]>
+export type TopicTeaser = (event: { id: string }, mayShow: (title: string) => boolean) => Promise<MailBlock[]>
 
 /** Builds extra questions for an email, with a link to answer them. `lib/wire.ts` supplies it from the board. */
 export type ExtraQuestions = (guest: { personId: string; eventId: string }, link: string) => Promise<MailBlock[]>

@@ -2,7 +2,7 @@ import type { Root } from 'hast'
 import { visitor } from '#lib/auth/actor'
 import type { Event } from '#lib/db/generated/client'
 import { env } from '#lib/env'
-import { eventCard, subjectOf, subscriberFooter, type Teaser } from '#lib/events/mail-parts'
+import { eventCard, subjectOf, subscriberFooter, type TopicTeaser } from '#lib/events/mail-parts'
 import * as store from '#lib/events/store'
 import type { MailTemplates, RenderedMail } from '#lib/mail/kinds'
 import { becauseOrganizer, layMail, type MailBlock, type MailLink } from '#lib/mail/layout'
@@ -88,7 +88,7 @@ function testMail(event: Event, teaser: MailBlock[]): Promise<RenderedMail> {
 /**
  * The announcement to a subscriber. Not sent if they have unsubscribed or RSVP’d meanwhile, or the event is canceled.
  */
-export const announcementMails = (teaser: Teaser): Pick<MailTemplates, 'event-announced'> => ({
+export const announcementMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-announced'> => ({
   'event-announced': async ({ eventId, subscriptionId }, to) => {
     const event = await store.findEvent(eventId)
     if (!event || !judgeAnnouncement(event, new Date()).ok) return null

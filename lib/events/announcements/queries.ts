@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
-import type { Teaser } from '#lib/events/mail-parts'
+import type { TopicTeaser } from '#lib/events/mail-parts'
 import { mayEditEvents } from '#lib/events/policy'
 import { noSuchEvent } from '#lib/events/rules'
 import { findEvent } from '#lib/events/store'
@@ -44,7 +44,7 @@ export async function getAnnouncementState(
 export async function getAnnouncement(
   actor: Actor,
   id: string,
-  teaser: Teaser,
+  teaser: TopicTeaser,
 ): Promise<Result<{ event: Event; standing: AnnouncementState; mail: RenderedMail; topics: string }>> {
   if (!mayEditEvents(actor)) return organizersOnly('email subscribers')
   const event = isId(id) ? await findEvent(id) : null

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import type { Teaser } from '#lib/events/mail-parts'
+import type { TopicTeaser } from '#lib/events/mail-parts'
 import type { MailBlock } from '#lib/mail/layout'
 
 // Anyone can propose or reword a topic, even while emails are queued, so emails show only titles that an organizer has
@@ -12,7 +12,7 @@ const hashOf = (title: string) => createHash('sha256').update(title).digest('hex
  */
 export async function previewTeaser(
   event: { id: string },
-  teaser: Teaser,
+  teaser: TopicTeaser,
 ): Promise<{ blocks: MailBlock[]; topics: string }> {
   const blocks = await teaser(event, () => true)
   const titles = blocks.flatMap((block) => ('notes' in block ? block.notes : []))
@@ -20,6 +20,6 @@ export async function previewTeaser(
 }
 
 /** The teaser for a real email: only the topics that an organizer has previewed. */
-export function approvedTeaser(event: { id: string; inviteTopics: string }, teaser: Teaser): Promise<MailBlock[]> {
+export function approvedTeaser(event: { id: string; inviteTopics: string }, teaser: TopicTeaser): Promise<MailBlock[]> {
   return teaser(event, (title) => event.inviteTopics.includes(hashOf(title)))
 }

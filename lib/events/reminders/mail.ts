@@ -9,7 +9,7 @@ import {
   rsvpFooterReason,
   rsvpForMail,
   subjectOf,
-  type Teaser,
+  type TopicTeaser,
 } from '#lib/events/mail-parts'
 import { rolesOf } from '#lib/events/roles/store'
 import { doingWords } from '#lib/events/roles/view'
@@ -25,7 +25,7 @@ import { untakeReminder } from './store.ts'
  * Reminders for guests with a seat, a week, a day and an hour before. Skipped if the event has since been moved or
  * canceled.
  */
-export const reminderMails = (teaser: Teaser): Pick<MailTemplates, 'event-reminder'> => ({
+export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-reminder'> => ({
   'event-reminder': async ({ rsvpId, reminder }, to) => {
     const rsvp = await rsvpForMail(rsvpId, to)
     if (rsvp?.status !== 'going' || rsvp.event.status !== 'published') return null
