@@ -114,7 +114,7 @@ export async function stopMessage(actor: Actor, id: string, eventId: string | nu
 }
 
 /** Saves, tests, sends or stops a message, for the API. */
-export async function actOnMessage(
+export async function runMessageAction(
   actor: Actor,
   { eventId, messageId: id }: { eventId: string; messageId: string },
   wish: MessageAction,

@@ -1,5 +1,5 @@
 import { changeMessage, readMessage } from '#lib/events/messages/api'
-import { actOnMessage } from '#lib/events/messages/commands'
+import { runMessageAction } from '#lib/events/messages/commands'
 import { getWrittenMessage } from '#lib/events/messages/queries-api'
 import { handle } from '#lib/http/handler/handle'
 import { runForActor } from '#lib/http/run-action'
@@ -9,5 +9,5 @@ export const GET = handle(readMessage, ({ actor, params, query }) => getWrittenM
 
 /** Saves, tests, sends or stops a message. */
 export const POST = handle(changeMessage, ({ actor, params, body }) =>
-  runForActor(actor, (organizer) => actOnMessage(organizer, params, body)),
+  runForActor(actor, (organizer) => runMessageAction(organizer, params, body)),
 )
