@@ -10,7 +10,7 @@ import { type Audience, audiences, type MessageState, noSuchMessage } from './ru
 import { countTags, type DeliveryCounts, type TagCount } from './store.ts'
 
 /** The messages about an event for the API, and whom a new one could reach. For organizers. */
-export async function getWrittenMessages(
+export async function getMessagesForApi(
   actor: Actor,
   eventId: string,
 ): Promise<Result<{ messages: ListedMessage[]; recipients: Record<Audience, number>; tags: TagCount[] }>> {

@@ -1,6 +1,6 @@
 import { listMessages } from '#lib/events/messages/api'
-import { getWrittenMessages } from '#lib/events/messages/queries-api'
+import { getMessagesForApi } from '#lib/events/messages/queries-api'
 import { handle } from '#lib/http/handler/handle'
 
 /** The messages about an event, and the possible audiences of a new one. */
-export const GET = handle(listMessages, ({ actor, params }) => getWrittenMessages(actor, params.eventId))
+export const GET = handle(listMessages, ({ actor, params }) => getMessagesForApi(actor, params.eventId))
