@@ -42,7 +42,7 @@ export type WrittenMessage = Record<Audience, boolean> & {
 }
 
 /** A message for the API, with the delivery status of its emails. For organizers. */
-export async function getWrittenMessage(
+export async function getMessageForApi(
   actor: Actor,
   { eventId, messageId: id }: { eventId: string; messageId: string },
   page: number,
