@@ -21,7 +21,7 @@ export async function getMessagesForApi(
 }
 
 /** A message for the API, with the same field names as a request to edit it. Blank fields are left out. */
-export type WrittenMessage = Record<Audience, boolean> & {
+export type ApiMessage = Record<Audience, boolean> & {
   id: string
   state: MessageState
   revision: number
@@ -46,7 +46,7 @@ export async function getMessageForApi(
   actor: Actor,
   { eventId, messageId: id }: { eventId: string; messageId: string },
   page: number,
-): Promise<Result<WrittenMessage>> {
+): Promise<Result<ApiMessage>> {
   const found = await getMessage(actor, { eventId, id, page })
   if (!found.ok) return found
   const { state, saved, when, outcome } = found.value
