@@ -5,7 +5,7 @@ import { findEvent } from '#lib/events/store'
 import { isId } from '#lib/ids'
 import type { MailFate } from '#lib/mail/rules'
 import { ok, organizersOnly, type Result } from '#lib/result'
-import { countEach, getMessage, getMessages, type ListedMessage } from './queries.ts'
+import { countAudiences, getMessage, getMessages, type ListedMessage } from './queries.ts'
 import { type Audience, audiences, type MessageState, noSuchMessage } from './rules.ts'
 import { countTags, type DeliveryCounts, type TagCount } from './store.ts'
 
@@ -16,7 +16,11 @@ export async function getMessagesForApi(
 ): Promise<Result<{ messages: ListedMessage[]; recipients: Record<Audience, number>; tags: TagCount[] }>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   if (!isId(eventId) || !(await findEvent(eventId))) return noSuchEvent()
-  const [messages, recipients, tags] = await Promise.all([getMessages(actor, eventId), countEach(eventId), countTags()])
+  const [messages, recipients, tags] = await Promise.all([
+    getMessages(actor, eventId),
+    countAudiences(eventId),
+    countTags(),
+  ])
   return ok({ messages, recipients, tags })
 }
 

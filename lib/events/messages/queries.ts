@@ -79,7 +79,7 @@ export async function getMessage(
   const message = await store.findMessage(id)
   if (message && message.eventId !== eventId) return missing()
   const state = message ? stateOf(message, new Date()) : 'draft'
-  const counts = await countEach(eventId)
+  const counts = await countAudiences(eventId)
   const tag = message && chosenIn(message.audience, 'tag')
   const tags = await store.countTags()
   const { timeZone } = event ?? (await getSite(actor))
@@ -106,7 +106,7 @@ export async function getMessage(
 }
 
 /** How many people a message to each audience would reach now. */
-export async function countEach(eventId: string | null): Promise<Record<Audience, number>> {
+export async function countAudiences(eventId: string | null): Promise<Record<Audience, number>> {
   const sizes = await Promise.all(audiences.map((each) => store.countAddressees(db(), eventId, [each])))
   return Object.fromEntries(audiences.map((each, at) => [each, sizes[at] ?? 0])) as Record<Audience, number>
 }
