@@ -41,7 +41,7 @@ export async function getMessages(actor: Actor, eventId: string | null): Promise
 }
 
 /** One recipient of a message, and what happened to the email. */
-export type Outcome = { id: string; recipient: string; fate: MailFate; reason: string | null }
+export type RecipientDelivery = { id: string; recipient: string; fate: MailFate; reason: string | null }
 
 /** A message with all that its page shows. `saved` is null until it is saved for the first time. */
 export type MessageView = {
@@ -62,7 +62,7 @@ export type MessageView = {
   counts: Record<Audience, number>
   /** The tags to choose from: all that are in use, plus the message's saved tag. */
   tags: store.TagCount[]
-  outcome: { counts: store.DeliveryCounts; rows: Outcome[]; page: number; pages: number } | null
+  outcome: { counts: store.DeliveryCounts; rows: RecipientDelivery[]; page: number; pages: number } | null
   /** The message as plain text, to post on other sites; null for events that are not public. */
   post: string | null
 }
