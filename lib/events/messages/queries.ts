@@ -16,7 +16,7 @@ import { paths } from '#lib/paths'
 import { ok, organizersOnly, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
 import { messageMail } from './mail.ts'
-import { type Audience, audiences, chosenIn, type MessageState, noSuchMessage, stateOf } from './rules.ts'
+import { type Audience, audienceFilterOf, audiences, type MessageState, noSuchMessage, stateOf } from './rules.ts'
 import * as store from './store.ts'
 
 /** A message in the list of an event’s messages. */
@@ -80,7 +80,7 @@ export async function getMessage(
   if (message && message.eventId !== eventId) return missing()
   const state = message ? stateOf(message, new Date()) : 'draft'
   const counts = await countAudiences(eventId)
-  const tag = message && chosenIn(message.audience, 'tag')
+  const tag = message && audienceFilterOf(message.audience, 'tag')
   const tags = await store.countTags()
   const { timeZone } = event ?? (await getSite(actor))
   const sendAt = message?.sendAt
@@ -91,7 +91,7 @@ export async function getMessage(
     saved: message && {
       ...message,
       tag,
-      pool: chosenIn(message.audience, 'pool'),
+      pool: audienceFilterOf(message.audience, 'pool'),
       mail: await messageMail(message, event),
     },
     when: sendAt ? { date: dayOf(sendAt, timeZone), time: formatTimeInput(sendAt, timeZone) } : null,

@@ -16,7 +16,7 @@ export function audienceOf(
 }
 
 /** Reads the value after `tag:` or `pool:` from a stored audience; null if there is none. */
-export function chosenIn(audience: readonly string[], what: 'tag' | 'pool'): string | null {
+export function audienceFilterOf(audience: readonly string[], what: 'tag' | 'pool'): string | null {
   return audience.find((each) => each.startsWith(`${what}:`))?.slice(what.length + 1) ?? null
 }
 

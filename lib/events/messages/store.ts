@@ -4,7 +4,7 @@ import { type EventStatus, type GuestMessage, Prisma } from '#lib/db/generated/c
 import { json } from '#lib/db/json'
 import { hasCheckIns, knownVisits } from '#lib/events/check-in/store-came'
 import { onWaitlistSql } from '#lib/events/guests/store-state'
-import { chosenIn } from './rules.ts'
+import { audienceFilterOf } from './rules.ts'
 
 /** Someone who gets a message, with the reason: an RSVP, a subscription, a tag, or none for guests of the last event. */
 export type Addressee = { email: string; rsvpId: string | null; subscriptionId: string | null; tagged: true | null }
@@ -37,13 +37,13 @@ const addresseesOf = (eventId: string | null, audience: readonly string[]) => Pr
      FROM "Rsvp" r JOIN "Person" p ON p."id" = r."personId"
     WHERE r."eventId" = ${eventId}::uuid AND p."removedAt" IS NULL
       AND (r."status" = 'going' AND 'going' = ANY(${audience}) OR ${onWaitlistSql('r')} AND 'waitlist' = ANY(${audience}))
-      AND ${isInPool(chosenIn(audience, 'pool'))}
+      AND ${isInPool(audienceFilterOf(audience, 'pool'))}
    UNION ALL
    SELECT p."email", NULL, NULL, false FROM ${cameLastTime(eventId)} c JOIN "Person" p ON p."id" = c."personId"
     WHERE 'last' = ANY(${audience}) AND p."removedAt" IS NULL AND ${isOpenToEmails}
    UNION ALL
    SELECT p."email", NULL, NULL, true FROM "Person" p
-    WHERE ${chosenIn(audience, 'tag')}::text = ANY(p."tags") AND p."removedAt" IS NULL AND ${isOpenToEmails}
+    WHERE ${audienceFilterOf(audience, 'tag')}::text = ANY(p."tags") AND p."removedAt" IS NULL AND ${isOpenToEmails}
    UNION ALL
    SELECT s."email", NULL, s."id", false FROM "Subscription" s WHERE 'subscribers' = ANY(${audience}) AND s."endedAt" IS NULL) a`
 
