@@ -11,7 +11,7 @@ import { enqueueMail, enqueueMails, mailBatch } from '#lib/mail/outbox'
 import { renderMarkdown } from '#lib/markdown/render'
 import { editedMeanwhile, fail, ok, organizersOnly, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
-import { audienceOf, judgeMessage, noSuchMessage, stateOf } from './rules.ts'
+import { audienceOf, judgeMessage, messageStateOf, noSuchMessage } from './rules.ts'
 import type { MessageAction, MessageInput } from './schema.ts'
 import * as store from './store.ts'
 
@@ -58,9 +58,9 @@ export async function writeMessage(actor: Actor, input: MessageInput): Promise<R
     const known = await store.lockMessage(tx, id)
     const now = await clockTimestamp(tx)
     if (known && known.eventId !== eventId) return noSuchEvent()
-    if (known && stateOf(known, now) !== 'draft') {
+    if (known && messageStateOf(known, now) !== 'draft') {
       const isRepeat = known.markdown === text.value.markdown && isSameSend(known, input, timeZone)
-      return isRepeat ? ok(null) : stateOf(known, now) === 'scheduled' ? isScheduled() : onItsWay()
+      return isRepeat ? ok(null) : messageStateOf(known, now) === 'scheduled' ? isScheduled() : onItsWay()
     }
     if (known && known.revision !== revision)
       return editedMeanwhile('saved this message', 'Saving again replaces theirs.')
@@ -104,7 +104,7 @@ export async function stopMessage(actor: Actor, id: string, eventId: string | nu
   return transaction(async (tx) => {
     const message = await store.lockMessage(tx, id)
     if (!message || message.eventId !== eventId) return noSuchMessage()
-    const state = stateOf(message, await clockTimestamp(tx))
+    const state = messageStateOf(message, await clockTimestamp(tx))
     if (state === 'draft') return ok(null)
     if (state !== 'scheduled') return onItsWay()
     await store.unscheduleMessage(tx, id)
@@ -137,7 +137,7 @@ function sendBatch(messageId: string): Promise<boolean> {
   return transaction(async (tx) => {
     const message = await store.lockMessage(tx, messageId)
     const now = await clockTimestamp(tx)
-    if (!message || stateOf(message, now) !== 'sending') return false
+    if (!message || messageStateOf(message, now) !== 'sending') return false
     const next = await store.listAddressees(tx, message, mailBatch)
     const published = message.event?.status === 'published' ? { published: true as const } : {}
     const mails = next.map((addressee) => ({

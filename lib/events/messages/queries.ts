@@ -16,7 +16,14 @@ import { paths } from '#lib/paths'
 import { ok, organizersOnly, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
 import { messageMail } from './mail.ts'
-import { type Audience, audienceFilterOf, audiences, type MessageState, noSuchMessage, stateOf } from './rules.ts'
+import {
+  type Audience,
+  audienceFilterOf,
+  audiences,
+  type MessageState,
+  messageStateOf,
+  noSuchMessage,
+} from './rules.ts'
 import * as store from './store.ts'
 
 /** A message in the list of an event’s messages. */
@@ -36,7 +43,7 @@ export async function getMessages(actor: Actor, eventId: string | null): Promise
   const found = await store.listMessages(eventId)
   return found.map((message) => {
     const { id, subject, sendAt, updatedAt, mailed } = message
-    return { id, subject, state: stateOf(message, now), at: sendAt ?? updatedAt, mailed }
+    return { id, subject, state: messageStateOf(message, now), at: sendAt ?? updatedAt, mailed }
   })
 }
 
@@ -78,7 +85,7 @@ export async function getMessage(
   if (!isId(id) || (eventId && !event)) return missing()
   const message = await store.findMessage(id)
   if (message && message.eventId !== eventId) return missing()
-  const state = message ? stateOf(message, new Date()) : 'draft'
+  const state = message ? messageStateOf(message, new Date()) : 'draft'
   const counts = await countAudiences(eventId)
   const tag = message && audienceFilterOf(message.audience, 'tag')
   const tags = await store.countTags()
