@@ -5,7 +5,7 @@ import { runForm } from '#app/run-form'
 import type { FormState } from '#components/desk/form-state.ts'
 import { stopMessage, writeMessage } from '#lib/events/messages/commands'
 import { getMessage } from '#lib/events/messages/queries'
-import { messageBody, messageChoice } from '#lib/events/messages/schema'
+import { messageBody, messageRef } from '#lib/events/messages/schema'
 import { paths } from '#lib/paths'
 
 // The timestamp gives each success its own URL, so that the page resets the form.
@@ -30,7 +30,7 @@ export async function write(_before: FormState, form: FormData): Promise<FormSta
 
 /** Makes a scheduled message a draft again. */
 export async function stop(_before: FormState, form: FormData): Promise<FormState> {
-  return runForm(form, messageChoice, {
+  return runForm(form, messageRef, {
     command: (actor, { id, eventId }) => stopMessage(actor, id, eventId),
     done: ({ id, eventId }) => done(eventId, id, 'message-stopped'),
   })

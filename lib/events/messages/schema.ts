@@ -43,7 +43,7 @@ export const messageBody = z.object({
 })
 export type MessageInput = z.output<typeof messageBody>
 
-export const messageChoice = z.object({ id, eventId })
+export const messageRef = z.object({ id, eventId })
 
 export const messageParams = z.object({ eventId: id, messageId: id })
 export const messageQuery = z.object({ page: pageNumber })
