@@ -154,7 +154,7 @@ function sendBatch(messageId: string): Promise<boolean> {
 }
 
 /** The payload fields that record why someone gets a message. */
-function reasonFor({ rsvpId, subscriptionId, tagged }: store.Addressee) {
+function reasonFor({ rsvpId, subscriptionId, tagged }: store.MessageRecipient) {
   if (rsvpId) return { rsvpId }
   if (subscriptionId) return { subscriptionId }
   return tagged ? { tagged } : {}

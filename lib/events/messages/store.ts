@@ -7,7 +7,12 @@ import { onWaitlistSql } from '#lib/events/guests/store-state'
 import { audienceFilterOf } from './rules.ts'
 
 /** Someone who gets a message, with the reason: an RSVP, a subscription, a tag, or none for guests of the last event. */
-export type Addressee = { email: string; rsvpId: string | null; subscriptionId: string | null; tagged: true | null }
+export type MessageRecipient = {
+  email: string
+  rsvpId: string | null
+  subscriptionId: string | null
+  tagged: true | null
+}
 
 // SQL: the person `p` has not unsubscribed from emails about new events.
 const isOpenToEmails = Prisma.sql`NOT has_unsubscribed(p."email")`
@@ -64,9 +69,9 @@ export async function countTags(): Promise<TagCount[]> {
 }
 
 /** The next batch of a message's recipients: those after `message.reached`, sorted by email address. */
-export async function listAddressees(tx: Tx, message: GuestMessage, limit: number): Promise<Addressee[]> {
+export async function listAddressees(tx: Tx, message: GuestMessage, limit: number): Promise<MessageRecipient[]> {
   const { eventId, audience, reached } = message
-  return tx.$queryRaw<Addressee[]>`
+  return tx.$queryRaw<MessageRecipient[]>`
     SELECT a."email", min(a."rsvpId"::text) AS "rsvpId", min(a."subscriptionId"::text) AS "subscriptionId",
            nullif(bool_and(a."tagged"), false) AS "tagged"
       FROM ${addresseesOf(eventId, audience)} WHERE a."email" COLLATE "C" > ${reached ?? ''}
