@@ -66,7 +66,9 @@ export async function writeMessage(actor: Actor, input: MessageInput): Promise<R
       return editedMeanwhile('saved this message', 'Saving again replaces theirs.')
     const audience = audienceOf(input)
     const possible =
-      intent === 'send' ? judgeMessage(event, audience, await store.countAddressees(tx, eventId, audience)) : ok(null)
+      intent === 'send'
+        ? judgeMessage(event, audience, await store.countMessageRecipients(tx, eventId, audience))
+        : ok(null)
     if (!possible.ok) return possible
     const sendAt = intent === 'send' ? timeToSend(input, timeZone, now) : ok(null)
     if (!sendAt.ok) return sendAt

@@ -114,7 +114,7 @@ export async function getMessage(
 
 /** How many people a message to each audience would reach now. */
 export async function countAudiences(eventId: string | null): Promise<Record<Audience, number>> {
-  const sizes = await Promise.all(audiences.map((each) => store.countAddressees(db(), eventId, [each])))
+  const sizes = await Promise.all(audiences.map((each) => store.countMessageRecipients(db(), eventId, [each])))
   return Object.fromEntries(audiences.map((each, at) => [each, sizes[at] ?? 0])) as Record<Audience, number>
 }
 

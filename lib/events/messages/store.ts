@@ -53,7 +53,11 @@ const addresseesOf = (eventId: string | null, audience: readonly string[]) => Pr
    SELECT s."email", NULL, s."id", false FROM "Subscription" s WHERE 'subscribers' = ANY(${audience}) AND s."endedAt" IS NULL) a`
 
 /** How many people a message would go to. No one is counted twice. */
-export async function countAddressees(tx: Tx, eventId: string | null, audience: readonly string[]): Promise<number> {
+export async function countMessageRecipients(
+  tx: Tx,
+  eventId: string | null,
+  audience: readonly string[],
+): Promise<number> {
   const rows = await tx.$queryRaw<{ count: number }[]>`
     SELECT count(DISTINCT a."email")::int AS count FROM ${addresseesOf(eventId, audience)}`
   return rows[0]?.count ?? 0

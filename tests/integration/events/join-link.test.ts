@@ -10,7 +10,7 @@ import { getGuests } from '#lib/events/guests/queries'
 import { guestListQuery } from '#lib/events/guests/schema'
 import { joinByLink } from '#lib/events/join/commands'
 import { getJoinLink, getMyJoinPath } from '#lib/events/join/queries'
-import { countAddressees } from '#lib/events/messages/store'
+import { countMessageRecipients } from '#lib/events/messages/store'
 import { getDeskEvent, getEvent } from '#lib/events/queries'
 import { getEventsPage } from '#lib/events/queries-lists'
 import { cancelAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
@@ -178,7 +178,7 @@ it('tells who came last time, or who had a seat if no one counted', async () => 
     (await getEvent(visitor, past.slug))?.came,
     (await getEventsPage(visitor, 'past', 1)).events[0]?.came,
     valued(await getDeskEvent(olga, past.id)).came,
-    await countAddressees(db(), next.id, ['last']),
+    await countMessageRecipients(db(), next.id, ['last']),
   ]
   const mark = (guest: Member, cameOnline: boolean) =>
     db().rsvp.updateMany({ where: { personId: guest.id }, data: { cameAt: new Date(), cameOnline } })

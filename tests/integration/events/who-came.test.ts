@@ -9,7 +9,7 @@ import type { Prisma } from '#lib/db/generated/client'
 import { invitationToken, linkRememberedSeat } from '#lib/events/announcements/invitation'
 import { feedbackExpiry, feedbackScope } from '#lib/events/feedback/rules'
 import { getGuests } from '#lib/events/guests/queries'
-import { countAddressees } from '#lib/events/messages/store'
+import { countMessageRecipients } from '#lib/events/messages/store'
 import { getEvent } from '#lib/events/queries'
 import { seatCookie } from '#lib/http/seat-cookie'
 import { newId } from '#lib/ids'
@@ -104,7 +104,7 @@ describe('the count', () => {
 })
 
 describe('people who came last time', () => {
-  const reached = async () => countAddressees(db(), (await anEvent()).id, ['last'])
+  const reached = async () => countMessageRecipients(db(), (await anEvent()).id, ['last'])
 
   it('are everyone with a seat and the members on the board, unless there were check-ins', async () => {
     const { event, olga, seated, close } = await aRunningEvent()

@@ -2,7 +2,7 @@ import { beforeEach, expect, it } from 'vitest'
 import { type Member, visitor } from '#lib/auth/actor'
 import { db, transaction } from '#lib/db/client'
 import { blockPerson, unblockPerson } from '#lib/events/commands-block'
-import { countAddressees } from '#lib/events/messages/store'
+import { countMessageRecipients } from '#lib/events/messages/store'
 import { newId } from '#lib/ids'
 import { allowAddress } from '#lib/mail/commands'
 import { removeSubscriber, subscribeConfirmed, unsubscribe } from '#lib/people/subscriptions/commands'
@@ -30,7 +30,7 @@ async function subscribe(email = ana.email): Promise<string> {
 /** Whether a message to subscribers and to Ana's tag would reach anyone. */
 async function isReached(): Promise<boolean> {
   await db().person.update({ where: { id: ana.id }, data: { tags: ['speaker'] } })
-  return (await countAddressees(db(), newId(), ['subscribers', 'tag:speaker'])) > 0
+  return (await countMessageRecipients(db(), newId(), ['subscribers', 'tag:speaker'])) > 0
 }
 
 const bounce = () => db().subscription.updateMany({ data: { endedAt: new Date(), undeliverable: true } })
