@@ -140,7 +140,7 @@ function sendBatch(messageId: string): Promise<boolean> {
     const message = await store.lockMessage(tx, messageId)
     const now = await clockTimestamp(tx)
     if (!message || messageStateOf(message, now) !== 'sending') return false
-    const next = await store.listAddressees(tx, message, mailBatch)
+    const next = await store.listMessageRecipients(tx, message, mailBatch)
     const published = message.event?.status === 'published' ? { published: true as const } : {}
     const mails = next.map((addressee) => ({
       kind: 'guest-message' as const,

@@ -73,7 +73,7 @@ export async function countTags(): Promise<TagCount[]> {
 }
 
 /** The next batch of a message's recipients: those after `message.reached`, sorted by email address. */
-export async function listAddressees(tx: Tx, message: GuestMessage, limit: number): Promise<MessageRecipient[]> {
+export async function listMessageRecipients(tx: Tx, message: GuestMessage, limit: number): Promise<MessageRecipient[]> {
   const { eventId, audience, reached } = message
   return tx.$queryRaw<MessageRecipient[]>`
     SELECT a."email", min(a."rsvpId"::text) AS "rsvpId", min(a."subscriptionId"::text) AS "subscriptionId",
