@@ -14,7 +14,7 @@ import {
 import { blockPerson, unblockPerson } from '#lib/events/commands-block'
 import { stopMessage, writeMessage } from '#lib/events/messages/commands'
 import { messageBody } from '#lib/events/messages/schema'
-import { chooseModerator, releaseModerator, withdrawInvitation } from '#lib/events/moderators/commands'
+import { assignModerator, releaseModerator, withdrawInvitation } from '#lib/events/moderators/commands'
 import { switchReminder } from '#lib/events/reminders/commands'
 import { changeOffer, planOffer } from '#lib/events/roles/planned-offers'
 import { type EventInput, eventBody } from '#lib/events/schema'
@@ -213,7 +213,7 @@ export const deskCommands: Record<string, () => Promise<Case>> = {
   },
   chooseModerator: async () => {
     const [{ id }, mo] = [await anEvent(), await aMember('Mo')]
-    const run = (actor: Actor) => chooseModerator(actor, id, mo.email)
+    const run = (actor: Actor) => assignModerator(actor, id, mo.email)
     return { run, act: 'moderator-chosen', subjectId: id, again: 'ok' }
   },
   releaseModerator: async () => {

@@ -48,7 +48,7 @@ export async function acceptInvitations(email: string): Promise<void> {
  * invited, and becomes a moderator on their first sign-in.
  * @param claimed - true when accepting a volunteer; refuses if they have withdrawn meanwhile
  */
-export async function chooseModerator(
+export async function assignModerator(
   actor: Actor,
   eventId: string,
   email: string,

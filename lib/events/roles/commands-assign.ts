@@ -3,7 +3,7 @@ import { isSelf } from '#lib/auth/actor'
 import { recordAct } from '#lib/auth/audit'
 import { type Tx, transaction } from '#lib/db/client'
 import type { Person } from '#lib/db/generated/client'
-import { chooseModerator, releaseModerator } from '#lib/events/moderators/commands'
+import { assignModerator, releaseModerator } from '#lib/events/moderators/commands'
 import { mayEditEvents } from '#lib/events/policy'
 import { noSuchEvent } from '#lib/events/rules'
 import { wrongField } from '#lib/events/rules-row'
@@ -30,7 +30,7 @@ export async function assignRole(
   { role, email, claimed }: Wish & { email: string },
 ): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
-  if (role === 'moderator') return chooseModerator(actor, eventId, email, claimed)
+  if (role === 'moderator') return assignModerator(actor, eventId, email, claimed)
   return transaction(async (tx) => {
     const person = await lockKnownPerson(tx, email)
     if (!person) return wrongField('email', 'No one here has that email address. Add them under Guests first.')

@@ -3,7 +3,7 @@ import { recordAct } from '#lib/auth/audit'
 import { allOrNothing, type Tx, transaction } from '#lib/db/client'
 import { limitConcurrency } from '#lib/db/concurrency'
 import { setNamed } from '#lib/events/guests/store-names'
-import { chooseModerator } from '#lib/events/moderators/commands'
+import { assignModerator } from '#lib/events/moderators/commands'
 import { mayEditEvents } from '#lib/events/policy'
 import { admitGuest } from '#lib/events/rsvp/commands-admit'
 import { judgeOpen, noSuchEvent } from '#lib/events/rules'
@@ -24,7 +24,7 @@ import * as store from './store.ts'
  */
 export async function claimRole(actor: Actor, eventId: string, role: EventRole): Promise<Result<null>> {
   if (actor.kind !== 'member') return signInFirst()
-  if (role === 'moderator' && mayEditEvents(actor)) return chooseModerator(actor, eventId, actor.email)
+  if (role === 'moderator' && mayEditEvents(actor)) return assignModerator(actor, eventId, actor.email)
   // A refusal rolls back, so that the member isn't left on the waitlist.
   return limitConcurrency(() =>
     allOrNothing<null>(async (tx) => {

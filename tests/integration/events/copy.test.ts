@@ -4,7 +4,7 @@ import { copyValues } from '#components/events/edit/event-values.ts'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { createEvent, publishEvent } from '#lib/events/commands'
-import { chooseModerator } from '#lib/events/moderators/commands'
+import { assignModerator } from '#lib/events/moderators/commands'
 import { saveCover } from '#lib/events/pictures/commands'
 import { getDeskCover, getPhoto } from '#lib/events/pictures/queries'
 import { copiedFrom } from '#lib/events/pictures/schema'
@@ -63,7 +63,7 @@ it('copies all that an organizer set up for an event, but none of its people and
   valued(await rsvpAsMember(ana, id))
   valued(await claimRole(ana, id, 'host'))
   await db().event.update({ where: { id }, data: { approves: true } })
-  valued(await chooseModerator(olga, id, mo.email))
+  valued(await assignModerator(olga, id, mo.email))
   expect(await getAccess(ana, id)).toMatchObject({ doorCode: 'QX-7788' })
 
   const made = await copy(olga, id)

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { type Actor, type Member, visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { createEvent, editEvent, publishEvent } from '#lib/events/commands'
-import { chooseModerator, releaseModerator } from '#lib/events/moderators/commands'
+import { assignModerator, releaseModerator } from '#lib/events/moderators/commands'
 import { getDeskEvent, getEvent } from '#lib/events/queries'
 import { getEventsJson, getEventsPage } from '#lib/events/queries-lists'
 import { getGuestList } from '#lib/events/queries-organizers'
@@ -251,14 +251,14 @@ it('is for organizers; moderators can see the RSVPs', async () => {
     expect(await createEvent(actor, input())).toMatchObject(refused)
     expect(await editEvent(actor, id, 1, input())).toMatchObject(refused)
     expect(await publishEvent(actor, id)).toMatchObject(refused)
-    expect(await chooseModerator(actor, id, mia.email)).toMatchObject(refused)
+    expect(await assignModerator(actor, id, mia.email)).toMatchObject(refused)
     expect(await releaseModerator(actor, id, mia.id)).toMatchObject(refused)
   }
   expect(await getDeskEvent(visitor, id)).toMatchObject({ failure: { kind: 'unauthenticated' } })
   expect(await getDeskEvent(mia, id)).toMatchObject(refused)
 
-  valued(await chooseModerator(olga, id, mia.email))
-  valued(await chooseModerator(olga, id, mia.email))
+  valued(await assignModerator(olga, id, mia.email))
+  valued(await assignModerator(olga, id, mia.email))
   await db().event.update({ where: { id }, data: { status: 'draft' } })
   expect(await getDeskEvent(mia, id)).toMatchObject(refused)
   expect(await getDeskEvent(olga, id)).toMatchObject({ value: { moderators: [{ name: 'Mia' }] } })

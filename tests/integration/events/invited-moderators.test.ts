@@ -4,7 +4,7 @@ import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import {
   acceptInvitations,
-  chooseModerator,
+  assignModerator,
   releaseModerator,
   withdrawInvitation,
 } from '#lib/events/moderators/commands'
@@ -21,7 +21,7 @@ const email = 'new@example.org'
 
 it('makes someone a moderator when they first sign in, after an email that says so', async () => {
   const [olga, event] = [await aMember('Olga', 'organizer'), await anEvent()]
-  for (const _twice of [1, 2]) valued(await chooseModerator(olga, event.id, email))
+  for (const _twice of [1, 2]) valued(await assignModerator(olga, event.id, email))
   expect(await getInvitedModerators(olga, event.id)).toEqual([email])
   expect(await getInvitedModerators(visitor, event.id)).toEqual([])
   await deliver()
@@ -36,7 +36,7 @@ it('makes someone a moderator when they first sign in, after an email that says 
 
 it('makes no one a moderator whose invitation an organizer withdrew', async () => {
   const [olga, event] = [await aMember('Olga', 'organizer'), await anEvent()]
-  valued(await chooseModerator(olga, event.id, email))
+  valued(await assignModerator(olga, event.id, email))
   const nora = await aMember('New')
   expect(codeOf(await withdrawInvitation(nora, event.id, email))).toBe('organizers-only')
   for (const _twice of [1, 2]) valued(await withdrawInvitation(olga, event.id, email))
@@ -46,9 +46,9 @@ it('makes no one a moderator whose invitation an organizer withdrew', async () =
 
 it('deletes the invitation with the role, so that a released moderator stays released', async () => {
   const [olga, event] = [await aMember('Olga', 'organizer'), await anEvent()]
-  valued(await chooseModerator(olga, event.id, email))
+  valued(await assignModerator(olga, event.id, email))
   const nora = await aMember('New')
-  valued(await chooseModerator(olga, event.id, email))
+  valued(await assignModerator(olga, event.id, email))
   valued(await releaseModerator(olga, event.id, nora.id))
   await acceptInvitations(email)
   expect(await getModerated(nora)).toEqual([])
@@ -60,7 +60,7 @@ it('lists upcoming published events in the settings of their moderator, soonest 
   const sooner = await anEvent()
   const past = await anEvent({ startsAt: fromNow(-2 * day), endsAt: fromNow(-day) })
   const hidden = [await anEvent({ status: 'draft' }), await anEvent({ status: 'cancelled' }), past]
-  for (const { id } of [later, sooner, ...hidden]) valued(await chooseModerator(olga, id, mo.email))
+  for (const { id } of [later, sooner, ...hidden]) valued(await assignModerator(olga, id, mo.email))
   await anEvent()
   expect((await getModerated(mo)).map(({ id }) => id)).toEqual([sooner.id, later.id])
   expect(await getModerated(visitor)).toEqual([])
@@ -86,7 +86,7 @@ it('moves the invitation along when someone changes their email address', async 
 
 it('is accepted by signing in with a link from an email', async () => {
   const [olga, event] = [await aMember('Olga', 'organizer'), await anEvent()]
-  valued(await chooseModerator(olga, event.id, email))
+  valued(await assignModerator(olga, event.id, email))
   valued(await requestSignIn({ email }, 'a laptop'))
   await deliver()
   const token = tokenIn(

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest'
 import { publishEvent } from '#lib/events/commands'
-import { chooseModerator, releaseModerator } from '#lib/events/moderators/commands'
+import { assignModerator, releaseModerator } from '#lib/events/moderators/commands'
 import { setRole } from '#lib/people/commands'
 import { aMember, anEvent, day, fromNow, valued } from '#tests/support/factories'
 import { deliver, mailbox, queued } from '#tests/support/mails'
 
 it('emails new moderators the date, the link to join and the board', async () => {
   const [olga, mo, event] = [await aMember('Olga', 'organizer'), await aMember('Mo'), await anEvent()]
-  for (const _twice of [1, 2]) valued(await chooseModerator(olga, event.id, mo.email))
+  for (const _twice of [1, 2]) valued(await assignModerator(olga, event.id, mo.email))
   await deliver()
   const [mail, ...more] = await mailbox(mo.email)
   expect(more).toEqual([])
@@ -21,7 +21,7 @@ it('emails new moderators the date, the link to join and the board', async () =>
 it('emails the moderators of a draft again when it is published', async () => {
   const [olga, mo] = [await aMember('Olga', 'organizer'), await aMember('Mo')]
   const event = await anEvent({ status: 'draft' })
-  valued(await chooseModerator(olga, event.id, mo.email))
+  valued(await assignModerator(olga, event.id, mo.email))
   await deliver()
   expect((await mailbox(mo.email))[0]?.text).toContain('It isn’t published yet.')
   expect((await mailbox(mo.email))[0]?.text).not.toContain(`/events/${event.slug}`)
@@ -33,7 +33,7 @@ it('emails the moderators of a draft again when it is published', async () => {
 it('explains to moderators who publishes the notes of a past event', async () => {
   const [olga, mo] = [await aMember('Olga', 'organizer'), await aMember('Mo')]
   const event = await anEvent({ startsAt: fromNow(-2 * day), endsAt: fromNow(-day) })
-  valued(await chooseModerator(olga, event.id, mo.email))
+  valued(await assignModerator(olga, event.id, mo.email))
   await deliver()
   expect((await mailbox(mo.email))[0]?.text).toContain('an organizer publishes them')
 })
@@ -41,7 +41,7 @@ it('explains to moderators who publishes the notes of a past event', async () =>
 it('emails released moderators, but no one about their own actions', async () => {
   const [olga, mo, event] = [await aMember('Olga', 'organizer'), await aMember('Mo'), await anEvent()]
   for (const { email, id } of [mo, olga]) {
-    valued(await chooseModerator(olga, event.id, email))
+    valued(await assignModerator(olga, event.id, email))
     valued(await releaseModerator(olga, event.id, id))
   }
   expect(await queued()).toEqual(['moderator-chosen mo@example.org', 'moderator-released mo@example.org'])
@@ -51,7 +51,7 @@ it('emails released moderators, but no one about their own actions', async () =>
 
 it('asks someone without an account to sign in first', async () => {
   const [olga, event] = [await aMember('Olga', 'organizer'), await anEvent()]
-  valued(await chooseModerator(olga, event.id, 'new@example.org'))
+  valued(await assignModerator(olga, event.id, 'new@example.org'))
   await deliver()
   const [mail] = await mailbox('new@example.org')
   expect(mail?.subject).toBe('You’re moderating: Coffee Chat')

@@ -3,7 +3,7 @@ import { visitor } from '#lib/auth/actor'
 import { actorOf, sessionCookie } from '#lib/auth/session'
 import { db } from '#lib/db/client'
 import { blockPerson, unblockPerson } from '#lib/events/commands-block'
-import { chooseModerator } from '#lib/events/moderators/commands'
+import { assignModerator } from '#lib/events/moderators/commands'
 import { getPersonAtDesk } from '#lib/events/queries-people'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { newId } from '#lib/ids'
@@ -44,7 +44,7 @@ it('gives their seats at upcoming events to the waitlist, for good, and keeps pa
 
 it('takes away the events that they moderate, with an audit entry for each; reinstated, they are a member', async () => {
   const [olga, mia, event] = [await aMember('Olga', 'organizer'), await aMember('Mia'), await anEvent()]
-  valued(await chooseModerator(olga, event.id, mia.email))
+  valued(await assignModerator(olga, event.id, mia.email))
   valued(await blockPerson(olga, mia.id))
   valued(await unblockPerson(olga, mia.id))
   expect(await db().eventModerator.count()).toBe(0)
@@ -75,13 +75,13 @@ it('needs an organizer and a known person', async () => {
 it('makes no removed person a moderator, also not for after they are reinstated', async () => {
   const [olga, mia, event] = [await aMember('Olga', 'organizer'), await aMember('Mia'), await anEvent()]
   valued(await blockPerson(olga, mia.id))
-  expect(await chooseModerator(olga, event.id, mia.email)).toMatchObject({
+  expect(await assignModerator(olga, event.id, mia.email)).toMatchObject({
     failure: { fields: { email: [expect.stringContaining('blocked')] } },
   })
   valued(await unblockPerson(olga, mia.id))
   expect(await db().eventModerator.count()).toBe(0)
-  valued(await chooseModerator(olga, event.id, mia.email))
-  await Promise.all([blockPerson(olga, mia.id), chooseModerator(olga, event.id, mia.email)])
+  valued(await assignModerator(olga, event.id, mia.email))
+  await Promise.all([blockPerson(olga, mia.id), assignModerator(olga, event.id, mia.email)])
   expect(await db().eventModerator.count()).toBe(0)
 })
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { type Member, visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { chooseModerator } from '#lib/events/moderators/commands'
+import { assignModerator } from '#lib/events/moderators/commands'
 import { setRole } from '#lib/people/commands'
 import { forgetMe } from '#lib/privacy/commands'
 import { getOwnData } from '#lib/privacy/queries'
@@ -50,7 +50,7 @@ it("includes organizers' notes on reports, and the boards' log of their actions"
 it("shows organizers' actions about a person, without their names", async () => {
   const [olga, mia, event] = [await aMember('Olga', 'organizer'), await aMember('Mia'), await anEvent()]
   valued(await setRole(olga, { personId: mia.id, role: 'organizer' }))
-  valued(await chooseModerator(olga, event.id, mia.email))
+  valued(await assignModerator(olga, event.id, mia.email))
   valued(await setRole(olga, { personId: (await aMember('Bo')).id, role: 'organizer' }))
   const data = valued(await getOwnData(mia))
   expect(data.whatWasDoneAboutYouAtTheDesk).toMatchObject([
