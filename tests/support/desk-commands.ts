@@ -14,7 +14,7 @@ import {
 import { blockPerson, unblockPerson } from '#lib/events/commands-block'
 import { stopMessage, writeMessage } from '#lib/events/messages/commands'
 import { messageBody } from '#lib/events/messages/schema'
-import { assignModerator, releaseModerator, withdrawInvitation } from '#lib/events/moderators/commands'
+import { assignModerator, unassignModerator, withdrawInvitation } from '#lib/events/moderators/commands'
 import { switchReminder } from '#lib/events/reminders/commands'
 import { changeOffer, planOffer } from '#lib/events/roles/planned-offers'
 import { type EventInput, eventBody } from '#lib/events/schema'
@@ -219,7 +219,7 @@ export const deskCommands: Record<string, () => Promise<Case>> = {
   releaseModerator: async () => {
     const [{ id: eventId }, { id: personId }] = [await anEvent(), await aPerson('Mo')]
     await db().eventModerator.create({ data: { eventId, personId } })
-    const run = (actor: Actor) => releaseModerator(actor, eventId, personId)
+    const run = (actor: Actor) => unassignModerator(actor, eventId, personId)
     return { run, act: 'moderator-released', subjectId: eventId, again: 'ok' }
   },
   withdrawInvitation: async () => {

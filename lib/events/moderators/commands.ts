@@ -82,7 +82,7 @@ export async function assignModerator(
 }
 
 /** Removes a moderator. Idempotent. */
-export async function releaseModerator(actor: Actor, eventId: string, personId: string): Promise<Result<null>> {
+export async function unassignModerator(actor: Actor, eventId: string, personId: string): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   return transaction(async (tx) => {
     const person = await lockPerson(tx, personId)

@@ -3,7 +3,7 @@ import { isSelf } from '#lib/auth/actor'
 import { recordAct } from '#lib/auth/audit'
 import { type Tx, transaction } from '#lib/db/client'
 import type { Person } from '#lib/db/generated/client'
-import { assignModerator, releaseModerator } from '#lib/events/moderators/commands'
+import { assignModerator, unassignModerator } from '#lib/events/moderators/commands'
 import { mayEditEvents } from '#lib/events/policy'
 import { noSuchEvent } from '#lib/events/rules'
 import { wrongField } from '#lib/events/rules-row'
@@ -60,7 +60,7 @@ export async function removeRole(
     return ok(person !== null && (await takeRole(tx, actor, seats, person, role)))
   })
   if (!done.ok) return done
-  return role === 'moderator' && !done.value ? releaseModerator(actor, eventId, personId) : ok(null)
+  return role === 'moderator' && !done.value ? unassignModerator(actor, eventId, personId) : ok(null)
 }
 
 /** Gives a role on behalf of an organizer, and emails the person. Person and event must be locked. Idempotent. */

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { type Actor, type Member, visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { createEvent, editEvent, publishEvent } from '#lib/events/commands'
-import { assignModerator, releaseModerator } from '#lib/events/moderators/commands'
+import { assignModerator, unassignModerator } from '#lib/events/moderators/commands'
 import { getDeskEvent, getEvent } from '#lib/events/queries'
 import { getEventsJson, getEventsPage } from '#lib/events/queries-lists'
 import { getGuestList } from '#lib/events/queries-organizers'
@@ -252,7 +252,7 @@ it('is for organizers; moderators can see the RSVPs', async () => {
     expect(await editEvent(actor, id, 1, input())).toMatchObject(refused)
     expect(await publishEvent(actor, id)).toMatchObject(refused)
     expect(await assignModerator(actor, id, mia.email)).toMatchObject(refused)
-    expect(await releaseModerator(actor, id, mia.id)).toMatchObject(refused)
+    expect(await unassignModerator(actor, id, mia.id)).toMatchObject(refused)
   }
   expect(await getDeskEvent(visitor, id)).toMatchObject({ failure: { kind: 'unauthenticated' } })
   expect(await getDeskEvent(mia, id)).toMatchObject(refused)
@@ -265,7 +265,7 @@ it('is for organizers; moderators can see the RSVPs', async () => {
   valued(await publishEvent(olga, id))
   expect(await getDeskEvent(mia, id)).toMatchObject({ value: { moderators: [{ name: 'Mia' }] } })
   expect(await editEvent(mia, id, 1, input())).toMatchObject(refused)
-  valued(await releaseModerator(olga, id, mia.id))
+  valued(await unassignModerator(olga, id, mia.id))
   expect(await getDeskEvent(mia, id)).toMatchObject(refused)
 })
 

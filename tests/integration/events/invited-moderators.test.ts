@@ -5,7 +5,7 @@ import { db } from '#lib/db/client'
 import {
   acceptInvitations,
   assignModerator,
-  releaseModerator,
+  unassignModerator,
   withdrawInvitation,
 } from '#lib/events/moderators/commands'
 import { getInvitedModerators, getModerated } from '#lib/events/moderators/queries'
@@ -49,7 +49,7 @@ it('deletes the invitation with the role, so that a released moderator stays rel
   valued(await assignModerator(olga, event.id, email))
   const nora = await aMember('New')
   valued(await assignModerator(olga, event.id, email))
-  valued(await releaseModerator(olga, event.id, nora.id))
+  valued(await unassignModerator(olga, event.id, nora.id))
   await acceptInvitations(email)
   expect(await getModerated(nora)).toEqual([])
 })

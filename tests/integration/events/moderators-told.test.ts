@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { publishEvent } from '#lib/events/commands'
-import { assignModerator, releaseModerator } from '#lib/events/moderators/commands'
+import { assignModerator, unassignModerator } from '#lib/events/moderators/commands'
 import { setRole } from '#lib/people/commands'
 import { aMember, anEvent, day, fromNow, valued } from '#tests/support/factories'
 import { deliver, mailbox, queued } from '#tests/support/mails'
@@ -42,7 +42,7 @@ it('emails released moderators, but no one about their own actions', async () =>
   const [olga, mo, event] = [await aMember('Olga', 'organizer'), await aMember('Mo'), await anEvent()]
   for (const { email, id } of [mo, olga]) {
     valued(await assignModerator(olga, event.id, email))
-    valued(await releaseModerator(olga, event.id, id))
+    valued(await unassignModerator(olga, event.id, id))
   }
   expect(await queued()).toEqual(['moderator-chosen mo@example.org', 'moderator-released mo@example.org'])
   await deliver()
