@@ -30,7 +30,7 @@ export async function withdrawInvitation(actor: Actor, eventId: string, email: s
  * Makes someone a moderator of the events that they were invited to moderate. Called when they sign in by email; an
  * RSVP link does not prove enough, since emails get forwarded.
  */
-export async function acceptInvitations(email: string): Promise<void> {
+export async function acceptModeratorInvitations(email: string): Promise<void> {
   await transaction(async (tx) => {
     const person = await lockKnownPerson(tx, email)
     if (!person || person.removedAt) return

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import {
-  acceptInvitations,
+  acceptModeratorInvitations,
   assignModerator,
   unassignModerator,
   withdrawInvitation,
@@ -29,7 +29,7 @@ it('makes someone a moderator when they first sign in, after an email that says 
 
   const nora = await aMember('New')
   expect((await getEvent(nora, event.slug))?.moderates).toBe(false)
-  for (const _twice of [1, 2]) await acceptInvitations(email)
+  for (const _twice of [1, 2]) await acceptModeratorInvitations(email)
   expect((await getEvent(nora, event.slug))?.moderates).toBe(true)
   expect(await getInvitedModerators(olga, event.id)).toEqual([])
 })
@@ -40,7 +40,7 @@ it('makes no one a moderator whose invitation an organizer withdrew', async () =
   const nora = await aMember('New')
   expect(codeOf(await withdrawInvitation(nora, event.id, email))).toBe('organizers-only')
   for (const _twice of [1, 2]) valued(await withdrawInvitation(olga, event.id, email))
-  await acceptInvitations(email)
+  await acceptModeratorInvitations(email)
   expect(await getModerated(nora)).toEqual([])
 })
 
@@ -50,7 +50,7 @@ it('deletes the invitation with the role, so that a released moderator stays rel
   const nora = await aMember('New')
   valued(await assignModerator(olga, event.id, email))
   valued(await unassignModerator(olga, event.id, nora.id))
-  await acceptInvitations(email)
+  await acceptModeratorInvitations(email)
   expect(await getModerated(nora)).toEqual([])
 })
 

@@ -1,6 +1,6 @@
 import { knownCookie } from '#lib/auth/known'
 import { sessionCookie } from '#lib/auth/session'
-import { acceptInvitations } from '#lib/events/moderators/commands'
+import { acceptModeratorInvitations } from '#lib/events/moderators/commands'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { paths } from '#lib/paths'
 import { signInWithLink } from '#lib/people/api'
@@ -19,7 +19,7 @@ export const POST = handleForm(
     const done = await signInByLink(body, request.headers.get('user-agent') ?? '')
     if (!done.ok) return done
     const { to, sessionId, email } = done.value
-    await acceptInvitations(email)
+    await acceptModeratorInvitations(email)
     return ok({ to, json: {}, cookies: [await sessionCookie(sessionId), knownCookie(email)] })
   },
 )

@@ -2,7 +2,7 @@ import { knownCookie } from '#lib/auth/known'
 import { findProvider, finishOAuth, forgetPending, type PendingSignIn, pendingSignIn } from '#lib/auth/oauth'
 import { sessionCookie } from '#lib/auth/session'
 import type { SignInProvider } from '#lib/env'
-import { acceptInvitations } from '#lib/events/moderators/commands'
+import { acceptModeratorInvitations } from '#lib/events/moderators/commands'
 import { browserOf } from '#lib/http/browser'
 import { keepDraft } from '#lib/http/handler/drafts'
 import { handle } from '#lib/http/handler/handle'
@@ -63,7 +63,7 @@ export const GET = handle(finishProviderSignIn, async ({ params, query, request,
     return reply(303, [forgetPending()], `${done.value.link}?draft=${draft}`)
   }
   const { sessionId, email, to: next } = done.value
-  await acceptInvitations(email)
+  await acceptModeratorInvitations(email)
   return reply(303, [forgetPending(), await sessionCookie(sessionId), knownCookie(email)], next)
 })
 
