@@ -14,7 +14,7 @@ import {
 import { blockPerson, unblockPerson } from '#lib/events/commands-block'
 import { stopMessage, writeMessage } from '#lib/events/messages/commands'
 import { messageBody } from '#lib/events/messages/schema'
-import { assignModerator, unassignModerator, withdrawInvitation } from '#lib/events/moderators/commands'
+import { assignModerator, unassignModerator, withdrawModeratorInvitation } from '#lib/events/moderators/commands'
 import { switchReminder } from '#lib/events/reminders/commands'
 import { changeOffer, planOffer } from '#lib/events/roles/planned-offers'
 import { type EventInput, eventBody } from '#lib/events/schema'
@@ -225,7 +225,7 @@ export const deskCommands: Record<string, () => Promise<Case>> = {
   withdrawInvitation: async () => {
     const [{ id }, email] = [await anEvent(), 'new@example.org']
     await db().moderatorInvitation.create({ data: { eventId: id, email } })
-    const run = (actor: Actor) => withdrawInvitation(actor, id, email)
+    const run = (actor: Actor) => withdrawModeratorInvitation(actor, id, email)
     return { run, act: 'moderator-released', subjectId: id, again: 'ok' }
   },
   setRole: async () => {

@@ -16,7 +16,7 @@ import * as store from './store.ts'
 import { addInvitation, removeInvitation } from './store.ts'
 
 /** Deletes the invitation of a moderator who has not signed in yet. Idempotent. */
-export async function withdrawInvitation(actor: Actor, eventId: string, email: string): Promise<Result<null>> {
+export async function withdrawModeratorInvitation(actor: Actor, eventId: string, email: string): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   return transaction(async (tx) => {
     const detail = { personId: null }

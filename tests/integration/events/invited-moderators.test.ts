@@ -6,7 +6,7 @@ import {
   acceptModeratorInvitations,
   assignModerator,
   unassignModerator,
-  withdrawInvitation,
+  withdrawModeratorInvitation,
 } from '#lib/events/moderators/commands'
 import { getInvitedModerators, getModerated } from '#lib/events/moderators/queries'
 import { getEvent } from '#lib/events/queries'
@@ -38,8 +38,8 @@ it('makes no one a moderator whose invitation an organizer withdrew', async () =
   const [olga, event] = [await aMember('Olga', 'organizer'), await anEvent()]
   valued(await assignModerator(olga, event.id, email))
   const nora = await aMember('New')
-  expect(codeOf(await withdrawInvitation(nora, event.id, email))).toBe('organizers-only')
-  for (const _twice of [1, 2]) valued(await withdrawInvitation(olga, event.id, email))
+  expect(codeOf(await withdrawModeratorInvitation(nora, event.id, email))).toBe('organizers-only')
+  for (const _twice of [1, 2]) valued(await withdrawModeratorInvitation(olga, event.id, email))
   await acceptModeratorInvitations(email)
   expect(await getModerated(nora)).toEqual([])
 })

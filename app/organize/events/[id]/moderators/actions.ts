@@ -3,7 +3,7 @@
 import { z } from 'zod'
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/desk/form-state.ts'
-import { withdrawInvitation } from '#lib/events/moderators/commands'
+import { withdrawModeratorInvitation } from '#lib/events/moderators/commands'
 import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
 import { roleAssignment, roleRemoval } from '#lib/events/roles/schema'
 import { moderatorBody } from '#lib/events/schema'
@@ -35,7 +35,7 @@ export async function remove(_before: FormState, form: FormData): Promise<FormSt
 /** Withdraws the invitation of a moderator who has never signed in. */
 export async function uninvite(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, Invitation, {
-    command: (actor, { id, email }) => withdrawInvitation(actor, id, email),
+    command: (actor, { id, email }) => withdrawModeratorInvitation(actor, id, email),
     done: ({ id }) => showDone(paths.organizeModerators(id), 'released'),
   })
 }

@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { withdrawInvitation } from '#lib/events/moderators/commands'
+import { withdrawModeratorInvitation } from '#lib/events/moderators/commands'
 import { changeEventRoles, listEventRoles } from '#lib/events/roles/api'
 import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
 import { getDeskRoles } from '#lib/events/roles/queries'
@@ -13,7 +13,9 @@ export const GET = handle(listEventRoles, ({ actor, params }) => getDeskRoles(ac
 
 function act(actor: Actor, eventId: string, wish: RoleAction): Promise<Result<null>> {
   if (wish.action === 'assign') return assignRole(actor, eventId, wish)
-  return wish.action === 'remove' ? removeRole(actor, eventId, wish) : withdrawInvitation(actor, eventId, wish.email)
+  return wish.action === 'remove'
+    ? removeRole(actor, eventId, wish)
+    : withdrawModeratorInvitation(actor, eventId, wish.email)
 }
 
 /** Gives someone a role, takes it back, or withdraws an invitation. */
