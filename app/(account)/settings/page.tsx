@@ -18,7 +18,7 @@ import { calendarLinks } from '#lib/calendar/subscribe'
 import { currentZoneName } from '#lib/date-format'
 import { zoneOptions } from '#lib/dates'
 import { env } from '#lib/env'
-import { getModerated } from '#lib/events/moderators/queries'
+import { getModeratedEvents } from '#lib/events/moderators/queries'
 import { getMyRsvps, getRegularSeries } from '#lib/events/queries'
 import { paths } from '#lib/paths'
 import { getCalendarToken } from '#lib/people/calendar/queries'
@@ -45,7 +45,7 @@ export default async function SettingsPage(): Promise<ReactNode> {
   const [rsvps, series, moderated, sessions, waiting, subscribed, findable, site, token] = await Promise.all([
     getMyRsvps(actor),
     getRegularSeries(actor),
-    getModerated(actor),
+    getModeratedEvents(actor),
     getSessions(actor),
     getWaitingAddress(actor),
     getSubscribed(actor),

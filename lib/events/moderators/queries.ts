@@ -2,7 +2,7 @@ import { type Actor, isOrganizer } from '#lib/auth/actor'
 import * as store from './store.ts'
 
 /** The upcoming events that the actor moderates. */
-export async function getModerated(actor: Actor): Promise<store.ModeratedEvent[]> {
+export async function getModeratedEvents(actor: Actor): Promise<store.ModeratedEvent[]> {
   return actor.kind === 'member' ? store.listModerated(actor.id) : []
 }
 

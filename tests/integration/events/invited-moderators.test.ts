@@ -8,7 +8,7 @@ import {
   unassignModerator,
   withdrawModeratorInvitation,
 } from '#lib/events/moderators/commands'
-import { getInvitedModerators, getModerated } from '#lib/events/moderators/queries'
+import { getInvitedModerators, getModeratedEvents } from '#lib/events/moderators/queries'
 import { getEvent } from '#lib/events/queries'
 import { withContext } from '#lib/http/context'
 import { answerAddressChange, requestAddressChange } from '#lib/people/address/commands'
@@ -41,7 +41,7 @@ it('makes no one a moderator whose invitation an organizer withdrew', async () =
   expect(codeOf(await withdrawModeratorInvitation(nora, event.id, email))).toBe('organizers-only')
   for (const _twice of [1, 2]) valued(await withdrawModeratorInvitation(olga, event.id, email))
   await acceptModeratorInvitations(email)
-  expect(await getModerated(nora)).toEqual([])
+  expect(await getModeratedEvents(nora)).toEqual([])
 })
 
 it('deletes the invitation with the role, so that a released moderator stays released', async () => {
@@ -51,7 +51,7 @@ it('deletes the invitation with the role, so that a released moderator stays rel
   valued(await assignModerator(olga, event.id, email))
   valued(await unassignModerator(olga, event.id, nora.id))
   await acceptModeratorInvitations(email)
-  expect(await getModerated(nora)).toEqual([])
+  expect(await getModeratedEvents(nora)).toEqual([])
 })
 
 it('lists upcoming published events in the settings of their moderator, soonest first', async () => {
@@ -62,8 +62,8 @@ it('lists upcoming published events in the settings of their moderator, soonest 
   const hidden = [await anEvent({ status: 'draft' }), await anEvent({ status: 'cancelled' }), past]
   for (const { id } of [later, sooner, ...hidden]) valued(await assignModerator(olga, id, mo.email))
   await anEvent()
-  expect((await getModerated(mo)).map(({ id }) => id)).toEqual([sooner.id, later.id])
-  expect(await getModerated(visitor)).toEqual([])
+  expect((await getModeratedEvents(mo)).map(({ id }) => id)).toEqual([sooner.id, later.id])
+  expect(await getModeratedEvents(visitor)).toEqual([])
   expect(await db().eventModerator.count()).toBe(5)
 })
 
