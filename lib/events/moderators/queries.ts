@@ -3,7 +3,7 @@ import * as store from './store.ts'
 
 /** The upcoming events that the actor moderates. */
 export async function getModeratedEvents(actor: Actor): Promise<store.ModeratedEvent[]> {
-  return actor.kind === 'member' ? store.listModerated(actor.id) : []
+  return actor.kind === 'member' ? store.listModeratedEvents(actor.id) : []
 }
 
 /** The addresses of invited moderators who have not signed in yet. For organizers. */

@@ -26,7 +26,7 @@ export async function listInvited(eventId: string): Promise<string[]> {
 export type ModeratedEvent = { id: string; slug: string; title: string; startsAt: Date; timeZone: string }
 
 /** The published events that a person moderates and that are not over, soonest first. */
-export async function listModerated(personId: string): Promise<ModeratedEvent[]> {
+export async function listModeratedEvents(personId: string): Promise<ModeratedEvent[]> {
   return db().event.findMany({
     where: { moderators: { some: { personId } }, status: 'published', overAt: { gt: new Date() } },
     select: { id: true, slug: true, title: true, startsAt: true, timeZone: true },
