@@ -8,5 +8,5 @@ export async function getModeratedEvents(actor: Actor): Promise<store.ModeratedE
 
 /** The addresses of invited moderators who have not signed in yet. For organizers. */
 export async function getInvitedModerators(actor: Actor, eventId: string): Promise<string[]> {
-  return isOrganizer(actor) ? store.listInvited(eventId) : []
+  return isOrganizer(actor) ? store.listInvitedModerators(eventId) : []
 }

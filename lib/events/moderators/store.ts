@@ -18,7 +18,7 @@ export async function takeInvitations(tx: Tx, email: string): Promise<string[]> 
 }
 
 /** The addresses of invited moderators who have not signed in yet. */
-export async function listInvited(eventId: string): Promise<string[]> {
+export async function listInvitedModerators(eventId: string): Promise<string[]> {
   const rows = await db().moderatorInvitation.findMany({ where: { eventId }, orderBy: { email: 'asc' } })
   return rows.map(({ email }) => email)
 }
