@@ -1,5 +1,5 @@
 import { changeEventCover } from '#lib/events/pictures/api'
-import { actOnCover, shuffleCover } from '#lib/events/pictures/commands'
+import { runCoverAction, shuffleCover } from '#lib/events/pictures/commands'
 import { handle } from '#lib/http/handler/handle'
 import { runForActor } from '#lib/http/run-action'
 
@@ -8,6 +8,6 @@ export const POST = handle(changeEventCover, ({ actor, params, body }) =>
   runForActor(actor, (organizer) =>
     body.action === 'shuffle'
       ? shuffleCover(organizer, params.eventId)
-      : actOnCover(organizer, { of: 'event', id: params.eventId }, body),
+      : runCoverAction(organizer, { of: 'event', id: params.eventId }, body),
   ),
 )
