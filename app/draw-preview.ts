@@ -1,6 +1,6 @@
 import { type LinkPreviewContent, LinkPreviewImage } from '#components/ui/picture.tsx'
 import { visitor } from '#lib/auth/actor'
-import { getCoverCopy } from '#lib/events/pictures/queries'
+import { getCoverImage } from '#lib/events/pictures/queries'
 import { tableOf } from '#lib/events/pictures/view'
 import { drawTable } from '#lib/events/pictures/view-table'
 import type { EventView } from '#lib/events/view'
@@ -23,7 +23,7 @@ export function answerWithPreview(
 ): Promise<Response> {
   const table = event ? tableOf(event) : { accent: facts.accent ?? null, seed: 0, number: null }
   const draw = async () => {
-    const cover = photo ? await getPhotoCopy(visitor, photo) : event?.cover && (await getCoverCopy(visitor, event.id))
+    const cover = photo ? await getPhotoCopy(visitor, photo) : event?.cover && (await getCoverImage(visitor, event.id))
     const logo = await getPreviewLogo(visitor)
     return LinkPreviewImage(facts, cover ? { logo, cover } : { logo, table: drawTable(table, 'preview') })
   }

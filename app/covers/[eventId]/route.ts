@@ -1,5 +1,5 @@
 import { visitor } from '#lib/auth/actor'
-import { getCoverCopy } from '#lib/events/pictures/queries'
+import { getCoverImage } from '#lib/events/pictures/queries'
 import { unexpected } from '#lib/http/handler/handle'
 import { answerWithFile } from '#lib/http/stored-file'
 import { noPicture } from '#lib/images/link-preview'
@@ -9,7 +9,7 @@ type Context = { params: Promise<{ eventId: string }> }
 /** The cover in emails. Its URL names the event, so that sent emails still have a picture after it is replaced. */
 export async function GET(request: Request, { params }: Context): Promise<Response> {
   try {
-    const cover = await getCoverCopy(visitor, (await params).eventId)
+    const cover = await getCoverImage(visitor, (await params).eventId)
     return cover ? answerWithFile(request, { ...cover, kept: 'asked' }) : noPicture()
   } catch (error) {
     return unexpected(error)

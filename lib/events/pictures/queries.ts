@@ -49,7 +49,10 @@ export async function getCovers(actor: Actor, eventId: string): Promise<CoveredE
  * An event’s cover for emails and link previews: the uploaded one as JPEG, or the generated one as PNG. `version`
  * changes when the cover does. Null if the actor may not see the event.
  */
-export async function getCoverCopy(actor: Actor, eventId: string): Promise<(PictureCopy & { version: string }) | null> {
+export async function getCoverImage(
+  actor: Actor,
+  eventId: string,
+): Promise<(PictureCopy & { version: string }) | null> {
   const event = await getCovers(actor, eventId)
   if (!event) return null
   const version = (event.cover?.url ?? tableUrl(tableOf(event))).split('/').at(-1) ?? ''

@@ -6,7 +6,7 @@ import { db } from '#lib/db/client'
 import { createEvent, editEvent, publishEvent } from '#lib/events/commands'
 import { coverAndVenueBody } from '#lib/events/form/schema'
 import { shuffleCover } from '#lib/events/pictures/commands'
-import { getCoverCopy } from '#lib/events/pictures/queries'
+import { getCoverImage } from '#lib/events/pictures/queries'
 import { tableCount } from '#lib/events/pictures/view-colors'
 import { anyEventBody } from '#lib/events/schema'
 import { createSeries } from '#lib/events/series/commands'
@@ -57,12 +57,12 @@ it('keeps a cover when its event moves, until an organizer shuffles it', async (
 it('gives emails a PNG file once the event is published, and a new one after Shuffle', async () => {
   const olga = await aMember('Olga', 'organizer')
   const { id } = await anEvent({ status: 'draft' })
-  expect(await getCoverCopy(visitor, id)).toBeNull()
+  expect(await getCoverImage(visitor, id)).toBeNull()
   valued(await publishEvent(olga, id))
-  const copy = await getCoverCopy(visitor, id)
+  const copy = await getCoverImage(visitor, id)
   expect(await sharp(copy?.bytes).metadata()).toMatchObject({ format: 'png', width: 1140, height: 600 })
   valued(await shuffleCover(olga, id))
-  expect((await getCoverCopy(visitor, id))?.version).not.toBe(copy?.version)
+  expect((await getCoverImage(visitor, id))?.version).not.toBe(copy?.version)
 })
 
 it('gives the events of an earlier release covers, with the accent for the latest', async () => {

@@ -4,7 +4,7 @@ import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { createEvent, editEvent, publishEvent } from '#lib/events/commands'
 import { removeCover, saveCover } from '#lib/events/pictures/commands'
-import { getCoverCopy, getDeskCover, getPhoto, getPicture } from '#lib/events/pictures/queries'
+import { getCoverImage, getDeskCover, getPhoto, getPicture } from '#lib/events/pictures/queries'
 import { getEvent } from '#lib/events/queries'
 import { eventBody } from '#lib/events/schema'
 import { createSeries, editSeries } from '#lib/events/series/commands'
@@ -53,7 +53,7 @@ it('shows a cover picture with its event: to organizers first, to everyone once 
   expect(await sharp((await getPicture(visitor, id, 'small'))?.bytes).metadata()).toMatchObject({ height: 800 })
   const { events } = JSON.parse(await readEventsJson({ drafts: false, limit: 10, cursor: null }))
   expect(events).toMatchObject([{ cover }])
-  expect(await getCoverCopy(visitor, event.id)).toMatchObject({ type: 'image/jpeg' })
+  expect(await getCoverImage(visitor, event.id)).toMatchObject({ type: 'image/jpeg' })
 })
 
 it('replaces and removes a cover picture, and deletes the old file', async () => {
