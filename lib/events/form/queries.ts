@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { getCovers, getDeskCover, getPhoto } from '#lib/events/pictures/queries'
+import { getCovers, getDeskCover, getVenuePhoto } from '#lib/events/pictures/queries'
 import type { CoverOwner } from '#lib/events/pictures/schema'
 import { type Table, tableOf } from '#lib/events/pictures/view'
 import { getVenue } from '#lib/events/venue/queries'
@@ -22,7 +22,7 @@ export async function getCoverAndVenue(
   place: string | null | undefined,
 ): Promise<SavedCoverAndVenue> {
   const cover = owner && (await getDeskCover(actor, owner))
-  const [venue, photo] = place ? [await getVenue(actor, place), await getPhoto(actor, { place })] : [null, null]
+  const [venue, photo] = place ? [await getVenue(actor, place), await getVenuePhoto(actor, { place })] : [null, null]
   const texts = Object.entries({
     coverAlt: cover?.alt,
     photoAlt: photo?.alt,

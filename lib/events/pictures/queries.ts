@@ -17,7 +17,7 @@ export async function getDeskCover(actor: Actor, owner: CoverOwner): Promise<Pic
 }
 
 /** The photo of an event’s place; null if there is none. */
-export async function getPhoto(_actor: Actor, event: { place: string | null }): Promise<PictureView | null> {
+export async function getVenuePhoto(_actor: Actor, event: { place: string | null }): Promise<PictureView | null> {
   return event.place === null ? null : store.readPhoto(event.place)
 }
 

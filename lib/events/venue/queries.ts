@@ -1,6 +1,6 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { findJoinPath } from '#lib/events/join/queries'
-import { getPhoto } from '#lib/events/pictures/queries'
+import { getVenuePhoto } from '#lib/events/pictures/queries'
 import { mayEditEvents } from '#lib/events/policy'
 import type { RsvpLinkView } from '#lib/events/queries'
 import { noSuchEvent } from '#lib/events/rules'
@@ -30,7 +30,7 @@ export async function getWrittenPlace(actor: Actor, eventId: string): Promise<Re
   const event = isId(eventId) ? await findEvent(eventId) : null
   if (!event) return noSuchEvent()
   const venue = event.place === null ? null : await readVenue(event.place)
-  const photo = await getPhoto(actor, event)
+  const photo = await getVenuePhoto(actor, event)
   return ok({ place: event.place, directions: '', doorCode: null, revision: 0, ...venue, photo })
 }
 

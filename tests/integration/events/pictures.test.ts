@@ -4,7 +4,7 @@ import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { createEvent, editEvent, publishEvent } from '#lib/events/commands'
 import { removeCover, saveCover } from '#lib/events/pictures/commands'
-import { getCoverImage, getDeskCover, getPhoto, getPicture } from '#lib/events/pictures/queries'
+import { getCoverImage, getDeskCover, getPicture, getVenuePhoto } from '#lib/events/pictures/queries'
 import { getEvent } from '#lib/events/queries'
 import { eventBody } from '#lib/events/schema'
 import { createSeries, editSeries } from '#lib/events/series/commands'
@@ -114,20 +114,20 @@ it('saves a photo of the place with the directions, for all events there', async
     saveVenue(olga, { id: event.id, directions: 'The blue door.', ...change }, bytes)
   expect(await save({}, await red())).toMatchObject({ failure: { fields: { alt: [/what the photo shows/] } } })
   valued(await save({ alt: 'A blue door' }, await red()))
-  const photo = await getPhoto(visitor, next)
+  const photo = await getVenuePhoto(visitor, next)
   expect(photo).toMatchObject({ alt: 'A blue door', width: 60, height: 40 })
   expect(await getPicture(visitor, idOf(photo), 'small')).toMatchObject({ isPublic: true })
   valued(await save({ alt: 'The blue door' }))
-  expect(await getPhoto(visitor, next)).toEqual({ ...photo, alt: 'The blue door' })
+  expect(await getVenuePhoto(visitor, next)).toEqual({ ...photo, alt: 'The blue door' })
 
   const { revision } = await db().event.findUniqueOrThrow({ where: { id: event.id } })
   const corrected = 'Room 5, 12 Main St'
   valued(
     await editEvent(olga, event.id, revision, eventBody.parse({ ...details, place: corrected }), { samePlace: true }),
   )
-  expect(await getPhoto(visitor, { place: corrected })).toEqual({ ...photo, alt: 'The blue door' })
+  expect(await getVenuePhoto(visitor, { place: corrected })).toEqual({ ...photo, alt: 'The blue door' })
   valued(await save({ removePhoto: true }))
-  expect(await getPhoto(visitor, { place: corrected })).toBeNull()
+  expect(await getVenuePhoto(visitor, { place: corrected })).toBeNull()
 })
 
 it('is for organizers', async () => {

@@ -15,7 +15,7 @@ import { getTopicsOf } from '#lib/board/queries'
 import { getCarryQuestions } from '#lib/board/queries-carry'
 import { env } from '#lib/env'
 import { isOnWaitlist } from '#lib/events/guests/rules'
-import { getPhoto } from '#lib/events/pictures/queries'
+import { getVenuePhoto } from '#lib/events/pictures/queries'
 import { getAddLinks, getRsvpLink } from '#lib/events/queries'
 import { reminderTime } from '#lib/events/reminders/rules'
 import { getDirections, getLinkAccess } from '#lib/events/venue/queries'
@@ -47,7 +47,7 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
   const access = await getLinkAccess(actor, link.value)
   const directions = access ? await getDirections(actor, attended) : ''
   const add = past ? null : await getAddLinks(actor, link.value)
-  const photo = access ? await getPhoto(actor, attended) : null
+  const photo = access ? await getVenuePhoto(actor, attended) : null
   const confirmed = state !== 'unconfirmed'
   const soon = reminderTime('hour', new Date(event.startsAt)) <= new Date()
   const joinUrl = soon && !past ? (access?.joinUrl ?? null) : null

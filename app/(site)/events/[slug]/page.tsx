@@ -32,7 +32,7 @@ import { getTopicsAndGuests } from '#lib/board/queries-gathering'
 import { env } from '#lib/env'
 import { getRememberedSeat } from '#lib/events/announcements/invitation'
 import { getMyJoinPath } from '#lib/events/join/queries'
-import { getPhoto } from '#lib/events/pictures/queries'
+import { getVenuePhoto } from '#lib/events/pictures/queries'
 import { getDeskEvent, getEvent, getMyRsvpLink } from '#lib/events/queries'
 import { getEventRoles, getTalks } from '#lib/events/roles/queries'
 import { getMyUndo } from '#lib/events/rsvp/queries-undo'
@@ -120,7 +120,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
     event.mine || event.moderates || isOrganizer(actor) ? getAccess(actor, event.id) : null,
     getMyJoinPath(actor, event),
     over ? '' : getDirections(actor, asAttended(event)),
-    over ? null : getPhoto(actor, asAttended(event)),
+    over ? null : getVenuePhoto(actor, asAttended(event)),
     getEventRoles(actor, event.id),
     over ? null : getMyUndo(actor, event),
     getTalks(actor, found),
