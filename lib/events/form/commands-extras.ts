@@ -1,7 +1,7 @@
 import { clockTimestamp, type Tx } from '#lib/db/client'
 import { writeCover } from '#lib/events/pictures/commands'
 import type { CoverOwner } from '#lib/events/pictures/schema'
-import { changeSeed, findCover } from '#lib/events/pictures/store'
+import { findCover, updateCoverSeed } from '#lib/events/pictures/store'
 import { wrongField } from '#lib/events/rules-row'
 import { saveVenueRow } from '#lib/events/venue/store'
 import { paths } from '#lib/paths'
@@ -24,7 +24,7 @@ export async function saveCoverAndVenue(
       return wrongField(name, 'We no longer have that upload. Choose the picture again.')
   }
   const { coverSeed } = extras
-  if (coverSeed && owner.of === 'event') await changeSeed(tx, owner.id, () => coverSeed)
+  if (coverSeed && owner.of === 'event') await updateCoverSeed(tx, owner.id, () => coverSeed)
   const cover = await changeCover(tx, owner, extras)
   return cover.ok && place ? changeVenue(tx, place, extras) : cover
 }

@@ -45,7 +45,7 @@ export async function shuffleCover(actor: Actor, id: string): Promise<Result<nul
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   return transaction(async (tx) => {
     if (!(await store.lockEvent(tx, id))) return noSuchEvent()
-    await store.changeSeed(tx, id, shuffled)
+    await store.updateCoverSeed(tx, id, shuffled)
     await recordAct(tx, actor, { act: 'event-edited', subject: 'event', subjectId: id, detail: { moved: false } })
     return ok(null)
   })

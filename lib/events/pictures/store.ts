@@ -34,7 +34,7 @@ export async function readCovers(id: string): Promise<(CoveredEvent & { isDraft:
 }
 
 /** Changes the seed of a locked event’s generated cover. */
-export async function changeSeed(tx: Tx, id: string, change: (seed: number) => number): Promise<void> {
+export async function updateCoverSeed(tx: Tx, id: string, change: (seed: number) => number): Promise<void> {
   const { coverSeed } = await tx.event.findUniqueOrThrow({ where: { id }, select: { coverSeed: true } })
   const data = { coverSeed: change(coverSeed), updatedAt: await clockTimestamp(tx) }
   await tx.event.update({ where: { id }, data, select: { id: true } })
