@@ -18,7 +18,7 @@ export async function getDeskCover(actor: Actor, owner: CoverOwner): Promise<Pic
 
 /** The photo of an event’s place; null if there is none. */
 export async function getVenuePhoto(_actor: Actor, event: { place: string | null }): Promise<PictureView | null> {
-  return event.place === null ? null : store.readPhoto(event.place)
+  return event.place === null ? null : store.readVenuePhoto(event.place)
 }
 
 /** A stored picture. If no public page shows it, only organizers and the editors of notes that contain it get it. */

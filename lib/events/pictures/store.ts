@@ -58,7 +58,7 @@ export async function readCover({ of, id }: CoverOwner, use: 'page' | 'form' = '
 }
 
 /** The photo of a place. */
-export async function readPhoto(place: string): Promise<PictureView | null> {
+export async function readVenuePhoto(place: string): Promise<PictureView | null> {
   const [row] = await db().$queryRaw<{ photo: PictureView | null }[]>`
     SELECT ${pictureJson(Prisma.sql`v."photoId"`, Prisma.sql`v."photoAlt"`)} AS "photo"
       FROM "Venue" v WHERE v."place" = ${place}`

@@ -2,7 +2,7 @@ import type { Actor } from '#lib/auth/actor'
 import { recordAct } from '#lib/auth/audit'
 import { clockTimestamp, type Tx, transaction } from '#lib/db/client'
 import { prepareUpload } from '#lib/events/pictures/commands'
-import { readPhoto } from '#lib/events/pictures/store'
+import { readVenuePhoto } from '#lib/events/pictures/store'
 import { mayEditEvents } from '#lib/events/policy'
 import { noSuchEvent } from '#lib/events/rules'
 import { wrongField } from '#lib/events/rules-row'
@@ -47,7 +47,7 @@ export async function saveVenue(
 export async function writePlace(actor: Actor, id: string, { picture, ...place }: PlaceInput): Promise<Result<null>> {
   const upload = Uint8Array.from(Buffer.from(picture ?? '', 'base64'))
   const event = upload.length === 0 && place.alt === undefined ? await findEvent(id) : null
-  const photo = event?.place ? await readPhoto(event.place) : null
+  const photo = event?.place ? await readVenuePhoto(event.place) : null
   return saveVenue(actor, { ...place, id, alt: place.alt ?? photo?.alt }, upload)
 }
 
@@ -62,7 +62,7 @@ async function readChange(
   if (removePhoto) return ok({ picture: 'none', alt: '' })
   const picture = await prepareUpload(upload)
   if (!picture.ok) return picture
-  if (!picture.value && !(await readPhoto(place))) return ok(null)
+  if (!picture.value && !(await readVenuePhoto(place))) return ok(null)
   return alt
     ? ok({ picture: picture.value ?? 'same', alt })
     : wrongField('alt', 'Say what the photo shows, for people who can’t see it.')
