@@ -4,7 +4,7 @@ import { defaultAccent } from '#lib/site/rules-accent'
 type Oklch = readonly [lightness: number, chroma: number, hue: number]
 
 /** The colors of a generated cover, as hex codes. */
-export type TableColors = {
+export type CoverColors = {
   top: string
   /** Shadows, and the background pattern. */
   shade: string
@@ -94,7 +94,7 @@ function topsOf(accent: Oklch): Oklch[] {
 }
 
 /** The colors of the generated cover with this seed. The first background in the cycle is the site's accent color. */
-export function tableColors(accent: string | null, seed: number): TableColors {
+export function tableColors(accent: string | null, seed: number): CoverColors {
   const rim = accent ?? defaultAccent
   const tops = topsOf(toOklch(rim))
   const at = seed % tableCount

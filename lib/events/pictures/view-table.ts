@@ -1,5 +1,5 @@
 import { type Table, tableSize } from './view.ts'
-import { type TableColors, tableColors } from './view-colors.ts'
+import { type CoverColors, tableColors } from './view-colors.ts'
 import { cup, type Dice, largeThings, mug, note, numberThing, smallThings, type Thing } from './view-things.ts'
 
 // The origin is the center of the cover. Every crop shows the full height, and at least the central square.
@@ -61,7 +61,7 @@ function suitsEdges(one: Placed, zone: Zone): boolean {
 }
 
 /** Places a cover's items so that none touch. The important ones are placed first, in the central square. */
-export function setTable({ seed, number }: Table, colors: TableColors): Placed[] {
+export function setTable({ seed, number }: Table, colors: CoverColors): Placed[] {
   const dice = diceOf(seed)
   const { between, pick } = dice
   const placed: Placed[] = []

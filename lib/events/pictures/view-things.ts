@@ -1,4 +1,4 @@
-import type { TableColors } from './view-colors.ts'
+import type { CoverColors } from './view-colors.ts'
 
 // The items on a generated cover, as SVG. Each is drawn around the origin, for a cover that is 400 units high.
 
@@ -18,7 +18,7 @@ export type Thing = {
   body: string
 }
 
-type Draw = (dice: Dice, colors: TableColors) => Thing
+type Draw = (dice: Dice, colors: CoverColors) => Thing
 
 const [white, china, dent, ink, steel] = ['#fff', '#f8f6f1', '#e7e2d8', '#222a40', '#cfd6e0']
 const [coffee, crema, milk, crust, baked] = ['#47281a', '#b97a45', '#fbeedb', '#e9a650', '#c47a2e']
@@ -309,7 +309,7 @@ const digits = [
 ]
 
 /** The event's number, such as "#4", as an item of the cover. */
-export function numberThing(number: string, { ink: color }: TableColors): Thing {
+export function numberThing(number: string, { ink: color }: CoverColors): Thing {
   const width = 52 + number.length * 55 - 19
   const scale = Math.min(1.05, 230 / width)
   const signs = times(number.length, (at) =>
