@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { cx } from '#components/ui/cx.ts'
 import { type CoveredEvent, tableOf, tableSize, tableUrl } from '#lib/events/pictures/view'
-import { tableColors } from '#lib/events/pictures/view-colors'
+import { coverColors } from '#lib/events/pictures/view-colors'
 import { type PictureView, srcsetOf } from '#lib/site/pictures/view'
 
 // Every event has a picture: its uploaded cover, or else a generated one. `EventView` satisfies `CoveredEvent`.
@@ -79,4 +79,4 @@ export function CoverTint({ event }: { event: CoveredEvent }): ReactNode {
   )
 }
 
-const topOf = ({ generatedCover: { accent, seed } }: CoveredEvent) => tableColors(accent, seed).top
+const topOf = ({ generatedCover: { accent, seed } }: CoveredEvent) => coverColors(accent, seed).top

@@ -94,7 +94,7 @@ function topsOf(accent: Oklch): Oklch[] {
 }
 
 /** The colors of the generated cover with this seed. The first background in the cycle is the site's accent color. */
-export function tableColors(accent: string | null, seed: number): CoverColors {
+export function coverColors(accent: string | null, seed: number): CoverColors {
   const rim = accent ?? defaultAccent
   const tops = topsOf(toOklch(rim))
   const at = seed % tableCount

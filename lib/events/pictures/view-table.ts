@@ -1,5 +1,5 @@
 import { type Table, tableSize } from './view.ts'
-import { type CoverColors, tableColors } from './view-colors.ts'
+import { type CoverColors, coverColors } from './view-colors.ts'
 import { cup, type Dice, largeThings, mug, note, numberThing, smallThings, type Thing } from './view-things.ts'
 
 // The origin is the center of the cover. Every crop shows the full height, and at least the central square.
@@ -130,7 +130,7 @@ const frames = {
 /** Draws a generated cover, a café table seen from above, as SVG. The same input always gives the same SVG. */
 export function drawTable(table: Table, use: keyof typeof frames = 'cover'): string {
   const { left, width, height, clearUntil } = frames[use]
-  const colors = tableColors(table.accent, table.seed)
+  const colors = coverColors(table.accent, table.seed)
   const placed = setTable(table, colors).filter(({ x }) => x > clearUntil)
   const at = ({ x, y, angle, scale }: Placed, offset: number, inner: string) =>
     `<g transform="translate(${x + offset} ${y + Math.round(offset * 1.3)}) rotate(${angle}) scale(${scale})">${inner}</g>`

@@ -3,7 +3,7 @@ import sharp from 'sharp'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
-import { tableColors } from '#lib/events/pictures/view-colors'
+import { coverColors } from '#lib/events/pictures/view-colors'
 import { answerWithPicture } from '#lib/images/link-preview'
 import { anEvent } from '#tests/support/factories'
 import { GET as pictureOfEvent } from '../../../app/(site)/events/[slug]/picture.png/route.ts'
@@ -49,7 +49,7 @@ describe('link previews', () => {
         .raw()
         .toBuffer()
       const colors = pixels.toString('hex').match(/.{6}/g) ?? []
-      const top = tableColors(null, 9001).top.slice(1)
+      const top = coverColors(null, 9001).top.slice(1)
       expect(colors.filter((color) => color === top).length).toBeGreaterThan(30_000)
     }
   })

@@ -5,7 +5,7 @@ import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
 import { EventCover } from '#components/events/event-cover.tsx'
 import { largestSeed, shuffled, tableNamed, tableOf, tableUrl } from '#lib/events/pictures/view'
-import { tableColors, tableCount } from '#lib/events/pictures/view-colors'
+import { coverColors, tableCount } from '#lib/events/pictures/view-colors'
 import { drawTable, roomBetween, setTable } from '#lib/events/pictures/view-table'
 
 const upTo = (count: number) => Array.from({ length: count }, (_, at) => at)
@@ -28,11 +28,11 @@ it.each(['1a48bc-9', 'red-9.svg', '1a48bc-9-<b>.svg', '1a48bc-9-1234567.svg'])('
 )
 
 it.each(accents)('has nine different colors for %s, the accent first, and draws each', (accent) => {
-  const tops = upTo(tableCount).map((seed) => tableColors(accent, seed).top)
+  const tops = upTo(tableCount).map((seed) => coverColors(accent, seed).top)
   expect(tops[0]).toBe(accent)
   expect(new Set(tops).size).toBe(tableCount)
   for (const seed of upTo(tableCount)) {
-    const { others, papers } = tableColors(accent, seed)
+    const { others, papers } = coverColors(accent, seed)
     expect(Math.min(others.length, papers.length)).toBeGreaterThan(0)
     expect(drawTable({ accent, seed, number: '1234' })).not.toMatch(/undefined|NaN/)
   }
@@ -41,7 +41,7 @@ it.each(accents)('has nine different colors for %s, the accent first, and draws 
 it('lets no two things touch, and fills the square', () => {
   for (const seed of upTo(60)) {
     const number = [null, '7', '04', '128', '123456'][seed % 5] ?? null
-    const things = setTable({ accent: null, seed, number }, tableColors(null, seed))
+    const things = setTable({ accent: null, seed, number }, coverColors(null, seed))
     const rooms = things.flatMap((one, at) => things.slice(0, at).map((other) => roomBetween(one, other)))
     expect(Math.min(...rooms), `seed ${seed}`).toBeGreaterThan(0)
     expect(things.filter(({ x }) => Math.abs(x) < 200).length, `seed ${seed}`).toBeGreaterThan(3)
@@ -50,7 +50,7 @@ it('lets no two things touch, and fills the square', () => {
 
 it('shuffles to another color, also from the last seed', () => {
   for (const seed of [9, 17, largestSeed])
-    expect(tableColors(null, shuffled(seed)).top).not.toBe(tableColors(null, seed).top)
+    expect(coverColors(null, shuffled(seed)).top).not.toBe(coverColors(null, seed).top)
   expect(shuffled(largestSeed)).toBe(1)
 })
 
