@@ -19,7 +19,7 @@ export type CoverColors = {
 }
 
 /** How many background colors generated covers have. prisma/sql/covers.sql has the same number. */
-export const tableCount = 9
+export const coverColorCount = 9
 
 /** Tomato, teal, mustard, violet, pink, leaf green and sky blue, ordered so that adjacent colors contrast. */
 const guests: readonly Oklch[] = [
@@ -97,7 +97,7 @@ function topsOf(accent: Oklch): Oklch[] {
 export function coverColors(accent: string | null, seed: number): CoverColors {
   const rim = accent ?? defaultAccent
   const tops = topsOf(toOklch(rim))
-  const at = seed % tableCount
+  const at = seed % coverColorCount
   const [lightness, chroma, hue] = tops[at] ?? toOklch(rim)
   const standsOut = ([l, , h]: Oklch) => Math.abs(l - lightness) > 0.22 || apart(h, hue) > 70
   return {

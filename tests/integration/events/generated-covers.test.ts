@@ -7,7 +7,7 @@ import { createEvent, editEvent, publishEvent } from '#lib/events/commands'
 import { coverAndVenueBody } from '#lib/events/form/schema'
 import { shuffleCover } from '#lib/events/pictures/commands'
 import { getCoverImage } from '#lib/events/pictures/queries'
-import { tableCount } from '#lib/events/pictures/view-colors'
+import { coverColorCount } from '#lib/events/pictures/view-colors'
 import { anyEventBody } from '#lib/events/schema'
 import { createSeries } from '#lib/events/series/commands'
 import { aMember, anEvent, codeOf, valued } from '#tests/support/factories'
@@ -24,7 +24,7 @@ const typed = {
 const input = (change: object = {}) => anyEventBody.parse({ ...typed, ...change })
 const seedOf = async (id: string) => (await db().event.findUniqueOrThrow({ where: { id } })).coverSeed
 const colors = async () =>
-  (await db().event.findMany({ orderBy: { startsAt: 'asc' } })).map(({ coverSeed }) => coverSeed % tableCount)
+  (await db().event.findMany({ orderBy: { startsAt: 'asc' } })).map(({ coverSeed }) => coverSeed % coverColorCount)
 
 it('gives the first event the accent, and neighbors different colors: in a series, on one day, and in a copy', async () => {
   const olga = await aMember('Olga', 'organizer')
@@ -33,7 +33,7 @@ it('gives the first event the accent, and neighbors different colors: in a serie
   valued(await createEvent(olga, input(), id))
   valued(await createSeries(olga, seriesInput({ ahead: '6' })))
   valued(await createEvent(olga, input({ startTime: '08:00' })))
-  expect(new Set(await colors()).size).toBe(tableCount)
+  expect(new Set(await colors()).size).toBe(coverColorCount)
   for (const date of ['2099-07-08', '2099-07-10', '2099-07-16']) valued(await createEvent(olga, input({ date })))
   const all = await colors()
   expect(all.filter((color, at) => all.slice(at + 1, at + 4).includes(color))).toEqual([])

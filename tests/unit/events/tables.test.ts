@@ -5,7 +5,7 @@ import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
 import { EventCover } from '#components/events/event-cover.tsx'
 import { largestSeed, shuffled, tableNamed, tableOf, tableUrl } from '#lib/events/pictures/view'
-import { coverColors, tableCount } from '#lib/events/pictures/view-colors'
+import { coverColorCount, coverColors } from '#lib/events/pictures/view-colors'
 import { drawTable, roomBetween, setTable } from '#lib/events/pictures/view-table'
 
 const upTo = (count: number) => Array.from({ length: count }, (_, at) => at)
@@ -28,10 +28,10 @@ it.each(['1a48bc-9', 'red-9.svg', '1a48bc-9-<b>.svg', '1a48bc-9-1234567.svg'])('
 )
 
 it.each(accents)('has nine different colors for %s, the accent first, and draws each', (accent) => {
-  const tops = upTo(tableCount).map((seed) => coverColors(accent, seed).top)
+  const tops = upTo(coverColorCount).map((seed) => coverColors(accent, seed).top)
   expect(tops[0]).toBe(accent)
-  expect(new Set(tops).size).toBe(tableCount)
-  for (const seed of upTo(tableCount)) {
+  expect(new Set(tops).size).toBe(coverColorCount)
+  for (const seed of upTo(coverColorCount)) {
     const { others, papers } = coverColors(accent, seed)
     expect(Math.min(others.length, papers.length)).toBeGreaterThan(0)
     expect(drawTable({ accent, seed, number: '1234' })).not.toMatch(/undefined|NaN/)
