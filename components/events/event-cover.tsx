@@ -79,4 +79,4 @@ export function CoverTint({ event }: { event: CoveredEvent }): ReactNode {
   )
 }
 
-const topOf = ({ generatedCover: { accent, seed } }: CoveredEvent) => coverColors(accent, seed).top
+const topOf = ({ generatedCover: { accent, seed } }: CoveredEvent) => coverColors(accent, seed).background

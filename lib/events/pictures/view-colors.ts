@@ -5,7 +5,7 @@ type Oklch = readonly [lightness: number, chroma: number, hue: number]
 
 /** The colors of a generated cover, as hex codes. */
 export type CoverColors = {
-  top: string
+  background: string
   /** Shadows, and the background pattern. */
   shade: string
   /** The color of the event's number. */
@@ -101,7 +101,7 @@ export function coverColors(accent: string | null, seed: number): CoverColors {
   const [lightness, chroma, hue] = tops[at] ?? toOklch(rim)
   const standsOut = ([l, , h]: Oklch) => Math.abs(l - lightness) > 0.22 || apart(h, hue) > 70
   return {
-    top: at === 0 ? rim : toHex([lightness, chroma, hue]),
+    background: at === 0 ? rim : toHex([lightness, chroma, hue]),
     shade: toHex([lightness * 0.5, chroma * 0.75, darkHue(hue)]),
     ink: lightness > 0.72 ? toHex([0.27, Math.min(chroma, 0.07), darkHue(hue)]) : '#ffffff',
     rim,

@@ -136,7 +136,7 @@ export function drawTable(table: Table, use: keyof typeof frames = 'cover'): str
     `<g transform="translate(${x + offset} ${y + Math.round(offset * 1.3)}) rotate(${angle}) scale(${scale})">${inner}</g>`
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="${left} ${-height / 2} ${width} ${height}">`,
-    `<rect x="-600" y="-600" width="1200" height="1200" fill="${colors.top}"/>`,
+    `<rect x="-600" y="-600" width="1200" height="1200" fill="${colors.background}"/>`,
     `<g stroke="${colors.shade}">${patternOf(diceOf(-table.seed))}</g>`,
     '<g stroke-linecap="round" stroke-linejoin="round">',
     `<g fill="${colors.shade}" color="${colors.shade}" opacity=".42">`,

@@ -49,7 +49,7 @@ describe('link previews', () => {
         .raw()
         .toBuffer()
       const colors = pixels.toString('hex').match(/.{6}/g) ?? []
-      const top = coverColors(null, 9001).top.slice(1)
+      const top = coverColors(null, 9001).background.slice(1)
       expect(colors.filter((color) => color === top).length).toBeGreaterThan(30_000)
     }
   })

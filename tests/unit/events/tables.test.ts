@@ -28,7 +28,7 @@ it.each(['1a48bc-9', 'red-9.svg', '1a48bc-9-<b>.svg', '1a48bc-9-1234567.svg'])('
 )
 
 it.each(accents)('has nine different colors for %s, the accent first, and draws each', (accent) => {
-  const tops = upTo(coverColorCount).map((seed) => coverColors(accent, seed).top)
+  const tops = upTo(coverColorCount).map((seed) => coverColors(accent, seed).background)
   expect(tops[0]).toBe(accent)
   expect(new Set(tops).size).toBe(coverColorCount)
   for (const seed of upTo(coverColorCount)) {
@@ -50,7 +50,7 @@ it('lets no two things touch, and fills the square', () => {
 
 it('shuffles to another color, also from the last seed', () => {
   for (const seed of [9, 17, largestSeed])
-    expect(coverColors(null, shuffled(seed)).top).not.toBe(coverColors(null, seed).top)
+    expect(coverColors(null, shuffled(seed)).background).not.toBe(coverColors(null, seed).background)
   expect(shuffled(largestSeed)).toBe(1)
 })
 
