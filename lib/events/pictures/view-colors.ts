@@ -13,7 +13,7 @@ export type CoverColors = {
   /** The rims of cups, in the site's accent color. */
   rim: string
   /** Colors that contrast with the background. */
-  others: readonly string[]
+  contrasting: readonly string[]
   /** The sticky note colors that are visible on the background. */
   papers: readonly string[]
 }
@@ -105,7 +105,7 @@ export function coverColors(accent: string | null, seed: number): CoverColors {
     shade: toHex([lightness * 0.5, chroma * 0.75, darkHue(hue)]),
     ink: lightness > 0.72 ? toHex([0.27, Math.min(chroma, 0.07), darkHue(hue)]) : '#ffffff',
     rim,
-    others: guests.filter(standsOut).map(toHex),
+    contrasting: guests.filter(standsOut).map(toHex),
     papers: papers.filter((paper) => toOklch(paper)[0] - lightness > 0.13 || apart(toOklch(paper)[2], hue) > 45),
   }
 }

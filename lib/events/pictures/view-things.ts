@@ -63,7 +63,7 @@ const drinks = [
 const handle = box(44, -10, 36, 20, 10)
 
 /** An enamel cup on its saucer. */
-export const cup: Draw = ({ between, pick }, { rim, others }) => {
+export const cup: Draw = ({ between, pick }, { rim, contrasting: others }) => {
   const turn = `rotate(${between(0, 359)})`
   const saucer = pick([
     disc(76, china) + disc(62, dent),
@@ -78,7 +78,7 @@ export const cup: Draw = ({ between, pick }, { rim, others }) => {
 }
 
 /** A mug without a saucer. */
-export const mug: Draw = ({ between, pick }, { others }) => {
+export const mug: Draw = ({ between, pick }, { contrasting: others }) => {
   const outline = moved(`rotate(${between(-40, 40) + pick([0, 180])})`, handle) + disc(53)
   const body = `<g fill="${pick([white, pick(others)])}">${outline}</g>${disc(46, dent)}${pick(drinks)}`
   const small = (inner: string) => moved('scale(.82)', inner)
@@ -176,7 +176,7 @@ const plant: Draw = () => {
   return { radius: 60, turn: 180, height: 9, outline: disc(48) + around(7, () => leaf()), body }
 }
 
-const notebook: Draw = ({ between, pick }, { others }) => {
+const notebook: Draw = ({ between, pick }, { contrasting: others }) => {
   const words = times(4, (at) => `M-78 ${-36 + at * 16}h${between(36, 62)}`)
   const sketch = pick([
     'M18-38V22H80M24 12L40-8L54 2L76-30',
@@ -223,7 +223,7 @@ const glasses: Draw = (_, { ink: color }) => {
   }
 }
 
-const marker: Draw = ({ pick }, { others }) => {
+const marker: Draw = ({ pick }, { contrasting: others }) => {
   const color = pick(others)
   const body =
     box(-56, -8, 112, 16, 6, china) +
@@ -269,7 +269,7 @@ const beans: Draw = () => {
 }
 
 /** A strip of voting stickers, some of them used. */
-const stickers: Draw = ({ between, pick }, { others }) => {
+const stickers: Draw = ({ between, pick }, { contrasting: others }) => {
   const [used, color] = [between(1, 3), pick(others)]
   const dots = times(5, (at) => disc(6, at < used ? dent : color, -32 + at * 16))
   return {

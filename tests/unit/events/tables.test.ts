@@ -32,7 +32,7 @@ it.each(accents)('has nine different colors for %s, the accent first, and draws 
   expect(tops[0]).toBe(accent)
   expect(new Set(tops).size).toBe(coverColorCount)
   for (const seed of upTo(coverColorCount)) {
-    const { others, papers } = coverColors(accent, seed)
+    const { contrasting: others, papers } = coverColors(accent, seed)
     expect(Math.min(others.length, papers.length)).toBeGreaterThan(0)
     expect(drawTable({ accent, seed, number: '1234' })).not.toMatch(/undefined|NaN/)
   }
