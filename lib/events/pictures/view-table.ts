@@ -42,7 +42,7 @@ function put(thing: Thing, scale: number, x: number, y: number, angle: number): 
 }
 
 /** The distance between two items; negative if they overlap. */
-export function roomBetween(one: Placed, other: Placed): number {
+export function distanceBetween(one: Placed, other: Placed): number {
   let least = Number.POSITIVE_INFINITY
   for (const a of one.spine) for (const b of other.spine) least = Math.min(least, (a.x - b.x) ** 2 + (a.y - b.y) ** 2)
   return Math.sqrt(least) - one.radius - other.radius
@@ -74,7 +74,7 @@ export function setTable({ seed, number }: Table, colors: CoverColors): Placed[]
     for (let tries = placed.length === 0 ? 400 : 160; tries > 0; tries -= 1) {
       const one = put(thing, scale, between(-across, across), between(-half, half), between(-thing.turn, thing.turn))
       if (!suitsEdges(one, zone)) continue
-      const [nearest = gap, second = 0] = placed.map((other) => roomBetween(one, other)).sort((a, b) => a - b)
+      const [nearest = gap, second = 0] = placed.map((other) => distanceBetween(one, other)).sort((a, b) => a - b)
       if (nearest >= gap && (!best || nearest + second < best.room)) best = { one, room: nearest + second }
     }
     if (best) placed.push(best.one)

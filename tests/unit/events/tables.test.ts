@@ -6,7 +6,7 @@ import { expect, it } from 'vitest'
 import { EventCover } from '#components/events/event-cover.tsx'
 import { largestSeed, shuffled, tableNamed, tableOf, tableUrl } from '#lib/events/pictures/view'
 import { coverColorCount, coverColors } from '#lib/events/pictures/view-colors'
-import { drawTable, roomBetween, setTable } from '#lib/events/pictures/view-table'
+import { distanceBetween, drawTable, setTable } from '#lib/events/pictures/view-table'
 
 const upTo = (count: number) => Array.from({ length: count }, (_, at) => at)
 const anEvent = (title: string, seed = 9) => ({ title, cover: null, generatedCover: { accent: null, seed } })
@@ -42,7 +42,7 @@ it('lets no two things touch, and fills the square', () => {
   for (const seed of upTo(60)) {
     const number = [null, '7', '04', '128', '123456'][seed % 5] ?? null
     const things = setTable({ accent: null, seed, number }, coverColors(null, seed))
-    const rooms = things.flatMap((one, at) => things.slice(0, at).map((other) => roomBetween(one, other)))
+    const rooms = things.flatMap((one, at) => things.slice(0, at).map((other) => distanceBetween(one, other)))
     expect(Math.min(...rooms), `seed ${seed}`).toBeGreaterThan(0)
     expect(things.filter(({ x }) => Math.abs(x) < 200).length, `seed ${seed}`).toBeGreaterThan(3)
   }
