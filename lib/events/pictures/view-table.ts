@@ -61,7 +61,7 @@ function suitsEdges(one: Placed, zone: Zone): boolean {
 }
 
 /** Places a cover's items so that none touch. The important ones are placed first, in the central square. */
-export function setTable({ seed, number }: Table, colors: CoverColors): Placed[] {
+export function layOutCover({ seed, number }: Table, colors: CoverColors): Placed[] {
   const dice = diceOf(seed)
   const { between, pick } = dice
   const placed: Placed[] = []
@@ -131,7 +131,7 @@ const frames = {
 export function drawTable(table: Table, use: keyof typeof frames = 'cover'): string {
   const { left, width, height, clearUntil } = frames[use]
   const colors = coverColors(table.accent, table.seed)
-  const placed = setTable(table, colors).filter(({ x }) => x > clearUntil)
+  const placed = layOutCover(table, colors).filter(({ x }) => x > clearUntil)
   const at = ({ x, y, angle, scale }: Placed, offset: number, inner: string) =>
     `<g transform="translate(${x + offset} ${y + Math.round(offset * 1.3)}) rotate(${angle}) scale(${scale})">${inner}</g>`
   return [

@@ -6,7 +6,7 @@ import { expect, it } from 'vitest'
 import { EventCover } from '#components/events/event-cover.tsx'
 import { largestSeed, shuffled, tableNamed, tableOf, tableUrl } from '#lib/events/pictures/view'
 import { coverColorCount, coverColors } from '#lib/events/pictures/view-colors'
-import { distanceBetween, drawTable, setTable } from '#lib/events/pictures/view-table'
+import { distanceBetween, drawTable, layOutCover } from '#lib/events/pictures/view-table'
 
 const upTo = (count: number) => Array.from({ length: count }, (_, at) => at)
 const anEvent = (title: string, seed = 9) => ({ title, cover: null, generatedCover: { accent: null, seed } })
@@ -41,7 +41,7 @@ it.each(accents)('has nine different colors for %s, the accent first, and draws 
 it('lets no two things touch, and fills the square', () => {
   for (const seed of upTo(60)) {
     const number = [null, '7', '04', '128', '123456'][seed % 5] ?? null
-    const things = setTable({ accent: null, seed, number }, coverColors(null, seed))
+    const things = layOutCover({ accent: null, seed, number }, coverColors(null, seed))
     const rooms = things.flatMap((one, at) => things.slice(0, at).map((other) => distanceBetween(one, other)))
     expect(Math.min(...rooms), `seed ${seed}`).toBeGreaterThan(0)
     expect(things.filter(({ x }) => Math.abs(x) < 200).length, `seed ${seed}`).toBeGreaterThan(3)
