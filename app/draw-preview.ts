@@ -2,7 +2,7 @@ import { type LinkPreviewContent, LinkPreviewImage } from '#components/ui/pictur
 import { visitor } from '#lib/auth/actor'
 import { getCoverImage } from '#lib/events/pictures/queries'
 import { tableOf } from '#lib/events/pictures/view'
-import { drawTable } from '#lib/events/pictures/view-table'
+import { drawCover } from '#lib/events/pictures/view-table'
 import type { EventView } from '#lib/events/view'
 import { answerWithPicture, pictureSize, postSize } from '#lib/images/link-preview'
 import { getPhotoCopy } from '#lib/notes/queries'
@@ -25,7 +25,7 @@ export function answerWithPreview(
   const draw = async () => {
     const cover = photo ? await getPhotoCopy(visitor, photo) : event?.cover && (await getCoverImage(visitor, event.id))
     const logo = await getPreviewLogo(visitor)
-    return LinkPreviewImage(facts, cover ? { logo, cover } : { logo, table: drawTable(table, 'preview') })
+    return LinkPreviewImage(facts, cover ? { logo, cover } : { logo, table: drawCover(table, 'preview') })
   }
   const shown = { ...facts, table, upload: (photo ?? event?.cover)?.url }
   return answerWithPicture(request, shown, draw, isForPost(request) ? postSize : pictureSize)

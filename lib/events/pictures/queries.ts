@@ -9,7 +9,7 @@ import type { PictureSize, PictureView } from '#lib/site/pictures/view'
 import type { CoverOwner } from './schema.ts'
 import * as store from './store.ts'
 import { type CoveredEvent, type Table, tableOf, tableUrl } from './view.ts'
-import { drawTable } from './view-table.ts'
+import { drawCover } from './view-table.ts'
 
 /** The cover picture of an event or a series, for its page in Organize; null if there is none. */
 export async function getDeskCover(actor: Actor, owner: CoverOwner): Promise<PictureView | null> {
@@ -36,7 +36,7 @@ const drawnCovers = lruCache<Bytes>(200)
 
 /** A generated cover as an SVG file. Each is drawn once. */
 export function getGeneratedCover(cover: Table): Bytes {
-  return drawnCovers(tableUrl(cover), () => new TextEncoder().encode(drawTable(cover)))
+  return drawnCovers(tableUrl(cover), () => new TextEncoder().encode(drawCover(cover)))
 }
 
 /** An event's uploaded and generated cover; null if the actor may not see the event. */

@@ -128,7 +128,7 @@ const frames = {
 }
 
 /** Draws a generated cover, a café table seen from above, as SVG. The same input always gives the same SVG. */
-export function drawTable(table: Table, use: keyof typeof frames = 'cover'): string {
+export function drawCover(table: Table, use: keyof typeof frames = 'cover'): string {
   const { left, width, height, clearUntil } = frames[use]
   const colors = coverColors(table.accent, table.seed)
   const placed = layOutCover(table, colors).filter(({ x }) => x > clearUntil)

@@ -6,7 +6,7 @@ import { expect, it } from 'vitest'
 import { EventCover } from '#components/events/event-cover.tsx'
 import { largestSeed, shuffled, tableNamed, tableOf, tableUrl } from '#lib/events/pictures/view'
 import { coverColorCount, coverColors } from '#lib/events/pictures/view-colors'
-import { distanceBetween, drawTable, layOutCover } from '#lib/events/pictures/view-table'
+import { distanceBetween, drawCover, layOutCover } from '#lib/events/pictures/view-table'
 
 const upTo = (count: number) => Array.from({ length: count }, (_, at) => at)
 const anEvent = (title: string, seed = 9) => ({ title, cover: null, generatedCover: { accent: null, seed } })
@@ -34,7 +34,7 @@ it.each(accents)('has nine different colors for %s, the accent first, and draws 
   for (const seed of upTo(coverColorCount)) {
     const { contrasting: others, papers } = coverColors(accent, seed)
     expect(Math.min(others.length, papers.length)).toBeGreaterThan(0)
-    expect(drawTable({ accent, seed, number: '1234' })).not.toMatch(/undefined|NaN/)
+    expect(drawCover({ accent, seed, number: '1234' })).not.toMatch(/undefined|NaN/)
   }
 })
 
@@ -55,14 +55,14 @@ it('shuffles to another color, also from the last seed', () => {
 })
 
 it('keeps its drawings, which browsers cache for good', () => {
-  const drawings = upTo(12).map((seed) => drawTable({ accent: null, seed, number: '04' }))
+  const drawings = upTo(12).map((seed) => drawCover({ accent: null, seed, number: '04' }))
   expect(createHash('sha256').update(drawings.join('')).digest('hex').slice(0, 16)).toBe('c33d556dc9fef599')
 })
 
 it('adds at most 100 KB to a page with 24 covers', () => {
   const events = upTo(24).map((at) => anEvent(`Chat #${at}`, 1000 + at))
   const html = events.map((event) => renderToStaticMarkup(createElement(EventCover, { event, shape: 'card' }))).join('')
-  const files = [html, ...events.map((event) => drawTable(tableOf(event)))]
+  const files = [html, ...events.map((event) => drawCover(tableOf(event)))]
   expect(new Set(files).size).toBe(25)
   expect(files.reduce((sum, file) => sum + gzipSync(file).length, 0)).toBeLessThan(100_000)
 })
