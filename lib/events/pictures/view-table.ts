@@ -1,6 +1,6 @@
 import { type Table, tableSize } from './view.ts'
 import { type CoverColors, coverColors } from './view-colors.ts'
-import { cup, type Dice, largeThings, mug, note, numberThing, smallThings, type Thing } from './view-things.ts'
+import { cup, largeThings, mug, note, numberThing, type SeededRandom, smallThings, type Thing } from './view-things.ts'
 
 // The origin is the center of the cover. Every crop shows the full height, and at least the central square.
 const { width, height } = tableSize
@@ -15,7 +15,7 @@ type Placed = Point & { thing: Thing; scale: number; angle: number; radius: numb
 /** Where an item may be placed: fully inside the central square, in it but possibly cut by its edge, or anywhere. */
 type Zone = 'whole' | 'square' | 'anywhere'
 
-function diceOf(seed: number): Dice {
+function diceOf(seed: number): SeededRandom {
   let count = 0
   const between = (least: number, most: number) => {
     count += 1
@@ -108,7 +108,7 @@ const stripes = (step: number, thickness: number, angle: number) =>
   `<path d="M-600 0H600" stroke-width="1200" stroke-dasharray="${thickness} ${step - thickness}" transform="rotate(${angle})"/>`
 
 /** The background pattern: plain, planks, tiles, gingham, stripes, a table runner, or a round tablecloth. */
-function patternOf({ between, pick }: Dice): string {
+function patternOf({ between, pick }: SeededRandom): string {
   const angle = pick([-24, -12, 12, 24, 45])
   return pick([
     '',

@@ -3,7 +3,7 @@ import type { CoverColors } from './view-colors.ts'
 // The items on a generated cover, as SVG. Each is drawn around the origin, for a cover that is 400 units high.
 
 /** A seeded random number generator. */
-export type Dice = { between: (least: number, most: number) => number; pick: <T>(from: readonly T[]) => T }
+export type SeededRandom = { between: (least: number, most: number) => number; pick: <T>(from: readonly T[]) => T }
 
 export type Thing = {
   /** The space that the item takes: a circle, stretched by `reach` to the left and to the right. */
@@ -18,7 +18,7 @@ export type Thing = {
   body: string
 }
 
-type Draw = (dice: Dice, colors: CoverColors) => Thing
+type Draw = (dice: SeededRandom, colors: CoverColors) => Thing
 
 const [white, china, dent, ink, steel] = ['#fff', '#f8f6f1', '#e7e2d8', '#222a40', '#cfd6e0']
 const [coffee, crema, milk, crust, baked] = ['#47281a', '#b97a45', '#fbeedb', '#e9a650', '#c47a2e']
