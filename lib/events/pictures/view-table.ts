@@ -1,6 +1,15 @@
 import { type Table, tableSize } from './view.ts'
 import { type CoverColors, coverColors } from './view-colors.ts'
-import { cup, largeThings, mug, note, numberThing, type SeededRandom, smallThings, type Thing } from './view-things.ts'
+import {
+  type CoverItem,
+  cup,
+  largeThings,
+  mug,
+  note,
+  numberThing,
+  type SeededRandom,
+  smallThings,
+} from './view-things.ts'
 
 // The origin is the center of the cover. Every crop shows the full height, and at least the central square.
 const { width, height } = tableSize
@@ -10,7 +19,7 @@ const half = height / 2
 const gap = 13
 
 type Point = { x: number; y: number }
-type Placed = Point & { thing: Thing; scale: number; angle: number; radius: number; spine: Point[] }
+type Placed = Point & { thing: CoverItem; scale: number; angle: number; radius: number; spine: Point[] }
 
 /** Where an item may be placed: fully inside the central square, in it but possibly cut by its edge, or anywhere. */
 type Zone = 'whole' | 'square' | 'anywhere'
@@ -26,7 +35,7 @@ function diceOf(seed: number): SeededRandom {
   return { between, pick: <T>(from: readonly T[]) => from[between(0, from.length - 1)] as T }
 }
 
-function put(thing: Thing, scale: number, x: number, y: number, angle: number): Placed {
+function put(thing: CoverItem, scale: number, x: number, y: number, angle: number): Placed {
   const [radius, reach] = [thing.radius * scale, (thing.reach ?? 0) * scale]
   const [across, down] = [Math.cos((angle * Math.PI) / 180) * reach, Math.sin((angle * Math.PI) / 180) * reach]
   const steps = reach === 0 ? [0] : [-1, -0.5, 0, 0.5, 1]
@@ -68,7 +77,7 @@ export function layOutCover({ seed, number }: Table, colors: CoverColors): Place
   /**
    * Places an item at the free spot nearest to the others, so that gaps are even. Skips it if there is no free spot.
    */
-  const add = (thing: Thing, zone: Zone, scale = 1) => {
+  const add = (thing: CoverItem, zone: Zone, scale = 1) => {
     let best: { one: Placed; room: number } | undefined
     const across = zone === 'anywhere' ? width / 2 : half - 10
     for (let tries = placed.length === 0 ? 400 : 160; tries > 0; tries -= 1) {

@@ -5,7 +5,7 @@ import type { CoverColors } from './view-colors.ts'
 /** A seeded random number generator. */
 export type SeededRandom = { between: (least: number, most: number) => number; pick: <T>(from: readonly T[]) => T }
 
-export type Thing = {
+export type CoverItem = {
   /** The space that the item takes: a circle, stretched by `reach` to the left and to the right. */
   radius: number
   reach?: number
@@ -18,7 +18,7 @@ export type Thing = {
   body: string
 }
 
-type Draw = (dice: SeededRandom, colors: CoverColors) => Thing
+type Draw = (dice: SeededRandom, colors: CoverColors) => CoverItem
 
 const [white, china, dent, ink, steel] = ['#fff', '#f8f6f1', '#e7e2d8', '#222a40', '#cfd6e0']
 const [coffee, crema, milk, crust, baked] = ['#47281a', '#b97a45', '#fbeedb', '#e9a650', '#c47a2e']
@@ -104,7 +104,7 @@ export const note: Draw = ({ between, pick }, { papers }) => {
   return { radius: 56, turn: 16, height: 4, outline, body }
 }
 
-const onPlate = (food: string): Thing => ({
+const onPlate = (food: string): CoverItem => ({
   radius: 68,
   turn: 180,
   height: 6,
@@ -309,7 +309,7 @@ const digits = [
 ]
 
 /** The event's number, such as "#4", as an item of the cover. */
-export function numberThing(number: string, { ink: color }: CoverColors): Thing {
+export function numberThing(number: string, { ink: color }: CoverColors): CoverItem {
   const width = 52 + number.length * 55 - 19
   const scale = Math.min(1.05, 230 / width)
   const signs = times(number.length, (at) =>
