@@ -81,7 +81,13 @@ export function layOutCover({ seed, number }: Table, colors: CoverColors): Place
     let best: { one: Placed; room: number } | undefined
     const across = zone === 'anywhere' ? width / 2 : half - 10
     for (let tries = placed.length === 0 ? 400 : 160; tries > 0; tries -= 1) {
-      const one = put(thing, scale, between(-across, across), between(-half, half), between(-thing.turn, thing.turn))
+      const one = put(
+        thing,
+        scale,
+        between(-across, across),
+        between(-half, half),
+        between(-thing.maxRotation, thing.maxRotation),
+      )
       if (!suitsEdges(one, zone)) continue
       const [nearest = gap, second = 0] = placed.map((other) => distanceBetween(one, other)).sort((a, b) => a - b)
       if (nearest >= gap && (!best || nearest + second < best.room)) best = { one, room: nearest + second }

@@ -10,7 +10,7 @@ export type CoverItem = {
   radius: number
   reach?: number
   /** The item's maximum rotation, in degrees. */
-  turn: number
+  maxRotation: number
   /** The item's shape without a color, for its shadow. */
   outline: string
   /** The shadow's length. */
@@ -74,7 +74,7 @@ export const cup: Draw = ({ between, pick }, { rim, contrasting: others }) => {
   const inner = `<g opacity=".14" transform="translate(3 4)">${disc(53)}${moved(turn, handle)}</g>`
   const vessel = `<g fill="${white}" stroke="#d9d2c4" stroke-width="1.5">${moved(turn, handle)}${disc(53)}</g>`
   const body = saucer + inner + vessel + ring(50.5, rim, 5) + pick(drinks)
-  return { radius: 80, turn: 20, height: 7, outline: disc(76), body }
+  return { radius: 80, maxRotation: 20, height: 7, outline: disc(76), body }
 }
 
 /** A mug without a saucer. */
@@ -82,7 +82,7 @@ export const mug: Draw = ({ between, pick }, { contrasting: others }) => {
   const outline = moved(`rotate(${between(-40, 40) + pick([0, 180])})`, handle) + disc(53)
   const body = `<g fill="${pick([white, pick(others)])}">${outline}</g>${disc(46, dent)}${pick(drinks)}`
   const small = (inner: string) => moved('scale(.82)', inner)
-  return { radius: 60, turn: 10, height: 9, outline: small(outline), body: small(body) }
+  return { radius: 60, maxRotation: 10, height: 9, outline: small(outline), body: small(body) }
 }
 
 /** A sticky note with a topic and its vote dots. */
@@ -101,12 +101,12 @@ export const note: Draw = ({ between, pick }, { papers }) => {
   const dots = pick(['#e4502e', '#1f4fc9', '#12806d'])
   const votes = times(between(1, 4), (at) => disc(5.2, dots, -27 + at * 13.5, between(27, 30)))
   const body = `<g fill="${pick(papers)}">${outline}</g><path d="M44 30H30V44Z" opacity=".16"/><g opacity=".7">${drawing}</g>${votes}`
-  return { radius: 56, turn: 16, height: 4, outline, body }
+  return { radius: 56, maxRotation: 16, height: 4, outline, body }
 }
 
 const onPlate = (food: string): CoverItem => ({
   radius: 68,
-  turn: 180,
+  maxRotation: 180,
   height: 6,
   outline: disc(68),
   body: disc(68, china) + ring(55, dent, 2.5) + food,
@@ -149,7 +149,7 @@ const cake: Draw = () =>
 
 const cookie: Draw = ({ between }) => ({
   radius: 30,
-  turn: 180,
+  maxRotation: 180,
   height: 4,
   outline: disc(30),
   body:
@@ -173,7 +173,7 @@ const plant: Draw = () => {
     rosette(0.74, 26, '#3f9d63') +
     rosette(0.48, 0, '#83cf88') +
     rosette(0.22, 26, '#cdeeb0')
-  return { radius: 60, turn: 180, height: 9, outline: disc(48) + around(7, () => leaf()), body }
+  return { radius: 60, maxRotation: 180, height: 9, outline: disc(48) + around(7, () => leaf()), body }
 }
 
 const notebook: Draw = ({ between, pick }, { contrasting: others }) => {
@@ -186,7 +186,7 @@ const notebook: Draw = ({ between, pick }, { contrasting: others }) => {
   const color = pick(others)
   const pages = box(-92, -58, 184, 116, 5, '#fffaf0') + box(0, -58, 7, 116, 0, dent)
   const body = `${box(-98, -63, 196, 126, 9, color)}${pages}<g opacity=".6">${line(words, ink, 3.5)}</g>${line(sketch, ink, 3)}${line('M-78 36h30', color, 7)}`
-  return { radius: 78, reach: 40, turn: 18, height: 6, outline: box(-98, -63, 196, 126, 9), body }
+  return { radius: 78, reach: 40, maxRotation: 18, height: 6, outline: box(-98, -63, 196, 126, 9), body }
 }
 
 /** A phone that shows the timebox. */
@@ -196,7 +196,7 @@ const timer: Draw = ({ between }) => {
   return {
     radius: 38,
     reach: 30,
-    turn: 180,
+    maxRotation: 180,
     height: 5,
     outline: box(-62, -33, 124, 66, 13),
     body: box(-62, -33, 124, 66, 13, steel) + box(-59, -30, 118, 60, 10, ink) + screen,
@@ -206,7 +206,7 @@ const timer: Draw = ({ between }) => {
 const teapot: Draw = (_, { rim }) => {
   const outline = disc(52) + shape('M44-17L80-7Q86 0 80 7L44 17Z') + box(-84, -8, 44, 16, 8)
   const body = `<g fill="${china}">${outline}</g>${ring(49, dent, 2)}${disc(4, coffee, 76)}${disc(30, white)}${ring(30, rim, 4.5)}${disc(9, dent, 2, 2)}${disc(8, rim)}`
-  return { radius: 54, reach: 32, turn: 180, height: 10, outline, body }
+  return { radius: 54, reach: 32, maxRotation: 180, height: 10, outline, body }
 }
 
 const glasses: Draw = (_, { ink: color }) => {
@@ -216,7 +216,7 @@ const glasses: Draw = (_, { ink: color }) => {
   return {
     radius: 24,
     reach: 32,
-    turn: 40,
+    maxRotation: 40,
     height: 4,
     outline: frame.replaceAll(` stroke="${color}"`, ' stroke="currentColor"'),
     body: lenses + frame + line('M-37-3l9-9M15-3l9-9', white, 2.5),
@@ -231,7 +231,7 @@ const marker: Draw = ({ pick }, { contrasting: others }) => {
     box(18, -9, 40, 18, 6, color) +
     line('M26 0H48', white, 3) +
     line('M-34 0H0', dent, 4)
-  return { radius: 10, reach: 48, turn: 180, height: 4, outline: box(-56, -9, 114, 18, 6), body }
+  return { radius: 10, reach: 48, maxRotation: 180, height: 4, outline: box(-56, -9, 114, 18, 6), body }
 }
 
 const pencil: Draw = () => {
@@ -242,18 +242,18 @@ const pencil: Draw = () => {
     box(-40, 2, 80, 4, 0, '#e9a62b') +
     shape('M40-6L60 0L40 6Z', milk) +
     shape('M53-2.2L61 0L53 2.2Z', ink)
-  return { radius: 8, reach: 52, turn: 180, height: 3, outline: shape('M-57-6H40L60 0L40 6H-57Z'), body }
+  return { radius: 8, reach: 52, maxRotation: 180, height: 3, outline: shape('M-57-6H40L60 0L40 6H-57Z'), body }
 }
 
 const spoon: Draw = () => {
   const outline = `<ellipse cx="32" rx="18" ry="12"/>${shape('M18-2.5L-44-5a5 5 0 0 0 0 10L18 2.5Z')}`
   const body = `<g fill="#eef1f6">${outline}</g><ellipse cx="33" rx="13" ry="8" fill="${steel}"/>`
-  return { radius: 13, reach: 38, turn: 180, height: 3, outline, body }
+  return { radius: 13, reach: 38, maxRotation: 180, height: 3, outline, body }
 }
 
 const sugar: Draw = () => {
   const cubes = (color?: string) => box(-21, -14, 18, 18, 3, color) + moved('rotate(28)', box(4, -8, 18, 18, 3, color))
-  return { radius: 24, turn: 180, height: 4, outline: cubes(), body: cubes(white) }
+  return { radius: 24, maxRotation: 180, height: 4, outline: cubes(), body: cubes(white) }
 }
 
 const beans: Draw = () => {
@@ -261,7 +261,7 @@ const beans: Draw = () => {
   const bean = (color?: string) => `<ellipse rx="9.5" ry="7"${paint(color)}/>`
   return {
     radius: 23,
-    turn: 180,
+    maxRotation: 180,
     height: 2,
     outline: three(bean()),
     body: three(bean('#6b3c22') + line('M-8 0q4-3 8 0t8 0', '#d9a06a', 1.5)),
@@ -275,7 +275,7 @@ const stickers: Draw = ({ between, pick }, { contrasting: others }) => {
   return {
     radius: 14,
     reach: 32,
-    turn: 60,
+    maxRotation: 60,
     height: 2,
     outline: box(-44, -12, 88, 24, 3),
     body: box(-44, -12, 88, 24, 3, white) + dots,
@@ -285,7 +285,7 @@ const stickers: Draw = ({ between, pick }, { contrasting: others }) => {
 /** A coffee ring left by a cup. */
 const stain: Draw = (_, { shade }) => ({
   radius: 35,
-  turn: 180,
+  maxRotation: 180,
   height: 0,
   outline: '',
   body: `<g opacity=".3">${line('M30-8A31 31 0 1 1 18-25', shade, 4.5)}${line('M-30 14A33 33 0 0 0 20 27', shade, 2.5)}</g>`,
@@ -318,5 +318,5 @@ export function numberThing(number: string, { ink: color }: CoverColors): CoverI
   const hash = line('M12 20L6 62M29 20L23 62M1 33H35M-1 49H33', color, 7.5)
   const body = moved(`scale(${scale.toFixed(2)}) translate(${-width / 2} -30)`, hash + signs)
   const radius = 46 * scale
-  return { radius, reach: (width * scale) / 2 + 16 - radius, turn: 0, height: 0, outline: '', body }
+  return { radius, reach: (width * scale) / 2 + 16 - radius, maxRotation: 0, height: 0, outline: '', body }
 }
