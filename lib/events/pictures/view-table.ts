@@ -3,7 +3,7 @@ import { type CoverColors, coverColors } from './view-colors.ts'
 import {
   type CoverItem,
   cup,
-  largeThings,
+  largeItems,
   mug,
   note,
   numberThing,
@@ -109,7 +109,7 @@ export function layOutCover({ seed, number }: Table, colors: CoverColors): Place
   const far = Math.floor(half - 16 - 80 * scale)
   placed.push(put(cup(dice, colors), scale, pick([-1, 1]) * between(far - 30, far), -level * between(far - 14, far), 0))
 
-  const [first, ...large] = shuffled(largeThings).map((draw) => draw(dice, colors))
+  const [first, ...large] = shuffled(largeItems).map((draw) => draw(dice, colors))
   add(note(dice, colors), 'whole', 1.1)
   if (first) add(first, 'square', 1.1)
   add(pick([note, note, mug])(dice, colors), 'square', 1.05)

@@ -291,7 +291,7 @@ const stain: Draw = (_, { shade }) => ({
   body: `<g opacity=".3">${line('M30-8A31 31 0 1 1 18-25', shade, 4.5)}${line('M-30 14A33 33 0 0 0 20 27', shade, 2.5)}</g>`,
 })
 
-export const largeThings: readonly Draw[] = [croissant, donut, bun, cake, plant, notebook, timer, teapot]
+export const largeItems: readonly Draw[] = [croissant, donut, bun, cake, plant, notebook, timer, teapot]
 export const smallThings: readonly Draw[] = [cookie, glasses, marker, pencil, spoon, sugar, beans, stickers, stain]
 
 /** Digits as strokes, 36 wide and 60 high. An SVG file in an `img` cannot load the site's fonts. */
