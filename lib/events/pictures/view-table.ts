@@ -8,7 +8,7 @@ import {
   note,
   numberThing,
   type SeededRandom,
-  smallThings,
+  smallItems,
 } from './view-things.ts'
 
 // The origin is the center of the cover. Every crop shows the full height, and at least the central square.
@@ -115,7 +115,7 @@ export function layOutCover({ seed, number }: Table, colors: CoverColors): Place
   add(pick([note, note, mug])(dice, colors), 'square', 1.05)
   const rest = [cup(dice, colors), ...large.slice(0, 3), note(dice, colors), mug(dice, colors), note(dice, colors)]
   for (const thing of rest) add(thing, 'anywhere', 1.05)
-  for (const [at, draw] of shuffled(smallThings).entries()) add(draw(dice, colors), at < 3 ? 'whole' : 'anywhere')
+  for (const [at, draw] of shuffled(smallItems).entries()) add(draw(dice, colors), at < 3 ? 'whole' : 'anywhere')
   return placed
 }
 

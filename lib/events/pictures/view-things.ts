@@ -292,7 +292,7 @@ const stain: Draw = (_, { shade }) => ({
 })
 
 export const largeItems: readonly Draw[] = [croissant, donut, bun, cake, plant, notebook, timer, teapot]
-export const smallThings: readonly Draw[] = [cookie, glasses, marker, pencil, spoon, sugar, beans, stickers, stain]
+export const smallItems: readonly Draw[] = [cookie, glasses, marker, pencil, spoon, sugar, beans, stickers, stain]
 
 /** Digits as strokes, 36 wide and 60 high. An SVG file in an `img` cannot load the site's fonts. */
 const digits = [
