@@ -1,15 +1,6 @@
 import { type Table, tableSize } from './view.ts'
 import { type CoverColors, coverColors } from './view-colors.ts'
-import {
-  type CoverItem,
-  cup,
-  largeItems,
-  mug,
-  note,
-  numberThing,
-  type SeededRandom,
-  smallItems,
-} from './view-things.ts'
+import { type CoverItem, cup, largeItems, mug, note, numberItem, type SeededRandom, smallItems } from './view-things.ts'
 
 // The origin is the center of the cover. Every crop shows the full height, and at least the central square.
 const { width, height } = tableSize
@@ -102,7 +93,7 @@ export function layOutCover({ seed, number }: Table, colors: CoverColors): Place
 
   const [side, level] = [pick([-1, 1]), pick([-1, 1])]
   if (number) {
-    const thing = numberThing(number, colors)
+    const thing = numberItem(number, colors)
     placed.push(put(thing, 1, Math.round(side * (half - 18 - thing.radius - (thing.reach ?? 0))), level * 134, 0))
   }
   const scale = between(110, 142) / 100

@@ -309,7 +309,7 @@ const digits = [
 ]
 
 /** The event's number, such as "#4", as an item of the cover. */
-export function numberThing(number: string, { ink: color }: CoverColors): CoverItem {
+export function numberItem(number: string, { ink: color }: CoverColors): CoverItem {
   const width = 52 + number.length * 55 - 19
   const scale = Math.min(1.05, 230 / width)
   const signs = times(number.length, (at) =>
