@@ -1,6 +1,15 @@
 import { type Table, tableSize } from './view.ts'
 import { type CoverColors, coverColors } from './view-colors.ts'
-import { type CoverItem, cup, largeItems, mug, note, numberItem, type SeededRandom, smallItems } from './view-things.ts'
+import {
+  type CoverItem,
+  cup,
+  largeItems,
+  mug,
+  numberItem,
+  type SeededRandom,
+  smallItems,
+  stickyNote,
+} from './view-things.ts'
 
 // The origin is the center of the cover. Every crop shows the full height, and at least the central square.
 const { width, height } = tableSize
@@ -101,10 +110,16 @@ export function layOutCover({ seed, number }: Table, colors: CoverColors): Place
   placed.push(put(cup(dice, colors), scale, pick([-1, 1]) * between(far - 30, far), -level * between(far - 14, far), 0))
 
   const [first, ...large] = shuffled(largeItems).map((draw) => draw(dice, colors))
-  add(note(dice, colors), 'whole', 1.1)
+  add(stickyNote(dice, colors), 'whole', 1.1)
   if (first) add(first, 'square', 1.1)
-  add(pick([note, note, mug])(dice, colors), 'square', 1.05)
-  const rest = [cup(dice, colors), ...large.slice(0, 3), note(dice, colors), mug(dice, colors), note(dice, colors)]
+  add(pick([stickyNote, stickyNote, mug])(dice, colors), 'square', 1.05)
+  const rest = [
+    cup(dice, colors),
+    ...large.slice(0, 3),
+    stickyNote(dice, colors),
+    mug(dice, colors),
+    stickyNote(dice, colors),
+  ]
   for (const thing of rest) add(thing, 'anywhere', 1.05)
   for (const [at, draw] of shuffled(smallItems).entries()) add(draw(dice, colors), at < 3 ? 'whole' : 'anywhere')
   return placed

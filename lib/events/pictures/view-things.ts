@@ -86,7 +86,7 @@ export const mug: Draw = ({ between, pick }, { contrasting: others }) => {
 }
 
 /** A sticky note with a topic and its vote dots. */
-export const note: Draw = ({ between, pick }, { papers }) => {
+export const stickyNote: Draw = ({ between, pick }, { papers }) => {
   const outline = shape('M-44-44H44V30L30 44H-44Z')
   const words = times(3, (at) => `M-31 ${-26 + at * 14}h${between(at === 2 ? 18 : 44, at === 2 ? 38 : 62)}`)
   const boxes = `M-31-29h18v15h-18zM13-29h18v15h-18zM-9-4h18v14h-18zM-13-22H13M22-14L9 2`
