@@ -4,14 +4,14 @@ import { type ReactNode, useState } from 'react'
 import { Button } from '#components/ui/button.tsx'
 import { Checkbox } from '#components/ui/field.tsx'
 import { useHydrated } from '#components/ui/use-hydrated.ts'
-import { shuffled, type Table, tableSize, tableUrl } from '#lib/events/pictures/view'
+import { type CoverSpec, shuffled, tableSize, tableUrl } from '#lib/events/pictures/view'
 import type { Fields } from './form-fields.ts'
 
 /**
  * An event's generated cover, with a button that picks a new seed for the form to save. Without JavaScript, the button
  * is a checkbox.
  */
-export function ShuffleCover({ table, fields: { field, typed } }: { table: Table; fields: Fields }): ReactNode {
+export function ShuffleCover({ table, fields: { field, typed } }: { table: CoverSpec; fields: Fields }): ReactNode {
   const [seed, setSeed] = useState(Number(typed.coverSeed) || null)
   const hydrated = useHydrated()
   return (

@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { getCovers, getDeskCover, getVenuePhoto } from '#lib/events/pictures/queries'
 import type { CoverOwner } from '#lib/events/pictures/schema'
-import { type Table, tableOf } from '#lib/events/pictures/view'
+import { type CoverSpec, tableOf } from '#lib/events/pictures/view'
 import { getVenue } from '#lib/events/venue/queries'
 import type { PictureView } from '#lib/site/pictures/view'
 import { coverVersion } from '#lib/site/pictures/view'
@@ -10,7 +10,7 @@ import { coverVersion } from '#lib/site/pictures/view'
 export type SavedCoverAndVenue = {
   cover: PictureView | null
   /** The generated cover; null for a series, whose events each have their own. */
-  coverSpec?: Table | null
+  coverSpec?: CoverSpec | null
   photo: PictureView | null
   values: Record<string, string>
 }

@@ -8,7 +8,7 @@ import { readPicture } from '#lib/site/pictures/store'
 import type { PictureSize, PictureView } from '#lib/site/pictures/view'
 import type { CoverOwner } from './schema.ts'
 import * as store from './store.ts'
-import { type CoveredEvent, type Table, tableOf, tableUrl } from './view.ts'
+import { type CoveredEvent, type CoverSpec, tableOf, tableUrl } from './view.ts'
 import { drawCover } from './view-table.ts'
 
 /** The cover picture of an event or a series, for its page in Organize; null if there is none. */
@@ -35,7 +35,7 @@ export async function getPicture(
 const drawnCovers = lruCache<Bytes>(200)
 
 /** A generated cover as an SVG file. Each is drawn once. */
-export function getGeneratedCover(cover: Table): Bytes {
+export function getGeneratedCover(cover: CoverSpec): Bytes {
   return drawnCovers(tableUrl(cover), () => new TextEncoder().encode(drawCover(cover)))
 }
 

@@ -1,4 +1,4 @@
-import { type Table, tableSize } from './view.ts'
+import { type CoverSpec, tableSize } from './view.ts'
 import { type CoverColors, coverColors } from './view-colors.ts'
 import {
   type CoverItem,
@@ -70,7 +70,7 @@ function suitsEdges(one: Placed, zone: Zone): boolean {
 }
 
 /** Places a cover's items so that none touch. The important ones are placed first, in the central square. */
-export function layOutCover({ seed, number }: Table, colors: CoverColors): Placed[] {
+export function layOutCover({ seed, number }: CoverSpec, colors: CoverColors): Placed[] {
   const dice = diceOf(seed)
   const { between, pick } = dice
   const placed: Placed[] = []
@@ -149,7 +149,7 @@ const frames = {
 }
 
 /** Draws a generated cover, a café table seen from above, as SVG. The same input always gives the same SVG. */
-export function drawCover(table: Table, use: keyof typeof frames = 'cover'): string {
+export function drawCover(table: CoverSpec, use: keyof typeof frames = 'cover'): string {
   const { left, width, height, clearUntil } = frames[use]
   const colors = coverColors(table.accent, table.seed)
   const placed = layOutCover(table, colors).filter(({ x }) => x > clearUntil)

@@ -12,7 +12,7 @@ export type GeneratedCover = { accent: string | null; seed: number }
 export type CoveredEvent = { title: string; cover: PictureView | null; generatedCover: GeneratedCover }
 
 /** Everything that determines how a generated cover looks. */
-export type Table = GeneratedCover & { number: string | null }
+export type CoverSpec = GeneratedCover & { number: string | null }
 
 /** The size of a generated cover. Its center is designed to be cropped to 4:3 or a square. */
 export const tableSize = { width: 760, height: 400 } as const
@@ -23,17 +23,17 @@ export const largestSeed = 999_999_999
 export const shuffled = (seed: number): number => (seed % largestSeed) + 1
 
 /** The inputs of an event's generated cover. The cover shows the 4 of "Chat #4", but not the 21 of "Java 21". */
-export function tableOf({ title, generatedCover }: Omit<CoveredEvent, 'cover'>): Table {
+export function tableOf({ title, generatedCover }: Omit<CoveredEvent, 'cover'>): CoverSpec {
   return { ...generatedCover, number: countedNumber(title, [])?.number ?? null }
 }
 
 /** The URL of a generated cover's SVG. It holds only color, seed and number, so it reveals nothing about drafts. */
-export function tableUrl({ accent, seed, number }: Table): string {
+export function tableUrl({ accent, seed, number }: CoverSpec): string {
   return paths.table(`${(accent ?? defaultAccent).slice(1)}-${seed}${number ? `-${number}` : ''}.svg`)
 }
 
 /** Parses a generated cover's file name; null if it isn't one. */
-export function tableNamed(name: string): Table | null {
+export function tableNamed(name: string): CoverSpec | null {
   const [, accent, seed, number] = /^([\da-f]{6})-(\d{1,9})(?:-(\d{1,6}))?\.svg$/.exec(name) ?? []
   return accent ? { accent: `#${accent}`, seed: Number(seed), number: number ?? null } : null
 }
