@@ -1,4 +1,4 @@
-import { type CoverSpec, tableSize } from './view.ts'
+import { type CoverSpec, generatedCoverSize } from './view.ts'
 import { type CoverColors, coverColors } from './view-colors.ts'
 import {
   type CoverItem,
@@ -12,7 +12,7 @@ import {
 } from './view-things.ts'
 
 // The origin is the center of the cover. Every crop shows the full height, and at least the central square.
-const { width, height } = tableSize
+const { width, height } = generatedCoverSize
 const half = height / 2
 
 /** The minimum distance between two items. */

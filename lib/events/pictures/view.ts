@@ -15,7 +15,7 @@ export type CoveredEvent = { title: string; cover: PictureView | null; generated
 export type CoverSpec = GeneratedCover & { number: string | null }
 
 /** The size of a generated cover. Its center is designed to be cropped to 4:3 or a square. */
-export const tableSize = { width: 760, height: 400 } as const
+export const generatedCoverSize = { width: 760, height: 400 } as const
 
 export const largestSeed = 999_999_999
 
