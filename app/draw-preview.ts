@@ -1,7 +1,7 @@
 import { type LinkPreviewContent, LinkPreviewImage } from '#components/ui/picture.tsx'
 import { visitor } from '#lib/auth/actor'
 import { getCoverImage } from '#lib/events/pictures/queries'
-import { tableOf } from '#lib/events/pictures/view'
+import { coverSpecOf } from '#lib/events/pictures/view'
 import { drawCover } from '#lib/events/pictures/view-table'
 import type { EventView } from '#lib/events/view'
 import { answerWithPicture, pictureSize, postSize } from '#lib/images/link-preview'
@@ -21,7 +21,7 @@ export function answerWithPreview(
   event: EventView | null,
   photo?: { url: string },
 ): Promise<Response> {
-  const table = event ? tableOf(event) : { accent: facts.accent ?? null, seed: 0, number: null }
+  const table = event ? coverSpecOf(event) : { accent: facts.accent ?? null, seed: 0, number: null }
   const draw = async () => {
     const cover = photo ? await getPhotoCopy(visitor, photo) : event?.cover && (await getCoverImage(visitor, event.id))
     const logo = await getPreviewLogo(visitor)

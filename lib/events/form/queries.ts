@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { getCovers, getDeskCover, getVenuePhoto } from '#lib/events/pictures/queries'
 import type { CoverOwner } from '#lib/events/pictures/schema'
-import { type CoverSpec, tableOf } from '#lib/events/pictures/view'
+import { type CoverSpec, coverSpecOf } from '#lib/events/pictures/view'
 import { getVenue } from '#lib/events/venue/queries'
 import type { PictureView } from '#lib/site/pictures/view'
 import { coverVersion } from '#lib/site/pictures/view'
@@ -37,5 +37,5 @@ export async function getCoverAndVenue(
   )
   const seen = { coverSeen: coverVersion(cover), placeSeen: place ?? '', placeRevision: String(venue?.revision ?? 0) }
   const event = owner?.of === 'event' ? await getCovers(actor, owner.id) : null
-  return { cover, coverSpec: event && tableOf(event), photo, values: { ...values, ...seen } }
+  return { cover, coverSpec: event && coverSpecOf(event), photo, values: { ...values, ...seen } }
 }

@@ -23,7 +23,7 @@ export const largestSeed = 999_999_999
 export const shuffled = (seed: number): number => (seed % largestSeed) + 1
 
 /** The inputs of an event's generated cover. The cover shows the 4 of "Chat #4", but not the 21 of "Java 21". */
-export function tableOf({ title, generatedCover }: Omit<CoveredEvent, 'cover'>): CoverSpec {
+export function coverSpecOf({ title, generatedCover }: Omit<CoveredEvent, 'cover'>): CoverSpec {
   return { ...generatedCover, number: countedNumber(title, [])?.number ?? null }
 }
 

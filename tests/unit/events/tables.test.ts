@@ -4,7 +4,7 @@ import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
 import { EventCover } from '#components/events/event-cover.tsx'
-import { largestSeed, shuffled, tableNamed, tableOf, tableUrl } from '#lib/events/pictures/view'
+import { coverSpecOf, largestSeed, shuffled, tableNamed, tableUrl } from '#lib/events/pictures/view'
 import { coverColorCount, coverColors } from '#lib/events/pictures/view-colors'
 import { distanceBetween, drawCover, layOutCover } from '#lib/events/pictures/view-table'
 
@@ -18,7 +18,7 @@ it.each([
   ['Java 21', null],
   ['<script>', null],
 ])('finds the number of “%s”, and reads a table back from its address', (title, number) => {
-  const table = tableOf(anEvent(title))
+  const table = coverSpecOf(anEvent(title))
   expect(table.number).toBe(number)
   expect(tableNamed(tableUrl(table).split('/').at(-1) ?? '')).toEqual({ ...table, accent: '#1a48bc' })
 })
@@ -62,7 +62,7 @@ it('keeps its drawings, which browsers cache for good', () => {
 it('adds at most 100 KB to a page with 24 covers', () => {
   const events = upTo(24).map((at) => anEvent(`Chat #${at}`, 1000 + at))
   const html = events.map((event) => renderToStaticMarkup(createElement(EventCover, { event, shape: 'card' }))).join('')
-  const files = [html, ...events.map((event) => drawCover(tableOf(event)))]
+  const files = [html, ...events.map((event) => drawCover(coverSpecOf(event)))]
   expect(new Set(files).size).toBe(25)
   expect(files.reduce((sum, file) => sum + gzipSync(file).length, 0)).toBeLessThan(100_000)
 })
