@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { cx } from '#components/ui/cx.ts'
-import { type CoveredEvent, coverSpecOf, generatedCoverSize, tableUrl } from '#lib/events/pictures/view'
+import { type CoveredEvent, coverSpecOf, generatedCoverSize, generatedCoverUrl } from '#lib/events/pictures/view'
 import { coverColors } from '#lib/events/pictures/view-colors'
 import { type PictureView, srcsetOf } from '#lib/site/pictures/view'
 
@@ -40,7 +40,7 @@ export function EventCover({
         width: upload.width,
         height: upload.height,
       }
-    : { src: tableUrl(coverSpecOf(event)), ...generatedCoverSize }
+    : { src: generatedCoverUrl(coverSpecOf(event)), ...generatedCoverSize }
   const image = (alt: string, fit: string) => (
     // biome-ignore lint/performance/noImgElement: it is stored in the sizes that pages need
     <img

@@ -1,5 +1,5 @@
 import { formatDayAhead, formatTime, shortZoneName } from '#lib/date-format'
-import { coverSpecOf, tableUrl } from '#lib/events/pictures/view'
+import { coverSpecOf, generatedCoverUrl } from '#lib/events/pictures/view'
 import { escapeHtml } from '#lib/html'
 import { paths } from '#lib/paths'
 import { accentShades } from '#lib/site/rules-accent'
@@ -42,7 +42,7 @@ function itemOf(event: EventView, { hourCycle }: Site, siteUrl: string, now: Dat
   const { cover, timeZone } = event
   const start = new Date(event.startsAt)
   const time = event.hasTime ? `${formatTime(start, timeZone, hourCycle)} ${shortZoneName(timeZone)} · ` : ''
-  const picture = cover ? `${cover.url}?size=small` : tableUrl(coverSpecOf(event))
+  const picture = cover ? `${cover.url}?size=small` : generatedCoverUrl(coverSpecOf(event))
   return `<li><a href="${escapeHtml(siteUrl + paths.event(event.slug))}" target="_blank">
 <img src="${escapeHtml(picture)}" alt=""${cover ? ' class="whole"' : ''}><div><strong dir="auto">${escapeHtml(event.title)}</strong>
 <small><time datetime="${event.startsAt}">${escapeHtml(formatDayAhead(start, timeZone, now))}</time></small>

@@ -4,7 +4,7 @@ import { type ReactNode, useState } from 'react'
 import { Button } from '#components/ui/button.tsx'
 import { Checkbox } from '#components/ui/field.tsx'
 import { useHydrated } from '#components/ui/use-hydrated.ts'
-import { type CoverSpec, generatedCoverSize, shuffled, tableUrl } from '#lib/events/pictures/view'
+import { type CoverSpec, generatedCoverSize, generatedCoverUrl, shuffled } from '#lib/events/pictures/view'
 import type { Fields } from './form-fields.ts'
 
 /**
@@ -18,7 +18,7 @@ export function ShuffleCover({ table, fields: { field, typed } }: { table: Cover
     <div className="grid gap-2">
       {/* biome-ignore lint/performance/noImgElement: it is an SVG file */}
       <img
-        src={tableUrl({ ...table, seed: seed ?? table.seed })}
+        src={generatedCoverUrl({ ...table, seed: seed ?? table.seed })}
         {...generatedCoverSize}
         alt="The generated cover: a café table from above"
         className="h-auto w-full rounded-field"

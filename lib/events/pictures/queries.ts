@@ -8,7 +8,7 @@ import { readPicture } from '#lib/site/pictures/store'
 import type { PictureSize, PictureView } from '#lib/site/pictures/view'
 import type { CoverOwner } from './schema.ts'
 import * as store from './store.ts'
-import { type CoveredEvent, type CoverSpec, coverSpecOf, tableUrl } from './view.ts'
+import { type CoveredEvent, type CoverSpec, coverSpecOf, generatedCoverUrl } from './view.ts'
 import { drawCover } from './view-table.ts'
 
 /** The cover picture of an event or a series, for its page in Organize; null if there is none. */
@@ -36,7 +36,7 @@ const drawnCovers = lruCache<Bytes>(200)
 
 /** A generated cover as an SVG file. Each is drawn once. */
 export function getGeneratedCover(cover: CoverSpec): Bytes {
-  return drawnCovers(tableUrl(cover), () => new TextEncoder().encode(drawCover(cover)))
+  return drawnCovers(generatedCoverUrl(cover), () => new TextEncoder().encode(drawCover(cover)))
 }
 
 /** An event's uploaded and generated cover; null if the actor may not see the event. */
@@ -55,7 +55,7 @@ export async function getCoverImage(
 ): Promise<(PictureCopy & { version: string }) | null> {
   const event = await getCovers(actor, eventId)
   if (!event) return null
-  const version = (event.cover?.url ?? tableUrl(coverSpecOf(event))).split('/').at(-1) ?? ''
+  const version = (event.cover?.url ?? generatedCoverUrl(coverSpecOf(event))).split('/').at(-1) ?? ''
   if (!event.cover) return { ...(await copyPicture(getGeneratedCover(coverSpecOf(event)), 'drawing')), version }
   const picture = await getPicture(actor, version, 'large')
   return picture && { ...(await copyPicture(picture.bytes, 'cover')), version }

@@ -28,7 +28,7 @@ export function coverSpecOf({ title, generatedCover }: Omit<CoveredEvent, 'cover
 }
 
 /** The URL of a generated cover's SVG. It holds only color, seed and number, so it reveals nothing about drafts. */
-export function tableUrl({ accent, seed, number }: CoverSpec): string {
+export function generatedCoverUrl({ accent, seed, number }: CoverSpec): string {
   return paths.table(`${(accent ?? defaultAccent).slice(1)}-${seed}${number ? `-${number}` : ''}.svg`)
 }
 
