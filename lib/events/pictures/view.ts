@@ -33,7 +33,7 @@ export function generatedCoverUrl({ accent, seed, number }: CoverSpec): string {
 }
 
 /** Parses a generated cover's file name; null if it isn't one. */
-export function tableNamed(name: string): CoverSpec | null {
+export function parseCoverFileName(name: string): CoverSpec | null {
   const [, accent, seed, number] = /^([\da-f]{6})-(\d{1,9})(?:-(\d{1,6}))?\.svg$/.exec(name) ?? []
   return accent ? { accent: `#${accent}`, seed: Number(seed), number: number ?? null } : null
 }

@@ -4,7 +4,7 @@ import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
 import { EventCover } from '#components/events/event-cover.tsx'
-import { coverSpecOf, generatedCoverUrl, largestSeed, shuffled, tableNamed } from '#lib/events/pictures/view'
+import { coverSpecOf, generatedCoverUrl, largestSeed, parseCoverFileName, shuffled } from '#lib/events/pictures/view'
 import { coverColorCount, coverColors } from '#lib/events/pictures/view-colors'
 import { distanceBetween, drawCover, layOutCover } from '#lib/events/pictures/view-table'
 
@@ -20,11 +20,11 @@ it.each([
 ])('finds the number of “%s”, and reads a table back from its address', (title, number) => {
   const table = coverSpecOf(anEvent(title))
   expect(table.number).toBe(number)
-  expect(tableNamed(generatedCoverUrl(table).split('/').at(-1) ?? '')).toEqual({ ...table, accent: '#1a48bc' })
+  expect(parseCoverFileName(generatedCoverUrl(table).split('/').at(-1) ?? '')).toEqual({ ...table, accent: '#1a48bc' })
 })
 
 it.each(['1a48bc-9', 'red-9.svg', '1a48bc-9-<b>.svg', '1a48bc-9-1234567.svg'])('draws no table for %s', (name) =>
-  expect(tableNamed(name)).toBeNull(),
+  expect(parseCoverFileName(name)).toBeNull(),
 )
 
 it.each(accents)('has nine different colors for %s, the accent first, and draws each', (accent) => {

@@ -1,5 +1,5 @@
 import { getGeneratedCover } from '#lib/events/pictures/queries'
-import { tableNamed } from '#lib/events/pictures/view'
+import { parseCoverFileName } from '#lib/events/pictures/view'
 import { answerWithFile } from '#lib/http/stored-file'
 import { noPicture } from '#lib/images/link-preview'
 
@@ -8,7 +8,7 @@ type Context = { params: Promise<{ name: string }> }
 /** A generated cover. Its name describes the drawing, so it needs no database and never changes. */
 export async function GET(request: Request, { params }: Context): Promise<Response> {
   const { name } = await params
-  const table = tableNamed(name)
+  const table = parseCoverFileName(name)
   if (!table) return noPicture()
   const bytes = getGeneratedCover(table)
   return answerWithFile(request, { bytes, type: 'image/svg+xml', version: name, kept: 'forever' })
