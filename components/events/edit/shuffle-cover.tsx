@@ -4,7 +4,7 @@ import { type ReactNode, useState } from 'react'
 import { Button } from '#components/ui/button.tsx'
 import { Checkbox } from '#components/ui/field.tsx'
 import { useHydrated } from '#components/ui/use-hydrated.ts'
-import { type CoverSpec, generatedCoverSize, generatedCoverUrl, shuffled } from '#lib/events/pictures/view'
+import { type CoverSpec, generatedCoverSize, generatedCoverUrl, nextCoverSeed } from '#lib/events/pictures/view'
 import type { Fields } from './form-fields.ts'
 
 /**
@@ -26,7 +26,7 @@ export function ShuffleCover({ table, fields: { field, typed } }: { table: Cover
       {hydrated ? (
         <div className="flex min-h-11 items-center gap-3">
           <input type="hidden" name="coverSeed" value={seed ?? ''} readOnly />
-          <Button type="button" variant="secondary" onClick={() => setSeed(shuffled(seed ?? table.seed))}>
+          <Button type="button" variant="secondary" onClick={() => setSeed(nextCoverSeed(seed ?? table.seed))}>
             Shuffle
           </Button>
           <p className="text-fine text-muted" role="status">
@@ -38,7 +38,7 @@ export function ShuffleCover({ table, fields: { field, typed } }: { table: Cover
           <Checkbox
             scope={field('coverSeed').scope}
             name="coverSeed"
-            value={String(seed ?? shuffled(table.seed))}
+            value={String(seed ?? nextCoverSeed(table.seed))}
             label="Shuffle the cover"
             defaultChecked={seed !== null}
           />

@@ -10,7 +10,7 @@ import { noPicture } from '#lib/site/pictures/rules'
 import { createPicture, type NewPicture } from '#lib/site/pictures/store'
 import type { CoverAction, CoverOwner } from './schema.ts'
 import * as store from './store.ts'
-import { shuffled } from './view.ts'
+import { nextCoverSeed } from './view.ts'
 
 /** An uploaded picture and its alt text. If `bytes` is empty, the current picture stays. */
 export type PictureInput = { bytes: Bytes; alt: string }
@@ -45,7 +45,7 @@ export async function shuffleCover(actor: Actor, id: string): Promise<Result<nul
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   return transaction(async (tx) => {
     if (!(await store.lockEvent(tx, id))) return noSuchEvent()
-    await store.updateCoverSeed(tx, id, shuffled)
+    await store.updateCoverSeed(tx, id, nextCoverSeed)
     await recordAct(tx, actor, { act: 'event-edited', subject: 'event', subjectId: id, detail: { moved: false } })
     return ok(null)
   })

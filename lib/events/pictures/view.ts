@@ -20,7 +20,7 @@ export const generatedCoverSize = { width: 760, height: 400 } as const
 export const largestSeed = 999_999_999
 
 /** The seed after Shuffle: the next color, and another arrangement. */
-export const shuffled = (seed: number): number => (seed % largestSeed) + 1
+export const nextCoverSeed = (seed: number): number => (seed % largestSeed) + 1
 
 /** The inputs of an event's generated cover. The cover shows the 4 of "Chat #4", but not the 21 of "Java 21". */
 export function coverSpecOf({ title, generatedCover }: Omit<CoveredEvent, 'cover'>): CoverSpec {

@@ -4,7 +4,13 @@ import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
 import { EventCover } from '#components/events/event-cover.tsx'
-import { coverSpecOf, generatedCoverUrl, largestSeed, parseCoverFileName, shuffled } from '#lib/events/pictures/view'
+import {
+  coverSpecOf,
+  generatedCoverUrl,
+  largestSeed,
+  nextCoverSeed,
+  parseCoverFileName,
+} from '#lib/events/pictures/view'
 import { coverColorCount, coverColors } from '#lib/events/pictures/view-colors'
 import { distanceBetween, drawCover, layOutCover } from '#lib/events/pictures/view-table'
 
@@ -50,8 +56,8 @@ it('lets no two things touch, and fills the square', () => {
 
 it('shuffles to another color, also from the last seed', () => {
   for (const seed of [9, 17, largestSeed])
-    expect(coverColors(null, shuffled(seed)).background).not.toBe(coverColors(null, seed).background)
-  expect(shuffled(largestSeed)).toBe(1)
+    expect(coverColors(null, nextCoverSeed(seed)).background).not.toBe(coverColors(null, seed).background)
+  expect(nextCoverSeed(largestSeed)).toBe(1)
 })
 
 it('keeps its drawings, which browsers cache for good', () => {
