@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react'
 import { cx } from '#components/ui/cx.ts'
-import { type CoveredEvent, coverSpecOf, generatedCoverSize, generatedCoverUrl } from '#lib/events/pictures/view'
+import { coverSpecOf, type EventWithCover, generatedCoverSize, generatedCoverUrl } from '#lib/events/pictures/view'
 import { coverColors } from '#lib/events/pictures/view-colors'
 import { type PictureView, srcsetOf } from '#lib/site/pictures/view'
 
-// Every event has a picture: its uploaded cover, or else a generated one. `EventView` satisfies `CoveredEvent`.
+// Every event has a picture: its uploaded cover, or else a generated one. `EventView` satisfies `EventWithCover`.
 // Emails get the same picture, as the absolute URL of a JPEG or PNG, from `mailCover` in lib/events/pictures/mail.ts.
 
 /**
@@ -20,7 +20,7 @@ export function EventCover({
   decorative = shape === 'card',
   className,
 }: {
-  event: CoveredEvent
+  event: EventWithCover
   /** The box's shape. A card is 4:3. */
   shape: 'square' | 'card'
   /** A photo of a past event, to show instead. It is cropped to fill the box. */
@@ -70,7 +70,7 @@ export function EventCover({
  * Tints the top of the page, behind the site's header, in the colors of the event's cover, fading into the background.
  * Put it anywhere on the page outside positioned elements. It takes no space.
  */
-export function CoverTint({ event }: { event: CoveredEvent }): ReactNode {
+export function CoverTint({ event }: { event: EventWithCover }): ReactNode {
   const background = event.cover ? `url("${event.cover.url}?size=small") center / 100% 100%` : topOf(event)
   return (
     <div className="cover-tint" aria-hidden="true">
@@ -79,4 +79,4 @@ export function CoverTint({ event }: { event: CoveredEvent }): ReactNode {
   )
 }
 
-const topOf = ({ generatedCover: { accent, seed } }: CoveredEvent) => coverColors(accent, seed).background
+const topOf = ({ generatedCover: { accent, seed } }: EventWithCover) => coverColors(accent, seed).background

@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react'
 import { EventCover } from '#components/events/event-cover.tsx'
 import { cx } from '#components/ui/cx.ts'
-import type { CoveredEvent } from '#lib/events/pictures/view'
+import type { EventWithCover } from '#lib/events/pictures/view'
 import { type PictureView, srcsetOf } from '#lib/site/pictures/view'
 
 /** The photos of an event, the first one large, each a link to its full size. Without photos, its cover. */
-export function NotesPhotos({ photos, event }: { photos: readonly PictureView[]; event: CoveredEvent }): ReactNode {
+export function NotesPhotos({ photos, event }: { photos: readonly PictureView[]; event: EventWithCover }): ReactNode {
   if (photos.length === 0)
     return (
       <EventCover event={event} shape="card" className={event.cover ? 'max-h-72' : 'max-h-72 max-lg:aspect-[5/2]'} />

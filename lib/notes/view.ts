@@ -1,5 +1,5 @@
 import type { Root } from 'hast'
-import type { CoveredEvent } from '#lib/events/pictures/view'
+import type { EventWithCover } from '#lib/events/pictures/view'
 import type { EventView } from '#lib/events/view'
 import { textOf } from '#lib/markdown/excerpt'
 import { sectionsOf } from '#lib/notes/topics/rules'
@@ -38,7 +38,7 @@ export type NotesListItem = {
   excerpt: string
   /** The first photo. Without one, the list shows the event's cover. */
   photo: PictureView | null
-  covered: CoveredEvent
+  covered: EventWithCover
 }
 
 export type NotesPage = { notes: NotesListItem[]; page: number; hasOlder: boolean }
@@ -54,7 +54,7 @@ export type NotesExtras = {
 
 export type NotesView = {
   event: NotesEvent
-  covered: CoveredEvent
+  covered: EventWithCover
   extras: NotesExtras
   status: NotesStatus
   tree: Root

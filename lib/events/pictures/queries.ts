@@ -8,7 +8,7 @@ import { readPicture } from '#lib/site/pictures/store'
 import type { PictureSize, PictureView } from '#lib/site/pictures/view'
 import type { CoverOwner } from './schema.ts'
 import * as store from './store.ts'
-import { type CoveredEvent, type CoverSpec, coverSpecOf, generatedCoverUrl } from './view.ts'
+import { type CoverSpec, coverSpecOf, type EventWithCover, generatedCoverUrl } from './view.ts'
 import { drawCover } from './view-table.ts'
 
 /** The cover picture of an event or a series, for its page in Organize; null if there is none. */
@@ -40,7 +40,7 @@ export function getGeneratedCover(cover: CoverSpec): Bytes {
 }
 
 /** An event's uploaded and generated cover; null if the actor may not see the event. */
-export async function getCovers(actor: Actor, eventId: string): Promise<CoveredEvent | null> {
+export async function getCovers(actor: Actor, eventId: string): Promise<EventWithCover | null> {
   const event = isId(eventId) ? await store.readCovers(eventId) : null
   return event && (!event.isDraft || mayEditEvents(actor)) ? event : null
 }

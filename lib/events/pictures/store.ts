@@ -3,7 +3,7 @@ import { Prisma } from '#lib/db/generated/client'
 import { paths } from '#lib/paths'
 import type { PictureView } from '#lib/site/pictures/view'
 import type { CoverOwner } from './schema.ts'
-import type { CoveredEvent } from './view.ts'
+import type { EventWithCover } from './view.ts'
 
 /** The columns for the cover picture of an event or a series. */
 export type CoverColumns = { coverId: string | null; coverAlt: string }
@@ -26,8 +26,8 @@ export const coverJson = pictureJson(Prisma.sql`e."coverId"`, coverAlt)
 export const generatedCoverJson = Prisma.sql`json_build_object('accent', (SELECT s."accent" FROM "Site" s), 'seed', e."coverSeed")`
 
 /** The covers of an event; null if there is no such event. */
-export async function readCovers(id: string): Promise<(CoveredEvent & { isDraft: boolean }) | null> {
-  const [row] = await db().$queryRaw<(CoveredEvent & { isDraft: boolean })[]>`
+export async function readCovers(id: string): Promise<(EventWithCover & { isDraft: boolean }) | null> {
+  const [row] = await db().$queryRaw<(EventWithCover & { isDraft: boolean })[]>`
     SELECT e."title", e."status" = 'draft' AS "isDraft", ${coverJson} AS "cover", ${generatedCoverJson} AS "generatedCover"
       FROM "Event" e WHERE e."id" = ${id}::uuid`
   return row ?? null
@@ -41,8 +41,8 @@ export async function updateCoverSeed(tx: Tx, id: string, change: (seed: number)
 }
 
 /** The covers of several events, by their ids. */
-export async function listCovers(tx: Tx, ids: readonly string[]): Promise<Map<string, CoveredEvent>> {
-  const rows = await tx.$queryRaw<(CoveredEvent & { id: string })[]>`
+export async function listCovers(tx: Tx, ids: readonly string[]): Promise<Map<string, EventWithCover>> {
+  const rows = await tx.$queryRaw<(EventWithCover & { id: string })[]>`
     SELECT e."id", e."title", ${coverJson} AS "cover", ${generatedCoverJson} AS "generatedCover"
       FROM "Event" e WHERE e."id" = ANY(${ids}::uuid[])`
   return new Map(rows.map(({ id, ...covered }) => [id, covered]))

@@ -9,7 +9,7 @@ export type GeneratedCover = { accent: string | null; seed: number }
 /**
  * The fields needed to show an event's cover. `EventView` has them; in SQL, use `coverJson` and `generatedCoverJson`.
  */
-export type CoveredEvent = { title: string; cover: PictureView | null; generatedCover: GeneratedCover }
+export type EventWithCover = { title: string; cover: PictureView | null; generatedCover: GeneratedCover }
 
 /** Everything that determines how a generated cover looks. */
 export type CoverSpec = GeneratedCover & { number: string | null }
@@ -23,7 +23,7 @@ export const largestSeed = 999_999_999
 export const nextCoverSeed = (seed: number): number => (seed % largestSeed) + 1
 
 /** The inputs of an event's generated cover. The cover shows the 4 of "Chat #4", but not the 21 of "Java 21". */
-export function coverSpecOf({ title, generatedCover }: Omit<CoveredEvent, 'cover'>): CoverSpec {
+export function coverSpecOf({ title, generatedCover }: Omit<EventWithCover, 'cover'>): CoverSpec {
   return { ...generatedCover, number: countedNumber(title, [])?.number ?? null }
 }
 

@@ -1,6 +1,6 @@
 import GithubSlugger from 'github-slugger'
 import type { Element, Root, RootContent } from 'hast'
-import type { CoveredEvent } from '#lib/events/pictures/view'
+import type { EventWithCover } from '#lib/events/pictures/view'
 import { textOf } from '#lib/markdown/excerpt'
 import { isHeading } from '#lib/markdown/headings'
 import { linksIn, withLinks } from '#lib/markdown/wiki'
@@ -21,7 +21,7 @@ export type TopicItem = {
 /** The data for a topic's page. `tree` is its section of the notes. `earlier` and `later` are sorted nearest first. */
 export type TopicPage = TopicItem & {
   tree: Root
-  covered: CoveredEvent
+  covered: EventWithCover
   library: LibraryLink[]
   earlier: TopicItem[]
   later: TopicItem[]
