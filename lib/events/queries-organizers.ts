@@ -8,7 +8,7 @@ import { findEvent } from './store.ts'
 import { type WrittenEvent, writtenEvent } from './view-api.ts'
 
 /** An event for the API, with the same field names as a request to edit it. For organizers. */
-export async function getWrittenEvent(actor: Actor, id: string): Promise<Result<WrittenEvent>> {
+export async function getEditableEvent(actor: Actor, id: string): Promise<Result<WrittenEvent>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   const event = await findEvent(id)
   return event ? ok(writtenEvent(event)) : noSuchEvent()

@@ -5,7 +5,7 @@ import { restoreBackup } from '#lib/db/backup/restore'
 import { db } from '#lib/db/client'
 import { createEvent, editEvent } from '#lib/events/commands'
 import { getRsvpLink } from '#lib/events/queries'
-import { getGuestList, getWrittenEvent } from '#lib/events/queries-organizers'
+import { getEditableEvent, getGuestList } from '#lib/events/queries-organizers'
 import { cancelByLink, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { eventBody, type RsvpAction } from '#lib/events/schema'
 import { createSeries, editSeries } from '#lib/events/series/commands'
@@ -58,7 +58,7 @@ it('keeps answers with their questions through edits of the series and the event
       questions: 'Photos? Yes | No\nStaying for lunch? Yes | No',
     }),
   )
-  const written = valued(await getWrittenEvent(olga, id))
+  const written = valued(await getEditableEvent(olga, id))
   const edit = eventBody.parse({ ...written, questions: 'Staying for lunch? Yes | No\nname\nPhotos? Yes | No' })
   valued(await editEvent(olga, id, written.revision, edit))
   valued(await rsvpAsMember(await aMember('Bo'), id, openForm))

@@ -3,7 +3,7 @@ import { actorOfToken, bearerToken } from '#lib/auth/access-token'
 import { db } from '#lib/db/client'
 import { createEvent, publishEvent } from '#lib/events/commands'
 import { addGuest, removeGuest } from '#lib/events/guests/commands'
-import { getGuestList, getWrittenEvent } from '#lib/events/queries-organizers'
+import { getEditableEvent, getGuestList } from '#lib/events/queries-organizers'
 import { eventBody } from '#lib/events/schema'
 import { eventEditBody } from '#lib/events/schema-organizers'
 import { makeAccessToken, revokeAccessToken } from '#lib/people/access-tokens/commands'
@@ -72,11 +72,11 @@ it('leaves other credentials in the Authorization header alone', () => {
 it('returns an event in the form in which an edit takes it back', async () => {
   const olga = await aMember('Olga', 'organizer')
   const { id } = valued(await createEvent(olga, eventBody.parse(typed)))
-  const written = valued(await getWrittenEvent(olga, id))
+  const written = valued(await getEditableEvent(olga, id))
   expect(written).toMatchObject({ ...typed, revision: 0, status: 'draft' })
   const none = { wantedModerators: 0, wantedNoteTakers: 0, wantedHosts: 0, wantedSpeakers: 0 }
   expect(eventEditBody.parse(written)).toEqual({ ...eventBody.parse(typed), ...none, revision: 0 })
-  expect(codeOf(await getWrittenEvent(await aMember('Ana'), id))).toBe('organizers-only')
+  expect(codeOf(await getEditableEvent(await aMember('Ana'), id))).toBe('organizers-only')
 })
 
 it('adds a guest by hand, and gives the seat of a removed one to the waitlist', async () => {

@@ -1,11 +1,11 @@
 import { editEvent, readWrittenEvent } from '#lib/events/api-organizers'
 import * as commands from '#lib/events/commands'
-import { getWrittenEvent } from '#lib/events/queries-organizers'
+import { getEditableEvent } from '#lib/events/queries-organizers'
 import { handle } from '#lib/http/handler/handle'
 import { runForActor } from '#lib/http/run-action'
 
 /** An event with all its editable fields, for organizers. */
-export const GET = handle(readWrittenEvent, ({ actor, params }) => getWrittenEvent(actor, params.eventId))
+export const GET = handle(readWrittenEvent, ({ actor, params }) => getEditableEvent(actor, params.eventId))
 
 /** Replaces the fields of an event. */
 export const POST = handle(
