@@ -71,7 +71,7 @@ export async function getEventCalendar(
 }
 
 /** The “Add to calendar” links for the page of an RSVP link; null if the guest has no seat. */
-export async function getAddLinks(actor: Actor, link: RsvpLinkView): Promise<AddToCalendarLinks | null> {
+export async function getAddToCalendarLinks(actor: Actor, link: RsvpLinkView): Promise<AddToCalendarLinks | null> {
   if (link.state !== 'going' || link.personId === null || link.event.status !== 'published') return null
   const seat = await findRsvp(db(), link.event.id, link.personId)
   const rsvp = seat && (await findRsvpForMail(seat.id, link.email))

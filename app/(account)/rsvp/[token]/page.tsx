@@ -16,7 +16,7 @@ import { getCarryQuestions } from '#lib/board/queries-carry'
 import { env } from '#lib/env'
 import { isOnWaitlist } from '#lib/events/guests/rules'
 import { getVenuePhoto } from '#lib/events/pictures/queries'
-import { getAddLinks, getRsvpLink } from '#lib/events/queries'
+import { getAddToCalendarLinks, getRsvpLink } from '#lib/events/queries'
 import { reminderTime } from '#lib/events/reminders/rules'
 import { getDirections, getLinkAccess } from '#lib/events/venue/queries'
 import { whereLabel } from '#lib/events/venue/view'
@@ -46,7 +46,7 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
   const draft = await currentDraft('rsvp-link', draftId)
   const access = await getLinkAccess(actor, link.value)
   const directions = access ? await getDirections(actor, attended) : ''
-  const add = past ? null : await getAddLinks(actor, link.value)
+  const add = past ? null : await getAddToCalendarLinks(actor, link.value)
   const photo = access ? await getVenuePhoto(actor, attended) : null
   const confirmed = state !== 'unconfirmed'
   const soon = reminderTime('hour', new Date(event.startsAt)) <= new Date()
