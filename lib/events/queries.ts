@@ -245,7 +245,7 @@ export async function getDeskEvent(actor: Actor, id: string): Promise<Result<Des
 }
 
 /** An event with its guest counts for the check-in page, which its hosts may see too. */
-export async function getDoorEvent(actor: Actor, id: string): Promise<Result<DeskEvent>> {
+export async function getCheckInEvent(actor: Actor, id: string): Promise<Result<DeskEvent>> {
   const event = await judgeDoorHost(actor, id)
   return event.ok ? ok(await withNumbers({ ...event.value, moderators: await rows.listModerators(id) })) : event
 }

@@ -7,7 +7,7 @@ import { EventFrame } from '#components/events/overview/event-frame.tsx'
 import { getCheckInList } from '#lib/events/check-in/queries'
 import { doorOpensAt } from '#lib/events/check-in/rules'
 import { mayEditEvents, maySeeGuests } from '#lib/events/policy'
-import { getDoorEvent } from '#lib/events/queries'
+import { getCheckInEvent } from '#lib/events/queries'
 import { paths } from '#lib/paths'
 import { tick } from './actions.ts'
 
@@ -23,7 +23,7 @@ export default async function DoorPage({
   const { id } = await params
   const { guest: scanned } = await searchParams
   const actor = await requireMember(paths.organizeDoor(id, typeof scanned === 'string' ? scanned : undefined))
-  const [event, door] = await Promise.all([getDoorEvent(actor, id), getCheckInList(actor, id)])
+  const [event, door] = await Promise.all([getCheckInEvent(actor, id), getCheckInList(actor, id)])
   if (!event.ok) return refusedPage(event.failure)
   if (!door.ok) return refusedPage(door.failure)
   const { guests } = door.value
