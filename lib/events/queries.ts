@@ -106,10 +106,10 @@ export async function getMyRsvps(actor: Actor): Promise<rows.MyRsvp[]> {
 }
 
 /** A series in a member's settings. */
-export type RegularView = { id: string; name: string; pattern: string; regular: boolean }
+export type RegularSeriesView = { id: string; name: string; pattern: string; regular: boolean }
 
 /** The series that the actor is or can become a regular of. */
-export async function getRegularSeries(actor: Actor): Promise<RegularView[]> {
+export async function getRegularSeries(actor: Actor): Promise<RegularSeriesView[]> {
   if (actor.kind !== 'member') return []
   const found = await listFor(actor.id)
   return found.map(({ id, title, rule, regular }) => ({

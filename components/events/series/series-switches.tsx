@@ -2,10 +2,16 @@ import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
 import type { FormAction } from '#components/desk/form-state.ts'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import type { RegularView } from '#lib/events/queries'
+import type { RegularSeriesView } from '#lib/events/queries'
 
 /** Lists the community's series, each with a button that turns the member's automatic RSVPs on or off. */
-export function SeriesSwitches({ series, action }: { series: readonly RegularView[]; action: FormAction }): ReactNode {
+export function SeriesSwitches({
+  series,
+  action,
+}: {
+  series: readonly RegularSeriesView[]
+  action: FormAction
+}): ReactNode {
   return (
     <ul className="grid gap-8">
       {series.map(({ id, name, pattern, regular }) => (
