@@ -13,7 +13,7 @@ import { FlashMessage } from '#components/ui/said-once.tsx'
 import { formatDay } from '#lib/date-format'
 import { mayEditEvents } from '#lib/events/policy'
 import { getDeskEvent } from '#lib/events/queries'
-import { getThanksDue } from '#lib/events/reminders/queries'
+import { getPendingThanks } from '#lib/events/reminders/queries'
 import { isPast } from '#lib/events/view'
 import { getBoardRecord } from '#lib/notes/board-privacy'
 import { getHistory } from '#lib/notes/editor/queries'
@@ -97,7 +97,7 @@ export default async function NotesDeskPage({
           record={await getBoardRecord(actor, id)}
           write={writeNotes}
           begin={begin}
-          thanks={await getThanksDue(actor, id)}
+          thanks={await getPendingThanks(actor, id)}
           isOver={isPast(event, new Date())}
         />
       </ResetOnSave>
