@@ -44,7 +44,7 @@ export async function getReminders(
 }
 
 /** The reminders of the event with this id, for the API. */
-export async function getRemindersOf(
+export async function getRemindersByEventId(
   actor: Actor,
   eventId: string,
 ): Promise<Result<{ reminders: ReminderView[]; kept: number }>> {
