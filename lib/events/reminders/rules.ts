@@ -20,7 +20,7 @@ export const reminderTimes: Readonly<Record<Reminder, { from: number; until: num
 }
 
 /** A reminder is skipped for guests who got their seat after it was due, or at most this many ms before. */
-export const freshSeat: Readonly<Record<Reminder, number>> = { week: day, day, hour: 0 }
+export const recentSeatMs: Readonly<Record<Reminder, number>> = { week: day, day, hour: 0 }
 
 /**
  * A reminder is sent again if the event is postponed by at least this many ms. The day and the week are an hour short,

@@ -2,7 +2,7 @@ import { db, type Tx } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import type { EventRole } from '#lib/events/roles/rules'
 import { rolesOf } from '#lib/events/roles/store'
-import { freshSeat, newDate, type Reminder, reminderTimes } from './rules.ts'
+import { newDate, type Reminder, recentSeatMs, reminderTimes } from './rules.ts'
 import { isDue, ms } from './store.ts'
 
 /** Someone with a role at an event but no seat, who gets a reminder now. */
@@ -31,7 +31,7 @@ export async function claimRoleReminders(tx: Tx, reminder: Reminder, limit: numb
             AND CASE m."kind" WHEN 'role-reminder' THEN m."payload"->>'reminder' = ${reminder}
                 AND (m."payload"->>'startsAt')::timestamptz > e."startsAt" - ${ms(newDate[reminder])}
               ELSE m."kind" IN ('event-role-assigned', 'moderator-chosen')
-                AND m."createdAt" > e."startsAt" - ${ms(reminderTimes[reminder].from + freshSeat[reminder])} END)
+                AND m."createdAt" > e."startsAt" - ${ms(reminderTimes[reminder].from + recentSeatMs[reminder])} END)
      ORDER BY e."id", h."email" LIMIT ${limit}`
 }
 

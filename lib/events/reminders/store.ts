@@ -1,6 +1,6 @@
 import { db, type Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import { freshSeat, newDate, type Reminder, reminderTimes, type SwitchedMail } from './rules.ts'
+import { newDate, type Reminder, recentSeatMs, reminderTimes, type SwitchedMail } from './rules.ts'
 
 const columns = {
   week: Prisma.raw('"weekReminder"'),
@@ -45,7 +45,7 @@ export async function takeReminders(
          AND NOT EXISTS (
            SELECT 1 FROM "OutgoingMail" m
             WHERE m."recipient" = p."email" AND m."kind" IN ('rsvp-confirmed', 'rsvp-seated')
-              AND m."createdAt" > e."startsAt" - ${ms(from + freshSeat[reminder])} AND m."payload"->>'rsvpId' = r."id"::text)
+              AND m."createdAt" > e."startsAt" - ${ms(from + recentSeatMs[reminder])} AND m."payload"->>'rsvpId' = r."id"::text)
        ORDER BY r."id" LIMIT ${limit} FOR NO KEY UPDATE OF r SKIP LOCKED)
     UPDATE "Rsvp" r SET ${sent} = due."startsAt"${reminder === 'day' ? Prisma.sql`, "keptAt" = NULL` : Prisma.empty} FROM due WHERE r."id" = due."id"
     RETURNING r."id" AS "rsvpId", due."email"`
