@@ -1,5 +1,5 @@
 import type { Event } from '#lib/db/generated/client'
-import { newDate, type Reminder, reminders } from '#lib/events/reminders/rules'
+import { type Reminder, reminders, resendAfterDelayMs } from '#lib/events/reminders/rules'
 import { sequenceAfter } from '#lib/events/rules'
 import { isPutOff } from '#lib/events/rules-status'
 import type { EventRow } from '#lib/events/store'
@@ -119,7 +119,7 @@ export function consequencesOf(change: Change, found: ChangeContext, choices: Ch
   const isRepeated = (reminder: Reminder) =>
     guests.some((guest) => {
       const named = guest[`${reminder}Reminder`]
-      return named !== null && +after.startsAt - +named >= newDate[reminder]
+      return named !== null && +after.startsAt - +named >= resendAfterDelayMs[reminder]
     })
   const [from, to] = [before.place, after.place]
   const isPublicNews = headline !== 'changed' || changes.some((what) => what !== 'link' && what !== 'details')

@@ -26,7 +26,7 @@ export const recentSeatMs: Readonly<Record<Reminder, number>> = { week: day, day
  * A reminder is sent again if the event is postponed by at least this many ms. The day and the week are an hour short,
  * to allow for daylight saving time.
  */
-export const newDate: Readonly<Record<Reminder, number>> = { week: 7 * day - hour, day: day - hour, hour }
+export const resendAfterDelayMs: Readonly<Record<Reminder, number>> = { week: 7 * day - hour, day: day - hour, hour }
 
 /** When a reminder goes out, derived from the start, so that it moves with the event. */
 export function reminderTime(reminder: Reminder, startsAt: Date): Date {
@@ -53,6 +53,6 @@ export function asksStillComing(
   now: Date,
 ): boolean {
   const left = startsAt.getTime() - now.getTime()
-  const isAsked = rsvp.dayReminder !== null && startsAt.getTime() - rsvp.dayReminder.getTime() < newDate.day
+  const isAsked = rsvp.dayReminder !== null && startsAt.getTime() - rsvp.dayReminder.getTime() < resendAfterDelayMs.day
   return rsvp.status === 'going' && left > 0 && left <= day && isAsked && rsvp.keptAt === null
 }

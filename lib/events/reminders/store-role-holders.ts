@@ -2,7 +2,7 @@ import { db, type Tx } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import type { EventRole } from '#lib/events/roles/rules'
 import { rolesOf } from '#lib/events/roles/store'
-import { newDate, type Reminder, recentSeatMs, reminderTimes } from './rules.ts'
+import { type Reminder, recentSeatMs, reminderTimes, resendAfterDelayMs } from './rules.ts'
 import { isDue, ms } from './store.ts'
 
 /** Someone with a role at an event but no seat, who gets a reminder now. */
@@ -29,7 +29,7 @@ export async function claimRoleReminders(tx: Tx, reminder: Reminder, limit: numb
          SELECT 1 FROM "OutgoingMail" m
           WHERE m."recipient" = h."email" AND m."payload"->>'eventId' = e."id"::text AND m."droppedAt" IS NULL
             AND CASE m."kind" WHEN 'role-reminder' THEN m."payload"->>'reminder' = ${reminder}
-                AND (m."payload"->>'startsAt')::timestamptz > e."startsAt" - ${ms(newDate[reminder])}
+                AND (m."payload"->>'startsAt')::timestamptz > e."startsAt" - ${ms(resendAfterDelayMs[reminder])}
               ELSE m."kind" IN ('event-role-assigned', 'moderator-chosen')
                 AND m."createdAt" > e."startsAt" - ${ms(reminderTimes[reminder].from + recentSeatMs[reminder])} END)
      ORDER BY e."id", h."email" LIMIT ${limit}`

@@ -1,6 +1,6 @@
 import { db, type Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import { newDate, type Reminder, recentSeatMs, reminderTimes, type SwitchedMail } from './rules.ts'
+import { type Reminder, recentSeatMs, reminderTimes, resendAfterDelayMs, type SwitchedMail } from './rules.ts'
 
 const columns = {
   week: Prisma.raw('"weekReminder"'),
@@ -18,7 +18,7 @@ export const isDue = (reminder: Reminder): Prisma.Sql => Prisma.sql`e."status" =
 
 /** SQL: whether RSVP `r` was already sent this reminder for the current date of event `e`. */
 const isReminded = (reminder: Reminder) =>
-  Prisma.sql`coalesce(r.${columns[reminder]} > e."startsAt" - ${ms(newDate[reminder])}, false)`
+  Prisma.sql`coalesce(r.${columns[reminder]} > e."startsAt" - ${ms(resendAfterDelayMs[reminder])}, false)`
 
 /** SQL: whether guest `r` confirmed that they are still coming, for the current date of event `e`. */
 export const isStillComing = Prisma.sql`(r."keptAt" IS NOT NULL AND r."status" = 'going'
