@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { eventParams } from '#lib/events/schema-organizers'
 import { operation } from '#lib/http/handler/operation'
-import { switchedMails } from './rules.ts'
+import { optionalMails } from './rules.ts'
 import { reminderBody } from './schema.ts'
 
 const count = z.int().min(0)
@@ -18,7 +18,7 @@ export const listReminders = operation({
     200: z.strictObject({
       reminders: z.array(
         z.strictObject({
-          reminder: z.enum(switchedMails),
+          reminder: z.enum(optionalMails),
           on: z.boolean().describe('Whether the email is turned on for this event.'),
           offForSite: z.boolean().describe('Whether the email is turned off for all events, which overrides `on`.'),
           at: z.iso

@@ -7,7 +7,7 @@ import { noSuchEvent } from '#lib/events/rules'
 import { findEvent } from '#lib/events/store'
 import { isId } from '#lib/ids'
 import { ok, organizersOnly, type Result } from '#lib/result'
-import { isReminderOver, reminderTime, type SwitchedMail, switchedMails } from './rules.ts'
+import { isReminderOver, optionalMails, reminderTime, type SwitchedMail } from './rules.ts'
 import * as store from './store.ts'
 
 /** A reminder's settings and progress, for one event or for the site. */
@@ -40,7 +40,7 @@ export async function getReminders(
     over: event !== null && reminder !== 'thanks' && isReminderOver(reminder, event.startsAt, new Date()),
     sent: counts?.[reminder] ?? 0,
   })
-  return { reminders: switchedMails.map(view), kept: counts?.kept ?? 0 }
+  return { reminders: optionalMails.map(view), kept: counts?.kept ?? 0 }
 }
 
 /** The reminders of the event with this id, for the API. */
