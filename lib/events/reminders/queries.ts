@@ -7,12 +7,12 @@ import { noSuchEvent } from '#lib/events/rules'
 import { findEvent } from '#lib/events/store'
 import { isId } from '#lib/ids'
 import { ok, organizersOnly, type Result } from '#lib/result'
-import { isReminderOver, optionalMails, reminderTime, type SwitchedMail } from './rules.ts'
+import { isReminderOver, type OptionalMail, optionalMails, reminderTime } from './rules.ts'
 import * as store from './store.ts'
 
 /** A reminder's settings and progress, for one event or for the site. */
 export type ReminderView = {
-  reminder: SwitchedMail
+  reminder: OptionalMail
   /** Whether the reminder is on for this event, or in the site's list, for all events. */
   on: boolean
   /** Whether it is switched off for all events. */
@@ -32,7 +32,7 @@ export async function getReminders(
   if (!mayEditEvents(actor)) return { reminders: [], kept: 0 }
   const muted = await store.readMutedReminders()
   const counts = event && (await store.countReminders(event.id))
-  const view = (reminder: SwitchedMail): ReminderView => ({
+  const view = (reminder: OptionalMail): ReminderView => ({
     reminder,
     on: !(event?.mutedReminders ?? muted).includes(reminder),
     offForSite: muted.includes(reminder),

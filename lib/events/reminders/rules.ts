@@ -7,7 +7,7 @@ export type Reminder = (typeof reminders)[number]
 
 /** The emails that can be switched off: reminders, and the thank-you with the notes. The API lists them in this order. */
 export const optionalMails = ['week', 'day', 'thanks', 'hour'] as const
-export type SwitchedMail = (typeof optionalMails)[number]
+export type OptionalMail = (typeof optionalMails)[number]
 
 /**
  * Each reminder's sending window, in ms before the start. It is due at `from`. If the site was down or the event moved,

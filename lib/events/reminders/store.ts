@@ -1,6 +1,6 @@
 import { db, type Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import { type Reminder, recentSeatMs, reminderTimes, resendAfterDelayMs, type SwitchedMail } from './rules.ts'
+import { type OptionalMail, type Reminder, recentSeatMs, reminderTimes, resendAfterDelayMs } from './rules.ts'
 
 const columns = {
   week: Prisma.raw('"weekReminder"'),
@@ -57,7 +57,7 @@ export async function untakeReminder(rsvpId: string, reminder: Reminder): Promis
 }
 
 /** Switches a reminder of an event on or off. Returns false if there is no such event. */
-export async function muteForEvent(tx: Tx, id: string, reminder: SwitchedMail, muted: boolean): Promise<boolean> {
+export async function muteForEvent(tx: Tx, id: string, reminder: OptionalMail, muted: boolean): Promise<boolean> {
   const count = await tx.$executeRaw`
     UPDATE "Event" SET "mutedReminders" = array_remove("mutedReminders", ${reminder})
       || CASE WHEN ${muted} THEN ARRAY[${reminder}] ELSE '{}' END WHERE "id" = ${id}::uuid`
@@ -65,7 +65,7 @@ export async function muteForEvent(tx: Tx, id: string, reminder: SwitchedMail, m
 }
 
 /** Switches a reminder of all events on or off. Returns false if the site has no settings yet. */
-export async function muteForSite(tx: Tx, reminder: SwitchedMail, muted: boolean): Promise<boolean> {
+export async function muteForSite(tx: Tx, reminder: OptionalMail, muted: boolean): Promise<boolean> {
   const count = await tx.$executeRaw`
     UPDATE "Site" SET "mutedReminders" = array_remove("mutedReminders", ${reminder})
       || CASE WHEN ${muted} THEN ARRAY[${reminder}] ELSE '{}' END`
@@ -78,7 +78,7 @@ export async function readMutedReminders(): Promise<string[]> {
   return site?.mutedReminders ?? []
 }
 
-export type ReminderCounts = Record<SwitchedMail | 'kept', number>
+export type ReminderCounts = Record<OptionalMail | 'kept', number>
 
 /** How many guests of an event got each reminder for its date, and how many said that they are still coming. */
 export async function countReminders(eventId: string): Promise<ReminderCounts> {
