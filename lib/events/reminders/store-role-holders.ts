@@ -6,15 +6,15 @@ import { type Reminder, recentSeatMs, reminderTimes, resendAfterDelayMs } from '
 import { isDue, ms } from './store.ts'
 
 /** Someone with a role at an event but no seat, who gets a reminder now. */
-export type Reminded = { eventId: string; startsAt: Date; email: string }
+export type RoleReminderRecipient = { eventId: string; startsAt: Date; email: string }
 
 /**
  * Finds people with a role but no seat who are due a reminder, including invited moderators. It checks the outbox to
  * skip those already reminded or just told of their role. An advisory lock makes other workers wait until commit.
  */
-export async function claimRoleReminders(tx: Tx, reminder: Reminder, limit: number): Promise<Reminded[]> {
+export async function claimRoleReminders(tx: Tx, reminder: Reminder, limit: number): Promise<RoleReminderRecipient[]> {
   await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtextextended('remind-helpers', 0))`
-  return tx.$queryRaw<Reminded[]>`
+  return tx.$queryRaw<RoleReminderRecipient[]>`
     SELECT e."id" AS "eventId", e."startsAt", h."email" FROM "Event" e JOIN (
         SELECT r."eventId", p."email" FROM (
             SELECT "eventId", "personId" FROM "EventModerator"
