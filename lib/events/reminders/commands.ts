@@ -41,7 +41,7 @@ function remindHelpers(reminder: Reminder): Promise<number> {
 
 function remindSome(reminder: Reminder): Promise<number> {
   return transaction(async (tx) => {
-    const guests = await store.takeReminders(tx, reminder, mailBatch)
+    const guests = await store.claimDueReminders(tx, reminder, mailBatch)
     const mails = guests.map(({ rsvpId, email: to }) => ({
       kind: 'event-reminder' as const,
       to,
