@@ -3,7 +3,7 @@ import type { Event } from '#lib/db/generated/client'
 import type { EventRole } from '#lib/events/roles/rules'
 import { rolesOf } from '#lib/events/roles/store'
 import { type Reminder, recentSeatMs, reminderTimes, resendAfterDelayMs } from './rules.ts'
-import { isDue, ms } from './store.ts'
+import { isDue, sqlInterval } from './store.ts'
 
 /** Someone with a role at an event but no seat, who gets a reminder now. */
 export type RoleReminderRecipient = { eventId: string; startsAt: Date; email: string }
@@ -29,9 +29,9 @@ export async function claimRoleReminders(tx: Tx, reminder: Reminder, limit: numb
          SELECT 1 FROM "OutgoingMail" m
           WHERE m."recipient" = h."email" AND m."payload"->>'eventId' = e."id"::text AND m."droppedAt" IS NULL
             AND CASE m."kind" WHEN 'role-reminder' THEN m."payload"->>'reminder' = ${reminder}
-                AND (m."payload"->>'startsAt')::timestamptz > e."startsAt" - ${ms(resendAfterDelayMs[reminder])}
+                AND (m."payload"->>'startsAt')::timestamptz > e."startsAt" - ${sqlInterval(resendAfterDelayMs[reminder])}
               ELSE m."kind" IN ('event-role-assigned', 'moderator-chosen')
-                AND m."createdAt" > e."startsAt" - ${ms(reminderTimes[reminder].from + recentSeatMs[reminder])} END)
+                AND m."createdAt" > e."startsAt" - ${sqlInterval(reminderTimes[reminder].from + recentSeatMs[reminder])} END)
      ORDER BY e."id", h."email" LIMIT ${limit}`
 }
 

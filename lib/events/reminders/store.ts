@@ -7,18 +7,18 @@ const columns = {
   day: Prisma.raw('"dayReminder"'),
   hour: Prisma.raw('"hourReminder"'),
 }
-export const ms = (time: number) => Prisma.sql`make_interval(secs => ${time / 1000})`
+export const sqlInterval = (time: number) => Prisma.sql`make_interval(secs => ${time / 1000})`
 
 /** In SQL: whether this reminder is due for the event `e`, and not switched off. */
 export const isDue = (reminder: Reminder): Prisma.Sql => Prisma.sql`e."status" = 'published'
-  AND e."startsAt" <= clock_timestamp() + ${ms(reminderTimes[reminder].from)}
-  AND e."startsAt" > clock_timestamp() + ${ms(reminderTimes[reminder].until)}
+  AND e."startsAt" <= clock_timestamp() + ${sqlInterval(reminderTimes[reminder].from)}
+  AND e."startsAt" > clock_timestamp() + ${sqlInterval(reminderTimes[reminder].until)}
   AND NOT ${reminder} = ANY(e."mutedReminders")
   AND NOT EXISTS (SELECT 1 FROM "Site" s WHERE ${reminder} = ANY(s."mutedReminders"))`
 
 /** SQL: whether RSVP `r` was already sent this reminder for the current date of event `e`. */
 const isReminded = (reminder: Reminder) =>
-  Prisma.sql`coalesce(r.${columns[reminder]} > e."startsAt" - ${ms(resendAfterDelayMs[reminder])}, false)`
+  Prisma.sql`coalesce(r.${columns[reminder]} > e."startsAt" - ${sqlInterval(resendAfterDelayMs[reminder])}, false)`
 
 /** SQL: whether guest `r` confirmed that they are still coming, for the current date of event `e`. */
 export const isStillComing = Prisma.sql`(r."keptAt" IS NOT NULL AND r."status" = 'going'
@@ -41,11 +41,11 @@ export async function claimDueReminders(
         JOIN "Rsvp" r ON r."eventId" = e."id" JOIN "Person" p ON p."id" = r."personId"
        WHERE ${isDue(reminder)} AND r."status" = 'going' AND NOT ${isReminded(reminder)}
          -- An import must not set off a reminder that was already due.
-         AND (r."importedFrom" IS NULL OR r."createdAt" < e."startsAt" - ${ms(from)})
+         AND (r."importedFrom" IS NULL OR r."createdAt" < e."startsAt" - ${sqlInterval(from)})
          AND NOT EXISTS (
            SELECT 1 FROM "OutgoingMail" m
             WHERE m."recipient" = p."email" AND m."kind" IN ('rsvp-confirmed', 'rsvp-seated')
-              AND m."createdAt" > e."startsAt" - ${ms(from + recentSeatMs[reminder])} AND m."payload"->>'rsvpId' = r."id"::text)
+              AND m."createdAt" > e."startsAt" - ${sqlInterval(from + recentSeatMs[reminder])} AND m."payload"->>'rsvpId' = r."id"::text)
        ORDER BY r."id" LIMIT ${limit} FOR NO KEY UPDATE OF r SKIP LOCKED)
     UPDATE "Rsvp" r SET ${sent} = due."startsAt"${reminder === 'day' ? Prisma.sql`, "keptAt" = NULL` : Prisma.empty} FROM due WHERE r."id" = due."id"
     RETURNING r."id" AS "rsvpId", due."email"`

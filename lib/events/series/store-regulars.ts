@@ -1,5 +1,5 @@
 import { db, type Tx } from '#lib/db/client'
-import { ms } from '#lib/events/reminders/store'
+import { sqlInterval } from '#lib/events/reminders/store'
 import type { Expected } from '#lib/events/seats/store-rsvps'
 
 /** Adds a member to the regulars of a series. Returns false if they already were one. */
@@ -70,7 +70,7 @@ export async function listFor(personId: string): Promise<Listed[]> {
 export async function listInvitationsDue(within: number): Promise<string[]> {
   const rows = await db().$queryRaw<{ id: string }[]>`
     SELECT e."id" FROM "Event" e
-     WHERE e."status" = 'published' AND e."overAt" > clock_timestamp() AND e."startsAt" <= clock_timestamp() + ${ms(within)}
+     WHERE e."status" = 'published' AND e."overAt" > clock_timestamp() AND e."startsAt" <= clock_timestamp() + ${sqlInterval(within)}
        AND EXISTS (SELECT 1 FROM "Rsvp" r WHERE r."eventId" = e."id" AND r."invitationDue" AND r."status" <> 'cancelled')`
   return rows.map(({ id }) => id)
 }
