@@ -3,7 +3,7 @@ import type { Event } from '#lib/db/generated/client'
 import type { EventRole } from '#lib/events/roles/rules'
 import { rolesOf } from '#lib/events/roles/store'
 import { type Reminder, recentSeatMs, reminderTimes, resendAfterDelayMs } from './rules.ts'
-import { isDue, sqlInterval } from './store.ts'
+import { isReminderDueSql, sqlInterval } from './store.ts'
 
 /** Someone with a role at an event but no seat, who gets a reminder now. */
 export type RoleReminderRecipient = { eventId: string; startsAt: Date; email: string }
@@ -21,7 +21,7 @@ export async function claimRoleReminders(tx: Tx, reminder: Reminder, limit: numb
             UNION SELECT "eventId", "personId" FROM "EventRole" WHERE "role" <> 'moderator') r
           JOIN "Person" p ON p."id" = r."personId" AND p."removedAt" IS NULL
         UNION SELECT "eventId", "email" FROM "ModeratorInvitation") h ON h."eventId" = e."id"
-     WHERE ${isDue(reminder)}
+     WHERE ${isReminderDueSql(reminder)}
        AND NOT EXISTS (
          SELECT 1 FROM "Rsvp" r JOIN "Person" p ON p."id" = r."personId"
           WHERE r."eventId" = e."id" AND r."status" = 'going' AND p."email" = h."email")

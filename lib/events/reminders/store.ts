@@ -10,7 +10,7 @@ const columns = {
 export const sqlInterval = (time: number) => Prisma.sql`make_interval(secs => ${time / 1000})`
 
 /** In SQL: whether this reminder is due for the event `e`, and not switched off. */
-export const isDue = (reminder: Reminder): Prisma.Sql => Prisma.sql`e."status" = 'published'
+export const isReminderDueSql = (reminder: Reminder): Prisma.Sql => Prisma.sql`e."status" = 'published'
   AND e."startsAt" <= clock_timestamp() + ${sqlInterval(reminderTimes[reminder].from)}
   AND e."startsAt" > clock_timestamp() + ${sqlInterval(reminderTimes[reminder].until)}
   AND NOT ${reminder} = ANY(e."mutedReminders")
@@ -39,7 +39,7 @@ export async function claimDueReminders(
     WITH due AS (
       SELECT r."id", e."startsAt", p."email" FROM "Event" e
         JOIN "Rsvp" r ON r."eventId" = e."id" JOIN "Person" p ON p."id" = r."personId"
-       WHERE ${isDue(reminder)} AND r."status" = 'going' AND NOT ${isReminded(reminder)}
+       WHERE ${isReminderDueSql(reminder)} AND r."status" = 'going' AND NOT ${isReminded(reminder)}
          -- An import must not set off a reminder that was already due.
          AND (r."importedFrom" IS NULL OR r."createdAt" < e."startsAt" - ${sqlInterval(from)})
          AND NOT EXISTS (
