@@ -91,7 +91,7 @@ export async function countReminders(eventId: string): Promise<ReminderCounts> {
 }
 
 /** Records that a guest is still coming. */
-export async function keepSeat(tx: Tx, rsvpId: string, now: Date): Promise<void> {
+export async function markStillComing(tx: Tx, rsvpId: string, now: Date): Promise<void> {
   await tx.rsvp.update({ where: { id: rsvpId }, data: { keptAt: now } })
 }
 

@@ -1,5 +1,5 @@
 import type { Tx } from '#lib/db/client'
-import { keepSeat } from '#lib/events/reminders/store'
+import { markStillComing } from '#lib/events/reminders/store'
 import { judgeInTime, judgeOpen, judgeParty, judgeReturn } from '#lib/events/rules'
 import { type Answer, type Answers, judgeAnswers, questionsOf } from '#lib/events/rules-questions'
 import type { SeatMode } from '#lib/events/schema'
@@ -56,7 +56,7 @@ export async function keepByLink(tx: Tx, text: string): Promise<Result<null>> {
   if (!open.ok) return open
   if (rsvp.status !== 'going')
     return fail('conflict', 'no-seat', 'You don’t have a seat at this event anymore, so there’s nothing to keep.')
-  await keepSeat(tx, rsvp.id, seats.now)
+  await markStillComing(tx, rsvp.id, seats.now)
   return ok(null)
 }
 
@@ -69,7 +69,7 @@ export async function acceptOffer(tx: Tx, text: string): Promise<Result<null>> {
   if (!open.ok) return open
   if (rsvp.offeredUntil && seats.now < rsvp.offeredUntil) {
     await reconcileSeats(tx, seats.event.id, [rsvp.id])
-    await keepSeat(tx, rsvp.id, seats.now)
+    await markStillComing(tx, rsvp.id, seats.now)
     return ok(null)
   }
   if (rsvp.status === 'going' && !rsvp.wantedMode) return ok(null)
