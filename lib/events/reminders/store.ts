@@ -96,6 +96,6 @@ export async function markStillComing(tx: Tx, rsvpId: string, now: Date): Promis
 }
 
 /** Saves the time zone of a guest’s browser. */
-export async function saveZone(tx: Tx, rsvpId: string, timeZone: string): Promise<void> {
+export async function saveGuestTimeZone(tx: Tx, rsvpId: string, timeZone: string): Promise<void> {
   await tx.rsvp.update({ where: { id: rsvpId }, data: { timeZone } })
 }

@@ -1,6 +1,6 @@
 import type { Tx } from '#lib/db/client'
 import type { Rsvp } from '#lib/db/generated/client'
-import { saveZone } from '#lib/events/reminders/store'
+import { saveGuestTimeZone } from '#lib/events/reminders/store'
 import { judgeInTime, judgeOpen, judgeParty, judgeReturn, nextSequence } from '#lib/events/rules'
 import { type Answer, type Answers, judgeAnswers, questionsOf } from '#lib/events/rules-questions'
 import type { SeatMode } from '#lib/events/schema'
@@ -135,7 +135,7 @@ const partyOf = (event: LockedSeats['event'], { mode, plusOnes }: Pick<Seat, 'mo
 
 async function saveDetails(tx: Tx, id: string, answers: readonly Answer[], timeZone: string | null): Promise<void> {
   if (answers.length > 0) await saveAnswers(tx, id, answers)
-  if (timeZone) await saveZone(tx, id, timeZone)
+  if (timeZone) await saveGuestTimeZone(tx, id, timeZone)
 }
 
 /** Rate limit on RSVPing again after canceling, based on the cancellation emails of the last hour. */
