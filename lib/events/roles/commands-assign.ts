@@ -57,7 +57,7 @@ export async function removeRole(
     const { holders } = await store.readRoles(tx, eventId)
     if (claimed && holders.some((one) => one.personId === personId && one.role === role && !one.waits))
       return editedMeanwhile('accepted them', 'Reload the page to remove them.')
-    return ok(person !== null && (await takeRole(tx, actor, seats, person, role)))
+    return ok(person !== null && (await revokeRole(tx, actor, seats, person, role)))
   })
   if (!done.ok) return done
   return role === 'moderator' && !done.value ? unassignModerator(actor, eventId, personId) : ok(null)
@@ -84,7 +84,7 @@ export async function giveRole(
  * Removes a role for an organizer, and emails the person. Person and event must be locked. False if they didn't have
  * it.
  */
-export async function takeRole(
+export async function revokeRole(
   tx: Tx,
   actor: Actor,
   seats: LockedSeats,

@@ -16,7 +16,7 @@ import { setPublicTopic } from '#lib/people/offers/store-wanted'
 import { type OfferState, offerStateNames } from '#lib/people/offers/view'
 import { lockKnownPerson, lockPersonByEmail } from '#lib/people/store'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
-import { giveRole, takeRole } from './commands-assign.ts'
+import { giveRole, revokeRole } from './commands-assign.ts'
 
 /**
  * An offer's id, and the state and event that the organizer saw, to detect a conflict. `seenEvent` is empty for none.
@@ -66,7 +66,7 @@ async function moveOffer(actor: Actor, seen: Seen, planOf: (offer: Offer) => Pla
     if (!saved.ok || !person) return saved
     const from = events.get(speaksAt(offer))
     if (from && !(await listTalks(tx, from.event.id)).some(({ speaker }) => speaker.id === person.id))
-      await takeRole(tx, actor, from, person, 'speaker')
+      await revokeRole(tx, actor, from, person, 'speaker')
     if (speaks && to) {
       await giveRole(tx, actor, to, person, 'speaker')
       await seatSpeaker(tx, to, person)
