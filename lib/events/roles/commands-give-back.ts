@@ -9,7 +9,7 @@ import { acceptHolder, addHolder, type Holding, removeHoldings, rolesToRestore }
  * Emails the organizers, except `by`, that someone claimed or gave back roles. Each gets at most three emails an hour;
  * the third is delayed and includes later changes.
  */
-export async function tellOrganizers(
+export async function notifyOrganizersOfRoles(
   tx: Tx,
   news: { eventId: string; roles: EventRole[]; change: 'claimed' | 'returned' },
   by: string,
@@ -30,7 +30,11 @@ export async function freeRoles(
 ): Promise<Holding[]> {
   const freed = await removeHoldings(tx, person.id, where)
   for (const [eventId, held] of Map.groupBy(freed, (one) => one.eventId))
-    await tellOrganizers(tx, { eventId, roles: held.map(({ role }) => role), change: 'returned' }, person.email)
+    await notifyOrganizersOfRoles(
+      tx,
+      { eventId, roles: held.map(({ role }) => role), change: 'returned' },
+      person.email,
+    )
   return freed
 }
 
@@ -41,5 +45,5 @@ export async function restoreRoles(tx: Tx, event: Event, canceled: Rsvp, email: 
   const { eventId, personId, assignedRoles } = canceled
   for (const role of roles)
     await (assignedRoles.includes(role) ? acceptHolder : addHolder)(tx, { eventId, personId, role })
-  await tellOrganizers(tx, { eventId, roles, change: 'claimed' }, email)
+  await notifyOrganizersOfRoles(tx, { eventId, roles, change: 'claimed' }, email)
 }

@@ -14,7 +14,7 @@ import { removedPerson } from '#lib/people/rules'
 import { lockPerson } from '#lib/people/store'
 import { notify } from '#lib/realtime/port'
 import { ok, type Result, signInFirst } from '#lib/result'
-import { tellOrganizers } from './commands-give-back.ts'
+import { notifyOrganizersOfRoles } from './commands-give-back.ts'
 import { type EventRole, noSuchRole, openRoles, roleNeedsSeat, roleTaken } from './rules.ts'
 import * as store from './store.ts'
 
@@ -39,7 +39,7 @@ export async function claimRole(actor: Actor, eventId: string, role: EventRole):
       const seated = role === 'moderator' ? ok(null) : await saveSeat(tx, seats, actor)
       if (!seated.ok) return seated
       await store.addHolder(tx, { eventId, personId: actor.id, role })
-      await tellOrganizers(tx, { eventId, roles: [role], change: 'claimed' }, actor.email)
+      await notifyOrganizersOfRoles(tx, { eventId, roles: [role], change: 'claimed' }, actor.email)
       return ok(null)
     }),
   )
@@ -68,7 +68,7 @@ export async function returnRole(actor: Actor, eventId: string, role: EventRole)
       const detail = { personId: actor.id }
       await recordAct(tx, actor, { act: 'moderator-released', subject: 'event', subjectId: eventId, detail })
     }
-    await tellOrganizers(tx, { eventId, roles: [role], change: 'returned' }, actor.email)
+    await notifyOrganizersOfRoles(tx, { eventId, roles: [role], change: 'returned' }, actor.email)
     return ok(null)
   })
 }
