@@ -2,7 +2,7 @@ import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAct } from '#lib/auth/audit'
 import { clockTimestamp, type Tx, transaction } from '#lib/db/client'
 import { takeInvitations } from '#lib/events/moderators/store'
-import { freeRoles } from '#lib/events/roles/commands-give-back'
+import { releaseRoles } from '#lib/events/roles/commands-give-back'
 import { cancelLocked } from '#lib/events/rsvp/commands'
 import { listExpectedAt } from '#lib/events/seats/store-rsvps'
 import { removeRegularEverywhere } from '#lib/events/series/store-regulars'
@@ -33,7 +33,7 @@ export async function blockPerson(actor: Actor, personId: string): Promise<Resul
     await deleteSessions(tx, personId)
     await deleteSubscriptionsOf(tx, [person.email])
     await freeSeatsOf(tx, personId, person.email)
-    await freeRoles(tx, person, { notOverAt: await clockTimestamp(tx) })
+    await releaseRoles(tx, person, { notOverAt: await clockTimestamp(tx) })
     await removeRegularEverywhere(tx, personId)
     const moderated = await store.removeModeratorEverywhere(tx, personId)
     for (const eventId of new Set([...moderated, ...(await takeInvitations(tx, person.email))]))

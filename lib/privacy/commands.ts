@@ -5,7 +5,7 @@ import { copiesOf } from '#lib/board/store/carry'
 import { boardsOfPerson } from '#lib/board/store/forget'
 import { clockTimestamp, db, type Tx, transaction } from '#lib/db/client'
 import type { Person } from '#lib/db/generated/client'
-import { freeRoles } from '#lib/events/roles/commands-give-back'
+import { releaseRoles } from '#lib/events/roles/commands-give-back'
 import { nextSequence } from '#lib/events/rules'
 import { reconcileSeats } from '#lib/events/seats/commands'
 import { findRsvp, lockSeats } from '#lib/events/store'
@@ -107,7 +107,7 @@ async function forget(
     // Lock the site before any event, as saving the settings does. The person's address may be the site's contact.
     await lockSite(tx)
     const seats = await leaveEvents(tx, personId)
-    await freeRoles(tx, person, { notOverAt: await clockTimestamp(tx) })
+    await releaseRoles(tx, person, { notOverAt: await clockTimestamp(tx) })
     // Also leave the boards that the person joined in the meantime.
     for (const boardId of await boardsOfPerson(tx, personId)) await leaveBoard(tx, boardId, personId, words)
     await store.deleteEverywhere(tx, person)

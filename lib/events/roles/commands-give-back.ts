@@ -23,7 +23,7 @@ export async function notifyOrganizersOfRoles(
  * Removes the roles of someone who can't come, at one event or at all that are not over, and returns them. Accepted
  * moderators keep their role, since it needs no seat.
  */
-export async function freeRoles(
+export async function releaseRoles(
   tx: Tx,
   person: { id: string; email: string },
   where: string | { notOverAt: Date },

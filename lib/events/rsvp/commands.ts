@@ -3,7 +3,7 @@ import { checkToken, readToken } from '#lib/auth/token'
 import { clockTimestamp, type Tx, transaction } from '#lib/db/client'
 import { limitConcurrency } from '#lib/db/concurrency'
 import type { Rsvp } from '#lib/db/generated/client'
-import { freeRoles, restoreRoles } from '#lib/events/roles/commands-give-back'
+import { releaseRoles, restoreRoles } from '#lib/events/roles/commands-give-back'
 import {
   badLink,
   judgeInTime,
@@ -120,7 +120,7 @@ export async function cancelLocked(
   if (seats.now >= seats.plan.overAt) return fail('conflict', 'event-over', 'This event is over.')
   const invited = rsvp.sequence >= 0
   const sequence = invited ? nextSequence(rsvp.sequence, seats.event.sequence) : rsvp.sequence
-  const freedRoles = await freeRoles(tx, { id: rsvp.personId, email }, seats.event.id)
+  const freedRoles = await releaseRoles(tx, { id: rsvp.personId, email }, seats.event.id)
   await cancelRsvpRow(tx, rsvp, sequence, seats.now, why.byDesk, freedRoles)
   await enqueueMail(tx, {
     kind: 'rsvp-cancelled',
