@@ -76,7 +76,7 @@ export async function returnRole(actor: Actor, eventId: string, role: EventRole)
 /**
  * Sets whether the event's page shows the actor's name, as a guest and in all their roles. Works after the event too.
  */
-export async function nameInRole(
+export async function setNamedInRole(
   actor: Actor,
   eventId: string,
   role: EventRole,

@@ -9,7 +9,7 @@ import type { Actor } from '#lib/auth/actor'
 import { currentBrowser } from '#lib/auth/current'
 import { timeZone } from '#lib/dates'
 import { publishEvent } from '#lib/events/commands'
-import { claimRole, nameInRole, returnRole } from '#lib/events/roles/commands'
+import { claimRole, returnRole, setNamedInRole } from '#lib/events/roles/commands'
 import { eventRole } from '#lib/events/roles/schema'
 import { cancelAsMember, rsvpAsMember, undoCancelAsMember } from '#lib/events/rsvp/commands'
 import type { SeatWish } from '#lib/events/rsvp/commands-admit'
@@ -103,7 +103,7 @@ export async function giveBack(_before: FormState, form: FormData): Promise<Form
 
 /** Shows or hides the member's name beside their role on the event's page. */
 export async function showName(_before: FormState, form: FormData): Promise<FormState> {
-  return changeRole(form, (actor, { eventId, role, named }) => nameInRole(actor, eventId, role, named === 'on'))
+  return changeRole(form, (actor, { eventId, role, named }) => setNamedInRole(actor, eventId, role, named === 'on'))
 }
 
 async function changeRole(

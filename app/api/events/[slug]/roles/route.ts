@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { getEvent } from '#lib/events/queries'
 import { changeOwnRole, readRoles } from '#lib/events/roles/api'
-import { claimRole, nameInRole, returnRole } from '#lib/events/roles/commands'
+import { claimRole, returnRole, setNamedInRole } from '#lib/events/roles/commands'
 import { getEventRoles } from '#lib/events/roles/queries'
 import type { OwnRoleAction } from '#lib/events/roles/schema'
 import { noSuchEvent } from '#lib/events/rules'
@@ -16,7 +16,7 @@ export const GET = handle(readRoles, async ({ actor, params }) => {
 })
 
 function act(actor: Actor, eventId: string, wish: OwnRoleAction): Promise<Result<null>> {
-  if (wish.action === 'name') return nameInRole(actor, eventId, wish.role, wish.named)
+  if (wish.action === 'name') return setNamedInRole(actor, eventId, wish.role, wish.named)
   return (wish.action === 'claim' ? claimRole : returnRole)(actor, eventId, wish.role)
 }
 
