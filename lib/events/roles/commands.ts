@@ -52,7 +52,7 @@ async function saveSeat(tx: Tx, seats: LockedSeats, actor: Member): Promise<Resu
 }
 
 /** Gives up one of the actor's roles. A moderator loses their rights. The seat stays. Idempotent. */
-export async function returnRole(actor: Actor, eventId: string, role: EventRole): Promise<Result<null>> {
+export async function giveUpRole(actor: Actor, eventId: string, role: EventRole): Promise<Result<null>> {
   if (actor.kind !== 'member') return signInFirst()
   return transaction(async (tx) => {
     await lockPerson(tx, actor.id)

@@ -7,7 +7,7 @@ import { cancelEvent, publishEvent } from '#lib/events/commands'
 import { blockPerson } from '#lib/events/commands-block'
 import { getEvent } from '#lib/events/queries'
 import { remindGuests } from '#lib/events/reminders/commands'
-import { claimRole, returnRole, setNamedInRole } from '#lib/events/roles/commands'
+import { claimRole, giveUpRole, setNamedInRole } from '#lib/events/roles/commands'
 import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
 import { getDeskRoles, getEventRoles, getWantedRoles } from '#lib/events/roles/queries'
 import { cancelAsMember, rsvpAsMember, undoCancelAsMember } from '#lib/events/rsvp/commands'
@@ -71,7 +71,7 @@ it('gives claimed rights over the board only once an organizer accepts', async (
   expect(await subjects(ana)).toEqual(['You’re moderating: Coffee Chat'])
   expect(await subjects(olga)).toEqual(['Someone wants to moderate: Coffee Chat'])
 
-  valued(await returnRole(ana, event.id, 'moderator'))
+  valued(await giveUpRole(ana, event.id, 'moderator'))
   expect((await getEvent(ana, event.slug))?.moderates).toBe(false)
   expect(await viewOf(bo, event, 'moderator')).toMatchObject({ open: 1, names: [] })
 
@@ -98,7 +98,7 @@ it('names people on the event’s page only if they agreed, and no organizer hid
   // They can change their mind after the event, when nothing else can change.
   await db().event.update({ where: { id: event.id }, data: { startsAt: fromNow(-day), endsAt: fromNow(-hour) } })
   expect(await getEventRoles(visitor, event.id)).toMatchObject([{ role: 'host', names: ['Ana'] }])
-  expect(codeOf(await returnRole(ana, event.id, 'host'))).toBe('event-over')
+  expect(codeOf(await giveUpRole(ana, event.id, 'host'))).toBe('event-over')
   expect(codeOf(await claimRole(ana, event.id, 'speaker'))).toBe('event-over')
   valued(await setNamedInRole(ana, event.id, 'host', false))
   expect(await getEventRoles(visitor, event.id)).toEqual([])
@@ -166,7 +166,7 @@ it('tells organizers three times an hour, then once about the rest', async () =>
   const [first] = await mailbox(olga.email)
   expect(first?.subject).toBe('You have a note-taker: Coffee Chat')
   expect(first?.text).toContain('Note-taker: Ana\nStill needed: 1 moderator, 1 host, and 1 speaker')
-  valued(await returnRole(ana, event.id, 'note-taker'))
+  valued(await giveUpRole(ana, event.id, 'note-taker'))
   valued(await claimRole(ana, event.id, 'host'))
   await deliver()
   expect((await subjects(olga)).slice(0, 2).sort()).toEqual([

@@ -9,7 +9,7 @@ import type { Actor } from '#lib/auth/actor'
 import { currentBrowser } from '#lib/auth/current'
 import { timeZone } from '#lib/dates'
 import { publishEvent } from '#lib/events/commands'
-import { claimRole, returnRole, setNamedInRole } from '#lib/events/roles/commands'
+import { claimRole, giveUpRole, setNamedInRole } from '#lib/events/roles/commands'
 import { eventRole } from '#lib/events/roles/schema'
 import { cancelAsMember, rsvpAsMember, undoCancelAsMember } from '#lib/events/rsvp/commands'
 import type { SeatWish } from '#lib/events/rsvp/commands-admit'
@@ -98,7 +98,7 @@ export async function claim(_before: FormState, form: FormData): Promise<FormSta
 
 /** Gives a role back. */
 export async function giveBack(_before: FormState, form: FormData): Promise<FormState> {
-  return changeRole(form, (actor, { eventId, role }) => returnRole(actor, eventId, role))
+  return changeRole(form, (actor, { eventId, role }) => giveUpRole(actor, eventId, role))
 }
 
 /** Shows or hides the member's name beside their role on the event's page. */

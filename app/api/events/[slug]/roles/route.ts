@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { getEvent } from '#lib/events/queries'
 import { changeOwnRole, readRoles } from '#lib/events/roles/api'
-import { claimRole, returnRole, setNamedInRole } from '#lib/events/roles/commands'
+import { claimRole, giveUpRole, setNamedInRole } from '#lib/events/roles/commands'
 import { getEventRoles } from '#lib/events/roles/queries'
 import type { OwnRoleAction } from '#lib/events/roles/schema'
 import { noSuchEvent } from '#lib/events/rules'
@@ -17,7 +17,7 @@ export const GET = handle(readRoles, async ({ actor, params }) => {
 
 function act(actor: Actor, eventId: string, wish: OwnRoleAction): Promise<Result<null>> {
   if (wish.action === 'name') return setNamedInRole(actor, eventId, wish.role, wish.named)
-  return (wish.action === 'claim' ? claimRole : returnRole)(actor, eventId, wish.role)
+  return (wish.action === 'claim' ? claimRole : giveUpRole)(actor, eventId, wish.role)
 }
 
 /** Claims a role for the signed-in member, gives it back, or lets the event's page name them. */
