@@ -6,7 +6,7 @@ import { OfferCards } from '#components/people/offers/offer-cards.tsx'
 import { WantedTalks } from '#components/people/offers/wanted-talks.tsx'
 import { AboutText } from '#components/site/about-text.tsx'
 import { currentActor } from '#lib/auth/current'
-import { getWantedRoles } from '#lib/events/roles/queries'
+import { getEventsWithOpenRoles } from '#lib/events/roles/queries'
 import { paths } from '#lib/paths'
 import { getWantedTopics } from '#lib/people/offers/queries'
 import { getLinkedSiteTexts } from '#lib/resources/mentions/queries'
@@ -20,7 +20,11 @@ export const metadata: Metadata = {
 
 export default async function GetInvolvedPage(): Promise<ReactNode> {
   const actor = await currentActor()
-  const [site, texts, wanted] = await Promise.all([currentSite(), getLinkedSiteTexts(actor), getWantedRoles(actor)])
+  const [site, texts, wanted] = await Promise.all([
+    currentSite(),
+    getLinkedSiteTexts(actor),
+    getEventsWithOpenRoles(actor),
+  ])
   return (
     <Page>
       <PageHeader

@@ -58,7 +58,7 @@ export async function getDeskRoles(actor: Actor, eventId: string): Promise<Resul
 const mostWanting = 20
 
 /** Upcoming events that still need people for a role. Public. */
-export async function getWantedRoles(_actor: Actor): Promise<WantingView[]> {
+export async function getEventsWithOpenRoles(_actor: Actor): Promise<WantingView[]> {
   const now = new Date()
   const events = await store.listWanting(5 * mostWanting)
   const views = events.map(({ id, slug, title, startsAt, timeZone, taken, ...event }) => {

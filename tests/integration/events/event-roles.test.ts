@@ -9,7 +9,7 @@ import { getEvent } from '#lib/events/queries'
 import { remindGuests } from '#lib/events/reminders/commands'
 import { claimRole, giveUpRole, setNamedInRole } from '#lib/events/roles/commands'
 import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
-import { getDeskRoles, getEventRoles, getWantedRoles } from '#lib/events/roles/queries'
+import { getDeskRoles, getEventRoles, getEventsWithOpenRoles } from '#lib/events/roles/queries'
 import { cancelAsMember, rsvpAsMember, undoCancelAsMember } from '#lib/events/rsvp/commands'
 import { getMyUndo } from '#lib/events/rsvp/queries-undo'
 import type { EventPageView } from '#lib/events/view'
@@ -226,10 +226,10 @@ it('lists the open roles of upcoming events for everyone', async () => {
   await anEvent()
   valued(await cancelEvent(olga, off.id, 'The room is gone.'))
   expect(codeOf(await claimRole(ana, off.id, 'host'))).toBe('event-cancelled')
-  expect(await getWantedRoles(visitor)).toMatchObject([
+  expect(await getEventsWithOpenRoles(visitor)).toMatchObject([
     { id: event.id, needed: '1 host and 2 speakers' },
     { id: later.id, needed: '2 hosts' },
   ])
   valued(await claimRole(ana, event.id, 'host'))
-  expect((await getWantedRoles(visitor))[0]).toMatchObject({ id: event.id, needed: '2 speakers' })
+  expect((await getEventsWithOpenRoles(visitor))[0]).toMatchObject({ id: event.id, needed: '2 speakers' })
 })
