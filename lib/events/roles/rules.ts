@@ -37,7 +37,7 @@ export function openRoles(
  * The roles that a guest gets back by undoing their cancellation: those that are still open. Each role has at least one
  * place, since an organizer can assign a role that the event didn't ask for.
  */
-export function rolesLeft(
+export function rolesStillOpen(
   event: WantedRoles,
   taken: Readonly<Record<EventRole, number>>,
   freed: readonly string[],

@@ -2,7 +2,7 @@ import { db, type Tx } from '#lib/db/client'
 import type { Event, Rsvp } from '#lib/db/generated/client'
 import { prepared } from '#lib/db/prepared'
 import { agreedToBeNamed, isNameVisible } from '#lib/events/guests/store-names'
-import { type EventRole, eventRoles, rolesLeft, type WantedRoles } from './rules.ts'
+import { type EventRole, eventRoles, rolesStillOpen, type WantedRoles } from './rules.ts'
 
 /** Someone with a role at an event. */
 export type Holder = {
@@ -118,7 +118,7 @@ export async function removeHoldings(
 /** The roles that a guest gets back by undoing their cancellation: all but those in which someone has replaced them. */
 export async function rolesToRestore(tx: Tx, event: Event, rsvp: Rsvp): Promise<EventRole[]> {
   if (rsvp.freedRoles.length === 0 || !rsvp.cancelledAt) return []
-  const open = rolesLeft(event, (await readRoles(tx, event.id)).taken, rsvp.freedRoles)
+  const open = rolesStillOpen(event, (await readRoles(tx, event.id)).taken, rsvp.freedRoles)
   const newer = await tx.eventRole.findMany({ where: { eventId: event.id, createdAt: { gte: rsvp.cancelledAt } } })
   // Organizers can give a role to more people than the event asks for.
   const kept = rsvp.assignedRoles.filter((role) => !newer.some((other) => other.role === role))
