@@ -3,7 +3,7 @@ import { isSelf } from '#lib/auth/actor'
 import { recordAct } from '#lib/auth/audit'
 import { transaction } from '#lib/db/client'
 import { mayEditEvents } from '#lib/events/policy'
-import { claimGone } from '#lib/events/roles/rules'
+import { claimNoLongerOpen } from '#lib/events/roles/rules'
 import { endClaim, holds } from '#lib/events/roles/store'
 import { noSuchEvent } from '#lib/events/rules'
 import { wrongField } from '#lib/events/rules-row'
@@ -60,7 +60,7 @@ export async function assignModerator(
     if (person?.removedAt) return wrongField('email', 'That person is blocked. Unblock them first.')
     if (!(await lockSeats(tx, eventId))) return noSuchEvent()
     if (claimed && !(person && (await holds(tx, { eventId, personId: person.id, role: 'moderator' }))))
-      return claimGone()
+      return claimNoLongerOpen()
     if (!person) {
       if (!(await addInvitation(tx, eventId, email))) return ok(null)
       await enqueueMail(tx, { kind: 'moderator-chosen', to: email, payload: { eventId } })

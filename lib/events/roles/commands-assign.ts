@@ -12,7 +12,7 @@ import { lockSeats } from '#lib/events/store'
 import { enqueueMail } from '#lib/mail/outbox'
 import { lockKnownPerson, lockPerson } from '#lib/people/store'
 import { editedMeanwhile, ok, organizersOnly, type Result } from '#lib/result'
-import { claimGone, type EventRole } from './rules.ts'
+import { claimNoLongerOpen, type EventRole } from './rules.ts'
 import * as store from './store.ts'
 
 /** `claimed` is set when accepting or declining a volunteer. It is refused if another organizer decided otherwise. */
@@ -37,7 +37,7 @@ export async function assignRole(
     if (person.removedAt) return wrongField('email', 'That person is blocked. Unblock them first.')
     const seats = await lockSeats(tx, eventId)
     if (!seats) return noSuchEvent()
-    if (claimed && !(await store.holds(tx, { eventId, personId: person.id, role }))) return claimGone()
+    if (claimed && !(await store.holds(tx, { eventId, personId: person.id, role }))) return claimNoLongerOpen()
     await giveRole(tx, actor, seats, person, role)
     return ok(null)
   })

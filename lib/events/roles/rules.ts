@@ -61,6 +61,6 @@ export function noSuchRole(): ReturnType<typeof fail> {
 }
 
 /** The refusal to accept a claim that was declined or taken back while the page was open. */
-export function claimGone(): ReturnType<typeof fail> {
+export function claimNoLongerOpen(): ReturnType<typeof fail> {
   return fail('conflict', 'edited-meanwhile', 'They took their offer back, or someone else declined it.')
 }
