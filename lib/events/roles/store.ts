@@ -5,7 +5,7 @@ import { agreedToBeNamed, isNameVisible } from '#lib/events/guests/store-names'
 import { type EventRole, eventRoles, rolesStillOpen, type WantedRoles } from './rules.ts'
 
 /** Someone with a role at an event. */
-export type Holder = {
+export type RoleHolderRow = {
   role: EventRole
   personId: string
   name: string
@@ -20,8 +20,8 @@ export type Holder = {
 }
 
 /** Everyone with a role at an event, sorted by role with moderators first, then by when they got it. */
-async function listHolders(tx: Tx, eventId: string): Promise<Holder[]> {
-  return tx.$queryRaw<Holder[]>`
+async function listHolders(tx: Tx, eventId: string): Promise<RoleHolderRow[]> {
+  return tx.$queryRaw<RoleHolderRow[]>`
     ${prepared} SELECT h."role", p."id" AS "personId", p."name", p."email", h."waits",
       p."id" IN ${agreedToBeNamed(eventId)} AS "agreed", p."id" IN ${agreedToBeNamed(eventId)} AND ${isNameVisible} AS "named",
       EXISTS (SELECT 1 FROM "Rsvp" r WHERE r."eventId" = ${eventId}::uuid AND r."personId" = p."id"
@@ -46,7 +46,7 @@ export async function readWanted(id: string): Promise<(WantedRoles & Pick<Event,
 export async function readRoles(
   tx: Tx,
   eventId: string,
-): Promise<{ holders: Holder[]; taken: Record<EventRole, number> }> {
+): Promise<{ holders: RoleHolderRow[]; taken: Record<EventRole, number> }> {
   const holders = await listHolders(tx, eventId)
   const invited = await tx.moderatorInvitation.count({ where: { eventId } })
   return { holders, taken: countRoles(holders, invited) }
