@@ -14,7 +14,10 @@ import { type HolderView, neededWords, type RoleView, type WantingView } from '.
  * The roles of an event for its page: those that need people, those whose people agreed to be named, and the viewer's own.
  */
 export async function getEventRoles(actor: Actor, eventId: string): Promise<RoleView[]> {
-  const [event, { holders, taken }] = await Promise.all([store.readWanted(eventId), store.readRoles(db(), eventId)])
+  const [event, { holders, taken }] = await Promise.all([
+    store.readWantedRoles(eventId),
+    store.readRoles(db(), eventId),
+  ])
   if (!event || !maySeeEvent(actor, event)) return []
   const open = openRoles(event, taken, new Date())
   const views = eventRoles.map((role) => {
