@@ -38,7 +38,7 @@ export async function claimRole(actor: Actor, eventId: string, role: EventRole):
       if (openRoles(seats.event, taken, seats.now)[role] === 0) return roleTaken()
       const seated = role === 'moderator' ? ok(null) : await saveSeat(tx, seats, actor)
       if (!seated.ok) return seated
-      await store.addHolder(tx, { eventId, personId: actor.id, role })
+      await store.addRoleHolder(tx, { eventId, personId: actor.id, role })
       await notifyOrganizersOfRoles(tx, { eventId, roles: [role], change: 'claimed' }, actor.email)
       return ok(null)
     }),

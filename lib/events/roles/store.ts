@@ -66,13 +66,13 @@ function countRoles(held: readonly { role: string }[], moderators: number): Reco
 type Key = { eventId: string; personId: string; role: EventRole }
 
 /** Gives someone a role that they claimed. Returns false if they already had it. */
-export async function addHolder(tx: Tx, key: Key): Promise<boolean> {
+export async function addRoleHolder(tx: Tx, key: Key): Promise<boolean> {
   return (await tx.eventRole.createMany({ data: [key], skipDuplicates: true })).count === 1
 }
 
 /** Gives someone a role on behalf of an organizer, or accepts a host. Returns false if they already had it. */
 export async function acceptHolder(tx: Tx, key: Key): Promise<boolean> {
-  const isNew = await addHolder(tx, key)
+  const isNew = await addRoleHolder(tx, key)
   const { count } = await tx.eventRole.updateMany({ where: { ...key, accepted: false }, data: { accepted: true } })
   return isNew || (key.role === 'host' && count === 1)
 }
