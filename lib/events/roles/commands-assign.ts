@@ -72,7 +72,7 @@ export async function giveRole(
   role: EventRole,
 ): Promise<void> {
   const eventId = seats.event.id
-  if (!(await store.acceptHolder(tx, { eventId, personId, role }))) return
+  if (!(await store.acceptRoleHolder(tx, { eventId, personId, role }))) return
   // For a draft, the email is sent when it is published.
   if (!isSelf(actor, email) && isAhead(seats))
     await enqueueMail(tx, { kind: 'event-role-assigned', to: email, payload: { eventId, role } })

@@ -3,7 +3,7 @@ import type { Event, Rsvp } from '#lib/db/generated/client'
 import { enqueueMail } from '#lib/mail/outbox'
 import { organizerAddresses } from '#lib/people/reports/store'
 import type { EventRole } from './rules.ts'
-import { acceptHolder, addRoleHolder, type Holding, removeHoldings, rolesToRestore } from './store.ts'
+import { acceptRoleHolder, addRoleHolder, type Holding, removeHoldings, rolesToRestore } from './store.ts'
 
 /**
  * Emails the organizers, except `by`, that someone claimed or gave back roles. Each gets at most three emails an hour;
@@ -44,6 +44,6 @@ export async function restoreRoles(tx: Tx, event: Event, canceled: Rsvp, email: 
   if (roles.length === 0) return
   const { eventId, personId, assignedRoles } = canceled
   for (const role of roles)
-    await (assignedRoles.includes(role) ? acceptHolder : addRoleHolder)(tx, { eventId, personId, role })
+    await (assignedRoles.includes(role) ? acceptRoleHolder : addRoleHolder)(tx, { eventId, personId, role })
   await notifyOrganizersOfRoles(tx, { eventId, roles, change: 'claimed' }, email)
 }
