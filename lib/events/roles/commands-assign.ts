@@ -93,7 +93,7 @@ export async function revokeRole(
 ): Promise<boolean> {
   const eventId = seats.event.id
   await store.forgetFreedRole(tx, { eventId, personId, role })
-  if (!(await store.removeHolder(tx, { eventId, personId, role }))) return false
+  if (!(await store.removeRoleHolder(tx, { eventId, personId, role }))) return false
   if (!isSelf(actor, email) && isAhead(seats))
     await enqueueMail(tx, { kind: 'event-role-removed', to: email, payload: { eventId, role } })
   const detail = { personId, role }

@@ -60,7 +60,7 @@ export async function giveUpRole(actor: Actor, eventId: string, role: EventRole)
     if (!seats) return noSuchEvent()
     const open = judgeOpen(seats.event, seats.now)
     if (!open.ok) return open
-    const claimed = await store.removeHolder(tx, { eventId, personId: actor.id, role })
+    const claimed = await store.removeRoleHolder(tx, { eventId, personId: actor.id, role })
     const moderated = role === 'moderator' && (await removeModerator(tx, eventId, actor.id))
     if (!claimed && !moderated) return ok(null)
     if (moderated) {

@@ -83,7 +83,7 @@ export async function isAcceptedHost(eventId: string, personId: string): Promise
 }
 
 /** Takes a role from someone. Returns false if they did not have it. */
-export async function removeHolder(tx: Tx, key: Key): Promise<boolean> {
+export async function removeRoleHolder(tx: Tx, key: Key): Promise<boolean> {
   return (await tx.eventRole.deleteMany({ where: key })).count === 1
 }
 
