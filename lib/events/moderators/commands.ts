@@ -4,7 +4,7 @@ import { recordAct } from '#lib/auth/audit'
 import { transaction } from '#lib/db/client'
 import { mayEditEvents } from '#lib/events/policy'
 import { claimNoLongerOpen } from '#lib/events/roles/rules'
-import { endClaim, holds } from '#lib/events/roles/store'
+import { deleteModeratorClaim, holds } from '#lib/events/roles/store'
 import { noSuchEvent } from '#lib/events/rules'
 import { wrongField } from '#lib/events/rules-row'
 import { addModerator, lockSeats, removeModerator } from '#lib/events/store'
@@ -37,7 +37,7 @@ export async function acceptModeratorInvitations(email: string): Promise<void> {
     const events = await store.takeInvitations(tx, email)
     for (const eventId of events) {
       await addModerator(tx, eventId, person.id)
-      await endClaim(tx, eventId, person.id)
+      await deleteModeratorClaim(tx, eventId, person.id)
     }
     if (events.length > 0) await notify(tx, 'quorum_person', person.id)
   })
@@ -71,7 +71,7 @@ export async function assignModerator(
     // Deletes an invitation from before they had an account. It would make them a moderator again after their removal.
     await removeInvitation(tx, eventId, email)
     const isNew = await addModerator(tx, eventId, person.id)
-    await endClaim(tx, eventId, person.id)
+    await deleteModeratorClaim(tx, eventId, person.id)
     if (!isNew) return ok(null)
     if (!isSelf(actor, email)) await enqueueMail(tx, { kind: 'moderator-chosen', to: email, payload: { eventId } })
     await notify(tx, 'quorum_person', person.id)

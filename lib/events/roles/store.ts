@@ -88,7 +88,7 @@ export async function removeRoleHolder(tx: Tx, key: Key): Promise<boolean> {
 }
 
 /** Deletes an accepted moderator's claim, and copies their consent to be named to their `EventModerator` row. */
-export async function endClaim(tx: Tx, eventId: string, personId: string): Promise<void> {
+export async function deleteModeratorClaim(tx: Tx, eventId: string, personId: string): Promise<void> {
   const where = { eventId, personId, role: 'moderator' }
   const named = (await tx.eventRole.count({ where: { ...where, named: true } })) > 0
   await tx.eventRole.deleteMany({ where })
