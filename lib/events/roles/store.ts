@@ -96,14 +96,14 @@ export async function deleteModeratorClaim(tx: Tx, eventId: string, personId: st
 }
 
 /** A role at an event, and whether an organizer gave or accepted it. */
-export type Holding = { eventId: string; role: EventRole; accepted: boolean }
+export type HeldRole = { eventId: string; role: EventRole; accepted: boolean }
 
 /** Removes a person's roles at these events, except accepted moderator roles. Returns the removed roles. */
 export async function removeHoldings(
   tx: Tx,
   personId: string,
   eventId: string | { notOverAt: Date },
-): Promise<Holding[]> {
+): Promise<HeldRole[]> {
   const at = typeof eventId === 'string' ? { eventId } : { event: { overAt: { gt: eventId.notOverAt } } }
   const rows = await tx.eventRole.findMany({
     where: { personId, ...at },
