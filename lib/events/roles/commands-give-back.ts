@@ -3,7 +3,7 @@ import type { Event, Rsvp } from '#lib/db/generated/client'
 import { enqueueMail } from '#lib/mail/outbox'
 import { organizerAddresses } from '#lib/people/reports/store'
 import type { EventRole } from './rules.ts'
-import { acceptRoleHolder, addRoleHolder, type HeldRole, removeHoldings, rolesToRestore } from './store.ts'
+import { acceptRoleHolder, addRoleHolder, type HeldRole, removeRolesOf, rolesToRestore } from './store.ts'
 
 /**
  * Emails the organizers, except `by`, that someone claimed or gave back roles. Each gets at most three emails an hour;
@@ -28,7 +28,7 @@ export async function releaseRoles(
   person: { id: string; email: string },
   where: string | { notOverAt: Date },
 ): Promise<HeldRole[]> {
-  const freed = await removeHoldings(tx, person.id, where)
+  const freed = await removeRolesOf(tx, person.id, where)
   for (const [eventId, held] of Map.groupBy(freed, (one) => one.eventId))
     await notifyOrganizersOfRoles(
       tx,

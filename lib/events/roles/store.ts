@@ -99,7 +99,7 @@ export async function deleteModeratorClaim(tx: Tx, eventId: string, personId: st
 export type HeldRole = { eventId: string; role: EventRole; accepted: boolean }
 
 /** Removes a person's roles at these events, except accepted moderator roles. Returns the removed roles. */
-export async function removeHoldings(
+export async function removeRolesOf(
   tx: Tx,
   personId: string,
   eventId: string | { notOverAt: Date },
