@@ -155,7 +155,7 @@ export async function rolesOf(eventId: string, personId: string): Promise<EventR
 }
 
 /** The event at which the person with this email address has a role other than moderator; null if they don't have it. */
-export async function findHolding(
+export async function findHeldRole(
   eventId: string,
   role: EventRole,
   email: string,
