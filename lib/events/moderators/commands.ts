@@ -4,7 +4,7 @@ import { recordAct } from '#lib/auth/audit'
 import { transaction } from '#lib/db/client'
 import { mayEditEvents } from '#lib/events/policy'
 import { claimNoLongerOpen } from '#lib/events/roles/rules'
-import { deleteModeratorClaim, holds } from '#lib/events/roles/store'
+import { deleteModeratorClaim, holdsRole } from '#lib/events/roles/store'
 import { noSuchEvent } from '#lib/events/rules'
 import { wrongField } from '#lib/events/rules-row'
 import { addModerator, lockSeats, removeModerator } from '#lib/events/store'
@@ -59,7 +59,7 @@ export async function assignModerator(
     const person = await lockKnownPerson(tx, email)
     if (person?.removedAt) return wrongField('email', 'That person is blocked. Unblock them first.')
     if (!(await lockSeats(tx, eventId))) return noSuchEvent()
-    if (claimed && !(person && (await holds(tx, { eventId, personId: person.id, role: 'moderator' }))))
+    if (claimed && !(person && (await holdsRole(tx, { eventId, personId: person.id, role: 'moderator' }))))
       return claimNoLongerOpen()
     if (!person) {
       if (!(await addInvitation(tx, eventId, email))) return ok(null)

@@ -37,7 +37,7 @@ export async function assignRole(
     if (person.removedAt) return wrongField('email', 'That person is blocked. Unblock them first.')
     const seats = await lockSeats(tx, eventId)
     if (!seats) return noSuchEvent()
-    if (claimed && !(await store.holds(tx, { eventId, personId: person.id, role }))) return claimNoLongerOpen()
+    if (claimed && !(await store.holdsRole(tx, { eventId, personId: person.id, role }))) return claimNoLongerOpen()
     await giveRole(tx, actor, seats, person, role)
     return ok(null)
   })

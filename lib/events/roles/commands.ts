@@ -85,7 +85,7 @@ export async function setNamedInRole(
   if (actor.kind !== 'member') return signInFirst()
   const key = { eventId, personId: actor.id, role }
   return transaction(async (tx) => {
-    if (!(await store.holds(tx, key))) return noSuchRole()
+    if (!(await store.holdsRole(tx, key))) return noSuchRole()
     await setNamed(tx, { eventId, personId: actor.id }, named)
     return ok(null)
   })

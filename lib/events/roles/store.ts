@@ -133,7 +133,7 @@ export async function forgetFreedRole(tx: Tx, { eventId, personId, role }: Key):
 }
 
 /** Whether someone has a role, or claimed to moderate. */
-export async function holds(tx: Tx, { eventId, personId, role }: Key): Promise<boolean> {
+export async function holdsRole(tx: Tx, { eventId, personId, role }: Key): Promise<boolean> {
   if ((await tx.eventRole.count({ where: { eventId, personId, role } })) > 0) return true
   return role === 'moderator' && (await tx.eventModerator.count({ where: { eventId, personId } })) > 0
 }
