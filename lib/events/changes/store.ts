@@ -3,7 +3,7 @@ import { Prisma } from '#lib/db/generated/client'
 import { json } from '#lib/db/json'
 import { hasAttendance } from '#lib/events/check-in/store-came'
 import { moderatorAddresses } from '#lib/events/moderators/store-roles'
-import { listToTell } from '#lib/events/roles/store'
+import { listRoleRecipients } from '#lib/events/roles/store'
 import { questionsOf, reviseQuestions } from '#lib/events/rules-questions'
 import { listExpected } from '#lib/events/seats/store-rsvps'
 import { notify } from '#lib/realtime/port'
@@ -14,7 +14,7 @@ import { listInvited, readDependencies } from './store-ties.ts'
 /** Everyone with a role at an event, also moderators who have not signed in yet. */
 async function listHelpers(tx: Tx, eventId: string): Promise<RoleHolder[]> {
   const moderators = (await moderatorAddresses(tx, eventId)).map((email) => ({ email, role: 'moderator' as const }))
-  return [...moderators, ...(await listToTell(tx, eventId))]
+  return [...moderators, ...(await listRoleRecipients(tx, eventId))]
 }
 
 /** Reads what the consequences of a change depend on. */

@@ -172,7 +172,7 @@ export async function findHeldRole(
 }
 
 /** The address and role of everyone with a role other than moderator, one entry per role. Skips blocked people. */
-export async function listToTell(tx: Tx, eventId: string): Promise<{ email: string; role: EventRole }[]> {
+export async function listRoleRecipients(tx: Tx, eventId: string): Promise<{ email: string; role: EventRole }[]> {
   const rows = await tx.eventRole.findMany({
     where: { eventId, role: { not: 'moderator' }, person: { removedAt: null } },
     select: { role: true, person: { select: { email: true } } },
