@@ -182,7 +182,7 @@ export async function listRoleRecipients(tx: Tx, eventId: string): Promise<{ ema
 }
 
 /** An upcoming event that may need more people. */
-export type WantingEvent = WantedRoles & {
+export type EventWithWantedRoles = WantedRoles & {
   id: string
   slug: string
   title: string
@@ -194,7 +194,7 @@ export type WantingEvent = WantedRoles & {
 }
 
 /** The next published events that ask for people in any role, soonest first. */
-export async function listWanting(limit: number): Promise<WantingEvent[]> {
+export async function listWanting(limit: number): Promise<EventWithWantedRoles[]> {
   const any = { gt: 0 }
   const rows = await db().event.findMany({
     where: {
