@@ -63,7 +63,7 @@ const mostWanting = 20
 /** Upcoming events that still need people for a role. Public. */
 export async function getEventsWithOpenRoles(_actor: Actor): Promise<WantingView[]> {
   const now = new Date()
-  const events = await store.listWanting(5 * mostWanting)
+  const events = await store.listEventsWithWantedRoles(5 * mostWanting)
   const views = events.map(({ id, slug, title, startsAt, timeZone, taken, ...event }) => {
     return { id, slug, title, startsAt, timeZone, needed: neededWords(openRoles(event, taken, now)) }
   })

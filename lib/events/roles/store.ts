@@ -194,7 +194,7 @@ export type EventWithWantedRoles = WantedRoles & {
 }
 
 /** The next published events that ask for people in any role, soonest first. */
-export async function listWanting(limit: number): Promise<EventWithWantedRoles[]> {
+export async function listEventsWithWantedRoles(limit: number): Promise<EventWithWantedRoles[]> {
   const any = { gt: 0 }
   const rows = await db().event.findMany({
     where: {
