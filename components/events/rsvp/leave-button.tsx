@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import type { GuestState } from '#lib/events/guests/rules'
 import type { EventRole } from '#lib/events/roles/rules'
-import { doingWords } from '#lib/events/roles/view'
+import { rolesPhrase } from '#lib/events/roles/view'
 
 const seat = {
   question: 'Give up your seat?',
@@ -29,7 +29,7 @@ const request = {
  */
 export function LeaveButton({ state, roles }: { state: GuestState; roles: readonly EventRole[] }): ReactNode {
   const { question, text, yes, no } = state === 'going' ? seat : state === 'to-approve' ? request : waitlist
-  const duty = roles.length > 0 ? ` You also give up ${doingWords(roles)}, so we can ask someone else.` : ''
+  const duty = roles.length > 0 ? ` You also give up ${rolesPhrase(roles)}, so we can ask someone else.` : ''
   return (
     <ConfirmButton variant="quiet" wide question={question} text={text + duty} yes={yes} no={no}>
       I can’t make it

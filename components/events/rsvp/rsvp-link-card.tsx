@@ -10,7 +10,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { isActiveRsvp } from '#lib/events/guests/rules'
 import type { RsvpLinkView } from '#lib/events/queries'
-import { doingWords } from '#lib/events/roles/view'
+import { rolesPhrase } from '#lib/events/roles/view'
 import { undoWords } from '#lib/events/rsvp/view-undo'
 import { openedSeats } from '#lib/events/seats/view'
 import type { EventPageView } from '#lib/events/view'
@@ -111,7 +111,7 @@ function Manage(props: RsvpLinkCardProps): ReactNode {
       ) : link.state === 'going' ? (
         <Notice tone="success" title={done === 'undo' ? 'You have your seat back.' : 'Your seat is saved.'}>
           {done === 'confirm' || done === 'accept' ? 'We’re emailing you a calendar invite.' : null}
-          {done === 'undo' && link.roles.length > 0 ? `You’re ${doingWords(link.roles)} again. Thank you!` : null}
+          {done === 'undo' && link.roles.length > 0 ? `You’re ${rolesPhrase(link.roles)} again. Thank you!` : null}
           {done === 'unchanged' ? 'You already had a seat, so we didn’t add another.' : null}
           {done === 'keep' ? 'Thanks for telling us. See you there.' : null}
           {done === 'switch' ? 'We’re emailing you the details.' : null}

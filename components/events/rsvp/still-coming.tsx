@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { EventRole } from '#lib/events/roles/rules'
-import { doingWords } from '#lib/events/roles/view'
+import { rolesPhrase } from '#lib/events/roles/view'
 import { paths } from '#lib/paths'
 
 /**
@@ -23,7 +23,7 @@ export function StillComing({
       <h2 className="text-title">Still coming?</h2>
       <p>
         If you can’t make it, release your seat, so someone else can have it.
-        {roles.length > 0 ? ` You’d also give up ${doingWords(roles)}.` : null}
+        {roles.length > 0 ? ` You’d also give up ${rolesPhrase(roles)}.` : null}
       </p>
       <div className="grid gap-3 sm:grid-cols-2">
         <Answer token={token} action="keep">

@@ -15,7 +15,7 @@ import {
   withCalendarCancellation,
 } from '#lib/events/mail-parts'
 import { findRoleHolder } from '#lib/events/reminders/store-role-holders'
-import { doingWords } from '#lib/events/roles/view'
+import { rolesPhrase } from '#lib/events/roles/view'
 import { joinLink } from '#lib/events/rules'
 import { seriesName } from '#lib/events/series/rules-titles'
 import { findEvent } from '#lib/events/store'
@@ -153,7 +153,7 @@ export const changeMails: Pick<
           ],
         },
         ...paragraphs(note),
-        { text: `You’re ${doingWords(roles)} at this event.` },
+        { text: `You’re ${rolesPhrase(roles)} at this event.` },
         await eventCard(event, site, moderates && joinLink(event)),
         ...(moderates ? await wayThere(event) : []),
         { link: { label: 'Event details', url: eventUrl(event) } },

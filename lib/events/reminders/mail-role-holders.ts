@@ -1,7 +1,7 @@
 import { visitor } from '#lib/auth/actor'
 import { env } from '#lib/env'
 import { eventCard, subjectOf } from '#lib/events/mail-parts'
-import { doingWords } from '#lib/events/roles/view'
+import { rolesPhrase } from '#lib/events/roles/view'
 import { joinLink } from '#lib/events/rules'
 import { wayThere } from '#lib/events/venue/mail'
 import type { MailTemplates } from '#lib/mail/kinds'
@@ -36,7 +36,7 @@ export const roleHolderMails: Pick<MailTemplates, 'role-reminder'> = {
       subjectOf(reminder === 'hour' ? 'Starting soon' : 'Coming up', event),
       site,
       [
-        { text: `You’re ${doingWords(roles)} at this event. Thank you!` },
+        { text: `You’re ${rolesPhrase(roles)} at this event. Thank you!` },
         await eventCard(event, site, moderates && joinLink(event)),
         ...next,
         { small: 'Can’t do it? Reply to this email, so we can ask someone else.', asksForReply: true },

@@ -12,7 +12,7 @@ import {
   type TopicTeaser,
 } from '#lib/events/mail-parts'
 import { rolesOf } from '#lib/events/roles/store'
-import { doingWords } from '#lib/events/roles/view'
+import { rolesPhrase } from '#lib/events/roles/view'
 import { arrival } from '#lib/events/venue/mail'
 import type { MailTemplates } from '#lib/mail/kinds'
 import { isolate, layMail } from '#lib/mail/layout'
@@ -38,7 +38,7 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
     const joinUrl = joinUrlOf(rsvp)
     const link = manageRsvpUrl(rsvp)
     const roles = await rolesOf(event.id, rsvp.personId)
-    const duty = roles.length > 0 ? [{ text: `You’re ${doingWords(roles)} at this event. Thank you!` }] : []
+    const duty = roles.length > 0 ? [{ text: `You’re ${rolesPhrase(roles)} at this event. Thank you!` }] : []
     if (reminder === 'hour')
       return layMail(
         subjectOf('Starting soon', event),

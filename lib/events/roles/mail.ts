@@ -11,7 +11,7 @@ import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
 import { eventRoles, openRoles } from './rules.ts'
 import * as store from './store.ts'
-import { doingWords, neededWords, roleNames, roleWords } from './view.ts'
+import { neededWords, roleNames, rolesPhrase, roleWords } from './view.ts'
 
 type Change = MailPayloads['event-roles-changed']
 
@@ -68,7 +68,7 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
         ? []
         : [{ text: 'You don’t have a seat yet. Save one, so you get the details.' }]
       return layMail(
-        subjectOf(`You’re ${doingWords([role])}`, event),
+        subjectOf(`You’re ${rolesPhrase([role])}`, event),
         site,
         [
           role === 'host'

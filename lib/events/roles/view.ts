@@ -18,7 +18,7 @@ export const roleWords: Readonly<Record<EventRole, { button: string; act: string
 }
 
 /** Roles as a phrase to follow "You’re", such as "taking notes and speaking". */
-export function doingWords(roles: readonly EventRole[]): string {
+export function rolesPhrase(roles: readonly EventRole[]): string {
   return withAnd(roles.map((role) => roleWords[role].doing))
 }
 

@@ -17,7 +17,7 @@ import {
 } from '#lib/events/mail-parts'
 import { roleMails } from '#lib/events/moderators/mail-roles'
 import { eventRoles } from '#lib/events/roles/rules'
-import { doingWords } from '#lib/events/roles/view'
+import { rolesPhrase } from '#lib/events/roles/view'
 import type { SeatMode } from '#lib/events/schema'
 import { deadlineWords, openedSeats } from '#lib/events/seats/view'
 import * as store from '#lib/events/store'
@@ -184,7 +184,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, Asking>> = {
     const site = await getSite(visitor)
     // A moderator role here was only a claim that no organizer had accepted, so it isn't mentioned.
     const roles = eventRoles.filter((role) => role !== 'moderator' && rsvp.freedRoles.includes(role))
-    const duty = roles.length > 0 ? [{ text: `You’re no longer ${doingWords(roles)} at this event.` }] : []
+    const duty = roles.length > 0 ? [{ text: `You’re no longer ${rolesPhrase(roles)} at this event.` }] : []
     const about = await eventCard(event, site, false, guestTimeZoneOf(rsvp))
     const waited = rsvp.cancelledFrom === 'waitlisted' && !rsvp.awaitsApproval
     const said = expired

@@ -1,5 +1,5 @@
 import type { EventRole } from '#lib/events/roles/rules'
-import { doingWords } from '#lib/events/roles/view'
+import { rolesPhrase } from '#lib/events/roles/view'
 
 /** What a guest gets back by undoing their cancellation. */
 export type UndoView = {
@@ -13,7 +13,7 @@ export type UndoView = {
 
 /** The title, text and button label of the offer to undo a cancellation. */
 export function undoWords({ from, seat, roles }: UndoView): { title: string; text: string; button: string } {
-  const duty = roles.length > 0 ? ` You’ll be ${doingWords(roles)} again.` : ''
+  const duty = roles.length > 0 ? ` You’ll be ${rolesPhrase(roles)} again.` : ''
   if (from === 'waitlist')
     return {
       title: 'You’re off the waitlist',

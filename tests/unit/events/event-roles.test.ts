@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { openRoles } from '#lib/events/roles/rules'
-import { doingWords, neededWords } from '#lib/events/roles/view'
+import { neededWords, rolesPhrase } from '#lib/events/roles/view'
 import { mergeSettings } from '#lib/events/rules-row'
 import { eventBody } from '#lib/events/schema'
 import { editedSettings, followSeries } from '#lib/events/series/rules-settings'
@@ -50,6 +50,6 @@ it('needs no one beyond the number wanted, nor for an event that is over or canc
 })
 
 it('says what someone does in a sentence', () => {
-  expect(doingWords(['host'])).toBe('hosting')
-  expect(doingWords(['moderator', 'note-taker', 'speaker'])).toBe('moderating, taking notes, and speaking')
+  expect(rolesPhrase(['host'])).toBe('hosting')
+  expect(rolesPhrase(['moderator', 'note-taker', 'speaker'])).toBe('moderating, taking notes, and speaking')
 })
