@@ -5,7 +5,7 @@ import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { guestDisplayName } from '#lib/events/guests/view'
-import { type HolderView, neededWords, roleNames, roleWords } from '#lib/events/roles/view'
+import { type HolderView, openRolesPhrase, roleNames, roleWords } from '#lib/events/roles/view'
 import { paths } from '#lib/paths'
 import { RoleForm } from './role-form.tsx'
 
@@ -22,10 +22,10 @@ export function EventRoles({
   /** Email addresses of invited moderators who have not signed in yet. */
   invited: readonly string[]
   /** How many more people the event needs for each role. */
-  open: Parameters<typeof neededWords>[0]
+  open: Parameters<typeof openRolesPhrase>[0]
   actions: { assign: FormAction; remove: FormAction; uninvite: FormAction } | null
 }): ReactNode {
-  const needed = neededWords(open)
+  const needed = openRolesPhrase(open)
   return (
     <div className="grid max-w-[36rem] gap-8">
       {people.length + invited.length === 0 ? (

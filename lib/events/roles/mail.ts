@@ -11,7 +11,7 @@ import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
 import { eventRoles, openRoles } from './rules.ts'
 import * as store from './store.ts'
-import { neededWords, roleNames, rolesPhrase, roleWords } from './view.ts'
+import { openRolesPhrase, roleNames, rolesPhrase, roleWords } from './view.ts'
 
 type Change = MailPayloads['event-roles-changed']
 
@@ -20,7 +20,7 @@ async function readNews(eventId: string) {
   const event = await findEvent(eventId)
   if (event?.status !== 'published' || isOver(event)) return null
   const { holders, taken } = await store.readRoles(db(), eventId)
-  const needed = neededWords(openRoles(event, taken, new Date()))
+  const needed = openRolesPhrase(openRoles(event, taken, new Date()))
   const lines = eventRoles.flatMap((role) => {
     const held = holders.filter((holder) => holder.role === role)
     const names = held.map(({ name, email, waits }) => `${isolate(name || email)}${waits ? ' (not accepted yet)' : ''}`)

@@ -8,7 +8,7 @@ import { ok, type Result } from '#lib/result'
 import { listPublicTalks } from './planned-offers.ts'
 import { type EventRole, eventRoles, openRoles } from './rules.ts'
 import * as store from './store.ts'
-import { type HolderView, neededWords, type RoleView, type WantingView } from './view.ts'
+import { type HolderView, openRolesPhrase, type RoleView, type WantingView } from './view.ts'
 
 /**
  * The roles of an event for its page: those that need people, those whose people agreed to be named, and the viewer's own.
@@ -65,7 +65,7 @@ export async function getEventsWithOpenRoles(_actor: Actor): Promise<WantingView
   const now = new Date()
   const events = await store.listEventsWithWantedRoles(5 * mostWanting)
   const views = events.map(({ id, slug, title, startsAt, timeZone, taken, ...event }) => {
-    return { id, slug, title, startsAt, timeZone, needed: neededWords(openRoles(event, taken, now)) }
+    return { id, slug, title, startsAt, timeZone, needed: openRolesPhrase(openRoles(event, taken, now)) }
   })
   return views.filter(({ needed }) => needed !== '').slice(0, mostWanting)
 }

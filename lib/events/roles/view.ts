@@ -23,7 +23,7 @@ export function rolesPhrase(roles: readonly EventRole[]): string {
 }
 
 /** The open roles as a phrase, such as "1 host and 2 speakers"; empty if no one is needed. */
-export function neededWords(open: Readonly<Record<EventRole, number>>): string {
+export function openRolesPhrase(open: Readonly<Record<EventRole, number>>): string {
   const needed = eventRoles.filter((role) => open[role] > 0)
   return withAnd(
     needed.map((role) => `${open[role]} ${roleNames[role][open[role] === 1 ? 'one' : 'many'].toLowerCase()}`),

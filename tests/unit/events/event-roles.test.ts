@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { openRoles } from '#lib/events/roles/rules'
-import { neededWords, rolesPhrase } from '#lib/events/roles/view'
+import { openRolesPhrase, rolesPhrase } from '#lib/events/roles/view'
 import { mergeSettings } from '#lib/events/rules-row'
 import { eventBody } from '#lib/events/schema'
 import { editedSettings, followSeries } from '#lib/events/series/rules-settings'
@@ -44,9 +44,9 @@ it('needs no one beyond the number wanted, nor for an event that is over or canc
   const event = { ...noneWanted, wantedHosts: 3, wantedSpeakers: 1, status: 'published', overAt: new Date(+now + 1) }
   const taken = { moderator: 1, 'note-taker': 0, host: 1, speaker: 2 }
   expect(openRoles(event, taken, now)).toEqual({ moderator: 0, 'note-taker': 0, host: 2, speaker: 0 })
-  expect(neededWords(openRoles(event, taken, now))).toBe('2 hosts')
+  expect(openRolesPhrase(openRoles(event, taken, now))).toBe('2 hosts')
   for (const change of [{ status: 'cancelled' }, { status: 'draft' }, { overAt: now }])
-    expect(neededWords(openRoles({ ...event, ...change }, taken, now))).toBe('')
+    expect(openRolesPhrase(openRoles({ ...event, ...change }, taken, now))).toBe('')
 })
 
 it('says what someone does in a sentence', () => {
