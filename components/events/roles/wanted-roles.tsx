@@ -2,11 +2,11 @@ import type { ReactNode } from 'react'
 import { Section } from '#components/layout/page.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { formatUpcomingDay } from '#lib/date-format'
-import type { WantingView } from '#lib/events/roles/view'
+import type { EventWithOpenRoles } from '#lib/events/roles/view'
 import { paths } from '#lib/paths'
 
 /** Upcoming events with open roles, and links to claim one. Renders nothing if there are none. */
-export function WantedRoles({ events }: { events: readonly WantingView[] }): ReactNode {
+export function WantedRoles({ events }: { events: readonly EventWithOpenRoles[] }): ReactNode {
   if (events.length === 0) return null
   return (
     <Section title="Help out at an event">

@@ -8,7 +8,7 @@ import { ok, type Result } from '#lib/result'
 import { listPublicTalks } from './planned-offers.ts'
 import { type EventRole, eventRoles, openRoles } from './rules.ts'
 import * as store from './store.ts'
-import { type HolderView, openRolesPhrase, type RoleView, type WantingView } from './view.ts'
+import { type EventWithOpenRoles, type HolderView, openRolesPhrase, type RoleView } from './view.ts'
 
 /**
  * The roles of an event for its page: those that need people, those whose people agreed to be named, and the viewer's own.
@@ -61,7 +61,7 @@ export async function getDeskRoles(actor: Actor, eventId: string): Promise<Resul
 const mostWanting = 20
 
 /** Upcoming events that still need people for a role. Public. */
-export async function getEventsWithOpenRoles(_actor: Actor): Promise<WantingView[]> {
+export async function getEventsWithOpenRoles(_actor: Actor): Promise<EventWithOpenRoles[]> {
   const now = new Date()
   const events = await store.listEventsWithWantedRoles(5 * mostWanting)
   const views = events.map(({ id, slug, title, startsAt, timeZone, taken, ...event }) => {

@@ -42,7 +42,7 @@ export type RoleView = {
 }
 
 /** An upcoming event that needs people. */
-export type WantingView = {
+export type EventWithOpenRoles = {
   id: string
   slug: string
   title: string
