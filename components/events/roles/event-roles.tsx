@@ -5,7 +5,7 @@ import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { guestDisplayName } from '#lib/events/guests/view'
-import { type HolderView, openRolesPhrase, roleNames, roleWords } from '#lib/events/roles/view'
+import { openRolesPhrase, type RoleHolderView, roleNames, roleWords } from '#lib/events/roles/view'
 import { paths } from '#lib/paths'
 import { RoleForm } from './role-form.tsx'
 
@@ -18,7 +18,7 @@ export function EventRoles({
   actions,
 }: {
   eventId: string
-  people: readonly HolderView[]
+  people: readonly RoleHolderView[]
   /** Email addresses of invited moderators who have not signed in yet. */
   invited: readonly string[]
   /** How many more people the event needs for each role. */
@@ -61,7 +61,7 @@ export function EventRoles({
   )
 }
 
-function detailOf({ role, name, email, waits, hasSeat }: HolderView): string {
+function detailOf({ role, name, email, waits, hasSeat }: RoleHolderView): string {
   const what = waits && role === 'moderator' ? 'Wants to moderate' : roleNames[role].one
   const claimed = waits && role === 'host' ? 'can check guests in once accepted' : null
   const seat = hasSeat || role === 'moderator' ? null : 'no seat yet'
@@ -88,7 +88,7 @@ function Acts({
   actions,
 }: {
   eventId: string
-  person: HolderView
+  person: RoleHolderView
   actions: { assign: FormAction; remove: FormAction }
 }): ReactNode {
   const { role, personId, email, waits } = person
@@ -126,7 +126,7 @@ function Remove({
   action: FormAction
   fields: Record<string, string>
   name: string
-  duty: HolderView['role']
+  duty: RoleHolderView['role']
   /** Whether the person claimed the role and still awaits approval. */
   waits?: boolean
 }): ReactNode {

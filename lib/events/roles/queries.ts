@@ -8,7 +8,7 @@ import { ok, type Result } from '#lib/result'
 import { listPublicTalks } from './planned-offers.ts'
 import { type EventRole, eventRoles, openRoles } from './rules.ts'
 import * as store from './store.ts'
-import { type EventWithOpenRoles, type HolderView, openRolesPhrase, type RoleView } from './view.ts'
+import { type EventWithOpenRoles, openRolesPhrase, type RoleHolderView, type RoleView } from './view.ts'
 
 /**
  * The roles of an event for its page: those that need people, those whose people agreed to be named, and the viewer's own.
@@ -38,7 +38,7 @@ export async function getEventRoles(actor: Actor, eventId: string): Promise<Role
 export type DeskRoles = {
   /** How many more people each role needs. */
   open: Record<EventRole, number>
-  people: HolderView[]
+  people: RoleHolderView[]
   /** The email addresses of invited moderators who have not signed in yet. Only for organizers. */
   invited: string[]
 }

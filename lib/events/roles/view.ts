@@ -53,7 +53,7 @@ export type EventWithOpenRoles = {
 }
 
 /** Someone with a role, for organizers and moderators of the event. */
-export type HolderView = {
+export type RoleHolderView = {
   role: EventRole
   personId: string
   name: string
