@@ -15,7 +15,7 @@ import { getSite } from '#lib/site/queries'
 const together = 10 * 60_000
 
 /** Schedules the email that asks organizers to approve RSVPs. Further RSVPs until then share that email. */
-export async function askApproval(tx: Tx, now: Date): Promise<void> {
+export async function scheduleApprovalMail(tx: Tx, now: Date): Promise<void> {
   const runAt = new Date(now.getTime() + together)
   await enqueueJob(tx, 'ask-approval', {}, { key: 'approval', runAt, keepsTime: true })
 }

@@ -9,7 +9,7 @@ import { admit, poolOf, type SeatStatus, withParty } from '#lib/events/seats/rul
 import { createRsvps, findRsvps, type NewRsvp } from '#lib/events/store'
 import { enqueueMails, mailsLastHour, type PlainMail } from '#lib/mail/outbox'
 import { ok, type Result } from '#lib/result'
-import { askApproval } from './approval.ts'
+import { scheduleApprovalMail } from './approval.ts'
 import { releaseTopics } from './held-topics.ts'
 import { saveAnswers, setRsvpStatus } from './store.ts'
 
@@ -95,7 +95,7 @@ export async function admitGuests<G extends Guest>(
   }
   await createRsvps(tx, rows)
   await enqueueMails(tx, mails)
-  if (asksApproval) await askApproval(tx, now)
+  if (asksApproval) await scheduleApprovalMail(tx, now)
   return ok(admitted)
 }
 

@@ -24,7 +24,7 @@ import { enqueueMail } from '#lib/mail/outbox'
 import { removedPerson } from '#lib/people/rules'
 import { lockPerson } from '#lib/people/store'
 import { fail, ok, type Result, signInFirst } from '#lib/result'
-import { askApproval } from './approval.ts'
+import { scheduleApprovalMail } from './approval.ts'
 import { admitGuest, mayReturn, type OwnWish, statusMail } from './commands-admit.ts'
 import { releaseTopics } from './held-topics.ts'
 import { cancelRsvpRow, createRequest, findRsvpLink, headOfQueue, type RsvpLink, setRsvpStatus } from './store.ts'
@@ -216,7 +216,7 @@ async function undoLocked(
   await enqueueMail(tx, statusMail(email, rsvp.id, status, sequence))
   // A guest who lost their seat may not attend, so their roles are not restored.
   if (!atHead) await restoreRoles(tx, seats.event, rsvp, email)
-  if (rsvp.awaitsApproval) await askApproval(tx, seats.now)
+  if (rsvp.awaitsApproval) await scheduleApprovalMail(tx, seats.now)
   else await releaseTopics(tx, [rsvp])
   // A free seat may be available to the guest who just rejoined the waitlist.
   await reconcileSeats(tx, seats.event.id)
