@@ -14,7 +14,7 @@ import { remindGuests } from '#lib/events/reminders/commands'
 import { reminderMails } from '#lib/events/reminders/mail'
 import { roleHolderMails } from '#lib/events/reminders/mail-role-holders'
 import { eventRoleMails } from '#lib/events/roles/mail'
-import { approvalMails, askOrganizers } from '#lib/events/rsvp/approval'
+import { approvalMails, queueApprovalMails } from '#lib/events/rsvp/approval'
 import { renewInvitations } from '#lib/events/rsvp/commands-new-address'
 import { postHeldTopics } from '#lib/events/rsvp/held-topics'
 import { eventMails, seatMails } from '#lib/events/rsvp/mail'
@@ -80,7 +80,7 @@ export const workers: Workers = {
   'seat-regulars': ({ eventId }) => seatRegulars(eventId),
   'reconcile-seats': ({ eventId }) => transaction((tx) => reconcileSeats(tx, eventId)),
   'post-topics': ({ rsvpId }) => postHeldTopics(rsvpId, guestTopics),
-  'ask-approval': () => askOrganizers(),
+  'ask-approval': () => queueApprovalMails(),
   'extend-series': () => extendAllSeries(),
   'remind-guests': () => remindGuests(),
   'tell-webhooks': (fact) => queueWebhookDeliveries(fact),

@@ -21,7 +21,7 @@ export async function scheduleApprovalMail(tx: Tx, now: Date): Promise<void> {
 }
 
 /** The job `ask-approval`: emails all organizers, unless someone has approved the RSVPs meanwhile. */
-export async function askOrganizers(): Promise<void> {
+export async function queueApprovalMails(): Promise<void> {
   if ((await listWaiting()).length === 0) return
   await transaction(async (tx) => {
     const organizers = await organizerAddresses(tx)
