@@ -68,11 +68,11 @@ export const approvalMails: Pick<MailTemplates, 'approval-needed'> = {
 }
 
 /** How many RSVPs to an event wait for approval. */
-export type Waiting = { id: string; title: string; count: number }
+export type PendingApprovals = { id: string; title: string; count: number }
 
 /** The upcoming events with RSVPs that an organizer still has to approve, soonest first. */
-export async function listWaiting(): Promise<Waiting[]> {
-  return db().$queryRaw<Waiting[]>`
+export async function listWaiting(): Promise<PendingApprovals[]> {
+  return db().$queryRaw<PendingApprovals[]>`
     SELECT e."id", e."title", count(*)::int AS "count" FROM "Rsvp" r JOIN "Event" e ON e."id" = r."eventId"
      WHERE ${awaitsApprovalSql('r')} AND e."status" = 'published' AND e."overAt" > clock_timestamp()
      GROUP BY e."id" ORDER BY e."startsAt", e."id"`
