@@ -22,7 +22,7 @@ export async function scheduleApprovalMail(tx: Tx, now: Date): Promise<void> {
 
 /** The job `ask-approval`: emails all organizers, unless someone has approved the RSVPs meanwhile. */
 export async function queueApprovalMails(): Promise<void> {
-  if ((await listWaiting()).length === 0) return
+  if ((await listPendingApprovals()).length === 0) return
   await transaction(async (tx) => {
     const organizers = await organizerAddresses(tx)
     await enqueueMails(
@@ -35,7 +35,7 @@ export async function queueApprovalMails(): Promise<void> {
 /** The email that tells organizers which events have RSVPs to approve. It contains no guest's name. */
 export const approvalMails: Pick<MailTemplates, 'approval-needed'> = {
   'approval-needed': async () => {
-    const [first, ...others] = await listWaiting()
+    const [first, ...others] = await listPendingApprovals()
     if (!first) return null
     const site = await getSite(visitor)
     const guestsOf = (id: string) => env().siteUrl + paths.organizeGuests(id)
@@ -71,7 +71,7 @@ export const approvalMails: Pick<MailTemplates, 'approval-needed'> = {
 export type PendingApprovals = { id: string; title: string; count: number }
 
 /** The upcoming events with RSVPs that an organizer still has to approve, soonest first. */
-export async function listWaiting(): Promise<PendingApprovals[]> {
+export async function listPendingApprovals(): Promise<PendingApprovals[]> {
   return db().$queryRaw<PendingApprovals[]>`
     SELECT e."id", e."title", count(*)::int AS "count" FROM "Rsvp" r JOIN "Event" e ON e."id" = r."eventId"
      WHERE ${awaitsApprovalSql('r')} AND e."status" = 'published' AND e."overAt" > clock_timestamp()
@@ -80,5 +80,5 @@ export async function listWaiting(): Promise<PendingApprovals[]> {
 
 /** How many RSVPs wait for approval, by the id of their event. Empty for everyone but organizers. */
 export async function getApprovalCounts(actor: Actor): Promise<ReadonlyMap<string, number>> {
-  return new Map(isOrganizer(actor) ? (await listWaiting()).map(({ id, count }) => [id, count]) : [])
+  return new Map(isOrganizer(actor) ? (await listPendingApprovals()).map(({ id, count }) => [id, count]) : [])
 }
