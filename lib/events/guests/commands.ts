@@ -4,7 +4,7 @@ import { allOrNothing, type Tx, transaction } from '#lib/db/client'
 import type { Person, Rsvp } from '#lib/db/generated/client'
 import { mayEditEvents } from '#lib/events/policy'
 import { cancelLocked } from '#lib/events/rsvp/commands'
-import { admitGuest, type SeatWish } from '#lib/events/rsvp/commands-admit'
+import { admitGuest, type SeatChoices } from '#lib/events/rsvp/commands-admit'
 import { isOtherName, judgeOpen, noSuchEvent } from '#lib/events/rules'
 import { wrongField } from '#lib/events/rules-row'
 import { approveAll, type LockedSeats, reconcileSeats } from '#lib/events/seats/commands'
@@ -55,7 +55,7 @@ async function withGuest(
 export async function addGuest(
   actor: Actor,
   eventId: string,
-  guest: { name: string; email: string } & SeatWish,
+  guest: { name: string; email: string } & SeatChoices,
   { checksName = false } = {},
 ): Promise<Result<ChangedGuest>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')

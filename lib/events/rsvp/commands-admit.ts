@@ -14,10 +14,10 @@ import { releaseTopics } from './held-topics.ts'
 import { saveAnswers, setRsvpStatus } from './store.ts'
 
 /** How someone wants to join, how many people they bring along, and their answers to the event's questions. */
-export type SeatWish = { mode?: SeatMode | null | undefined; plusOnes?: number | undefined } & Answers
+export type SeatChoices = { mode?: SeatMode | null | undefined; plusOnes?: number | undefined } & Answers
 
 /** A guest's RSVP choices, plus the time zone of their own browser. */
-export type OwnWish = SeatWish & { timeZone?: string | undefined }
+export type OwnWish = SeatChoices & { timeZone?: string | undefined }
 
 /**
  * A person to seat. Lock their row before the event's, to avoid deadlocks. `rsvpId` is used if a new RSVP is created.

@@ -16,7 +16,7 @@ import { queueWebhookDeliveries } from '#lib/events/commands-webhooks'
 import { sendMessages, writeMessage } from '#lib/events/messages/commands'
 import { messageBody } from '#lib/events/messages/schema'
 import { cancelAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
-import type { SeatWish } from '#lib/events/rsvp/commands-admit'
+import type { SeatChoices } from '#lib/events/rsvp/commands-admit'
 import { eventBody } from '#lib/events/schema'
 import { saveVenue } from '#lib/events/venue/commands'
 import { newId } from '#lib/ids'
@@ -54,7 +54,7 @@ async function published(fields: object = {}) {
       typed = { ...typed, ...change }
       valued(await editEvent(olga, id, (await read()).revision, eventBody.parse(typed), choices))
     },
-    guest: async (name: string, wish: SeatWish = {}) => {
+    guest: async (name: string, wish: SeatChoices = {}) => {
       const member = await aMember(name)
       valued(await rsvpAsMember(member, id, wish))
       await deliver()

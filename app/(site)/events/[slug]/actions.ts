@@ -12,7 +12,7 @@ import { publishEvent } from '#lib/events/commands'
 import { claimRole, giveUpRole, setNamedInRole } from '#lib/events/roles/commands'
 import { eventRole } from '#lib/events/roles/schema'
 import { cancelAsMember, rsvpAsMember, undoCancelAsMember } from '#lib/events/rsvp/commands'
-import type { SeatWish } from '#lib/events/rsvp/commands-admit'
+import type { SeatChoices } from '#lib/events/rsvp/commands-admit'
 import { answers, seatModes } from '#lib/events/schema'
 import { plusOnes } from '#lib/events/schema-settings'
 import { countMeIn } from '#lib/events/series/commands-regulars'
@@ -67,7 +67,7 @@ export async function publishDraft(_before: FormState, form: FormData): Promise<
 async function answer(
   form: FormData,
   said: 'yes' | 'no',
-  command: (actor: Actor, eventId: string, wish: SeatWish) => Promise<Result<unknown>>,
+  command: (actor: Actor, eventId: string, wish: SeatChoices) => Promise<Result<unknown>>,
 ): Promise<never> {
   const read = Form.safeParse(Object.fromEntries(form))
   if (!read.success) redirect(paths.events())
