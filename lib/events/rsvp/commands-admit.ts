@@ -17,14 +17,20 @@ import { saveAnswers, setRsvpStatus } from './store.ts'
 export type SeatChoices = { mode?: SeatMode | null | undefined; plusOnes?: number | undefined } & Answers
 
 /** A guest's RSVP choices, plus the time zone of their own browser. */
-export type OwnWish = SeatChoices & { timeZone?: string | undefined }
+export type OwnSeatChoices = SeatChoices & { timeZone?: string | undefined }
 
 /**
  * A person to seat. Lock their row before the event's, to avoid deadlocks. `rsvpId` is used if a new RSVP is created.
  * `mode` is ignored without separate seats. `askedAt` is when they filled in the form. `approved` is set if an
  * organizer adds them.
  */
-export type Guest = { personId: string; email: string; rsvpId: string; askedAt?: Date; approved?: true } & OwnWish
+export type Guest = {
+  personId: string
+  email: string
+  rsvpId: string
+  askedAt?: Date
+  approved?: true
+} & OwnSeatChoices
 
 /** `isNew` says whether the RSVP was just created. */
 type Admitted = { rsvpId: string; status: SeatStatus; isNew: boolean }

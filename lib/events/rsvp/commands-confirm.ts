@@ -13,13 +13,13 @@ import { createSessions, lockPeopleByEmail, type NewSession } from '#lib/people/
 import { subscribeConfirmed } from '#lib/people/subscriptions/commands'
 import { fail, ok, type Result } from '#lib/result'
 import { openRsvpLink } from './commands.ts'
-import { admitGuests, type Guest, type OwnWish } from './commands-admit.ts'
+import { admitGuests, type Guest, type OwnSeatChoices } from './commands-admit.ts'
 import { batchByEvent } from './commands-batch.ts'
 import { changeParty } from './commands-choices.ts'
 import { type Answers, noSession, type RsvpDone, speakFor, type Visit } from './commands-link-holder.ts'
 import { confirmRequests, findRequests, hasRole } from './store.ts'
 
-type Confirmed = Answers & OwnWish & { subscribe?: boolean | undefined; asPlusOne?: boolean | undefined }
+type Confirmed = Answers & OwnSeatChoices & { subscribe?: boolean | undefined; asPlusOne?: boolean | undefined }
 
 /** One press of Confirm. It carries its IP `address`, since a batch runs outside the HTTP request's context. */
 type Press = Visit & {

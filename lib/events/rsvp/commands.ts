@@ -25,7 +25,7 @@ import { removedPerson } from '#lib/people/rules'
 import { lockPerson } from '#lib/people/store'
 import { fail, ok, type Result, signInFirst } from '#lib/result'
 import { scheduleApprovalMail } from './approval.ts'
-import { admitGuest, mayReturn, type OwnWish, statusMail } from './commands-admit.ts'
+import { admitGuest, mayReturn, type OwnSeatChoices, statusMail } from './commands-admit.ts'
 import { releaseTopics } from './held-topics.ts'
 import { cancelRsvpRow, createRequest, findRsvpLink, headOfQueue, type RsvpLink, setRsvpStatus } from './store.ts'
 
@@ -77,7 +77,7 @@ export async function requestRsvp(
 export async function rsvpAsMember(
   actor: Actor,
   eventId: string,
-  wish: OwnWish = {},
+  wish: OwnSeatChoices = {},
 ): Promise<Result<'going' | 'waitlisted'>> {
   if (actor.kind !== 'member') return signInFirst()
   return limitConcurrency(() =>
