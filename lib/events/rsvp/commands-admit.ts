@@ -81,7 +81,7 @@ export async function admitGuests<G extends Guest>(
       admitted.push({ ...guest, rsvpId: known.id, status: known.status, isNew: false })
       continue
     }
-    const back = known ? await mayReturn(tx, email) : ok(null)
+    const back = known ? await checkRejoinLimit(tx, email) : ok(null)
     const judged = back.ok ? judgeSeat({ event, plan, now }, guest, known, why) : back
     if (!judged.ok) return judged
     const { status, ...seat } = judged.value
@@ -145,7 +145,7 @@ async function saveDetails(tx: Tx, id: string, answers: readonly Answer[], timeZ
 }
 
 /** Rate limit on RSVPing again after canceling, based on the cancellation emails of the last hour. */
-export async function mayReturn(tx: Tx, email: string): Promise<Result<null>> {
+export async function checkRejoinLimit(tx: Tx, email: string): Promise<Result<null>> {
   return judgeReturn(await mailsLastHour(tx, 'rsvp-cancelled', email))
 }
 

@@ -25,7 +25,7 @@ import { removedPerson } from '#lib/people/rules'
 import { lockPerson } from '#lib/people/store'
 import { fail, ok, type Result, signInFirst } from '#lib/result'
 import { scheduleApprovalMail } from './approval.ts'
-import { admitGuest, mayReturn, type OwnSeatChoices, statusMail } from './commands-admit.ts'
+import { admitGuest, checkRejoinLimit, type OwnSeatChoices, statusMail } from './commands-admit.ts'
 import { releaseTopics } from './held-topics.ts'
 import { cancelRsvpRow, createRequest, findRsvpLink, headOfQueue, type RsvpLink, setRsvpStatus } from './store.ts'
 
@@ -206,7 +206,7 @@ async function undoLocked(
     return fail('conflict', 'canceled-by-organizer', 'An organizer canceled your RSVP, so you can’t undo this.')
   const open = judgeOpen(seats.plan, seats.now)
   if (!open.ok) return open
-  const back = await mayReturn(tx, email)
+  const back = await checkRejoinLimit(tx, email)
   if (!back.ok) return back
   const status = readmit(seats, rsvp)
   const sequence = status === 'going' ? nextSequence(rsvp.sequence, seats.event.sequence) : rsvp.sequence
