@@ -9,7 +9,14 @@ import { removedPerson } from '#lib/people/rules'
 import { lockPerson } from '#lib/people/store'
 import { fail, ok, type Result } from '#lib/result'
 import { cancelByLink, openRsvpLink, undoCancelByLink } from './commands.ts'
-import { acceptOffer, answerQuestions, changeParty, keepByLink, saveChoices, switchByLink } from './commands-choices.ts'
+import {
+  acceptOffer,
+  answerQuestions,
+  changeParty,
+  keepByLink,
+  saveChoices,
+  switchModeByLink,
+} from './commands-choices.ts'
 import { confirmRsvp } from './commands-confirm.ts'
 import { type Answers, noSession, notApproved, type RsvpDone, speakFor, type Visit } from './commands-link-holder.ts'
 import { hasRole } from './store.ts'
@@ -40,7 +47,7 @@ function changeSeat(
   act: Extract<RsvpAction, { action: 'keep' | 'cancel' | 'undo' | 'answer' | 'accept' | 'party' | 'switch' }>,
 ): Promise<Result<null>> {
   if (act.action === 'keep') return allOrNothing((tx) => keepByLink(tx, token))
-  if (act.action === 'switch') return allOrNothing((tx) => switchByLink(tx, token, act))
+  if (act.action === 'switch') return allOrNothing((tx) => switchModeByLink(tx, token, act))
   if (act.action === 'answer') return allOrNothing((tx) => answerQuestions(tx, token, act))
   if (act.action === 'accept') return allOrNothing((tx) => acceptOffer(tx, token))
   if (act.action === 'party') return allOrNothing((tx) => changeParty(tx, token, act.plusOnes))
