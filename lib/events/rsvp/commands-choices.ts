@@ -48,7 +48,7 @@ export async function switchModeByLink(
 }
 
 /** Answers "Still coming?" with yes. Idempotent. */
-export async function keepByLink(tx: Tx, text: string): Promise<Result<null>> {
+export async function keepSeatByLink(tx: Tx, text: string): Promise<Result<null>> {
   const locked = await lockByLink(tx, text)
   if (!locked.ok) return locked
   const { seats, rsvp } = locked.value

@@ -13,7 +13,7 @@ import {
   acceptOffer,
   answerQuestions,
   changeParty,
-  keepByLink,
+  keepSeatByLink,
   saveChoices,
   switchModeByLink,
 } from './commands-choices.ts'
@@ -46,7 +46,7 @@ function changeSeat(
   token: string,
   act: Extract<RsvpAction, { action: 'keep' | 'cancel' | 'undo' | 'answer' | 'accept' | 'party' | 'switch' }>,
 ): Promise<Result<null>> {
-  if (act.action === 'keep') return allOrNothing((tx) => keepByLink(tx, token))
+  if (act.action === 'keep') return allOrNothing((tx) => keepSeatByLink(tx, token))
   if (act.action === 'switch') return allOrNothing((tx) => switchModeByLink(tx, token, act))
   if (act.action === 'answer') return allOrNothing((tx) => answerQuestions(tx, token, act))
   if (act.action === 'accept') return allOrNothing((tx) => acceptOffer(tx, token))
