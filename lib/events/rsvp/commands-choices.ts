@@ -61,7 +61,7 @@ export async function keepSeatByLink(tx: Tx, text: string): Promise<Result<null>
 }
 
 /** Gives someone on the waitlist the seats that are offered to them. Idempotent. */
-export async function acceptOffer(tx: Tx, text: string): Promise<Result<null>> {
+export async function acceptSeatOffer(tx: Tx, text: string): Promise<Result<null>> {
   const locked = await lockByLink(tx, text)
   if (!locked.ok) return locked
   const { seats, rsvp } = locked.value

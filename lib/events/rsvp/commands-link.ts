@@ -10,7 +10,7 @@ import { lockPerson } from '#lib/people/store'
 import { fail, ok, type Result } from '#lib/result'
 import { cancelByLink, openRsvpLink, undoCancelByLink } from './commands.ts'
 import {
-  acceptOffer,
+  acceptSeatOffer,
   answerQuestions,
   changeParty,
   keepSeatByLink,
@@ -49,7 +49,7 @@ function changeSeat(
   if (act.action === 'keep') return allOrNothing((tx) => keepSeatByLink(tx, token))
   if (act.action === 'switch') return allOrNothing((tx) => switchModeByLink(tx, token, act))
   if (act.action === 'answer') return allOrNothing((tx) => answerQuestions(tx, token, act))
-  if (act.action === 'accept') return allOrNothing((tx) => acceptOffer(tx, token))
+  if (act.action === 'accept') return allOrNothing((tx) => acceptSeatOffer(tx, token))
   if (act.action === 'party') return allOrNothing((tx) => changeParty(tx, token, act.plusOnes))
   return act.action === 'cancel' ? cancelByLink(token) : undoCancelByLink(token)
 }
