@@ -80,7 +80,7 @@ export async function acceptSeatOffer(tx: Tx, text: string): Promise<Result<null
  * Changes a guest's number of plus-ones. Freed seats go to the waitlist. Adding people requires free seats, unless the
  * guest is still on the waitlist. Idempotent.
  */
-export async function changeParty(tx: Tx, text: string, plusOnes: number): Promise<Result<null>> {
+export async function changePlusOnes(tx: Tx, text: string, plusOnes: number): Promise<Result<null>> {
   const locked = await lockByLink(tx, text)
   if (!locked.ok) return locked
   const { seats, rsvp } = locked.value
@@ -123,7 +123,7 @@ export async function saveChoices(
   text: string,
   { plusOnes, ...given }: Answers & { plusOnes?: number | undefined },
 ): Promise<Result<null>> {
-  const party = plusOnes === undefined ? ok(null) : await changeParty(tx, text, plusOnes)
+  const party = plusOnes === undefined ? ok(null) : await changePlusOnes(tx, text, plusOnes)
   return party.ok ? answerQuestions(tx, text, given) : party
 }
 

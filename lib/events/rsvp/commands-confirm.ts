@@ -15,7 +15,7 @@ import { fail, ok, type Result } from '#lib/result'
 import { openRsvpLink } from './commands.ts'
 import { admitGuests, type Guest, type OwnSeatChoices } from './commands-admit.ts'
 import { batchByEvent } from './commands-batch.ts'
-import { changeParty } from './commands-choices.ts'
+import { changePlusOnes } from './commands-choices.ts'
 import { type Answers, noSession, type RsvpDone, speakFor, type Visit } from './commands-link-holder.ts'
 import { confirmRequests, findRequests, hasRole } from './store.ts'
 
@@ -92,7 +92,7 @@ async function confirmAll(tx: Tx, eventId: string, presses: readonly Press[]): P
     const { actor, person, email, topics, userAgent, address } = press
     const answers = { ...press.answers, name: person.name || press.answers.name }
     if (earlier) {
-      const added = answers.asPlusOne ? await changeParty(tx, press.token, earlier.plusOnes + 1) : ok(null)
+      const added = answers.asPlusOne ? await changePlusOnes(tx, press.token, earlier.plusOnes + 1) : ok(null)
       if (!added.ok) return added
       done.set(email, { ...noSession, outcome: answers.asPlusOne ? 'plus-one' : 'unchanged' })
     }

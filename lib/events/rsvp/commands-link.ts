@@ -12,7 +12,7 @@ import { cancelByLink, openRsvpLink, undoCancelByLink } from './commands.ts'
 import {
   acceptSeatOffer,
   answerQuestions,
-  changeParty,
+  changePlusOnes,
   keepSeatByLink,
   saveChoices,
   switchModeByLink,
@@ -50,7 +50,7 @@ function changeSeat(
   if (act.action === 'switch') return allOrNothing((tx) => switchModeByLink(tx, token, act))
   if (act.action === 'answer') return allOrNothing((tx) => answerQuestions(tx, token, act))
   if (act.action === 'accept') return allOrNothing((tx) => acceptSeatOffer(tx, token))
-  if (act.action === 'party') return allOrNothing((tx) => changeParty(tx, token, act.plusOnes))
+  if (act.action === 'party') return allOrNothing((tx) => changePlusOnes(tx, token, act.plusOnes))
   return act.action === 'cancel' ? cancelByLink(token) : undoCancelByLink(token)
 }
 
