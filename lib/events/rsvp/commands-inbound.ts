@@ -14,13 +14,13 @@ import { fail, ok, type Result } from '#lib/result'
 import { cancelByLink, undoCancelByLink } from './commands.ts'
 
 /** The outcome of handling an inbound email. */
-export type Received = 'canceled' | 'restored' | 'noted' | 'bounced' | 'ignored'
+export type InboundOutcome = 'canceled' | 'restored' | 'noted' | 'bounced' | 'ignored'
 
 /**
  * Handles a mail provider's webhook: a guest’s calendar reply, or bounce reports. All other emails are ignored.
  * Duplicates and replies that arrive out of order change nothing.
  */
-export async function receiveMail({ text, contentType, cut }: InboundBody): Promise<Result<Received>> {
+export async function receiveMail({ text, contentType, cut }: InboundBody): Promise<Result<InboundOutcome>> {
   const posted = await unwrap(text, contentType)
   if (posted.kind === 'refused' && cut) {
     // Anyone can send a large email, so this is not recorded as a fault of the webhook.
@@ -40,12 +40,12 @@ export async function receiveMail({ text, contentType, cut }: InboundBody): Prom
     const reply = posted.calendars.map(readReply).find(Boolean)
     return ok(reply ? await takeReply(reply, posted.from) : 'ignored')
   }
-  let done: Received = 'ignored'
+  let done: InboundOutcome = 'ignored'
   for (const bounce of posted.bounces) if (await transaction((tx) => takeBounce(tx, bounce))) done = 'bounced'
   return ok(done)
 }
 
-async function takeReply(reply: CalendarReply, from: string | null): Promise<Received> {
+async function takeReply(reply: CalendarReply, from: string | null): Promise<InboundOutcome> {
   const rsvp = await findReplied(reply.uid, reply.email)
   if (!rsvp) return 'ignored'
   // After a reply has changed the RSVP, the guest may still answer the same invitation again.
@@ -63,7 +63,7 @@ async function takeReply(reply: CalendarReply, from: string | null): Promise<Rec
 }
 
 /** Cancels or restores the RSVP just as its page would, so that the guest gets the same emails. */
-async function act({ answer }: CalendarReply, status: string, link: string): Promise<Received> {
+async function act({ answer }: CalendarReply, status: string, link: string): Promise<InboundOutcome> {
   const action = answer === 'declined' ? 'cancel' : 'undo'
   if (answer === 'tentative' || (action === 'cancel') === (status === 'cancelled')) return 'noted'
   const done = await limitConcurrency(() => (action === 'cancel' ? cancelByLink(link) : undoCancelByLink(link)))
