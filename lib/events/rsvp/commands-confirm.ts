@@ -16,7 +16,7 @@ import { openRsvpLink } from './commands.ts'
 import { admitGuests, type Guest, type OwnSeatChoices } from './commands-admit.ts'
 import { batchByEvent } from './commands-batch.ts'
 import { changePlusOnes } from './commands-choices.ts'
-import { type Answers, noSession, type RsvpDone, speakFor, type Visit } from './commands-link-holder.ts'
+import { type Answers, actForGuest, noSession, type RsvpDone, type Visit } from './commands-link-holder.ts'
 import { confirmRequests, findRequests, hasRole } from './store.ts'
 
 type Confirmed = Answers & OwnSeatChoices & { subscribe?: boolean | undefined; asPlusOne?: boolean | undefined }
@@ -99,7 +99,7 @@ async function confirmAll(tx: Tx, eventId: string, presses: readonly Press[]): P
     const role = !press.isNew && (await hasRole(tx, person))
     const hasSession = actor.kind === 'member'
     const may = signsIn({ first, requestedAt: request.createdAt, now, hasRole: role, hasSession })
-    const said = await speakFor(tx, actor, person, answers, {
+    const said = await actForGuest(tx, actor, person, answers, {
       eventId,
       commandId: request.id,
       role,

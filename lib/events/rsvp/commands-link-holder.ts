@@ -32,7 +32,7 @@ export type Answers = {
 }
 
 /** Saves the name, proposes the topic, and shows the name on the event's page, if this visitor may do that. */
-export async function speakFor(
+export async function actForGuest(
   tx: Tx,
   actor: Actor,
   person: Person,

@@ -18,7 +18,7 @@ import {
   switchModeByLink,
 } from './commands-choices.ts'
 import { confirmRsvp } from './commands-confirm.ts'
-import { type Answers, noSession, notApproved, type RsvpDone, speakFor, type Visit } from './commands-link-holder.ts'
+import { type Answers, actForGuest, noSession, notApproved, type RsvpDone, type Visit } from './commands-link-holder.ts'
 import { hasRole } from './store.ts'
 
 /** Runs the action that a person chose on the page of their RSVP link. Idempotent. */
@@ -76,7 +76,7 @@ async function changeRsvp(
     if (person.removedAt) return removedPerson()
     const role = await hasRole(tx, person)
     const call = { eventId, commandId: answers.id ?? newId(), role, signsIn: false, topics }
-    const said = await speakFor(tx, actor, person, answers, call)
+    const said = await actForGuest(tx, actor, person, answers, call)
     return said.ok ? withoutSession(await also(tx)) : said
   })
 }
