@@ -16,13 +16,13 @@ import { openRsvpLink } from './commands.ts'
 import { admitGuests, type Guest, type OwnSeatChoices } from './commands-admit.ts'
 import { batchByEvent } from './commands-batch.ts'
 import { changePlusOnes } from './commands-choices.ts'
-import { type Answers, actForGuest, noSession, type RsvpDone, type Visit } from './commands-link-holder.ts'
+import { type Answers, actForGuest, type LinkContext, noSession, type RsvpDone } from './commands-link-holder.ts'
 import { confirmRequests, findRequests, hasRole } from './store.ts'
 
 type Confirmed = Answers & OwnSeatChoices & { subscribe?: boolean | undefined; asPlusOne?: boolean | undefined }
 
 /** One press of Confirm. It carries its IP `address`, since a batch runs outside the HTTP request's context. */
-type Press = Visit & {
+type Press = LinkContext & {
   actor: Actor
   answers: Confirmed
   token: string
@@ -43,7 +43,7 @@ export async function confirmRsvp(
   actor: Actor,
   token: string,
   answers: Confirmed,
-  visit: Visit,
+  visit: LinkContext,
 ): Promise<Result<RsvpDone>> {
   const link = await openRsvpLink(db(), token)
   if (!link.ok) return link

@@ -17,7 +17,7 @@ import { type GuestTopics, holdTopic } from './held-topics.ts'
 export type RsvpDone = { session: { id: string; email: string } | null; outcome?: 'plus-one' | 'unchanged' }
 
 /** The visitor's user agent, and the board's functions for a guest's topics. */
-export type Visit = { userAgent: string; topics: GuestTopics }
+export type LinkContext = { userAgent: string; topics: GuestTopics }
 
 export const noSession: RsvpDone = { session: null }
 

@@ -18,11 +18,23 @@ import {
   switchModeByLink,
 } from './commands-choices.ts'
 import { confirmRsvp } from './commands-confirm.ts'
-import { type Answers, actForGuest, noSession, notApproved, type RsvpDone, type Visit } from './commands-link-holder.ts'
+import {
+  type Answers,
+  actForGuest,
+  type LinkContext,
+  noSession,
+  notApproved,
+  type RsvpDone,
+} from './commands-link-holder.ts'
 import { hasRole } from './store.ts'
 
 /** Runs the action that a person chose on the page of their RSVP link. Idempotent. */
-export function actByRsvpLink(actor: Actor, token: string, act: RsvpAction, visit: Visit): Promise<Result<RsvpDone>> {
+export function actByRsvpLink(
+  actor: Actor,
+  token: string,
+  act: RsvpAction,
+  visit: LinkContext,
+): Promise<Result<RsvpDone>> {
   if (act.action === 'confirm') return confirmRsvp(actor, token, act, visit)
   return limitConcurrency(() => actNow(actor, token, act, visit))
 }
@@ -31,7 +43,7 @@ async function actNow(
   actor: Actor,
   token: string,
   act: Exclude<RsvpAction, { action: 'confirm' }>,
-  visit: Visit,
+  visit: LinkContext,
 ): Promise<Result<RsvpDone>> {
   if (act.action === 'change') return changeRsvp(actor, token, act, visit)
   if (act.action === 'save')
@@ -62,7 +74,7 @@ async function changeRsvp(
   actor: Actor,
   token: string,
   answers: Answers,
-  { topics }: Visit,
+  { topics }: LinkContext,
   also: (tx: Tx) => Promise<Result<null>> = async () => ok(null),
 ): Promise<Result<RsvpDone>> {
   return allOrNothing<RsvpDone>(async (tx) => {
@@ -86,7 +98,7 @@ async function answerForTopic(
   actor: Actor,
   token: string,
   act: Extract<RsvpAction, { action: 'bring' | 'let-go' }>,
-  { topics }: Visit,
+  { topics }: LinkContext,
 ): Promise<Result<RsvpDone>> {
   return allOrNothing<RsvpDone>(async (tx) => {
     const link = await openRsvpLink(tx, token)
