@@ -16,10 +16,17 @@ import { openRsvpLink } from './commands.ts'
 import { admitGuests, type Guest, type OwnSeatChoices } from './commands-admit.ts'
 import { batchByEvent } from './commands-batch.ts'
 import { changePlusOnes } from './commands-choices.ts'
-import { type Answers, actForGuest, type LinkContext, noSession, type RsvpDone } from './commands-link-holder.ts'
+import {
+  actForGuest,
+  type GuestProfileInput,
+  type LinkContext,
+  noSession,
+  type RsvpDone,
+} from './commands-link-holder.ts'
 import { confirmRequests, findRequests, hasRole } from './store.ts'
 
-type Confirmed = Answers & OwnSeatChoices & { subscribe?: boolean | undefined; asPlusOne?: boolean | undefined }
+type Confirmed = GuestProfileInput &
+  OwnSeatChoices & { subscribe?: boolean | undefined; asPlusOne?: boolean | undefined }
 
 /** One press of Confirm. It carries its IP `address`, since a batch runs outside the HTTP request's context. */
 type Press = LinkContext & {

@@ -23,7 +23,7 @@ export const noSession: RsvpDone = { session: null }
 
 export const notApproved = () => fail('forbidden', 'not-approved', 'You need an approved RSVP to add topics.')
 
-export type Answers = {
+export type GuestProfileInput = {
   id?: string | undefined
   name?: string | undefined
   topic?: string | undefined
@@ -36,7 +36,7 @@ export async function actForGuest(
   tx: Tx,
   actor: Actor,
   person: Person,
-  { name = person.name, topic, named }: Answers,
+  { name = person.name, topic, named }: GuestProfileInput,
   call: { eventId: string; commandId: string; role: boolean; signsIn: boolean; topics: GuestTopics },
 ): Promise<Result<null>> {
   const at = { eventId: call.eventId, personId: person.id }

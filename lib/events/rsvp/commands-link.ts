@@ -19,8 +19,8 @@ import {
 } from './commands-choices.ts'
 import { confirmRsvp } from './commands-confirm.ts'
 import {
-  type Answers,
   actForGuest,
+  type GuestProfileInput,
   type LinkContext,
   noSession,
   notApproved,
@@ -73,7 +73,7 @@ function changeSeat(
 async function changeRsvp(
   actor: Actor,
   token: string,
-  answers: Answers,
+  answers: GuestProfileInput,
   { topics }: LinkContext,
   also: (tx: Tx) => Promise<Result<null>> = async () => ok(null),
 ): Promise<Result<RsvpDone>> {
