@@ -21,7 +21,7 @@ import {
   type GuestProfileInput,
   type LinkContext,
   noSession,
-  type RsvpDone,
+  type RsvpActionResult,
 } from './commands-link-holder.ts'
 import { confirmRequests, findRequests, hasRole } from './store.ts'
 
@@ -51,7 +51,7 @@ export async function confirmRsvp(
   token: string,
   answers: Confirmed,
   visit: LinkContext,
-): Promise<Result<RsvpDone>> {
+): Promise<Result<RsvpActionResult>> {
   const link = await openRsvpLink(db(), token)
   if (!link.ok) return link
   const { request, email, eventId } = link.value
@@ -61,7 +61,7 @@ export async function confirmRsvp(
 }
 
 /** Confirms the requests of different people in this order, or returns the first refusal. */
-async function confirmAll(tx: Tx, eventId: string, presses: readonly Press[]): Promise<Result<RsvpDone[]>> {
+async function confirmAll(tx: Tx, eventId: string, presses: readonly Press[]): Promise<Result<RsvpActionResult[]>> {
   const people = await lockPeopleByEmail(tx, presses)
   if (people.some(({ person }) => person.removedAt)) return removedPerson()
   const seats = await lockSeats(tx, eventId)
@@ -94,7 +94,7 @@ async function confirmAll(tx: Tx, eventId: string, presses: readonly Press[]): P
     now,
   )
   const sessions: NewSession[] = []
-  const done = new Map<string, RsvpDone>()
+  const done = new Map<string, RsvpActionResult>()
   for (const { press, request, earlier, isNew: first } of admitted.value) {
     const { actor, person, email, topics, userAgent, address } = press
     const answers = { ...press.answers, name: person.name || press.answers.name }

@@ -14,12 +14,12 @@ import { type GuestTopics, holdTopic } from './held-topics.ts'
  * The result of an action. `session` is set if Confirm signed the visitor in, and `outcome` if the address already had
  * an RSVP.
  */
-export type RsvpDone = { session: { id: string; email: string } | null; outcome?: 'plus-one' | 'unchanged' }
+export type RsvpActionResult = { session: { id: string; email: string } | null; outcome?: 'plus-one' | 'unchanged' }
 
 /** The visitor's user agent, and the board's functions for a guest's topics. */
 export type LinkContext = { userAgent: string; topics: GuestTopics }
 
-export const noSession: RsvpDone = { session: null }
+export const noSession: RsvpActionResult = { session: null }
 
 export const notApproved = () => fail('forbidden', 'not-approved', 'You need an approved RSVP to add topics.')
 

@@ -24,7 +24,7 @@ import {
   type LinkContext,
   noSession,
   notApproved,
-  type RsvpDone,
+  type RsvpActionResult,
 } from './commands-link-holder.ts'
 import { hasRole } from './store.ts'
 
@@ -34,7 +34,7 @@ export function actByRsvpLink(
   token: string,
   act: RsvpAction,
   visit: LinkContext,
-): Promise<Result<RsvpDone>> {
+): Promise<Result<RsvpActionResult>> {
   if (act.action === 'confirm') return confirmRsvp(actor, token, act, visit)
   return limitConcurrency(() => actNow(actor, token, act, visit))
 }
@@ -44,7 +44,7 @@ async function actNow(
   token: string,
   act: Exclude<RsvpAction, { action: 'confirm' }>,
   visit: LinkContext,
-): Promise<Result<RsvpDone>> {
+): Promise<Result<RsvpActionResult>> {
   if (act.action === 'change') return changeRsvp(actor, token, act, visit)
   if (act.action === 'save')
     return changeRsvp(actor, token, { named: act.named }, visit, (tx) => saveChoices(tx, token, act))
@@ -52,7 +52,7 @@ async function actNow(
   return withoutSession(await changeSeat(token, act))
 }
 
-const withoutSession = (done: Result<null>): Result<RsvpDone> => (done.ok ? ok(noSession) : done)
+const withoutSession = (done: Result<null>): Result<RsvpActionResult> => (done.ok ? ok(noSession) : done)
 
 function changeSeat(
   token: string,
@@ -76,8 +76,8 @@ async function changeRsvp(
   answers: GuestProfileInput,
   { topics }: LinkContext,
   also: (tx: Tx) => Promise<Result<null>> = async () => ok(null),
-): Promise<Result<RsvpDone>> {
-  return allOrNothing<RsvpDone>(async (tx) => {
+): Promise<Result<RsvpActionResult>> {
+  return allOrNothing<RsvpActionResult>(async (tx) => {
     const link = await openRsvpLink(tx, token)
     if (!link.ok) return link
     const { rsvp, eventId } = link.value
@@ -99,8 +99,8 @@ async function answerForTopic(
   token: string,
   act: Extract<RsvpAction, { action: 'bring' | 'let-go' }>,
   { topics }: LinkContext,
-): Promise<Result<RsvpDone>> {
-  return allOrNothing<RsvpDone>(async (tx) => {
+): Promise<Result<RsvpActionResult>> {
+  return allOrNothing<RsvpActionResult>(async (tx) => {
     const link = await openRsvpLink(tx, token)
     if (!link.ok) return link
     const { rsvp, eventId } = link.value
