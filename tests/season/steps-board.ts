@@ -3,7 +3,7 @@ import { guestTopics } from '#lib/board/commands-carry'
 import type { BoardPage } from '#lib/board/queries'
 import { getEvent, getMyRsvpLink } from '#lib/events/queries'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
-import { actByRsvpLink } from '#lib/events/rsvp/commands-link'
+import { runRsvpLinkAction } from '#lib/events/rsvp/commands-link'
 import { rsvpActionBody } from '#lib/events/schema'
 import { join, look, type Order, send } from '#tests/season/boards'
 import { hasStarted, isOn, meetingOf } from '#tests/season/meetings'
@@ -97,7 +97,7 @@ export const proposeByRsvp = userStep(
     const word = newWord(world, 'topic', author.name, event.id)
     const { token } = (author === other && second) || first
     const action = rsvpActionBody.parse({ action: 'change', topic: word.text })
-    const done = await actByRsvpLink(actorOf(author), token, action, { userAgent: 'a test', topics: guestTopics })
+    const done = await runRsvpLinkAction(actorOf(author), token, action, { userAgent: 'a test', topics: guestTopics })
     if (done.ok) plant(world, { ...word, held: true })
     return done
   },

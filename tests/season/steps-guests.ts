@@ -4,7 +4,7 @@ import { guestTopics } from '#lib/board/commands-carry'
 import { acceptInvitation } from '#lib/events/announcements/invitation'
 import { claimRole } from '#lib/events/roles/commands'
 import { cancelAsMember, requestRsvp, rsvpAsMember, undoCancelAsMember } from '#lib/events/rsvp/commands'
-import { actByRsvpLink } from '#lib/events/rsvp/commands-link'
+import { runRsvpLinkAction } from '#lib/events/rsvp/commands-link'
 import { rsvpActionBody, type SeatMode } from '#lib/events/schema'
 import { countMeIn } from '#lib/events/series/commands-regulars'
 import { answerAddressChange, requestAddressChange } from '#lib/people/address/commands'
@@ -33,7 +33,7 @@ async function followLink({ person, event }: Scene, action: object) {
 }
 
 const actByToken = (token: string, action: object) =>
-  actByRsvpLink(visitor, token, rsvpActionBody.parse(action), { userAgent: 'a test', topics: guestTopics })
+  runRsvpLinkAction(visitor, token, rsvpActionBody.parse(action), { userAgent: 'a test', topics: guestTopics })
 
 /** Answers each question with its last word. A stale form is the one that the event's first guest got. */
 export function fillInForm({ world, event }: Pick<Scene, 'world' | 'event'>, isStale = false): Record<string, string> {

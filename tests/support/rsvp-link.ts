@@ -5,4 +5,4 @@ import type { RsvpAction } from '#lib/events/schema'
 
 /** Acts by an RSVP link, with the board connected as in its route. */
 export const actByRsvpLink = (actor: Actor, token: string, act: RsvpAction, userAgent: string) =>
-  link.actByRsvpLink(actor, token, act, { userAgent, topics: guestTopics })
+  link.runRsvpLinkAction(actor, token, act, { userAgent, topics: guestTopics })

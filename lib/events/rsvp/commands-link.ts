@@ -29,7 +29,7 @@ import {
 import { hasRole } from './store.ts'
 
 /** Runs the action that a person chose on the page of their RSVP link. Idempotent. */
-export function actByRsvpLink(
+export function runRsvpLinkAction(
   actor: Actor,
   token: string,
   act: RsvpAction,

@@ -2,7 +2,7 @@ import { knownCookie } from '#lib/auth/known'
 import { sessionCookie } from '#lib/auth/session'
 import { guestTopics } from '#lib/board/commands-carry'
 import { actByLink } from '#lib/events/api'
-import { actByRsvpLink } from '#lib/events/rsvp/commands-link'
+import { runRsvpLinkAction } from '#lib/events/rsvp/commands-link'
 import { answers } from '#lib/events/schema'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { paths } from '#lib/paths'
@@ -14,7 +14,7 @@ export const POST = handleForm(
   { name: 'rsvp-link', back: ({ token }) => paths.rsvp(token), long: ['topic', ...Object.keys(answers)] },
   async ({ actor, params, body, request }) => {
     const userAgent = request.headers.get('user-agent') ?? ''
-    const done = await actByRsvpLink(actor, params.token, body, { userAgent, topics: guestTopics })
+    const done = await runRsvpLinkAction(actor, params.token, body, { userAgent, topics: guestTopics })
     if (!done.ok) return done
     const { session, outcome = body.action } = done.value
     const cookies = session ? [await sessionCookie(session.id), knownCookie(session.email)] : []
