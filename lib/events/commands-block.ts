@@ -3,7 +3,7 @@ import { recordAct } from '#lib/auth/audit'
 import { clockTimestamp, type Tx, transaction } from '#lib/db/client'
 import { takeInvitations } from '#lib/events/moderators/store'
 import { releaseRoles } from '#lib/events/roles/commands-give-back'
-import { cancelLocked } from '#lib/events/rsvp/commands'
+import { cancelLockedRsvp } from '#lib/events/rsvp/commands'
 import { listExpectedAt } from '#lib/events/seats/store-rsvps'
 import { removeRegularEverywhere } from '#lib/events/series/store-regulars'
 import { judgeRoleChange, noSuchPerson } from '#lib/people/rules'
@@ -67,6 +67,6 @@ async function freeSeatsOf(tx: Tx, personId: string, to: string): Promise<void> 
   for (const eventId of await listExpectedAt(tx, personId)) {
     const seats = await store.lockSeats(tx, eventId)
     const rsvp = seats && (await store.findRsvp(tx, eventId, personId))
-    if (rsvp) await cancelLocked(tx, seats, rsvp, to, { byDesk: true })
+    if (rsvp) await cancelLockedRsvp(tx, seats, rsvp, to, { byDesk: true })
   }
 }

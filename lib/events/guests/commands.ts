@@ -3,7 +3,7 @@ import { recordAct } from '#lib/auth/audit'
 import { allOrNothing, type Tx, transaction } from '#lib/db/client'
 import type { Person, Rsvp } from '#lib/db/generated/client'
 import { mayEditEvents } from '#lib/events/policy'
-import { cancelLocked } from '#lib/events/rsvp/commands'
+import { cancelLockedRsvp } from '#lib/events/rsvp/commands'
 import { admitGuest, type SeatChoices } from '#lib/events/rsvp/commands-admit'
 import { isOtherName, judgeOpen, noSuchEvent } from '#lib/events/rules'
 import { wrongField } from '#lib/events/rules-row'
@@ -162,7 +162,7 @@ export async function declineGuest(
 async function turnAway(tx: Tx, actor: Actor, guest: LockedGuest, reason?: string): Promise<Result<null>> {
   const { seats, person, rsvp, state } = guest
   if (!isActiveRsvp(state)) return ok(null)
-  const done = await cancelLocked(tx, seats, rsvp, person.email, { byDesk: true, ...(reason && { reason }) })
+  const done = await cancelLockedRsvp(tx, seats, rsvp, person.email, { byDesk: true, ...(reason && { reason }) })
   const detail = { personId: person.id }
   if (done.ok) await recordAct(tx, actor, { act: 'guest-removed', subject: 'event', subjectId: rsvp.eventId, detail })
   return done

@@ -99,7 +99,7 @@ export async function cancelAsMember(actor: Actor, eventId: string): Promise<Res
       await lockPerson(tx, actor.id)
       const seats = await store.lockSeats(tx, eventId)
       const rsvp = seats && (await store.findRsvp(tx, eventId, actor.id))
-      return rsvp ? cancelLocked(tx, seats, rsvp, actor.email) : noSuchEvent()
+      return rsvp ? cancelLockedRsvp(tx, seats, rsvp, actor.email) : noSuchEvent()
     }),
   )
 }
@@ -109,7 +109,7 @@ export async function cancelAsMember(actor: Actor, eventId: string): Promise<Res
  * event must be locked. Idempotent.
  * @param why - for the email, if an organizer cancels it
  */
-export async function cancelLocked(
+export async function cancelLockedRsvp(
   tx: Tx,
   seats: LockedSeats,
   rsvp: Rsvp,
@@ -167,7 +167,7 @@ export async function cancelByLink(text: string): Promise<Result<null>> {
     const locked = await lockByLink(tx, text)
     if (!locked.ok) return locked
     const { seats, rsvp, email } = locked.value
-    return cancelLocked(tx, seats, rsvp, email)
+    return cancelLockedRsvp(tx, seats, rsvp, email)
   })
 }
 
