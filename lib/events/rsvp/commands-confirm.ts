@@ -12,7 +12,7 @@ import { removedPerson } from '#lib/people/rules'
 import { createSessions, lockPeopleByEmail, type NewSession } from '#lib/people/store'
 import { subscribeConfirmed } from '#lib/people/subscriptions/commands'
 import { fail, ok, type Result } from '#lib/result'
-import { openRsvpLink } from './commands.ts'
+import { resolveRsvpLink } from './commands.ts'
 import { admitGuests, type Guest, type OwnSeatChoices } from './commands-admit.ts'
 import { batchByEvent } from './commands-batch.ts'
 import { changePlusOnes } from './commands-choices.ts'
@@ -52,7 +52,7 @@ export async function confirmRsvp(
   answers: Confirmed,
   visit: LinkContext,
 ): Promise<Result<RsvpActionResult>> {
-  const link = await openRsvpLink(db(), token)
+  const link = await resolveRsvpLink(db(), token)
   if (!link.ok) return link
   const { request, email, eventId } = link.value
   if (!request) return fail('conflict', 'already-confirmed', 'You’ve already confirmed this.')

@@ -8,7 +8,7 @@ import { newId } from '#lib/ids'
 import { removedPerson } from '#lib/people/rules'
 import { lockPerson } from '#lib/people/store'
 import { fail, ok, type Result } from '#lib/result'
-import { cancelByLink, openRsvpLink, undoCancelByLink } from './commands.ts'
+import { cancelByLink, resolveRsvpLink, undoCancelByLink } from './commands.ts'
 import {
   acceptSeatOffer,
   answerQuestions,
@@ -78,7 +78,7 @@ async function changeRsvp(
   also: (tx: Tx) => Promise<Result<null>> = async () => ok(null),
 ): Promise<Result<RsvpActionResult>> {
   return allOrNothing<RsvpActionResult>(async (tx) => {
-    const link = await openRsvpLink(tx, token)
+    const link = await resolveRsvpLink(tx, token)
     if (!link.ok) return link
     const { rsvp, eventId } = link.value
     const limited = rsvp && (await limitLink(rsvp.id))
@@ -101,7 +101,7 @@ async function answerForTopic(
   { topics }: LinkContext,
 ): Promise<Result<RsvpActionResult>> {
   return allOrNothing<RsvpActionResult>(async (tx) => {
-    const link = await openRsvpLink(tx, token)
+    const link = await resolveRsvpLink(tx, token)
     if (!link.ok) return link
     const { rsvp, eventId } = link.value
     const limited = rsvp && (await limitLink(rsvp.id))

@@ -135,7 +135,7 @@ export async function cancelLockedRsvp(
  * Checks the token of an RSVP link and finds its RSVP or request. Takes no locks: callers lock the rows it names, then
  * read them again.
  */
-export async function openRsvpLink(tx: Tx, text: string): Promise<Result<RsvpLink>> {
+export async function resolveRsvpLink(tx: Tx, text: string): Promise<Result<RsvpLink>> {
   const token = readToken(text)
   const link = token && (await findRsvpLink(tx, token.id))
   if (!token || !link) return badLink()
@@ -152,7 +152,7 @@ export async function lockByLink(
   tx: Tx,
   text: string,
 ): Promise<Result<{ seats: LockedSeats; rsvp: Rsvp; email: string }>> {
-  const link = await openRsvpLink(tx, text)
+  const link = await resolveRsvpLink(tx, text)
   if (!link.ok) return link
   if (!link.value.rsvp) return fail('conflict', 'not-confirmed', 'Confirm your RSVP first.')
   if ((await lockPerson(tx, link.value.rsvp.personId))?.removedAt !== null) return removedPerson()
