@@ -8,7 +8,7 @@ import { admit, poolOf } from '#lib/events/seats/rules'
 import { dropWish, setPlusOnes, wantMode } from '#lib/events/seats/store-pools'
 import { mailsLastHour } from '#lib/mail/outbox'
 import { fail, ok, type Result } from '#lib/result'
-import { lockByLink } from './commands.ts'
+import { lockRsvpByLink } from './commands.ts'
 import { saveAnswers } from './store.ts'
 
 const cancelled = () => fail('conflict', 'not-confirmed', 'You canceled your RSVP. Undo that first.')
@@ -22,7 +22,7 @@ export async function switchModeByLink(
   text: string,
   { mode, wait }: { mode: SeatMode; wait: boolean },
 ): Promise<Result<null>> {
-  const locked = await lockByLink(tx, text)
+  const locked = await lockRsvpByLink(tx, text)
   if (!locked.ok) return locked
   const { seats, rsvp, email } = locked.value
   const { event, plan, now } = seats
@@ -49,7 +49,7 @@ export async function switchModeByLink(
 
 /** Answers "Still coming?" with yes. Idempotent. */
 export async function keepSeatByLink(tx: Tx, text: string): Promise<Result<null>> {
-  const locked = await lockByLink(tx, text)
+  const locked = await lockRsvpByLink(tx, text)
   if (!locked.ok) return locked
   const { seats, rsvp } = locked.value
   const open = judgeOpen(seats.event, seats.now)
@@ -62,7 +62,7 @@ export async function keepSeatByLink(tx: Tx, text: string): Promise<Result<null>
 
 /** Gives someone on the waitlist the seats that are offered to them. Idempotent. */
 export async function acceptSeatOffer(tx: Tx, text: string): Promise<Result<null>> {
-  const locked = await lockByLink(tx, text)
+  const locked = await lockRsvpByLink(tx, text)
   if (!locked.ok) return locked
   const { seats, rsvp } = locked.value
   const open = judgeOpen(seats.event, seats.now)
@@ -81,7 +81,7 @@ export async function acceptSeatOffer(tx: Tx, text: string): Promise<Result<null
  * guest is still on the waitlist. Idempotent.
  */
 export async function changePlusOnes(tx: Tx, text: string, plusOnes: number): Promise<Result<null>> {
-  const locked = await lockByLink(tx, text)
+  const locked = await lockRsvpByLink(tx, text)
   if (!locked.ok) return locked
   const { seats, rsvp } = locked.value
   const { event, plan, now } = seats
@@ -107,7 +107,7 @@ export async function changePlusOnes(tx: Tx, text: string, plusOnes: number): Pr
 
 /** Replaces a guest's answers to the event's questions. Answers to questions that were since removed are kept. */
 export async function answerQuestions(tx: Tx, text: string, given: Answers): Promise<Result<null>> {
-  const locked = await lockByLink(tx, text)
+  const locked = await lockRsvpByLink(tx, text)
   if (!locked.ok) return locked
   const { seats, rsvp } = locked.value
   if (rsvp.status === 'cancelled') return cancelled()

@@ -148,7 +148,7 @@ export async function resolveRsvpLink(tx: Tx, text: string): Promise<Result<Rsvp
 }
 
 /** Finds the RSVP of a link and locks its person, then its event. */
-export async function lockByLink(
+export async function lockRsvpByLink(
   tx: Tx,
   text: string,
 ): Promise<Result<{ seats: LockedSeats; rsvp: Rsvp; email: string }>> {
@@ -164,7 +164,7 @@ export async function lockByLink(
 /** Cancels an RSVP by its link. Idempotent. */
 export async function cancelByLink(text: string): Promise<Result<null>> {
   return transaction(async (tx) => {
-    const locked = await lockByLink(tx, text)
+    const locked = await lockRsvpByLink(tx, text)
     if (!locked.ok) return locked
     const { seats, rsvp, email } = locked.value
     return cancelLockedRsvp(tx, seats, rsvp, email)
@@ -174,7 +174,7 @@ export async function cancelByLink(text: string): Promise<Result<null>> {
 /** Undoes a cancellation by the link of the RSVP. Idempotent. */
 export async function undoCancelByLink(text: string): Promise<Result<null>> {
   return transaction(async (tx) => {
-    const locked = await lockByLink(tx, text)
+    const locked = await lockRsvpByLink(tx, text)
     return locked.ok ? undoLocked(tx, locked.value) : locked
   })
 }
