@@ -3,7 +3,7 @@ import { recordAct } from '#lib/auth/audit'
 import { allOrNothing, type Tx, transaction } from '#lib/db/client'
 import type { Person } from '#lib/db/generated/client'
 import { guestState } from '#lib/events/guests/rules'
-import { releaseTopics } from '#lib/events/rsvp/held-topics'
+import { releaseHeldTopics } from '#lib/events/rsvp/held-topics'
 import { noSuchEvent } from '#lib/events/rules'
 import { type LockedSeats, reconcileSeats } from '#lib/events/seats/commands'
 import { findRsvp, lockSeats } from '#lib/events/store'
@@ -54,7 +54,7 @@ async function markHere(
   if (!mayCheckIn(judged, isOrganizer(actor))) return checkInRefused(isOrganizer(actor))
   if (judgeDoor(event, now).ok) {
     await walkIns.seatAtDoor(tx, rsvp)
-    await releaseTopics(tx, [rsvp])
+    await releaseHeldTopics(tx, [rsvp])
   }
   return ok((await setCheckIn(tx, event.id, person.id, now)) === 'changed')
 }

@@ -10,7 +10,7 @@ import { createRsvps, findRsvps, type NewRsvp } from '#lib/events/store'
 import { enqueueMails, mailsLastHour, type PlainMail } from '#lib/mail/outbox'
 import { ok, type Result } from '#lib/result'
 import { scheduleApprovalMail } from './approval.ts'
-import { releaseTopics } from './held-topics.ts'
+import { releaseHeldTopics } from './held-topics.ts'
 import { saveAnswers, setRsvpStatus } from './store.ts'
 
 /** How someone wants to join, how many people they bring along, and their answers to the event's questions. */
@@ -91,7 +91,7 @@ export async function admitGuests<G extends Guest>(
     if (known) {
       await setRsvpStatus(tx, id, status, { ...seat, queuedAt, named: false })
       await saveDetails(tx, id, answers.value, timeZone)
-      if (!seat.awaitsApproval) await releaseTopics(tx, [known])
+      if (!seat.awaitsApproval) await releaseHeldTopics(tx, [known])
     } else
       rows.push({ id, eventId: event.id, personId, status, ...seat, answers: answers.value, timeZone, queuedAt, now })
     if (!why.later) mails.push(statusMail(email, id, status, seat.sequence, why))

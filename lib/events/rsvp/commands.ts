@@ -26,7 +26,7 @@ import { lockPerson } from '#lib/people/store'
 import { fail, ok, type Result, signInFirst } from '#lib/result'
 import { scheduleApprovalMail } from './approval.ts'
 import { admitGuest, checkRejoinLimit, type OwnSeatChoices, statusMail } from './commands-admit.ts'
-import { releaseTopics } from './held-topics.ts'
+import { releaseHeldTopics } from './held-topics.ts'
 import { cancelRsvpRow, createRequest, findRsvpLink, headOfQueue, type RsvpLink, setRsvpStatus } from './store.ts'
 
 /**
@@ -217,7 +217,7 @@ async function undoLocked(
   // A guest who lost their seat may not attend, so their roles are not restored.
   if (!atHead) await restoreRoles(tx, seats.event, rsvp, email)
   if (rsvp.awaitsApproval) await scheduleApprovalMail(tx, seats.now)
-  else await releaseTopics(tx, [rsvp])
+  else await releaseHeldTopics(tx, [rsvp])
   // A free seat may be available to the guest who just rejoined the waitlist.
   await reconcileSeats(tx, seats.event.id)
   return ok(null)

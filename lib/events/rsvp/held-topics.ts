@@ -34,7 +34,7 @@ export async function holdTopic(tx: Tx, { id, heldTopics }: Rsvp, title: string)
 }
 
 /** Enqueues a job to post the held topics of guests who were just approved or seated. */
-export async function releaseTopics(tx: Tx, rsvps: readonly Pick<Rsvp, 'id' | 'heldTopics'>[]): Promise<void> {
+export async function releaseHeldTopics(tx: Tx, rsvps: readonly Pick<Rsvp, 'id' | 'heldTopics'>[]): Promise<void> {
   for (const { id, heldTopics } of rsvps)
     if (heldTopics.length > 0) await enqueueJob(tx, 'post-topics', { rsvpId: id }, { key: `topics:${id}` })
 }

@@ -1,6 +1,6 @@
 import type { Tx } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
-import { releaseTopics } from '#lib/events/rsvp/held-topics'
+import { releaseHeldTopics } from '#lib/events/rsvp/held-topics'
 import { judgeOpen, sequenceAfter } from '#lib/events/rules'
 import * as store from '#lib/events/store'
 import { enqueueJob } from '#lib/jobs/queue'
@@ -62,7 +62,7 @@ export async function approveAll(
   const others = { ...seats.plan, queue: queue.filter((one) => !isNew(one)) }
   await reconcileSeats(tx, eventId, idsOf(admitInTurn(others, queue.filter(isNew))), { approved, post })
   const rsvps = await readExpected(tx, approved)
-  await releaseTopics(tx, rsvps)
+  await releaseHeldTopics(tx, rsvps)
   const waiting = rsvps.filter(({ status, offeredUntil }) => status === 'waitlisted' && offeredUntil === null)
   await post(waiting.map(({ id, person }) => ({ kind: 'rsvp-waitlisted', to: person.email, payload: { rsvpId: id } })))
 }
@@ -81,7 +81,7 @@ async function giveSeats(
     sequence: sequenceAfter(rsvp, event.sequence),
   }))
   await seatWaiting(tx, next)
-  await releaseTopics(tx, next)
+  await releaseHeldTopics(tx, next)
   await post(
     next.map(({ id, sequence, person, status }) => ({
       kind: 'rsvp-seated',
