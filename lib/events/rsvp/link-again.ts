@@ -14,7 +14,7 @@ import { getSite } from '#lib/site/queries'
  * Emails a guest their RSVP link again. The RSVP is looked up only when the email is sent, so neither the response nor
  * its timing reveals whether the address has one.
  */
-export async function sendLinkAgain(slug: string, email: string): Promise<Result<null>> {
+export async function resendRsvpLink(slug: string, email: string): Promise<Result<null>> {
   const event = await findEventBySlug(slug)
   if (!event) return noSuchEvent()
   return transaction(async (tx) => {

@@ -3,7 +3,7 @@ import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { getRsvpLink } from '#lib/events/queries'
 import { cancelByLink, rsvpAsMember } from '#lib/events/rsvp/commands'
-import { sendLinkAgain } from '#lib/events/rsvp/link-again'
+import { resendRsvpLink } from '#lib/events/rsvp/link-again'
 import { aMember, anEvent, aRequest, codeOf, valued } from '#tests/support/factories'
 import { deliver, mailbox, outbox, tokenIn } from '#tests/support/mails'
 
@@ -13,7 +13,7 @@ it('emails guests their link again, also after they canceled and after the deadl
   valued(await rsvpAsMember(ana, event.id))
   await db().event.update({ where: { id: event.id }, data: { rsvpHours: 24 * 365 } })
   for (const state of ['going', 'cancelled']) {
-    valued(await sendLinkAgain(event.slug, ana.email))
+    valued(await resendRsvpLink(event.slug, ana.email))
     await deliver()
     const mail = (await mailbox(ana.email)).find(({ subject }) => subject.startsWith('Your RSVP'))
     const token = tokenIn(mail, 'rsvp')
@@ -25,7 +25,7 @@ it('emails guests their link again, also after they canceled and after the deadl
 it('emails those who have not confirmed yet the link to confirm', async () => {
   const event = await anEvent()
   await aRequest(event, 'bo@example.org')
-  valued(await sendLinkAgain(event.slug, 'bo@example.org'))
+  valued(await resendRsvpLink(event.slug, 'bo@example.org'))
   await deliver()
   const mails = await mailbox('bo@example.org')
   expect(mails.map(({ subject }) => subject.split(':')[0])).toEqual(['Confirm your RSVP', 'Confirm your RSVP'])
@@ -36,7 +36,7 @@ it('answers the same for unknown addresses, and emails them nothing', async () =
   const ana = await aMember('Ana')
   valued(await rsvpAsMember(ana, other.id))
   for (const email of [ana.email, 'nobody@example.org'])
-    expect(await sendLinkAgain(event.slug, email)).toEqual({ ok: true, value: null })
+    expect(await resendRsvpLink(event.slug, email)).toEqual({ ok: true, value: null })
   await deliver()
   expect((await mailbox(ana.email)).filter(({ subject }) => subject.startsWith('Your RSVP'))).toEqual([])
   expect(await mailbox('nobody@example.org')).toEqual([])
@@ -44,9 +44,9 @@ it('answers the same for unknown addresses, and emails them nothing', async () =
 
 it('sends at most three an hour, and none for an event that is canceled or over', async () => {
   const event = await anEvent()
-  for (let asked = 0; asked < 5; asked++) valued(await sendLinkAgain(event.slug, 'mallory@example.org'))
+  for (let asked = 0; asked < 5; asked++) valued(await resendRsvpLink(event.slug, 'mallory@example.org'))
   expect((await outbox('rsvp-link')).filter(({ droppedAt }) => droppedAt === null)).toHaveLength(3)
   await db().event.update({ where: { id: event.id }, data: { status: 'cancelled' } })
-  expect(codeOf(await sendLinkAgain(event.slug, 'ana@example.org'))).toBe('event-cancelled')
-  expect(codeOf(await sendLinkAgain('no-such-event', 'ana@example.org'))).toBe('no-such-event')
+  expect(codeOf(await resendRsvpLink(event.slug, 'ana@example.org'))).toBe('event-cancelled')
+  expect(codeOf(await resendRsvpLink('no-such-event', 'ana@example.org'))).toBe('no-such-event')
 })

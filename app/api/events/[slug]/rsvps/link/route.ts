@@ -1,5 +1,5 @@
 import { askForLink } from '#lib/events/api'
-import { sendLinkAgain } from '#lib/events/rsvp/link-again'
+import { resendRsvpLink } from '#lib/events/rsvp/link-again'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { limitMail } from '#lib/http/limits'
 import { paths } from '#lib/paths'
@@ -12,7 +12,7 @@ export const POST = handleForm(
   async ({ params, body, address }) => {
     const limited = await limitMail(address)
     if (!limited.ok) return limited
-    const done = await sendLinkAgain(params.slug, body.email)
+    const done = await resendRsvpLink(params.slug, body.email)
     return done.ok ? ok({ to: `${paths.linkSent(params.slug)}#rsvp`, status: 202, json: {} }) : done
   },
 )
