@@ -26,7 +26,7 @@ export async function resendRsvpLink(slug: string, email: string): Promise<Resul
 }
 
 /** The email with an RSVP's link, for a guest who asked for it again. */
-export async function mailLink(rsvpId: string, to: string): Promise<RenderedMail | null> {
+export async function rsvpLinkMail(rsvpId: string, to: string): Promise<RenderedMail | null> {
   const rsvp = await rsvpForMail(rsvpId, to)
   if (rsvp?.event.status !== 'published') return null
   const site = await getSite(visitor)
