@@ -57,7 +57,7 @@ export async function findByAddress(
 }
 
 /** The email that asks a guest to confirm a “No” that a calendar sent from another address. */
-export async function mailDeclined(rsvpId: string, to: string): Promise<RenderedMail | null> {
+export async function confirmDeclineMail(rsvpId: string, to: string): Promise<RenderedMail | null> {
   const rsvp = await rsvpForMail(rsvpId, to)
   if (rsvp?.event.status !== 'published' || rsvp.status === 'cancelled') return null
   const site = await getSite(visitor)

@@ -24,7 +24,7 @@ import * as store from '#lib/events/store'
 import type { MailTemplates } from '#lib/mail/kinds'
 import { layMail } from '#lib/mail/layout'
 import { getSite } from '#lib/site/queries'
-import { findByAddress, mailDeclined, rsvpLinkMail } from './link-again.ts'
+import { confirmDeclineMail, findByAddress, rsvpLinkMail } from './link-again.ts'
 import { findRequestForMail } from './store.ts'
 
 type Kinds =
@@ -102,7 +102,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, Asking>> = {
     const found = await findByAddress(eventId, to)
     if (!found) return null
     return 'rsvpId' in found
-      ? (declined ? mailDeclined : rsvpLinkMail)(found.rsvpId, to)
+      ? (declined ? confirmDeclineMail : rsvpLinkMail)(found.rsvpId, to)
       : eventMails['rsvp-request'](found, to)
   },
   'rsvp-waitlisted': async (payload, to) => {
