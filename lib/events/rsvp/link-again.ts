@@ -44,7 +44,7 @@ export async function rsvpLinkMail(rsvpId: string, to: string): Promise<Rendered
 }
 
 /** The RSVP of an email address to an event, or else its latest unconfirmed request. */
-export async function findByAddress(
+export async function findRsvpOrRequest(
   eventId: string,
   email: string,
 ): Promise<{ rsvpId: string } | { requestId: string } | null> {

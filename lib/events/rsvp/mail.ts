@@ -24,7 +24,7 @@ import * as store from '#lib/events/store'
 import type { MailTemplates } from '#lib/mail/kinds'
 import { layMail } from '#lib/mail/layout'
 import { getSite } from '#lib/site/queries'
-import { confirmDeclineMail, findByAddress, rsvpLinkMail } from './link-again.ts'
+import { confirmDeclineMail, findRsvpOrRequest, rsvpLinkMail } from './link-again.ts'
 import { findRequestForMail } from './store.ts'
 
 type Kinds =
@@ -99,7 +99,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, Asking>> = {
     )
   },
   'rsvp-link': async ({ eventId, declined }, to) => {
-    const found = await findByAddress(eventId, to)
+    const found = await findRsvpOrRequest(eventId, to)
     if (!found) return null
     return 'rsvpId' in found
       ? (declined ? confirmDeclineMail : rsvpLinkMail)(found.rsvpId, to)
