@@ -18,7 +18,7 @@ import { asksStillComing } from '#lib/events/reminders/rules'
 import type { EventRole } from '#lib/events/roles/rules'
 import { rolesToLose } from '#lib/events/roles/store'
 import { readUndo } from '#lib/events/rsvp/queries-undo'
-import { findRsvpLink, hasRole, type RsvpLink } from '#lib/events/rsvp/store'
+import { findRsvpLink, hasPrivilegedRole, type RsvpLink } from '#lib/events/rsvp/store'
 import type { UndoView } from '#lib/events/rsvp/view-undo'
 import { patternOf, patternWords } from '#lib/events/series/rules'
 import { seriesName } from '#lib/events/series/rules-titles'
@@ -213,7 +213,7 @@ async function judgeHolder(
   person: Person | null,
   known: Rsvp | null,
 ): Promise<{ first: boolean; speaks: boolean }> {
-  const role = person !== null && (await hasRole(db(), person))
+  const role = person !== null && (await hasPrivilegedRole(db(), person))
   const first =
     request !== null &&
     rsvp === null &&

@@ -23,7 +23,7 @@ import {
   noSession,
   type RsvpActionResult,
 } from './commands-link-holder.ts'
-import { confirmRequests, findRequests, hasRole } from './store.ts'
+import { confirmRequests, findRequests, hasPrivilegedRole } from './store.ts'
 
 type Confirmed = GuestProfileInput &
   OwnSeatChoices & { subscribe?: boolean | undefined; asPlusOne?: boolean | undefined }
@@ -103,7 +103,7 @@ async function confirmAll(tx: Tx, eventId: string, presses: readonly Press[]): P
       if (!added.ok) return added
       done.set(email, { ...noSession, outcome: answers.asPlusOne ? 'plus-one' : 'unchanged' })
     }
-    const role = !press.isNew && (await hasRole(tx, person))
+    const role = !press.isNew && (await hasPrivilegedRole(tx, person))
     const hasSession = actor.kind === 'member'
     const may = signsIn({ first, requestedAt: request.createdAt, now, hasRole: role, hasSession })
     const said = await actForGuest(tx, actor, person, answers, {

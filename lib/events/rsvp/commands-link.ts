@@ -26,7 +26,7 @@ import {
   notApproved,
   type RsvpActionResult,
 } from './commands-link-holder.ts'
-import { hasRole } from './store.ts'
+import { hasPrivilegedRole } from './store.ts'
 
 /** Runs the action that a person chose on the page of their RSVP link. Idempotent. */
 export function runRsvpLinkAction(
@@ -86,7 +86,7 @@ async function changeRsvp(
     const person = rsvp && (await lockPerson(tx, rsvp.personId))
     if (!person) return fail('conflict', 'not-confirmed', 'Confirm your RSVP first.')
     if (person.removedAt) return removedPerson()
-    const role = await hasRole(tx, person)
+    const role = await hasPrivilegedRole(tx, person)
     const call = { eventId, commandId: answers.id ?? newId(), role, signsIn: false, topics }
     const said = await actForGuest(tx, actor, person, answers, call)
     return said.ok ? withoutSession(await also(tx)) : said
@@ -110,7 +110,7 @@ async function answerForTopic(
     if (!person || rsvp.status === 'cancelled') return fail('conflict', 'not-confirmed', 'Confirm your RSVP first.')
     if (person.removedAt) return removedPerson()
     const isTheirs = actor.kind === 'member' && actor.id === person.id
-    const hasRoleNow = await hasRole(tx, person)
+    const hasRoleNow = await hasPrivilegedRole(tx, person)
     if (!speaksFor({ hasRole: hasRoleNow, hasSignedIn: person.hasSignedIn, isTheirs, signsIn: false }))
       return fail('forbidden', 'sign-in-for-that', 'Sign in first to bring back your topics.')
     if (act.action === 'bring' && rsvp.awaitsApproval) return notApproved()

@@ -115,7 +115,7 @@ export async function findRequestForMail(id: string) {
 }
 
 /** Whether the person is an organizer, or moderates or hosts any event. An RSVP link must not sign such a person in. */
-export async function hasRole(tx: Tx, { id, role }: Pick<Person, 'id' | 'role'>): Promise<boolean> {
+export async function hasPrivilegedRole(tx: Tx, { id, role }: Pick<Person, 'id' | 'role'>): Promise<boolean> {
   if (role !== 'member') return true
   // A host who canceled counts too, since their link can undo the cancellation and restore the role.
   const found = await tx.$queryRaw<unknown[]>`
