@@ -27,7 +27,7 @@ import { fail, ok, type Result, signInFirst } from '#lib/result'
 import { scheduleApprovalMail } from './approval.ts'
 import { admitGuest, checkRejoinLimit, type OwnSeatChoices, statusMail } from './commands-admit.ts'
 import { releaseHeldTopics } from './held-topics.ts'
-import { cancelRsvpRow, createRequest, findRsvpLink, headOfQueue, type RsvpLink, setRsvpStatus } from './store.ts'
+import { cancelRsvpRow, createRsvpRequest, findRsvpLink, headOfQueue, type RsvpLink, setRsvpStatus } from './store.ts'
 
 /**
  * Stores an RSVP request and sends one email to confirm it. Known and unknown addresses are treated alike, so that the
@@ -67,7 +67,7 @@ export async function requestRsvp(
       subscribe,
       ...(answers.value && { answers: answers.value }),
     }
-    const requestId = await createRequest(tx, request)
+    const requestId = await createRsvpRequest(tx, request)
     await enqueueMail(tx, { kind: 'rsvp-request', to: email, payload: { requestId }, limit: 'request' })
     return ok(null)
   })

@@ -81,7 +81,7 @@ export async function headOfQueue(tx: Tx, eventId: string, now: Date): Promise<D
 }
 
 /** Stores an unconfirmed RSVP. Returns its id. */
-export async function createRequest(
+export async function createRsvpRequest(
   tx: Tx,
   request: Pick<RsvpRequest, 'eventId' | 'email' | 'name' | 'topic' | 'mode' | 'plusOnes' | 'subscribe'> & {
     answers?: Answer[]
