@@ -23,7 +23,7 @@ import {
   noSession,
   type RsvpActionResult,
 } from './commands-link-holder.ts'
-import { confirmRequests, findRequests, hasPrivilegedRole } from './store.ts'
+import { confirmRequests, findRsvpRequests, hasPrivilegedRole } from './store.ts'
 
 type Confirmed = GuestProfileInput &
   OwnSeatChoices & { subscribe?: boolean | undefined; asPlusOne?: boolean | undefined }
@@ -66,7 +66,7 @@ async function confirmAll(tx: Tx, eventId: string, presses: readonly Press[]): P
   if (people.some(({ person }) => person.removedAt)) return removedPerson()
   const seats = await lockSeats(tx, eventId)
   if (!seats) return noSuchEvent()
-  const requests = await findRequests(
+  const requests = await findRsvpRequests(
     tx,
     presses.map(({ requestId }) => requestId),
   )

@@ -93,7 +93,7 @@ export async function createRsvpRequest(
 }
 
 /** The RSVP requests with these ids. Missing ones are left out. */
-export async function findRequests(tx: Tx, ids: string[]): Promise<RsvpRequest[]> {
+export async function findRsvpRequests(tx: Tx, ids: string[]): Promise<RsvpRequest[]> {
   return tx.rsvpRequest.findMany({ where: { id: { in: ids } } })
 }
 
