@@ -12,7 +12,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import type { RememberedSeat } from '#lib/events/announcements/view'
 import { isActiveRsvp, isEndedByOrganizer } from '#lib/events/guests/rules'
 import type { EventRole } from '#lib/events/roles/rules'
-import { type UndoView, undoWords } from '#lib/events/rsvp/view-undo'
+import { type UndoView, undoTexts } from '#lib/events/rsvp/view-undo'
 import { isFull } from '#lib/events/seats/view'
 import { type EventPageView, missingNotes } from '#lib/events/view'
 import type { Draft } from '#lib/http/handler/drafts'
@@ -77,7 +77,7 @@ export function rsvpStanding({ event, past, member, remembered }: RsvpCardProps)
         : state === 'to-approve'
           ? 'Waiting for approval'
           : 'You’re on the waitlist'
-    if (undo) return undoWords(undo).title
+    if (undo) return undoTexts(undo).title
     if (event.moderates) return 'You moderate this event'
     return full ? 'Join the waitlist' : event.approves ? 'Ask for a seat' : 'Save a seat'
   }
@@ -249,7 +249,7 @@ function MemberAnswer({
 
 /** Lets a member who canceled restore their RSVP, instead of making a new one at the end of the waitlist. */
 function Undo({ event, undo, act }: { event: EventPageView; undo: UndoView; act: MemberActs['undo'] }): ReactNode {
-  const { text, button } = undoWords(undo)
+  const { text, button } = undoTexts(undo)
   return (
     <form action={act} className="grid gap-4">
       <input type="hidden" name="eventId" value={event.id} />

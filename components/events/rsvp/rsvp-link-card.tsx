@@ -11,7 +11,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { isActiveRsvp } from '#lib/events/guests/rules'
 import type { RsvpLinkView } from '#lib/events/queries'
 import { rolesPhrase } from '#lib/events/roles/view'
-import { undoWords } from '#lib/events/rsvp/view-undo'
+import { undoTexts } from '#lib/events/rsvp/view-undo'
 import { openedSeats } from '#lib/events/seats/view'
 import type { EventPageView } from '#lib/events/view'
 import type { Draft } from '#lib/http/handler/drafts'
@@ -221,7 +221,7 @@ function Undo({ token, link: { undo, state } }: RsvpLinkCardProps): ReactNode {
         <ButtonLink href={paths.events()}>See upcoming events</ButtonLink>
       </>
     )
-  const { title, text, button } = undoWords(undo)
+  const { title, text, button } = undoTexts(undo)
   return (
     <Action token={token} action="undo">
       <Notice title={`${title}.`}>{text}</Notice>

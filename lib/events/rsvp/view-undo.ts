@@ -12,7 +12,7 @@ export type UndoView = {
 }
 
 /** The title, text and button label of the offer to undo a cancellation. */
-export function undoWords({ from, seat, roles }: UndoView): { title: string; text: string; button: string } {
+export function undoTexts({ from, seat, roles }: UndoView): { title: string; text: string; button: string } {
   const duty = roles.length > 0 ? ` You’ll be ${rolesPhrase(roles)} again.` : ''
   if (from === 'waitlist')
     return {
