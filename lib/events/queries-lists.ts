@@ -1,5 +1,5 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
-import { nextTitle, numberIn } from './rules-copy.ts'
+import { nextTitle, splitTitleAtNumber } from './rules-copy.ts'
 import * as rows from './store-read.ts'
 import { type EventCursor, type EventsPage, type EventView, eventsPerPage } from './view.ts'
 
@@ -11,7 +11,7 @@ export async function getLatestEvent(actor: Actor): Promise<EventView | null> {
 
 /** The title for a copy of an event, with the next free number in its series. */
 export async function getCopyTitle(actor: Actor, title: string): Promise<string> {
-  const series = isOrganizer(actor) ? numberIn(title) : null
+  const series = isOrganizer(actor) ? splitTitleAtNumber(title) : null
   return series ? nextTitle(title, await rows.listTitles(series.before)) : title
 }
 

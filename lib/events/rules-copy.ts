@@ -6,7 +6,7 @@ const ending =
 type Split = { before: string; number: string; after: string }
 
 /** Splits a title at its number, such as 4 in "Chat #04"; null if it has none. */
-export function numberIn(title: string): Split | null {
+export function splitTitleAtNumber(title: string): Split | null {
   const { before, number, after } = (counted.exec(title) ?? ending.exec(title))?.groups ?? {}
   return before !== undefined && number !== undefined && after !== undefined ? { before, number, after } : null
 }
@@ -14,7 +14,7 @@ export function numberIn(title: string): Split | null {
 /** The numbers of all titles that have the same text before their number as this one. */
 export function numbersLike({ before }: Split, titles: readonly string[]): number[] {
   return titles.flatMap((title) => {
-    const found = numberIn(title)
+    const found = splitTitleAtNumber(title)
     return found?.before.toLowerCase() === before.toLowerCase() ? [Number(found.number)] : []
   })
 }
@@ -28,7 +28,7 @@ const placeWord = /\b(?:at|pier|room|suite|floor|hall|building|studio)\b|@/i
  * Other numbers qualify if they are zero-padded, or if `titles` has the same title with several numbers.
  */
 export function countedNumber(title: string, titles: readonly string[]): Split | null {
-  const found = numberIn(title)
+  const found = splitTitleAtNumber(title)
   if (!found || found.before.endsWith('#') || countWord.test(found.before)) return found
   if (placeWord.test(found.before)) return null
   return found.number.startsWith('0') || new Set(numbersLike(found, titles)).size > 1 ? found : null

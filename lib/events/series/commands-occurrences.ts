@@ -5,7 +5,7 @@ import { calendarHost } from '#lib/events/calendar/queries'
 import { applyChanges } from '#lib/events/changes/commands'
 import type { Change } from '#lib/events/changes/rules'
 import { unusedSlug } from '#lib/events/commands-slugs'
-import { numberIn } from '#lib/events/rules-copy'
+import { splitTitleAtNumber } from '#lib/events/rules-copy'
 import { rowOf, toRow } from '#lib/events/rules-row'
 import type { EventMode } from '#lib/events/schema'
 import { createEvent, publishEventRow, sharedPrivacy } from '#lib/events/store'
@@ -52,7 +52,7 @@ export function missingDays(series: Series, events: readonly Slot[], now: Date):
 
 /** The titles of all events that have the same text before their number as this one. */
 export function listTitlesLike(tx: Tx, title: string): Promise<string[]> {
-  return listTitles(numberIn(title)?.before ?? title, tx)
+  return listTitles(splitTitleAtNumber(title)?.before ?? title, tx)
 }
 
 /**

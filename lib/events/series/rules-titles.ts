@@ -1,11 +1,11 @@
-import { countedNumber, numberIn, numbersLike, withNumber } from '#lib/events/rules-copy'
+import { countedNumber, numbersLike, splitTitleAtNumber, withNumber } from '#lib/events/rules-copy'
 
 /**
  * The title of an existing event in a series: the series' title with the event's own number.
  * @param titles - the titles of other events
  */
 export function titleInSeries(title: string, own: string, titles: readonly string[]): string {
-  const [counted, number] = [countedNumber(title, titles), numberIn(own)?.number]
+  const [counted, number] = [countedNumber(title, titles), splitTitleAtNumber(own)?.number]
   return counted && number ? `${counted.before}${number}${counted.after}` : title
 }
 
@@ -32,7 +32,7 @@ export function titlesInOrder(title: string, events: readonly Numbered[], others
   if (!counted) return events.map((event) => event.title ?? title)
   const taken = new Set(numbersLike(counted, [...others, ...titlesOf(events.filter(({ fixed }) => fixed))]))
   const numbers = titlesOf(events.filter(({ fixed }) => !fixed))
-    .map((one) => Number(numberIn(one)?.number ?? 0))
+    .map((one) => Number(splitTitleAtNumber(one)?.number ?? 0))
     .sort((a, b) => a - b)
   let last: number | undefined
   return events.map((event) => {
