@@ -12,7 +12,7 @@ export function splitTitleAtNumber(title: string): Split | null {
 }
 
 /** The numbers of all titles that have the same text before their number as this one. */
-export function numbersLike({ before }: Split, titles: readonly string[]): number[] {
+export function numbersWithSamePrefix({ before }: Split, titles: readonly string[]): number[] {
   return titles.flatMap((title) => {
     const found = splitTitleAtNumber(title)
     return found?.before.toLowerCase() === before.toLowerCase() ? [Number(found.number)] : []
@@ -31,7 +31,7 @@ export function countedNumber(title: string, titles: readonly string[]): Split |
   const found = splitTitleAtNumber(title)
   if (!found || found.before.endsWith('#') || countWord.test(found.before)) return found
   if (placeWord.test(found.before)) return null
-  return found.number.startsWith('0') || new Set(numbersLike(found, titles)).size > 1 ? found : null
+  return found.number.startsWith('0') || new Set(numbersWithSamePrefix(found, titles)).size > 1 ? found : null
 }
 
 /** Rebuilds a title with another number, keeping any zero padding. */
@@ -46,7 +46,7 @@ export function withNumber({ before, number, after }: Split, next: number): stri
 export function nextTitle(title: string, titles: readonly string[]): string {
   const own = countedNumber(title, titles)
   if (!own) return title
-  const taken = new Set(numbersLike(own, titles))
+  const taken = new Set(numbersWithSamePrefix(own, titles))
   let next = Number(own.number) + 1
   while (taken.has(next)) next++
   return withNumber(own, next)

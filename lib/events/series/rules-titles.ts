@@ -1,4 +1,4 @@
-import { countedNumber, numbersLike, splitTitleAtNumber, withNumber } from '#lib/events/rules-copy'
+import { countedNumber, numbersWithSamePrefix, splitTitleAtNumber, withNumber } from '#lib/events/rules-copy'
 
 /**
  * The title of an existing event in a series: the series' title with the event's own number.
@@ -30,14 +30,14 @@ export function titlesInOrder(title: string, events: readonly Numbered[], others
   const titlesOf = (some: readonly Numbered[]) => some.flatMap((event) => event.title ?? [])
   const counted = countedNumber(title, [...others, ...titlesOf(events)])
   if (!counted) return events.map((event) => event.title ?? title)
-  const taken = new Set(numbersLike(counted, [...others, ...titlesOf(events.filter(({ fixed }) => fixed))]))
+  const taken = new Set(numbersWithSamePrefix(counted, [...others, ...titlesOf(events.filter(({ fixed }) => fixed))]))
   const numbers = titlesOf(events.filter(({ fixed }) => !fixed))
     .map((one) => Number(splitTitleAtNumber(one)?.number ?? 0))
     .sort((a, b) => a - b)
   let last: number | undefined
   return events.map((event) => {
     if (event.title !== null && event.fixed) {
-      last = numbersLike(counted, [event.title]).find((number) => number > (last ?? -1)) ?? last
+      last = numbersWithSamePrefix(counted, [event.title]).find((number) => number > (last ?? -1)) ?? last
       return event.title
     }
     const own = event.title === null ? undefined : numbers.shift()
