@@ -27,7 +27,7 @@ const placeWord = /\b(?:at|pier|room|suite|floor|hall|building|studio)\b|@/i
  * The number in a title, if it numbers a series: "Chat #4" and "Episode 4", but not "Coffee at Pier 39" or "Java 21".
  * Other numbers qualify if they are zero-padded, or if `titles` has the same title with several numbers.
  */
-export function countedNumber(title: string, titles: readonly string[]): Split | null {
+export function editionNumberOf(title: string, titles: readonly string[]): Split | null {
   const found = splitTitleAtNumber(title)
   if (!found || found.before.endsWith('#') || countWord.test(found.before)) return found
   if (placeWord.test(found.before)) return null
@@ -44,7 +44,7 @@ export function withNumber({ before, number, after }: Split, next: number): stri
  * number stays the same.
  */
 export function nextTitle(title: string, titles: readonly string[]): string {
-  const own = countedNumber(title, titles)
+  const own = editionNumberOf(title, titles)
   if (!own) return title
   const taken = new Set(numbersWithSamePrefix(own, titles))
   let next = Number(own.number) + 1

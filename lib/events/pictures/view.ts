@@ -1,4 +1,4 @@
-import { countedNumber } from '#lib/events/rules-copy'
+import { editionNumberOf } from '#lib/events/rules-copy'
 import { paths } from '#lib/paths'
 import type { PictureView } from '#lib/site/pictures/view'
 import { defaultAccent } from '#lib/site/rules-accent'
@@ -24,7 +24,7 @@ export const nextCoverSeed = (seed: number): number => (seed % largestSeed) + 1
 
 /** The inputs of an event's generated cover. The cover shows the 4 of "Chat #4", but not the 21 of "Java 21". */
 export function coverSpecOf({ title, generatedCover }: Omit<EventWithCover, 'cover'>): CoverSpec {
-  return { ...generatedCover, number: countedNumber(title, [])?.number ?? null }
+  return { ...generatedCover, number: editionNumberOf(title, [])?.number ?? null }
 }
 
 /** The URL of a generated cover's SVG. It holds only color, seed and number, so it reveals nothing about drafts. */

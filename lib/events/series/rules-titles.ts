@@ -1,17 +1,17 @@
-import { countedNumber, numbersWithSamePrefix, splitTitleAtNumber, withNumber } from '#lib/events/rules-copy'
+import { editionNumberOf, numbersWithSamePrefix, splitTitleAtNumber, withNumber } from '#lib/events/rules-copy'
 
 /**
  * The title of an existing event in a series: the series' title with the event's own number.
  * @param titles - the titles of other events
  */
 export function titleInSeries(title: string, own: string, titles: readonly string[]): string {
-  const [counted, number] = [countedNumber(title, titles), splitTitleAtNumber(own)?.number]
+  const [counted, number] = [editionNumberOf(title, titles), splitTitleAtNumber(own)?.number]
   return counted && number ? `${counted.before}${number}${counted.after}` : title
 }
 
 /** The name of a series: the title of its events without the number. */
 export function seriesName(title: string): string {
-  const counted = countedNumber(title, [])
+  const counted = editionNumberOf(title, [])
   if (!counted) return title
   return `${counted.before.trimEnd().replace(/#$/, '').trimEnd()}${counted.after}`.trim() || title
 }
@@ -28,7 +28,7 @@ export type Numbered = { title: string | null; fixed: boolean }
  */
 export function titlesInOrder(title: string, events: readonly Numbered[], others: readonly string[]): string[] {
   const titlesOf = (some: readonly Numbered[]) => some.flatMap((event) => event.title ?? [])
-  const counted = countedNumber(title, [...others, ...titlesOf(events)])
+  const counted = editionNumberOf(title, [...others, ...titlesOf(events)])
   if (!counted) return events.map((event) => event.title ?? title)
   const taken = new Set(numbersWithSamePrefix(counted, [...others, ...titlesOf(events.filter(({ fixed }) => fixed))]))
   const numbers = titlesOf(events.filter(({ fixed }) => !fixed))
