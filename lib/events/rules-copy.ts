@@ -35,7 +35,7 @@ export function editionNumberOf(title: string, titles: readonly string[]): Split
 }
 
 /** Rebuilds a title with another number, keeping any zero padding. */
-export function withNumber({ before, number, after }: Split, next: number): string {
+export function titleWithNumber({ before, number, after }: Split, next: number): string {
   return `${before}${String(next).padStart(number.startsWith('0') ? number.length : 1, '0')}${after}`
 }
 
@@ -49,5 +49,5 @@ export function nextTitle(title: string, titles: readonly string[]): string {
   const taken = new Set(numbersWithSamePrefix(own, titles))
   let next = Number(own.number) + 1
   while (taken.has(next)) next++
-  return withNumber(own, next)
+  return titleWithNumber(own, next)
 }

@@ -1,4 +1,4 @@
-import { editionNumberOf, numbersWithSamePrefix, splitTitleAtNumber, withNumber } from '#lib/events/rules-copy'
+import { editionNumberOf, numbersWithSamePrefix, splitTitleAtNumber, titleWithNumber } from '#lib/events/rules-copy'
 
 /**
  * The title of an existing event in a series: the series' title with the event's own number.
@@ -44,6 +44,6 @@ export function titlesInOrder(title: string, events: readonly Numbered[], others
     let next = last === undefined ? (own ?? Number(counted.number)) : Math.max(own ?? 0, last + 1)
     while (taken.has(next)) next++
     last = next
-    return withNumber(counted, next)
+    return titleWithNumber(counted, next)
   })
 }
