@@ -22,7 +22,7 @@ const choicesMark = ' :: '
  * Parses questions, one per line. Choices follow a question mark or two colons: "Lunch? Yes | No", "Size :: S | M". A
  * required question ends in "[required]".
  */
-export function questionsIn(text: string): WrittenQuestion[] {
+export function parseQuestions(text: string): WrittenQuestion[] {
   const lines = text.split('\n').map((line) => line.trim())
   return lines
     .filter(Boolean)
@@ -55,7 +55,7 @@ function questionIn(line: string): WrittenQuestion {
 
 /** Validates the text of an event's questions. Returns an error message, or null if it is valid. */
 export function troubleWithQuestions(text: string): string | null {
-  const questions = questionsIn(text)
+  const questions = parseQuestions(text)
   if (questions.length > questionSlots.length) return `Ask up to ${questionSlots.length} questions.`
   const wrong = questions.find(({ text: asked, choices }) => choices.length === 0 && asked.includes('|'))
   if (wrong) return `“${wrong.text.slice(0, 60)}” needs a question mark before its choices.`
@@ -72,7 +72,7 @@ export function questionsOf(event: { questions: string; questionList: unknown })
  * as withdrawn, so that no answer loses its question.
  */
 export function reviseQuestions(before: readonly Question[], text: string): Question[] {
-  const lines = questionsIn(text)
+  const lines = parseQuestions(text)
   const origins = new Map<WrittenQuestion, Question>()
   const left = new Set(before)
   const pair = (isSame: (old: Question, line: WrittenQuestion) => boolean) => {

@@ -1,4 +1,4 @@
-import { lineOf, questionSlots, questionsIn } from '#lib/events/rules-questions'
+import { lineOf, parseQuestions, questionSlots } from '#lib/events/rules-questions'
 import { wrongField } from '#lib/events/rules-row'
 import { ok, type Result } from '#lib/result'
 
@@ -9,7 +9,7 @@ const yesOrNo = ['Yes', 'No']
 /** An event's questions as the rows of its form. */
 export function questionRows(questions: string): Values {
   return Object.fromEntries(
-    questionsIn(questions).flatMap(({ text, choices, required }, at) => {
+    parseQuestions(questions).flatMap(({ text, choices, required }, at) => {
       const type = choices.length === 0 ? 'text' : choices.join('|') === yesOrNo.join('|') ? 'yes-no' : 'choice'
       const row = {
         Text: text,
@@ -34,7 +34,7 @@ export function questionsFromRows(values: Values): Result<string> {
     if (type === 'choice' && choices.length < 2)
       return wrongField(`questionChoices${slot}`, 'Enter at least two choices, one per line.')
     const line = lineOf({ text, choices, ...(values[`questionRequired${slot}`] === 'yes' && { required: true }) })
-    const [read] = questionsIn(line)
+    const [read] = parseQuestions(line)
     if (
       read?.text !== text ||
       read.choices.join('\n') !== choices.join('\n') ||

@@ -3,8 +3,8 @@ import { expect, it } from 'vitest'
 import {
   hasWording,
   judgeAnswers,
+  parseQuestions,
   type Question,
-  questionsIn,
   reviseQuestions,
   troubleWithQuestions,
 } from '#lib/events/rules-questions'
@@ -17,7 +17,7 @@ it('reads questions, with choices after the question mark', () => {
     { text: 'Lunch?', choices: ['Yes', 'No, thanks'] },
     { text: 'Who sent you? Tell us.', choices: [] },
   ])
-  expect(questionsIn('')).toEqual([])
+  expect(parseQuestions('')).toEqual([])
 })
 
 it.each([
@@ -45,7 +45,7 @@ it.each([
   ['Lunch?? | Yes | Yes | What is it?', 'Lunch??', ['Yes', 'What is it?']],
   ['Know a | b? Yes | No', 'Know a | b?', ['Yes', 'No']],
   ['昼食は？はい | いいえ', '昼食は？', ['はい', 'いいえ']],
-])('finds the choices of %j', (line, text, choices) => expect(questionsIn(line)).toEqual([{ text, choices }]))
+])('finds the choices of %j', (line, text, choices) => expect(parseQuestions(line)).toEqual([{ text, choices }]))
 
 const after = (...edits: string[]) => edits.reduce<Question[]>((before, text) => reviseQuestions(before, text), [])
 
