@@ -34,7 +34,7 @@ export function parseQuestions(text: string): WrittenQuestion[] {
 }
 
 /** Formats a question as one line of the stored text. Neither its text nor its choices may contain "|". */
-export function lineOf({ text, choices, required }: WrittenQuestion): string {
+export function formatQuestion({ text, choices, required }: WrittenQuestion): string {
   const short = `${text} ${choices.join(' | ')}`.trimEnd()
   return (
     (questionIn(short).text === text ? short : text + choicesMark + choices.join(' | ')) +

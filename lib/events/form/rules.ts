@@ -1,4 +1,4 @@
-import { lineOf, parseQuestions, questionSlots } from '#lib/events/rules-questions'
+import { formatQuestion, parseQuestions, questionSlots } from '#lib/events/rules-questions'
 import { wrongField } from '#lib/events/rules-row'
 import { ok, type Result } from '#lib/result'
 
@@ -33,7 +33,11 @@ export function questionsFromRows(values: Values): Result<string> {
     const choices = type === 'choice' ? [...new Set(typed.filter(Boolean))] : type === 'yes-no' ? yesOrNo : []
     if (type === 'choice' && choices.length < 2)
       return wrongField(`questionChoices${slot}`, 'Enter at least two choices, one per line.')
-    const line = lineOf({ text, choices, ...(values[`questionRequired${slot}`] === 'yes' && { required: true }) })
+    const line = formatQuestion({
+      text,
+      choices,
+      ...(values[`questionRequired${slot}`] === 'yes' && { required: true }),
+    })
     const [read] = parseQuestions(line)
     if (
       read?.text !== text ||
