@@ -54,7 +54,7 @@ function questionIn(line: string): WrittenQuestion {
 }
 
 /** Validates the text of an event's questions. Returns an error message, or null if it is valid. */
-export function troubleWithQuestions(text: string): string | null {
+export function questionsErrorOf(text: string): string | null {
   const questions = parseQuestions(text)
   if (questions.length > questionSlots.length) return `Ask up to ${questionSlots.length} questions.`
   const wrong = questions.find(({ text: asked, choices }) => choices.length === 0 && asked.includes('|'))

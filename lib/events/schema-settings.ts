@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { label, optional, prose, storable, storableUrl, webAddress } from '#lib/text'
-import { troubleWithQuestions } from './rules-questions.ts'
+import { questionsErrorOf } from './rules-questions.ts'
 
 // The settings of events and series. CONTRIBUTING.md has the steps for a new one.
 
@@ -127,7 +127,7 @@ export const eventSettings = {
     ...text,
     input: prose('The questions', 2000)
       .superRefine((lines, context) => {
-        const trouble = troubleWithQuestions(lines)
+        const trouble = questionsErrorOf(lines)
         if (trouble) context.addIssue({ code: 'custom', message: trouble })
       })
       .optional(),

@@ -5,8 +5,8 @@ import {
   judgeAnswers,
   parseQuestions,
   type Question,
+  questionsErrorOf,
   reviseQuestions,
-  troubleWithQuestions,
 } from '#lib/events/rules-questions'
 
 const questions = reviseQuestions([], 'What brings you here?\n\n Lunch? Yes | No, thanks |\nWho sent you? Tell us. ')
@@ -25,7 +25,7 @@ it.each([
   ['A?\nB?\nC?\nD?\nE?\nF?', 'Ask up to 5 questions.'],
   ['Lunch: Yes | No', '“Lunch: Yes | No” needs a question mark before its choices.'],
   ['Lunch? Yes | No\nLunch?', 'Ask each question once.'],
-])('checks %j: %s', (text, trouble) => expect(troubleWithQuestions(text)).toBe(trouble))
+])('checks %j: %s', (text, trouble) => expect(questionsErrorOf(text)).toBe(trouble))
 
 it('keeps the answers that are given, and only choices that exist', () => {
   expect(judgeAnswers(questions, { answer2: 'Yes', answer3: 'Ana', answer5: 'Not asked' })).toMatchObject({
