@@ -180,6 +180,6 @@ export function answerFields(questions: readonly Question[], answers: readonly A
 }
 
 /** Whether these fields come from someone who saw the questions, even if they answered none. */
-export function wasAsked(given: Answers): boolean {
+export function sawQuestions(given: Answers): boolean {
   return questionSlots.some((slot) => given[`question${slot}`] || given[`answer${slot}`])
 }

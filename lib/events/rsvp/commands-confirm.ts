@@ -2,7 +2,7 @@ import type { Actor } from '#lib/auth/actor'
 import { db, type Tx } from '#lib/db/client'
 import type { RsvpRequest } from '#lib/db/generated/client'
 import { badLink, isOtherName, noSuchEvent, signsIn } from '#lib/events/rules'
-import { type Answer, answerFields, questionsOf, wasAsked } from '#lib/events/rules-questions'
+import { type Answer, answerFields, questionsOf, sawQuestions } from '#lib/events/rules-questions'
 import type { SeatMode } from '#lib/events/schema'
 import type { LockedSeats } from '#lib/events/seats/commands'
 import { findRsvps, lockSeats } from '#lib/events/store'
@@ -129,7 +129,7 @@ async function confirmAll(tx: Tx, eventId: string, presses: readonly Press[]): P
 function guestOf({ event }: LockedSeats, request: RsvpRequest, personId: string, answers: Confirmed): Guest {
   return {
     ...answers,
-    ...(!wasAsked(answers) && answerFields(questionsOf(event), (request.answers ?? []) as Answer[])),
+    ...(!sawQuestions(answers) && answerFields(questionsOf(event), (request.answers ?? []) as Answer[])),
     personId,
     email: request.email,
     rsvpId: request.id,
