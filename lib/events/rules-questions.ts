@@ -13,7 +13,9 @@ export type Answer = { question: string; answer: string }
 
 /** The numbers in the names of the form fields: `answer1` is the answer to `question1`. */
 export const questionSlots = [1, 2, 3, 4, 5] as const
-export type Answers = { [Name in `${'answer' | 'question'}${(typeof questionSlots)[number]}`]?: string | undefined }
+export type AnswerFields = {
+  [Name in `${'answer' | 'question'}${(typeof questionSlots)[number]}`]?: string | undefined
+}
 
 const requiredMark = ' [required]'
 const choicesMark = ' :: '
@@ -138,7 +140,7 @@ export function answerTo(question: Question, answers: readonly Answer[]): Answer
  */
 export function judgeAnswers(
   questions: readonly Question[],
-  given: Answers,
+  given: AnswerFields,
   saved: readonly Answer[] = [],
   blank: 'clears' | 'keeps' = 'clears',
 ): Result<Answer[]> {
@@ -169,7 +171,7 @@ const refuse = (slot: number, message: string) =>
   fail('invalid', 'invalid', message, { fields: { [`answer${slot}`]: [message] } })
 
 /** The fields that a form would send with these answers filled in. */
-export function answerFields(questions: readonly Question[], answers: readonly Answer[]): Answers {
+export function answerFields(questions: readonly Question[], answers: readonly Answer[]): AnswerFields {
   const asked = questions.filter(({ withdrawn }) => !withdrawn)
   return Object.fromEntries(
     asked.flatMap((question, at) => [
@@ -180,6 +182,6 @@ export function answerFields(questions: readonly Question[], answers: readonly A
 }
 
 /** Whether these fields come from someone who saw the questions, even if they answered none. */
-export function sawQuestions(given: Answers): boolean {
+export function sawQuestions(given: AnswerFields): boolean {
   return questionSlots.some((slot) => given[`question${slot}`] || given[`answer${slot}`])
 }

@@ -2,7 +2,7 @@ import type { Tx } from '#lib/db/client'
 import type { Rsvp } from '#lib/db/generated/client'
 import { saveGuestTimeZone } from '#lib/events/reminders/store'
 import { judgeInTime, judgeOpen, judgeParty, judgeReturn, nextSequence } from '#lib/events/rules'
-import { type Answer, type Answers, judgeAnswers, questionsOf } from '#lib/events/rules-questions'
+import { type Answer, type AnswerFields, judgeAnswers, questionsOf } from '#lib/events/rules-questions'
 import type { SeatMode } from '#lib/events/schema'
 import type { LockedSeats } from '#lib/events/seats/commands'
 import { admit, poolOf, type SeatStatus, withParty } from '#lib/events/seats/rules'
@@ -14,7 +14,7 @@ import { releaseHeldTopics } from './held-topics.ts'
 import { saveAnswers, setRsvpStatus } from './store.ts'
 
 /** How someone wants to join, how many people they bring along, and their answers to the event's questions. */
-export type SeatChoices = { mode?: SeatMode | null | undefined; plusOnes?: number | undefined } & Answers
+export type SeatChoices = { mode?: SeatMode | null | undefined; plusOnes?: number | undefined } & AnswerFields
 
 /** A guest's RSVP choices, plus the time zone of their own browser. */
 export type OwnSeatChoices = SeatChoices & { timeZone?: string | undefined }

@@ -1,7 +1,7 @@
 import type { Tx } from '#lib/db/client'
 import { markStillComing } from '#lib/events/reminders/store'
 import { judgeInTime, judgeOpen, judgeParty, judgeReturn } from '#lib/events/rules'
-import { type Answer, type Answers, judgeAnswers, questionsOf } from '#lib/events/rules-questions'
+import { type Answer, type AnswerFields, judgeAnswers, questionsOf } from '#lib/events/rules-questions'
 import type { SeatMode } from '#lib/events/schema'
 import { reconcileSeats } from '#lib/events/seats/commands'
 import { admit, poolOf } from '#lib/events/seats/rules'
@@ -106,7 +106,7 @@ export async function changePlusOnes(tx: Tx, text: string, plusOnes: number): Pr
 }
 
 /** Replaces a guest's answers to the event's questions. Answers to questions that were since removed are kept. */
-export async function answerQuestions(tx: Tx, text: string, given: Answers): Promise<Result<null>> {
+export async function answerQuestions(tx: Tx, text: string, given: AnswerFields): Promise<Result<null>> {
   const locked = await lockRsvpByLink(tx, text)
   if (!locked.ok) return locked
   const { seats, rsvp } = locked.value
@@ -121,7 +121,7 @@ export async function answerQuestions(tx: Tx, text: string, given: Answers): Pro
 export async function saveChoices(
   tx: Tx,
   text: string,
-  { plusOnes, ...given }: Answers & { plusOnes?: number | undefined },
+  { plusOnes, ...given }: AnswerFields & { plusOnes?: number | undefined },
 ): Promise<Result<null>> {
   const party = plusOnes === undefined ? ok(null) : await changePlusOnes(tx, text, plusOnes)
   return party.ok ? answerQuestions(tx, text, given) : party

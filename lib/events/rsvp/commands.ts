@@ -14,7 +14,7 @@ import {
   noSuchEvent,
   rsvpScope,
 } from '#lib/events/rules'
-import { type Answers, judgeAnswers, questionsOf, sawQuestions } from '#lib/events/rules-questions'
+import { type AnswerFields, judgeAnswers, questionsOf, sawQuestions } from '#lib/events/rules-questions'
 import type { SeatMode } from '#lib/events/schema'
 import { type LockedSeats, reconcileSeats } from '#lib/events/seats/commands'
 import { readmit } from '#lib/events/seats/rules'
@@ -35,7 +35,7 @@ import { cancelRsvpRow, createRsvpRequest, findRsvpLink, headOfQueue, type RsvpL
  */
 export async function requestRsvp(
   slug: string,
-  wish: Answers & {
+  wish: AnswerFields & {
     name: string
     email: string
     topic?: string | undefined
