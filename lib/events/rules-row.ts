@@ -18,18 +18,18 @@ export const wrongField = (field: string, message: string): { ok: false; failure
   fail('invalid', 'invalid', message, { fields: { [field]: [message] } })
 
 /** When an event starts and ends, in local time. An end before the start is on the next day. */
-export type WallTimes = {
+export type LocalTimes = {
   date: string
   startTime?: string | null | undefined
   endTime?: string | null | undefined
   timeZone: string
 }
 
-const endDay = ({ date, startTime, endTime }: WallTimes) =>
+const endDay = ({ date, startTime, endTime }: LocalTimes) =>
   startTime && endTime && endTime < startTime ? dayAfter(date) : date
 
 /** The refusal for a start or end that a clock change skips or repeats; null if there is none. */
-export function judgeClocks(event: WallTimes): { ok: false; failure: Failure } | null {
+export function judgeClocks(event: LocalTimes): { ok: false; failure: Failure } | null {
   const { date, startTime = null, endTime = null, timeZone } = event
   const start = clockChangeError({ date, time: startTime, timeZone })
   if (start) return wrongField('startTime', start)
@@ -38,7 +38,7 @@ export function judgeClocks(event: WallTimes): { ok: false; failure: Failure } |
 }
 
 /** Derives the instants of start and end from local time (rule 7). Null if clocks skip one of them. */
-export function timesOf(event: WallTimes): { startsAt: Date; endsAt: Date } | null {
+export function timesOf(event: LocalTimes): { startsAt: Date; endsAt: Date } | null {
   const { date, startTime = null, endTime = null, timeZone } = event
   const startsAt = instantOf({ date, time: startTime, timeZone })
   const endsAt = instantOf({ date: endDay(event), time: endTime, timeZone })
@@ -68,7 +68,7 @@ function dividedSeats({ mode, separateSeats, onlineSeats = null }: SentSettings,
 
 /** The database row for a form's input: the start and end as instants, and the summary as a sanitized syntax tree. */
 export function toRow(
-  input: SentSettings & WallTimes & Pick<EventRow, 'title' | 'summary' | 'links'>,
+  input: SentSettings & LocalTimes & Pick<EventRow, 'title' | 'summary' | 'links'>,
 ): Result<EventRow> {
   const { title, mode, links, date, timeZone, startTime = null, endTime = null } = input
   const times = timesOf(input)
