@@ -17,7 +17,7 @@ import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { unusedSlug } from './commands-slugs.ts'
 import { mayEditEvents } from './policy.ts'
 import { noSuchEvent } from './rules.ts'
-import { judgeClocks, judgeComplete, toRow } from './rules-row.ts'
+import { judgeClocks, judgeComplete, toEventRow } from './rules-row.ts'
 import type { EventInput, EventRecord } from './schema.ts'
 import * as store from './store.ts'
 import { fixUids } from './uids.ts'
@@ -33,7 +33,7 @@ export async function createEvent(
   extras?: CoverAndVenue,
 ): Promise<Result<{ id: string; slug: string }>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
-  const row = toRow(input)
+  const row = toEventRow(input)
   if (!row.ok) return row
   const trouble = judgeClocks(input) ?? judgeComplete(row.value, new Date())
   if (trouble) return trouble

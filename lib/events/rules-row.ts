@@ -67,7 +67,7 @@ function dividedSeats({ mode, separateSeats, onlineSeats = null }: SentSettings,
 }
 
 /** The database row for a form's input: the start and end as instants, and the summary as a sanitized syntax tree. */
-export function toRow(
+export function toEventRow(
   input: SentSettings & LocalTimes & Pick<EventRow, 'title' | 'summary' | 'links'>,
 ): Result<EventRow> {
   const { title, mode, links, date, timeZone, startTime = null, endTime = null } = input

@@ -1,7 +1,7 @@
 import type { Tx } from '#lib/db/client'
 import type { Series } from '#lib/db/generated/client'
 import { noSuchEvent } from '#lib/events/rules'
-import { judgeClocks, judgeComplete, mergeSettings, toRow, wrongField } from '#lib/events/rules-row'
+import { judgeClocks, judgeComplete, mergeSettings, toEventRow, wrongField } from '#lib/events/rules-row'
 import { judgeMove, judgeOnOff } from '#lib/events/rules-status'
 import type { EventInput, EventRecord } from '#lib/events/schema'
 import type { LockedSeats } from '#lib/events/seats/commands'
@@ -46,7 +46,7 @@ async function isInvitationOut(tx: Tx, id: string): Promise<boolean> {
 }
 
 function editOf({ event, now }: LockedSeats, { revision, input }: Edit, isExpected: boolean): Result<Change> {
-  const row = toRow(input)
+  const row = toEventRow(input)
   if (!row.ok) return row
   if (event.revision !== revision) return editedMeanwhile('saved this event')
   if (event.startTime && !input.startTime) return wrongField('startTime', 'The time is missing.')

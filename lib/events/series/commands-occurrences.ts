@@ -6,7 +6,7 @@ import { applyChanges } from '#lib/events/changes/commands'
 import type { Change } from '#lib/events/changes/rules'
 import { unusedSlug } from '#lib/events/commands-slugs'
 import { splitTitleAtNumber } from '#lib/events/rules-copy'
-import { rowOf, toRow } from '#lib/events/rules-row'
+import { rowOf, toEventRow } from '#lib/events/rules-row'
 import type { EventMode } from '#lib/events/schema'
 import { createEvent, publishEventRow, sharedPrivacy } from '#lib/events/store'
 import { listTitles } from '#lib/events/store-read'
@@ -121,7 +121,7 @@ async function createOccurrence(
   { date, title, ...privacy }: { date: string; title: string; chathamHouse: boolean; notesHidden: boolean },
   now: Date,
 ): Promise<string> {
-  const row = toRow({ ...series, mode: series.mode as EventMode, title, date, links: [] })
+  const row = toEventRow({ ...series, mode: series.mode as EventMode, title, date, links: [] })
   if (!row.ok) throw new Error(`A series has an event that can’t be saved: ${row.failure.message}`)
   const id = newId()
   const slug = await unusedSlug(tx, id, row.value)

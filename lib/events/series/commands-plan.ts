@@ -4,7 +4,7 @@ import type { Tx } from '#lib/db/client'
 import type { Series } from '#lib/db/generated/client'
 import { planChange } from '#lib/events/changes/commands'
 import type { Change } from '#lib/events/changes/rules'
-import { judgeClocks, mergeSettings, toRow, wrongField } from '#lib/events/rules-row'
+import { judgeClocks, mergeSettings, toEventRow, wrongField } from '#lib/events/rules-row'
 import { ok, type Result } from '#lib/result'
 import { listTitlesLike, missingDays, renumber } from './commands-occurrences.ts'
 import { isCalledOff } from './rules.ts'
@@ -43,7 +43,7 @@ export function readSeries(input: SeriesInput, saved?: Series): Result<store.Ser
     const trouble = judgeClocks({ ...fields, date })
     if (trouble) return trouble
   }
-  const event = toRow({ ...fields, date: firstDate, links: [] })
+  const event = toEventRow({ ...fields, date: firstDate, links: [] })
   if (!event.ok) return event
   const { inviteDays = saved?.inviteDays ?? null } = input
   return ok({ ...fields, inviteDays, summary: event.value.summary, ...schedule })

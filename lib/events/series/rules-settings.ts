@@ -1,5 +1,5 @@
 import type { Event } from '#lib/db/generated/client'
-import { rowOf, timesOf, toRow } from '#lib/events/rules-row'
+import { rowOf, timesOf, toEventRow } from '#lib/events/rules-row'
 import { eventSettings, type SettingGroup, settingGroups } from '#lib/events/schema-settings'
 import type { EventRow } from '#lib/events/store'
 import type { Result } from '#lib/result'
@@ -97,5 +97,5 @@ export function followSeries(
   const next = merged()
   const place = applies('place', next.mode) ? next.place : null
   const joinUrl = applies('joinUrl', next.mode) ? next.joinUrl : null
-  return { row: toRow({ ...next, place, joinUrl }), keeps: ownSettingNames.filter((name) => own.has(name)) }
+  return { row: toEventRow({ ...next, place, joinUrl }), keeps: ownSettingNames.filter((name) => own.has(name)) }
 }

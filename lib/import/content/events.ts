@@ -3,7 +3,7 @@ import type { Tx } from '#lib/db/client'
 import { uidOf } from '#lib/events/calendar/queries'
 import { createSlugGenerator } from '#lib/events/commands-slugs'
 import { countOpenNotesRequests } from '#lib/events/feedback/store'
-import { mergeSettings, toRow } from '#lib/events/rules-row'
+import { mergeSettings, toEventRow } from '#lib/events/rules-row'
 import { ruleOf } from '#lib/events/series/rules'
 import { createSeries, setSkipped } from '#lib/events/series/store'
 import { createEvents, type WholeEvent } from '#lib/events/store'
@@ -168,7 +168,7 @@ function rowsOf(
 ): { event: Omit<WholeEvent, 'slug'>; notes: NewNotes | null } {
   const isDraft = draft || event.status === 'draft'
   const { mode = 'in-person', date, timeZone, notes } = event
-  const row = accepted(event, toRow({ ...event, mode }))
+  const row = accepted(event, toEventRow({ ...event, mode }))
   // Backdate the event, so that feeds don't show old events and notes as news.
   const at = new Date(Math.min(row.endsAt.getTime(), now.getTime()))
   const inSeries = seriesId && event.series && { seriesId, seriesDate: event.series.date }
