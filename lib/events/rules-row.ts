@@ -86,7 +86,7 @@ export function toEventRow(
 const timeColumns = ['date', 'startTime', 'endTime', 'timeZone', 'startsAt', 'endsAt'] as const
 
 /** The columns of a saved event that an edit replaces. */
-export function rowOf(event: Event): EventRow {
+export function eventRowOf(event: Event): EventRow {
   const row = pick(event, ['title', 'summary', 'summaryTree', 'mode', 'links', ...timeColumns, ...settingNames])
   // Prisma does not know the types of the JSON columns and of `mode`.
   return row satisfies Record<keyof EventRow, unknown> as unknown as EventRow

@@ -6,7 +6,7 @@ import { applyChanges } from '#lib/events/changes/commands'
 import type { Change } from '#lib/events/changes/rules'
 import { unusedSlug } from '#lib/events/commands-slugs'
 import { splitTitleAtNumber } from '#lib/events/rules-copy'
-import { rowOf, toEventRow } from '#lib/events/rules-row'
+import { eventRowOf, toEventRow } from '#lib/events/rules-row'
 import type { EventMode } from '#lib/events/schema'
 import { createEvent, publishEventRow, sharedPrivacy } from '#lib/events/store'
 import { listTitles } from '#lib/events/store-read'
@@ -77,7 +77,7 @@ export async function renumber(
   const existing = events
     .filter(({ id }) => !removed.includes(id))
     .map((event) => {
-      const row = byEvent.get(event.id)?.row ?? rowOf(event)
+      const row = byEvent.get(event.id)?.row ?? eventRowOf(event)
       return {
         date: row.date,
         title: row.title,

@@ -1,5 +1,5 @@
 import type { Event } from '#lib/db/generated/client'
-import { rowOf, timesOf, toEventRow } from '#lib/events/rules-row'
+import { eventRowOf, timesOf, toEventRow } from '#lib/events/rules-row'
 import { eventSettings, type SettingGroup, settingGroups } from '#lib/events/schema-settings'
 import type { EventRow } from '#lib/events/store'
 import type { Result } from '#lib/result'
@@ -83,7 +83,7 @@ export function followSeries(
   // An event with its own place stays in person when the series moves online.
   if (own.has('place') && series.mode === 'online') own.add('mode')
   const values = { ...series, date: day ?? event.date, title: titleInSeries(series.title, event.title, titles) }
-  const saved = rowOf(event)
+  const saved = eventRowOf(event)
   const merged = (): typeof saved => {
     const followed = ownSettingNames.filter((name) => !own.has(name) && applies(name, series.mode))
     return {
