@@ -20,7 +20,7 @@ export function judgeMove(before: Standing, after: { endsAt: Date }, isExpected:
 }
 
 /** Whether an event that has begun is moved to after its planned end. A short delay doesn't count as postponing. */
-export function isPutOff(before: { startsAt: Date; endsAt: Date }, after: { startsAt: Date }, now: Date): boolean {
+export function isPostponed(before: { startsAt: Date; endsAt: Date }, after: { startsAt: Date }, now: Date): boolean {
   return before.startsAt <= now && now < after.startsAt && before.endsAt <= after.startsAt
 }
 

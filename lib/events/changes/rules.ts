@@ -1,7 +1,7 @@
 import type { Event } from '#lib/db/generated/client'
 import { type Reminder, reminders, resendAfterDelayMs } from '#lib/events/reminders/rules'
 import { sequenceAfter } from '#lib/events/rules'
-import { isPutOff } from '#lib/events/rules-status'
+import { isPostponed } from '#lib/events/rules-status'
 import type { EventRow } from '#lib/events/store'
 import type { EventBefore } from '#lib/mail/kinds'
 import type { PlainMail } from '#lib/mail/outbox'
@@ -110,7 +110,7 @@ export function consequencesOf(change: Change, found: ChangeContext, choices: Ch
   const headline = headlineOf(before, after, now)
   const changes = changesOf(asKnownToGuests(before), after)
   // Published notes mean that the event did take place, so its attendance stays.
-  const clearsAttendance = isPutOff(before, after, now) && situation.hasAttendance && !situation.hasNotes
+  const clearsAttendance = isPostponed(before, after, now) && situation.hasAttendance && !situation.hasNotes
   const seats = seatChangesOf(before, after, clearsAttendance ? { ...situation, walkIns: 0 } : situation)
   const isOn = after.status === 'published' && now < after.overAt
   const opens = isOn && before.status !== 'published'
