@@ -28,7 +28,7 @@ import { findPersonByEmail } from '#lib/people/store'
 import { fail, ok, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
 import { maySeeEvent } from './policy.ts'
-import { attended, isOtherName, joinLink, linkCounts, noSuchEvent, rsvpScope, signsIn, speaksFor } from './rules.ts'
+import { asAttendedBy, isOtherName, joinLink, linkCounts, noSuchEvent, rsvpScope, signsIn, speaksFor } from './rules.ts'
 import type { Answer } from './rules-questions.ts'
 import type { SeatMode } from './schema.ts'
 import { findEvent, findEventBySlug, findRsvp, findRsvpForMail, findRsvpWithPerson } from './store.ts'
@@ -67,7 +67,7 @@ export async function getEventCalendar(
   const { name } = await getSite(actor)
   const rsvp = event.status === 'published' ? await findSeat(actor, event.id, token) : null
   if (!rsvp) return { method: 'PUBLISH', text: publicIcsOf(event, name) }
-  return { method: 'REQUEST', text: await invitationIcsOf({ ...rsvp, event: attended(event, rsvp.mode) }, name) }
+  return { method: 'REQUEST', text: await invitationIcsOf({ ...rsvp, event: asAttendedBy(event, rsvp.mode) }, name) }
 }
 
 /** The “Add to calendar” links for the page of an RSVP link; null if the guest has no seat. */

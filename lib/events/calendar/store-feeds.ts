@@ -2,7 +2,7 @@ import type { Root } from 'hast'
 import { db } from '#lib/db/client'
 import type { Prisma } from '#lib/db/generated/client'
 import { guestState, type RsvpState } from '#lib/events/guests/rules'
-import { attended } from '#lib/events/rules'
+import { asAttendedBy } from '#lib/events/rules'
 import type { FeedSpan } from './rules-feeds.ts'
 
 /** Leaves out `joinUrl` and `joinDetails`, so that a public feed cannot leak them. */
@@ -73,7 +73,7 @@ export async function listOwnEvents(personId: string, span: FeedSpan): Promise<O
   })
   return rows.map(({ rsvps, ...whole }) => {
     const [rsvp] = rsvps
-    const { separateSeats: _separate, ...row } = rsvp?.status === 'going' ? attended(whole, rsvp.mode) : whole
+    const { separateSeats: _separate, ...row } = rsvp?.status === 'going' ? asAttendedBy(whole, rsvp.mode) : whole
     return { ...toPublic(row), rsvp: rsvp ? { ...rsvp, state: guestState(rsvp, rsvp.person) } : null }
   })
 }

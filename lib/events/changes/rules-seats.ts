@@ -1,4 +1,4 @@
-import { attended } from '#lib/events/rules'
+import { asAttendedBy } from '#lib/events/rules'
 import { admitInTurn, type Pool, poolOf, reconcile, type SeatPlan, waitlistCloses } from '#lib/events/seats/rules'
 import type { ChangeContext, EventVersion, Guest } from './rules-situation.ts'
 
@@ -99,7 +99,7 @@ export function seatChangesOf(
 
 /** Whether the change removes a guest's kind of seat (in person or online), so that they need the other kind. */
 function isDisplaced(before: EventVersion, after: EventVersion, mode: string | null): boolean {
-  const [was, is] = [attended(before, mode).mode, attended(after, mode).mode]
+  const [was, is] = [asAttendedBy(before, mode).mode, asAttendedBy(after, mode).mode]
   if (was === is || was === 'hybrid') return false
   return is !== 'hybrid' || (before.separateSeats && was === 'online')
 }

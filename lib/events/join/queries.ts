@@ -1,7 +1,7 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { checkToken, readToken } from '#lib/auth/token'
 import { db, type Tx } from '#lib/db/client'
-import { attended, joinDetailsOf } from '#lib/events/rules'
+import { asAttendedBy, joinDetailsOf } from '#lib/events/rules'
 import type { EventPageView } from '#lib/events/view'
 import { joinPath } from './queries-link.ts'
 import { type JoinBarrier, joinScope, judgeJoin, meetingOpensAt } from './rules.ts'
@@ -68,7 +68,7 @@ export async function getJoinLink(_actor: Actor, text: string): Promise<JoinView
 /** The personal link of someone with a seat online; null for everyone else. */
 export async function findJoinPath(eventId: string, personId: string): Promise<string | null> {
   const seat = await findSeatOf(eventId, personId)
-  return seat && joinPath({ ...seat, event: attended(seat.event, seat.mode) })
+  return seat && joinPath({ ...seat, event: asAttendedBy(seat.event, seat.mode) })
 }
 
 /**

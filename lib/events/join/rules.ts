@@ -1,6 +1,6 @@
 import type { TokenScope } from '#lib/auth/token'
 import { guestState, isActiveRsvp, type StateColumns } from '#lib/events/guests/rules'
-import { attended, joinLink } from '#lib/events/rules'
+import { asAttendedBy, joinLink } from '#lib/events/rules'
 
 /** In ms: how long before the start of an event its meeting opens. */
 const early = 15 * 60_000
@@ -42,7 +42,7 @@ type Meeting = {
 
 /** The meeting's URL if the guest can join now, or else the reason why not. */
 export function judgeJoin(rsvp: Seat, whole: Meeting, now: Date): { to: string } | { barrier: JoinBarrier } {
-  const event = attended(whole, rsvp.mode)
+  const event = asAttendedBy(whole, rsvp.mode)
   if (event.status === 'cancelled') return { barrier: 'event-canceled' }
   if (event.overAt.getTime() + staysOpenMs <= now.getTime()) return { barrier: 'over' }
   const state = guestState(rsvp, rsvp.person)

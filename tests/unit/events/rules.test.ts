@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { attended, judgeOpen, linkExpiry, nextSequence, signsIn, speaksFor } from '#lib/events/rules'
+import { asAttendedBy, judgeOpen, linkExpiry, nextSequence, signsIn, speaksFor } from '#lib/events/rules'
 
 const now = new Date('2026-11-20T12:00:00Z')
 const hour = 3_600_000
@@ -60,8 +60,11 @@ describe('an RSVP link may change name and topic', () => {
 
 it('shows a guest of an event with separate seats only how they attend', () => {
   const event = { mode: 'hybrid', place: 'Back room', joinUrl: 'https://example.org/room', separateSeats: true }
-  expect(attended(event, 'online')).toMatchObject({ mode: 'online', place: null, joinUrl: event.joinUrl })
-  expect(attended(event, 'in-person')).toMatchObject({ mode: 'in-person', place: 'Back room', joinUrl: null })
-  expect(attended(event, null)).toMatchObject({ mode: 'in-person', joinUrl: null })
-  expect(attended({ ...event, separateSeats: false }, null)).toMatchObject({ mode: 'hybrid', joinUrl: event.joinUrl })
+  expect(asAttendedBy(event, 'online')).toMatchObject({ mode: 'online', place: null, joinUrl: event.joinUrl })
+  expect(asAttendedBy(event, 'in-person')).toMatchObject({ mode: 'in-person', place: 'Back room', joinUrl: null })
+  expect(asAttendedBy(event, null)).toMatchObject({ mode: 'in-person', joinUrl: null })
+  expect(asAttendedBy({ ...event, separateSeats: false }, null)).toMatchObject({
+    mode: 'hybrid',
+    joinUrl: event.joinUrl,
+  })
 })
