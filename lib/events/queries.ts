@@ -28,7 +28,16 @@ import { findPersonByEmail } from '#lib/people/store'
 import { fail, ok, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
 import { maySeeEvent } from './policy.ts'
-import { asAttendedBy, isOtherName, joinLink, linkCounts, noSuchEvent, rsvpScope, signsIn, speaksFor } from './rules.ts'
+import {
+  asAttendedBy,
+  isLinkValid,
+  isOtherName,
+  joinLink,
+  noSuchEvent,
+  rsvpScope,
+  signsIn,
+  speaksFor,
+} from './rules.ts'
 import type { Answer } from './rules-questions.ts'
 import type { SeatMode } from './schema.ts'
 import { findEvent, findEventBySlug, findRsvp, findRsvpForMail, findRsvpWithPerson } from './store.ts'
@@ -168,7 +177,7 @@ export async function getRsvpLink(actor: Actor, text: string): Promise<Result<Rs
   const verdict = token && link ? checkToken(token, rsvpScope(link), new Date()) : 'bad'
   if (!link || verdict === 'bad')
     return fail('not-found', 'bad-link', 'This link no longer works, or part of it is missing.')
-  if (token && !linkCounts(token, link, new Date()))
+  if (token && !isLinkValid(token, link, new Date()))
     return fail('conflict', 'link-expired', 'This event is over, so its link no longer works.')
   const row = await findEvent(link.eventId)
   const event = row && (await rows.readEvent(row.slug, link.rsvp?.personId ?? null))

@@ -101,7 +101,7 @@ export function linkExpiry(endsAt: Date): Date {
 }
 
 /** Whether an RSVP link is still valid. If the event was postponed, older links work until a day after its new end. */
-export function linkCounts(link: { expiresAt: Date }, event: { endsAt: Date }, now: Date): boolean {
+export function isLinkValid(link: { expiresAt: Date }, event: { endsAt: Date }, now: Date): boolean {
   return now < link.expiresAt || now < linkExpiry(event.endsAt)
 }
 

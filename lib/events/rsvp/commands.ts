@@ -6,10 +6,10 @@ import type { Rsvp } from '#lib/db/generated/client'
 import { releaseRoles, restoreRoles } from '#lib/events/roles/commands-give-back'
 import {
   badLink,
+  isLinkValid,
   judgeInTime,
   judgeOpen,
   judgeParty,
-  linkCounts,
   nextSequence,
   noSuchEvent,
   rsvpScope,
@@ -142,7 +142,7 @@ export async function resolveRsvpLink(tx: Tx, text: string): Promise<Result<Rsvp
   const now = await clockTimestamp(tx)
   const verdict = checkToken(token, rsvpScope(link), now)
   if (verdict === 'bad') return badLink()
-  if (!linkCounts(token, link, now))
+  if (!isLinkValid(token, link, now))
     return fail('conflict', 'link-expired', 'This event is over, so its link no longer works.')
   return ok(link)
 }
