@@ -114,7 +114,7 @@ export function nextSequence(own: number, event: number): number {
 }
 
 /** Like `nextSequence`, but unchanged for a regular who hasn't been sent a first invitation yet. */
-export function sequenceAfter(rsvp: { sequence: number; invitationDue: boolean }, event: number): number {
+export function nextSequenceIfInvited(rsvp: { sequence: number; invitationDue: boolean }, event: number): number {
   return rsvp.invitationDue && rsvp.sequence < 0 ? rsvp.sequence : nextSequence(rsvp.sequence, event)
 }
 

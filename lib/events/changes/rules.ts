@@ -1,6 +1,6 @@
 import type { Event } from '#lib/db/generated/client'
 import { type Reminder, reminders, resendAfterDelayMs } from '#lib/events/reminders/rules'
-import { sequenceAfter } from '#lib/events/rules'
+import { nextSequenceIfInvited } from '#lib/events/rules'
 import { isPostponed } from '#lib/events/rules-status'
 import type { EventRow } from '#lib/events/store'
 import type { EventBefore } from '#lib/mail/kinds'
@@ -222,7 +222,7 @@ function guestNotice(telling: Telling, guest: Guest): Notice | null {
   const news = changeNoticeFor({ ...guest, mode: modeAfter(before, after, guest.mode) }, asKnownToGuests(before), after)
   if (!lost && (telling.emailGuests === false || (headline === 'changed' && !news))) return null
   const group = guest.status === 'going' ? 'going' : guest.awaitsApproval ? 'unapproved' : 'waiting'
-  const sequence = sequenceAfter(guest, after.sequence)
+  const sequence = nextSequenceIfInvited(guest, after.sequence)
   const rsvp = { id: rsvpId, sequence }
   const wasInvited = guest.sequence >= 0
   if (headline === 'cancelled') {

@@ -1,7 +1,7 @@
 import type { Tx } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { releaseHeldTopics } from '#lib/events/rsvp/held-topics'
-import { judgeOpen, sequenceAfter } from '#lib/events/rules'
+import { judgeOpen, nextSequenceIfInvited } from '#lib/events/rules'
 import * as store from '#lib/events/store'
 import { enqueueJob } from '#lib/jobs/queue'
 import type { PlainMail } from '#lib/mail/outbox'
@@ -78,7 +78,7 @@ async function giveSeats(
 ): Promise<void> {
   const next = (await readExpected(tx, ids)).map((rsvp) => ({
     ...rsvp,
-    sequence: sequenceAfter(rsvp, event.sequence),
+    sequence: nextSequenceIfInvited(rsvp, event.sequence),
   }))
   await seatWaiting(tx, next)
   await releaseHeldTopics(tx, next)
