@@ -35,7 +35,7 @@ import {
   joinLink,
   noSuchEvent,
   rsvpScope,
-  signsIn,
+  shouldConfirmSignIn,
   speaksFor,
 } from './rules.ts'
 import type { Answer } from './rules-questions.ts'
@@ -226,7 +226,7 @@ async function judgeHolder(
   const first =
     request !== null &&
     rsvp === null &&
-    signsIn({
+    shouldConfirmSignIn({
       first: known === null,
       requestedAt: request.createdAt,
       now: new Date(),

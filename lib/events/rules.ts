@@ -122,7 +122,7 @@ export function nextSequenceIfInvited(rsvp: { sequence: number; invitationDue: b
  * Whether Confirm also signs the visitor in. Only on the first confirmation, within a day of the request, and never as
  * a person with a role or in place of another session.
  */
-export function signsIn(given: {
+export function shouldConfirmSignIn(given: {
   first: boolean
   requestedAt: Date
   now: Date

@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { db, type Tx } from '#lib/db/client'
 import type { RsvpRequest } from '#lib/db/generated/client'
-import { badLink, isOtherName, noSuchEvent, signsIn } from '#lib/events/rules'
+import { badLink, isOtherName, noSuchEvent, shouldConfirmSignIn } from '#lib/events/rules'
 import { type Answer, answerFields, questionsOf, sawQuestions } from '#lib/events/rules-questions'
 import type { SeatMode } from '#lib/events/schema'
 import type { LockedSeats } from '#lib/events/seats/commands'
@@ -105,7 +105,7 @@ async function confirmAll(tx: Tx, eventId: string, presses: readonly Press[]): P
     }
     const role = !press.isNew && (await hasPrivilegedRole(tx, person))
     const hasSession = actor.kind === 'member'
-    const may = signsIn({ first, requestedAt: request.createdAt, now, hasRole: role, hasSession })
+    const may = shouldConfirmSignIn({ first, requestedAt: request.createdAt, now, hasRole: role, hasSession })
     const said = await actForGuest(tx, actor, person, answers, {
       eventId,
       commandId: request.id,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { asAttendedBy, judgeOpen, linkExpiry, nextSequence, signsIn, speaksFor } from '#lib/events/rules'
+import { asAttendedBy, judgeOpen, linkExpiry, nextSequence, shouldConfirmSignIn, speaksFor } from '#lib/events/rules'
 
 const now = new Date('2026-11-20T12:00:00Z')
 const hour = 3_600_000
@@ -31,8 +31,8 @@ describe('Confirm signs in', () => {
   const given = { first: true, requestedAt: new Date(now.getTime() - hour), now, hasRole: false, hasSession: false }
 
   it('with the first confirmation, within a day', () => {
-    expect(signsIn(given)).toBe(true)
-    expect(signsIn({ ...given, requestedAt: new Date(now.getTime() - 24 * hour + 1) })).toBe(true)
+    expect(shouldConfirmSignIn(given)).toBe(true)
+    expect(shouldConfirmSignIn({ ...given, requestedAt: new Date(now.getTime() - 24 * hour + 1) })).toBe(true)
   })
 
   it.each([
@@ -40,7 +40,7 @@ describe('Confirm signs in', () => {
     ['a day later', { requestedAt: new Date(now.getTime() - 24 * hour) }],
     ['people with a role', { hasRole: true }],
     ['over another session', { hasSession: true }],
-  ])('but not for %s', (_what, change) => expect(signsIn({ ...given, ...change })).toBe(false))
+  ])('but not for %s', (_what, change) => expect(shouldConfirmSignIn({ ...given, ...change })).toBe(false))
 })
 
 describe('an RSVP link may change name and topic', () => {
