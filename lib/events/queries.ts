@@ -33,10 +33,10 @@ import {
   isLinkValid,
   isOtherName,
   joinLink,
+  mayLinkActForGuest,
   noSuchEvent,
   rsvpScope,
   shouldConfirmSignIn,
-  speaksFor,
 } from './rules.ts'
 import type { Answer } from './rules-questions.ts'
 import type { SeatMode } from './schema.ts'
@@ -235,7 +235,7 @@ async function judgeHolder(
     })
   const isTheirs = actor.kind === 'member' && actor.id === person?.id
   const hasSignedIn = person?.hasSignedIn ?? false
-  return { first, speaks: speaksFor({ hasRole: role, hasSignedIn, isTheirs, signsIn: first }) }
+  return { first, speaks: mayLinkActForGuest({ hasRole: role, hasSignedIn, isTheirs, signsIn: first }) }
 }
 
 /** An event on its page for organizers. */

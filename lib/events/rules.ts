@@ -137,7 +137,7 @@ export function shouldConfirmSignIn(given: {
  * Whether a visitor with an RSVP link may also change the person’s name and propose topics for them. Emails get
  * forwarded, so people with a role or an account of their own must be signed in for this.
  */
-export function speaksFor(given: {
+export function mayLinkActForGuest(given: {
   hasRole: boolean
   hasSignedIn: boolean
   isTheirs: boolean

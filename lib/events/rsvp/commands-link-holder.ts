@@ -2,7 +2,7 @@ import type { Actor } from '#lib/auth/actor'
 import type { Tx } from '#lib/db/client'
 import type { Person } from '#lib/db/generated/client'
 import { setNamed } from '#lib/events/guests/store-names'
-import { speaksFor } from '#lib/events/rules'
+import { mayLinkActForGuest } from '#lib/events/rules'
 import { findRsvp, lockSeats } from '#lib/events/store'
 import { savePerson } from '#lib/people/store'
 import { fail, ok, type Result } from '#lib/result'
@@ -45,7 +45,7 @@ export async function actForGuest(
   if (name === person.name && !topic && !named) return ok(null)
   const isTheirs = actor.kind === 'member' && actor.id === person.id
   const { hasSignedIn, nameHidden } = person
-  if (!speaksFor({ hasRole: call.role, hasSignedIn, isTheirs, signsIn: call.signsIn }))
+  if (!mayLinkActForGuest({ hasRole: call.role, hasSignedIn, isTheirs, signsIn: call.signsIn }))
     return fail('forbidden', 'sign-in-for-that', 'Sign in first to change or show your name, or to propose a topic.')
   await savePerson(tx, person.id, { name })
   if (named) await setNamed(tx, at, true)

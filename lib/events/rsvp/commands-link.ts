@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { allOrNothing, type Tx } from '#lib/db/client'
 import { limitConcurrency } from '#lib/db/concurrency'
-import { speaksFor } from '#lib/events/rules'
+import { mayLinkActForGuest } from '#lib/events/rules'
 import type { RsvpAction } from '#lib/events/schema'
 import { limitLink } from '#lib/http/limits'
 import { newId } from '#lib/ids'
@@ -111,7 +111,7 @@ async function answerForTopic(
     if (person.removedAt) return removedPerson()
     const isTheirs = actor.kind === 'member' && actor.id === person.id
     const hasRoleNow = await hasPrivilegedRole(tx, person)
-    if (!speaksFor({ hasRole: hasRoleNow, hasSignedIn: person.hasSignedIn, isTheirs, signsIn: false }))
+    if (!mayLinkActForGuest({ hasRole: hasRoleNow, hasSignedIn: person.hasSignedIn, isTheirs, signsIn: false }))
       return fail('forbidden', 'sign-in-for-that', 'Sign in first to bring back your topics.')
     if (act.action === 'bring' && rsvp.awaitsApproval) return notApproved()
     const from = { boardId: act.boardId, topicId: act.topicId }

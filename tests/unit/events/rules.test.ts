@@ -1,5 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import { asAttendedBy, judgeOpen, linkExpiry, nextSequence, shouldConfirmSignIn, speaksFor } from '#lib/events/rules'
+import {
+  asAttendedBy,
+  judgeOpen,
+  linkExpiry,
+  mayLinkActForGuest,
+  nextSequence,
+  shouldConfirmSignIn,
+} from '#lib/events/rules'
 
 const now = new Date('2026-11-20T12:00:00Z')
 const hour = 3_600_000
@@ -50,12 +57,12 @@ describe('an RSVP link may change name and topic', () => {
     ['who never signed in otherwise and has no role', { hasSignedIn: false }],
     ['who holds it, signed in', { isTheirs: true }],
     ['whom it signs in', { signsIn: true }],
-  ])('of a guest %s', (_who, change) => expect(speaksFor({ ...own, ...change })).toBe(true))
+  ])('of a guest %s', (_who, change) => expect(mayLinkActForGuest({ ...own, ...change })).toBe(true))
 
   it.each([
     ['who has signed in otherwise', {}],
     ['who has a role', { hasSignedIn: false, hasRole: true }],
-  ])('but not of a guest %s', (_who, change) => expect(speaksFor({ ...own, ...change })).toBe(false))
+  ])('but not of a guest %s', (_who, change) => expect(mayLinkActForGuest({ ...own, ...change })).toBe(false))
 })
 
 it('shows a guest of an event with separate seats only how they attend', () => {
