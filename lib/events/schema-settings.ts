@@ -147,7 +147,7 @@ export const settingNames = Object.keys(eventSettings) as SettingName[]
 
 /** The settings of an event or a series, typed as their database columns. */
 export type EventSettings = { [Name in SettingName]: z.output<Definitions[Name]['stored']> }
-export type AnsweredSettings = { [Name in SettingName]: z.output<Definitions[Name]['answer']> }
+export type ApiSettings = { [Name in SettingName]: z.output<Definitions[Name]['answer']> }
 
 type PublicName = {
   [Name in SettingName]: Definitions[Name]['visibility'] extends 'public' ? Name : never

@@ -1,6 +1,6 @@
 import type { Event } from '#lib/db/generated/client'
 import { wantedFields } from '#lib/events/roles/rules'
-import { type AnsweredSettings, eventSettings, mapSettings, pick } from './schema-settings.ts'
+import { type ApiSettings, eventSettings, mapSettings, pick } from './schema-settings.ts'
 
 /** An event for the API, with the same field names as a request to edit it. Blank fields are left out. */
 export type WrittenEvent = ReturnType<typeof writtenEvent>
@@ -22,7 +22,7 @@ export function writtenEvent(event: Event) {
     endTime: event.endTime ?? undefined,
     timeZone,
     mode,
-    ...(changed as Partial<AnsweredSettings>),
+    ...(changed as Partial<ApiSettings>),
     ...pick(event, Object.values(wantedFields)),
     links: links.map(({ label, url }) => `${label} ${url}`).join('\n'),
     cancelReason: event.cancelReason ?? undefined,

@@ -1,7 +1,7 @@
 import type { Series } from '#lib/db/generated/client'
 import type { Confirmation } from '#lib/events/changes/view'
 import type { NewStart } from '#lib/events/guests/rules-zones'
-import { type AnsweredSettings, mapSettings, type SettingGroup } from '#lib/events/schema-settings'
+import { type ApiSettings, mapSettings, type SettingGroup } from '#lib/events/schema-settings'
 import { type Pattern, patternOf } from './rules.ts'
 import type { OwnSetting } from './rules-settings.ts'
 
@@ -101,7 +101,7 @@ export function writtenSeries(series: Series & { dates: SeriesDate[] }) {
     endTime,
     timeZone,
     mode,
-    ...(mapSettings((name) => series[name] ?? undefined) as AnsweredSettings),
+    ...(mapSettings((name) => series[name] ?? undefined) as ApiSettings),
     rsvpHours: series.rsvpHours,
     ahead,
     publishes,
