@@ -2,7 +2,14 @@ import { z } from 'zod'
 import { choiceFields, emailChoices } from '#lib/events/changes/schema'
 import { removalReason } from '#lib/events/guests/schema'
 import { emailAddress, id, label, revisionNumber } from '#lib/text'
-import { anyEventFields, cancelBody, hasBothTimes, seatWish, timeMissing, withoutUnusedFields } from './schema.ts'
+import {
+  anyEventFields,
+  cancelBody,
+  hasBothTimes,
+  seatChoiceFields,
+  timeMissing,
+  withoutUnusedFields,
+} from './schema.ts'
 
 export const eventParams = z.object({ eventId: id })
 
@@ -37,7 +44,7 @@ export type EventStatusAction = z.output<typeof eventStatusBody>
 
 /** The API's body to add, approve, seat or remove a guest. */
 export const guestActionBody = z.discriminatedUnion('action', [
-  z.object({ action: z.literal('add'), name: label('The name', 60), email: emailAddress, ...seatWish }),
+  z.object({ action: z.literal('add'), name: label('The name', 60), email: emailAddress, ...seatChoiceFields }),
   z.object({ action: z.literal('approve'), personId: id }),
   z.object({ action: z.literal('seat'), personId: id }),
   z.object({ action: z.literal('remove'), personId: id, reason: removalReason }),

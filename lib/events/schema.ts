@@ -40,7 +40,7 @@ export const answers = {
 }
 
 /** The fields for how a guest attends, and how many people they bring. */
-export const seatWish = {
+export const seatChoiceFields = {
   mode: optional(seatMode).describe('Ignored unless the event has separate seats. Defaults to in person.'),
   plusOnes: optional(plusOnes).describe('How many people the guest brings, up to the event’s limit.'),
 }
@@ -50,7 +50,7 @@ export const rsvpBody = z.object({
   name: label('Your name', 60),
   email: emailAddress,
   topic: optional(label('The topic', 140)),
-  ...seatWish,
+  ...seatChoiceFields,
   ...answers,
   subscribe: optionalBoolean.describe('Whether to subscribe to future events once the RSVP is confirmed.'),
 })

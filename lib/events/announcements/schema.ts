@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { timeZone } from '#lib/dates'
-import { answers, seatWish } from '#lib/events/schema'
+import { answers, seatChoiceFields } from '#lib/events/schema'
 import { label, optional, prose } from '#lib/text'
 
 const daysError = 'Enter a number of days from 1 to 90.'
@@ -30,7 +30,7 @@ export type AnnouncementAction = z.output<typeof announcementBody>
 /** The RSVP form on an invitation's page. */
 export const invitationBody = z.object({
   name: optional(label('Your name', 60)).describe('Ignored if the subscriber already has a name.'),
-  ...seatWish,
+  ...seatChoiceFields,
   ...answers,
   timeZone: optional(timeZone).catch(undefined).describe('The guest’s time zone, for times in emails.'),
 })

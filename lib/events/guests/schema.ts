@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { seatWish } from '#lib/events/schema'
+import { seatChoiceFields } from '#lib/events/schema'
 import { emailAddress, hasVisibleText, id, label, optional, pageNumber, prose, searchText } from '#lib/text'
 import { guestListFilters, guestSorts, maxToApprove } from './view.ts'
 
@@ -18,7 +18,7 @@ export const removalReason = optional(
   prose('The reason', 1000).refine(hasVisibleText, 'Give a reason in words, or leave it blank.'),
 )
 
-export const guestAddition = z.object({ id, name: label('The name', 60), email: emailAddress, ...seatWish })
+export const guestAddition = z.object({ id, name: label('The name', 60), email: emailAddress, ...seatChoiceFields })
 export const guestRemoval = z.object({ id, personId: id, reason: removalReason })
 
 /** The guests to approve, as their ids with spaces between them. */

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { isDate } from '#lib/dates'
-import { hour, seatWish } from '#lib/events/schema'
+import { hour, seatChoiceFields } from '#lib/events/schema'
 import {
   checkbox,
   hasVisibleText,
@@ -18,7 +18,7 @@ const text = {
   subject: label('The subject', 150),
   markdown: prose('The message', 20_000).refine(hasVisibleText, 'Write the message first.'),
   tag: optional(label('The tag', 40).toLowerCase()).describe('Also sends the message to everyone with this tag.'),
-  pool: seatWish.mode.describe('Limits guests and the waitlist to those in person or those online.'),
+  pool: seatChoiceFields.mode.describe('Limits guests and the waitlist to those in person or those online.'),
   date: optional(z.string().refine(isDate, 'Enter the date as 2026-12-10.')).describe(
     'The day to send the message, in the event’s time zone. Blank sends it now.',
   ),
