@@ -111,7 +111,7 @@ export const rsvpActionBody = z.discriminatedUnion('action', [
 export type RsvpAction = z.output<typeof rsvpActionBody>
 
 /** A time of day from a form, such as 18:00. */
-export const hour = z.string('The time is missing.').regex(/^([01]\d|2[0-3]):[0-5]\d$/, 'Enter the time as 18:00.')
+export const timeOfDay = z.string('The time is missing.').regex(/^([01]\d|2[0-3]):[0-5]\d$/, 'Enter the time as 18:00.')
 
 /** The maximum length of an event's links field, which also limits each label. */
 export const longestLinks = 4000
@@ -143,8 +143,8 @@ export const eventFields = z.object({
     .string('The date is missing.')
     .min(1, { error: 'The date is missing.', abort: true })
     .refine(isDate, 'Enter the date as 2026-12-10.'),
-  startTime: hour,
-  endTime: hour,
+  startTime: timeOfDay,
+  endTime: timeOfDay,
   timeZone,
   mode: z.enum(eventModes, 'Choose a format.'),
   ...eachSetting('input'),
@@ -174,7 +174,7 @@ export type EventInput = z.output<typeof eventBody>
 /**
  * An event's fields with time and place optional, as for a past event. `checkComplete` requires them for upcoming ones.
  */
-export const anyEventFields = { ...eventFields.shape, startTime: optional(hour), endTime: optional(hour) }
+export const anyEventFields = { ...eventFields.shape, startTime: optional(timeOfDay), endTime: optional(timeOfDay) }
 
 /** Whether an event has both a start and an end, or neither. */
 export const hasBothTimes = (event: { startTime?: string | undefined; endTime?: string | undefined }): boolean =>

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { isDate } from '#lib/dates'
-import { hour, seatChoiceFields } from '#lib/events/schema'
+import { seatChoiceFields, timeOfDay } from '#lib/events/schema'
 import {
   checkbox,
   hasVisibleText,
@@ -22,7 +22,7 @@ const text = {
   date: optional(z.string().refine(isDate, 'Enter the date as 2026-12-10.')).describe(
     'The day to send the message, in the event’s time zone. Blank sends it now.',
   ),
-  time: optional(hour),
+  time: optional(timeOfDay),
 }
 
 /** Null for a message to subscribers that is about no event. */
