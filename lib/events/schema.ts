@@ -114,10 +114,10 @@ export type RsvpAction = z.output<typeof rsvpActionBody>
 export const timeOfDay = z.string('The time is missing.').regex(/^([01]\d|2[0-3]):[0-5]\d$/, 'Enter the time as 18:00.')
 
 /** The maximum length of an event's links field, which also limits each label. */
-export const longestLinks = 4000
+export const maxLinksLength = 4000
 
 /** One link per line: a label, then its URL. */
-const linkLines = prose('The links', longestLinks).transform((text, context) => {
+const linkLines = prose('The links', maxLinksLength).transform((text, context) => {
   const lines = text
     .split('\n')
     .map((line) => line.trim())

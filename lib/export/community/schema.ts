@@ -3,7 +3,7 @@ import { dueDate } from '#lib/board/model/schema'
 import { isTimeZone } from '#lib/dates'
 import { largestSeed } from '#lib/events/pictures/view'
 import { eventRoles } from '#lib/events/roles/rules'
-import { eventModes, longestLinks, seatModes } from '#lib/events/schema'
+import { eventModes, maxLinksLength, seatModes } from '#lib/events/schema'
 import { type EachSetting, eventSettings, mapSettings } from '#lib/events/schema-settings'
 import { mostAhead } from '#lib/events/series/rules'
 import { storedPictureUrl } from '#lib/markdown/links'
@@ -155,7 +155,7 @@ export const records = {
     startsAt: instant,
     endsAt: instant,
     questionList: z.array(question),
-    links: z.array(z.object({ label: storable(longestLinks), url })),
+    links: z.array(z.object({ label: storable(maxLinksLength), url })),
     uid: words.regex(/^[!-~]+$/),
     sequence: count,
     cancelReason: text.nullable(),

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 import { z } from 'zod'
 import { EventForm } from '#components/events/edit/event-form.tsx'
 import { readEvent } from '#lib/events/api'
-import { eventFields, longestLinks } from '#lib/events/schema'
+import { eventFields, maxLinksLength } from '#lib/events/schema'
 import { eventSettings, settingNames } from '#lib/events/schema-settings'
 import { records } from '#lib/export/community/schema'
 
@@ -44,6 +44,6 @@ it('accepts in an export the longest text and the highest number that the form a
 })
 
 it('accepts in an export the longest label of a link that the form accepts', () => {
-  const links = eventFields.shape.links.parse(' https://example.org'.padStart(longestLinks, 'a'))
+  const links = eventFields.shape.links.parse(' https://example.org'.padStart(maxLinksLength, 'a'))
   expect(records.events.shape.links.parse(links)).toEqual(links)
 })
