@@ -13,7 +13,7 @@ import {
 import { operation } from '#lib/http/handler/operation'
 import { slugParams } from '#lib/slugs'
 import { linkToken } from '#lib/text'
-import { eventListQuery, eventModes, linkAgainBody, rsvpActionBody, rsvpBody } from './schema.ts'
+import { eventListQuery, eventModes, resendLinkBody, rsvpActionBody, rsvpBody } from './schema.ts'
 import { eachSetting, settingGroups } from './schema-settings.ts'
 import { eventView } from './schema-view.ts'
 
@@ -61,7 +61,7 @@ export const askForLink = operation({
   summary: 'Emails guests the link of their RSVP again. Answers the same for every email address.',
   form: true,
   params: slugParams,
-  body: linkAgainBody,
+  body: resendLinkBody,
   examples: [{ email: 'ana@example.org' }],
   answers: { 202: z.strictObject({}) },
   refusals: { 404: ['no-such-event'], 409: ['event-cancelled', 'event-over'], 429: ['too-many'] },

@@ -56,7 +56,7 @@ export const rsvpBody = z.object({
 })
 
 /** A request for the link of an RSVP. */
-export const linkAgainBody = z.object({ email: emailAddress })
+export const resendLinkBody = z.object({ email: emailAddress })
 
 /** What a visitor can do with an RSVP link. */
 export const rsvpActionBody = z.discriminatedUnion('action', [
