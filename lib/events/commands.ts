@@ -18,7 +18,7 @@ import { unusedSlug } from './commands-slugs.ts'
 import { mayEditEvents } from './policy.ts'
 import { noSuchEvent } from './rules.ts'
 import { judgeClocks, judgeComplete, toEventRow } from './rules-row.ts'
-import type { EventInput, EventRecord } from './schema.ts'
+import type { AnyEventInput, EventInput } from './schema.ts'
 import * as store from './store.ts'
 import { fixUids } from './uids.ts'
 
@@ -28,7 +28,7 @@ import { fixUids } from './uids.ts'
  */
 export async function createEvent(
   actor: Actor,
-  input: EventInput | EventRecord,
+  input: EventInput | AnyEventInput,
   copyOf?: string,
   extras?: CoverAndVenue,
 ): Promise<Result<{ id: string; slug: string }>> {
@@ -59,7 +59,7 @@ export async function editEvent(
   actor: Actor,
   id: string,
   revision: number,
-  input: EventInput | EventRecord,
+  input: EventInput | AnyEventInput,
   choices?: Choices,
   extras?: CoverAndVenue,
 ): Promise<Result<null>> {

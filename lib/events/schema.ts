@@ -186,7 +186,7 @@ export const anyEventBody = z.preprocess(
   withoutUnusedFields,
   z.object(anyEventFields).refine(hasBothTimes, timeMissing),
 )
-export type EventRecord = z.output<typeof anyEventBody>
+export type AnyEventInput = z.output<typeof anyEventBody>
 
 export const cancelBody = z.object({
   reason: prose('The reason', 1000).refine(hasVisibleText, 'Give a reason, in a sentence.'),

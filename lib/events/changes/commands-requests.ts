@@ -3,7 +3,7 @@ import type { Series } from '#lib/db/generated/client'
 import { noSuchEvent } from '#lib/events/rules'
 import { judgeClocks, judgeComplete, mergeSettings, toEventRow, wrongField } from '#lib/events/rules-row'
 import { judgeMove, judgeOnOff } from '#lib/events/rules-status'
-import type { EventInput, EventRecord } from '#lib/events/schema'
+import type { AnyEventInput, EventInput } from '#lib/events/schema'
 import type { LockedSeats } from '#lib/events/seats/commands'
 import { hasGuests } from '#lib/events/seats/rules'
 import { listTitlesLike, renumber } from '#lib/events/series/commands-occurrences'
@@ -14,7 +14,7 @@ import { editedMeanwhile, fail, ok, type Result } from '#lib/result'
 import type { Change } from './rules.ts'
 import { readDependencies } from './store-ties.ts'
 
-type Edit = { action: 'edit'; revision: number; input: EventInput | EventRecord }
+type Edit = { action: 'edit'; revision: number; input: EventInput | AnyEventInput }
 
 /** An organizer's request to edit an event or change its status. */
 export type ChangeRequest =
