@@ -6,7 +6,7 @@ import { clearCheckIns } from '#lib/events/check-in/store'
 import { unusedSlug } from '#lib/events/commands-slugs'
 import { reminderTimes } from '#lib/events/reminders/rules'
 import { seatSpeakers } from '#lib/events/roles/planned-offers'
-import { approveAll, offer, type Post, reconcileSeats } from '#lib/events/seats/commands'
+import { approveAll, offer, type QueueMails, reconcileSeats } from '#lib/events/seats/commands'
 import { waitlistCloses } from '#lib/events/seats/rules'
 import { assignModes, dropWishes } from '#lib/events/seats/store-pools'
 import { offerSeats, setSequences } from '#lib/events/seats/store-rsvps'
@@ -90,7 +90,7 @@ function deletionMails(plans: readonly Consequences[]): PlainMail[] {
   }))
 }
 
-async function carryOut(tx: Tx, plan: Consequences, now: Date, post: Post): Promise<void> {
+async function carryOut(tx: Tx, plan: Consequences, now: Date, post: QueueMails): Promise<void> {
   const { before, after, notices, seats, place, thanksAt } = plan
   const eventId = after.id
   if (before.date !== after.date || before.title !== after.title)

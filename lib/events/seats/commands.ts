@@ -14,7 +14,7 @@ import { endOffers, offerSeats, readExpected, seatWaiting } from './store-rsvps.
 export type LockedSeats = store.Seats
 
 /** A callback that queues emails. A change to several events collects them instead, to send each person only one. */
-export type Post = (mails: readonly PlainMail[]) => Promise<void>
+export type QueueMails = (mails: readonly PlainMail[]) => Promise<void>
 
 /**
  * Gives free seats to the first waitlisted parties that fit, and emails them. A guest who switches mode gives up their
@@ -26,7 +26,10 @@ export async function reconcileSeats(
   tx: Tx,
   eventId: string,
   asking: readonly string[] = [],
-  { approved = [], post = (mails) => enqueueMails(tx, mails) }: { approved?: readonly string[]; post?: Post } = {},
+  {
+    approved = [],
+    post = (mails) => enqueueMails(tx, mails),
+  }: { approved?: readonly string[]; post?: QueueMails } = {},
 ): Promise<void> {
   const seats = await store.lockSeats(tx, eventId)
   // Stop once the event is over or canceled. Otherwise an open offer would requeue the job below in an endless loop.
@@ -52,7 +55,7 @@ export async function approveAll(
   tx: Tx,
   eventId: string,
   personIds?: readonly string[],
-  post: Post = (mails) => enqueueMails(tx, mails),
+  post: QueueMails = (mails) => enqueueMails(tx, mails),
 ): Promise<void> {
   const approved = await markApproved(tx, eventId, personIds)
   const seats = approved.length > 0 ? await store.lockSeats(tx, eventId) : null
@@ -74,7 +77,7 @@ async function giveSeats(
   event: Event,
   ids: readonly string[],
   approved: readonly string[],
-  post: Post,
+  post: QueueMails,
 ): Promise<void> {
   const next = (await readExpected(tx, ids)).map((rsvp) => ({
     ...rsvp,
@@ -97,7 +100,7 @@ async function giveSeats(
 }
 
 /** Holds seats for people on the waitlist, and emails them the deadline. */
-export async function offer(tx: Tx, ids: readonly string[], until: Date, post: Post): Promise<void> {
+export async function offer(tx: Tx, ids: readonly string[], until: Date, post: QueueMails): Promise<void> {
   await offerSeats(tx, ids, until)
   await post(
     (await readExpected(tx, ids)).map(({ id, person }) => ({
@@ -109,7 +112,7 @@ export async function offer(tx: Tx, ids: readonly string[], until: Date, post: P
 }
 
 /** Removes people whose offer expired from the waitlist. Those who have another seat keep it, and get no email. */
-async function endWaits(tx: Tx, ids: readonly string[], now: Date, post: Post): Promise<void> {
+async function endWaits(tx: Tx, ids: readonly string[], now: Date, post: QueueMails): Promise<void> {
   const waiting = (await readExpected(tx, ids)).filter(({ status }) => status === 'waitlisted')
   await endOffers(tx, ids, now)
   await post(
