@@ -39,7 +39,7 @@ export async function reconcileSeats(
   if (expired.length > 0) await endWaits(tx, idsOf(expired), now, post)
   if (seated.length > 0) await giveSeats(tx, event, idsOf(seated), approved, post)
   const deadline = offerDeadline(event, now)
-  if (offered.length > 0) await offer(tx, idsOf(offered), deadline, post)
+  if (offered.length > 0) await sendSeatOffers(tx, idsOf(offered), deadline, post)
   const ended = [...seated, ...expired]
   const others = plan.queue.flatMap((one) => (one.offeredUntil && !ended.includes(one) ? [one.offeredUntil] : []))
   const [next] = [...others, ...(offered.length > 0 ? [deadline] : [])].toSorted((one, other) => +one - +other)
@@ -100,7 +100,7 @@ async function giveSeats(
 }
 
 /** Holds seats for people on the waitlist, and emails them the deadline. */
-export async function offer(tx: Tx, ids: readonly string[], until: Date, post: QueueMails): Promise<void> {
+export async function sendSeatOffers(tx: Tx, ids: readonly string[], until: Date, post: QueueMails): Promise<void> {
   await offerSeats(tx, ids, until)
   await post(
     (await readExpected(tx, ids)).map(({ id, person }) => ({
