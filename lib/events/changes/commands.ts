@@ -6,7 +6,7 @@ import { clearCheckIns } from '#lib/events/check-in/store'
 import { unusedSlug } from '#lib/events/commands-slugs'
 import { reminderTimes } from '#lib/events/reminders/rules'
 import { seatSpeakers } from '#lib/events/roles/planned-offers'
-import { approveAll, type QueueMails, reconcileSeats, sendSeatOffers } from '#lib/events/seats/commands'
+import { approveRsvps, type QueueMails, reconcileSeats, sendSeatOffers } from '#lib/events/seats/commands'
 import { waitlistCloses } from '#lib/events/seats/rules'
 import { assignModes, dropWishes } from '#lib/events/seats/store-pools'
 import { offerSeats, setSequences } from '#lib/events/seats/store-rsvps'
@@ -116,7 +116,7 @@ async function carryOut(tx: Tx, plan: Consequences, now: Date, post: QueueMails)
   if (seats.shortened.length > 0)
     await sendSeatOffers(tx, seats.shortened, new Date(+after.startsAt - waitlistCloses), post)
   if (plan.opens) await seatSpeakers(tx, eventId)
-  if (before.approves && !after.approves) await approveAll(tx, eventId, undefined, post)
+  if (before.approves && !after.approves) await approveRsvps(tx, eventId, undefined, post)
   await reconcileSeats(tx, eventId, [], { post })
   if (plan.opens && after.seriesId) await seatLater(tx, eventId)
 

@@ -7,7 +7,7 @@ import { cancelLockedRsvp } from '#lib/events/rsvp/commands'
 import { admitGuest, type SeatChoices } from '#lib/events/rsvp/commands-admit'
 import { isOtherName, judgeOpen, noSuchEvent } from '#lib/events/rules'
 import { wrongField } from '#lib/events/rules-row'
-import { approveAll, type LockedSeats, reconcileSeats } from '#lib/events/seats/commands'
+import { approveRsvps, type LockedSeats, reconcileSeats } from '#lib/events/seats/commands'
 import * as store from '#lib/events/store'
 import { newId } from '#lib/ids'
 import { isolate } from '#lib/mail/layout'
@@ -76,7 +76,7 @@ export async function addGuest(
     const who = { personId: person.id, email: person.email, askedAt: new Date(0), approved: true as const }
     const done = await admitGuest(tx, seats, { ...who, mode, plusOnes, rsvpId: newId() }, { added: true })
     if (!done.ok) return done
-    await approveAll(tx, eventId, [person.id])
+    await approveRsvps(tx, eventId, [person.id])
     const after = await readChanged(tx, eventId, person)
     const detail = { personId: person.id }
     if (after.state !== before.state)
@@ -94,7 +94,7 @@ export async function approveGuest(actor: Actor, eventId: string, personId: stri
     if (state !== 'to-approve') return ok(null)
     const open = judgeOpen(seats.event, seats.now)
     if (!open.ok) return open
-    await approveAll(tx, eventId, [personId])
+    await approveRsvps(tx, eventId, [personId])
     await recordAct(tx, actor, { act: 'guest-approved', subject: 'event', subjectId: eventId, detail: { personId } })
     return ok(null)
   })

@@ -51,7 +51,7 @@ export async function reconcileSeats(
  * Approves all pending RSVPs, or only those of these people. In RSVP order, they get the free seats directly, even on
  * the last day. The rest are emailed that they are on the waitlist. The event must be locked.
  */
-export async function approveAll(
+export async function approveRsvps(
   tx: Tx,
   eventId: string,
   personIds?: readonly string[],

@@ -20,7 +20,7 @@ import { assignRole } from '#lib/events/roles/commands-assign'
 import { getApprovalCounts } from '#lib/events/rsvp/approval'
 import { cancelAsMember, rsvpAsMember, undoCancelAsMember } from '#lib/events/rsvp/commands'
 import type { RsvpAction } from '#lib/events/schema'
-import { approveAll } from '#lib/events/seats/commands'
+import { approveRsvps } from '#lib/events/seats/commands'
 import { getGuestsFile } from '#lib/export/queries'
 import { newId } from '#lib/ids'
 import { getCalendarToken } from '#lib/people/calendar/queries'
@@ -134,7 +134,7 @@ it('keeps a decision when another organizer decides too, or approval is turned o
   const { olga, event, guests } = await everyState()
   expect(codeOf(await declineGuest(olga, event.id, guests.going.id))).toBe('edited-meanwhile')
   expect(valued(await approveGuest(olga, event.id, guests.declined.id)).state).toBe('declined')
-  await transaction((tx) => approveAll(tx, event.id))
+  await transaction((tx) => approveRsvps(tx, event.id))
   expect(await statesAt(event)).toEqual({ ...asNamed, 'to-approve': 'waitlisted' })
 })
 
@@ -184,7 +184,7 @@ describe('topics', () => {
     valued(await declineGuest(olga, event.id, spam.id))
     expect(codeOf(await act(spam.link, { action: 'change', topic: 'More spam' }))).toBe('not-approved')
     expect(await onBoard()).toEqual(['Added', 'Approved', 'Door'])
-    await transaction((tx) => approveAll(tx, event.id))
+    await transaction((tx) => approveRsvps(tx, event.id))
     valued(await addGuest(olga, event.id, spam))
     expect(await onBoard()).toEqual(['Added', 'Approved', 'Door', 'Rest'])
   })
