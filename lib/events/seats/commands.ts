@@ -6,7 +6,7 @@ import * as store from '#lib/events/store'
 import { enqueueJob } from '#lib/jobs/queue'
 import type { PlainMail } from '#lib/mail/outbox'
 import { enqueueMails } from '#lib/mail/outbox'
-import { admitInTurn, offerDeadline, reconcile, type Waiting } from './rules.ts'
+import { admitInTurn, offerDeadline, reconcile, type WaitingParty } from './rules.ts'
 import { markApproved } from './store-pools.ts'
 import { endOffers, offerSeats, readExpected, seatWaiting } from './store-rsvps.ts'
 
@@ -61,7 +61,7 @@ export async function approveRsvps(
   const seats = approved.length > 0 ? await store.lockSeats(tx, eventId) : null
   if (!seats || !judgeOpen(seats.plan, seats.now).ok) return
   const { queue } = seats.plan
-  const isNew = ({ id }: Waiting) => approved.includes(id)
+  const isNew = ({ id }: WaitingParty) => approved.includes(id)
   const others = { ...seats.plan, queue: queue.filter((one) => !isNew(one)) }
   await reconcileSeats(tx, eventId, idsOf(admitInTurn(others, queue.filter(isNew))), { approved, post })
   const rsvps = await readExpected(tx, approved)
@@ -70,7 +70,7 @@ export async function approveRsvps(
   await post(waiting.map(({ id, person }) => ({ kind: 'rsvp-waitlisted', to: person.email, payload: { rsvpId: id } })))
 }
 
-const idsOf = (waiting: readonly Waiting[]) => waiting.map(({ id }) => id)
+const idsOf = (waiting: readonly WaitingParty[]) => waiting.map(({ id }) => id)
 
 async function giveSeats(
   tx: Tx,

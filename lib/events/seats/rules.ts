@@ -8,7 +8,7 @@ export type SeatStatus = 'going' | 'waitlisted'
 export type Pool = 'all' | SeatMode
 
 /** A party on the waitlist: a guest and their plus-ones. */
-export type Waiting = {
+export type WaitingParty = {
   /** The id of the RSVP. */
   id: string
   pool: Pool
@@ -30,7 +30,7 @@ export type SeatPlan = {
    */
   pools: Readonly<Partial<Record<Pool, { capacity: number | null; taken: number }>>>
   /** The waitlists of all pools, in order. */
-  queue: readonly Waiting[]
+  queue: readonly WaitingParty[]
   /** The number of RSVPs that an organizer still has to approve. They are on no waitlist. */
   unapproved: number
 }
@@ -89,7 +89,7 @@ export function hasGuests({ pools, queue, unapproved }: Pick<SeatPlan, 'pools' |
 }
 
 /** A new party gets seats if enough are free and no waiting party fits them. Otherwise it joins the waitlist. */
-export function admit(plan: SeatPlan, { pool, size }: Pick<Waiting, 'pool' | 'size'>): SeatStatus {
+export function admit(plan: SeatPlan, { pool, size }: Pick<WaitingParty, 'pool' | 'size'>): SeatStatus {
   const free = freeSeats(plan, pool)
   const isWanted = plan.queue.some(
     (waiting) => waiting.pool === pool && waiting.size <= free && waiting.offeredUntil === null,
@@ -98,14 +98,14 @@ export function admit(plan: SeatPlan, { pool, size }: Pick<Waiting, 'pool' | 'si
 }
 
 /** The plan after a new party got seats, or a place at the end of the waitlist. */
-export function withParty(plan: SeatPlan, party: Waiting, status: SeatStatus): SeatPlan {
+export function withParty(plan: SeatPlan, party: WaitingParty, status: SeatStatus): SeatPlan {
   const seats = plan.pools[party.pool]
   if (!seats || status === 'waitlisted') return { ...plan, queue: [...plan.queue, party] }
   return { ...plan, pools: { ...plan.pools, [party.pool]: { ...seats, taken: seats.taken + party.size } } }
 }
 
 /** Admits several parties, one after the other. Returns those that get seats. */
-export function admitInTurn(plan: SeatPlan, parties: readonly Waiting[]): Waiting[] {
+export function admitInTurn(plan: SeatPlan, parties: readonly WaitingParty[]): WaitingParty[] {
   let now = plan
   return parties.filter((party) => {
     const status = admit(now, party)
@@ -131,11 +131,11 @@ export function readmit(
 /** The changes to make to the waitlist now. Each list is in waitlist order. */
 export type Moves = {
   /** Parties that get their seats. */
-  seated: readonly Waiting[]
+  seated: readonly WaitingParty[]
   /** Parties whose seats are held until they accept or the offer expires. */
-  offered: readonly Waiting[]
+  offered: readonly WaitingParty[]
   /** Parties whose offer has expired. */
-  expired: readonly Waiting[]
+  expired: readonly WaitingParty[]
 }
 
 /**
@@ -143,15 +143,15 @@ export type Moves = {
  * @param asking - the RSVPs of guests who are claiming a free or offered seat; they get it at any stage
  */
 export function reconcile(plan: SeatPlan, now: Date, asking: readonly string[] = []): Moves {
-  const moves = { seated: [] as Waiting[], offered: [] as Waiting[], expired: [] as Waiting[] }
+  const moves = { seated: [] as WaitingParty[], offered: [] as WaitingParty[], expired: [] as WaitingParty[] }
   if (!judgeOpen(plan, now).ok) return moves
   const stage = stageOf(plan.startsAt, now)
   const taken = new Map(Object.entries(plan.pools).map(([pool, seats]) => [pool, seats.taken]))
   const take = (pool: Pool, size: number) => taken.set(pool, (taken.get(pool) ?? 0) + size)
-  const fits = ({ pool, size }: Waiting) =>
+  const fits = ({ pool, size }: WaitingParty) =>
     size <= (plan.pools[pool]?.capacity ?? Number.POSITIVE_INFINITY) - (taken.get(pool) ?? 0)
   const waiting = new Set(plan.queue)
-  const seat = (one: Waiting) => {
+  const seat = (one: WaitingParty) => {
     waiting.delete(one)
     moves.seated.push(one)
     if (one.offeredUntil === null) take(one.pool, one.size)

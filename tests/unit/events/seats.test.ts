@@ -11,7 +11,7 @@ import {
   reconcile,
   type SeatPlan,
   stageOf,
-  type Waiting,
+  type WaitingParty,
 } from '#lib/events/seats/rules'
 
 const now = new Date('2026-11-20T12:00:00Z')
@@ -33,7 +33,7 @@ const waitingIn = (...pools: Pool[]) =>
         size: fc.integer({ min: 1, max: 4 }),
         seated: fc.boolean(),
       })
-      .map(({ seated, ...waiting }): Waiting => {
+      .map(({ seated, ...waiting }): WaitingParty => {
         const other = pools.find((pool) => pool !== waiting.pool) ?? null
         return { ...waiting, from: seated ? other : null, offeredUntil: null }
       }),
@@ -72,7 +72,7 @@ const plans: fc.Arbitrary<SeatPlan> = fc.oneof(
 )
 
 /** The plan after these guests got their seats. */
-function settled(plan: SeatPlan, moved: readonly Waiting[]): SeatPlan {
+function settled(plan: SeatPlan, moved: readonly WaitingParty[]): SeatPlan {
   const change = (pool: Pool) =>
     moved.reduce((sum, { pool: to, from, size }) => sum + (to === pool ? size : 0) - (from === pool ? size : 0), 0)
   const pools = Object.fromEntries(
@@ -192,10 +192,10 @@ it('give a switch away in turn: the first whom the seats of either kind fit goes
 })
 
 describe('on the last day', () => {
-  const waits = (id: string, size = 1, offeredUntil: Date | null = null): Waiting => ({
+  const waits = (id: string, size = 1, offeredUntil: Date | null = null): WaitingParty => ({
     ...{ id, pool: 'all', size, from: null, offeredUntil },
   })
-  const planAt = (hours: number, taken: number, queue: readonly Waiting[]): SeatPlan => ({
+  const planAt = (hours: number, taken: number, queue: readonly WaitingParty[]): SeatPlan => ({
     ...{ status: 'published', unapproved: 0, startsAt: inHours(hours), overAt: inHours(hours + 1) },
     ...{ pools: { all: { capacity: 4, taken } }, queue },
   })
@@ -266,7 +266,7 @@ describe('on the last day', () => {
   })
 
   it('seats several guests in turn, and lets those on the waitlist go first', () => {
-    const inTurn = (...[taken, queue]: [number, readonly Waiting[]]) =>
+    const inTurn = (...[taken, queue]: [number, readonly WaitingParty[]]) =>
       admitInTurn(planAt(1, taken, queue), [waits('three', 3), waits('two', 2), waits('one'), waits('last')]).map(
         ({ id }) => id,
       )
