@@ -7,7 +7,7 @@ import { unusedSlug } from '#lib/events/commands-slugs'
 import { reminderTimes } from '#lib/events/reminders/rules'
 import { seatSpeakers } from '#lib/events/roles/planned-offers'
 import { approveRsvps, type QueueMails, reconcileSeats, sendSeatOffers } from '#lib/events/seats/commands'
-import { waitlistCloses } from '#lib/events/seats/rules'
+import { waitlistClosesMs } from '#lib/events/seats/rules'
 import { assignModes, dropWishes } from '#lib/events/seats/store-pools'
 import { offerSeats, setSequences } from '#lib/events/seats/store-rsvps'
 import { seatLater } from '#lib/events/series/commands-regulars'
@@ -114,7 +114,7 @@ async function carryOut(tx: Tx, plan: Consequences, now: Date, post: QueueMails)
   if (seats.requeued.length > 0) await store.moveToWaitlistEnd(tx, seats.requeued, now)
   if (seats.withdrawn.length > 0) await offerSeats(tx, seats.withdrawn, null)
   if (seats.shortened.length > 0)
-    await sendSeatOffers(tx, seats.shortened, new Date(+after.startsAt - waitlistCloses), post)
+    await sendSeatOffers(tx, seats.shortened, new Date(+after.startsAt - waitlistClosesMs), post)
   if (plan.opens) await seatSpeakers(tx, eventId)
   if (before.approves && !after.approves) await approveRsvps(tx, eventId, undefined, post)
   await reconcileSeats(tx, eventId, [], { post })

@@ -1,5 +1,5 @@
 import { asAttendedBy } from '#lib/events/rules'
-import { admitInTurn, type Pool, poolOf, reconcile, type SeatPlan, waitlistCloses } from '#lib/events/seats/rules'
+import { admitInTurn, type Pool, poolOf, reconcile, type SeatPlan, waitlistClosesMs } from '#lib/events/seats/rules'
 import type { ChangeContext, EventVersion, Guest } from './rules-situation.ts'
 
 /** What a change does to seats. The lists hold the ids of RSVPs. */
@@ -61,7 +61,7 @@ export function seatChangesOf(
     0,
   )
 
-  const closes = +after.startsAt - waitlistCloses
+  const closes = +after.startsAt - waitlistClosesMs
   const offered = guests.filter(({ offeredUntil }) => offeredUntil !== null)
   const mayOffer = after.status === 'published' && closes > +now
   const held = new Set(offered.filter((guest) => mayOffer && staying.includes(guest) && take(guest)))

@@ -1,6 +1,6 @@
 import { isEndedByOrganizer, type RsvpState } from '#lib/events/guests/rules'
 import { noSuchEvent } from '#lib/events/rules'
-import { waitlistCloses } from '#lib/events/seats/rules'
+import { waitlistClosesMs } from '#lib/events/seats/rules'
 import { fail, ok, type Result } from '#lib/result'
 import { foldText } from '#lib/search/rules-words'
 
@@ -9,7 +9,7 @@ import { foldText } from '#lib/search/rules-words'
  * loses a seat. It has no end, so the list can be completed later. Null for a canceled event or a draft.
  */
 export function doorOpensAt({ status, startsAt }: { status: string; startsAt: Date }): Date | null {
-  return status === 'published' ? new Date(startsAt.getTime() - waitlistCloses) : null
+  return status === 'published' ? new Date(startsAt.getTime() - waitlistClosesMs) : null
 }
 
 /** Checks that the event is published, and close enough to its start to seat people at check-in. */

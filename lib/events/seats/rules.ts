@@ -38,7 +38,7 @@ export type SeatPlan = {
 const hourMs = 3_600_000
 
 /** The waitlist closes this many ms before the start. */
-export const waitlistCloses = 2 * hourMs
+export const waitlistClosesMs = 2 * hourMs
 
 /**
  * What happens to a freed seat. `given`: the next party on the waitlist gets it. `offered`: from 24 hours before the
@@ -47,7 +47,7 @@ export const waitlistCloses = 2 * hourMs
 export function stageOf(startsAt: Date, now: Date): 'given' | 'offered' | 'kept' {
   const left = startsAt.getTime() - now.getTime()
   if (left > 24 * hourMs) return 'given'
-  return left > waitlistCloses ? 'offered' : 'kept'
+  return left > waitlistClosesMs ? 'offered' : 'kept'
 }
 
 /** Whether it is between 10 PM and 8 AM. */
@@ -67,7 +67,7 @@ export function offerDeadline({ startsAt, timeZone }: { startsAt: Date; timeZone
     at += counted || step
     left -= counted
   }
-  return new Date(Math.min(at, startsAt.getTime() - waitlistCloses))
+  return new Date(Math.min(at, startsAt.getTime() - waitlistClosesMs))
 }
 
 /** The pool in which an RSVP has its seat or waits for one. */
