@@ -44,7 +44,7 @@ export const waitlistClosesMs = 2 * hourMs
  * What happens to a freed seat. `given`: the next party on the waitlist gets it. `offered`: from 24 hours before the
  * start, when people may have other plans. `kept`: it stays free from 2 hours before, when no one could come in time.
  */
-export function stageOf(startsAt: Date, now: Date): 'given' | 'offered' | 'kept' {
+export function waitlistStageOf(startsAt: Date, now: Date): 'given' | 'offered' | 'kept' {
   const left = startsAt.getTime() - now.getTime()
   if (left > 24 * hourMs) return 'given'
   return left > waitlistClosesMs ? 'offered' : 'kept'
@@ -124,7 +124,7 @@ export function readmit(
 ): SeatStatus {
   if (rsvp.awaitsApproval) return 'waitlisted'
   const party = { pool: poolOf(event, rsvp.mode), size: 1 + rsvp.plusOnes }
-  const isTheirs = rsvp.cancelledFrom === 'going' && stageOf(plan.startsAt, now) === 'kept'
+  const isTheirs = rsvp.cancelledFrom === 'going' && waitlistStageOf(plan.startsAt, now) === 'kept'
   return isTheirs && party.size <= freeSeats(plan, party.pool) ? 'going' : admit(plan, party)
 }
 
@@ -145,7 +145,7 @@ export type Moves = {
 export function reconcile(plan: SeatPlan, now: Date, asking: readonly string[] = []): Moves {
   const moves = { seated: [] as WaitingParty[], offered: [] as WaitingParty[], expired: [] as WaitingParty[] }
   if (!judgeOpen(plan, now).ok) return moves
-  const stage = stageOf(plan.startsAt, now)
+  const stage = waitlistStageOf(plan.startsAt, now)
   const taken = new Map(Object.entries(plan.pools).map(([pool, seats]) => [pool, seats.taken]))
   const take = (pool: Pool, size: number) => taken.set(pool, (taken.get(pool) ?? 0) + size)
   const fits = ({ pool, size }: WaitingParty) =>

@@ -10,8 +10,8 @@ import {
   readmit,
   reconcile,
   type SeatPlan,
-  stageOf,
   type WaitingParty,
+  waitlistStageOf,
 } from '#lib/events/seats/rules'
 
 const now = new Date('2026-11-20T12:00:00Z')
@@ -210,7 +210,9 @@ describe('on the last day', () => {
     [2.1, 'offered'],
     [2, 'kept'],
     [-1, 'kept'],
-  ])('%d hours before the start, a seat is %s', (hours, stage) => expect(stageOf(inHours(hours), now)).toBe(stage))
+  ])('%d hours before the start, a seat is %s', (hours, stage) =>
+    expect(waitlistStageOf(inHours(hours), now)).toBe(stage),
+  )
 
   it('offers free seats for 4 hours, or until 2 hours before the start', () => {
     const deadline = (at: string, startsAt: string, timeZone = 'UTC') =>
