@@ -5,7 +5,7 @@ import { judgeInTime, judgeOpen, judgeParty, judgeReturn, nextSequence } from '#
 import { type Answer, type AnswerFields, judgeAnswers, questionsOf } from '#lib/events/rules-questions'
 import type { SeatMode } from '#lib/events/schema'
 import type { LockedSeats } from '#lib/events/seats/commands'
-import { admit, poolOf, type SeatStatus, withParty } from '#lib/events/seats/rules'
+import { decideSeatStatus, poolOf, type SeatStatus, withParty } from '#lib/events/seats/rules'
 import { createRsvps, findRsvps, type NewRsvp } from '#lib/events/store'
 import { enqueueMails, mailsLastHour, type PlainMail } from '#lib/mail/outbox'
 import { ok, type Result } from '#lib/result'
@@ -128,7 +128,7 @@ function judgeSeat(
   if (!allowed.ok) return allowed
   const mode = event.separateSeats ? (guest.mode ?? 'in-person') : null
   const awaitsApproval = event.approves && !guest.approved
-  const status = awaitsApproval ? 'waitlisted' : admit(plan, partyOf(event, { mode, plusOnes }))
+  const status = awaitsApproval ? 'waitlisted' : decideSeatStatus(plan, partyOf(event, { mode, plusOnes }))
   const last = known?.sequence ?? -1
   const sequence = status === 'going' && !why.later ? nextSequence(last, event.sequence) : last
   return ok({ status, sequence, mode, plusOnes, awaitsApproval, invitationDue: why.later ?? false })

@@ -4,7 +4,7 @@ import { judgeInTime, judgeOpen, judgeParty, judgeReturn } from '#lib/events/rul
 import { type Answer, type AnswerFields, judgeAnswers, questionsOf } from '#lib/events/rules-questions'
 import type { SeatMode } from '#lib/events/schema'
 import { reconcileSeats } from '#lib/events/seats/commands'
-import { admit, poolOf } from '#lib/events/seats/rules'
+import { decideSeatStatus, poolOf } from '#lib/events/seats/rules'
 import { dropWish, setPlusOnes, wantMode } from '#lib/events/seats/store-pools'
 import { mailsLastHour } from '#lib/mail/outbox'
 import { fail, ok, type Result } from '#lib/result'
@@ -37,7 +37,7 @@ export async function switchModeByLink(
     return ok(null)
   }
   if (rsvp.wantedMode === mode) return ok(null)
-  const isFree = admit(plan, { pool, size: 1 + rsvp.plusOnes }) === 'going'
+  const isFree = decideSeatStatus(plan, { pool, size: 1 + rsvp.plusOnes }) === 'going'
   if (!wait && !isFree && !rsvp.awaitsApproval) return full(rsvp.status === 'going', mode)
   // Rate-limited, because each switch sends an email.
   const often = judgeReturn(await mailsLastHour(tx, 'rsvp-seated', email))
@@ -98,7 +98,7 @@ export async function changePlusOnes(tx: Tx, text: string, plusOnes: number): Pr
     ...(rsvp.status === 'going' ? [rsvp.mode] : []),
     ...(rsvp.offeredUntil ? [rsvp.wantedMode ?? rsvp.mode] : []),
   ]
-  if (more > 0 && held.some((mode) => admit(plan, { pool: poolOf(event, mode), size: more }) !== 'going'))
+  if (more > 0 && held.some((mode) => decideSeatStatus(plan, { pool: poolOf(event, mode), size: more }) !== 'going'))
     return fail('conflict', 'seats-taken', 'There aren’t enough free seats. You still have yours.')
   await setPlusOnes(tx, rsvp.id, plusOnes)
   await reconcileSeats(tx, event.id)

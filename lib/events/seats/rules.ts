@@ -89,7 +89,7 @@ export function hasGuests({ pools, queue, unapproved }: Pick<SeatPlan, 'pools' |
 }
 
 /** A new party gets seats if enough are free and no waiting party fits them. Otherwise it joins the waitlist. */
-export function admit(plan: SeatPlan, { pool, size }: Pick<WaitingParty, 'pool' | 'size'>): SeatStatus {
+export function decideSeatStatus(plan: SeatPlan, { pool, size }: Pick<WaitingParty, 'pool' | 'size'>): SeatStatus {
   const free = freeSeats(plan, pool)
   const isWanted = plan.queue.some(
     (waiting) => waiting.pool === pool && waiting.size <= free && waiting.offeredUntil === null,
@@ -108,7 +108,7 @@ export function withParty(plan: SeatPlan, party: WaitingParty, status: SeatStatu
 export function admitInTurn(plan: SeatPlan, parties: readonly WaitingParty[]): WaitingParty[] {
   let now = plan
   return parties.filter((party) => {
-    const status = admit(now, party)
+    const status = decideSeatStatus(now, party)
     now = withParty(now, party, status)
     return status === 'going'
   })
@@ -125,7 +125,7 @@ export function readmit(
   if (rsvp.awaitsApproval) return 'waitlisted'
   const party = { pool: poolOf(event, rsvp.mode), size: 1 + rsvp.plusOnes }
   const isTheirs = rsvp.cancelledFrom === 'going' && waitlistStageOf(plan.startsAt, now) === 'kept'
-  return isTheirs && party.size <= freeSeats(plan, party.pool) ? 'going' : admit(plan, party)
+  return isTheirs && party.size <= freeSeats(plan, party.pool) ? 'going' : decideSeatStatus(plan, party)
 }
 
 /** The changes to make to the waitlist now. Each list is in waitlist order. */

@@ -1,6 +1,6 @@
 import type { Tx } from '#lib/db/client'
 import { judgeInTime, judgeOpen, noSuchEvent } from '#lib/events/rules'
-import { admit, freeSeats, poolOf } from '#lib/events/seats/rules'
+import { decideSeatStatus, freeSeats, poolOf } from '#lib/events/seats/rules'
 import { lockSeats, readSeats } from '#lib/events/store'
 import type { ImportOptions } from '#lib/import/schema'
 import type { Progress } from '#lib/import/view'
@@ -60,7 +60,11 @@ async function destinationOf(tx: Tx, options: ImportOptions): Promise<Result<Des
   }
   if (!open.ok) return ok({ target: 'past-guests', mode })
   const pool = poolOf(event, mode)
-  return ok({ target: 'guests', mode, free: admit(plan, { pool, size: 1 }) === 'going' ? freeSeats(plan, pool) : 0 })
+  return ok({
+    target: 'guests',
+    mode,
+    free: decideSeatStatus(plan, { pool, size: 1 }) === 'going' ? freeSeats(plan, pool) : 0,
+  })
 }
 
 async function write(tx: Tx, people: Entry[], options: ImportOptions, mode: string | null): Promise<void> {

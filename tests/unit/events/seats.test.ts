@@ -2,8 +2,8 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { judgeOpen } from '#lib/events/rules'
 import {
-  admit,
   admitInTurn,
+  decideSeatStatus,
   freeSeats,
   offerDeadline,
   type Pool,
@@ -137,7 +137,7 @@ describe('seats', () => {
         for (const pool of Object.keys(plan.pools) as Pool[]) {
           const free = freeSeats(plan, pool)
           const first = plan.queue.find((waiting) => waiting.pool === pool && waiting.size <= free)
-          expect(admit(plan, { pool, size }) === 'going').toBe(size <= free && !first)
+          expect(decideSeatStatus(plan, { pool, size }) === 'going').toBe(size <= free && !first)
         }
       }),
     )
@@ -154,7 +154,7 @@ describe('seats', () => {
         for (const [index, act] of acts.entries()) {
           if (act === 'come') {
             const guest = { id: String(index), pool: 'all' as const, size: 1, from: null, offeredUntil: null }
-            if (admit(plan, guest) === 'going') add(1)
+            if (decideSeatStatus(plan, guest) === 'going') add(1)
             else plan = { ...plan, queue: [...plan.queue, guest] }
           }
           if (act === 'leave' && freeSeats(plan, 'all') < capacity) add(-1)
@@ -278,7 +278,9 @@ describe('on the last day', () => {
   })
 
   it('lets new guests have free seats that fit no one who waits', () => {
-    expect(admit(planAt(1, 3, [waits('held', 1, inHours(1)), waits('two', 2)]), { pool: 'all', size: 1 })).toBe('going')
-    expect(admit(planAt(1, 3, [waits('one')]), { pool: 'all', size: 1 })).toBe('waitlisted')
+    expect(
+      decideSeatStatus(planAt(1, 3, [waits('held', 1, inHours(1)), waits('two', 2)]), { pool: 'all', size: 1 }),
+    ).toBe('going')
+    expect(decideSeatStatus(planAt(1, 3, [waits('one')]), { pool: 'all', size: 1 })).toBe('waitlisted')
   })
 })
