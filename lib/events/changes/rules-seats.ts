@@ -1,5 +1,5 @@
 import { asAttendedBy } from '#lib/events/rules'
-import { admitInTurn, type Pool, poolOf, reconcile, type SeatPlan, waitlistClosesMs } from '#lib/events/seats/rules'
+import { admitInOrder, type Pool, poolOf, reconcile, type SeatPlan, waitlistClosesMs } from '#lib/events/seats/rules'
 import type { ChangeContext, EventVersion, Guest } from './rules-situation.ts'
 
 /** What a change does to seats. The lists hold the ids of RSVPs. */
@@ -83,7 +83,7 @@ export function seatChangesOf(
   })
   const inLine = [...staying.filter(({ status, wantedMode }) => status !== 'going' || wantedMode), ...requeued]
   const plan = { ...after, pools, queue: inLine.filter((guest) => !guest.awaitsApproval).map(partyOf), unapproved: 0 }
-  const admitted = idsOf(admitInTurn(plan, approved.map(partyOf)))
+  const admitted = idsOf(admitInOrder(plan, approved.map(partyOf)))
   const queue = inLine.filter((guest) => !guest.awaitsApproval || approved.length > 0).map(partyOf)
   const moves = reconcile({ ...plan, queue }, now, admitted)
   return {

@@ -6,7 +6,7 @@ import * as store from '#lib/events/store'
 import { enqueueJob } from '#lib/jobs/queue'
 import type { PlainMail } from '#lib/mail/outbox'
 import { enqueueMails } from '#lib/mail/outbox'
-import { admitInTurn, offerDeadline, reconcile, type WaitingParty } from './rules.ts'
+import { admitInOrder, offerDeadline, reconcile, type WaitingParty } from './rules.ts'
 import { markApproved } from './store-pools.ts'
 import { endOffers, offerSeats, readExpected, seatWaiting } from './store-rsvps.ts'
 
@@ -63,7 +63,7 @@ export async function approveRsvps(
   const { queue } = seats.plan
   const isNew = ({ id }: WaitingParty) => approved.includes(id)
   const others = { ...seats.plan, queue: queue.filter((one) => !isNew(one)) }
-  await reconcileSeats(tx, eventId, idsOf(admitInTurn(others, queue.filter(isNew))), { approved, post })
+  await reconcileSeats(tx, eventId, idsOf(admitInOrder(others, queue.filter(isNew))), { approved, post })
   const rsvps = await readExpected(tx, approved)
   await releaseHeldTopics(tx, rsvps)
   const waiting = rsvps.filter(({ status, offeredUntil }) => status === 'waitlisted' && offeredUntil === null)

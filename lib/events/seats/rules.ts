@@ -105,7 +105,7 @@ export function withParty(plan: SeatPlan, party: WaitingParty, status: SeatStatu
 }
 
 /** Admits several parties, one after the other. Returns those that get seats. */
-export function admitInTurn(plan: SeatPlan, parties: readonly WaitingParty[]): WaitingParty[] {
+export function admitInOrder(plan: SeatPlan, parties: readonly WaitingParty[]): WaitingParty[] {
   let now = plan
   return parties.filter((party) => {
     const status = decideSeatStatus(now, party)

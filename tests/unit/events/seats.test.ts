@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { judgeOpen } from '#lib/events/rules'
 import {
-  admitInTurn,
+  admitInOrder,
   decideSeatStatus,
   freeSeats,
   offerDeadline,
@@ -269,7 +269,7 @@ describe('on the last day', () => {
 
   it('seats several guests in turn, and lets those on the waitlist go first', () => {
     const inTurn = (...[taken, queue]: [number, readonly WaitingParty[]]) =>
-      admitInTurn(planAt(1, taken, queue), [waits('three', 3), waits('two', 2), waits('one'), waits('last')]).map(
+      admitInOrder(planAt(1, taken, queue), [waits('three', 3), waits('two', 2), waits('one'), waits('last')]).map(
         ({ id }) => id,
       )
     expect(inTurn(2, [])).toEqual(['two'])
