@@ -17,7 +17,7 @@ import {
 import { type AnswerFields, judgeAnswers, questionsOf, sawQuestions } from '#lib/events/rules-questions'
 import type { SeatMode } from '#lib/events/schema'
 import { type LockedSeats, reconcileSeats } from '#lib/events/seats/commands'
-import { readmit } from '#lib/events/seats/rules'
+import { statusAfterUndo } from '#lib/events/seats/rules'
 import * as store from '#lib/events/store'
 import { newId } from '#lib/ids'
 import { enqueueMail } from '#lib/mail/outbox'
@@ -208,7 +208,7 @@ async function undoLocked(
   if (!open.ok) return open
   const back = await checkRejoinLimit(tx, email)
   if (!back.ok) return back
-  const status = readmit(seats, rsvp)
+  const status = statusAfterUndo(seats, rsvp)
   const sequence = status === 'going' ? nextSequence(rsvp.sequence, seats.event.sequence) : rsvp.sequence
   const atHead = status === 'waitlisted' && rsvp.cancelledFrom !== 'waitlisted'
   const queuedAt = atHead ? { queuedAt: await headOfQueue(tx, seats.event.id, seats.now) } : {}

@@ -2,7 +2,7 @@ import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import type { Rsvp } from '#lib/db/generated/client'
 import { rolesToRestore } from '#lib/events/roles/store'
-import { readmit } from '#lib/events/seats/rules'
+import { statusAfterUndo } from '#lib/events/seats/rules'
 import { findRsvp, readSeats } from '#lib/events/store'
 import type { EventPageView } from '#lib/events/view'
 import type { UndoView } from './view-undo.ts'
@@ -13,7 +13,7 @@ export async function readUndo(rsvp: Rsvp): Promise<UndoView | null> {
   const seats = await readSeats(db(), rsvp.eventId)
   if (!seats) return null
   const from = rsvp.awaitsApproval ? 'approval' : rsvp.cancelledFrom === 'waitlisted' ? 'waitlist' : 'seat'
-  const seat = readmit(seats, rsvp) === 'going'
+  const seat = statusAfterUndo(seats, rsvp) === 'going'
   const roles = seat || from !== 'seat' ? await rolesToRestore(db(), seats.event, rsvp) : []
   // A claim to moderate is restored too, but isn't listed, since no organizer has accepted it.
   return { from, seat, roles: roles.filter((role) => role !== 'moderator') }

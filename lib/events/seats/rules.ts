@@ -118,7 +118,7 @@ export function admitInOrder(plan: SeatPlan, parties: readonly WaitingParty[]): 
  * The status after undoing a cancellation. The guest gets their seats back if they are free and no waiting party fits
  * them. In the last 2 hours the waitlist is closed, so waiting parties are ignored.
  */
-export function readmit(
+export function statusAfterUndo(
   { event, plan, now }: { event: { separateSeats: boolean }; plan: SeatPlan; now: Date },
   rsvp: { mode: string | null; plusOnes: number; awaitsApproval: boolean; cancelledFrom: string | null },
 ): SeatStatus {

@@ -7,9 +7,9 @@ import {
   freeSeats,
   offerDeadline,
   type Pool,
-  readmit,
   reconcile,
   type SeatPlan,
+  statusAfterUndo,
   type WaitingParty,
   waitlistStageOf,
 } from '#lib/events/seats/rules'
@@ -259,7 +259,7 @@ describe('on the last day', () => {
   it('gives seats back on undo in the last 2 hours, even while someone waits', () => {
     const back = (hours: number, taken: number, change: object = {}) => {
       const rsvp = { mode: null, plusOnes: 1, awaitsApproval: false, cancelledFrom: 'going', ...change }
-      return readmit({ event: { separateSeats: false }, plan: planAt(hours, taken, [waits('one')]), now }, rsvp)
+      return statusAfterUndo({ event: { separateSeats: false }, plan: planAt(hours, taken, [waits('one')]), now }, rsvp)
     }
     expect([back(2, 2), back(2, 3), back(3, 2)]).toEqual(['going', 'waitlisted', 'waitlisted'])
     expect(back(2, 2, { cancelledFrom: 'waitlisted' })).toBe('waitlisted')
