@@ -129,7 +129,7 @@ export function statusAfterUndo(
 }
 
 /** The changes to make to the waitlist now. Each list is in waitlist order. */
-export type Moves = {
+export type WaitlistMoves = {
   /** Parties that get their seats. */
   seated: readonly WaitingParty[]
   /** Parties whose seats are held until they accept or the offer expires. */
@@ -142,7 +142,7 @@ export type Moves = {
  * Computes who advances from the waitlist now: always the first party that fits the free seats.
  * @param asking - the RSVPs of guests who are claiming a free or offered seat; they get it at any stage
  */
-export function reconcile(plan: SeatPlan, now: Date, asking: readonly string[] = []): Moves {
+export function reconcile(plan: SeatPlan, now: Date, asking: readonly string[] = []): WaitlistMoves {
   const moves = { seated: [] as WaitingParty[], offered: [] as WaitingParty[], expired: [] as WaitingParty[] }
   if (!judgeOpen(plan, now).ok) return moves
   const stage = waitlistStageOf(plan.startsAt, now)
