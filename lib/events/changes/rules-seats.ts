@@ -1,5 +1,12 @@
 import { asAttendedBy } from '#lib/events/rules'
-import { admitInOrder, type Pool, poolOf, reconcile, type SeatPlan, waitlistClosesMs } from '#lib/events/seats/rules'
+import {
+  admitInOrder,
+  type Pool,
+  planWaitlistMoves,
+  poolOf,
+  type SeatPlan,
+  waitlistClosesMs,
+} from '#lib/events/seats/rules'
 import type { ChangeContext, EventVersion, Guest } from './rules-situation.ts'
 
 /** What a change does to seats. The lists hold the ids of RSVPs. */
@@ -85,7 +92,7 @@ export function seatChangesOf(
   const plan = { ...after, pools, queue: inLine.filter((guest) => !guest.awaitsApproval).map(partyOf), unapproved: 0 }
   const admitted = idsOf(admitInOrder(plan, approved.map(partyOf)))
   const queue = inLine.filter((guest) => !guest.awaitsApproval || approved.length > 0).map(partyOf)
-  const moves = reconcile({ ...plan, queue }, now, admitted)
+  const moves = planWaitlistMoves({ ...plan, queue }, now, admitted)
   return {
     unseated: idsOf(unseated),
     requeued: idsOf(requeued),

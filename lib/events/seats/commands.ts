@@ -6,7 +6,7 @@ import * as store from '#lib/events/store'
 import { enqueueJob } from '#lib/jobs/queue'
 import type { PlainMail } from '#lib/mail/outbox'
 import { enqueueMails } from '#lib/mail/outbox'
-import { admitInOrder, offerDeadline, reconcile, type WaitingParty } from './rules.ts'
+import { admitInOrder, offerDeadline, planWaitlistMoves, type WaitingParty } from './rules.ts'
 import { markApproved } from './store-pools.ts'
 import { endOffers, offerSeats, readExpected, seatWaiting } from './store-rsvps.ts'
 
@@ -35,7 +35,7 @@ export async function reconcileSeats(
   // Stop once the event is over or canceled. Otherwise an open offer would requeue the job below in an endless loop.
   if (!seats || !judgeOpen(seats.plan, seats.now).ok) return
   const { event, plan, now } = seats
-  const { seated, offered, expired } = reconcile(plan, now, asking)
+  const { seated, offered, expired } = planWaitlistMoves(plan, now, asking)
   if (expired.length > 0) await endWaits(tx, idsOf(expired), now, post)
   if (seated.length > 0) await giveSeats(tx, event, idsOf(seated), approved, post)
   const deadline = offerDeadline(event, now)

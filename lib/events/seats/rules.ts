@@ -142,7 +142,7 @@ export type WaitlistMoves = {
  * Computes who advances from the waitlist now: always the first party that fits the free seats.
  * @param asking - the RSVPs of guests who are claiming a free or offered seat; they get it at any stage
  */
-export function reconcile(plan: SeatPlan, now: Date, asking: readonly string[] = []): WaitlistMoves {
+export function planWaitlistMoves(plan: SeatPlan, now: Date, asking: readonly string[] = []): WaitlistMoves {
   const moves = { seated: [] as WaitingParty[], offered: [] as WaitingParty[], expired: [] as WaitingParty[] }
   if (!judgeOpen(plan, now).ok) return moves
   const stage = waitlistStageOf(plan.startsAt, now)

@@ -7,7 +7,7 @@ import {
   freeSeats,
   offerDeadline,
   type Pool,
-  reconcile,
+  planWaitlistMoves,
   type SeatPlan,
   statusAfterUndo,
   type WaitingParty,
@@ -91,7 +91,7 @@ describe('seats', () => {
   it('never exceed the capacity', () => {
     fc.assert(
       fc.property(plans, (plan) => {
-        const after = Object.values(settled(plan, reconcile(plan, now).seated).pools)
+        const after = Object.values(settled(plan, planWaitlistMoves(plan, now).seated).pools)
         for (const [at, limit] of limits(plan).entries()) expect(after[at]?.taken).toBeLessThanOrEqual(limit)
       }),
     )
@@ -100,7 +100,7 @@ describe('seats', () => {
   it('are assigned idempotently', () => {
     fc.assert(
       fc.property(plans, (plan) => {
-        expect(reconcile(settled(plan, reconcile(plan, now).seated), now).seated).toEqual([])
+        expect(planWaitlistMoves(settled(plan, planWaitlistMoves(plan, now).seated), now).seated).toEqual([])
       }),
     )
   })
@@ -108,7 +108,7 @@ describe('seats', () => {
   it('never stay free while someone waits whom they fit', () => {
     fc.assert(
       fc.property(plans, (plan) => {
-        const moved = reconcile(plan, now).seated
+        const moved = planWaitlistMoves(plan, now).seated
         const next = settled(plan, moved)
         if (judgeOpen(plan, now).ok)
           expect(next.queue.filter(({ pool, size }) => size <= freeSeats(next, pool))).toEqual([])
@@ -121,7 +121,7 @@ describe('seats', () => {
     fc.assert(
       fc.property(plans, (plan) => {
         const alone = { ...plan, queue: plan.queue.map((waiting) => ({ ...waiting, size: 1, from: null })) }
-        const moved = reconcile(alone, now).seated
+        const moved = planWaitlistMoves(alone, now).seated
         for (const pool of Object.keys(plan.pools)) {
           const queue = alone.queue.filter((waiting) => waiting.pool === pool)
           const seated = moved.filter((waiting) => waiting.pool === pool)
@@ -158,7 +158,7 @@ describe('seats', () => {
             else plan = { ...plan, queue: [...plan.queue, guest] }
           }
           if (act === 'leave' && freeSeats(plan, 'all') < capacity) add(-1)
-          plan = settled(plan, reconcile(plan, now).seated)
+          plan = settled(plan, planWaitlistMoves(plan, now).seated)
           const free = freeSeats(plan, 'all')
           expect(free).toBeLessThanOrEqual(capacity)
           expect(plan.pools.all?.taken).toBeLessThanOrEqual(capacity)
@@ -188,7 +188,7 @@ it('give a switch away in turn: the first whom the seats of either kind fit goes
       waits('last', 'in-person', 1),
     ],
   }
-  expect(reconcile(plan, now).seated.map(({ id }) => id)).toEqual(['switch', 'first'])
+  expect(planWaitlistMoves(plan, now).seated.map(({ id }) => id)).toEqual(['switch', 'first'])
 })
 
 describe('on the last day', () => {
@@ -200,7 +200,7 @@ describe('on the last day', () => {
     ...{ pools: { all: { capacity: 4, taken } }, queue },
   })
   const movesAt = (...plan: Parameters<typeof planAt>) => {
-    const moves = reconcile(planAt(...plan), now)
+    const moves = planWaitlistMoves(planAt(...plan), now)
     return Object.fromEntries(Object.entries(moves).map(([what, who]) => [what, who.map(({ id }) => id).join(' ')]))
   }
 
@@ -250,7 +250,7 @@ describe('on the last day', () => {
   it('gives seats to guests who ask for what is free or offered to them', () => {
     const queue = [waits('held', 2, inHours(1)), waits('three', 3), waits('asks')]
     const askedBy = (id: string, hours: number) =>
-      reconcile(planAt(hours, 3, queue), now, [id]).seated.map((one) => one.id)
+      planWaitlistMoves(planAt(hours, 3, queue), now, [id]).seated.map((one) => one.id)
     expect([askedBy('held', 20), askedBy('asks', 20), askedBy('asks', 1), askedBy('three', 20)]).toEqual([
       ...[['held'], ['asks'], ['asks'], []],
     ])
