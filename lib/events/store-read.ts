@@ -8,7 +8,7 @@ import type { RsvpState } from '#lib/events/guests/rules'
 import { guestStateSql, onWaitlistSql } from '#lib/events/guests/store-state'
 import type { DeskGuest } from '#lib/events/guests/view'
 import { coverJson, generatedCoverJson } from '#lib/events/pictures/store'
-import { isAhead, isOffered, people, peopleWhere, poolsJson, totalSeats } from '#lib/events/seats/store-pools'
+import { headcount, isAhead, isOffered, peopleWhere, poolsJson, totalSeats } from '#lib/events/seats/store-pools'
 import { type Answer, questionsOf } from './rules-questions.ts'
 import type { SeatMode } from './schema.ts'
 import { pick, publicSettings } from './schema-settings.ts'
@@ -53,9 +53,9 @@ const columns = Prisma.sql`
   e."startTime", e."place", ${totalSeats} AS "capacity", ${poolsJson} AS "pools", ${attendanceCount} AS "came", e."sequence", e."links",
   ${coverJson} AS "cover", ${generatedCoverJson} AS "generatedCover",
   ${settingColumns}, ${rsvpsUntil} AS "rsvpsUntil",
-  (SELECT ${people} FROM "Rsvp" q WHERE q."eventId" = e."id" AND q."status" = 'going') + ${walkIns} AS "going",
-  (SELECT ${people} FROM "Rsvp" q WHERE q."eventId" = e."id" AND ${onWaitlistSql('q')}) AS "waiting",
-  (SELECT ${people} FROM "Rsvp" q WHERE q."eventId" = e."id" AND ${isOffered}) AS "offered",
+  (SELECT ${headcount} FROM "Rsvp" q WHERE q."eventId" = e."id" AND q."status" = 'going') + ${walkIns} AS "going",
+  (SELECT ${headcount} FROM "Rsvp" q WHERE q."eventId" = e."id" AND ${onWaitlistSql('q')}) AS "waiting",
+  (SELECT ${headcount} FROM "Rsvp" q WHERE q."eventId" = e."id" AND ${isOffered}) AS "offered",
   EXISTS (SELECT 1 FROM "Notes" n WHERE n."eventId" = e."id" AND n."status" = 'published') AS "hasNotes"`
 
 const pageColumns = (

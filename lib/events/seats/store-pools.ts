@@ -17,7 +17,7 @@ export const isAhead: Prisma.Sql = Prisma.sql`q."eventId" = e."id" AND ${isWaiti
   AND (q."queuedAt", q."id") <= (mine."queuedAt", mine."id")`
 
 /** SQL: the number of people in the RSVPs `q`, including plus-ones. */
-export const people: Prisma.Sql = Prisma.sql`coalesce(sum(1 + q."plusOnes"), 0)::int`
+export const headcount: Prisma.Sql = Prisma.sql`coalesce(sum(1 + q."plusOnes"), 0)::int`
 
 /** SQL: the number of people, including plus-ones, in the RSVPs `q` that match the condition. */
 export const peopleWhere = (condition: Prisma.Sql): Prisma.Sql =>
