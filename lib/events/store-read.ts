@@ -8,7 +8,7 @@ import type { RsvpState } from '#lib/events/guests/rules'
 import { guestStateSql, onWaitlistSql } from '#lib/events/guests/store-state'
 import type { DeskGuest } from '#lib/events/guests/view'
 import { coverJson, generatedCoverJson } from '#lib/events/pictures/store'
-import { headcount, isAhead, isOffered, peopleWhere, poolsJson, totalSeats } from '#lib/events/seats/store-pools'
+import { headcount, headcountWhere, isAhead, isOffered, poolsJson, totalSeats } from '#lib/events/seats/store-pools'
 import { type Answer, questionsOf } from './rules-questions.ts'
 import type { SeatMode } from './schema.ts'
 import { pick, publicSettings } from './schema-settings.ts'
@@ -224,9 +224,9 @@ export async function readEventsJson(which: {
       'cover', ${coverJson}, 'generatedCover', ${generatedCoverJson})::text AS "json"
       FROM "Event" e
       LEFT JOIN LATERAL (
-        SELECT ${peopleWhere(Prisma.sql`q."status" = 'going'`)} AS "going",
-          ${peopleWhere(onWaitlistSql('q'))} AS "waiting",
-          ${peopleWhere(isOffered)} AS "offered"
+        SELECT ${headcountWhere(Prisma.sql`q."status" = 'going'`)} AS "going",
+          ${headcountWhere(onWaitlistSql('q'))} AS "waiting",
+          ${headcountWhere(isOffered)} AS "offered"
           FROM "Rsvp" q WHERE q."eventId" = e."id") r ON true
       LEFT JOIN "Notes" n ON n."eventId" = e."id" AND n."status" = 'published'
      WHERE ${conditionOf({ ahead: null, drafts: which.drafts })} ${after}

@@ -20,7 +20,7 @@ export const isAhead: Prisma.Sql = Prisma.sql`q."eventId" = e."id" AND ${isWaiti
 export const headcount: Prisma.Sql = Prisma.sql`coalesce(sum(1 + q."plusOnes"), 0)::int`
 
 /** SQL: the number of people, including plus-ones, in the RSVPs `q` that match the condition. */
-export const peopleWhere = (condition: Prisma.Sql): Prisma.Sql =>
+export const headcountWhere = (condition: Prisma.Sql): Prisma.Sql =>
   Prisma.sql`coalesce(sum(1 + q."plusOnes") FILTER (WHERE ${condition}), 0)::int`
 
 const inPool = (mode: SeatMode, column: Prisma.Sql) =>
@@ -29,10 +29,10 @@ const inPool = (mode: SeatMode, column: Prisma.Sql) =>
 const wanted = Prisma.sql`coalesce(q."wantedMode", q."mode")`
 
 const seatsIn = (mode: SeatMode, capacity: Prisma.Sql) => Prisma.sql`json_build_object('capacity', ${capacity},
-  'offered', ${peopleWhere(Prisma.sql`${isOffered} AND ${inPool(mode, wanted)}`)},
-  'going', ${peopleWhere(Prisma.sql`q."status" = 'going' AND ${inPool(mode, Prisma.sql`q."mode"`)}`)}
+  'offered', ${headcountWhere(Prisma.sql`${isOffered} AND ${inPool(mode, wanted)}`)},
+  'going', ${headcountWhere(Prisma.sql`q."status" = 'going' AND ${inPool(mode, Prisma.sql`q."mode"`)}`)}
     + ${mode === 'online' ? 0 : walkIns},
-  'waiting', ${peopleWhere(Prisma.sql`${isWaiting} AND ${inPool(mode, wanted)}`)})`
+  'waiting', ${headcountWhere(Prisma.sql`${isWaiting} AND ${inPool(mode, wanted)}`)})`
 
 /** In SQL: the seats in person and online of the event `e` as JSON; null if it does not separate them. */
 export const poolsJson: Prisma.Sql = Prisma.sql`CASE WHEN e."separateSeats" THEN (
