@@ -8,7 +8,14 @@ import type { RsvpState } from '#lib/events/guests/rules'
 import { guestStateSql, onWaitlistSql } from '#lib/events/guests/store-state'
 import type { DeskGuest } from '#lib/events/guests/view'
 import { coverJson, generatedCoverJson } from '#lib/events/pictures/store'
-import { headcount, headcountWhere, isAhead, isOffered, poolsJson, totalSeats } from '#lib/events/seats/store-pools'
+import {
+  headcount,
+  headcountWhere,
+  isAheadOnWaitlist,
+  isOffered,
+  poolsJson,
+  totalSeats,
+} from '#lib/events/seats/store-pools'
 import { type Answer, questionsOf } from './rules-questions.ts'
 import type { SeatMode } from './schema.ts'
 import { pick, publicSettings } from './schema-settings.ts'
@@ -66,7 +73,7 @@ const pageColumns = (
   CASE WHEN e."separateSeats" THEN coalesce(mine."mode", 'in-person') END AS "mine_mode", mine."wantedMode" AS "mine_wanted",
   mine."plusOnes" AS "mine_plus_ones", mine."offeredUntil" AS "mine_offered_until",
   CASE WHEN ${onWaitlistSql('mine')} OR mine."wantedMode" IS NOT NULL
-    THEN (SELECT count(*)::int FROM "Rsvp" q WHERE ${isAhead}) END AS "place_in_queue",
+    THEN (SELECT count(*)::int FROM "Rsvp" q WHERE ${isAheadOnWaitlist}) END AS "place_in_queue",
   coalesce(${rsvpsUntil} <= clock_timestamp(), false) AS "rsvpsClosed",
   EXISTS (SELECT 1 FROM "EventModerator" m WHERE m."eventId" = e."id" AND m."personId" = ${personId}::uuid) AS "moderates",
   e."seriesId", EXISTS (SELECT 1 FROM "SeriesRegular" g

@@ -11,7 +11,7 @@ export const isWaiting: Prisma.Sql = Prisma.sql`(${onWaitlistSql('q')} OR q."wan
 export const isOffered: Prisma.Sql = Prisma.sql`q."offeredUntil" IS NOT NULL`
 
 /** SQL: whether RSVP `q` is on the same waitlist of event `e` as the RSVP `mine`, at or before its position. */
-export const isAhead: Prisma.Sql = Prisma.sql`q."eventId" = e."id" AND ${isWaiting}
+export const isAheadOnWaitlist: Prisma.Sql = Prisma.sql`q."eventId" = e."id" AND ${isWaiting}
   AND (NOT e."separateSeats"
     OR coalesce(q."wantedMode", q."mode", 'in-person') = coalesce(mine."wantedMode", mine."mode", 'in-person'))
   AND (q."queuedAt", q."id") <= (mine."queuedAt", mine."id")`
