@@ -5,7 +5,7 @@ import { type Answer, type AnswerFields, judgeAnswers, questionsOf } from '#lib/
 import type { SeatMode } from '#lib/events/schema'
 import { reconcileSeats } from '#lib/events/seats/commands'
 import { decideSeatStatus, poolOf } from '#lib/events/seats/rules'
-import { dropWish, setPlusOnes, wantMode } from '#lib/events/seats/store-pools'
+import { dropWish, requestModeSwitch, setPlusOnes } from '#lib/events/seats/store-pools'
 import { mailsLastHour } from '#lib/mail/outbox'
 import { fail, ok, type Result } from '#lib/result'
 import { lockRsvpByLink } from './commands.ts'
@@ -42,7 +42,7 @@ export async function switchModeByLink(
   // Rate-limited, because each switch sends an email.
   const often = judgeReturn(await mailsLastHour(tx, 'rsvp-seated', email))
   if (!often.ok) return often
-  await wantMode(tx, rsvp, mode, seats.queueEnd)
+  await requestModeSwitch(tx, rsvp, mode, seats.queueEnd)
   await reconcileSeats(tx, event.id, isFree ? [rsvp.id] : [])
   return ok(null)
 }

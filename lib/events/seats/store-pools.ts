@@ -44,7 +44,7 @@ export const totalSeats: Prisma.Sql = Prisma.sql`CASE WHEN e."separateSeats" THE
   ELSE e."capacity" END`
 
 /** Puts a guest at the end of the waitlist for the other mode. A guest who has a seat keeps it meanwhile. */
-export async function wantMode(tx: Tx, { id, status }: Rsvp, mode: SeatMode, queuedAt: Date): Promise<void> {
+export async function requestModeSwitch(tx: Tx, { id, status }: Rsvp, mode: SeatMode, queuedAt: Date): Promise<void> {
   const wish = status === 'going' ? { wantedMode: mode } : { mode }
   await tx.rsvp.update({ where: { id }, data: { ...wish, queuedAt, offeredUntil: null } })
 }
