@@ -5,7 +5,7 @@ import { type Answer, type AnswerFields, judgeAnswers, questionsOf } from '#lib/
 import type { SeatMode } from '#lib/events/schema'
 import { reconcileSeats } from '#lib/events/seats/commands'
 import { decideSeatStatus, poolOf } from '#lib/events/seats/rules'
-import { dropWish, requestModeSwitch, setPlusOnes } from '#lib/events/seats/store-pools'
+import { cancelModeSwitch, requestModeSwitch, setPlusOnes } from '#lib/events/seats/store-pools'
 import { mailsLastHour } from '#lib/mail/outbox'
 import { fail, ok, type Result } from '#lib/result'
 import { lockRsvpByLink } from './commands.ts'
@@ -32,7 +32,7 @@ export async function switchModeByLink(
   if (!event.separateSeats) return fail('conflict', 'seats-shared', 'Your seat is good both in person and online.')
   const pool = poolOf(event, mode)
   if (pool === poolOf(event, rsvp.mode)) {
-    await dropWish(tx, rsvp.id)
+    await cancelModeSwitch(tx, rsvp.id)
     await reconcileSeats(tx, event.id)
     return ok(null)
   }

@@ -50,7 +50,7 @@ export async function requestModeSwitch(tx: Tx, { id, status }: Rsvp, mode: Seat
 }
 
 /** Cancels a seated guest's request to switch between in person and online. */
-export async function dropWish(tx: Tx, id: string): Promise<void> {
+export async function cancelModeSwitch(tx: Tx, id: string): Promise<void> {
   await tx.rsvp.update({ where: { id }, data: { wantedMode: null, offeredUntil: null } })
 }
 
