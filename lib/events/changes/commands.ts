@@ -8,7 +8,7 @@ import { reminderTimes } from '#lib/events/reminders/rules'
 import { seatSpeakers } from '#lib/events/roles/planned-offers'
 import { approveRsvps, type QueueMails, reconcileSeats, sendSeatOffers } from '#lib/events/seats/commands'
 import { waitlistClosesMs } from '#lib/events/seats/rules'
-import { assignModes, dropWishes } from '#lib/events/seats/store-pools'
+import { assignModes, cancelAllModeSwitches } from '#lib/events/seats/store-pools'
 import { offerSeats, setSequences } from '#lib/events/seats/store-rsvps'
 import { seatLater } from '#lib/events/series/commands-regulars'
 import { changeSlug } from '#lib/events/store-slugs'
@@ -109,7 +109,7 @@ async function carryOut(tx: Tx, plan: Consequences, now: Date, post: QueueMails)
 
   if (after.separateSeats && !before.separateSeats)
     await assignModes(tx, eventId, before.mode === 'online' ? 'online' : 'in-person')
-  if (before.separateSeats && !after.separateSeats) await dropWishes(tx, eventId)
+  if (before.separateSeats && !after.separateSeats) await cancelAllModeSwitches(tx, eventId)
   if (plan.released.length > 0) await store.releaseSeats(tx, plan.released)
   if (seats.requeued.length > 0) await store.moveToWaitlistEnd(tx, seats.requeued, now)
   if (seats.withdrawn.length > 0) await offerSeats(tx, seats.withdrawn, null)

@@ -78,7 +78,7 @@ export async function assignModes(tx: Tx, eventId: string, mode: SeatMode): Prom
 }
 
 /** Cancels all requests to switch between in person and online, when an event no longer has separate seats. */
-export async function dropWishes(tx: Tx, eventId: string): Promise<void> {
+export async function cancelAllModeSwitches(tx: Tx, eventId: string): Promise<void> {
   await tx.rsvp.updateMany({
     where: { eventId, wantedMode: { not: null } },
     data: { wantedMode: null, offeredUntil: null },
