@@ -2,12 +2,12 @@ import type { Tx } from '#lib/db/client'
 import type { Rsvp } from '#lib/db/generated/client'
 
 /** An RSVP with the person’s email address. */
-export type Expected = Rsvp & { person: { email: string } }
+export type RsvpWithEmail = Rsvp & { person: { email: string } }
 
 const include = { person: { select: { email: true } } }
 
 /** All RSVPs to an event that are not canceled, in waitlist order. */
-export async function listExpected(tx: Tx, eventId: string): Promise<Expected[]> {
+export async function listExpected(tx: Tx, eventId: string): Promise<RsvpWithEmail[]> {
   return tx.rsvp.findMany({
     where: { eventId, status: { not: 'cancelled' } },
     include,
@@ -16,7 +16,7 @@ export async function listExpected(tx: Tx, eventId: string): Promise<Expected[]>
 }
 
 /** These RSVPs, in id order. */
-export async function readExpected(tx: Tx, ids: readonly string[]): Promise<Expected[]> {
+export async function readExpected(tx: Tx, ids: readonly string[]): Promise<RsvpWithEmail[]> {
   return tx.rsvp.findMany({ where: { id: { in: [...ids] } }, include, orderBy: { id: 'asc' } })
 }
 

@@ -1,6 +1,6 @@
 import { db, type Tx } from '#lib/db/client'
 import { sqlInterval } from '#lib/events/reminders/store'
-import type { Expected } from '#lib/events/seats/store-rsvps'
+import type { RsvpWithEmail } from '#lib/events/seats/store-rsvps'
 
 /** Adds a member to the regulars of a series. Returns false if they already were one. */
 export async function addRegular(tx: Tx, seriesId: string, personId: string): Promise<boolean> {
@@ -76,7 +76,7 @@ export async function listInvitationsDue(within: number): Promise<string[]> {
 }
 
 /** Marks the guests of a locked event whose invitation was delayed as invited, and returns them. */
-export async function takeInvitations(tx: Tx, eventId: string): Promise<Expected[]> {
+export async function takeInvitations(tx: Tx, eventId: string): Promise<RsvpWithEmail[]> {
   return tx.rsvp.updateManyAndReturn({
     where: { eventId, invitationDue: true, status: { not: 'cancelled' } },
     data: { invitationDue: false },
