@@ -5,7 +5,7 @@ import { hasAttendance } from '#lib/events/check-in/store-came'
 import { moderatorAddresses } from '#lib/events/moderators/store-roles'
 import { listRoleRecipients } from '#lib/events/roles/store'
 import { questionsOf, reviseQuestions } from '#lib/events/rules-questions'
-import { listExpected } from '#lib/events/seats/store-rsvps'
+import { listActiveRsvps } from '#lib/events/seats/store-rsvps'
 import { notify } from '#lib/realtime/port'
 import type { Change } from './rules.ts'
 import type { ChangeContext, EventVersion, RoleHolder } from './rules-situation.ts'
@@ -42,7 +42,7 @@ export async function readChangeContext(tx: Tx, { event, row, removal }: Change,
     ...facts,
     now,
     messages,
-    guests: await listExpected(tx, eventId),
+    guests: await listActiveRsvps(tx, eventId),
     roleHolders: await listHelpers(tx, eventId),
     invited: removal ? [] : await listInvited(tx, eventId),
     ties: (removal && (await readDependencies(tx, [eventId])).get(eventId)) ?? [],

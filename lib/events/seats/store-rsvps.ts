@@ -7,7 +7,7 @@ export type RsvpWithEmail = Rsvp & { person: { email: string } }
 const include = { person: { select: { email: true } } }
 
 /** All RSVPs to an event that are not canceled, in waitlist order. */
-export async function listExpected(tx: Tx, eventId: string): Promise<RsvpWithEmail[]> {
+export async function listActiveRsvps(tx: Tx, eventId: string): Promise<RsvpWithEmail[]> {
   return tx.rsvp.findMany({
     where: { eventId, status: { not: 'cancelled' } },
     include,
