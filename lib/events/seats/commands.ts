@@ -8,7 +8,7 @@ import type { PlainMail } from '#lib/mail/outbox'
 import { enqueueMails } from '#lib/mail/outbox'
 import { admitInOrder, offerDeadline, planWaitlistMoves, type WaitingParty } from './rules.ts'
 import { markApproved } from './store-pools.ts'
-import { endOffers, offerSeats, readExpected, seatWaiting } from './store-rsvps.ts'
+import { endOffers, offerSeats, readRsvpsWithEmail, seatWaiting } from './store-rsvps.ts'
 
 /** An event whose row is locked, with its seats. */
 export type LockedSeats = store.Seats
@@ -64,7 +64,7 @@ export async function approveRsvps(
   const isNew = ({ id }: WaitingParty) => approved.includes(id)
   const others = { ...seats.plan, queue: queue.filter((one) => !isNew(one)) }
   await reconcileSeats(tx, eventId, idsOf(admitInOrder(others, queue.filter(isNew))), { approved, post })
-  const rsvps = await readExpected(tx, approved)
+  const rsvps = await readRsvpsWithEmail(tx, approved)
   await releaseHeldTopics(tx, rsvps)
   const waiting = rsvps.filter(({ status, offeredUntil }) => status === 'waitlisted' && offeredUntil === null)
   await post(waiting.map(({ id, person }) => ({ kind: 'rsvp-waitlisted', to: person.email, payload: { rsvpId: id } })))
@@ -79,7 +79,7 @@ async function giveSeats(
   approved: readonly string[],
   post: QueueMails,
 ): Promise<void> {
-  const next = (await readExpected(tx, ids)).map((rsvp) => ({
+  const next = (await readRsvpsWithEmail(tx, ids)).map((rsvp) => ({
     ...rsvp,
     sequence: nextSequenceIfInvited(rsvp, event.sequence),
   }))
@@ -103,7 +103,7 @@ async function giveSeats(
 export async function sendSeatOffers(tx: Tx, ids: readonly string[], until: Date, post: QueueMails): Promise<void> {
   await offerSeats(tx, ids, until)
   await post(
-    (await readExpected(tx, ids)).map(({ id, person }) => ({
+    (await readRsvpsWithEmail(tx, ids)).map(({ id, person }) => ({
       kind: 'seat-offered',
       to: person.email,
       payload: { rsvpId: id, until: until.toISOString() },
@@ -113,7 +113,7 @@ export async function sendSeatOffers(tx: Tx, ids: readonly string[], until: Date
 
 /** Removes people whose offer expired from the waitlist. Those who have another seat keep it, and get no email. */
 async function endWaits(tx: Tx, ids: readonly string[], now: Date, post: QueueMails): Promise<void> {
-  const waiting = (await readExpected(tx, ids)).filter(({ status }) => status === 'waitlisted')
+  const waiting = (await readRsvpsWithEmail(tx, ids)).filter(({ status }) => status === 'waitlisted')
   await endOffers(tx, ids, now)
   await post(
     waiting.map(({ id, person }) => ({

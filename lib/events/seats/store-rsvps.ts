@@ -16,7 +16,7 @@ export async function listActiveRsvps(tx: Tx, eventId: string): Promise<RsvpWith
 }
 
 /** These RSVPs, in id order. */
-export async function readExpected(tx: Tx, ids: readonly string[]): Promise<RsvpWithEmail[]> {
+export async function readRsvpsWithEmail(tx: Tx, ids: readonly string[]): Promise<RsvpWithEmail[]> {
   return tx.rsvp.findMany({ where: { id: { in: [...ids] } }, include, orderBy: { id: 'asc' } })
 }
 
