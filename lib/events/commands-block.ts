@@ -4,7 +4,7 @@ import { clockTimestamp, type Tx, transaction } from '#lib/db/client'
 import { takeInvitations } from '#lib/events/moderators/store'
 import { releaseRoles } from '#lib/events/roles/commands-give-back'
 import { cancelLockedRsvp } from '#lib/events/rsvp/commands'
-import { listExpectedAt } from '#lib/events/seats/store-rsvps'
+import { listActiveRsvpEventIds } from '#lib/events/seats/store-rsvps'
 import { removeRegularEverywhere } from '#lib/events/series/store-regulars'
 import { judgeRoleChange, noSuchPerson } from '#lib/people/rules'
 import { deleteSessions, lockOrganizers, lockPerson, setRemoved } from '#lib/people/store'
@@ -64,7 +64,7 @@ export async function unblockPerson(actor: Actor, personId: string): Promise<Res
 
 /** Cancels a person's RSVPs to events that are not over. Locks the events in id order, to avoid deadlocks. */
 async function freeSeatsOf(tx: Tx, personId: string, to: string): Promise<void> {
-  for (const eventId of await listExpectedAt(tx, personId)) {
+  for (const eventId of await listActiveRsvpEventIds(tx, personId)) {
     const seats = await store.lockSeats(tx, eventId)
     const rsvp = seats && (await store.findRsvp(tx, eventId, personId))
     if (rsvp) await cancelLockedRsvp(tx, seats, rsvp, to, { byDesk: true })

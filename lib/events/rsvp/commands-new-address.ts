@@ -2,7 +2,7 @@ import { type Tx, transaction } from '#lib/db/client'
 import type { Person } from '#lib/db/generated/client'
 import { guestState } from '#lib/events/guests/rules'
 import { nextSequence } from '#lib/events/rules'
-import { listExpectedAt, setSequences } from '#lib/events/seats/store-rsvps'
+import { listActiveRsvpEventIds, setSequences } from '#lib/events/seats/store-rsvps'
 import { findRsvp, lockSeats } from '#lib/events/store'
 import { enqueueMail } from '#lib/mail/outbox'
 import { wasInvited } from '#lib/people/address/store'
@@ -16,7 +16,7 @@ export async function renewInvitations(personId: string): Promise<void> {
   await transaction(async (tx) => {
     const person = await lockPerson(tx, personId)
     if (!person) return
-    for (const eventId of await listExpectedAt(tx, personId)) await renew(tx, eventId, person)
+    for (const eventId of await listActiveRsvpEventIds(tx, personId)) await renew(tx, eventId, person)
   })
 }
 

@@ -21,7 +21,7 @@ export async function readRsvpsWithEmail(tx: Tx, ids: readonly string[]): Promis
 }
 
 /** The ids of unfinished events where a person has a seat or is on the waitlist. In id order, for locking. */
-export async function listExpectedAt(tx: Tx, personId: string): Promise<string[]> {
+export async function listActiveRsvpEventIds(tx: Tx, personId: string): Promise<string[]> {
   const rows = await tx.$queryRaw<{ id: string }[]>`
     SELECT e."id" FROM "Rsvp" r JOIN "Event" e ON e."id" = r."eventId"
      WHERE r."personId" = ${personId}::uuid AND r."status" <> 'cancelled' AND e."overAt" > clock_timestamp()
