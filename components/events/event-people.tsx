@@ -5,7 +5,7 @@ import { HostedBy } from '#components/site/hosted-by.tsx'
 import { Faces } from '#components/ui/face.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import type { TopicsAndGuests } from '#lib/board/queries-gathering'
-import { people, rsvps } from '#lib/events/seats/view'
+import { peopleText, rsvps } from '#lib/events/seats/view'
 import type { EventView } from '#lib/events/view'
 import type { SiteView } from '#lib/site/view'
 
@@ -43,7 +43,7 @@ export function EventPeople({
 
 /** "12 came", "12 RSVPs" if attendance wasn't counted, or "12 going". Never "0 going", which puts people off. */
 function countOf({ came, going }: EventView, past: boolean): string {
-  if (past && came !== null) return `${people(came)} came`
+  if (past && came !== null) return `${peopleText(came)} came`
   if (going === 0) return ''
   return past ? rsvps(going) : `${going.toLocaleString('en-US')} going`
 }

@@ -1,6 +1,6 @@
 import type { LinkPreviewContent } from '#components/ui/picture.tsx'
 import { formatDay, formatTime, formatUpcomingDay, shortZoneName } from '#lib/date-format'
-import { isFull, people, rsvps, seatsNote } from '#lib/events/seats/view'
+import { isFull, peopleText, rsvps, seatsNote } from '#lib/events/seats/view'
 import { type EventView, modeLabel } from '#lib/events/view'
 import { accentShades } from '#lib/site/rules-accent'
 import type { SiteView } from '#lib/site/view'
@@ -22,7 +22,7 @@ const brandOf = ({ accent, logoVersion }: PicturedSite) => {
 /** The attendance text, and how many dots to draw and fill. Without a seat limit, dots are padded only up to 7. */
 function dotsOf(event: Pictured, past: boolean): Pick<LinkPreviewContent, 'count' | 'total' | 'filled'> {
   const { going, came, capacity } = event
-  if (past && came !== null) return { count: `${people(came)} came`, total: Math.max(came, 7), filled: came }
+  if (past && came !== null) return { count: `${peopleText(came)} came`, total: Math.max(came, 7), filled: came }
   if (past) return { count: going > 0 ? rsvps(going) : '', total: Math.max(going, 7), filled: going }
   // Don't say "full": other sites cache a preview forever, but seats can open up again.
   const count = isFull(event) ? '' : seatsNote(event)

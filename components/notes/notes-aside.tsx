@@ -8,7 +8,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { DateTile } from '#components/ui/tile.tsx'
 import type { Privacy } from '#lib/board/model/state'
 import { formatUpcomingDay } from '#lib/date-format'
-import { people } from '#lib/events/seats/view'
+import { peopleText } from '#lib/events/seats/view'
 import { placeLabel } from '#lib/events/view'
 import type { NotesEvent, NotesExtras } from '#lib/notes/view'
 import { paths } from '#lib/paths'
@@ -69,7 +69,7 @@ export function NotesAside({
         items={[
           { label: 'When', value: when },
           { label: 'Where', value: <span dir="auto">{placeLabel(event, true)}</span> },
-          ...(came ? [{ label: 'Who', value: `${people(came)} came` }] : []),
+          ...(came ? [{ label: 'Who', value: `${peopleText(came)} came` }] : []),
           ...privacyFacts(privacy),
           {
             label: 'Event',

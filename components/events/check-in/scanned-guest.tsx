@@ -7,7 +7,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { checkInButtonLabel, type DoorGuest } from '#lib/events/check-in/view'
 import type { RsvpState } from '#lib/events/guests/rules'
 import { guestDisplayName } from '#lib/events/guests/view'
-import { people } from '#lib/events/seats/view'
+import { peopleText } from '#lib/events/seats/view'
 
 const standing: Record<RsvpState, string> = {
   going: 'Has a seat.',
@@ -47,7 +47,7 @@ export function ScannedGuest({
       </h2>
       <p>
         {standing[state]}
-        {plusOnes > 0 ? ` Brings ${people(plusOnes)}.` : null}
+        {plusOnes > 0 ? ` Brings ${peopleText(plusOnes)}.` : null}
       </p>
       {came ? <Notice tone="success" title="Checked in." /> : null}
       {label ? (

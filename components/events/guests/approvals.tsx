@@ -7,7 +7,7 @@ import { Face } from '#components/ui/face.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { type DeskGuest, guestDisplayName } from '#lib/events/guests/view'
 import type { DeskEvent } from '#lib/events/queries'
-import { people } from '#lib/events/seats/view'
+import { peopleText } from '#lib/events/seats/view'
 import { modeLabel } from '#lib/events/view'
 import { paths } from '#lib/paths'
 
@@ -26,7 +26,7 @@ export function Approvals({
 }): ReactNode {
   if (guests.length === 0) return null
   return (
-    <Section title={`${people(total)} to approve`}>
+    <Section title={`${peopleText(total)} to approve`}>
       {approve && guests.length > 1 ? (
         <ActionForm
           action={approve}
@@ -50,7 +50,7 @@ export function Approvals({
                 {guestDisplayName(who)}
               </span>
               <span className="block text-fine text-muted wrap-anywhere">
-                {[who.email, mode && modeLabel(mode), plusOnes > 0 && `brings ${people(plusOnes)}`]
+                {[who.email, mode && modeLabel(mode), plusOnes > 0 && `brings ${peopleText(plusOnes)}`]
                   .filter(Boolean)
                   .join(', ')}
               </span>

@@ -1,5 +1,5 @@
 import type { RsvpState } from '#lib/events/guests/rules'
-import { people } from '#lib/events/seats/view'
+import { peopleText } from '#lib/events/seats/view'
 import { withAnd } from '#lib/wording'
 
 /** Counts of the guests who get an email if the event is moved or canceled. */
@@ -26,6 +26,6 @@ export function expectedWords({ going, waiting, toApprove }: Expected): string |
   const groups = Object.entries({ going, 'on the waitlist': waiting, 'to approve': toApprove }).filter(
     ([, count]) => count > 0,
   )
-  const words = groups.map(([what, count], at) => `${at === 0 ? people(count) : count} ${what}`)
+  const words = groups.map(([what, count], at) => `${at === 0 ? peopleText(count) : count} ${what}`)
   return withAnd(words) || null
 }

@@ -16,7 +16,7 @@ import {
   guestDisplayName,
   guestStateLabels,
 } from '#lib/events/guests/view'
-import { people } from '#lib/events/seats/view'
+import { peopleText } from '#lib/events/seats/view'
 import { modeNames } from '#lib/events/view'
 import { paths } from '#lib/paths'
 import { counted } from '#lib/wording'
@@ -88,7 +88,7 @@ export function GuestTable({
                 </span>,
               ]
             : []),
-          ...(inCompany ? [guest.plusOnes === 0 ? '' : people(guest.plusOnes)] : []),
+          ...(inCompany ? [guest.plusOnes === 0 ? '' : peopleText(guest.plusOnes)] : []),
           <DeskTime key="asked" at={guest.askedAt} zone={zone} />,
           !isActiveRsvp(guest.state) ? null : (
             <span key="change" className="flex flex-wrap items-center gap-3">

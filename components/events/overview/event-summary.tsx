@@ -8,7 +8,7 @@ import { Facts } from '#components/ui/facts.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { DeskEvent } from '#lib/events/queries'
-import { people } from '#lib/events/seats/view'
+import { peopleText } from '#lib/events/seats/view'
 import { modeLabel } from '#lib/events/view'
 import { isolate } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
@@ -55,8 +55,8 @@ export function EventSummary({
         <Facts
           items={[
             ...(names.length > 0 ? [{ label: 'Guests', value: guests }] : []),
-            ...(along > 0 && !past ? [{ label: 'They bring', value: people(along) }] : []),
-            ...(unconfirmed > 0 && !past ? [{ label: 'Not confirmed yet', value: people(unconfirmed) }] : []),
+            ...(along > 0 && !past ? [{ label: 'They bring', value: peopleText(along) }] : []),
+            ...(unconfirmed > 0 && !past ? [{ label: 'Not confirmed yet', value: peopleText(unconfirmed) }] : []),
             {
               label: 'Moderators',
               value: <span dir="auto">{moderators.map(({ name }) => name).join(', ') || 'No one yet'}</span>,

@@ -1,5 +1,5 @@
 import type { HourCycle } from '#lib/date-format'
-import { people } from '#lib/events/seats/view'
+import { peopleText } from '#lib/events/seats/view'
 import { isolate } from '#lib/mail/layout'
 import { counted, withAnd } from '#lib/wording'
 import { asKnownToGuests, type Consequences, type Notice } from './rules.ts'
@@ -33,7 +33,7 @@ function readersOf(notices: readonly Notice[]): string | null {
     const earlier = seen.size
     for (const notice of notices) if (notice.group === group) seen.add(notice.mail.to)
     const count = seen.size - earlier
-    return count === 0 ? [] : [`${earlier === 0 ? people(count) : count} ${words}`]
+    return count === 0 ? [] : [`${earlier === 0 ? peopleText(count) : count} ${words}`]
   })
   return groups.length > 0 ? withAnd(groups) : null
 }

@@ -10,7 +10,7 @@ type Seats = { going: number; capacity: number | null; offered?: number; pools?:
 const poolsOf = (seats: Seats): readonly Seats[] => (seats.pools ? Object.values(seats.pools) : [seats])
 
 /** A count with its noun: "1 person", "12 people". */
-export function people(count: number): string {
+export function peopleText(count: number): string {
   return counted(count, 'person', 'people')
 }
 
@@ -62,7 +62,7 @@ export function seatsInvite(event: Seats & { mine: { state: RsvpState } | null }
   if (isFull(event)) return 'Full for now, but seats do open up.'
   const free = freeOf(event)
   if (capacity !== null && free !== null) return `${free} of ${seats(capacity)} left. One could be yours.`
-  return going === 0 ? 'No one has a seat yet. Be the first.' : `${people(going)} going. There’s room for more.`
+  return going === 0 ? 'No one has a seat yet. Be the first.' : `${peopleText(going)} going. There’s room for more.`
 }
 
 /** What happens to seats that open up, for the event's page. */

@@ -18,7 +18,7 @@ import { guestListQuery } from '#lib/events/guests/schema'
 import { guestDisplayName } from '#lib/events/guests/view'
 import { mayEditEvents, maySeeAddresses } from '#lib/events/policy'
 import { getDeskEvent } from '#lib/events/queries'
-import { people } from '#lib/events/seats/view'
+import { peopleText } from '#lib/events/seats/view'
 import { paths } from '#lib/paths'
 import { add, approve, decline, remove, seat } from './actions.ts'
 
@@ -111,7 +111,7 @@ export default async function GuestsPage({
       )}
       {guests.unconfirmed > 0 && !past ? (
         <p className="mt-6 text-muted">
-          Unconfirmed: {people(guests.unconfirmed)} filled in the form, but didn’t confirm by email yet.
+          Unconfirmed: {peopleText(guests.unconfirmed)} filled in the form, but didn’t confirm by email yet.
         </p>
       ) : null}
       {walkIns.length > 0 ? (
