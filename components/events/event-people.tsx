@@ -5,7 +5,7 @@ import { HostedBy } from '#components/site/hosted-by.tsx'
 import { Faces } from '#components/ui/face.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import type { TopicsAndGuests } from '#lib/board/queries-gathering'
-import { peopleText, rsvps } from '#lib/events/seats/view'
+import { peopleText, rsvpCountText } from '#lib/events/seats/view'
 import type { EventView } from '#lib/events/view'
 import type { SiteView } from '#lib/site/view'
 
@@ -45,5 +45,5 @@ export function EventPeople({
 function countOf({ came, going }: EventView, past: boolean): string {
   if (past && came !== null) return `${peopleText(came)} came`
   if (going === 0) return ''
-  return past ? rsvps(going) : `${going.toLocaleString('en-US')} going`
+  return past ? rsvpCountText(going) : `${going.toLocaleString('en-US')} going`
 }

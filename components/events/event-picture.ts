@@ -1,6 +1,6 @@
 import type { LinkPreviewContent } from '#components/ui/picture.tsx'
 import { formatDay, formatTime, formatUpcomingDay, shortZoneName } from '#lib/date-format'
-import { isFull, peopleText, rsvps, seatsNote } from '#lib/events/seats/view'
+import { isFull, peopleText, rsvpCountText, seatsNote } from '#lib/events/seats/view'
 import { type EventView, modeLabel } from '#lib/events/view'
 import { accentShades } from '#lib/site/rules-accent'
 import type { SiteView } from '#lib/site/view'
@@ -23,7 +23,7 @@ const brandOf = ({ accent, logoVersion }: PicturedSite) => {
 function dotsOf(event: Pictured, past: boolean): Pick<LinkPreviewContent, 'count' | 'total' | 'filled'> {
   const { going, came, capacity } = event
   if (past && came !== null) return { count: `${peopleText(came)} came`, total: Math.max(came, 7), filled: came }
-  if (past) return { count: going > 0 ? rsvps(going) : '', total: Math.max(going, 7), filled: going }
+  if (past) return { count: going > 0 ? rsvpCountText(going) : '', total: Math.max(going, 7), filled: going }
   // Don't say "full": other sites cache a preview forever, but seats can open up again.
   const count = isFull(event) ? '' : seatsNote(event)
   if (capacity === null) return { count, total: Math.max(going, 7), filled: going }

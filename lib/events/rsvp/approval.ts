@@ -2,7 +2,7 @@ import { type Actor, isOrganizer, visitor } from '#lib/auth/actor'
 import { db, type Tx, transaction } from '#lib/db/client'
 import { env } from '#lib/env'
 import { awaitsApprovalSql } from '#lib/events/guests/store-state'
-import { rsvps } from '#lib/events/seats/view'
+import { rsvpCountText } from '#lib/events/seats/view'
 import { enqueueJob } from '#lib/jobs/queue'
 import type { MailTemplates } from '#lib/mail/kinds'
 import { becauseOrganizer, isolate, layMail } from '#lib/mail/layout'
@@ -42,7 +42,7 @@ export const approvalMails: Pick<MailTemplates, 'approval-needed'> = {
     const all = others.reduce((sum, { count }) => sum + count, first.count)
     if (others.length === 0)
       return layMail(
-        `${rsvps(all)} to approve: ${isolate(first.title)}`,
+        `${rsvpCountText(all)} to approve: ${isolate(first.title)}`,
         site,
         [
           {
@@ -53,12 +53,12 @@ export const approvalMails: Pick<MailTemplates, 'approval-needed'> = {
         becauseOrganizer,
       )
     return layMail(
-      `${rsvps(all)} to approve`,
+      `${rsvpCountText(all)} to approve`,
       site,
       [
         { text: `${all} people are waiting for your approval.` },
         ...[first, ...others].map(({ id, title, count }) => ({
-          text: `${isolate(title)}: ${rsvps(count)}.`,
+          text: `${isolate(title)}: ${rsvpCountText(count)}.`,
           links: [{ label: 'Review and approve', url: guestsOf(id) }],
         })),
       ],

@@ -15,7 +15,7 @@ export function peopleText(count: number): string {
 }
 
 /** A count with its noun: "1 RSVP", "12 RSVPs". For past events whose attendance wasn't counted. */
-export function rsvps(count: number): string {
+export function rsvpCountText(count: number): string {
   return counted(count, 'RSVP')
 }
 
