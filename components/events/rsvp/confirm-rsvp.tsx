@@ -4,7 +4,7 @@ import { Checkbox } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { RsvpLinkView } from '#lib/events/queries'
 import { answerFields, judgeAnswers } from '#lib/events/rules-questions'
-import { freeOf, isFull, seats } from '#lib/events/seats/view'
+import { freeSeatCount, isFull, seats } from '#lib/events/seats/view'
 import { type EventPageView, modeNames } from '#lib/events/view'
 import type { Draft } from '#lib/http/handler/drafts'
 import { KnownAddress, OtherAddress } from './known-address.tsx'
@@ -21,7 +21,7 @@ function confirmWords(event: EventPageView, mode: string | null, plusOnes: numbe
   if (isFull(event))
     return 'This event is full. Confirm to join the waitlist, and we’ll email you if a seat opens up for you.'
   const pool = mode === 'online' || mode === 'in-person' ? event.pools?.[mode] : null
-  const free = freeOf(pool ?? event) ?? Number.POSITIVE_INFINITY
+  const free = freeSeatCount(pool ?? event) ?? Number.POSITIVE_INFINITY
   if (free === 0)
     return `All ${mode} seats are taken. Confirm to join the waitlist, or change your details to a free seat.`
   if (free <= Math.min(plusOnes, event.plusOnes))

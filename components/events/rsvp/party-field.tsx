@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { Select } from '#components/ui/field.tsx'
-import { freeOf } from '#lib/events/seats/view'
+import { freeSeatCount } from '#lib/events/seats/view'
 import type { EventView } from '#lib/events/view'
 import { counted } from '#lib/wording'
 
@@ -22,7 +22,7 @@ export function PartyField({
 }): ReactNode {
   if (most === 0) return null
   const pools = seats?.pools ? Object.values(seats.pools) : [seats]
-  const free = Math.max(...pools.map((pool) => (pool && freeOf(pool)) ?? Number.POSITIVE_INFINITY))
+  const free = Math.max(...pools.map((pool) => (pool && freeSeatCount(pool)) ?? Number.POSITIVE_INFINITY))
   return (
     <Select scope={scope} name="plusOnes" label="Who’s coming?" defaultValue={chosen ?? 0} errors={errors}>
       {Array.from({ length: most + 1 }, (_, count) => count).map((count) => (

@@ -30,7 +30,7 @@ export function isFull(seats: Seats): boolean {
 }
 
 /** The number of free seats; null if they are unlimited. */
-export function freeOf(seats: Seats): number | null {
+export function freeSeatCount(seats: Seats): number | null {
   const free = poolsOf(seats).map(({ going, capacity, offered = 0 }) =>
     capacity === null ? null : Math.max(0, capacity - going - offered),
   )
@@ -45,14 +45,14 @@ export function seatsTaken({ going, capacity }: Seats): string {
 
 /** A label such as "16 seats left" or "Full", or "12 going" if seats are unlimited. */
 export function seatsLeft(event: Seats): string {
-  const free = freeOf(event)
+  const free = freeSeatCount(event)
   if (free === null) return `${event.going} going`
   return free === 0 ? 'Full' : `${seats(free)} left`
 }
 
 /** Like `seatsLeft`, but empty instead of “0 going”, which would discourage people. */
 export function seatsNote(event: Seats): string {
-  return event.going === 0 && freeOf(event) === null ? '' : seatsLeft(event)
+  return event.going === 0 && freeSeatCount(event) === null ? '' : seatsLeft(event)
 }
 
 /** A sentence about free seats for visitors without an RSVP, or the number of guests for people who have one. */
@@ -60,7 +60,7 @@ export function seatsInvite(event: Seats & { mine: { state: RsvpState } | null }
   const { going, capacity, mine } = event
   if (isActiveRsvp(mine?.state)) return seatsTaken(event)
   if (isFull(event)) return 'Full for now, but seats do open up.'
-  const free = freeOf(event)
+  const free = freeSeatCount(event)
   if (capacity !== null && free !== null) return `${free} of ${seats(capacity)} left. One could be yours.`
   return going === 0 ? 'No one has a seat yet. Be the first.' : `${peopleText(going)} going. There’s room for more.`
 }
