@@ -3,7 +3,7 @@ import type { BoardState } from '#components/events/board-link.tsx'
 import { dayOf, homeForm } from '#components/events/home-actions.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { Cup } from '#components/ui/cup.tsx'
-import { isFull, seatsInvite, seatsTaken } from '#lib/events/seats/view'
+import { isFull, seatsPrompt, seatsTaken } from '#lib/events/seats/view'
 import type { EventPageView } from '#lib/events/view'
 import { openingOf } from '#lib/markdown/plain'
 import { RsvpForm } from './rsvp-form.tsx'
@@ -32,7 +32,7 @@ export function HomeRsvp({ event, board }: { event: EventPageView; board: BoardS
       </div>
       <figure className="mx-auto grid w-44 gap-3 md:w-full">
         <Cup total={event.capacity ?? Math.max(event.going, 7)} filled={event.going} label={seatsTaken(event)} />
-        <figcaption className="fact text-center text-balance text-muted">{seatsInvite(event)}</figcaption>
+        <figcaption className="fact text-center text-balance text-muted">{seatsPrompt(event)}</figcaption>
       </figure>
     </Card>
   )

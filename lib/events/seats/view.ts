@@ -56,7 +56,7 @@ export function seatsNote(event: Seats): string {
 }
 
 /** A sentence about free seats for visitors without an RSVP, or the number of guests for people who have one. */
-export function seatsInvite(event: Seats & { mine: { state: RsvpState } | null }): string {
+export function seatsPrompt(event: Seats & { mine: { state: RsvpState } | null }): string {
   const { going, capacity, mine } = event
   if (isActiveRsvp(mine?.state)) return seatsTaken(event)
   if (isFull(event)) return 'Full for now, but seats do open up.'

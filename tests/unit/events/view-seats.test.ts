@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { eventPicture } from '#components/events/event-picture.ts'
 import { expectedWords } from '#components/events/guests/expected.ts'
-import { isFull, seatsInvite, seatsLeft, seatsTaken } from '#lib/events/seats/view'
+import { isFull, seatsLeft, seatsPrompt, seatsTaken } from '#lib/events/seats/view'
 
 const mine = { state: 'going' } as const
 
@@ -16,7 +16,7 @@ it.each([
 ])('describes %s guests with %s seats to someone with the RSVP %j', (going, capacity, rsvp, taken, left, invite) => {
   expect(seatsTaken({ going, capacity })).toBe(taken)
   expect(seatsLeft({ going, capacity })).toBe(left)
-  expect(seatsInvite({ going, capacity, mine: rsvp })).toBe(invite)
+  expect(seatsPrompt({ going, capacity, mine: rsvp })).toBe(invite)
   expect(isFull({ going, capacity })).toBe(capacity !== null && going >= capacity)
 })
 
