@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { Pips } from '#components/ui/pips.tsx'
 import { seatModes } from '#lib/events/schema'
-import { isFull, seatRule, seatsLeft, seatsTaken } from '#lib/events/seats/view'
+import { isFull, seatsLeft, seatsTaken, waitlistExplanation } from '#lib/events/seats/view'
 import { modeNames, type Pools, type PoolView } from '#lib/events/view'
 
 /**
@@ -22,7 +22,7 @@ export function Seats({ event }: { event: PoolView & { pools: Pools | null } }):
           <PoolSeats seats={event} name="" />
         )}
       </div>
-      {waits ? <p className="basis-full text-fine text-muted">{seatRule}</p> : null}
+      {waits ? <p className="basis-full text-fine text-muted">{waitlistExplanation}</p> : null}
     </>
   )
 }

@@ -66,7 +66,7 @@ export function seatsPrompt(event: Seats & { mine: { state: RsvpState } | null }
 }
 
 /** What happens to seats that open up, for the event's page. */
-export const seatRule =
+export const waitlistExplanation =
   'If a seat opens up, the next person on the waitlist gets it. On the last day, we offer it by email with a deadline, and from 2 hours before the start, the waitlist doesn’t move.'
 
 /** Names the seats that became free for someone: "A seat", "3 seats", "An online seat", "2 in-person seats". */
