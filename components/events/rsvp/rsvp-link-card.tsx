@@ -12,7 +12,7 @@ import { isActiveRsvp } from '#lib/events/guests/rules'
 import type { RsvpLinkView } from '#lib/events/queries'
 import { rolesPhrase } from '#lib/events/roles/view'
 import { undoTexts } from '#lib/events/rsvp/view-undo'
-import { openedSeats } from '#lib/events/seats/view'
+import { freedSeatsText } from '#lib/events/seats/view'
 import type { EventPageView } from '#lib/events/view'
 import type { Draft } from '#lib/http/handler/drafts'
 import { paths } from '#lib/paths'
@@ -184,7 +184,7 @@ function Offer({
   const { offeredUntil, plusOnes, wanted } = mine
   return (
     <Action token={token} action="accept">
-      <Notice title={`${openedSeats(1 + plusOnes, wanted)} opened up for you.`}>
+      <Notice title={`${freedSeatsText(1 + plusOnes, wanted)} opened up for you.`}>
         Accept by <Deadline until={offeredUntil} timeZone={timeZone} readerZone={readerZone} />.{' '}
         {wanted ? 'If you don’t, you keep the seat you have.' : 'After that, it goes to the next person.'}
       </Notice>

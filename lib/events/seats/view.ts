@@ -70,7 +70,7 @@ export const waitlistExplanation =
   'If a seat opens up, the next person on the waitlist gets it. On the last day, we offer it by email with a deadline, and from 2 hours before the start, the waitlist doesn’t move.'
 
 /** Names the seats that became free for someone: "A seat", "3 seats", "An online seat", "2 in-person seats". */
-export function openedSeats(count: number, mode: SeatMode | null): string {
+export function freedSeatsText(count: number, mode: SeatMode | null): string {
   if (count === 1) return mode ? `An ${mode} seat` : 'A seat'
   return `${count} ${mode ? `${mode} ` : ''}seats`
 }
