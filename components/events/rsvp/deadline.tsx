@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'
 import { useDeviceZone } from '#components/ui/local-time.tsx'
-import { deadlineWords } from '#lib/events/seats/view'
+import { formatDeadline } from '#lib/events/seats/view'
 
 /**
  * A deadline in the event’s time zone, and in the reader’s if clocks there differ.
@@ -20,5 +20,5 @@ export function Deadline({
 }): ReactNode {
   const hourCycle = useHourCycle()
   const device = useDeviceZone()
-  return deadlineWords(new Date(until), timeZone, hourCycle, readerZone ?? device)
+  return formatDeadline(new Date(until), timeZone, hourCycle, readerZone ?? device)
 }

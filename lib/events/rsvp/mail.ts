@@ -19,7 +19,7 @@ import { roleMails } from '#lib/events/moderators/mail-roles'
 import { eventRoles } from '#lib/events/roles/rules'
 import { rolesPhrase } from '#lib/events/roles/view'
 import type { SeatMode } from '#lib/events/schema'
-import { deadlineWords, freedSeatsText } from '#lib/events/seats/view'
+import { formatDeadline, freedSeatsText } from '#lib/events/seats/view'
 import * as store from '#lib/events/store'
 import type { MailTemplates } from '#lib/mail/kinds'
 import { layMail } from '#lib/mail/layout'
@@ -160,7 +160,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, Asking>> = {
     const { event, plusOnes, wantedMode } = rsvp
     const site = await getSite(visitor)
     const zone = guestTimeZoneOf(rsvp)
-    const deadline = deadlineWords(rsvp.offeredUntil, event.timeZone, site.hourCycle, zone)
+    const deadline = formatDeadline(rsvp.offeredUntil, event.timeZone, site.hourCycle, zone)
     const seats = freedSeatsText(1 + plusOnes, wantedMode as SeatMode | null)
     const otherwise = wantedMode
       ? 'If you don’t, you keep the seat you have.'

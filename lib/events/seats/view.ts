@@ -79,7 +79,7 @@ export function freedSeatsText(count: number, mode: SeatMode | null): string {
  * Formats a deadline in the event's zone: "Thursday, December 10, 1:00 PM PT". If the reader's local time differs, it
  * adds "(Thursday, December 10, 10:00 PM in Berlin)".
  */
-export function deadlineWords(until: Date, timeZone: string, hourCycle: HourCycle, readerZone: string | null): string {
+export function formatDeadline(until: Date, timeZone: string, hourCycle: HourCycle, readerZone: string | null): string {
   const timeIn = (zone: string) => `${formatUpcomingDay(until, zone)}, ${formatTime(until, zone, hourCycle)}`
   const here = `${timeIn(timeZone)} ${shortZoneName(timeZone)}`
   if (readerZone === null || showsSameTime(until, timeZone, readerZone)) return here
