@@ -15,7 +15,7 @@ import * as store from './store.ts'
 /**
  * Plans the end of a series: later published events are canceled, and drafts are deleted unless something blocks that.
  */
-export async function readEnd(tx: Tx, id: string, { after, reason }: SeriesEnd, now: Date) {
+export async function planSeriesEnd(tx: Tx, id: string, { after, reason }: SeriesEnd, now: Date) {
   const rest = (await store.listOccurrences(tx, id)).filter(
     ({ startsAt, date }) => startsAt > now && date > (after ?? ''),
   )
@@ -40,7 +40,7 @@ export async function endSeries(actor: Actor, id: string, end: SeriesEnd): Promi
     const locked = await store.lockWhole(tx, id)
     if (!locked) return noSuchSeries()
     const { series, now } = locked
-    const { changes, deleted } = await readEnd(tx, id, end, now)
+    const { changes, deleted } = await planSeriesEnd(tx, id, end, now)
     const pattern = patternOf(series.rule)
     const last = end.after ?? addDays(dayOf(now, series.timeZone), -1)
     const until = pattern.until && pattern.until < last ? pattern.until : last

@@ -12,7 +12,7 @@ import { mayEditEvents } from '#lib/events/policy'
 import { noSuchSeries } from '#lib/events/rules'
 import { isId } from '#lib/ids'
 import { ok, organizersOnly, type Result } from '#lib/result'
-import { readEnd } from './commands-end.ts'
+import { planSeriesEnd } from './commands-end.ts'
 import { upcomingDays } from './commands-occurrences.ts'
 import { allPast, noChanges, readChanges, readSeries } from './commands-plan.ts'
 import { isCalledOff, patternOf } from './rules.ts'
@@ -128,7 +128,7 @@ export async function planSeries(actor: Actor, id: string | null, input: SeriesI
 export async function previewEnd(actor: Actor, id: string, end: SeriesEnd): Promise<Result<Confirmation>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   if (!(await store.findSeries(id))) return noSuchSeries()
-  const { changes, cancelled, deleted, kept } = await readEnd(db(), id, end, new Date())
+  const { changes, cancelled, deleted, kept } = await planSeriesEnd(db(), id, end, new Date())
   const { confirmation } = await previewChanges(actor, changes)
   const listed = (what: string, events: readonly Event[]) =>
     events.length === 0
