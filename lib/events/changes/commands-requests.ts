@@ -6,7 +6,7 @@ import { judgeMove, judgeOnOff } from '#lib/events/rules-status'
 import type { AnyEventInput, EventInput } from '#lib/events/schema'
 import type { LockedSeats } from '#lib/events/seats/commands'
 import { hasGuests } from '#lib/events/seats/rules'
-import { listTitlesLike, renumber } from '#lib/events/series/commands-occurrences'
+import { listTitlesLike, renumberSeries } from '#lib/events/series/commands-occurrences'
 import { followSeries } from '#lib/events/series/rules-settings'
 import { lockSeriesOf } from '#lib/events/series/store'
 import { lockSeats } from '#lib/events/store'
@@ -38,7 +38,7 @@ export async function changesForRequest(tx: Tx, id: string, request: ChangeReque
   if (!change.value) return ok([])
   const { event, row } = change.value
   if (!series || !row || row.date === event.date || row.title !== event.title) return ok([change.value])
-  return ok((await renumber(tx, series, seats.now, { changes: [change.value] })).changes)
+  return ok((await renumberSeries(tx, series, seats.now, { changes: [change.value] })).changes)
 }
 
 async function isInvitationOut(tx: Tx, id: string): Promise<boolean> {

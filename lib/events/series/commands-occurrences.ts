@@ -59,7 +59,7 @@ export function listTitlesLike(tx: Tx, title: string): Promise<string[]> {
  * Numbers a series' events by date, as they will be after these changes, deletions and new days.
  * @returns the changes, plus one for each event that is only renumbered; and the title for each new day
  */
-export async function renumber(
+export async function renumberSeries(
   tx: Tx,
   series: Pick<Series, 'id' | 'title'>,
   now: Date,
@@ -106,7 +106,7 @@ export async function renumber(
 export async function fillSeries(tx: Tx, series: Series, now: Date, copyOf?: string): Promise<string[]> {
   const days = missingDays(series, await store.listOccurrences(tx, series.id), now)
   if (days.length === 0) return []
-  const { changes, added } = await renumber(tx, series, now, { days })
+  const { changes, added } = await renumberSeries(tx, series, now, { days })
   await applyChanges(tx, null, changes)
   const made: string[] = []
   const privacy = await sharedPrivacy(tx, copyOf ? { id: copyOf } : { seriesId: series.id })

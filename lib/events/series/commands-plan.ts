@@ -6,7 +6,7 @@ import { planChange } from '#lib/events/changes/commands'
 import type { Change } from '#lib/events/changes/rules'
 import { judgeClocks, mergeSettings, toEventRow, wrongField } from '#lib/events/rules-row'
 import { ok, type Result } from '#lib/result'
-import { listTitlesLike, missingDays, renumber } from './commands-occurrences.ts'
+import { listTitlesLike, missingDays, renumberSeries } from './commands-occurrences.ts'
 import { isCalledOff } from './rules.ts'
 import { addDays, dayInPeriod, movedDays, scheduleOf } from './rules-days.ts'
 import { editedSettings, followSeries, groupsOf } from './rules-settings.ts'
@@ -122,7 +122,7 @@ export async function readChanges(
     plan.events.push({ ...event, seriesDate, startsAt, endsAt })
   }
   const edited = { ...series, ...next, skipped: plan.skipped }
-  const { changes } = await renumber(tx, edited, now, {
+  const { changes } = await renumberSeries(tx, edited, now, {
     changes: plan.changes,
     removed: plan.removed.map(({ event }) => event.id),
     days: missingDays(edited, plan.events, now),

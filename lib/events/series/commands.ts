@@ -12,7 +12,7 @@ import { noSuchSeries } from '#lib/events/rules'
 import { wrongField } from '#lib/events/rules-row'
 import { newId } from '#lib/ids'
 import { editedMeanwhile, fail, ok, organizersOnly, type Result } from '#lib/result'
-import { fillSeries, listTitlesLike, renumber } from './commands-occurrences.ts'
+import { fillSeries, listTitlesLike, renumberSeries } from './commands-occurrences.ts'
 import { allPast, readChanges, readSeries } from './commands-plan.ts'
 import { dayInPeriod } from './rules-days.ts'
 import { followSeries } from './rules-settings.ts'
@@ -116,7 +116,7 @@ export async function restoreSeriesDate(actor: Actor, id: string, date: string):
       if (!row.ok) return row
       if (row.value.startsAt <= now) return fail('conflict', 'event-begun', 'That date has passed.')
       const restored = { event, row: row.value, status: event.skippedFrom }
-      await applyChanges(tx, actor, (await renumber(tx, series, now, { changes: [restored] })).changes)
+      await applyChanges(tx, actor, (await renumberSeries(tx, series, now, { changes: [restored] })).changes)
     }
     const rest = series.skipped.filter((other) => other !== date)
     await fillSeries(tx, await store.setSkipped(tx, id, rest), now)
