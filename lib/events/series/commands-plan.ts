@@ -20,7 +20,8 @@ import type { SeriesPlan } from './view.ts'
 const checkedDays = 2 * 366
 
 /** The refusal for a series without upcoming dates. */
-export const allPast = () => wrongField('until', 'All dates of this series have passed. Choose a later last date.')
+export const allDatesPassed = () =>
+  wrongField('until', 'All dates of this series have passed. Choose a later last date.')
 
 /**
  * Converts a series' form to its database row. `firstDate` is a date of the recurrence rule, since "every second week"

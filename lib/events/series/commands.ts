@@ -13,7 +13,7 @@ import { wrongField } from '#lib/events/rules-row'
 import { newId } from '#lib/ids'
 import { editedMeanwhile, fail, ok, organizersOnly, type Result } from '#lib/result'
 import { fillSeries, listTitlesLike, renumberSeries } from './commands-occurrences.ts'
-import { allPast, readChanges, readSeries } from './commands-plan.ts'
+import { allDatesPassed, readChanges, readSeries } from './commands-plan.ts'
 import { dayInPeriod } from './rules-days.ts'
 import { followSeries } from './rules-settings.ts'
 import type { SeriesInput } from './schema.ts'
@@ -36,7 +36,7 @@ export async function createSeries(
     const cover = copyOf ? await findCover(tx, { of: 'event', id: copyOf }) : {}
     const series = await store.createSeries(tx, { ...row.value, ...cover, id: newId() })
     const made = await fillSeries(tx, series, await clockTimestamp(tx), copyOf)
-    if (made.length === 0) return allPast()
+    if (made.length === 0) return allDatesPassed()
     await startDueAnnouncements(tx, { seriesId: series.id })
     await recordAct(tx, actor, { act: 'series-created', subject: 'series', subjectId: series.id })
     const saved = await saveCoverAndVenue(tx, { of: 'series', id: series.id }, input, extras)

@@ -14,7 +14,7 @@ import { isId } from '#lib/ids'
 import { ok, organizersOnly, type Result } from '#lib/result'
 import { planSeriesEnd } from './commands-end.ts'
 import { upcomingDays } from './commands-occurrences.ts'
-import { allPast, noChanges, readChanges, readSeries } from './commands-plan.ts'
+import { allDatesPassed, noChanges, readChanges, readSeries } from './commands-plan.ts'
 import { isCalledOff, patternOf } from './rules.ts'
 import { groupsOf, ownSettingsOf } from './rules-settings.ts'
 import type { SeriesEnd, SeriesInput } from './schema.ts'
@@ -108,7 +108,7 @@ export async function planSeries(actor: Actor, id: string | null, input: SeriesI
     if (skipped.includes(day.date) || (event && isCalledOff(event)) || startsAt <= now) continue
     if (dates.push({ startsAt: startsAt.toISOString(), endsAt: endsAt.toISOString() }) > ahead) break
   }
-  if (dates.length === 0 && !series) return allPast()
+  if (dates.length === 0 && !series) return allDatesPassed()
   const { confirmation, ...forGuests } = await previewChanges(actor, changes)
   return ok({
     timeZone,
