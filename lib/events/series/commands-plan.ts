@@ -28,7 +28,7 @@ export const allDatesPassed = () =>
  * counts from it.
  * @param saved - the series that the form edits
  */
-export function readSeries(input: SeriesInput, saved?: Series): Result<store.SeriesRow> {
+export function toSeriesRow(input: SeriesInput, saved?: Series): Result<store.SeriesRow> {
   const { repeat, weekday, from, until = null, place = null, joinUrl = null, capacity = null, ...rest } = input
   const fields = { ...rest, place, joinUrl, capacity, ...mergeSettings(input, saved) }
   const schedule = scheduleOf({ repeat, weekday, until }, from, saved)

@@ -13,7 +13,7 @@ import { wrongField } from '#lib/events/rules-row'
 import { newId } from '#lib/ids'
 import { editedMeanwhile, fail, ok, organizersOnly, type Result } from '#lib/result'
 import { fillSeries, listTitlesLike, renumberSeries } from './commands-occurrences.ts'
-import { allDatesPassed, readChanges, readSeries } from './commands-plan.ts'
+import { allDatesPassed, readChanges, toSeriesRow } from './commands-plan.ts'
 import { dayInPeriod } from './rules-days.ts'
 import { followSeries } from './rules-settings.ts'
 import type { SeriesInput } from './schema.ts'
@@ -30,7 +30,7 @@ export async function createSeries(
   extras?: CoverAndVenue,
 ): Promise<Result<{ id: string }>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
-  const row = readSeries(input)
+  const row = toSeriesRow(input)
   if (!row.ok) return row
   return allOrNothing(async (tx) => {
     const cover = copyOf ? await findCover(tx, { of: 'event', id: copyOf }) : {}
@@ -62,7 +62,7 @@ export async function editSeries(
     if (!locked) return noSuchSeries()
     const { series, now } = locked
     if (series.revision !== revision) return editedMeanwhile('saved this series')
-    const next = readSeries(input, series)
+    const next = toSeriesRow(input, series)
     if (!next.ok) return next
     const plan = await readChanges(tx, series, next.value, now)
     if (!plan.ok) return plan

@@ -14,7 +14,7 @@ import { isId } from '#lib/ids'
 import { ok, organizersOnly, type Result } from '#lib/result'
 import { planSeriesEnd } from './commands-end.ts'
 import { upcomingDays } from './commands-occurrences.ts'
-import { allDatesPassed, noChanges, readChanges, readSeries } from './commands-plan.ts'
+import { allDatesPassed, noChanges, readChanges, toSeriesRow } from './commands-plan.ts'
 import { isCalledOff, patternOf } from './rules.ts'
 import { groupsOf, ownSettingsOf } from './rules-settings.ts'
 import type { SeriesEnd, SeriesInput } from './schema.ts'
@@ -93,7 +93,7 @@ function skippedDays({ skipped, startTime, timeZone }: Series, now: Date): Serie
 export async function planSeries(actor: Actor, id: string | null, input: SeriesInput): Promise<Result<SeriesPlan>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   const series = id === null ? null : await store.findSeries(id)
-  const next = readSeries(input, series ?? undefined)
+  const next = toSeriesRow(input, series ?? undefined)
   if (!next.ok) return next
   if (id !== null && !series) return noSuchSeries()
   const now = new Date()
