@@ -77,7 +77,7 @@ export const noChanges = (): SeriesChanges => ({
  * Plans how an edit of a series changes its events. Each event and each skipped date stays in its week or month.
  * Settings that were edited on a single event stay. A skipped or canceled event gets the edit only when it is restored.
  */
-export async function readChanges(
+export async function planSeriesChanges(
   tx: Tx,
   series: Series,
   next: store.SeriesRow,

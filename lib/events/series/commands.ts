@@ -13,7 +13,7 @@ import { wrongField } from '#lib/events/rules-row'
 import { newId } from '#lib/ids'
 import { editedMeanwhile, fail, ok, organizersOnly, type Result } from '#lib/result'
 import { fillSeries, listTitlesLike, renumberSeries } from './commands-occurrences.ts'
-import { allDatesPassed, readChanges, toSeriesRow } from './commands-plan.ts'
+import { allDatesPassed, planSeriesChanges, toSeriesRow } from './commands-plan.ts'
 import { dayInPeriod } from './rules-days.ts'
 import { followSeries } from './rules-settings.ts'
 import type { SeriesInput } from './schema.ts'
@@ -64,7 +64,7 @@ export async function editSeries(
     if (series.revision !== revision) return editedMeanwhile('saved this series')
     const next = toSeriesRow(input, series)
     if (!next.ok) return next
-    const plan = await readChanges(tx, series, next.value, now)
+    const plan = await planSeriesChanges(tx, series, next.value, now)
     if (!plan.ok) return plan
     const { changes, events, removed, skipped } = plan.value
     await applyChanges(tx, actor, removed)
