@@ -6,7 +6,7 @@ import { claimRole } from '#lib/events/roles/commands'
 import { cancelAsMember, requestRsvp, rsvpAsMember, undoCancelAsMember } from '#lib/events/rsvp/commands'
 import { runRsvpLinkAction } from '#lib/events/rsvp/commands-link'
 import { rsvpActionBody, type SeatMode } from '#lib/events/schema'
-import { countMeIn } from '#lib/events/series/commands-regulars'
+import { setOwnRegularStatus } from '#lib/events/series/commands-regulars'
 import { answerAddressChange, requestAddressChange } from '#lib/people/address/commands'
 import { switchSubscription, unsubscribe } from '#lib/people/subscriptions/commands'
 import { ok } from '#lib/result'
@@ -164,7 +164,7 @@ const switchSeat = step('PERSON switches between in person and online at EVENT',
 export const setRegular = step(
   'PERSON sets “count me in”',
   { to: fc.constantFrom('on', 'on', 'on', 'off') },
-  ({ world, person }, { to }) => countMeIn(person, world.seriesId, to),
+  ({ world, person }, { to }) => setOwnRegularStatus(person, world.seriesId, to),
 )
 
 const offerToHost = step('PERSON offers to host EVENT', {}, ({ person, event }) => claimRole(person, event.id, 'host'))

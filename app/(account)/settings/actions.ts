@@ -8,7 +8,7 @@ import { runForm } from '#app/run-form'
 import { type FormState, formValues } from '#components/desk/form-state.ts'
 import type { ProfileState } from '#components/people/profile-form.tsx'
 import { currentActor } from '#lib/auth/current'
-import { countMeIn } from '#lib/events/series/commands-regulars'
+import { setOwnRegularStatus } from '#lib/events/series/commands-regulars'
 import { regularSwitch } from '#lib/events/series/schema'
 import { requestContext } from '#lib/http/context'
 import { cookieName } from '#lib/http/cookies'
@@ -69,7 +69,7 @@ export async function switchInvitations(_before: FormState, form: FormData): Pro
 /** Makes the member a regular of a series, or ends that. */
 export async function switchRegular(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, regularSwitch, {
-    command: (actor, { seriesId, to }) => countMeIn(actor, seriesId, to),
+    command: (actor, { seriesId, to }) => setOwnRegularStatus(actor, seriesId, to),
     done: () => showPart('series'),
   })
 }

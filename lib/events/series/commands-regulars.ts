@@ -18,7 +18,7 @@ import * as store from './store-regulars.ts'
  * Turns the actor's status as a regular of a series on or off. Regulars get a seat at each of its events, including
  * published ones where they have no RSVP yet. Existing RSVPs stay. Idempotent.
  */
-export async function countMeIn(actor: Actor, seriesId: string, to: 'on' | 'off'): Promise<Result<null>> {
+export async function setOwnRegularStatus(actor: Actor, seriesId: string, to: 'on' | 'off'): Promise<Result<null>> {
   if (actor.kind !== 'member') return signInFirst()
   return transaction(async (tx) => {
     if ((await lockPerson(tx, actor.id))?.removedAt !== null) return removedPerson()

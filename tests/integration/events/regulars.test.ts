@@ -9,7 +9,7 @@ import { cancelAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { eventMails, seatMails } from '#lib/events/rsvp/mail'
 import { createSeries } from '#lib/events/series/commands'
 import { extendAllSeries } from '#lib/events/series/commands-occurrences'
-import { countMeIn, seatRegulars } from '#lib/events/series/commands-regulars'
+import { seatRegulars, setOwnRegularStatus } from '#lib/events/series/commands-regulars'
 import { newId } from '#lib/ids'
 import { forgetPerson } from '#lib/privacy/commands'
 import { aMember, codeOf, day, fromNow, valued } from '#tests/support/factories'
@@ -38,7 +38,7 @@ async function aSeries(change: Parameters<typeof seriesInput>[0] = {}) {
 it('seats a member at each new event, and invites them to a later one when it is near', async () => {
   const { id } = await aSeries()
   const ana = await aMember('Ana')
-  valued(await countMeIn(ana, id, 'on'))
+  valued(await setOwnRegularStatus(ana, id, 'on'))
   expect(await jobs()).toContain('seat-regulars')
   await seatAll(id)
   await db().series.update({ where: { id }, data: { ahead: 2 } })
@@ -70,7 +70,7 @@ it('remembers the time zone of a member who is counted in', async () => {
   const ana = await aMember('Ana')
   const [first, second] = await eventsOf(id)
   valued(await rsvpAsMember(ana, first?.id ?? '', { timeZone: 'Asia/Tokyo' }))
-  valued(await countMeIn(ana, id, 'on'))
+  valued(await setOwnRegularStatus(ana, id, 'on'))
   await seatAll(id)
   expect(await db().rsvp.findMany({ where: { eventId: second?.id ?? '' } })).toMatchObject([{ timeZone: 'Asia/Tokyo' }])
 })
@@ -81,7 +81,7 @@ it('gives seats by the same rule as to everyone: a full event has a waitlist', a
   const [event] = await eventsOf(id)
   if (!event) throw new Error('The event is missing.')
   valued(await rsvpAsMember(ana, event.id))
-  valued(await countMeIn(bo, id, 'on'))
+  valued(await setOwnRegularStatus(bo, id, 'on'))
   await seatAll(id)
   expect(await statusesOf(event.id)).toEqual(['Ana going', 'Bo waitlisted'])
   const [mail] = await mailsTo(bo.email)
@@ -96,11 +96,11 @@ it('leaves alone who canceled, who stopped, and who is blocked', async () => {
   const people = [await aMember('Ana'), await aMember('Bo'), await aMember('Cy')] as const
   const [event] = await eventsOf(id)
   if (!event) throw new Error('The event is missing.')
-  for (const person of people) valued(await countMeIn(person, id, 'on'))
+  for (const person of people) valued(await setOwnRegularStatus(person, id, 'on'))
   const [ana, bo, cy] = people
   valued(await rsvpAsMember(ana, event.id))
   valued(await cancelAsMember(ana, event.id))
-  valued(await countMeIn(bo, id, 'off'))
+  valued(await setOwnRegularStatus(bo, id, 'off'))
   valued(await blockPerson(olga, cy.id))
   await seatAll(id)
   expect(await statusesOf(event.id)).toEqual(['Ana cancelled'])
@@ -110,7 +110,7 @@ it('leaves alone who canceled, who stopped, and who is blocked', async () => {
 it('waits until a draft is published', async () => {
   const { olga, id } = await aSeries()
   const ana = await aMember('Ana')
-  valued(await countMeIn(ana, id, 'on'))
+  valued(await setOwnRegularStatus(ana, id, 'on'))
   await db().series.update({ where: { id }, data: { ahead: 2, publishes: false } })
   await extendAllSeries()
   const draft = (await eventsOf(id)).at(-1)
@@ -125,14 +125,14 @@ it('waits until a draft is published', async () => {
 it('is for members, and shows them only series with published events', async () => {
   const { olga, id } = await aSeries({ publishes: 'false' })
   const ana = await aMember('Ana')
-  expect(codeOf(await countMeIn(visitor, id, 'on'))).toBe('sign-in-first')
-  expect(codeOf(await countMeIn(ana, id, 'on'))).toBe('no-such-series')
-  expect(codeOf(await countMeIn(ana, newId(), 'on'))).toBe('no-such-series')
+  expect(codeOf(await setOwnRegularStatus(visitor, id, 'on'))).toBe('sign-in-first')
+  expect(codeOf(await setOwnRegularStatus(ana, id, 'on'))).toBe('no-such-series')
+  expect(codeOf(await setOwnRegularStatus(ana, newId(), 'on'))).toBe('no-such-series')
   expect(await getRegularSeries(ana)).toEqual([])
   const [event] = await eventsOf(id)
   if (!event) throw new Error('The event is missing.')
   valued(await publishEvent(olga, event.id))
-  valued(await countMeIn(ana, id, 'on'))
+  valued(await setOwnRegularStatus(ana, id, 'on'))
   expect(await getRegularSeries(ana)).toMatchObject([{ name: 'Coffee Chat', regular: true }])
   expect(await getEvent(ana, event.slug)).toMatchObject({ series: { id, regular: true } })
   expect(await getEvent(visitor, event.slug)).toMatchObject({ series: { id, regular: false } })
@@ -141,11 +141,11 @@ it('is for members, and shows them only series with published events', async () 
 it('leaves no broken rows when a person, an event or a series is deleted', async () => {
   const { olga, id } = await aSeries()
   const ana = await aMember('Ana')
-  valued(await countMeIn(ana, id, 'on'))
+  valued(await setOwnRegularStatus(ana, id, 'on'))
   await seatAll(id)
   valued(await forgetPerson(olga, { personId: ana.id, email: ana.email, words: true }))
   expect([await db().seriesRegular.count(), await db().rsvp.count()]).toEqual([0, 0])
-  valued(await countMeIn(olga, id, 'on'))
+  valued(await setOwnRegularStatus(olga, id, 'on'))
   await db().event.deleteMany()
   expect(await db().series.count()).toBe(1)
   await extendAllSeries()

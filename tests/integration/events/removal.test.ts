@@ -11,7 +11,7 @@ import { getEventsJson, getEventsPage } from '#lib/events/queries-lists'
 import { publishDrafts, restoreSeriesDate, skipSeriesDate } from '#lib/events/series/commands'
 import { deleteSeries, endSeries } from '#lib/events/series/commands-end'
 import { extendAllSeries } from '#lib/events/series/commands-occurrences'
-import { countMeIn } from '#lib/events/series/commands-regulars'
+import { setOwnRegularStatus } from '#lib/events/series/commands-regulars'
 import { getDeskSeries, planSeries, previewEnd } from '#lib/events/series/queries'
 import { getToDos } from '#lib/events/to-do'
 import { importFile } from '#lib/import/commands'
@@ -85,7 +85,7 @@ describe('a skipped date', () => {
   it('holds no seats of regulars, who get them again without an email', async () => {
     const { olga, id, second } = await threeEvents()
     const ana = await aMember('Ana')
-    valued(await countMeIn(ana, id, 'on'))
+    valued(await setOwnRegularStatus(ana, id, 'on'))
     const seats = async () => {
       await runDueJobs()
       return db().rsvp.count({ where: { eventId: second } })

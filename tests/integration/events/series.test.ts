@@ -10,7 +10,7 @@ import { eventBody } from '#lib/events/schema'
 import { createSeries, editSeries, publishDrafts, restoreSeriesDate, skipSeriesDate } from '#lib/events/series/commands'
 import { deleteSeries, endSeries } from '#lib/events/series/commands-end'
 import { extendAllSeries } from '#lib/events/series/commands-occurrences'
-import { countMeIn, seatRegulars } from '#lib/events/series/commands-regulars'
+import { seatRegulars, setOwnRegularStatus } from '#lib/events/series/commands-regulars'
 import {
   getDeskSeries,
   getSeriesList,
@@ -459,7 +459,7 @@ const aSeriesAtPier = async () =>
 it('sends a regular one email for their seats, one for a change, and one for the end', async () => {
   const { olga, id, edit } = await aSeries({ ahead: '12' })
   const ana = await aMember('Ana')
-  valued(await countMeIn(ana, id, 'on'))
+  valued(await setOwnRegularStatus(ana, id, 'on'))
   for (const eventId of await idsOf(id)) await seatRegulars(eventId)
   expect(await db().rsvp.count({ where: { status: 'going' } })).toBe(12)
   await deliver()

@@ -15,7 +15,7 @@ import { cancelAsMember, rsvpAsMember, undoCancelAsMember } from '#lib/events/rs
 import type { SeatChoices } from '#lib/events/rsvp/commands-admit'
 import { answers, seatModes } from '#lib/events/schema'
 import { plusOnes } from '#lib/events/schema-settings'
-import { countMeIn } from '#lib/events/series/commands-regulars'
+import { setOwnRegularStatus } from '#lib/events/series/commands-regulars'
 import { keepDraft } from '#lib/http/handler/drafts'
 import { runAction } from '#lib/http/run-action'
 import { paths } from '#lib/paths'
@@ -74,7 +74,7 @@ async function answer(
   const { eventId, slug, subscribe, series, ...wish } = read.data
   const done = await runAction(async (actor) => {
     const answered = await command(actor, eventId, wish)
-    const counted = answered.ok && series ? await countMeIn(actor, series, 'on') : answered
+    const counted = answered.ok && series ? await setOwnRegularStatus(actor, series, 'on') : answered
     return counted.ok && subscribe ? switchSubscription(actor, 'on', 'rsvp') : counted
   })
   if (!done.ok && done.failure.kind === 'unauthenticated') redirect(paths.signIn(paths.event(slug)))
