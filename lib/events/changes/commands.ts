@@ -10,7 +10,7 @@ import { approveRsvps, type QueueMails, reconcileSeats, sendSeatOffers } from '#
 import { waitlistClosesMs } from '#lib/events/seats/rules'
 import { assignModes, cancelAllModeSwitches } from '#lib/events/seats/store-pools'
 import { offerSeats, setSequences } from '#lib/events/seats/store-rsvps'
-import { seatLater } from '#lib/events/series/commands-regulars'
+import { enqueueSeatRegulars } from '#lib/events/series/commands-regulars'
 import { changeSlug } from '#lib/events/store-slugs'
 import { copyVenue } from '#lib/events/venue/store'
 import { newId } from '#lib/ids'
@@ -118,7 +118,7 @@ async function carryOut(tx: Tx, plan: Consequences, now: Date, post: QueueMails)
   if (plan.opens) await seatSpeakers(tx, eventId)
   if (before.approves && !after.approves) await approveRsvps(tx, eventId, undefined, post)
   await reconcileSeats(tx, eventId, [], { post })
-  if (plan.opens && after.seriesId) await seatLater(tx, eventId)
+  if (plan.opens && after.seriesId) await enqueueSeatRegulars(tx, eventId)
 
   // Reminders need no update: their job computes their times from the event's start.
   if (plan.stoppedMessages.length > 0) await store.unscheduleMessages(tx, plan.stoppedMessages)

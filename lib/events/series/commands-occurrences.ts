@@ -12,7 +12,7 @@ import { createEvent, publishEventRow, sharedPrivacy } from '#lib/events/store'
 import { listTitles } from '#lib/events/store-read'
 import { fixUids } from '#lib/events/uids'
 import { newId } from '#lib/ids'
-import { seatLater } from './commands-regulars.ts'
+import { enqueueSeatRegulars } from './commands-regulars.ts'
 import { isCalledOff } from './rules.ts'
 import type { SeriesDay } from './rules-days.ts'
 import { upcomingDay } from './rules-days.ts'
@@ -131,7 +131,7 @@ async function createOccurrence(
   await fixUids(tx, calendarHost(), id)
   if (series.publishes) {
     await publishEventRow(tx, id, now)
-    await seatLater(tx, id)
+    await enqueueSeatRegulars(tx, id)
   }
   return id
 }

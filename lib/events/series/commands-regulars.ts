@@ -28,7 +28,8 @@ export async function setOwnRegularStatus(actor: Actor, seriesId: string, to: 'o
     }
     if (!(await store.isPublic(tx, seriesId))) return noSuchSeries()
     if (!(await store.addRegular(tx, seriesId, actor.id))) return ok(null)
-    for (const eventId of await store.listOpen(tx, seriesId, await clockTimestamp(tx))) await seatLater(tx, eventId)
+    for (const eventId of await store.listOpen(tx, seriesId, await clockTimestamp(tx)))
+      await enqueueSeatRegulars(tx, eventId)
     return ok(null)
   })
 }
@@ -37,7 +38,7 @@ export async function setOwnRegularStatus(actor: Actor, seriesId: string, to: 'o
  * Enqueues the job that gives a series' regulars seats at an event. It cannot run in this transaction, because people
  * are locked before events (rule 1).
  */
-export async function seatLater(tx: Tx, eventId: string): Promise<void> {
+export async function enqueueSeatRegulars(tx: Tx, eventId: string): Promise<void> {
   await enqueueJob(tx, 'seat-regulars', { eventId }, { key: `regulars:${eventId}` })
 }
 
