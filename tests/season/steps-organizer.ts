@@ -11,7 +11,7 @@ import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
 import { eventBody } from '#lib/events/schema'
 import { editSeries, restoreSeriesDate, skipSeriesDate } from '#lib/events/series/commands'
 import { endSeries } from '#lib/events/series/commands-end'
-import { getWrittenSeries } from '#lib/events/series/queries'
+import { getEditableSeries } from '#lib/events/series/queries'
 import { seriesBody } from '#lib/events/series/schema'
 import { saveVenue } from '#lib/events/venue/commands'
 import { writtenEvent } from '#lib/events/view-api'
@@ -110,7 +110,7 @@ const changeSeries = step(
   { change: seriesSetting, choices },
   async ({ world }, { change, choices }) => {
     world.choices = choices
-    const saved = valued(await getWrittenSeries(world.organizer, world.seriesId))
+    const saved = valued(await getEditableSeries(world.organizer, world.seriesId))
     // The form refuses a series that was ended before its first date, until it gets a later last date.
     const input = parse(seriesBody, filledIn(saved, change))
     return input.ok ? editSeries(world.organizer, world.seriesId, saved.revision, input.value, choices) : input

@@ -34,7 +34,7 @@ export async function getSeriesList(actor: Actor): Promise<Result<{ series: Seri
 }
 
 /** A series for the API, with the same field names as a request to edit it. Blank fields are left out. */
-export async function getWrittenSeries(actor: Actor, id: string): Promise<Result<WrittenSeries>> {
+export async function getEditableSeries(actor: Actor, id: string): Promise<Result<WrittenSeries>> {
   const found = await getDeskSeries(actor, id)
   return found.ok ? ok(writtenSeries(found.value)) : found
 }

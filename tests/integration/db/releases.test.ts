@@ -12,7 +12,7 @@ import { previewRequest } from '#lib/events/changes/queries'
 import { getAllGuests } from '#lib/events/guests/queries'
 import { getEvent } from '#lib/events/queries'
 import { editSeries, restoreSeriesDate } from '#lib/events/series/commands'
-import { getWrittenSeries } from '#lib/events/series/queries'
+import { getEditableSeries } from '#lib/events/series/queries'
 import { seriesBody } from '#lib/events/series/schema'
 import { newId } from '#lib/ids'
 import { importFile } from '#lib/import/commands'
@@ -127,7 +127,7 @@ it('continues a series of 0.2.0 with its skip, its cancellation, its edits and i
   const { organizer } = await open('0.2.0')
   const { id, revision } = await db().series.findFirstOrThrow()
   await workers['extend-series']({}, { attempt: 1, last: false })
-  const edit = seriesBody.parse({ ...valued(await getWrittenSeries(organizer, id)), capacity: 8, place: 'Town Hall' })
+  const edit = seriesBody.parse({ ...valued(await getEditableSeries(organizer, id)), capacity: 8, place: 'Town Hall' })
   valued(await editSeries(organizer, id, revision, edit))
   await runDueJobs(beforeEvents)
   const rsvps = { where: { person: { name: 'Reg' } } }

@@ -13,8 +13,8 @@ import { extendAllSeries } from '#lib/events/series/commands-occurrences'
 import { seatRegulars, setOwnRegularStatus } from '#lib/events/series/commands-regulars'
 import {
   getDeskSeries,
+  getEditableSeries,
   getSeriesList,
-  getWrittenSeries,
   listSeries,
   planSeries,
   previewEnd,
@@ -373,7 +373,7 @@ it('reports invalid values at their fields', () => {
 it('reads a series in the API as an edit takes it back, and changes nothing with it', async () => {
   const { olga, id } = await aSeries()
   valued(await skipSeriesDate(olga, id, '2099-02-12'))
-  const said: unknown = JSON.parse(JSON.stringify(valued(await getWrittenSeries(olga, id))))
+  const said: unknown = JSON.parse(JSON.stringify(valued(await getEditableSeries(olga, id))))
   expect((readSeries.answers[200] as z.ZodType).parse(said)).toEqual(said)
   const { revision, ...series } = seriesEditBody.parse(said)
   expect(valued(await planSeries(olga, id, series))).toMatchObject({ changed: 0, removed: 0, emails: 0 })
@@ -381,7 +381,7 @@ it('reads a series in the API as an edit takes it back, and changes nothing with
   const listed: unknown = JSON.parse(JSON.stringify(valued(await getSeriesList(olga))))
   expect((listAllSeries.answers[200] as z.ZodType).parse(listed)).toMatchObject({ series: [{ id, upcoming: 3 }] })
   expect(codeOf(await getSeriesList(visitor))).toBe('organizers-only')
-  expect(codeOf(await getWrittenSeries(olga, newId()))).toBe('no-such-series')
+  expect(codeOf(await getEditableSeries(olga, newId()))).toBe('no-such-series')
 })
 
 const titlesOf = async (id: string) => (await eventsOf(id)).map(({ title }) => title.slice(-2)).join(' ')

@@ -1,11 +1,11 @@
 import { editSeries, readSeries } from '#lib/events/api'
 import * as commands from '#lib/events/series/commands'
-import { getWrittenSeries } from '#lib/events/series/queries'
+import { getEditableSeries } from '#lib/events/series/queries'
 import { handle } from '#lib/http/handler/handle'
 import { runForActor } from '#lib/http/run-action'
 
 /** A series with its upcoming dates, for organizers. */
-export const GET = handle(readSeries, ({ actor, params }) => getWrittenSeries(actor, params.seriesId))
+export const GET = handle(readSeries, ({ actor, params }) => getEditableSeries(actor, params.seriesId))
 
 /** Replaces a series. */
 export const POST = handle(
