@@ -125,7 +125,7 @@ export async function planSeries(actor: Actor, id: string | null, input: SeriesI
 }
 
 /** What ending a series would do. Saves nothing. */
-export async function previewEnd(actor: Actor, id: string, end: SeriesEnd): Promise<Result<Confirmation>> {
+export async function previewSeriesEnd(actor: Actor, id: string, end: SeriesEnd): Promise<Result<Confirmation>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   if (!(await store.findSeries(id))) return noSuchSeries()
   const { changes, cancelled, deleted, kept } = await planSeriesEnd(db(), id, end, new Date())

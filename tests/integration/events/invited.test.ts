@@ -10,7 +10,7 @@ import { writeMessage } from '#lib/events/messages/commands'
 import { messageBody } from '#lib/events/messages/schema'
 import { cancelAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { endSeries } from '#lib/events/series/commands-end'
-import { planSeries, previewEnd } from '#lib/events/series/queries'
+import { planSeries, previewSeriesEnd } from '#lib/events/series/queries'
 import { newId } from '#lib/ids'
 import { removeSubscriber, switchSubscription, unsubscribe } from '#lib/people/subscriptions/commands'
 import { runDueJobs } from '#tests/support/due-jobs'
@@ -142,7 +142,7 @@ it('sends one email about a change to a series, also to someone who has a seat a
   expect((await lastTo(sue)).words).toMatch(/^Changed: Coffee Chat\n(?:.*\/invitation\/){2}.*Unsubscribe.*you asked/s)
   expect((await lastTo(ana)).words).toMatch(/^Changed: Coffee Chat\n.*\/invitation\/.*\/rsvp\/.*Unsubscribe/s)
   const end = { reason: 'We’re moving away.' }
-  expect(valued(await previewEnd(olga, id, end)).invited?.count).toBe(2)
+  expect(valued(await previewSeriesEnd(olga, id, end)).invited?.count).toBe(2)
   valued(await endSeries(olga, id, { ...end, ...tell }))
   expect((await lastTo(sue)).words).toMatch(/^Canceled: Coffee Chat\n.*moving away/s)
   expect(await mailbox(sue.email)).toHaveLength(4)

@@ -12,7 +12,7 @@ import { publishDrafts, restoreSeriesDate, skipSeriesDate } from '#lib/events/se
 import { deleteSeries, endSeries } from '#lib/events/series/commands-end'
 import { extendAllSeries } from '#lib/events/series/commands-occurrences'
 import { setOwnRegularStatus } from '#lib/events/series/commands-regulars'
-import { getDeskSeries, planSeries, previewEnd } from '#lib/events/series/queries'
+import { getDeskSeries, planSeries, previewSeriesEnd } from '#lib/events/series/queries'
 import { getToDos } from '#lib/events/to-do'
 import { importFile } from '#lib/import/commands'
 import { seedEmpty } from '#lib/sample/seed'
@@ -116,7 +116,9 @@ describe('an event’s own text', () => {
     await editAll(until)
     expect((await db().event.findMany({ orderBy: { date: 'asc' } })).map((event) => event.id)).toEqual([first, second])
     const end = { reason: 'Never mind.' }
-    expect(valued(await previewEnd(olga, id, end)).changes.join('\n')).toMatch(/deleted:\n.*January.*stay.*February/s)
+    expect(valued(await previewSeriesEnd(olga, id, end)).changes.join('\n')).toMatch(
+      /deleted:\n.*January.*stay.*February/s,
+    )
     valued(await endSeries(olga, id, end))
     expect(await db().event.findMany()).toMatchObject([{ id: second }])
   })

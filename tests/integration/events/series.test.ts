@@ -17,7 +17,7 @@ import {
   getSeriesList,
   listSeries,
   planSeries,
-  previewEnd,
+  previewSeriesEnd,
 } from '#lib/events/series/queries'
 import { patternAt } from '#lib/events/series/rules'
 import { seriesBody, seriesEditBody } from '#lib/events/series/schema'
@@ -467,7 +467,7 @@ it('sends a regular one email for their seats, one for a change, and one for the
   valued(await edit({ startTime: '17:00' }))
   await deliver()
   const end = { after: '2099-03-31', reason: 'We’re moving away.' }
-  expect(valued(await previewEnd(olga, id, end)).readers).toBe('1 person going')
+  expect(valued(await previewSeriesEnd(olga, id, end)).readers).toBe('1 person going')
   valued(await endSeries(olga, id, end))
   await extendAllSeries()
   expect((await eventsOf(id)).map(({ status }) => status[0]).join('')).toBe('pppccccccccc')

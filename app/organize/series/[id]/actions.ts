@@ -12,7 +12,7 @@ import { getCoverAndVenue } from '#lib/events/form/queries'
 import { readEventForm } from '#lib/events/form/submit'
 import { editSeries, publishDrafts, restoreSeriesDate, skipSeriesDate } from '#lib/events/series/commands'
 import { deleteSeries, endSeries } from '#lib/events/series/commands-end'
-import { getDeskSeries, planSeries, previewEnd } from '#lib/events/series/queries'
+import { getDeskSeries, planSeries, previewSeriesEnd } from '#lib/events/series/queries'
 import { seriesBody, seriesDateBody, seriesEndBody } from '#lib/events/series/schema'
 import { planMark } from '#lib/events/series/view'
 import { parse } from '#lib/http/handler/parse'
@@ -89,7 +89,7 @@ async function changeDate(form: FormData, command: typeof skipSeriesDate, done: 
 /** Ends a series, after the organizer has seen the consequences. */
 export async function end(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, End, {
-    command: (actor, input) => previewEnd(actor, input.id, input),
+    command: (actor, input) => previewSeriesEnd(actor, input.id, input),
     done: (_input, confirmation, values) => {
       if (values.seen !== JSON.stringify(confirmation)) return { failure: null, values, confirmation }
       return runForm(form, End, {
