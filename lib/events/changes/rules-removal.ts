@@ -1,4 +1,4 @@
-import { type OwnSetting, ownSettingsOf, settingWords } from '#lib/events/series/rules-settings'
+import { type OwnSetting, ownSettingsOf, settingsPhrase } from '#lib/events/series/rules-settings'
 import { type Failure, fail } from '#lib/result'
 import type { ChangeContext, Dependency, EventVersion } from './rules-situation.ts'
 
@@ -51,7 +51,7 @@ const texts: readonly OwnSetting[] = ['title', 'summary', 'questions', 'cover']
 /** Labels for the texts that were written for this event alone, not for its series. */
 export function ownTextOf(event: EventVersion): string[] {
   return [
-    ...ownSettingsOf(event).flatMap((name) => (texts.includes(name) ? settingWords([name]) : [])),
+    ...ownSettingsOf(event).flatMap((name) => (texts.includes(name) ? settingsPhrase([name]) : [])),
     ...(Array.isArray(event.links) && event.links.length > 0 ? ['links'] : []),
     ...(event.inviteNote ? ['invitation note'] : []),
   ]

@@ -47,7 +47,7 @@ export function groupsOf(names: readonly OwnSetting[]): SettingGroup[] {
 }
 
 /** The names of settings as a phrase, such as "title, place, and seats". */
-export function settingWords(names: readonly OwnSetting[]): string {
+export function settingsPhrase(names: readonly OwnSetting[]): string {
   return withAnd(names.map((name) => settings[name].words.own))
 }
 

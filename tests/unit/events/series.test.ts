@@ -4,7 +4,13 @@ import { mergeSettings } from '#lib/events/rules-row'
 import type { Repeat, Weekday } from '#lib/events/series/rules'
 import { patternAt, patternOf, patternWords, repeats, ruleOf, weekdays } from '#lib/events/series/rules'
 import { addDays, dayInPeriod, movedDays, scheduleOf } from '#lib/events/series/rules-days'
-import { editedSettings, followSeries, groupsOf, ownSettingsOf, settingWords } from '#lib/events/series/rules-settings'
+import {
+  editedSettings,
+  followSeries,
+  groupsOf,
+  ownSettingsOf,
+  settingsPhrase,
+} from '#lib/events/series/rules-settings'
 import { seriesName, titleInSeries, titlesInOrder } from '#lib/events/series/rules-titles'
 
 it('reads back every pattern that a form can make', () => {
@@ -86,7 +92,7 @@ it('moves days to the new rule’s day in the same month or week, and leaves out
 
 it('keeps the time of an event that has a date of its own', () => {
   const own = ownSettingsOf({ ownFields: ['joinUrl', 'date'] })
-  expect([settingWords(own), groupsOf(own)]).toEqual(['date, time, and link', ['time', 'link']])
+  expect([settingsPhrase(own), groupsOf(own)]).toEqual(['date, time, and link', ['time', 'link']])
 })
 
 it('keeps the settings that someone edited on an event, and no place for an online one', () => {
