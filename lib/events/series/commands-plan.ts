@@ -9,7 +9,7 @@ import { ok, type Result } from '#lib/result'
 import { listTitlesLike, missingDays, renumberSeries } from './commands-occurrences.ts'
 import { isCalledOff } from './rules.ts'
 import { addDays, dayInPeriod, movedDays, scheduleOf } from './rules-days.ts'
-import { editedSettings, followSeries, groupsOf } from './rules-settings.ts'
+import { editedSettings, followSeries, settingGroupsOf } from './rules-settings.ts'
 import type { SeriesInput } from './schema.ts'
 import * as store from './store.ts'
 import type { SeriesPlan } from './view.ts'
@@ -117,7 +117,7 @@ export async function planSeriesChanges(
         title,
         startsAt: startsAt.toISOString(),
         timeZone,
-        keeps: groupsOf(keeps),
+        keeps: settingGroupsOf(keeps),
         ownSettings: keeps,
       })
     plan.events.push({ ...event, seriesDate, startsAt, endsAt })

@@ -16,7 +16,7 @@ import { planSeriesEnd } from './commands-end.ts'
 import { upcomingDays } from './commands-occurrences.ts'
 import { allDatesPassed, noChanges, planSeriesChanges, toSeriesRow } from './commands-plan.ts'
 import { isCalledOff, patternOf } from './rules.ts'
-import { groupsOf, ownSettingsOf } from './rules-settings.ts'
+import { ownSettingsOf, settingGroupsOf } from './rules-settings.ts'
 import type { SeriesEnd, SeriesInput } from './schema.ts'
 import * as store from './store.ts'
 import { type SeriesDate, type SeriesPlan, type SeriesView, type WrittenSeries, writtenSeries } from './view.ts'
@@ -65,7 +65,7 @@ export async function getDeskSeries(actor: Actor, id: string): Promise<Result<De
           status: event.status,
           endsAt: event.endsAt,
           going: going.get(event.id) ?? 0,
-          ownFields: groupsOf(ownSettingsOf(event)),
+          ownFields: settingGroupsOf(ownSettingsOf(event)),
           ownSettings: ownSettingsOf(event),
           begun: isRemovalBlocked('skip', ties.get(event.id) ?? []) || event.startsAt <= now,
           unannounced: unannounced.has(event.id),

@@ -42,7 +42,7 @@ export function ownSettingsOf({ ownFields }: { ownFields: readonly string[] }): 
 }
 
 /** The groups of these settings. */
-export function groupsOf(names: readonly OwnSetting[]): SettingGroup[] {
+export function settingGroupsOf(names: readonly OwnSetting[]): SettingGroup[] {
   return settingGroups.filter((group) => names.some((name) => settings[name].group === group))
 }
 

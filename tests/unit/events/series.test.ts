@@ -7,8 +7,8 @@ import { addDays, dayInPeriod, movedDays, scheduleOf } from '#lib/events/series/
 import {
   editedSettings,
   followSeries,
-  groupsOf,
   ownSettingsOf,
+  settingGroupsOf,
   settingsPhrase,
 } from '#lib/events/series/rules-settings'
 import { seriesName, titleInSeries, titlesInOrder } from '#lib/events/series/rules-titles'
@@ -92,7 +92,7 @@ it('moves days to the new rule’s day in the same month or week, and leaves out
 
 it('keeps the time of an event that has a date of its own', () => {
   const own = ownSettingsOf({ ownFields: ['joinUrl', 'date'] })
-  expect([settingsPhrase(own), groupsOf(own)]).toEqual(['date, time, and link', ['time', 'link']])
+  expect([settingsPhrase(own), settingGroupsOf(own)]).toEqual(['date, time, and link', ['time', 'link']])
 })
 
 it('keeps the settings that someone edited on an event, and no place for an online one', () => {
