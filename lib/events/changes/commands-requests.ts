@@ -7,7 +7,7 @@ import type { AnyEventInput, EventInput } from '#lib/events/schema'
 import type { LockedSeats } from '#lib/events/seats/commands'
 import { hasGuests } from '#lib/events/seats/rules'
 import { listTitlesLike, renumberSeries } from '#lib/events/series/commands-occurrences'
-import { followSeries } from '#lib/events/series/rules-settings'
+import { applySeriesSettings } from '#lib/events/series/rules-settings'
 import { lockSeriesOf } from '#lib/events/series/store'
 import { lockSeats } from '#lib/events/store'
 import { editedMeanwhile, fail, ok, type Result } from '#lib/result'
@@ -85,7 +85,7 @@ function statusChangeOf(
     case 'restore': {
       if (event.status === 'published') return ok(null)
       // The series may have changed while the event was canceled.
-      const row = series && followSeries(event, series, event.seriesDate, now, titles).row
+      const row = series && applySeriesSettings(event, series, event.seriesDate, now, titles).row
       if (row && !row.ok) return row
       const possible = judgeOnOff({ ...event, ...row?.value }, now)
       return possible.ok ? ok({ event, status: 'published', ...(row && { row: row.value }) }) : possible

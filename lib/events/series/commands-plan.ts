@@ -9,7 +9,7 @@ import { ok, type Result } from '#lib/result'
 import { listTitlesLike, missingDays, renumberSeries } from './commands-occurrences.ts'
 import { isCalledOff } from './rules.ts'
 import { addDays, dayInPeriod, movedDays, scheduleOf } from './rules-days.ts'
-import { editedSettings, followSeries, settingGroupsOf } from './rules-settings.ts'
+import { applySeriesSettings, editedSettings, settingGroupsOf } from './rules-settings.ts'
 import type { SeriesInput } from './schema.ts'
 import * as store from './store.ts'
 import type { SeriesPlan } from './view.ts'
@@ -106,7 +106,7 @@ export async function planSeriesChanges(
       plan.kept += 1
     }
     const seriesDate = moved(event.seriesDate)
-    const { row, keeps } = followSeries(event, next, seriesDate, now, titles)
+    const { row, keeps } = applySeriesSettings(event, next, seriesDate, now, titles)
     if (!row.ok) return row
     const { title, startsAt, endsAt, timeZone } = row.value
     const isChanged = editedSettings(event, row.value).length > 0

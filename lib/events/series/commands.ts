@@ -15,7 +15,7 @@ import { editedMeanwhile, fail, ok, organizersOnly, type Result } from '#lib/res
 import { fillSeries, listTitlesLike, renumberSeries } from './commands-occurrences.ts'
 import { allDatesPassed, planSeriesChanges, toSeriesRow } from './commands-plan.ts'
 import { dayInPeriod } from './rules-days.ts'
-import { followSeries } from './rules-settings.ts'
+import { applySeriesSettings } from './rules-settings.ts'
 import type { SeriesInput } from './schema.ts'
 import * as store from './store.ts'
 
@@ -112,7 +112,7 @@ export async function restoreSeriesDate(actor: Actor, id: string, date: string):
     const event = (await store.listOccurrences(tx, id)).find(({ seriesDate }) => seriesDate === date)
     if (!series.skipped.includes(date) && !event?.skippedFrom) return ok(null)
     if (event?.skippedFrom) {
-      const { row } = followSeries(event, series, date, now, await listTitlesLike(tx, series.title))
+      const { row } = applySeriesSettings(event, series, date, now, await listTitlesLike(tx, series.title))
       if (!row.ok) return row
       if (row.value.startsAt <= now) return fail('conflict', 'event-begun', 'That date has passed.')
       const restored = { event, row: row.value, status: event.skippedFrom }

@@ -72,7 +72,7 @@ export function editedSettings(before: Values, after: Values): OwnSetting[] {
  * @param day - the event's date according to the series
  * @param titles - the titles of other events, to tell whether a number in the title counts up
  */
-export function followSeries(
+export function applySeriesSettings(
   event: Event,
   series: Values & Schedule & { title: string },
   day: string | null,

@@ -3,7 +3,7 @@ import { openRoles } from '#lib/events/roles/rules'
 import { openRolesPhrase, rolesPhrase } from '#lib/events/roles/view'
 import { mergeSettings } from '#lib/events/rules-row'
 import { eventBody } from '#lib/events/schema'
-import { editedSettings, followSeries } from '#lib/events/series/rules-settings'
+import { applySeriesSettings, editedSettings } from '#lib/events/series/rules-settings'
 
 const noneWanted = { wantedModerators: 0, wantedNoteTakers: 0, wantedHosts: 0, wantedSpeakers: 0 }
 
@@ -35,7 +35,12 @@ it('follows the roles of a series, unless they were changed on the event', () =>
   const event = { title: 'Chat', summary: '', ...times, ...place, ...mergeSettings({ mode: 'online' }) }
   const series = { ...event, wantedHosts: 2, wantedSpeakers: 1, rule: 'FREQ=WEEKLY;BYDAY=TH', firstDate: times.date }
   expect(editedSettings(event, series)).toEqual(['wantedHosts', 'wantedSpeakers'])
-  const { row } = followSeries({ ...event, ownFields: ['wantedHosts'] } as never, series, times.date, new Date(0))
+  const { row } = applySeriesSettings(
+    { ...event, ownFields: ['wantedHosts'] } as never,
+    series,
+    times.date,
+    new Date(0),
+  )
   expect(row).toMatchObject({ value: { wantedHosts: 0, wantedSpeakers: 1 } })
 })
 

@@ -5,8 +5,8 @@ import type { Repeat, Weekday } from '#lib/events/series/rules'
 import { patternAt, patternOf, patternWords, repeats, ruleOf, weekdays } from '#lib/events/series/rules'
 import { addDays, dayInPeriod, movedDays, scheduleOf } from '#lib/events/series/rules-days'
 import {
+  applySeriesSettings,
   editedSettings,
-  followSeries,
   ownSettingsOf,
   settingGroupsOf,
   settingsPhrase,
@@ -111,7 +111,7 @@ it('keeps the settings that someone edited on an event, and no place for an onli
   const series = { ...event, ...schedule, startTime: '17:00', mode: 'in-person', place: 'Library', joinUrl: null }
   expect(editedSettings(event, series)).toEqual(['time', 'mode', 'place'])
   const keeping = (...ownFields: string[]) =>
-    followSeries({ ...event, ownFields } as never, series, '2027-01-15', new Date(0)).row
+    applySeriesSettings({ ...event, ownFields } as never, series, '2027-01-15', new Date(0)).row
   expect(keeping('date')).toMatchObject({ value: { ...when, place: 'Library', joinUrl: null } })
   expect(keeping('time')).toMatchObject({ value: { date: '2027-01-15', startTime: '18:00' } })
   expect(keeping('mode')).toMatchObject({
