@@ -19,15 +19,15 @@ export function seriesName(title: string): string {
 /**
  * An event to be numbered. `title` is null for a new one. A `fixed` one has begun or has its own title, and keeps it.
  */
-export type Numbered = { title: string | null; fixed: boolean }
+export type EventToNumber = { title: string | null; fixed: boolean }
 
 /**
  * The titles of a series' events, with ascending numbers. Numbers that are already in order stay, even with gaps.
  * @param events - in the order of their dates
  * @param others - the titles of events outside the series, whose numbers are taken
  */
-export function titlesInOrder(title: string, events: readonly Numbered[], others: readonly string[]): string[] {
-  const titlesOf = (some: readonly Numbered[]) => some.flatMap((event) => event.title ?? [])
+export function titlesInOrder(title: string, events: readonly EventToNumber[], others: readonly string[]): string[] {
+  const titlesOf = (some: readonly EventToNumber[]) => some.flatMap((event) => event.title ?? [])
   const counted = editionNumberOf(title, [...others, ...titlesOf(events)])
   if (!counted) return events.map((event) => event.title ?? title)
   const taken = new Set(numbersWithSamePrefix(counted, [...others, ...titlesOf(events.filter(({ fixed }) => fixed))]))
