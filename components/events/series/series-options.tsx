@@ -3,7 +3,7 @@ import type { FormValues } from '#components/desk/form-state.ts'
 import { Choice } from '#components/events/edit/choice.tsx'
 import type { Fields } from '#components/events/edit/form-fields.ts'
 import { TextInput } from '#components/ui/field.tsx'
-import { mostAhead } from '#lib/events/series/rules'
+import { maxEventsAhead } from '#lib/events/series/rules'
 
 /** The names of the fields in `SeriesOptions`. */
 export const seriesOptionNames = ['inviteDays', 'until', 'ahead', 'publishes']
@@ -24,7 +24,7 @@ export function SeriesOptions({ fields: { field } }: { fields: Fields }): ReactN
       <TextInput
         {...field('ahead')}
         label="Upcoming events"
-        hint={`How many to have on the site, up to ${mostAhead}. A number after # in the title counts up.`}
+        hint={`How many to have on the site, up to ${maxEventsAhead}. A number after # in the title counts up.`}
         inputMode="numeric"
         autoComplete="off"
       />

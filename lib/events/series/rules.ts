@@ -2,7 +2,7 @@ import type { EventMode } from '#lib/events/schema'
 import type { EventSettings } from '#lib/events/schema-settings'
 
 /** The most events that a series creates ahead of time. */
-export const mostAhead = 12
+export const maxEventsAhead = 12
 
 /** The choices for how an event repeats. */
 export const repeats = ['weekly', 'two-weekly', 'first', 'second', 'third', 'fourth', 'last'] as const

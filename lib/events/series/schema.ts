@@ -4,17 +4,17 @@ import { inviteDays } from '#lib/events/announcements/schema'
 import { type Choices, choiceFields, emailChoices } from '#lib/events/changes/schema'
 import { cancelBody, eventFields, hasPlace, placeMissing, withoutUnusedFields } from '#lib/events/schema'
 import { id, optional, revisionNumber } from '#lib/text'
-import { mostAhead, repeats, weekdays } from './rules.ts'
+import { maxEventsAhead, repeats, weekdays } from './rules.ts'
 
 const day = z.string().refine(isDate, 'Enter the date as 2026-12-10.')
-const aheadError = `Enter a number from 1 to ${mostAhead}.`
+const aheadError = `Enter a number from 1 to ${maxEventsAhead}.`
 
 const seriesFields = eventFields.omit({ date: true, links: true }).extend({
   repeat: z.enum(repeats, 'Choose how often it repeats.'),
   weekday: z.enum(weekdays, 'Choose a day of the week.'),
   from: z.string('The date is missing.').min(1, { error: 'The date is missing.', abort: true }).pipe(day),
   until: optional(day),
-  ahead: z.coerce.number(aheadError).int(aheadError).min(1, aheadError).max(mostAhead, aheadError),
+  ahead: z.coerce.number(aheadError).int(aheadError).min(1, aheadError).max(maxEventsAhead, aheadError),
   publishes: z.union([z.boolean(), z.stringbool()], 'Choose how new events start.'),
   inviteDays,
 })

@@ -5,7 +5,7 @@ import { largestSeed } from '#lib/events/pictures/view'
 import { eventRoles } from '#lib/events/roles/rules'
 import { eventModes, maxLinksLength, seatModes } from '#lib/events/schema'
 import { type EachSetting, eventSettings, mapSettings } from '#lib/events/schema-settings'
-import { mostAhead } from '#lib/events/series/rules'
+import { maxEventsAhead } from '#lib/events/series/rules'
 import { storedPictureUrl } from '#lib/markdown/links'
 import { stageOrder } from '#lib/resources/tags/view'
 import { kindOrder } from '#lib/resources/view'
@@ -138,7 +138,7 @@ export const records = {
     fromDate: day.nullable(),
     startTime: time,
     endTime: time,
-    ahead: count.max(mostAhead),
+    ahead: count.max(maxEventsAhead),
     publishes: flag,
     skipped: z.array(day),
   }),
