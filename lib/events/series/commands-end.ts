@@ -7,7 +7,7 @@ import type { Change } from '#lib/events/changes/rules'
 import { mayEditEvents } from '#lib/events/policy'
 import { noSuchSeries } from '#lib/events/rules'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
-import { patternOf, ruleOf } from './rules.ts'
+import { patternOf, recurrenceRuleOf } from './rules.ts'
 import { addDays } from './rules-days.ts'
 import type { SeriesEnd } from './schema.ts'
 import * as store from './store.ts'
@@ -48,7 +48,7 @@ export async function endSeries(actor: Actor, id: string, end: SeriesEnd): Promi
     await applyChanges(tx, actor, changes, { emailGuests: end.emailGuests, emailInvited: end.emailInvited })
     // Skip the dates of deleted drafts, so that one that was moved past the end isn't recreated on its original date.
     const skipped = [...series.skipped, ...deleted.map(({ seriesDate }) => seriesDate)].filter((day) => day <= until)
-    await store.updateSeries(tx, id, { rule: ruleOf({ ...pattern, until }), skipped }, now)
+    await store.updateSeries(tx, id, { rule: recurrenceRuleOf({ ...pattern, until }), skipped }, now)
     await recordAct(tx, actor, { act: 'series-ended', subject: 'series', subjectId: id })
     return ok(null)
   }, longTransaction)

@@ -1,6 +1,6 @@
 import { dayOf } from '#lib/dates'
 import { timesOf } from '#lib/events/rules-row'
-import { type Pattern, patternOf, repeats, ruleOf, weekdays } from './rules.ts'
+import { type Pattern, patternOf, recurrenceRuleOf, repeats, weekdays } from './rules.ts'
 
 // Each event of a series belongs to a period: a month, or a week from Monday. The recurrence rule picks its day in that
 // period.
@@ -53,7 +53,7 @@ export function scheduleOf(
 ): Schedule & { fromDate: string } {
   const was = saved && patternOf(saved.rule)
   if (!saved || !was || isMonthly(was) !== isMonthly(pattern))
-    return { rule: ruleOf(pattern), firstDate: firstDayFrom(pattern, from), fromDate: from }
+    return { rule: recurrenceRuleOf(pattern), firstDate: firstDayFrom(pattern, from), fromDate: from }
   // Accept either date: the API returns `firstDate` as `from`, and series from earlier releases have no `fromDate`.
   const keepsStart =
     saved.fromDate === null
@@ -63,7 +63,7 @@ export function scheduleOf(
   const { until } = pattern
   const last = until && until === was.until && dayInPeriod(saved, until) ? patternDay(pattern, until) : null
   return {
-    rule: ruleOf({ ...pattern, until: until && last && last > until ? last : until }),
+    rule: recurrenceRuleOf({ ...pattern, until: until && last && last > until ? last : until }),
     firstDate,
     fromDate: from,
   }

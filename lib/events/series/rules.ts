@@ -18,7 +18,7 @@ export type Pattern = { repeat: Repeat; weekday: Weekday; until: string | null }
 const inMonth = { first: '1', second: '2', third: '3', fourth: '4', last: '-1' } as const
 
 /** The recurrence rule (RFC 5545) of a pattern. */
-export function ruleOf({ repeat, weekday, until }: Pattern): string {
+export function recurrenceRuleOf({ repeat, weekday, until }: Pattern): string {
   const end = until ? `;UNTIL=${until.replaceAll('-', '')}` : ''
   if (repeat === 'weekly') return `FREQ=WEEKLY;BYDAY=${weekday}${end}`
   if (repeat === 'two-weekly') return `FREQ=WEEKLY;INTERVAL=2;BYDAY=${weekday}${end}`

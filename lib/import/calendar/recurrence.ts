@@ -1,6 +1,6 @@
 import ical from 'ical.js'
 import { daysOf } from '#lib/calendar/recurrence'
-import { type Pattern, patternAt, ruleOf } from '#lib/events/series/rules'
+import { type Pattern, patternAt, recurrenceRuleOf } from '#lib/events/series/rules'
 import { giveWay } from '#lib/import/pace'
 import { limits } from '#lib/import/view'
 
@@ -58,7 +58,7 @@ export function patternWith(days: readonly string[], until: string | null): Patt
   const patterns = (['weekly', 'two-weekly', inMonth, 'last'] as const).map((repeat) => ({ repeat, weekday, until }))
   return (
     patterns.find((pattern) => {
-      const own = daysOf(ruleOf(pattern), first)
+      const own = daysOf(recurrenceRuleOf(pattern), first)
       return days.every((day) => own.next().value === day)
     }) ?? null
   )

@@ -4,7 +4,7 @@ import { uidOf } from '#lib/events/calendar/queries'
 import { createSlugGenerator } from '#lib/events/commands-slugs'
 import { countOpenNotesRequests } from '#lib/events/feedback/store'
 import { mergeSettings, toEventRow } from '#lib/events/rules-row'
-import { ruleOf } from '#lib/events/series/rules'
+import { recurrenceRuleOf } from '#lib/events/series/rules'
 import { createSeries, setSkipped } from '#lib/events/series/store'
 import { createEvents, type WholeEvent } from '#lib/events/store'
 import { newId } from '#lib/ids'
@@ -123,7 +123,13 @@ export async function writeSeries(
   const { mode = 'in-person', place = null, joinUrl = null, joinDetails } = series
   const { id } = await createSeries(tx, {
     ...{ id: newId(), title, summary, startTime, endTime, timeZone, mode, place, joinUrl, capacity: null },
-    ...{ rule: ruleOf(series.pattern), firstDate: from, fromDate: from, ahead: seriesAhead, inviteDays: null },
+    ...{
+      rule: recurrenceRuleOf(series.pattern),
+      firstDate: from,
+      fromDate: from,
+      ahead: seriesAhead,
+      inviteDays: null,
+    },
     ...mergeSettings({ mode, joinDetails }),
     publishes: !draft && (mode === 'online' || place !== null),
   })

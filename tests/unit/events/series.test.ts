@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { daysOf } from '#lib/calendar/recurrence'
 import { mergeSettings } from '#lib/events/rules-row'
 import type { Repeat, Weekday } from '#lib/events/series/rules'
-import { patternAt, patternOf, patternWords, repeats, ruleOf, weekdays } from '#lib/events/series/rules'
+import { patternAt, patternOf, patternWords, recurrenceRuleOf, repeats, weekdays } from '#lib/events/series/rules'
 import { addDays, dayInPeriod, movedDays, scheduleOf } from '#lib/events/series/rules-days'
 import {
   applySeriesSettings,
@@ -18,7 +18,7 @@ it('reads back every pattern that a form can make', () => {
     for (const weekday of weekdays)
       for (const until of [null, '2027-12-31']) {
         const pattern = { repeat, weekday, until }
-        expect(patternOf(ruleOf(pattern))).toEqual(pattern)
+        expect(patternOf(recurrenceRuleOf(pattern))).toEqual(pattern)
       }
 })
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { dueDate } from '#lib/board/model/schema'
 import { eventFields } from '#lib/events/schema'
-import { repeats, ruleOf, weekdays } from '#lib/events/series/rules'
+import { recurrenceRuleOf, repeats, weekdays } from '#lib/events/series/rules'
 import { records } from '#lib/export/community/schema'
 import { renderArticle } from '#lib/markdown/article'
 import { entryBody } from '#lib/resources/schema'
@@ -27,7 +27,7 @@ it('takes the rule of every series', () => {
   for (const repeat of repeats)
     for (const weekday of weekdays)
       for (const until of [null, '2999-12-31'])
-        expect(records.series.shape.rule.safeParse(ruleOf({ repeat, weekday, until })).error).toBeUndefined()
+        expect(records.series.shape.rule.safeParse(recurrenceRuleOf({ repeat, weekday, until })).error).toBeUndefined()
 })
 
 it('refuses a web address in the form already, if it could not be stored', () => {
