@@ -4,7 +4,7 @@ import { dayAfter, dayOf } from '#lib/dates'
 import type { DeskEvent } from '#lib/events/queries'
 import type { DeskSeries } from '#lib/events/series/queries'
 import type { Pattern } from '#lib/events/series/rules'
-import { patternAt, patternOf, repeats } from '#lib/events/series/rules'
+import { monthlyPatternOf, patternOf, repeats } from '#lib/events/series/rules'
 import type { SeriesPlan } from '#lib/events/series/view'
 import type { EventView } from '#lib/events/view'
 
@@ -21,7 +21,7 @@ export const isRepeating = ({ repeats: chosen = 'never' }: FormValues): boolean 
 
 /** The repeat pattern chosen in the new-event form. Its date determines the weekday and the week of the month. */
 export function patternFrom({ repeats: chosen, date = '' }: FormValues): Pick<Pattern, 'repeat' | 'weekday'> {
-  const monthly = patternAt(date)
+  const monthly = monthlyPatternOf(date)
   return { ...monthly, repeat: repeats.find((one) => one === chosen) ?? monthly.repeat }
 }
 
@@ -49,7 +49,7 @@ export function newSeriesValues(
 ): FormValues {
   const last = given.last && dayOf(new Date(given.last.startsAt), given.last.timeZone)
   const day = repeated?.date ?? last ?? given.today
-  const common = { ...patternAt(day), from: given.today, ...seriesDefaults }
+  const common = { ...monthlyPatternOf(day), from: given.today, ...seriesDefaults }
   if (!repeated) return { ...newValues(given.timeZone, given.last), ...common }
   return {
     ...copyValues(repeated),

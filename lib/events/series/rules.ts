@@ -38,7 +38,7 @@ export function patternOf(rule: string): Pattern {
 }
 
 /** The monthly pattern that includes this day, such as the second Thursday. */
-export function patternAt(day: string): Pick<Pattern, 'repeat' | 'weekday'> {
+export function monthlyPatternOf(day: string): Pick<Pattern, 'repeat' | 'weekday'> {
   const at = new Date(`${day}T00:00:00Z`)
   const weekday = weekdays[(at.getUTCDay() + 6) % 7] ?? 'MO'
   return { repeat: repeats[2 + Math.floor((at.getUTCDate() - 1) / 7)] ?? 'last', weekday }

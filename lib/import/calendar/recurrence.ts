@@ -1,6 +1,6 @@
 import ical from 'ical.js'
 import { daysOf } from '#lib/calendar/recurrence'
-import { type Pattern, patternAt, recurrenceRuleOf } from '#lib/events/series/rules'
+import { monthlyPatternOf, type Pattern, recurrenceRuleOf } from '#lib/events/series/rules'
 import { giveWay } from '#lib/import/pace'
 import { limits } from '#lib/import/view'
 
@@ -54,7 +54,7 @@ export async function expand(
 export function patternWith(days: readonly string[], until: string | null): Pattern | null {
   const [first, second] = days
   if (!first || !second) return null
-  const { repeat: inMonth, weekday } = patternAt(first)
+  const { repeat: inMonth, weekday } = monthlyPatternOf(first)
   const patterns = (['weekly', 'two-weekly', inMonth, 'last'] as const).map((repeat) => ({ repeat, weekday, until }))
   return (
     patterns.find((pattern) => {

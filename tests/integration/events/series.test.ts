@@ -19,7 +19,7 @@ import {
   planSeries,
   previewSeriesEnd,
 } from '#lib/events/series/queries'
-import { patternAt } from '#lib/events/series/rules'
+import { monthlyPatternOf } from '#lib/events/series/rules'
 import { seriesBody, seriesEditBody } from '#lib/events/series/schema'
 import { newId } from '#lib/ids'
 import { aMember, codeOf, linkOf, valued } from '#tests/support/factories'
@@ -167,7 +167,7 @@ it('leaves today’s event alone if the new time has passed today', async () => 
   const today = dayOf(new Date(), timeZone)
   const weekly = {
     repeat: 'weekly',
-    weekday: patternAt(today).weekday,
+    weekday: monthlyPatternOf(today).weekday,
     from: today,
     timeZone,
     startTime: '20:00',

@@ -2,7 +2,14 @@ import { expect, it } from 'vitest'
 import { daysOf } from '#lib/calendar/recurrence'
 import { mergeSettings } from '#lib/events/rules-row'
 import type { Repeat, Weekday } from '#lib/events/series/rules'
-import { patternAt, patternOf, patternWords, recurrenceRuleOf, repeats, weekdays } from '#lib/events/series/rules'
+import {
+  monthlyPatternOf,
+  patternOf,
+  patternWords,
+  recurrenceRuleOf,
+  repeats,
+  weekdays,
+} from '#lib/events/series/rules'
 import { addDays, dayInPeriod, movedDays, scheduleOf } from '#lib/events/series/rules-days'
 import {
   applySeriesSettings,
@@ -27,7 +34,7 @@ it.each([
   ['2027-01-01', 'Every month on the first Friday'],
   ['2027-01-31', 'Every month on the last Sunday'],
 ])('finds the pattern of %s: %s', (day, words) => {
-  expect(patternWords(patternAt(day))).toBe(words)
+  expect(patternWords(monthlyPatternOf(day))).toBe(words)
 })
 
 it.each([
