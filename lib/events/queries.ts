@@ -20,7 +20,7 @@ import { rolesToLose } from '#lib/events/roles/store'
 import { readUndo } from '#lib/events/rsvp/queries-undo'
 import { findRsvpLink, hasPrivilegedRole, type RsvpLink } from '#lib/events/rsvp/store'
 import type { UndoView } from '#lib/events/rsvp/view-undo'
-import { patternOf, patternWords } from '#lib/events/series/rules'
+import { describePattern, patternOf } from '#lib/events/series/rules'
 import { seriesName } from '#lib/events/series/rules-titles'
 import { listFor } from '#lib/events/series/store-regulars'
 import { paths } from '#lib/paths'
@@ -124,7 +124,7 @@ export async function getRegularSeries(actor: Actor): Promise<RegularSeriesView[
   return found.map(({ id, title, rule, regular }) => ({
     id,
     name: seriesName(title),
-    pattern: patternWords(patternOf(rule)),
+    pattern: describePattern(patternOf(rule)),
     regular,
   }))
 }

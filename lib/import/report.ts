@@ -1,4 +1,4 @@
-import { patternWords } from '#lib/events/series/rules'
+import { describePattern } from '#lib/events/series/rules'
 import type { ExportRow } from '#lib/import/community/view'
 import { countUndecided, type Entry } from '#lib/import/people/rules'
 import { entryKinds } from '#lib/resources/view-entry'
@@ -99,7 +99,7 @@ function detailsOf(item: Item): (string | false | undefined)[] {
         item.status && (item.status === 'draft' ? 'Draft' : 'Canceled'),
       ]
     case 'series':
-      return [patternWords(item.pattern), `${item.startTime} – ${item.endTime} ${item.timeZone}`]
+      return [describePattern(item.pattern), `${item.startTime} – ${item.endTime} ${item.timeZone}`]
     case 'resource':
       return [item.status && 'Goes to Suggestions', item.url, item.author, item.year?.toString(), item.tags.join(', ')]
     case 'entry':

@@ -13,7 +13,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { Suggestion } from '#components/ui/suggest-input.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { SavedCoverAndVenue } from '#lib/events/form/queries'
-import { patternWords } from '#lib/events/series/rules'
+import { describePattern } from '#lib/events/series/rules'
 import { paths } from '#lib/paths'
 import { Choice } from './choice.tsx'
 import { CheckFirst, ConfirmChange } from './confirm-change.tsx'
@@ -138,7 +138,7 @@ export function EventForm({
 
 function repeatWords(values: FormValues): string {
   if (!isRepeating(values)) return 'Never'
-  return values.date ? patternWords(patternFrom(values)) : 'Choose the first date'
+  return values.date ? describePattern(patternFrom(values)) : 'Choose the first date'
 }
 
 const scope = 'event'

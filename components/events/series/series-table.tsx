@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { DeskTime } from '#components/desk/desk-time.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { patternWords } from '#lib/events/series/rules'
+import { describePattern } from '#lib/events/series/rules'
 import { seriesName } from '#lib/events/series/rules-titles'
 import type { SeriesView } from '#lib/events/series/view'
 import { paths } from '#lib/paths'
@@ -35,7 +35,7 @@ function Name({ series }: { series: SeriesView }): ReactNode {
       <TextLink href={paths.organizeSeries(series.id)} className="title-link font-semibold wrap-anywhere">
         <bdi>{seriesName(series.title)}</bdi>
       </TextLink>
-      <span className="block text-fine text-muted">{patternWords(series)}</span>
+      <span className="block text-fine text-muted">{describePattern(series)}</span>
     </>
   )
 }

@@ -56,7 +56,7 @@ export const weekdayNames: Readonly<Record<Weekday, string>> = {
 }
 
 /** A pattern in words: "Every two weeks on Thursday", "Every month on the second Thursday". */
-export function patternWords({ repeat, weekday }: Pick<Pattern, 'repeat' | 'weekday'>): string {
+export function describePattern({ repeat, weekday }: Pick<Pattern, 'repeat' | 'weekday'>): string {
   const day = weekdayNames[weekday]
   if (repeat === 'weekly') return `Every week on ${day}`
   return repeat === 'two-weekly' ? `Every two weeks on ${day}` : `Every month on the ${repeat} ${day}`

@@ -1,4 +1,4 @@
-import { patternOf, patternWords } from '#lib/events/series/rules'
+import { describePattern, patternOf } from '#lib/events/series/rules'
 import type { ListName, Lists, RecordOf, SiteRecord } from '#lib/export/community/schema'
 import { dayInWords } from '#lib/export/community/view-pages'
 import type { ItemKind, Origin, Problem } from '#lib/import/model'
@@ -34,7 +34,7 @@ export function rowsOf(
     ...(site ? [{ ...row('text', keyOf.site, 'Name, logo, and settings', site.name), ...originOf('site', 0) }] : []),
     ...rows('texts', (text) => row('text', keyOf.text(text), textLabels[text.key])),
     ...rows('series', (series) =>
-      row('series', keyOf.series(series), series.title, patternWords(patternOf(series.rule))),
+      row('series', keyOf.series(series), series.title, describePattern(patternOf(series.rule))),
     ),
     ...rows('events', ({ id, title, date, status }) => {
       const hasNotes = withNotes.has(id)

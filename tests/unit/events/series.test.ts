@@ -3,9 +3,9 @@ import { daysOf } from '#lib/calendar/recurrence'
 import { mergeSettings } from '#lib/events/rules-row'
 import type { Repeat, Weekday } from '#lib/events/series/rules'
 import {
+  describePattern,
   monthlyPatternOf,
   patternOf,
-  patternWords,
   recurrenceRuleOf,
   repeats,
   weekdays,
@@ -34,7 +34,7 @@ it.each([
   ['2027-01-01', 'Every month on the first Friday'],
   ['2027-01-31', 'Every month on the last Sunday'],
 ])('finds the pattern of %s: %s', (day, words) => {
-  expect(patternWords(monthlyPatternOf(day))).toBe(words)
+  expect(describePattern(monthlyPatternOf(day))).toBe(words)
 })
 
 it.each([

@@ -15,7 +15,7 @@ import { formatDay } from '#lib/date-format'
 import { zoneOptions } from '#lib/dates'
 import { getCoverAndVenue } from '#lib/events/form/queries'
 import { getDeskSeries } from '#lib/events/series/queries'
-import { patternOf, patternWords } from '#lib/events/series/rules'
+import { describePattern, patternOf } from '#lib/events/series/rules'
 import { seriesName } from '#lib/events/series/rules-titles'
 import { paths } from '#lib/paths'
 import { end, publish, remove, restore, saveSeries, skip } from './actions.ts'
@@ -38,7 +38,7 @@ export default async function SeriesPage({
     <Page className="group/desk">
       <DeskNav active="events" />
       <DoneNotice done={done} />
-      <PageHeader kicker="Series" title={seriesName(series.title)} lead={`${patternWords(pattern)}${until}.`} />
+      <PageHeader kicker="Series" title={seriesName(series.title)} lead={`${describePattern(pattern)}${until}.`} />
       <Section title="Upcoming dates">
         <SeriesDrafts seriesId={id} dates={series.dates} publish={publish} />
         <SeriesDates seriesId={id} dates={series.dates} now={new Date()} skip={skip} restore={restore} />
