@@ -13,7 +13,7 @@ import { listTitles } from '#lib/events/store-read'
 import { fixUids } from '#lib/events/uids'
 import { newId } from '#lib/ids'
 import { enqueueSeatRegulars } from './commands-regulars.ts'
-import { isCalledOff } from './rules.ts'
+import { isSkippedOrCanceled } from './rules.ts'
 import type { SeriesDay } from './rules-days.ts'
 import { upcomingDay } from './rules-days.ts'
 import { titlesInOrder } from './rules-titles.ts'
@@ -43,7 +43,7 @@ export function missingDays(series: Series, events: readonly Slot[], now: Date):
   for (const { date } of upcomingDays(series, now)) {
     if (there === series.ahead) break
     const event = known.get(date)
-    if (series.skipped.includes(date) || (event && (isCalledOff(event) || event.startsAt <= now))) continue
+    if (series.skipped.includes(date) || (event && (isSkippedOrCanceled(event) || event.startsAt <= now))) continue
     if (!event) missing.push(date)
     there += 1
   }

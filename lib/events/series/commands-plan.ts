@@ -7,7 +7,7 @@ import type { Change } from '#lib/events/changes/rules'
 import { judgeClocks, mergeSettings, toEventRow, wrongField } from '#lib/events/rules-row'
 import { ok, type Result } from '#lib/result'
 import { listTitlesLike, missingDays, renumberSeries } from './commands-occurrences.ts'
-import { isCalledOff } from './rules.ts'
+import { isSkippedOrCanceled } from './rules.ts'
 import { addDays, dayInPeriod, movedDays, scheduleOf } from './rules-days.ts'
 import { applySeriesSettings, editedSettings, settingGroupsOf } from './rules-settings.ts'
 import type { SeriesInput } from './schema.ts'
@@ -85,7 +85,7 @@ export async function planSeriesChanges(
 ): Promise<Result<SeriesChanges>> {
   const events = await store.listOccurrences(tx, series.id)
   const { upcoming = [], settled = [] } = Object.groupBy(events, (event) =>
-    !isCalledOff(event) && event.startsAt > now ? 'upcoming' : 'settled',
+    !isSkippedOrCanceled(event) && event.startsAt > now ? 'upcoming' : 'settled',
   )
   const daysIn = (some: store.Occurrence[]) => some.map(({ seriesDate }) => seriesDate)
   const isMoved = series.rule !== next.rule || series.firstDate !== next.firstDate

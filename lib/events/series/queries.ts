@@ -15,7 +15,7 @@ import { ok, organizersOnly, type Result } from '#lib/result'
 import { planSeriesEnd } from './commands-end.ts'
 import { upcomingDays } from './commands-occurrences.ts'
 import { allDatesPassed, noChanges, planSeriesChanges, toSeriesRow } from './commands-plan.ts'
-import { isCalledOff, patternOf } from './rules.ts'
+import { isSkippedOrCanceled, patternOf } from './rules.ts'
 import { ownSettingsOf, settingGroupsOf } from './rules-settings.ts'
 import type { SeriesEnd, SeriesInput } from './schema.ts'
 import * as store from './store.ts'
@@ -105,7 +105,7 @@ export async function planSeries(actor: Actor, id: string | null, input: SeriesI
   for (const day of upcomingDays(next.value, now)) {
     const event = events.find(({ seriesDate }) => seriesDate === day.date)
     const { startsAt, endsAt } = event ?? day
-    if (skipped.includes(day.date) || (event && isCalledOff(event)) || startsAt <= now) continue
+    if (skipped.includes(day.date) || (event && isSkippedOrCanceled(event)) || startsAt <= now) continue
     if (dates.push({ startsAt: startsAt.toISOString(), endsAt: endsAt.toISOString() }) > ahead) break
   }
   if (dates.length === 0 && !series) return allDatesPassed()

@@ -66,7 +66,7 @@ export function describePattern({ repeat, weekday }: Pick<Pattern, 'repeat' | 'w
  * Whether an event is skipped or canceled. No other event is created for its date, and series edits wait until it is
  * restored.
  */
-export const isCalledOff = (event: { status: string; skippedFrom: string | null }): boolean =>
+export const isSkippedOrCanceled = (event: { status: string; skippedFrom: string | null }): boolean =>
   event.status === 'cancelled' || event.skippedFrom !== null
 
 /** The fields that all events of a series share. If the title has a number, it increases with each event. */
