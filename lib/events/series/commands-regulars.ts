@@ -26,7 +26,7 @@ export async function setOwnRegularStatus(actor: Actor, seriesId: string, to: 'o
       await store.removeRegular(tx, seriesId, actor.id)
       return ok(null)
     }
-    if (!(await store.isPublic(tx, seriesId))) return noSuchSeries()
+    if (!(await store.isSeriesPublic(tx, seriesId))) return noSuchSeries()
     if (!(await store.addRegular(tx, seriesId, actor.id))) return ok(null)
     for (const eventId of await store.listOpen(tx, seriesId, await clockTimestamp(tx)))
       await enqueueSeatRegulars(tx, eventId)

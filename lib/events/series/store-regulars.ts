@@ -24,7 +24,7 @@ export async function isRegular(tx: Tx, seriesId: string, personId: string): Pro
 }
 
 /** Whether a series exists and has a published event. Members can see only such series. */
-export async function isPublic(tx: Tx, seriesId: string): Promise<boolean> {
+export async function isSeriesPublic(tx: Tx, seriesId: string): Promise<boolean> {
   return (await tx.event.count({ where: { seriesId, status: 'published' } })) > 0
 }
 
