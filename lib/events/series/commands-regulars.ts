@@ -28,7 +28,7 @@ export async function setOwnRegularStatus(actor: Actor, seriesId: string, to: 'o
     }
     if (!(await store.isSeriesPublic(tx, seriesId))) return noSuchSeries()
     if (!(await store.addRegular(tx, seriesId, actor.id))) return ok(null)
-    for (const eventId of await store.listOpen(tx, seriesId, await clockTimestamp(tx)))
+    for (const eventId of await store.listUpcomingEventIds(tx, seriesId, await clockTimestamp(tx)))
       await enqueueSeatRegulars(tx, eventId)
     return ok(null)
   })
@@ -57,7 +57,7 @@ async function seatRegular(eventId: string, personId: string): Promise<void> {
     const seriesId = seats?.event.seriesId
     if (!person || !seats || !seriesId || seats.now >= seats.event.startsAt) return
     if (!(await store.isRegular(tx, seriesId, personId)) || (await findRsvp(tx, eventId, personId))) return
-    const [next] = await store.listOpen(tx, seriesId, seats.now)
+    const [next] = await store.listUpcomingEventIds(tx, seriesId, seats.now)
     const why = next === eventId ? ({ regular: true } as const) : ({ later: true } as const)
     // A refusal means that the event no longer takes RSVPs, so there is nothing to do.
     const done = await admitGuest(tx, seats, { personId, email: person.email, rsvpId: newId() }, why)

@@ -29,7 +29,7 @@ export async function isSeriesPublic(tx: Tx, seriesId: string): Promise<boolean>
 }
 
 /** The ids of a series' published events that have not started, soonest first. */
-export async function listOpen(tx: Tx, seriesId: string, now: Date): Promise<string[]> {
+export async function listUpcomingEventIds(tx: Tx, seriesId: string, now: Date): Promise<string[]> {
   const where = { seriesId, status: 'published' as const, startsAt: { gt: now } }
   return (await tx.event.findMany({ where, select: { id: true }, orderBy: { startsAt: 'asc' } })).map(({ id }) => id)
 }
