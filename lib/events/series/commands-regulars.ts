@@ -47,7 +47,7 @@ export async function enqueueSeatRegulars(tx: Tx, eventId: string): Promise<void
  * transaction, so an interrupted job resumes. They are emailed now only if this is the series' next event.
  */
 export async function seatRegulars(eventId: string): Promise<void> {
-  for (const personId of await store.listUnanswered(eventId)) await seatRegular(eventId, personId)
+  for (const personId of await store.listRegularsWithoutRsvp(eventId)) await seatRegular(eventId, personId)
 }
 
 async function seatRegular(eventId: string, personId: string): Promise<void> {

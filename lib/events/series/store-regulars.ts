@@ -35,7 +35,7 @@ export async function listUpcomingEventIds(tx: Tx, seriesId: string, now: Date):
 }
 
 /** The regulars of an event's series who have no RSVP to it, not even a canceled one. Longest-standing first. */
-export async function listUnanswered(eventId: string): Promise<string[]> {
+export async function listRegularsWithoutRsvp(eventId: string): Promise<string[]> {
   const rows = await db().$queryRaw<{ personId: string }[]>`
     SELECT g."personId" FROM "SeriesRegular" g JOIN "Event" e ON e."seriesId" = g."seriesId"
      WHERE e."id" = ${eventId}::uuid
