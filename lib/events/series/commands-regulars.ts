@@ -61,7 +61,7 @@ async function seatRegular(eventId: string, personId: string): Promise<void> {
     const why = next === eventId ? ({ regular: true } as const) : ({ later: true } as const)
     // A refusal means that the event no longer takes RSVPs, so there is nothing to do.
     const done = await admitGuest(tx, seats, { personId, email: person.email, rsvpId: newId() }, why)
-    if (done.ok) await store.carryZone(tx, done.value.rsvpId, personId)
+    if (done.ok) await store.copyLatestTimeZone(tx, done.value.rsvpId, personId)
   })
 }
 
