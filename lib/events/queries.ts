@@ -22,7 +22,7 @@ import { findRsvpLink, hasPrivilegedRole, type RsvpLink } from '#lib/events/rsvp
 import type { UndoView } from '#lib/events/rsvp/view-undo'
 import { describePattern, patternOf } from '#lib/events/series/rules'
 import { seriesName } from '#lib/events/series/rules-titles'
-import { listFor } from '#lib/events/series/store-regulars'
+import { listSeriesForMember } from '#lib/events/series/store-regulars'
 import { paths } from '#lib/paths'
 import { findPersonByEmail } from '#lib/people/store'
 import { fail, ok, type Result } from '#lib/result'
@@ -120,7 +120,7 @@ export type RegularSeriesView = { id: string; name: string; pattern: string; reg
 /** The series that the actor is or can become a regular of. */
 export async function getRegularSeries(actor: Actor): Promise<RegularSeriesView[]> {
   if (actor.kind !== 'member') return []
-  const found = await listFor(actor.id)
+  const found = await listSeriesForMember(actor.id)
   return found.map(({ id, title, rule, regular }) => ({
     id,
     name: seriesName(title),

@@ -56,7 +56,7 @@ export async function copyLatestTimeZone(tx: Tx, rsvpId: string, personId: strin
 type Listed = { id: string; title: string; rule: string; regular: boolean }
 
 /** The series with upcoming published events, and those of which the person is a regular. */
-export async function listFor(personId: string): Promise<Listed[]> {
+export async function listSeriesForMember(personId: string): Promise<Listed[]> {
   return db().$queryRaw<Listed[]>`
     SELECT s."id", s."title", s."rule", g."personId" IS NOT NULL AS "regular"
       FROM "Series" s LEFT JOIN "SeriesRegular" g ON g."seriesId" = s."id" AND g."personId" = ${personId}::uuid
