@@ -76,7 +76,7 @@ export async function listInvitationsDue(within: number): Promise<string[]> {
 }
 
 /** Marks the guests of a locked event whose invitation was delayed as invited, and returns them. */
-export async function takeInvitations(tx: Tx, eventId: string): Promise<RsvpWithEmail[]> {
+export async function claimDueInvitations(tx: Tx, eventId: string): Promise<RsvpWithEmail[]> {
   return tx.rsvp.updateManyAndReturn({
     where: { eventId, invitationDue: true, status: { not: 'cancelled' } },
     data: { invitationDue: false },
