@@ -6,7 +6,7 @@ import type { Event, Series } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { mergeSettings } from '#lib/events/rules-row'
 import { fillSeries, upcomingDays } from '#lib/events/series/commands-occurrences'
-import { createSeries, lockWhole } from '#lib/events/series/store'
+import { createSeries, lockSeriesAndEvents } from '#lib/events/series/store'
 import { mustRender } from '#lib/markdown/render'
 import { readSite } from '#lib/site/store'
 import { meetings } from '#prisma/seed/meetings'
@@ -42,7 +42,7 @@ export async function ensureNextMeeting(now: Date = new Date()): Promise<void> {
   await transaction(async (tx) => {
     await store.lockSite(tx)
     if ((await readSite(tx))?.stage !== 'sample') return
-    const existing = (await lockWhole(tx, seriesId))?.series
+    const existing = (await lockSeriesAndEvents(tx, seriesId))?.series
     if (!existing && (await store.isMeetingAhead(tx, now))) return
     const made = await fillSeries(tx, existing ?? (await startSeries(tx, new Date(now.getTime() + noticeMs))), now)
     const [next, ...later] = await store.listUpcoming(tx, seriesId, now)

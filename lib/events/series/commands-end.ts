@@ -37,7 +37,7 @@ export async function planSeriesEnd(tx: Tx, id: string, { after, reason }: Serie
 export async function endSeries(actor: Actor, id: string, end: SeriesEnd): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   return allOrNothing(async (tx) => {
-    const locked = await store.lockWhole(tx, id)
+    const locked = await store.lockSeriesAndEvents(tx, id)
     if (!locked) return noSuchSeries()
     const { series, now } = locked
     const { changes, deleted } = await planSeriesEnd(tx, id, end, now)
@@ -61,7 +61,7 @@ export async function endSeries(actor: Actor, id: string, end: SeriesEnd): Promi
 export async function deleteSeries(actor: Actor, id: string): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   return transaction(async (tx) => {
-    const locked = await store.lockWhole(tx, id)
+    const locked = await store.lockSeriesAndEvents(tx, id)
     if (!locked) return noSuchSeries()
     if (await store.hasRsvps(tx, id))
       return fail(

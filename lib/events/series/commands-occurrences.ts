@@ -149,7 +149,7 @@ export async function extendAllSeries(): Promise<void> {
 
 async function extendSeries(id: string): Promise<void> {
   await transaction(async (tx) => {
-    const locked = await store.lockWhole(tx, id)
+    const locked = await store.lockSeriesAndEvents(tx, id)
     if (locked) await fillSeries(tx, locked.series, locked.now)
   })
 }

@@ -58,7 +58,7 @@ export async function editSeries(
 ): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   return allOrNothing<null>(async (tx) => {
-    const locked = await store.lockWhole(tx, id)
+    const locked = await store.lockSeriesAndEvents(tx, id)
     if (!locked) return noSuchSeries()
     const { series, now } = locked
     if (series.revision !== revision) return editedMeanwhile('saved this series')
@@ -84,7 +84,7 @@ export async function editSeries(
 export async function skipSeriesDate(actor: Actor, id: string, date: string): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   return transaction(async (tx) => {
-    const locked = await store.lockWhole(tx, id)
+    const locked = await store.lockSeriesAndEvents(tx, id)
     if (!locked) return noSuchSeries()
     const { series, now } = locked
     const event = (await store.listOccurrences(tx, id)).find(({ seriesDate }) => seriesDate === date)
@@ -106,7 +106,7 @@ export async function skipSeriesDate(actor: Actor, id: string, date: string): Pr
 export async function restoreSeriesDate(actor: Actor, id: string, date: string): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   return transaction(async (tx) => {
-    const locked = await store.lockWhole(tx, id)
+    const locked = await store.lockSeriesAndEvents(tx, id)
     if (!locked) return noSuchSeries()
     const { series, now } = locked
     const event = (await store.listOccurrences(tx, id)).find(({ seriesDate }) => seriesDate === date)
@@ -129,7 +129,7 @@ export async function restoreSeriesDate(actor: Actor, id: string, date: string):
 export async function publishDrafts(actor: Actor, id: string): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   return transaction(async (tx) => {
-    const locked = await store.lockWhole(tx, id)
+    const locked = await store.lockSeriesAndEvents(tx, id)
     if (!locked) return noSuchSeries()
     const drafts = (await store.listOccurrences(tx, id)).filter(
       ({ status, skippedFrom, overAt }) => status === 'draft' && !skippedFrom && overAt > locked.now,

@@ -89,7 +89,7 @@ export async function lockOccurrences(tx: Tx, seriesId: string): Promise<void> {
 }
 
 /** Locks a series, then its events. */
-export async function lockWhole(tx: Tx, id: string): Promise<{ series: Series; now: Date } | null> {
+export async function lockSeriesAndEvents(tx: Tx, id: string): Promise<{ series: Series; now: Date } | null> {
   const locked = await lockSeries(tx, id)
   if (locked) await lockOccurrences(tx, id)
   return locked
@@ -98,7 +98,7 @@ export async function lockWhole(tx: Tx, id: string): Promise<{ series: Series; n
 /** Locks the series of an event, then its events. Null if it has none. */
 export async function lockSeriesOf(tx: Tx, eventId: string): Promise<Series | null> {
   const event = await tx.event.findUnique({ where: { id: eventId }, select: { seriesId: true } })
-  return (event?.seriesId && (await lockWhole(tx, event.seriesId))?.series) || null
+  return (event?.seriesId && (await lockSeriesAndEvents(tx, event.seriesId))?.series) || null
 }
 
 /** Saves the `seriesDate` of these events. */

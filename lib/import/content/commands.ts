@@ -4,7 +4,7 @@ import { clockTimestamp, type Tx } from '#lib/db/client'
 import { noSuchEvent } from '#lib/events/rules'
 import { fillSeries } from '#lib/events/series/commands-occurrences'
 import { patternOf } from '#lib/events/series/rules'
-import { lockWhole } from '#lib/events/series/store'
+import { lockSeriesAndEvents } from '#lib/events/series/store'
 import { newId } from '#lib/ids'
 import type { Item, ItemKind, PlannedEntry, Problem, Verdict } from '#lib/import/model'
 import { giveWay } from '#lib/import/pace'
@@ -217,7 +217,7 @@ async function writeEvents(
   await writePlaces(writing, places, seriesIds, before)
   // Create the upcoming dates now. Otherwise the series job would do so within the hour, and trigger webhooks.
   for (const id of seriesIds.values()) {
-    const locked = await lockWhole(tx, id)
+    const locked = await lockSeriesAndEvents(tx, id)
     if (locked) await fillSeries(tx, locked.series, now)
   }
 }
