@@ -14,7 +14,7 @@ import { editSeries, publishDrafts, restoreSeriesDate, skipSeriesDate } from '#l
 import { deleteSeries, endSeries } from '#lib/events/series/commands-end'
 import { getDeskSeries, planSeries, previewSeriesEnd } from '#lib/events/series/queries'
 import { seriesBody, seriesDateBody, seriesEndBody } from '#lib/events/series/schema'
-import { planMark } from '#lib/events/series/view'
+import { planFingerprint } from '#lib/events/series/view'
 import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
 import { showDone } from '#lib/http/show-done'
@@ -38,7 +38,7 @@ export async function saveSeries(_before: SeriesState, form: FormData): Promise<
   if (!series.ok) return refused(series.failure)
   const plan = await runAction((actor) => planSeries(actor, which.value.id, series.value))
   if (!plan.ok) return refused(plan.failure)
-  if (values.seen !== planMark(plan.value)) return { failure: null, values, plan: plan.value }
+  if (values.seen !== planFingerprint(plan.value)) return { failure: null, values, plan: plan.value }
   const choices = parse(choicesBody, values)
   if (!choices.ok) return { failure: choices.failure, values, plan: plan.value }
   const saved = await runAction((actor) =>
