@@ -82,7 +82,7 @@ export type SeriesDate = {
 }
 
 /** A series with the field names of its form, and its upcoming dates. */
-export type WrittenSeries = ReturnType<typeof writtenSeries>
+export type EditableSeries = ReturnType<typeof writtenSeries>
 
 /** Converts a series to the field names of its form. Blank fields are undefined. */
 export function writtenSeries(series: Series & { dates: SeriesDate[] }) {
