@@ -19,7 +19,7 @@ import { isSkippedOrCanceled, patternOf } from './rules.ts'
 import { ownSettingsOf, settingGroupsOf } from './rules-settings.ts'
 import type { SeriesEnd, SeriesInput } from './schema.ts'
 import * as store from './store.ts'
-import { type EditableSeries, type SeriesDate, type SeriesPlan, type SeriesView, writtenSeries } from './view.ts'
+import { type EditableSeries, type SeriesDate, type SeriesPlan, type SeriesView, toEditableSeries } from './view.ts'
 
 /** All series for organizers, those with the next event first; none for others. */
 export async function listSeries(actor: Actor): Promise<SeriesView[]> {
@@ -36,7 +36,7 @@ export async function getSeriesList(actor: Actor): Promise<Result<{ series: Seri
 /** A series for the API, with the same field names as a request to edit it. Blank fields are left out. */
 export async function getEditableSeries(actor: Actor, id: string): Promise<Result<EditableSeries>> {
   const found = await getDeskSeries(actor, id)
-  return found.ok ? ok(writtenSeries(found.value)) : found
+  return found.ok ? ok(toEditableSeries(found.value)) : found
 }
 
 /** A series with its upcoming days, for its page in Organize. */

@@ -82,10 +82,10 @@ export type SeriesDate = {
 }
 
 /** A series with the field names of its form, and its upcoming dates. */
-export type EditableSeries = ReturnType<typeof writtenSeries>
+export type EditableSeries = ReturnType<typeof toEditableSeries>
 
 /** Converts a series to the field names of its form. Blank fields are undefined. */
-export function writtenSeries(series: Series & { dates: SeriesDate[] }) {
+export function toEditableSeries(series: Series & { dates: SeriesDate[] }) {
   const { id, revision, title, summary, startTime, endTime, timeZone, mode, ahead, publishes, dates } = series
   const { repeat, weekday, until } = patternOf(series.rule)
   return {
