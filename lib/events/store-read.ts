@@ -135,7 +135,10 @@ function toPage(row: PageRow): EventPageView {
 }
 
 /** A published event’s link to join online. With `personId`, only if that person has a seat online or moderates. */
-export async function readCall(id: string, personId: string | null): Promise<Pick<Event, 'mode' | 'joinUrl'> | null> {
+export async function readMeetingLink(
+  id: string,
+  personId: string | null,
+): Promise<Pick<Event, 'mode' | 'joinUrl'> | null> {
   const seat = { personId, status: 'going' as const }
   const theirs = personId !== null && {
     OR: [
