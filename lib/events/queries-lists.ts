@@ -41,12 +41,15 @@ export async function getEventsById(actor: Actor, ids: readonly string[]): Promi
 
 /** The next published events, soonest first, including any that is in progress. */
 export async function getUpcomingEvents(_actor: Actor, limit: number): Promise<EventView[]> {
-  return rows.listLater({ id: '00000000-0000-0000-0000-000000000000', startsAt: new Date(0).toISOString() }, limit)
+  return rows.listEventsAfter(
+    { id: '00000000-0000-0000-0000-000000000000', startsAt: new Date(0).toISOString() },
+    limit,
+  )
 }
 
 /** Upcoming events after this one, soonest first, for the home page. */
 export async function getLaterEvents(_actor: Actor, after: EventView, limit: number): Promise<EventView[]> {
-  return rows.listLater(after, limit)
+  return rows.listEventsAfter(after, limit)
 }
 
 /** The latest events that were held, for the home page. */

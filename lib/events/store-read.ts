@@ -199,7 +199,7 @@ export async function countEvents(which: Which): Promise<number> {
 }
 
 /** Published events that start after this one and are not over, soonest first. */
-export async function listLater(after: { id: string; startsAt: string }, limit: number): Promise<EventView[]> {
+export async function listEventsAfter(after: { id: string; startsAt: string }, limit: number): Promise<EventView[]> {
   const found = await db().$queryRaw<ViewRow[]>`
     SELECT ${columns} FROM "Event" e
      WHERE e."status" = 'published' AND ${isUpcoming}
