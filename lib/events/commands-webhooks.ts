@@ -10,7 +10,7 @@ import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
 import { webhookBody } from '#lib/site/webhooks/rules'
 import { addDeliveries } from '#lib/site/webhooks/store'
-import { findEvent, findRsvpFact } from './store.ts'
+import { findEvent, findRsvpForWebhook } from './store.ts'
 import { readEvent } from './store-read.ts'
 import { toEventView } from './view.ts'
 
@@ -40,7 +40,7 @@ export async function queueWebhookDeliveries({
   at,
   messageId,
 }: Fact): Promise<void> {
-  const stored = kind === 'rsvp.changed' ? await findRsvpFact(subjectId) : null
+  const stored = kind === 'rsvp.changed' ? await findRsvpForWebhook(subjectId) : null
   const rsvp = stored ?? deleted
   const row = await findEvent(rsvp?.eventId ?? subjectId)
   const page = row && row.status !== 'draft' ? await readEvent(row.slug, null) : null

@@ -121,7 +121,7 @@ export async function createRsvps(tx: Tx, rsvps: readonly NewRsvp[]): Promise<vo
 }
 
 /** An RSVP for a webhook, without name or email address; null if it was deleted. */
-export async function findRsvpFact(id: string): Promise<(Rsvp & { person: Pick<Person, 'removedAt'> }) | null> {
+export async function findRsvpForWebhook(id: string): Promise<(Rsvp & { person: Pick<Person, 'removedAt'> }) | null> {
   return db().rsvp.findUnique({ where: { id }, include: { person: { select: { removedAt: true } } } })
 }
 
