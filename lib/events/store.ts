@@ -148,10 +148,10 @@ export async function createEvent(tx: Tx, event: NewEvent): Promise<boolean> {
 }
 
 /** An event to insert with its final status. Inserting it triggers no webhook. */
-export type WholeEvent = NewEvent & Partial<Pick<Event, 'status' | 'revision' | 'uid' | 'updatedAt'>>
+export type CompleteEvent = NewEvent & Partial<Pick<Event, 'status' | 'revision' | 'uid' | 'updatedAt'>>
 
 /** Creates events in one statement. The caller has checked former slugs. Returns false if a slug or an id was taken. */
-export async function createEvents(tx: Tx, events: readonly WholeEvent[]): Promise<boolean> {
+export async function createEvents(tx: Tx, events: readonly CompleteEvent[]): Promise<boolean> {
   const data = events.map((event) => ({ ...event, summaryTree: json(event.summaryTree) }))
   return (await tx.event.createMany({ data, skipDuplicates: true })).count === events.length
 }

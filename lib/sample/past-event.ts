@@ -1,7 +1,7 @@
 import { instantOf } from '#lib/dates'
 import type { Tx } from '#lib/db/client'
 import { mergeSettings } from '#lib/events/rules-row'
-import { createEvents, type WholeEvent } from '#lib/events/store'
+import { type CompleteEvent, createEvents } from '#lib/events/store'
 import { lockSlugs, readTakenSlugs } from '#lib/events/store-slugs'
 import { newId } from '#lib/ids'
 import { mustRender } from '#lib/markdown/render'
@@ -30,7 +30,7 @@ function timesOf({ date, startTime, endTime, timeZone }: Seed): Times {
   return { id: newId(), startsAt, endsAt }
 }
 
-function rowOf(event: Seed & Times): WholeEvent {
+function rowOf(event: Seed & Times): CompleteEvent {
   const { id, slug, title, date, startTime, endTime, timeZone, startsAt, endsAt, mode, place, links } = event
   const { markdown: summary, tree: summaryTree } = mustRender(flowing(event.summary))
   return {

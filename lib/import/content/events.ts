@@ -6,7 +6,7 @@ import { countOpenNotesRequests } from '#lib/events/feedback/store'
 import { mergeSettings, toEventRow } from '#lib/events/rules-row'
 import { recurrenceRuleOf } from '#lib/events/series/rules'
 import { createSeries, setSkipped } from '#lib/events/series/store'
-import { createEvents, type WholeEvent } from '#lib/events/store'
+import { type CompleteEvent, createEvents } from '#lib/events/store'
 import { newId } from '#lib/ids'
 import type { PlannedEvent, PlannedSeries, Problem, Verdict } from '#lib/import/model'
 import { type KnownEvent, listEventsOn } from '#lib/import/store'
@@ -171,7 +171,7 @@ function rowsOf(
   event: PlannedEvent,
   id: string,
   seriesId?: string,
-): { event: Omit<WholeEvent, 'slug'>; notes: NewNotes | null } {
+): { event: Omit<CompleteEvent, 'slug'>; notes: NewNotes | null } {
   const isDraft = draft || event.status === 'draft'
   const { mode = 'in-person', date, timeZone, notes } = event
   const row = accepted(event, toEventRow({ ...event, mode }))
