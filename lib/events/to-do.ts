@@ -47,7 +47,10 @@ export async function getToDos(actor: Actor): Promise<ToDo[]> {
 }
 
 /** The ids of those events that were announced to subscribers. Empty for everyone but organizers. */
-export async function getAnnounced(actor: Actor, events: readonly { id: string }[]): Promise<ReadonlySet<string>> {
+export async function getAnnouncedEventIds(
+  actor: Actor,
+  events: readonly { id: string }[],
+): Promise<ReadonlySet<string>> {
   const where = { eventId: { in: isOrganizer(actor) ? events.map(({ id }) => id) : [] } }
   return new Set((await db().announcement.findMany({ where })).map(({ eventId }) => eventId))
 }

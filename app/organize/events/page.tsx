@@ -14,7 +14,7 @@ import { mayEditEvents } from '#lib/events/policy'
 import { getEventsPage } from '#lib/events/queries-lists'
 import { getApprovalCounts } from '#lib/events/rsvp/approval'
 import { listSeries } from '#lib/events/series/queries'
-import { getAnnounced } from '#lib/events/to-do'
+import { getAnnouncedEventIds } from '#lib/events/to-do'
 import { paths } from '#lib/paths'
 import { filterList } from '#lib/search/queries'
 import { searchQuery } from '#lib/search/schema'
@@ -60,7 +60,7 @@ export default async function DeskEventsPage({ searchParams }: PageProps<'/organ
             caption="Upcoming events"
             events={ahead.events}
             toApprove={toApprove}
-            announced={await getAnnounced(actor, ahead.events)}
+            announced={await getAnnouncedEventIds(actor, ahead.events)}
             now={now}
             empty={
               <EmptyState action={create}>
