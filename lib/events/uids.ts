@@ -6,7 +6,7 @@ import { calendarHost } from '#lib/events/calendar/queries'
  * Stores the UID of every event, so that it stays the same if the site moves to another domain. Runs at each start,
  * because a migration does not know the site's host.
  */
-export async function keepUids(): Promise<void> {
+export async function storeAllEventUids(): Promise<void> {
   await fixUids(db(), calendarHost())
 }
 

@@ -25,7 +25,7 @@ export async function ensureInitialData(env: Env): Promise<void> {
     }
     await ensureNextMeeting()
   }
-  const { keepUids } = await import('#lib/events/uids')
+  const { storeAllEventUids: keepUids } = await import('#lib/events/uids')
   await keepUids()
   if (env.organizerEmail) {
     const { ensureFirstOrganizer } = await import('#lib/people/commands-make-organizer')

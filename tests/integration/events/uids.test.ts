@@ -5,7 +5,7 @@ import { createEvent } from '#lib/events/commands'
 import { getEventCalendar } from '#lib/events/queries'
 import { cancelAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { eventBody } from '#lib/events/schema'
-import { keepUids } from '#lib/events/uids'
+import { storeAllEventUids } from '#lib/events/uids'
 import { aMember, anEvent, valued } from '#tests/support/factories'
 import { invitations } from '#tests/support/invitations'
 import { deliver } from '#tests/support/mails'
@@ -35,9 +35,9 @@ it("keeps an event's UID when the site moves to another domain", async () => {
 it('stores the UIDs that an earlier version sent, at the first start', async () => {
   const event = await anEvent()
   moveTo('old.example.org')
-  await keepUids()
+  await storeAllEventUids()
   moveTo('new.example.org')
-  await keepUids()
+  await storeAllEventUids()
   expect(await uidOf(event.id)).toBe(`${event.id}@old.example.org`)
 })
 
