@@ -20,7 +20,7 @@ import { noSuchEvent } from './rules.ts'
 import { judgeClocks, judgeComplete, toEventRow } from './rules-row.ts'
 import type { AnyEventInput, EventInput } from './schema.ts'
 import * as store from './store.ts'
-import { fixUids } from './uids.ts'
+import { storeEventUids } from './uids.ts'
 
 /**
  * Creates a draft. Its slug is made from the date and the title.
@@ -44,7 +44,7 @@ export async function createEvent(
     const privacy = copyOf ? await store.sharedPrivacy(tx, { id: copyOf }) : {}
     if (!(await store.createEvent(tx, { ...row.value, ...cover, ...privacy, id, slug })))
       throw new Error('A free address was taken.')
-    await fixUids(tx, calendarHost(), id)
+    await storeEventUids(tx, calendarHost(), id)
     await recordAct(tx, actor, { act: 'event-created', subject: 'event', subjectId: id })
     const saved = await saveCoverAndVenue(tx, { of: 'event', id }, input, extras)
     return saved.ok ? ok({ id, slug }) : saved

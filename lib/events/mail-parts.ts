@@ -20,7 +20,7 @@ import { paths } from '#lib/paths'
 import { becauseImported } from '#lib/people/subscriptions/rules'
 import { getSite, type SiteView } from '#lib/site/queries'
 import * as store from './store.ts'
-import { fixUids } from './uids.ts'
+import { storeEventUids } from './uids.ts'
 
 /** An RSVP with its person and event. */
 export type RsvpForMail = NonNullable<Awaited<ReturnType<typeof store.findRsvpForMail>>>
@@ -31,7 +31,7 @@ export type RsvpForMail = NonNullable<Awaited<ReturnType<typeof store.findRsvpFo
 export async function rsvpForMail(id: string, to: string): Promise<RsvpForMail | null> {
   const rsvp = await store.findRsvpForMail(id, to)
   if (!rsvp || rsvp.event.uid !== null) return rsvp
-  await fixUids(db(), calendarHost(), rsvp.event.id)
+  await storeEventUids(db(), calendarHost(), rsvp.event.id)
   return store.findRsvpForMail(id, to)
 }
 type EventForMail = RsvpForMail['event']

@@ -7,14 +7,14 @@ import { calendarHost } from '#lib/events/calendar/queries'
  * because a migration does not know the site's host.
  */
 export async function storeAllEventUids(): Promise<void> {
-  await fixUids(db(), calendarHost())
+  await storeEventUids(db(), calendarHost())
 }
 
 /**
  * Stores the calendar UID of one event, or of all events that lack one. It is built from the site’s host, so it equals
  * the UID that calendars already have. Idempotent.
  */
-export async function fixUids(tx: Tx, host: string, eventId: string | null = null): Promise<void> {
+export async function storeEventUids(tx: Tx, host: string, eventId: string | null = null): Promise<void> {
   await tx.$executeRaw`
     UPDATE "Event" SET "uid" = "id"::text || '@' || ${host}
      WHERE "uid" IS NULL AND (${eventId}::uuid IS NULL OR "id" = ${eventId}::uuid)`

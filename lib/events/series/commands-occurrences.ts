@@ -10,7 +10,7 @@ import { eventRowOf, toEventRow } from '#lib/events/rules-row'
 import type { EventMode } from '#lib/events/schema'
 import { createEvent, publishEventRow, sharedPrivacy } from '#lib/events/store'
 import { listTitles } from '#lib/events/store-read'
-import { fixUids } from '#lib/events/uids'
+import { storeEventUids } from '#lib/events/uids'
 import { newId } from '#lib/ids'
 import { enqueueSeatRegulars } from './commands-regulars.ts'
 import { isSkippedOrCanceled } from './rules.ts'
@@ -128,7 +128,7 @@ async function createOccurrence(
   const { id: seriesId, coverId, coverAlt } = series
   if (!(await createEvent(tx, { ...row.value, ...privacy, id, slug, seriesId, seriesDate: date, coverId, coverAlt })))
     throw new Error('A free address was taken.')
-  await fixUids(tx, calendarHost(), id)
+  await storeEventUids(tx, calendarHost(), id)
   if (series.publishes) {
     await publishEventRow(tx, id, now)
     await enqueueSeatRegulars(tx, id)
