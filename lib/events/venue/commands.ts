@@ -44,7 +44,11 @@ export async function saveVenue(
 /**
  * Saves the details of an event's place, for the API. An unchanged photo keeps its alt text unless a new one is sent.
  */
-export async function writePlace(actor: Actor, id: string, { picture, ...place }: PlaceInput): Promise<Result<null>> {
+export async function saveVenueFromApi(
+  actor: Actor,
+  id: string,
+  { picture, ...place }: PlaceInput,
+): Promise<Result<null>> {
   const upload = Uint8Array.from(Buffer.from(picture ?? '', 'base64'))
   const event = upload.length === 0 && place.alt === undefined ? await findEvent(id) : null
   const photo = event?.place ? await readVenuePhoto(event.place) : null

@@ -1,5 +1,5 @@
 import { changePlace, readPlace } from '#lib/events/venue/api'
-import { writePlace } from '#lib/events/venue/commands'
+import { saveVenueFromApi } from '#lib/events/venue/commands'
 import { getWrittenPlace } from '#lib/events/venue/queries'
 import { handle } from '#lib/http/handler/handle'
 import { runForActor } from '#lib/http/run-action'
@@ -9,5 +9,5 @@ export const GET = handle(readPlace, ({ actor, params }) => getWrittenPlace(acto
 
 /** Saves directions, door code and photo. */
 export const POST = handle(changePlace, ({ actor, params, body }) =>
-  runForActor(actor, (organizer) => writePlace(organizer, params.eventId, body)),
+  runForActor(actor, (organizer) => saveVenueFromApi(organizer, params.eventId, body)),
 )
