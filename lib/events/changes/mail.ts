@@ -19,7 +19,7 @@ import { rolesPhrase } from '#lib/events/roles/view'
 import { joinLink } from '#lib/events/rules'
 import { seriesName } from '#lib/events/series/rules-titles'
 import { findEvent } from '#lib/events/store'
-import { wayThere } from '#lib/events/venue/mail'
+import { directionsBlocks } from '#lib/events/venue/mail'
 import type { EventBefore, MailPart, MailPayloads, MailTemplates, RenderedMail } from '#lib/mail/kinds'
 import { isolate, layMail, type MailBlock } from '#lib/mail/layout'
 import { readUnheard } from '#lib/mail/store-unsent'
@@ -155,7 +155,7 @@ export const changeMails: Pick<
         ...paragraphs(note),
         { text: `You’re ${rolesPhrase(roles)} at this event.` },
         await eventCard(event, site, moderates && joinLink(event)),
-        ...(moderates ? await wayThere(event) : []),
+        ...(moderates ? await directionsBlocks(event) : []),
         { link: { label: 'Event details', url: eventUrl(event) } },
         { small: 'Can’t do it? Reply to this email, so we can ask someone else.', asksForReply: true },
       ],

@@ -3,7 +3,7 @@ import { env } from '#lib/env'
 import { eventCard, subjectOf } from '#lib/events/mail-parts'
 import { rolesPhrase } from '#lib/events/roles/view'
 import { joinLink } from '#lib/events/rules'
-import { wayThere } from '#lib/events/venue/mail'
+import { directionsBlocks } from '#lib/events/venue/mail'
 import type { MailTemplates } from '#lib/mail/kinds'
 import { layMail, type MailBlock } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
@@ -22,7 +22,7 @@ export const roleHolderMails: Pick<MailTemplates, 'role-reminder'> = {
     // Moderators need no seat, so they get the directions and the link to join here.
     const moderates = roles.includes('moderator') && !invited
     const next: MailBlock[] = moderates
-      ? [...(await wayThere(event)), { link: { label: 'Open the board', url: url + paths.board(event.slug) } }]
+      ? [...(await directionsBlocks(event)), { link: { label: 'Open the board', url: url + paths.board(event.slug) } }]
       : invited
         ? [
             { text: 'Sign in with this email address, so you can run its board.' },

@@ -13,7 +13,7 @@ type Attended = { id: string; mode: string; place: string | null; joinDetails: s
  * Email blocks with instructions for joining online, door code, directions and map. Only for people who may see the
  * door code.
  */
-export async function wayThere(event: Omit<Attended, 'id'>): Promise<MailBlock[]> {
+export async function directionsBlocks(event: Omit<Attended, 'id'>): Promise<MailBlock[]> {
   const { mode, place } = event
   const details = joinDetailsOf(event)
   const online = details ? [{ text: `How to join online:\n${details}` }] : []
@@ -35,7 +35,7 @@ export async function arrival(
   { event, personId }: { event: Attended; personId: string },
   link: string,
 ): Promise<MailBlock[]> {
-  const way = await wayThere(event)
+  const way = await directionsBlocks(event)
   if (!event.place || event.mode === 'online') return way
   const png = (await qrPng(env().siteUrl + paths.organizeDoor(event.id, personId))).toString('base64')
   return [...way, { picture: { name: 'check-in', png }, link: { label: 'Your QR code for the door', url: link } }]
