@@ -12,7 +12,7 @@ import {
 import { joinUrlOf } from '#lib/events/join/queries-link'
 import { markJoinLinkSent } from '#lib/events/join/store'
 import { mailCover } from '#lib/events/pictures/mail'
-import { arrival } from '#lib/events/venue/mail'
+import { arrivalBlocks } from '#lib/events/venue/mail'
 import { takesReplies } from '#lib/mail/inbound/queries'
 import type { RenderedMail } from '#lib/mail/kinds'
 import { type EventCard, isolate, layMail, type MailBlock, type MailLink } from '#lib/mail/layout'
@@ -159,7 +159,7 @@ export async function invitationMail(
       ...news(event, site).map((text) => (typeof text === 'string' ? { text } : text)),
       ...(plusOnes > 0 ? [{ text: `You have ${1 + plusOnes} seats: yours, and ${guests(plusOnes)}.` }] : []),
       await eventCard(event, site, joinUrl, guestTimeZoneOf(rsvp)),
-      ...(await arrival(rsvp, link)),
+      ...(await arrivalBlocks(rsvp, link)),
       { link: { label: 'See the topics', url: env().siteUrl + paths.event(event.slug) } },
       {
         text: 'Not in your calendar yet?',

@@ -13,7 +13,7 @@ import {
 } from '#lib/events/mail-parts'
 import { rolesOf } from '#lib/events/roles/store'
 import { rolesPhrase } from '#lib/events/roles/view'
-import { arrival } from '#lib/events/venue/mail'
+import { arrivalBlocks } from '#lib/events/venue/mail'
 import type { MailTemplates } from '#lib/mail/kinds'
 import { isolate, layMail } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
@@ -50,7 +50,7 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
             ? [{ link: { label: 'Join', url: joinUrl } }, { small: 'You can join 15 minutes before the start.' }]
             : [{ link: { label: 'Show my ticket', url: link } }]),
           ...duty,
-          ...(await arrival(rsvp, link)),
+          ...(await arrivalBlocks(rsvp, link)),
           { text: 'Got a topic?', links: [{ label: 'Open the board', url: env().siteUrl + paths.board(event.slug) }] },
           { text: 'Can’t make it?', links: [{ label: 'Cancel your RSVP', url: link }] },
         ],
@@ -67,7 +67,7 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
           { link: { label: 'Keep or release my seat', url: link } },
           { small: 'If you don’t answer, you keep your seat.' },
           ...duty,
-          ...(await arrival(rsvp, link)),
+          ...(await arrivalBlocks(rsvp, link)),
         ],
         rsvpFooterReason(rsvp),
       )
@@ -80,7 +80,7 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
         { text: 'Your seat is saved. What should we talk about? Propose a topic, or vote on what’s there.' },
         { link: { label: 'See the topics', url: env().siteUrl + paths.event(event.slug) } },
         ...(await approvedTeaser(event, teaser)),
-        ...(await arrival(rsvp, link)),
+        ...(await arrivalBlocks(rsvp, link)),
         { text: 'Can’t make it?', links: [{ label: 'Change or cancel your RSVP', url: link }] },
       ],
       rsvpFooterReason(rsvp),
