@@ -22,10 +22,10 @@ export async function getVenue(actor: Actor, place: string): Promise<Venue | nul
 }
 
 /** An event's place as the API returns it. Unknown details are blank. */
-export type WrittenPlace = Venue & { place: string | null; photo: PictureView | null }
+export type EditablePlace = Venue & { place: string | null; photo: PictureView | null }
 
 /** The place of an event with directions, door code and photo, for the API. */
-export async function getWrittenPlace(actor: Actor, eventId: string): Promise<Result<WrittenPlace>> {
+export async function getWrittenPlace(actor: Actor, eventId: string): Promise<Result<EditablePlace>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   const event = isId(eventId) ? await findEvent(eventId) : null
   if (!event) return noSuchEvent()
