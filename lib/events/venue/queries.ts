@@ -25,7 +25,7 @@ export async function getVenue(actor: Actor, place: string): Promise<Venue | nul
 export type EditablePlace = Venue & { place: string | null; photo: PictureView | null }
 
 /** The place of an event with directions, door code and photo, for the API. */
-export async function getWrittenPlace(actor: Actor, eventId: string): Promise<Result<EditablePlace>> {
+export async function getEditablePlace(actor: Actor, eventId: string): Promise<Result<EditablePlace>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   const event = isId(eventId) ? await findEvent(eventId) : null
   if (!event) return noSuchEvent()

@@ -1,11 +1,11 @@
 import { changePlace, readPlace } from '#lib/events/venue/api'
 import { saveVenueFromApi } from '#lib/events/venue/commands'
-import { getWrittenPlace } from '#lib/events/venue/queries'
+import { getEditablePlace } from '#lib/events/venue/queries'
 import { handle } from '#lib/http/handler/handle'
 import { runForActor } from '#lib/http/run-action'
 
 /** The place of an event with directions, door code and photo. */
-export const GET = handle(readPlace, ({ actor, params }) => getWrittenPlace(actor, params.eventId))
+export const GET = handle(readPlace, ({ actor, params }) => getEditablePlace(actor, params.eventId))
 
 /** Saves directions, door code and photo. */
 export const POST = handle(changePlace, ({ actor, params, body }) =>
