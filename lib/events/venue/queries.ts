@@ -35,7 +35,7 @@ export async function getEditablePlace(actor: Actor, eventId: string): Promise<R
 }
 
 /** How to join online, and the door code, for guests with a seat, the event's moderators, and organizers. */
-export async function getAccess(actor: Actor, eventId: string): Promise<EventAccess | null> {
+export async function getEventAccess(actor: Actor, eventId: string): Promise<EventAccess | null> {
   return actor.kind === 'member' ? readAccess(eventId, isOrganizer(actor) ? null : actor.id) : null
 }
 

@@ -14,7 +14,7 @@ import { claimRole } from '#lib/events/roles/commands'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { eventBody } from '#lib/events/schema'
 import { saveVenue } from '#lib/events/venue/commands'
-import { getAccess, getDirections } from '#lib/events/venue/queries'
+import { getDirections, getEventAccess } from '#lib/events/venue/queries'
 import { aMember, anEvent, codeOf, valued } from '#tests/support/factories'
 
 const typed = {
@@ -64,7 +64,7 @@ it('copies all that an organizer set up for an event, but none of its people and
   valued(await claimRole(ana, id, 'host'))
   await db().event.update({ where: { id }, data: { approves: true } })
   valued(await assignModerator(olga, id, mo.email))
-  expect(await getAccess(ana, id)).toMatchObject({ doorCode: 'QX-7788' })
+  expect(await getEventAccess(ana, id)).toMatchObject({ doorCode: 'QX-7788' })
 
   const made = await copy(olga, id)
   const [before, after] = [await read(id), await read(made.id)]
@@ -87,7 +87,7 @@ it('copies all that an organizer set up for an event, but none of its people and
   expect(valued(await getDeskEvent(olga, made.id))).toMatchObject({ parties: [], moderators: [] })
   expect(await db().eventRole.count({ where: { eventId: made.id } })).toBe(0)
   for (const who of [visitor, ana, mo]) {
-    expect(await getAccess(who, made.id)).toBeNull()
+    expect(await getEventAccess(who, made.id)).toBeNull()
     expect(JSON.stringify(await getEvent(who, slug))).not.toMatch(/secret-room|QX-7788/)
   }
   expect(codeOf(await getDeskEvent(mo, made.id))).not.toBe('ok')

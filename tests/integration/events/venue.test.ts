@@ -5,7 +5,7 @@ import { editEvent } from '#lib/events/commands'
 import { cancelAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { eventBody } from '#lib/events/schema'
 import { saveVenue } from '#lib/events/venue/commands'
-import { getAccess, getDirections, getVenue } from '#lib/events/venue/queries'
+import { getDirections, getEventAccess, getVenue } from '#lib/events/venue/queries'
 import { aMember, anEvent, codeOf, valued } from '#tests/support/factories'
 import { deliver, mailbox } from '#tests/support/mails'
 
@@ -19,10 +19,10 @@ it('gives the door code to guests with a seat, by email and on the page, and dir
   valued(await saveVenue(olga, { id: event.id, directions, doorCode: 'tulip#4' }))
   valued(await rsvpAsMember(ana, event.id))
   const known = { joinUrl: null, joinDetails: null, doorCode: 'tulip#4' }
-  expect(await getAccess(ana, event.id)).toEqual(known)
-  expect(await getAccess(olga, event.id)).toEqual(known)
-  for (const actor of [mia, visitor]) expect(await getAccess(actor, event.id)).toBeNull()
-  expect(await getAccess(ana, next.id)).toBeNull()
+  expect(await getEventAccess(ana, event.id)).toEqual(known)
+  expect(await getEventAccess(olga, event.id)).toEqual(known)
+  for (const actor of [mia, visitor]) expect(await getEventAccess(actor, event.id)).toBeNull()
+  expect(await getEventAccess(ana, next.id)).toBeNull()
   expect(await getDirections(visitor, next)).toBe(directions)
   await deliver()
   const [mail] = await mailbox(ana.email)
@@ -31,7 +31,7 @@ it('gives the door code to guests with a seat, by email and on the page, and dir
   expect(mail?.html).toContain('src="data:image/png;base64,')
   for (const { content } of mail?.attachments ?? []) expect(content).not.toContain('tulip')
   valued(await cancelAsMember(ana, event.id))
-  expect(await getAccess(ana, event.id)).toBeNull()
+  expect(await getEventAccess(ana, event.id)).toBeNull()
 })
 
 it('gives guests with a seat in person or online only what they need for that', async () => {
@@ -41,9 +41,9 @@ it('gives guests with a seat in person or online only what they need for that', 
   valued(await rsvpAsMember(ana, event.id, { mode: 'in-person' }))
   valued(await rsvpAsMember(bo, event.id, { mode: 'online' }))
   const online = { joinUrl: event.joinUrl, joinDetails: 'Passcode: mocha' }
-  expect(await getAccess(ana, event.id)).toEqual({ joinUrl: null, joinDetails: null, doorCode: 'tulip#4' })
-  expect(await getAccess(bo, event.id)).toEqual({ ...online, doorCode: null })
-  expect(await getAccess(olga, event.id)).toEqual({ ...online, doorCode: 'tulip#4' })
+  expect(await getEventAccess(ana, event.id)).toEqual({ joinUrl: null, joinDetails: null, doorCode: 'tulip#4' })
+  expect(await getEventAccess(bo, event.id)).toEqual({ ...online, doorCode: null })
+  expect(await getEventAccess(olga, event.id)).toEqual({ ...online, doorCode: 'tulip#4' })
   await deliver()
   const told = async ({ email }: { email: string }) => {
     const [mail] = await mailbox(email)
@@ -66,7 +66,7 @@ it('says how to join until an hour after the end, because meetings run over', as
       where: { id: event.id },
       data: { endsAt, startsAt: new Date(endsAt.getTime() - 3_600_000) },
     })
-    return (await getAccess(ana, event.id))?.joinUrl
+    return (await getEventAccess(ana, event.id))?.joinUrl
   }
   expect(await endedFor(59)).toBe(event.joinUrl)
   expect(await endedFor(61)).toBeUndefined()

@@ -36,7 +36,7 @@ import { getVenuePhoto } from '#lib/events/pictures/queries'
 import { getDeskEvent, getEvent, getMyRsvpLink } from '#lib/events/queries'
 import { getEventRoles, getTalks } from '#lib/events/roles/queries'
 import { getMyUndo } from '#lib/events/rsvp/queries-undo'
-import { getAccess, getDirections } from '#lib/events/venue/queries'
+import { getDirections, getEventAccess } from '#lib/events/venue/queries'
 import { whereLabel } from '#lib/events/venue/view'
 import { asAttended, asPublished, describeEvent, isPast } from '#lib/events/view'
 import { keepQuery } from '#lib/http/kept-query'
@@ -117,7 +117,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
     currentDraft('rsvp', draft),
     currentDraft('rsvp-again', draft),
     getMyRsvpLink(actor, event),
-    event.mine || event.moderates || isOrganizer(actor) ? getAccess(actor, event.id) : null,
+    event.mine || event.moderates || isOrganizer(actor) ? getEventAccess(actor, event.id) : null,
     getMyJoinPath(actor, event),
     over ? '' : getDirections(actor, asAttended(event)),
     over ? null : getVenuePhoto(actor, asAttended(event)),
