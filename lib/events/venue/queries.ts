@@ -8,7 +8,7 @@ import { findEvent } from '#lib/events/store'
 import { isId } from '#lib/ids'
 import { ok, organizersOnly, type Result } from '#lib/result'
 import type { PictureView } from '#lib/site/pictures/view'
-import { readAccess, readVenue } from './store.ts'
+import { readEventAccess, readVenue } from './store.ts'
 import type { EventAccess, Venue } from './view.ts'
 
 /** How to find the place of an event, for everyone; empty if nothing is known. */
@@ -36,7 +36,7 @@ export async function getEditablePlace(actor: Actor, eventId: string): Promise<R
 
 /** How to join online, and the door code, for guests with a seat, the event's moderators, and organizers. */
 export async function getEventAccess(actor: Actor, eventId: string): Promise<EventAccess | null> {
-  return actor.kind === 'member' ? readAccess(eventId, isOrganizer(actor) ? null : actor.id) : null
+  return actor.kind === 'member' ? readEventAccess(eventId, isOrganizer(actor) ? null : actor.id) : null
 }
 
 /**
@@ -45,6 +45,6 @@ export async function getEventAccess(actor: Actor, eventId: string): Promise<Eve
  */
 export async function getLinkAccess(_actor: Actor, link: RsvpLinkView): Promise<EventAccess | null> {
   if (link.state !== 'going' || link.personId === null) return null
-  const access = await readAccess(link.event.id, link.personId)
+  const access = await readEventAccess(link.event.id, link.personId)
   return access && { ...access, joinUrl: await findJoinPath(link.event.id, link.personId) }
 }

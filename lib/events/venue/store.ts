@@ -37,7 +37,7 @@ export async function savePhotoColumns(
  * end, since meetings run over.
  * @param personId - only if this person has a seat or moderates; null for organizers
  */
-export async function readAccess(eventId: string, personId: string | null): Promise<EventAccess | null> {
+export async function readEventAccess(eventId: string, personId: string | null): Promise<EventAccess | null> {
   // With separate seats, online guests get only the link, and guests in person only the door code.
   const [row = null] = await db().$queryRaw<EventAccess[]>`
     ${prepared} SELECT CASE WHEN online THEN e."joinUrl" END AS "joinUrl",
