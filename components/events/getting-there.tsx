@@ -2,7 +2,7 @@ import { MapPin, Video } from 'lucide'
 import type { ReactNode } from 'react'
 import { IconTile } from '#components/ui/tile.tsx'
 import type { EventMode } from '#lib/events/schema'
-import { type EventAccess, mapUrl, splitWhere } from '#lib/events/venue/view'
+import { type EventAccess, mapUrl, splitPlaceLabel } from '#lib/events/venue/view'
 import type { PictureView } from '#lib/site/pictures/view'
 import { UploadedPicture } from './uploaded-picture.tsx'
 
@@ -16,7 +16,7 @@ export function WhereRow({
   words: string
   map: boolean
 }): ReactNode {
-  const [name, joint, rest] = splitWhere(words, place)
+  const [name, joint, rest] = splitPlaceLabel(words, place)
   return (
     <div className="tile-row">
       <IconTile of={mode === 'online' ? Video : MapPin} />

@@ -8,7 +8,7 @@ import { PastEvents } from '#components/events/past-events.tsx'
 import { TopicsSoFar, type TopicsView } from '#components/events/topics-so-far.tsx'
 import { WhenRow } from '#components/events/when.tsx'
 import type { TopicsAndGuests } from '#lib/board/queries-gathering'
-import { placeName, splitWhere } from '#lib/events/venue/view'
+import { placeName, splitPlaceLabel } from '#lib/events/venue/view'
 import { type EventView, missingNotes } from '#lib/events/view'
 import type { SiteView } from '#lib/site/view'
 
@@ -108,7 +108,9 @@ it.each([
   ['Back room, or online', 'Back room', ['Back room', ', ', 'or online']],
   ['Online. We’ll email you the link.', null, ['Online', '. ', 'We’ll email you the link.']],
   ['In person (place not recorded)', null, ['In person (place not recorded)', '', '']],
-])('sets the name of the place apart in “%s”', (words, place, parts) => expect(splitWhere(words, place)).toEqual(parts))
+])('sets the name of the place apart in “%s”', (words, place, parts) =>
+  expect(splitPlaceLabel(words, place)).toEqual(parts),
+)
 
 it('names a place without its address on a card', () => {
   expect(placeName({ mode: 'hybrid', place: 'Roasters, 1 Pine St' })).toBe('Roasters, or online')
