@@ -28,7 +28,7 @@ export function splitPlaceLabel(words: string, place: string | null): [name: str
 /**
  * An event's place, in words. It omits "We’ll email you the link" if the link is shown, or the viewer's RSVP has ended.
  */
-export function whereLabel(
+export function placeLabelForViewer(
   event: { mode: EventMode; place: string | null; status: string },
   past: boolean,
   seat: { state: GuestState | undefined; access: EventAccess | null },

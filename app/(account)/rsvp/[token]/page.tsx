@@ -19,7 +19,7 @@ import { getVenuePhoto } from '#lib/events/pictures/queries'
 import { getAddToCalendarLinks, getRsvpLink } from '#lib/events/queries'
 import { reminderTime } from '#lib/events/reminders/rules'
 import { getDirections, getLinkAccess } from '#lib/events/venue/queries'
-import { whereLabel } from '#lib/events/venue/view'
+import { placeLabelForViewer } from '#lib/events/venue/view'
 import { asAttended, isPast, placeInWords } from '#lib/events/view'
 import { markTokenPage } from '#lib/http/context'
 import { statusOf } from '#lib/http/handler/problem'
@@ -88,7 +88,7 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
         <div className="mt-8 grid gap-6">
           <WhereRow
             event={attended}
-            words={whereLabel(attended, past, { state, access })}
+            words={placeLabelForViewer(attended, past, { state, access })}
             map={!past && event.status === 'published'}
           />
           <Facts

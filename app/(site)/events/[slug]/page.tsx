@@ -37,7 +37,7 @@ import { getDeskEvent, getEvent, getMyRsvpLink } from '#lib/events/queries'
 import { getEventRoles, getTalks } from '#lib/events/roles/queries'
 import { getMyUndo } from '#lib/events/rsvp/queries-undo'
 import { getDirections, getEventAccess } from '#lib/events/venue/queries'
-import { whereLabel } from '#lib/events/venue/view'
+import { placeLabelForViewer } from '#lib/events/venue/view'
 import { asAttended, asPublished, describeEvent, isPast } from '#lib/events/view'
 import { keepQuery } from '#lib/http/kept-query'
 import { getHighlights } from '#lib/notes/queries-highlights'
@@ -202,7 +202,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
             </WhenRow>
             <WhereRow
               event={asAttended(event)}
-              words={whereLabel(asAttended(event), past, { state: event.mine?.state, access })}
+              words={placeLabelForViewer(asAttended(event), past, { state: event.mine?.state, access })}
               map={!over}
             />
           </>
