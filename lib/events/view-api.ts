@@ -3,7 +3,7 @@ import { wantedFields } from '#lib/events/roles/rules'
 import { type ApiSettings, eventSettings, mapSettings, pick } from './schema-settings.ts'
 
 /** An event for the API, with the same field names as a request to edit it. Blank fields are left out. */
-export type WrittenEvent = ReturnType<typeof writtenEvent>
+export type EditableEvent = ReturnType<typeof writtenEvent>
 
 /** Converts an event to the field names of its form. `links` has one link per line. */
 export function writtenEvent(event: Event) {

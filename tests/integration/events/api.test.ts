@@ -6,7 +6,7 @@ import { sessionCookie } from '#lib/auth/session'
 import { db } from '#lib/db/client'
 import { sendMessages } from '#lib/events/messages/commands'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
-import type { WrittenEvent } from '#lib/events/view-api'
+import type { EditableEvent } from '#lib/events/view-api'
 import { withContext } from '#lib/http/context'
 import type { Handler } from '#lib/http/handler/operation'
 import { newId } from '#lib/ids'
@@ -177,7 +177,7 @@ it('saves how to get into the place, and keeps its photo until it is removed', a
 it('copies an event with its cover picture, also into a series', async () => {
   const event = await anEvent({ date: '2099-07-09' })
   expect(await ask(cover.POST, { eventId: event.id }, { action: 'save', picture: dot, alt: 'A table' })).toBeNull()
-  const { id, slug, status, revision, ...fields } = (await ask(written.GET, { eventId: event.id })) as WrittenEvent
+  const { id, slug, status, revision, ...fields } = (await ask(written.GET, { eventId: event.id })) as EditableEvent
   const again = { ...fields, copyOf: event.id }
   const copy = (await ask(events.POST, {}, { ...again, date: '2099-08-13' })) as { id: string }
   const monthly = { repeat: 'second', weekday: 'TH', from: '2099-09-01', ahead: 1, publishes: false }
