@@ -5,13 +5,13 @@ import { ok, organizersOnly, type Result } from '#lib/result'
 import { mayEditEvents } from './policy.ts'
 import { noSuchEvent } from './rules.ts'
 import { findEvent } from './store.ts'
-import { type EditableEvent, writtenEvent } from './view-api.ts'
+import { type EditableEvent, toEditableEvent } from './view-api.ts'
 
 /** An event for the API, with the same field names as a request to edit it. For organizers. */
 export async function getEditableEvent(actor: Actor, id: string): Promise<Result<EditableEvent>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   const event = await findEvent(id)
-  return event ? ok(writtenEvent(event)) : noSuchEvent()
+  return event ? ok(toEditableEvent(event)) : noSuchEvent()
 }
 
 type ListedGuest = Omit<

@@ -3,10 +3,10 @@ import { wantedFields } from '#lib/events/roles/rules'
 import { type ApiSettings, eventSettings, mapSettings, pick } from './schema-settings.ts'
 
 /** An event for the API, with the same field names as a request to edit it. Blank fields are left out. */
-export type EditableEvent = ReturnType<typeof writtenEvent>
+export type EditableEvent = ReturnType<typeof toEditableEvent>
 
 /** Converts an event to the field names of its form. `links` has one link per line. */
-export function writtenEvent(event: Event) {
+export function toEditableEvent(event: Event) {
   const { id, slug, status, revision, title, summary, date, timeZone, mode } = event
   const links = event.links as { label: string; url: string }[]
   const changed = mapSettings((name) => (event[name] === eventSettings[name].initial ? undefined : event[name]))

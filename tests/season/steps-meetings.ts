@@ -3,7 +3,7 @@ import { createEvent } from '#lib/events/commands'
 import { assignRole } from '#lib/events/roles/commands-assign'
 import { eventBody } from '#lib/events/schema'
 import { restoreSeriesDate, skipSeriesDate } from '#lib/events/series/commands'
-import { writtenEvent } from '#lib/events/view-api'
+import { toEditableEvent } from '#lib/events/view-api'
 import { join, look } from '#tests/season/boards'
 import { Breach } from '#tests/season/breach'
 import { isClosed, meetingOf } from '#tests/season/meetings'
@@ -32,7 +32,7 @@ export const moveAfterClose = userStep(
 
 export const copy = userStep('EVENT is copied', ['organizer'], {}, async ({ world, event }) => {
   const change = { title: `Copy ${world.events.length} of a chat`, date: addDays(event.date, 9) }
-  const made = await createEvent(world.organizer, eventBody.parse(filledIn(writtenEvent(event), change)), event.id)
+  const made = await createEvent(world.organizer, eventBody.parse(filledIn(toEditableEvent(event), change)), event.id)
   const { chathamHouse, notesHidden } = meetingOf(world, event)
   if (made.ok) Object.assign(meetingOf(world, made.value), { chathamHouse, notesHidden })
   return made

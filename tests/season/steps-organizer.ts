@@ -14,7 +14,7 @@ import { endSeries } from '#lib/events/series/commands-end'
 import { getEditableSeries } from '#lib/events/series/queries'
 import { seriesBody } from '#lib/events/series/schema'
 import { saveVenue } from '#lib/events/venue/commands'
-import { writtenEvent } from '#lib/events/view-api'
+import { toEditableEvent } from '#lib/events/view-api'
 import { parse } from '#lib/http/handler/parse'
 import { newId } from '#lib/ids'
 import { removeSubscriber } from '#lib/people/subscriptions/commands'
@@ -87,7 +87,7 @@ const choices = fc.constantFrom<Choices[]>(
 
 export async function edit({ world, event }: Pick<Scene, 'world' | 'event'>, change: object, choices: Choices) {
   world.choices = choices
-  const input = eventBody.parse(filledIn(writtenEvent(event), change))
+  const input = eventBody.parse(filledIn(toEditableEvent(event), change))
   const done = await editEvent(world.organizer, event.id, event.revision, input, choices)
   if (done.ok) world.editedByHand.set(event.id, [...(world.editedByHand.get(event.id) ?? []), ...Object.keys(change)])
   // Whether those who came at the former time still count is left to the site.

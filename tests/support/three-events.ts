@@ -3,7 +3,7 @@ import type { Choices } from '#lib/events/changes/schema'
 import { editEvent } from '#lib/events/commands'
 import { eventBody } from '#lib/events/schema'
 import { createSeries, editSeries } from '#lib/events/series/commands'
-import { writtenEvent } from '#lib/events/view-api'
+import { toEditableEvent } from '#lib/events/view-api'
 import { newId } from '#lib/ids'
 import { aMember, day, fromNow, valued } from '#tests/support/factories'
 import { seriesInput } from '#tests/support/series'
@@ -18,7 +18,7 @@ export async function threeEvents(typed: Typed = {}) {
   const [first = '', second = ''] = events.map((event) => event.id)
   const requestFor = async (eventId: string, change: object) => {
     const event = await db().event.findUniqueOrThrow({ where: { id: eventId } })
-    const input = eventBody.parse({ ...writtenEvent(event), ...change })
+    const input = eventBody.parse({ ...toEditableEvent(event), ...change })
     return { action: 'edit', revision: event.revision, input } as const
   }
   const editOne = async (eventId: string, change: object, choices?: Choices) => {
