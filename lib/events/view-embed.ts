@@ -6,7 +6,7 @@ import { accentShades } from '#lib/site/rules-accent'
 import type { SiteView } from '#lib/site/view'
 import { type EventView, placeInWords } from './view.ts'
 
-export const embeddedEvents = 3
+export const embeddedEventCount = 3
 
 /** The frame's height in pixels, which the page fills without scrolling. */
 const frameHeight = 360
