@@ -63,7 +63,7 @@ export function isPast(event: { overAt: string }, now: Date): boolean {
 }
 
 /** The message on the page of a past event without notes. After 30 days, it no longer says "yet". */
-export function missingNotes(event: { overAt: string }, now: Date): string {
+export function missingNotesText(event: { overAt: string }, now: Date): string {
   const days = (now.getTime() - Date.parse(event.overAt)) / 86_400_000
   return days > 30 ? 'There are no notes from this event.' : 'Notes aren’t up yet.'
 }

@@ -14,7 +14,7 @@ import { isActiveRsvp, isEndedByOrganizer } from '#lib/events/guests/rules'
 import type { EventRole } from '#lib/events/roles/rules'
 import { type UndoView, undoTexts } from '#lib/events/rsvp/view-undo'
 import { isFull } from '#lib/events/seats/view'
-import { type EventPageView, missingNotes } from '#lib/events/view'
+import { type EventPageView, missingNotesText } from '#lib/events/view'
 import type { Draft } from '#lib/http/handler/drafts'
 import { paths } from '#lib/paths'
 import { InvitedSeat, NotYou } from './invited-seat.tsx'
@@ -301,7 +301,7 @@ function Closed({ event, over }: { event: EventPageView; over: boolean }): React
     )
   return (
     <div className="grid justify-items-start gap-4">
-      <p>{event.hasNotes ? 'Missed it? Read what we talked about.' : missingNotes(event, new Date())}</p>
+      <p>{event.hasNotes ? 'Missed it? Read what we talked about.' : missingNotesText(event, new Date())}</p>
       <p className="flex flex-wrap gap-3">
         {event.hasNotes ? <ButtonLink href={paths.notes(event.slug)}>Read the notes</ButtonLink> : null}
         <NextOnes />

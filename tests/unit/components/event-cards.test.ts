@@ -9,7 +9,7 @@ import { TopicsSoFar, type TopicsView } from '#components/events/topics-so-far.t
 import { WhenRow } from '#components/events/when.tsx'
 import type { TopicsAndGuests } from '#lib/board/queries-gathering'
 import { placeName, splitPlaceLabel } from '#lib/events/venue/view'
-import { type EventView, missingNotes } from '#lib/events/view'
+import { type EventView, missingNotesText } from '#lib/events/view'
 import type { SiteView } from '#lib/site/view'
 
 const day = 24 * 3600_000
@@ -117,6 +117,6 @@ it('names a place without its address on a card', () => {
 })
 
 it('promises notes for a month', () => {
-  const after = (days: number) => missingNotes(anEvent(), new Date(Date.parse(anEvent().endsAt) + days * day))
+  const after = (days: number) => missingNotesText(anEvent(), new Date(Date.parse(anEvent().endsAt) + days * day))
   expect([after(29), after(31)]).toEqual(['Notes aren’t up yet.', 'There are no notes from this event.'])
 })
