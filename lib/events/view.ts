@@ -21,7 +21,7 @@ export type EventsPage = { events: EventView[]; page: number; pages: number; tot
 export type EventCursor = { startsAt: string; id: string }
 
 /** A cursor as text, for the `next` field of the API. */
-export function writeCursor({ startsAt, id }: { startsAt: Date; id: string }): string {
+export function formatCursor({ startsAt, id }: { startsAt: Date; id: string }): string {
   return `${startsAt.toISOString()}_${id}`
 }
 
