@@ -99,7 +99,7 @@ const hideables: Record<string, string> = { topic: 'a topic', line: 'a note', pe
 
 const removables: Record<string, string> = { topic: 'a topic', line: 'a note', person: 'someone' }
 
-export const subjectWords: Record<AuditSubject, string> = {
+export const auditSubjectLabels: Record<AuditSubject, string> = {
   event: 'Events',
   series: 'Series',
   notes: 'Notes',

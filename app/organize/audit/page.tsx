@@ -2,7 +2,7 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
 import { AuditTable } from '#components/desk/audit-table.tsx'
-import { subjectWords } from '#components/desk/audit-words.ts'
+import { auditSubjectLabels } from '#components/desk/audit-words.ts'
 import { FilterLinks } from '#components/desk/filter-links.tsx'
 import { Pager } from '#components/desk/pager.tsx'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
@@ -25,7 +25,7 @@ export default async function AuditPage({ searchParams }: PageProps<'/organize/a
   const zone = actor.timeZone ?? (await currentSite()).timeZone
   const { rows, pages, total } = log.value
   const filters = [null, ...auditSubjects].map((subject) => ({
-    label: subject ? subjectWords[subject] : 'All',
+    label: subject ? auditSubjectLabels[subject] : 'All',
     href: paths.organizeAudit({ of: subject }),
     current: subject === of,
   }))
