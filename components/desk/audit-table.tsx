@@ -4,7 +4,7 @@ import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { AuditRow, AuditSubject } from '#lib/events/audit/view'
 import { paths } from '#lib/paths'
-import { auditWhat, auditWho } from './audit-words.ts'
+import { auditActorLabel, auditWhat } from './audit-words.ts'
 import { DeskTime } from './desk-time.tsx'
 import { mailKindLabel } from './mail-kinds.ts'
 
@@ -31,7 +31,7 @@ export function AuditTable({
         cells: [
           <DeskTime key="when" at={row.at} zone={zone} />,
           <bdi key="who" className="font-semibold wrap-anywhere">
-            {auditWho(row)}
+            {auditActorLabel(row)}
           </bdi>,
           <span key="what" className="wrap-anywhere">
             {auditWhat(row)}

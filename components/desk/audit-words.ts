@@ -111,7 +111,7 @@ export const auditSubjectLabels: Record<AuditSubject, string> = {
   site: 'Site',
 }
 
-export function auditWho({ by }: AuditRow): string {
+export function auditActorLabel({ by }: AuditRow): string {
   if (by.kind === 'person') return by.name || 'No name yet'
   return by.kind === 'command-line' ? 'the command line' : 'A deleted account'
 }
