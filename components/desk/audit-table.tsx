@@ -4,7 +4,7 @@ import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { AuditRow, AuditSubject } from '#lib/events/audit/view'
 import { paths } from '#lib/paths'
-import { auditActorLabel, auditWhat } from './audit-words.ts'
+import { auditActionLabel, auditActorLabel } from './audit-words.ts'
 import { DeskTime } from './desk-time.tsx'
 import { mailKindLabel } from './mail-kinds.ts'
 
@@ -34,7 +34,7 @@ export function AuditTable({
             {auditActorLabel(row)}
           </bdi>,
           <span key="what" className="wrap-anywhere">
-            {auditWhat(row)}
+            {auditActionLabel(row)}
           </span>,
           <Subject key="to" row={row} />,
         ],

@@ -117,7 +117,7 @@ export function auditActorLabel({ by }: AuditRow): string {
 }
 
 /** Describes the logged action. An action from a newer version of the site has no label, so its code is shown. */
-export function auditWhat({ act, detail, whom }: AuditRow): string {
+export function auditActionLabel({ act, detail, whom }: AuditRow): string {
   if (act === 'event-edited' && detail.moved === true) return 'edited, with a new time or place,'
   if (act === 'role-changed') return detail.role === 'organizer' ? 'made an organizer' : 'made a member again'
   if (act === 'moderator-chosen' || act === 'moderator-released')
