@@ -9,7 +9,7 @@ export type FormState = { failure: Failure | null; values: FormValues; confirmat
 /** The server action of a form. Returns an error, or redirects after success. */
 export type FormAction = (before: FormState, form: FormData) => Promise<FormState>
 
-export const untouched: FormState = { failure: null, values: {} }
+export const initialFormState: FormState = { failure: null, values: {} }
 
 /**
  * A form's text fields. Empty if the argument is not a FormData, since clients can send anything to a server action.

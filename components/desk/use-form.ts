@@ -1,19 +1,19 @@
 import { useActionState } from 'react'
-import { type FormState, type FormValues, untouched } from './form-state.ts'
+import { type FormState, type FormValues, initialFormState } from './form-state.ts'
 
 type Options<State> = {
   /** The prefix of the fields' ids. Pass the same value to `ErrorSummary` or `FormErrors`. */
   scope?: string
   /** Returns the values that the fields show. By default, those that the action returned. */
   defaults?: (state: State) => FormValues
-  /** The state before the first submit. Needed only if `untouched` is not a complete `State`. */
+  /** The state before the first submit. Needed only if `initialFormState` is not a complete `State`. */
   initial?: State
 }
 
 /** Connects a form to its server action. Pass `submit` as the form's `action`, and spread `field(name)` on each field. */
 export function useForm<State extends FormState>(
   action: (before: State, form: FormData) => Promise<State>,
-  { scope, defaults = (state) => state.values, initial = untouched as State }: Options<NoInfer<State>> = {},
+  { scope, defaults = (state) => state.values, initial = initialFormState as State }: Options<NoInfer<State>> = {},
 ) {
   const [state, submit] = useActionState<State, FormData>(action, initial as Awaited<State>)
   const { failure } = state

@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { type FormValues, untouched } from '#components/desk/form-state.ts'
+import { type FormValues, initialFormState } from '#components/desk/form-state.ts'
 import { useForm } from '#components/desk/use-form.ts'
 import { inviteWords, SeriesOptions, seriesOptionNames } from '#components/events/series/series-options.tsx'
 import { SeriesPreview } from '#components/events/series/series-preview.tsx'
@@ -46,7 +46,7 @@ export function EventForm({
 }): ReactNode {
   const fields = useForm(action, {
     scope,
-    initial: { ...untouched, plan: null },
+    initial: { ...initialFormState, plan: null },
     defaults: (result) => eventFormValues({ ...seriesDefaults, ...values, ...extras.values }, result),
   })
   const { state, field, hasError } = fields

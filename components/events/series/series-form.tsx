@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { type FormValues, untouched } from '#components/desk/form-state.ts'
+import { type FormValues, initialFormState } from '#components/desk/form-state.ts'
 import { useForm } from '#components/desk/use-form.ts'
 import { Choice } from '#components/events/edit/choice.tsx'
 import { ConfirmChange } from '#components/events/edit/confirm-change.tsx'
@@ -38,7 +38,7 @@ export function SeriesForm({
 }): ReactNode {
   const fields = useForm(action, {
     scope,
-    initial: { ...untouched, plan: null },
+    initial: { ...initialFormState, plan: null },
     defaults: (result) => eventFormValues({ ...values, ...extras.values }, result),
   })
   const { state } = fields

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { CopyBox } from '#components/desk/copy-box.tsx'
-import { type FormState, untouched } from '#components/desk/form-state.ts'
+import { type FormState, initialFormState } from '#components/desk/form-state.ts'
 import { useForm } from '#components/desk/use-form.ts'
 import { TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
@@ -17,7 +17,10 @@ export function TokenForm({
 }: {
   action: (before: TokenState, form: FormData) => Promise<TokenState>
 }): ReactNode {
-  const { state, failure, submit, field } = useForm(action, { scope: 'token', initial: { ...untouched, token: null } })
+  const { state, failure, submit, field } = useForm(action, {
+    scope: 'token',
+    initial: { ...initialFormState, token: null },
+  })
   const { token } = state
   return (
     <>
