@@ -4,7 +4,7 @@ import type { FormValues } from './form-state.ts'
 export type Conflict = { fields: Record<string, string[]>; values: FormValues }
 
 /** Serializes a form's initial values for its hidden field `opened`, which later shows who changed which field. */
-export function openedWith({ markdown: _hasVersions, ...saved }: FormValues): string {
+export function serializeOpenedValues({ markdown: _hasVersions, ...saved }: FormValues): string {
   return JSON.stringify(saved)
 }
 
@@ -36,7 +36,7 @@ export function conflictIn(
 ): Conflict {
   const opened = openedValues(typed)
   const fields: Conflict['fields'] = {}
-  const values: FormValues = { ...typed, revision: saved.revision ?? '', opened: openedWith(saved) }
+  const values: FormValues = { ...typed, revision: saved.revision ?? '', opened: serializeOpenedValues(saved) }
   for (const [name, word] of Object.entries(words)) {
     const [mine, theirs, base] = [plain(typed[name]), plain(saved[name]), opened && plain(opened[name])]
     if (mine === theirs || theirs === base) continue

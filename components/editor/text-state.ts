@@ -1,6 +1,6 @@
 import type { Root } from 'hast'
 import type { FormState, FormValues } from '#components/desk/form-state.ts'
-import { openedWith } from '#components/desk/saved-values.ts'
+import { serializeOpenedValues } from '#components/desk/saved-values.ts'
 import type { Merge } from '#lib/notes/editor/queries'
 import type { DiffBlock, TextHistory, VersionItem } from '#lib/site/versions/view'
 
@@ -20,5 +20,5 @@ export type TextFormAction = (before: TextFormState, form: FormData) => Promise<
 /** The values to show in the form: the saved ones, overridden by the autosaved text, then by the submitted values. */
 export function textFormValues(saved: FormValues, { formId, resumed }: TextHistory, state: TextFormState): FormValues {
   const unsaved = resumed && { markdown: resumed.markdown, revision: String(resumed.revision), resumedId: resumed.id }
-  return { ...saved, opened: openedWith(saved), formId, resumedId: '', ...unsaved, ...state.values }
+  return { ...saved, opened: serializeOpenedValues(saved), formId, resumedId: '', ...unsaved, ...state.values }
 }

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { ErrorSummary } from '#components/desk/error-summary.tsx'
 import type { FormAction, FormValues } from '#components/desk/form-state.ts'
-import { openedWith } from '#components/desk/saved-values.ts'
+import { serializeOpenedValues } from '#components/desk/saved-values.ts'
 import { useForm } from '#components/desk/use-form.ts'
 import { Select, TextArea, TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
@@ -48,7 +48,7 @@ export function ResourceForm({
       ) : null}
       <input type="hidden" name="id" value={typed.id} readOnly />
       <input type="hidden" name="revision" value={typed.revision ?? 0} readOnly />
-      <input type="hidden" name="opened" value={typed.opened ?? openedWith(values)} readOnly />
+      <input type="hidden" name="opened" value={typed.opened ?? serializeOpenedValues(values)} readOnly />
       <TextInput {...field('title')} label="Title" required />
       <TextInput
         {...field('url')}

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { ErrorSummary } from '#components/desk/error-summary.tsx'
 import type { FormAction, FormValues } from '#components/desk/form-state.ts'
-import { openedWith } from '#components/desk/saved-values.ts'
+import { serializeOpenedValues } from '#components/desk/saved-values.ts'
 import { useForm } from '#components/desk/use-form.ts'
 import { Select, TextArea, TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
@@ -24,7 +24,7 @@ export function TagForm({ who, action, values }: { who: string; action: FormActi
       <ErrorSummary failure={failure} scope={scope} />
       <input type="hidden" name="tag" value={typed.tag} readOnly />
       <input type="hidden" name="revision" value={typed.revision} readOnly />
-      <input type="hidden" name="opened" value={typed.opened ?? openedWith(values)} readOnly />
+      <input type="hidden" name="opened" value={typed.opened ?? serializeOpenedValues(values)} readOnly />
       <TextArea {...field('definition')} label="Definition" optional hint="What it is, in a few sentences." rows={5} />
       <TextInput {...field('source')} type="url" label="Source" optional placeholder="https://" />
       {/* React resets a select after an action. The new key makes it use the new default value. */}

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { ErrorSummary } from '#components/desk/error-summary.tsx'
 import type { FormAction, FormValues } from '#components/desk/form-state.ts'
-import { openedWith } from '#components/desk/saved-values.ts'
+import { serializeOpenedValues } from '#components/desk/saved-values.ts'
 import { useForm } from '#components/desk/use-form.ts'
 import { MarkdownEditor } from '#components/editor/markdown-editor.tsx'
 import { Select, TextArea, TextInput } from '#components/ui/field.tsx'
@@ -68,7 +68,7 @@ export function SettingsForm({
       <UnsavedDraft who={who} name="site" answer={state} />
       <ErrorSummary failure={failure} scope={scope} />
       <input key={`revision ${typed.revision}`} type="hidden" name="revision" value={typed.revision} readOnly />
-      <input type="hidden" name="opened" value={typed.opened ?? openedWith(values)} readOnly />
+      <input type="hidden" name="opened" value={typed.opened ?? serializeOpenedValues(values)} readOnly />
       <div className="grid items-start gap-6 sm:grid-cols-2">
         <TextInput {...field('name')} label="Name" required />
         <SuggestInput {...field('timeZone')} label="Time zone" options={zones} required />

@@ -1,5 +1,5 @@
 import type { FormState, FormValues } from '#components/desk/form-state.ts'
-import { openedWith } from '#components/desk/saved-values.ts'
+import { serializeOpenedValues } from '#components/desk/saved-values.ts'
 import type { useForm } from '#components/desk/use-form.ts'
 import { questionRows } from '#lib/events/form/rules'
 
@@ -8,5 +8,5 @@ export type Fields = ReturnType<typeof useForm<FormState>>
 
 /** The values that an event or series form shows: the saved ones, overridden by the submitted ones. */
 export function eventFormValues(saved: FormValues, { values }: FormState): FormValues {
-  return { ...saved, opened: openedWith(saved), ...questionRows(saved.questions ?? ''), ...values }
+  return { ...saved, opened: serializeOpenedValues(saved), ...questionRows(saved.questions ?? ''), ...values }
 }

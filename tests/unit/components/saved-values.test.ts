@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { openedWith } from '#components/desk/saved-values.ts'
+import { serializeOpenedValues } from '#components/desk/saved-values.ts'
 import { afterStaleSave } from '#components/events/edit/event-values.ts'
 import { notesConflict } from '#components/notes/notes-values.ts'
 import { libraryConflict } from '#components/resources/library-values.ts'
@@ -9,16 +9,16 @@ import { editedMeanwhile } from '#lib/result'
 
 it('names no field that only I changed', () => {
   const saved = { revision: '1', markdown: 'Tea', recordingUrl: '', came: '' }
-  const mine = { ...saved, opened: openedWith(saved), recordingUrl: 'https://example.org/video', came: '14' }
+  const mine = { ...saved, opened: serializeOpenedValues(saved), recordingUrl: 'https://example.org/video', came: '14' }
   expect(notesConflict(mine, { ...saved, revision: '2', markdown: 'Coffee' })).toEqual({
     fields: {},
-    values: { ...mine, revision: '2', opened: openedWith({ ...saved, revision: '2' }) },
+    values: { ...mine, revision: '2', opened: serializeOpenedValues({ ...saved, revision: '2' }) },
   })
 })
 
 it('takes what only they changed, and names what both changed', () => {
   const saved = { title: 'Tea', author: 'Ana', tags: 'tea', year: '1999' }
-  const mine = { ...saved, opened: openedWith(saved), author: 'Cy', tags: 'milk', year: '2000' }
+  const mine = { ...saved, opened: serializeOpenedValues(saved), author: 'Cy', tags: 'milk', year: '2000' }
   const theirs = { title: 'Coffee', author: 'Bo', tags: 'tea', year: '2000' }
   const { fields, values } = libraryConflict(mine, theirs)
   expect(fields).toEqual({ author: ['The saved author is “Bo”.'] })
@@ -28,7 +28,7 @@ it('takes what only they changed, and names what both changed', () => {
 })
 
 it('counts a box that is not sent as unchecked', () => {
-  const opened = openedWith({ votesHidden: 'on' })
+  const opened = serializeOpenedValues({ votesHidden: 'on' })
   const { fields, values } = settingsConflict({ opened }, { votesHidden: 'on', noThumbLimit: 'on' })
   expect([fields, values.votesHidden, values.noThumbLimit]).toEqual([{}, undefined, 'on'])
 })
@@ -42,7 +42,7 @@ it.each(['', '[1]', '{"title":1}', 'null'])('keeps my value and names theirs if 
 
 it('shows the questions that only they changed in the rows of an event’s form', () => {
   const saved = { title: 'Tea', questions: 'Milk?\nSugar?' }
-  const mine = { ...saved, ...questionRows(saved.questions), opened: openedWith(saved), title: 'Coffee' }
+  const mine = { ...saved, ...questionRows(saved.questions), opened: serializeOpenedValues(saved), title: 'Coffee' }
   const state = afterStaleSave(editedMeanwhile('saved').failure, mine, { ...saved, questions: 'Cake?' })
   expect(state.failure?.fields).toEqual({})
   expect(state.values).toMatchObject({ title: 'Coffee', questionText1: 'Cake?', questionText2: '' })
