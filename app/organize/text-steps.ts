@@ -1,7 +1,7 @@
 import { refresh } from 'next/cache'
 import { redirect } from 'next/navigation'
 import type { FormValues } from '#components/desk/form-state.ts'
-import { type Conflict, openedValues } from '#components/desk/saved-values.ts'
+import { type Conflict, parseOpenedValues } from '#components/desk/saved-values.ts'
 import type { TextFormState } from '#components/editor/text-state.ts'
 import { currentActor } from '#lib/auth/current'
 import { parse } from '#lib/http/handler/parse'
@@ -84,7 +84,7 @@ export async function afterConflict(
   refresh()
   const { markdown, ...merge } = merged.value
   const conflict = conflictOf(values, saved)
-  const lists = mergeLists(openedValues(values) ?? {}, saved, values)
+  const lists = mergeLists(parseOpenedValues(values) ?? {}, saved, values)
   return { failure: { ...failure, fields: conflict.fields }, values: { ...conflict.values, ...lists, markdown }, merge }
 }
 

@@ -9,7 +9,7 @@ export function serializeOpenedValues({ markdown: _hasVersions, ...saved }: Form
 }
 
 /** Parses a form's hidden field `opened`. Returns null if it is missing or invalid. */
-export function openedValues({ opened = '' }: FormValues): FormValues | null {
+export function parseOpenedValues({ opened = '' }: FormValues): FormValues | null {
   try {
     const values: unknown = JSON.parse(opened)
     const isValid = values instanceof Object && Object.values(values).every((value) => typeof value === 'string')
@@ -34,7 +34,7 @@ export function conflictIn(
   saved: FormValues,
   inWords: (name: string, value: string) => string | null = () => null,
 ): Conflict {
-  const opened = openedValues(typed)
+  const opened = parseOpenedValues(typed)
   const fields: Conflict['fields'] = {}
   const values: FormValues = { ...typed, revision: saved.revision ?? '', opened: serializeOpenedValues(saved) }
   for (const [name, word] of Object.entries(words)) {
