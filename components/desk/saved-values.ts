@@ -28,7 +28,7 @@ const plain = (text = '') => text.replace(/\r\n?/g, '\n').trim()
  * @param fieldLabels - each field's name, as used within a sentence
  * @param valueLabel - returns the label of a value, such as an option of a select, or null to show the value itself
  */
-export function conflictIn(
+export function mergeConcurrentEdit(
   words: Readonly<Record<string, string>>,
   typed: FormValues,
   saved: FormValues,

@@ -1,5 +1,5 @@
 import type { FormValues } from '#components/desk/form-state.ts'
-import { type Conflict, conflictIn } from '#components/desk/saved-values.ts'
+import { type Conflict, mergeConcurrentEdit } from '#components/desk/saved-values.ts'
 import { pictureMarkdown } from '#lib/markdown/links'
 import type { DeskNotes } from '#lib/notes/view'
 
@@ -19,5 +19,5 @@ const words = { recordingUrl: 'link to the recording', slidesUrl: 'link to the s
 
 /** Merges the submitted notes form with what another editor saved in the meantime. */
 export function notesConflict(typed: FormValues, saved: FormValues): Conflict {
-  return conflictIn(words, typed, saved)
+  return mergeConcurrentEdit(words, typed, saved)
 }

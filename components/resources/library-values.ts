@@ -1,5 +1,5 @@
 import type { FormValues } from '#components/desk/form-state.ts'
-import { type Conflict, conflictIn } from '#components/desk/saved-values.ts'
+import { type Conflict, mergeConcurrentEdit } from '#components/desk/saved-values.ts'
 import type { SavedResource } from '#lib/resources/view'
 import type { DeskEntry } from '#lib/resources/view-entry'
 
@@ -49,5 +49,5 @@ const words = {
 
 /** Merges a submitted resource or entry form with what another editor saved in the meantime. */
 export function libraryConflict(typed: FormValues, saved: FormValues): Conflict {
-  return conflictIn(words, typed, saved)
+  return mergeConcurrentEdit(words, typed, saved)
 }

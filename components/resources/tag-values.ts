@@ -1,5 +1,5 @@
 import type { FormValues } from '#components/desk/form-state.ts'
-import { type Conflict, conflictIn } from '#components/desk/saved-values.ts'
+import { type Conflict, mergeConcurrentEdit } from '#components/desk/saved-values.ts'
 import { curveStages, stageOf, type TagView } from '#lib/resources/tags/view'
 
 export function tagValues({ key, definition, source, stage, revision }: TagView): FormValues {
@@ -8,9 +8,14 @@ export function tagValues({ key, definition, source, stage, revision }: TagView)
 
 /** Merges a submitted tag form with what another editor saved in the meantime. */
 export function tagConflict(typed: FormValues, saved: FormValues): Conflict {
-  return conflictIn({ definition: 'definition', source: 'source', stage: 'place' }, typed, saved, (name, value) => {
-    if (name !== 'stage') return null
-    const stage = stageOf(value)
-    return stage ? `“${curveStages[stage].name}”` : 'unknown'
-  })
+  return mergeConcurrentEdit(
+    { definition: 'definition', source: 'source', stage: 'place' },
+    typed,
+    saved,
+    (name, value) => {
+      if (name !== 'stage') return null
+      const stage = stageOf(value)
+      return stage ? `“${curveStages[stage].name}”` : 'unknown'
+    },
+  )
 }

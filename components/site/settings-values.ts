@@ -1,5 +1,5 @@
 import type { FormValues } from '#components/desk/form-state.ts'
-import { type Conflict, conflictIn } from '#components/desk/saved-values.ts'
+import { type Conflict, mergeConcurrentEdit } from '#components/desk/saved-values.ts'
 import type { HourCycle } from '#lib/date-format'
 import { defaultAccent } from '#lib/site/rules-accent'
 import { type Admission, type SiteTexts, type SiteView, siteTextKeys } from '#lib/site/view'
@@ -42,7 +42,7 @@ const words: Record<string, string> = {
 
 /** Merges the submitted settings form with what another organizer saved in the meantime. */
 export function settingsConflict(typed: FormValues, saved: FormValues): Conflict {
-  return conflictIn(words, typed, saved, (name, value) => {
+  return mergeConcurrentEdit(words, typed, saved, (name, value) => {
     if (name === 'hourCycle') return hourCycleWords[value as HourCycle]
     if (name === 'admission') return `“${admissionWords[value as Admission]}”`
     return settingsBoxes.some((box) => box === name) ? (value === 'on' ? 'yes' : 'no') : null

@@ -1,5 +1,5 @@
 import type { FormState, FormValues } from '#components/desk/form-state.ts'
-import { conflictIn } from '#components/desk/saved-values.ts'
+import { mergeConcurrentEdit } from '#components/desk/saved-values.ts'
 import { currentZoneName, formatTimeInput } from '#lib/date-format'
 import { questionRows } from '#lib/events/form/rules'
 import type { DeskEvent } from '#lib/events/queries'
@@ -96,7 +96,7 @@ export function afterStaleSave(failure: Failure, typed: FormValues, saved: FormV
   // These fields are saved only if this editor changed them, so only then can they conflict.
   const edited = Object.entries(extras).filter(([name]) => typed[name] !== typed[`${name}Was`])
   const { seen: _seen, ...mine } = typed
-  const { fields, values } = conflictIn({ ...words, ...Object.fromEntries(edited) }, mine, saved, inWords)
+  const { fields, values } = mergeConcurrentEdit({ ...words, ...Object.fromEntries(edited) }, mine, saved, inWords)
   for (const name of ['coverSeen', 'placeSeen', 'placeRevision']) values[name] = saved[name] ?? ''
   // The form shows the questions as rows, so rebuild the rows if the merge changed the questions.
   if (values.questions !== typed.questions) {
