@@ -11,7 +11,7 @@ export type BoardState = {
 } | null
 
 /** The label of every link to a board outside Organize. It says what people can do there now. */
-export function boardAct(board: BoardState): string {
+export function boardLinkLabel(board: BoardState): string {
   if (board === null) return 'Propose a topic'
   if (board.stage === 'running') return 'Join the board'
   if (board.stage === 'closed') return 'See the topics'
@@ -33,7 +33,7 @@ export function BoardLink({
 }): ReactNode {
   return (
     <ButtonLink href={paths.board(slug)} variant={variant} wide={wide}>
-      {boardAct(board)}
+      {boardLinkLabel(board)}
     </ButtonLink>
   )
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { boardAct } from '#components/events/board-link.tsx'
+import { boardLinkLabel } from '#components/events/board-link.tsx'
 
 const board = { stage: 'before', proposing: true, voting: true, topics: [{}] } as const
 
@@ -11,4 +11,4 @@ it.each([
   ['Join the board', { ...board, stage: 'running' }],
   ['See the topics', { ...board, stage: 'closed' }],
   ['See the topics', { ...board, proposing: false, voting: false }],
-] as const)('says “%s” for the board %j', (act, state) => expect(boardAct(state)).toBe(act))
+] as const)('says “%s” for the board %j', (act, state) => expect(boardLinkLabel(state)).toBe(act))
