@@ -17,7 +17,7 @@ import {
 import { guestDisplayName } from '#lib/events/guests/view'
 import { paths } from '#lib/paths'
 import { counted } from '#lib/wording'
-import { useDoor } from './use-door.ts'
+import { useCheckIns } from './use-door.ts'
 import { type DoorTime, WalkInForm } from './walk-in-form.tsx'
 
 /** The list shows at most this many guests. The search field finds the others. */
@@ -36,7 +36,7 @@ export function DoorList({
   opens: DoorTime | null
   isOrganizer: boolean
 }): ReactNode {
-  const { shown, waiting, signedOut, refused, tick, add } = useDoor(eventId, guests)
+  const { shown, waiting, signedOut, refused, tick, add } = useCheckIns(eventId, guests)
   const [typed, setTyped] = useState('')
   const found = searchCheckInList(shown, typed)
   return (

@@ -62,7 +62,7 @@ type Door = {
  * The guest list for check-in. Check-ins are queued in localStorage until the server has saved them, so they survive a
  * lost connection or an expired session.
  */
-export function useDoor(eventId: string, first: readonly DoorGuest[]): Door {
+export function useCheckIns(eventId: string, first: readonly DoorGuest[]): Door {
   const key = `door ${eventId}`
   const [guests, setGuests] = useState(first)
   const [ticks, setTicks] = useState<readonly PendingCheckIn[]>([])
