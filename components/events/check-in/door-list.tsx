@@ -18,7 +18,7 @@ import { guestDisplayName } from '#lib/events/guests/view'
 import { paths } from '#lib/paths'
 import { counted } from '#lib/wording'
 import { useCheckIns } from './use-door.ts'
-import { type DoorTime, WalkInForm } from './walk-in-form.tsx'
+import { WalkInForm, type WalkInStart } from './walk-in-form.tsx'
 
 /** The list shows at most this many guests. The search field finds the others. */
 const mostShown = 200
@@ -33,7 +33,7 @@ export function DoorList({
   eventId: string
   guests: readonly DoorGuest[]
   /** When people without an RSVP can be added; null for a canceled event or a draft. */
-  opens: DoorTime | null
+  opens: WalkInStart | null
   isOrganizer: boolean
 }): ReactNode {
   const { shown, waiting, signedOut, refused, tick, add } = useCheckIns(eventId, guests)

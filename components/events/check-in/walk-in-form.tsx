@@ -7,7 +7,7 @@ import type { WalkInInput } from '#lib/events/check-in/view'
 /**
  * Hosts can add walk-in guests from `at` on. `now` is whether that time had come on the server, so hydration matches.
  */
-export type DoorTime = { at: string; now: boolean }
+export type WalkInStart = { at: string; now: boolean }
 
 /** Adds someone who came without an RSVP. */
 export function WalkInForm({
@@ -16,7 +16,7 @@ export function WalkInForm({
   add,
   undo,
 }: {
-  opens: DoorTime
+  opens: WalkInStart
   /** The name that the host searched for without a match. It prefills the form. */
   missing: string
   /** Adds the guest, and returns the id to pass to `undo`. */
@@ -98,7 +98,7 @@ export function WalkInForm({
 }
 
 /** Whether hosts can add walk-in guests yet. Turns true without a reload when the time comes. */
-function useDoorTime({ at, now }: DoorTime): boolean {
+function useDoorTime({ at, now }: WalkInStart): boolean {
   const [isOpen, setOpen] = useState(now)
   useEffect(() => {
     if (isOpen) return
