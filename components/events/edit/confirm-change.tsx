@@ -137,7 +137,15 @@ function InvitedNames({ count, names }: NonNullable<Confirmation['invited']>): R
  * away.
  * @param seen - identifies the preview. The action saves only if the form sends this back and it is still current.
  */
-export function CheckFirst({ title, seen, children }: { title: string; seen: string; children: ReactNode }): ReactNode {
+export function PreviewBeforeSave({
+  title,
+  seen,
+  children,
+}: {
+  title: string
+  seen: string
+  children: ReactNode
+}): ReactNode {
   const box = useRef<HTMLDivElement>(null)
   useEffect(() => {
     if (seen) box.current?.focus()

@@ -16,7 +16,7 @@ import type { SavedCoverAndVenue } from '#lib/events/form/queries'
 import { describePattern } from '#lib/events/series/rules'
 import { paths } from '#lib/paths'
 import { Choice } from './choice.tsx'
-import { CheckFirst, ConfirmChange } from './confirm-change.tsx'
+import { ConfirmChange, PreviewBeforeSave } from './confirm-change.tsx'
 import { EventLayout } from './event-layout.tsx'
 import { EventTimeFields } from './event-time-fields.tsx'
 import { eventFormValues } from './form-fields.ts'
@@ -112,9 +112,9 @@ export function EventForm({
         return (
           <>
             {confirmation ? (
-              <CheckFirst title="Not saved yet. Check what happens first." seen={JSON.stringify(confirmation)}>
+              <PreviewBeforeSave title="Not saved yet. Check what happens first." seen={JSON.stringify(confirmation)}>
                 <ConfirmChange confirmation={confirmation} state={state} scope={scope} />
-              </CheckFirst>
+              </PreviewBeforeSave>
             ) : null}
             {plan && repeats ? <SeriesPreview plan={plan} again={state.values.seen !== undefined} /> : null}
             <div className="flex flex-wrap items-center gap-x-6 gap-y-3">

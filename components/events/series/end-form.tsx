@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { ErrorSummary } from '#components/desk/error-summary.tsx'
 import type { FormAction } from '#components/desk/form-state.ts'
 import { useForm } from '#components/desk/use-form.ts'
-import { CheckFirst, ConfirmChange } from '#components/events/edit/confirm-change.tsx'
+import { ConfirmChange, PreviewBeforeSave } from '#components/events/edit/confirm-change.tsx'
 import { TextArea, TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
@@ -39,9 +39,9 @@ export function EndForm({ who, action, seriesId }: { who: string; action: FormAc
           required
         />
         {confirmation ? (
-          <CheckFirst title="Not ended yet. Check what happens first." seen={JSON.stringify(confirmation)}>
+          <PreviewBeforeSave title="Not ended yet. Check what happens first." seen={JSON.stringify(confirmation)}>
             <ConfirmChange confirmation={confirmation} state={state} scope={scope} hasReason />
-          </CheckFirst>
+          </PreviewBeforeSave>
         ) : null}
         <div>
           <SubmitButton variant={confirmation ? 'danger' : 'secondary'}>

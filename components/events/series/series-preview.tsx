@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { CheckFirst } from '#components/events/edit/confirm-change.tsx'
+import { PreviewBeforeSave } from '#components/events/edit/confirm-change.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'
 import { formatDay, formatEventTime } from '#lib/date-format'
 import { settingsPhrase } from '#lib/events/series/rules-settings'
@@ -19,7 +19,7 @@ export function SeriesPreview({
 }): ReactNode {
   const { timeZone, dates, goesOn, newStarts, exceptions } = plan
   return (
-    <CheckFirst
+    <PreviewBeforeSave
       title={again ? 'This has changed. Check it, then save.' : 'Not saved yet. Check the dates first.'}
       seen={planFingerprint(plan)}
     >
@@ -61,7 +61,7 @@ export function SeriesPreview({
         </>
       ) : null}
       <div className="mt-3 empty:hidden">{children}</div>
-    </CheckFirst>
+    </PreviewBeforeSave>
   )
 }
 
