@@ -17,7 +17,7 @@ import { describePattern } from '#lib/events/series/rules'
 import { paths } from '#lib/paths'
 import { Choice } from './choice.tsx'
 import { ConfirmChange, PreviewBeforeSave } from './confirm-change.tsx'
-import { EventLayout } from './event-layout.tsx'
+import { EventFormLayout } from './event-layout.tsx'
 import { EventTimeFields } from './event-time-fields.tsx'
 import { eventFormValues } from './form-fields.ts'
 
@@ -53,7 +53,7 @@ export function EventForm({
   const { confirmation, plan } = state
   const { id } = values
   return (
-    <EventLayout
+    <EventFormLayout
       {...{ fields, extras }}
       draft={{ who, name: `event ${id ?? `new ${values.copyOf ?? ''}`}` }}
       when={<EventTimeFields field={field} zones={zones} isNew={!id} />}
@@ -132,7 +132,7 @@ export function EventForm({
           </>
         )
       }}
-    </EventLayout>
+    </EventFormLayout>
   )
 }
 

@@ -20,7 +20,7 @@ const hidden =
   )
 
 /** The layout of the event and series forms: the main fields, and a sidebar with the cover and collapsed options. */
-export function EventLayout({
+export function EventFormLayout({
   fields,
   extras,
   draft,

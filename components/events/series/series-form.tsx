@@ -5,7 +5,7 @@ import { type FormValues, initialFormState } from '#components/desk/form-state.t
 import { useForm } from '#components/desk/use-form.ts'
 import { Choice } from '#components/events/edit/choice.tsx'
 import { ConfirmChange } from '#components/events/edit/confirm-change.tsx'
-import { EventLayout } from '#components/events/edit/event-layout.tsx'
+import { EventFormLayout } from '#components/events/edit/event-layout.tsx'
 import { EventTimeFields } from '#components/events/edit/event-time-fields.tsx'
 import { eventFormValues } from '#components/events/edit/form-fields.ts'
 import { CollapsibleFields } from '#components/ui/form-fold.tsx'
@@ -44,7 +44,7 @@ export function SeriesForm({
   const { state } = fields
   const { plan } = state
   return (
-    <EventLayout
+    <EventFormLayout
       {...{ fields, extras }}
       draft={{ who, name: `series ${values.id ?? `new ${values.copyOf ?? ''}`}` }}
       when={
@@ -76,7 +76,7 @@ export function SeriesForm({
           </div>
         </>
       )}
-    </EventLayout>
+    </EventFormLayout>
   )
 }
 
