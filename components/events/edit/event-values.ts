@@ -12,7 +12,7 @@ import type { Failure } from '#lib/result'
 type Shared = Pick<DeskEvent, 'id' | 'revision' | 'title' | 'summary' | 'startTime' | 'endTime' | 'timeZone' | 'mode'>
 
 /** The values that the forms of an event and of a series share. */
-export function sharedValues(saved: Shared & EventSettings): FormValues {
+export function eventAndSeriesValues(saved: Shared & EventSettings): FormValues {
   return {
     id: saved.id,
     revision: String(saved.revision),
@@ -42,7 +42,7 @@ const seatsChoice = (mode: string | undefined, separate: boolean) => (separate |
 /** The form’s values for an event. `links` has one link per line: a label, then its URL. */
 export function eventValues(event: DeskEvent): FormValues {
   const links = (event.links as { label: string; url: string }[]).map(({ label, url }) => `${label} ${url}`)
-  return { ...sharedValues(event), date: event.date, links: links.join('\n') }
+  return { ...eventAndSeriesValues(event), date: event.date, links: links.join('\n') }
 }
 
 /**
@@ -50,7 +50,7 @@ export function eventValues(event: DeskEvent): FormValues {
  * privacy settings too. Times get defaults, since a past event may have none.
  */
 export function copyValues(event: DeskEvent): FormValues {
-  const { id: copyOf = '', revision: _revision, ...values } = sharedValues(event)
+  const { id: copyOf = '', revision: _revision, ...values } = eventAndSeriesValues(event)
   return { ...values, startTime: event.startTime ?? '18:00', endTime: event.endTime ?? '19:00', copyOf }
 }
 

@@ -1,5 +1,5 @@
 import type { FormState, FormValues } from '#components/desk/form-state.ts'
-import { copyValues, fieldWords, newValues, sharedValues } from '#components/events/edit/event-values.ts'
+import { copyValues, eventAndSeriesValues, fieldWords, newValues } from '#components/events/edit/event-values.ts'
 import { dayAfter, dayOf } from '#lib/dates'
 import type { DeskEvent } from '#lib/events/queries'
 import type { DeskSeries } from '#lib/events/series/queries'
@@ -29,7 +29,7 @@ export function patternFrom({ repeats: chosen, date = '' }: FormValues): Pick<Pa
 export function seriesValues(series: DeskSeries): FormValues {
   const { repeat, weekday, until } = patternOf(series.rule)
   return {
-    ...sharedValues(series),
+    ...eventAndSeriesValues(series),
     repeat,
     weekday,
     from: series.fromDate ?? series.firstDate,
