@@ -49,7 +49,7 @@ export function eventValues(event: DeskEvent): FormValues {
  * The form’s values for a copy of an event, without its date and links. `copyOf` makes the server copy the cover and
  * privacy settings too. Times get defaults, since a past event may have none.
  */
-export function copyValues(event: DeskEvent): FormValues {
+export function copiedEventValues(event: DeskEvent): FormValues {
   const { id: copyOf = '', revision: _revision, ...values } = eventAndSeriesValues(event)
   return { ...values, startTime: event.startTime ?? '18:00', endTime: event.endTime ?? '19:00', copyOf }
 }

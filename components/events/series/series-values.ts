@@ -1,5 +1,5 @@
 import type { FormState, FormValues } from '#components/desk/form-state.ts'
-import { copyValues, eventAndSeriesValues, fieldWords, newValues } from '#components/events/edit/event-values.ts'
+import { copiedEventValues, eventAndSeriesValues, fieldWords, newValues } from '#components/events/edit/event-values.ts'
 import { dayAfter, dayOf } from '#lib/dates'
 import type { DeskEvent } from '#lib/events/queries'
 import type { DeskSeries } from '#lib/events/series/queries'
@@ -52,7 +52,7 @@ export function newSeriesValues(
   const common = { ...monthlyPatternOf(day), from: given.today, ...seriesDefaults }
   if (!repeated) return { ...newValues(given.timeZone, given.last), ...common }
   return {
-    ...copyValues(repeated),
+    ...copiedEventValues(repeated),
     ...common,
     title: repeated.nextTitle,
     from: day > given.today ? dayAfter(day) : given.today,
