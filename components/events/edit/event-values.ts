@@ -55,7 +55,7 @@ export function copiedEventValues(event: DeskEvent): FormValues {
 }
 
 /** The form’s values for a new event: the community’s time zone, and defaults from the latest event. */
-export function newValues(timeZone: string, last: EventView | null): FormValues {
+export function newEventValues(timeZone: string, last: EventView | null): FormValues {
   const seats = last?.pools?.['in-person'] ?? last
   const timed = last?.hasTime ? last : null
   const hour = (at: string | undefined, unset: string) =>

@@ -1,5 +1,10 @@
 import type { FormState, FormValues } from '#components/desk/form-state.ts'
-import { copiedEventValues, eventAndSeriesValues, fieldWords, newValues } from '#components/events/edit/event-values.ts'
+import {
+  copiedEventValues,
+  eventAndSeriesValues,
+  fieldWords,
+  newEventValues,
+} from '#components/events/edit/event-values.ts'
 import { dayAfter, dayOf } from '#lib/dates'
 import type { DeskEvent } from '#lib/events/queries'
 import type { DeskSeries } from '#lib/events/series/queries'
@@ -50,7 +55,7 @@ export function newSeriesValues(
   const last = given.last && dayOf(new Date(given.last.startsAt), given.last.timeZone)
   const day = repeated?.date ?? last ?? given.today
   const common = { ...monthlyPatternOf(day), from: given.today, ...seriesDefaults }
-  if (!repeated) return { ...newValues(given.timeZone, given.last), ...common }
+  if (!repeated) return { ...newEventValues(given.timeZone, given.last), ...common }
   return {
     ...copiedEventValues(repeated),
     ...common,

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { copiedEventValues, newValues } from '#components/events/edit/event-values.ts'
+import { copiedEventValues, newEventValues } from '#components/events/edit/event-values.ts'
 import type { DeskEvent } from '#lib/events/queries'
 import type { EventView } from '#lib/events/view'
 
@@ -9,7 +9,7 @@ const last = {
 } as EventView
 
 it('takes the zone of a new event from the site, and the hours from the clocks at the latest event', () => {
-  expect(newValues('Europe/Berlin', last)).toEqual({
+  expect(newEventValues('Europe/Berlin', last)).toEqual({
     ...{ startTime: '18:00', endTime: '19:30', timeZone: 'Europe/Berlin' },
     ...{
       mode: 'hybrid',
@@ -22,7 +22,7 @@ it('takes the zone of a new event from the site, and the hours from the clocks a
       approves: 'off',
     },
   })
-  expect(newValues('Europe/Kiev', null)).toMatchObject({ timeZone: 'Europe/Kyiv', mode: 'online', place: '' })
+  expect(newEventValues('Europe/Kiev', null)).toMatchObject({ timeZone: 'Europe/Kyiv', mode: 'online', place: '' })
 })
 
 it('copies what guests need to join online, with the link', () => {

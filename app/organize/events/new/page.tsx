@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { forbiddenPage, requireMember } from '#app/guard'
 import type { FormValues } from '#components/desk/form-state.ts'
 import { EventForm } from '#components/events/edit/event-form.tsx'
-import { copiedEventValues, newValues } from '#components/events/edit/event-values.ts'
+import { copiedEventValues, newEventValues } from '#components/events/edit/event-values.ts'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { keptPrivacy } from '#components/site/privacy-words.ts'
@@ -27,7 +27,7 @@ export default async function NewEventPage({ searchParams }: PageProps<'/organiz
   const [site, last] = await Promise.all([currentSite(), getLatestEvent(actor)])
   const values: FormValues = copied?.ok
     ? { ...copiedEventValues(copied.value), title: await getCopyTitle(actor, copied.value.title) }
-    : newValues(site.timeZone, last)
+    : newEventValues(site.timeZone, last)
   return (
     <Page>
       <DeskNav active="events" />
