@@ -76,7 +76,7 @@ export function newEventValues(timeZone: string, last: EventView | null): FormVa
 }
 
 /** Each field's name as used within a sentence, for messages about edit conflicts. */
-export const fieldWords: Readonly<Record<string, string>> = {
+export const eventFieldLabels: Readonly<Record<string, string>> = {
   title: 'title',
   summary: 'summary',
   date: 'day',
@@ -91,7 +91,12 @@ export const fieldWords: Readonly<Record<string, string>> = {
 const inWords = (name: string, value: string) => (name === 'mode' ? modeLabel(value as EventMode) : null)
 
 /** The form's state after an edit conflict: merges in the other editor's changes, and marks the fields both changed. */
-export function afterStaleSave(failure: Failure, typed: FormValues, saved: FormValues, words = fieldWords): FormState {
+export function afterStaleSave(
+  failure: Failure,
+  typed: FormValues,
+  saved: FormValues,
+  words = eventFieldLabels,
+): FormState {
   const extras = { directions: 'text of the directions', doorCode: 'door code', coverAlt: 'description of the cover' }
   // These fields are saved only if this editor changed them, so only then can they conflict.
   const edited = Object.entries(extras).filter(([name]) => typed[name] !== typed[`${name}Was`])

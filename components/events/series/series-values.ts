@@ -2,7 +2,7 @@ import type { FormState, FormValues } from '#components/desk/form-state.ts'
 import {
   copiedEventValues,
   eventAndSeriesValues,
-  fieldWords,
+  eventFieldLabels,
   newEventValues,
 } from '#components/events/edit/event-values.ts'
 import { dayAfter, dayOf } from '#lib/dates'
@@ -66,7 +66,7 @@ export function newSeriesValues(
 
 /** Each field's name as used within a sentence, for messages about edit conflicts. */
 export const seriesWords = {
-  ...fieldWords,
+  ...eventFieldLabels,
   repeat: 'rhythm',
   weekday: 'day of the week',
   from: 'first date',
