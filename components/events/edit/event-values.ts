@@ -91,7 +91,7 @@ export const eventFieldLabels: Readonly<Record<string, string>> = {
 const inWords = (name: string, value: string) => (name === 'mode' ? modeLabel(value as EventMode) : null)
 
 /** The form's state after an edit conflict: merges in the other editor's changes, and marks the fields both changed. */
-export function afterStaleSave(
+export function stateAfterEditConflict(
   failure: Failure,
   typed: FormValues,
   saved: FormValues,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { serializeOpenedValues } from '#components/desk/saved-values.ts'
-import { afterStaleSave } from '#components/events/edit/event-values.ts'
+import { stateAfterEditConflict } from '#components/events/edit/event-values.ts'
 import { notesConflict } from '#components/notes/notes-values.ts'
 import { libraryConflict } from '#components/resources/library-values.ts'
 import { settingsConflict } from '#components/site/settings-values.ts'
@@ -43,7 +43,7 @@ it.each(['', '[1]', '{"title":1}', 'null'])('keeps my value and names theirs if 
 it('shows the questions that only they changed in the rows of an event’s form', () => {
   const saved = { title: 'Tea', questions: 'Milk?\nSugar?' }
   const mine = { ...saved, ...questionRows(saved.questions), opened: serializeOpenedValues(saved), title: 'Coffee' }
-  const state = afterStaleSave(editedMeanwhile('saved').failure, mine, { ...saved, questions: 'Cake?' })
+  const state = stateAfterEditConflict(editedMeanwhile('saved').failure, mine, { ...saved, questions: 'Cake?' })
   expect(state.failure?.fields).toEqual({})
   expect(state.values).toMatchObject({ title: 'Coffee', questionText1: 'Cake?', questionText2: '' })
 })

@@ -3,7 +3,7 @@
 import { redirect } from 'next/navigation'
 import { z } from 'zod'
 import { type FormState, type FormValues, formValues } from '#components/desk/form-state.ts'
-import { afterStaleSave, eventValues } from '#components/events/edit/event-values.ts'
+import { eventValues, stateAfterEditConflict } from '#components/events/edit/event-values.ts'
 import { currentActor } from '#lib/auth/current'
 import { previewRequest } from '#lib/events/changes/queries'
 import { choicesBody } from '#lib/events/changes/schema'
@@ -57,5 +57,5 @@ async function meanwhile(
   const event = await getDeskEvent(await currentActor(), eventId)
   if (!event.ok) return { failure: event.failure, values: typed }
   const extras = await getCoverAndVenue(await currentActor(), { of: 'event', id: eventId }, event.value.place)
-  return afterStaleSave(failure, typed, { ...eventValues(event.value), ...extras.values })
+  return stateAfterEditConflict(failure, typed, { ...eventValues(event.value), ...extras.values })
 }
