@@ -3,11 +3,11 @@ import { peopleText } from '#lib/events/seats/view'
 import { withAnd } from '#lib/wording'
 
 /** Counts of the guests who get an email if the event is moved or canceled. */
-export type Expected = { going: number; waiting: number; toApprove: number }
+export type GuestCounts = { going: number; waiting: number; toApprove: number }
 
 type Party = { state: RsvpState; rsvps: number; people: number }
 
-export function expectedOf(parties: readonly Party[]): Expected {
+export function expectedOf(parties: readonly Party[]): GuestCounts {
   const count = (state: RsvpState) =>
     parties.filter((party) => party.state === state).reduce((sum, { rsvps }) => sum + rsvps, 0)
   return { going: count('going'), waiting: count('waitlisted') + count('offered'), toApprove: count('to-approve') }
@@ -22,7 +22,7 @@ export function seatedPeople(parties: readonly Party[]): number {
  * "12 people going and 3 on the waitlist", or null for no guests. Don't put a verb after it: it may be singular or
  * plural.
  */
-export function expectedWords({ going, waiting, toApprove }: Expected): string | null {
+export function expectedWords({ going, waiting, toApprove }: GuestCounts): string | null {
   const groups = Object.entries({ going, 'on the waitlist': waiting, 'to approve': toApprove }).filter(
     ([, count]) => count > 0,
   )
