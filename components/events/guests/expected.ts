@@ -7,7 +7,7 @@ export type GuestCounts = { going: number; waiting: number; toApprove: number }
 
 type Party = { state: RsvpState; rsvps: number; people: number }
 
-export function expectedOf(parties: readonly Party[]): GuestCounts {
+export function countExpectedGuests(parties: readonly Party[]): GuestCounts {
   const count = (state: RsvpState) =>
     parties.filter((party) => party.state === state).reduce((sum, { rsvps }) => sum + rsvps, 0)
   return { going: count('going'), waiting: count('waitlisted') + count('offered'), toApprove: count('to-approve') }

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { expectedOf, seatedPeople } from '#components/events/guests/expected.ts'
+import { countExpectedGuests, seatedPeople } from '#components/events/guests/expected.ts'
 import { Badge } from '#components/ui/badge.tsx'
 import { Pips } from '#components/ui/pips.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'
@@ -15,7 +15,7 @@ export function EventGlance({ event, now, seats = true }: { event: DeskEvent; no
   const { status, startsAt, endsAt, overAt, startTime, timeZone, parties } = event
   const state = { status, startsAt: startsAt.toISOString(), overAt: overAt.toISOString(), hasTime: startTime !== null }
   const past = overAt <= now
-  const toApprove = status === 'published' && !past ? expectedOf(parties).toApprove : 0
+  const toApprove = status === 'published' && !past ? countExpectedGuests(parties).toApprove : 0
   const times = { startsAt, endsAt, timeZone, hasTime: startTime !== null }
   return (
     <span className="flex flex-wrap items-center gap-x-3 gap-y-1 text-fine sm:gap-x-4 sm:text-body">
