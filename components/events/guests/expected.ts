@@ -22,7 +22,7 @@ export function seatedPeople(parties: readonly Party[]): number {
  * "12 people going and 3 on the waitlist", or null for no guests. Don't put a verb after it: it may be singular or
  * plural.
  */
-export function expectedWords({ going, waiting, toApprove }: GuestCounts): string | null {
+export function expectedGuestsText({ going, waiting, toApprove }: GuestCounts): string | null {
   const groups = Object.entries({ going, 'on the waitlist': waiting, 'to approve': toApprove }).filter(
     ([, count]) => count > 0,
   )

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
 import type { FormAction } from '#components/desk/form-state.ts'
 import { RestoreForm } from '#components/events/edit/restore-form.tsx'
-import { countExpectedGuests, expectedWords } from '#components/events/guests/expected.ts'
+import { countExpectedGuests, expectedGuestsText } from '#components/events/guests/expected.ts'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { Notice } from '#components/ui/notice.tsx'
@@ -122,7 +122,7 @@ export function CallOff({
     ) : (
       <p className="mt-12 max-w-[46rem] text-muted">{removing.failure.message}</p>
     )
-  const who = expectedWords(countExpectedGuests(event.parties))
+  const who = expectedGuestsText(countExpectedGuests(event.parties))
   if (event.status !== 'published' || (past && !removing.ok)) return null
   return (
     <details className="fold mt-6">

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { countExpectedGuests, expectedWords } from '#components/events/guests/expected.ts'
+import { countExpectedGuests, expectedGuestsText } from '#components/events/guests/expected.ts'
 import { type Member, visitor } from '#lib/auth/actor'
 import { runBoardCommand } from '#lib/board/commands'
 import { db, transaction } from '#lib/db/client'
@@ -103,7 +103,7 @@ it('shows the same state in lists, counts, the export, calendars and emails', as
     unconfirmed: 1,
   })
   const { parties } = valued(await getDeskEvent(olga, event.id))
-  expect(expectedWords(countExpectedGuests(parties))).toBe('1 person going, 2 on the waitlist, and 1 to approve')
+  expect(expectedGuestsText(countExpectedGuests(parties))).toBe('1 person going, 2 on the waitlist, and 1 to approve')
   expect([...(await getApprovalCounts(olga))]).toEqual([[event.id, 1]])
   expect([...(await getApprovalCounts(guests.going))]).toEqual([])
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { eventPicture } from '#components/events/event-picture.ts'
-import { expectedWords } from '#components/events/guests/expected.ts'
+import { expectedGuestsText } from '#components/events/guests/expected.ts'
 import { isFull, seatsLeft, seatsPrompt, seatsTaken } from '#lib/events/seats/view'
 
 const mine = { state: 'going' } as const
@@ -40,5 +40,5 @@ it.each([
   [2, 1, '2 people going and 1 on the waitlist'],
   [0, 0, null],
 ])('describes the recipients of an update for %i guests and %i on the waitlist', (going, waiting, who) => {
-  expect(expectedWords({ going, waiting, toApprove: 0 })).toBe(who)
+  expect(expectedGuestsText({ going, waiting, toApprove: 0 })).toBe(who)
 })
