@@ -14,7 +14,7 @@ export function countExpectedGuests(parties: readonly Party[]): GuestCounts {
 }
 
 /** How many people have a seat, including plus-ones. */
-export function seatedPeople(parties: readonly Party[]): number {
+export function countSeatedPeople(parties: readonly Party[]): number {
   return parties.filter(({ state }) => state === 'going').reduce((sum, { people }) => sum + people, 0)
 }
 

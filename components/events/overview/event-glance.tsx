@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { countExpectedGuests, seatedPeople } from '#components/events/guests/expected.ts'
+import { countExpectedGuests, countSeatedPeople } from '#components/events/guests/expected.ts'
 import { Badge } from '#components/ui/badge.tsx'
 import { Pips } from '#components/ui/pips.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'
@@ -30,12 +30,12 @@ export function EventGlance({ event, now, seats = true }: { event: DeskEvent; no
             key={mode}
             name={`${modeNames[mode]}: `}
             capacity={mode === 'online' ? event.onlineSeats : event.capacity}
-            going={seatedPeople(parties.filter((party) => party.mode === mode))}
+            going={countSeatedPeople(parties.filter((party) => party.mode === mode))}
             past={past}
           />
         ))
       ) : (
-        <PoolGlance capacity={event.capacity} going={seatedPeople(parties)} past={past} />
+        <PoolGlance capacity={event.capacity} going={countSeatedPeople(parties)} past={past} />
       )}
       {toApprove > 0 ? <Badge tone="now">{toApprove} to approve</Badge> : null}
     </span>

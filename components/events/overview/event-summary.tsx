@@ -1,7 +1,7 @@
 import { Copy, Globe, Repeat, StickyNote } from 'lucide'
 import type { ReactNode } from 'react'
 import { CopyBox } from '#components/desk/copy-box.tsx'
-import { countExpectedGuests, seatedPeople } from '#components/events/guests/expected.ts'
+import { countExpectedGuests, countSeatedPeople } from '#components/events/guests/expected.ts'
 import { Card } from '#components/ui/card.tsx'
 import { Faces } from '#components/ui/face.tsx'
 import { Facts } from '#components/ui/facts.tsx'
@@ -34,7 +34,7 @@ export function EventSummary({
   const mode = event.mode as Parameters<typeof modeLabel>[0]
   const online = mode !== 'in-person' && !past
   const { going } = countExpectedGuests(parties)
-  const along = seatedPeople(parties) - going
+  const along = countSeatedPeople(parties) - going
   const ways = [
     { label: 'Event page', icon: Globe, href: paths.event(slug) },
     { label: 'Board', icon: StickyNote, href: paths.board(slug) },
