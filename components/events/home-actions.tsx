@@ -6,7 +6,7 @@ import { isFull } from '#lib/events/seats/view'
 import type { EventPageView, EventView } from '#lib/events/view'
 import { paths } from '#lib/paths'
 
-export const homeForm = 'save-a-seat'
+export const homeRsvpFormId = 'save-a-seat'
 
 /** "January 14", for buttons and headings. */
 export const dayOf = ({ startsAt, timeZone }: EventView) => formatShortDay(new Date(startsAt), timeZone)
@@ -29,7 +29,7 @@ export function HomeActions({
   const free = later.find((event) => !isFull(event))
   if (isActiveRsvp(state)) return <ButtonLink href={toForm(next)}>View my RSVP</ButtonLink>
   if (next.moderates || next.rsvpsClosed) return <ButtonLink href={toForm(next)}>Event details</ButtonLink>
-  const way = form ? { href: `#${homeForm}`, plain: true } : { href: toForm(next) }
+  const way = form ? { href: `#${homeRsvpFormId}`, plain: true } : { href: toForm(next) }
   if (!isFull(next)) return <ButtonLink {...way}>{next.approves ? 'Ask for a seat' : 'Save a seat'}</ButtonLink>
   return (
     <>

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import type { BoardState } from '#components/events/board-link.tsx'
-import { dayOf, homeForm } from '#components/events/home-actions.tsx'
+import { dayOf, homeRsvpFormId } from '#components/events/home-actions.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { Cup } from '#components/ui/cup.tsx'
 import { isFull, seatsPrompt, seatsTaken } from '#lib/events/seats/view'
@@ -15,7 +15,7 @@ export function HomeRsvp({ event, board }: { event: EventPageView; board: BoardS
       as="section"
       size="roomy"
       tone="act"
-      id={homeForm}
+      id={homeRsvpFormId}
       aria-labelledby="home-rsvp"
       className="mt-12 grid scroll-mt-6 items-center gap-x-14 gap-y-6 sm:mt-16 md:grid-cols-[minmax(0,1fr)_15rem]"
     >
