@@ -9,7 +9,7 @@ import { paths } from '#lib/paths'
 export const homeRsvpFormId = 'save-a-seat'
 
 /** "January 14", for buttons and headings. */
-export const dayOf = ({ startsAt, timeZone }: EventView) => formatShortDay(new Date(startsAt), timeZone)
+export const shortEventDay = ({ startsAt, timeZone }: EventView) => formatShortDay(new Date(startsAt), timeZone)
 const toForm = ({ slug }: EventView) => `${paths.event(slug)}#rsvp`
 
 /** The buttons of the next event, depending on the visitor’s RSVP and the free seats. */
@@ -33,9 +33,9 @@ export function HomeActions({
   if (!isFull(next)) return <ButtonLink {...way}>{next.approves ? 'Ask for a seat' : 'Save a seat'}</ButtonLink>
   return (
     <>
-      {free ? <ButtonLink href={toForm(free)}>Save a seat for {dayOf(free)}</ButtonLink> : null}
+      {free ? <ButtonLink href={toForm(free)}>Save a seat for {shortEventDay(free)}</ButtonLink> : null}
       <ButtonLink {...way} variant={free ? 'secondary' : 'primary'}>
-        Join the waitlist for {dayOf(next)}
+        Join the waitlist for {shortEventDay(next)}
       </ButtonLink>
     </>
   )

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import type { BoardState } from '#components/events/board-link.tsx'
-import { dayOf, homeRsvpFormId } from '#components/events/home-actions.tsx'
+import { homeRsvpFormId, shortEventDay } from '#components/events/home-actions.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { Cup } from '#components/ui/cup.tsx'
 import { isFull, seatsPrompt, seatsTaken } from '#lib/events/seats/view'
@@ -21,7 +21,7 @@ export function HomeRsvp({ event, board }: { event: EventPageView; board: BoardS
     >
       <div className="grid gap-4">
         <h2 id="home-rsvp" className="text-title">
-          {isFull(event) ? 'Join the waitlist' : 'Save a seat'} for {dayOf(event)}
+          {isFull(event) ? 'Join the waitlist' : 'Save a seat'} for {shortEventDay(event)}
         </h2>
         {event.summary ? (
           <p dir="auto" className="whitespace-pre-line text-muted wrap-anywhere">
