@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { BoardLink } from '#components/events/board-link.tsx'
 import { CoverTint } from '#components/events/event-cover.tsx'
 import { HomeActions } from '#components/events/home-actions.tsx'
-import { HowItGoes } from '#components/events/how-it-goes.tsx'
+import { LeanCoffeeSteps } from '#components/events/how-it-goes.tsx'
 import { LaterEvents } from '#components/events/later-events.tsx'
 import { NextEvent, NoNextEvent } from '#components/events/next-event.tsx'
 import { PastEvents } from '#components/events/past-events.tsx'
@@ -107,7 +107,7 @@ export default async function HomePage(): Promise<ReactNode> {
         </Section>
       ) : null}
       <Section title="How it works" aside={<TextLink href={paths.howItGoes()}>More about the format</TextLink>}>
-        <HowItGoes />
+        <LeanCoffeeSteps />
       </Section>
       {next && !subscribed ? <Section title="Can’t make it this time?">{invite}</Section> : null}
     </Page>

@@ -22,7 +22,7 @@ const steps = [
   },
 ]
 
-export function HowItGoes(): ReactNode {
+export function LeanCoffeeSteps(): ReactNode {
   return (
     <ol className="steps">
       {steps.map(({ icon, title, text }) => (

@@ -1,6 +1,6 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { HowItGoes } from '#components/events/how-it-goes.tsx'
+import { LeanCoffeeSteps } from '#components/events/how-it-goes.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { AboutText } from '#components/site/about-text.tsx'
 import { JoinIn } from '#components/site/join-in.tsx'
@@ -48,7 +48,7 @@ export default async function AboutPage(): Promise<ReactNode> {
         <SiteFacts site={site} />
       </div>
       <Section id="format" title="How Lean Coffee works here">
-        {texts.format.markdown ? <AboutText text={texts.format} /> : <HowItGoes />}
+        {texts.format.markdown ? <AboutText text={texts.format} /> : <LeanCoffeeSteps />}
         <ButtonLink href={paths.practiceBoard()} variant="secondary" className="mt-6">
           Try a live board
         </ButtonLink>
