@@ -9,7 +9,7 @@ import { joinBarrierMessages } from '#lib/events/join/view'
 import { paths } from '#lib/paths'
 import type { Failure } from '#lib/result'
 import { JoinDetails } from './getting-there.tsx'
-import { LookAgain } from './look-again.tsx'
+import { AutoRefresh } from './look-again.tsx'
 import { When } from './when.tsx'
 
 /** The button to join the online meeting, or the reason why the guest can't join now. Works without JavaScript. */
@@ -32,7 +32,7 @@ export function JoinCard({
         <Notice title="This event has no link to join.">
           <JoinDetails text={details} />
         </Notice>
-        <LookAgain href={paths.join(token)} wait={0} />
+        <AutoRefresh href={paths.join(token)} wait={0} />
       </Card>
     )
   if (barrier)
@@ -75,10 +75,10 @@ function Next({ token, link, now }: { token: string; link: JoinView; now: Date }
           <When event={{ startsAt: opensAt, endsAt: opensAt, timeZone, hasTime: true }} readerZone={readerZone} />
         </p>
         {hasAddress ? null : <p>An organizer still has to add the meeting. This page will lead to it.</p>}
-        <LookAgain href={paths.join(token)} wait={Math.max(0, Date.parse(opensAt) - now.getTime())} />
+        <AutoRefresh href={paths.join(token)} wait={Math.max(0, Date.parse(opensAt) - now.getTime())} />
       </>
     )
-  if (barrier === 'no-address') return <LookAgain href={paths.join(token)} wait={0} />
+  if (barrier === 'no-address') return <AutoRefresh href={paths.join(token)} wait={0} />
   if (barrier === 'event-canceled') return <ButtonLink href={paths.events()}>See upcoming events</ButtonLink>
   if (barrier === 'over' && hasNotes) return <ButtonLink href={paths.notes(slug)}>Read the notes</ButtonLink>
   return (

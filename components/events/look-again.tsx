@@ -11,7 +11,7 @@ const everyMs = 15_000
  * JavaScript.
  * @param wait - a delay in ms rather than a time, since the device's clock may be wrong
  */
-export function LookAgain({ href, wait }: { href: string; wait: number }): ReactNode {
+export function AutoRefresh({ href, wait }: { href: string; wait: number }): ReactNode {
   const router = useRouter()
   useEffect(() => {
     const due = performance.now() + wait
