@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { EventCover } from '#components/events/event-cover.tsx'
-import { AnnounceOffer } from '#components/events/messages/announce-offer.tsx'
+import { AnnouncePrompt } from '#components/events/messages/announce-offer.tsx'
 import { EventGlance } from '#components/events/overview/event-glance.tsx'
 import { EventNumbers } from '#components/events/overview/event-numbers.tsx'
 import { NextStep } from '#components/events/overview/next-step.tsx'
@@ -49,9 +49,9 @@ export async function EventLead({ event, loadedView, children }: Props): Promise
           {past || event.boardIsClosed ? (
             next
           ) : (
-            <AnnounceOffer timeZone={event.timeZone} eventId={event.id} standing={standing}>
+            <AnnouncePrompt timeZone={event.timeZone} eventId={event.id} standing={standing}>
               {next}
-            </AnnounceOffer>
+            </AnnouncePrompt>
           )}
         </div>
       ) : null}

@@ -7,7 +7,7 @@ import { paths } from '#lib/paths'
 import { subscribersWords } from './announce-words.ts'
 
 /** Prompts to invite subscribers to a published event. Afterward, shows `children` and how many were emailed. */
-export function AnnounceOffer({
+export function AnnouncePrompt({
   eventId,
   timeZone,
   standing,
