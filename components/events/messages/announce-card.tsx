@@ -7,7 +7,7 @@ import { useForm } from '#components/desk/use-form.ts'
 import { TextArea, TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
-import { subscribersWords } from './announce-words.ts'
+import { subscriberCountText } from './announce-words.ts'
 
 const scope = 'invitation'
 
@@ -55,7 +55,7 @@ export function AnnounceCard({
         </SubmitButton>
         {recipients > 0 ? (
           <SubmitButton name="intent" value={late ? 'send-late' : 'send'}>
-            Send to {subscribersWords(recipients, late ? 'new' : undefined)}
+            Send to {subscriberCountText(recipients, late ? 'new' : undefined)}
           </SubmitButton>
         ) : null}
       </div>

@@ -4,7 +4,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { formatShortDay } from '#lib/date-format'
 import type { AnnouncementState } from '#lib/events/announcements/queries'
 import { paths } from '#lib/paths'
-import { subscribersWords } from './announce-words.ts'
+import { subscriberCountText } from './announce-words.ts'
 
 /** Prompts to invite subscribers to a published event. Afterward, shows `children` and how many were emailed. */
 export function AnnouncePrompt({
@@ -28,7 +28,7 @@ export function AnnouncePrompt({
             : 'Your subscribers haven’t heard of this event yet.'}
         </p>
         <ButtonLink href={paths.organizeAnnounce(eventId)} variant={standing.sendsAt ? 'secondary' : 'primary'}>
-          Invite {subscribersWords(standing.recipients)}
+          Invite {subscriberCountText(standing.recipients)}
         </ButtonLink>
         <p className="text-fine text-muted">You’ll see the email first.</p>
       </div>
@@ -37,13 +37,13 @@ export function AnnouncePrompt({
     standing?.state !== 'sent'
       ? 'There are no subscribers to invite.'
       : standing.finished
-        ? `Emailed to ${subscribersWords(standing.mailed)}.`
+        ? `Emailed to ${subscriberCountText(standing.mailed)}.`
         : 'We’re emailing subscribers now.'
   return (
     <>
       {children}
       {standing?.state === 'sent' && standing.late > 0 ? (
-        <TextLink href={paths.organizeAnnounce(eventId)}>Invite {subscribersWords(standing.late, 'new')}</TextLink>
+        <TextLink href={paths.organizeAnnounce(eventId)}>Invite {subscriberCountText(standing.late, 'new')}</TextLink>
       ) : null}
       {standing ? (
         <p className="text-fine text-muted">

@@ -3,7 +3,7 @@ import type { AnnouncementState } from '#lib/events/announcements/queries'
 import { counted } from '#lib/wording'
 
 /** "1 subscriber", "1,204 new subscribers". */
-export function subscribersWords(count: number, which?: 'new'): string {
+export function subscriberCountText(count: number, which?: 'new'): string {
   return counted(count, which ? `${which} subscriber` : 'subscriber')
 }
 
@@ -12,7 +12,7 @@ export function announcementWords(standing: AnnouncementState, timeZone: string)
   if (standing.state === 'closed') return standing.reason
   if (standing.state === 'sent')
     return standing.finished
-      ? `This event was emailed to ${subscribersWords(standing.mailed)}.`
+      ? `This event was emailed to ${subscriberCountText(standing.mailed)}.`
       : 'We’re emailing subscribers about this event now.'
   if (standing.recipients === 0) return 'There’s no one to email yet.'
   if (!standing.sendsAt) return 'Not announced yet.'
