@@ -8,7 +8,7 @@ export function subscriberCountText(count: number, which?: 'new'): string {
 }
 
 /** A sentence about the status of an event's invitation to subscribers. */
-export function announcementWords(standing: AnnouncementState, timeZone: string): string {
+export function announcementStatusText(standing: AnnouncementState, timeZone: string): string {
   if (standing.state === 'closed') return standing.reason
   if (standing.state === 'sent')
     return standing.finished

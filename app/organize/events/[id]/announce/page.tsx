@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
 import { AnnounceCard } from '#components/events/messages/announce-card.tsx'
-import { announcementWords } from '#components/events/messages/announce-words.ts'
+import { announcementStatusText } from '#components/events/messages/announce-words.ts'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { MailPreview } from '#components/mail/mail-preview.tsx'
@@ -31,7 +31,7 @@ export default async function AnnouncePage({
       <DoneNotice done={(await searchParams).done} />
       <PageHeader kicker="Tell subscribers" title={event.title} />
       <p className="mb-6">
-        {announcementWords(standing, event.timeZone)}{' '}
+        {announcementStatusText(standing, event.timeZone)}{' '}
         <TextLink href={paths.organizeEvent(id)}>Back to the event</TextLink>
       </p>
       <MailPreview mail={mail} />

@@ -2,7 +2,7 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { forbiddenPage, refusedPage, requireMember } from '#app/guard'
 import { mailKindLabel } from '#components/desk/mail-kinds.ts'
-import { announcementWords, subscriberCountText } from '#components/events/messages/announce-words.ts'
+import { announcementStatusText, subscriberCountText } from '#components/events/messages/announce-words.ts'
 import { MessageList } from '#components/events/messages/message-list.tsx'
 import { MessagePost } from '#components/events/messages/message-post.tsx'
 import { ReminderSwitches } from '#components/events/messages/reminder-switches.tsx'
@@ -45,7 +45,7 @@ export default async function MessagesPage({
       {standing ? (
         <Section title="Invitation">
           <p>
-            {announcementWords(standing, event.timeZone)}{' '}
+            {announcementStatusText(standing, event.timeZone)}{' '}
             <TextLink href={paths.organizeAnnounce(id)}>
               {standing.state === 'sent' && standing.late > 0
                 ? `Invite ${subscriberCountText(standing.late, 'new')}`
