@@ -10,7 +10,7 @@ import { zoneName } from '#lib/date-format'
 import type { MessageView } from '#lib/events/messages/queries'
 import { MessageForm } from './message-form.tsx'
 import { MessageOutcome } from './message-outcome.tsx'
-import { MessagePost } from './message-post.tsx'
+import { LinkedInPost } from './message-post.tsx'
 
 /** A message's page: the form while it is a draft, and its recipients once it is sent. */
 export function MessageEditor({
@@ -65,7 +65,7 @@ export function MessageEditor({
           <MailPreview mail={saved.mail} />
         </Section>
       ) : null}
-      {post && event ? <MessagePost text={post} slug={event.slug} /> : null}
+      {post && event ? <LinkedInPost text={post} slug={event.slug} /> : null}
     </>
   )
 }

@@ -4,7 +4,7 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { paths } from '#lib/paths'
 
 /** Text to copy into a LinkedIn post, and a picture in LinkedIn's size: by default, the event's preview picture. */
-export function MessagePost({
+export function LinkedInPost({
   text,
   slug,
   open = false,

@@ -4,7 +4,7 @@ import { forbiddenPage, refusedPage, requireMember } from '#app/guard'
 import { mailKindLabel } from '#components/desk/mail-kinds.ts'
 import { announcementStatusText, subscriberCountText } from '#components/events/messages/announce-words.ts'
 import { MessageList } from '#components/events/messages/message-list.tsx'
-import { MessagePost } from '#components/events/messages/message-post.tsx'
+import { LinkedInPost } from '#components/events/messages/message-post.tsx'
 import { ReminderSwitches } from '#components/events/messages/reminder-switches.tsx'
 import { EventFrame } from '#components/events/overview/event-frame.tsx'
 import { Section } from '#components/layout/page.tsx'
@@ -91,7 +91,7 @@ export default async function MessagesPage({
           </ul>
         </Section>
       ) : null}
-      {post ? <MessagePost text={post} slug={event.slug} open={asked.post !== undefined} /> : null}
+      {post ? <LinkedInPost text={post} slug={event.slug} open={asked.post !== undefined} /> : null}
     </EventFrame>
   )
 }

@@ -2,7 +2,7 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
 import { ResetOnSave } from '#components/editor/reset-on-save.tsx'
-import { MessagePost } from '#components/events/messages/message-post.tsx'
+import { LinkedInPost } from '#components/events/messages/message-post.tsx'
 import { EventNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { NotesDesk } from '#components/notes/notes-desk.tsx'
@@ -102,7 +102,7 @@ export default async function NotesDeskPage({
         />
       </ResetOnSave>
       {recap ? (
-        <MessagePost
+        <LinkedInPost
           title="Post a recap on LinkedIn"
           text={recap}
           slug={event.slug}
