@@ -8,7 +8,7 @@ import { Checkbox, Select, TextArea, TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import { type Audience, audiences } from '#lib/events/messages/rules'
-import { audienceWords } from './message-words.ts'
+import { audienceLabels } from './message-words.ts'
 
 const scope = 'message'
 
@@ -79,8 +79,8 @@ export function MessageForm({
               key={`${each} ${typed[each]}`}
               scope={scope}
               name={each}
-              label={`${audienceWords[each].label} (${counts[each].toLocaleString('en-US')})`}
-              hint={audienceWords[each].hint}
+              label={`${audienceLabels[each].label} (${counts[each].toLocaleString('en-US')})`}
+              hint={audienceLabels[each].hint}
               errors={failure?.fields?.[each]}
               defaultChecked={typed[each] === 'on'}
             />

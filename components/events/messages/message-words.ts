@@ -1,6 +1,6 @@
 import type { Audience, MessageState } from '#lib/events/messages/rules'
 
-export const audienceWords: Record<Audience, { label: string; hint?: string }> = {
+export const audienceLabels: Record<Audience, { label: string; hint?: string }> = {
   going: { label: 'People with a seat' },
   waitlist: { label: 'People on the waitlist' },
   last: { label: 'People who came last time', hint: 'Without those who unsubscribed from our emails.' },
