@@ -7,7 +7,7 @@ import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { ListedMessage } from '#lib/events/messages/queries'
 import { paths } from '#lib/paths'
-import { stateWords } from './message-words.ts'
+import { messageStateLabels } from './message-words.ts'
 
 /** An event's messages, or general ones if `eventId` is null, and a link to write one. */
 export function MessageList({
@@ -42,7 +42,7 @@ export function MessageList({
               <bdi>{subject}</bdi>
             </TextLink>,
             <Badge key="state" tone={state === 'sent' ? 'yes' : 'quiet'}>
-              {stateWords[state]}
+              {messageStateLabels[state]}
             </Badge>,
             <DeskTime key="when" at={at} zone={timeZone} />,
             mailed > 0 ? mailed.toLocaleString('en-US') : '–',

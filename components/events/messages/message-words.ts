@@ -7,7 +7,7 @@ export const audienceLabels: Record<Audience, { label: string; hint?: string }> 
   subscribers: { label: 'Subscribers', hint: 'Everyone who wants to hear about new events.' },
 }
 
-export const stateWords: Record<MessageState, string> = {
+export const messageStateLabels: Record<MessageState, string> = {
   draft: 'Draft',
   scheduled: 'Scheduled',
   sending: 'Sending',
