@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { EventCover } from '#components/events/event-cover.tsx'
 import { AnnouncePrompt } from '#components/events/messages/announce-offer.tsx'
-import { EventGlance } from '#components/events/overview/event-glance.tsx'
+import { EventStatusLine } from '#components/events/overview/event-glance.tsx'
 import { EventNumbers } from '#components/events/overview/event-numbers.tsx'
 import { NextStep } from '#components/events/overview/next-step.tsx'
 import { Card } from '#components/ui/card.tsx'
@@ -38,7 +38,7 @@ export async function EventLead({ event, loadedView, children }: Props): Promise
       <div className="grid gap-1.5 self-end">
         {children}
         <p className="text-muted">
-          <EventGlance event={event} now={now} seats={false} />
+          <EventStatusLine event={event} now={now} seats={false} />
         </p>
       </div>
       <div className="self-start max-sm:col-span-full">

@@ -3,7 +3,7 @@ import { DoneNotice } from '#components/desk/done-notice.tsx'
 import { EventNav, type EventPageKey } from '#components/layout/desk-nav.tsx'
 import { Page } from '#components/layout/page.tsx'
 import type { DeskEvent } from '#lib/events/queries'
-import { EventGlance } from './event-glance.tsx'
+import { EventStatusLine } from './event-glance.tsx'
 
 /** The layout of an event’s pages in Organize: navigation, title and status. The overview renders its own title. */
 export function EventFrame({
@@ -36,7 +36,7 @@ export function EventFrame({
             {event.title}
           </h1>
           <p className="text-muted">
-            <EventGlance event={event} now={now} />
+            <EventStatusLine event={event} now={now} />
           </p>
         </header>
       )}

@@ -11,7 +11,15 @@ import { modeNames } from '#lib/events/view'
 import { StatusBadge } from './status-badge.tsx'
 
 /** One line with an event's status, time and, with `seats`, how full it is. */
-export function EventGlance({ event, now, seats = true }: { event: DeskEvent; now: Date; seats?: boolean }): ReactNode {
+export function EventStatusLine({
+  event,
+  now,
+  seats = true,
+}: {
+  event: DeskEvent
+  now: Date
+  seats?: boolean
+}): ReactNode {
   const { status, startsAt, endsAt, overAt, startTime, timeZone, parties } = event
   const state = { status, startsAt: startsAt.toISOString(), overAt: overAt.toISOString(), hasTime: startTime !== null }
   const past = overAt <= now

@@ -2,7 +2,7 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { forbiddenPage, refusedPage, requireMember } from '#app/guard'
 import { CancelForm } from '#components/events/edit/cancel-form.tsx'
-import { EventGlance } from '#components/events/overview/event-glance.tsx'
+import { EventStatusLine } from '#components/events/overview/event-glance.tsx'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { Notice } from '#components/ui/notice.tsx'
@@ -29,7 +29,7 @@ export default async function CancelPage({ params }: PageProps<'/organize/events
   return (
     <Page width="desk">
       <DeskNav active="events" />
-      <PageHeader kicker="Cancel event" title={event.title} lead={<EventGlance event={event} now={now} />} />
+      <PageHeader kicker="Cancel event" title={event.title} lead={<EventStatusLine event={event} now={now} />} />
       {refusal || !possible.ok ? (
         <Notice tone="warning" title={refusal}>
           <TextLink href={paths.organizeEvent(id)}>Back to the event</TextLink>
