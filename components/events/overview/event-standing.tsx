@@ -13,7 +13,7 @@ import { paths } from '#lib/paths'
 import type { Result } from '#lib/result'
 
 /** Whether an upcoming online or hybrid event has no link to join yet. */
-export function lacksLink(event: Pick<DeskEvent, 'mode' | 'joinUrl'>, past: boolean): boolean {
+export function lacksJoinLink(event: Pick<DeskEvent, 'mode' | 'joinUrl'>, past: boolean): boolean {
   return event.mode !== 'in-person' && !event.joinUrl && !past
 }
 
@@ -31,7 +31,7 @@ export function EventState({
   restoring: Confirmation | null
 }): ReactNode {
   const fields = { id: event.id }
-  const linkless = lacksLink(event, past)
+  const linkless = lacksJoinLink(event, past)
   if (event.skippedFrom && event.seriesId)
     return (
       <Notice tone="info" title="This date is skipped. Only organizers see it." className="mb-5">

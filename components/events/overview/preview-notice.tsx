@@ -6,7 +6,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { DeskEvent } from '#lib/events/queries'
 import { paths } from '#lib/paths'
-import { lacksLink } from './event-standing.tsx'
+import { lacksJoinLink } from './event-standing.tsx'
 
 /** A sticky notice that marks a draft's page as a preview. */
 export function PreviewNotice({
@@ -22,7 +22,7 @@ export function PreviewNotice({
   return (
     <Notice tone="warning" title="Preview. Only organizers see this page." className="sticky top-3 z-20 mb-10">
       <ActionForm action={publish} fields={{ id }} className="mt-1 flex flex-wrap gap-3">
-        <SubmitButton size="small">{lacksLink(event, past) ? 'Publish without a link' : 'Publish'}</SubmitButton>
+        <SubmitButton size="small">{lacksJoinLink(event, past) ? 'Publish without a link' : 'Publish'}</SubmitButton>
         <ButtonLink href={paths.organizeEdit(id)} variant="secondary" size="small">
           Back to edit
         </ButtonLink>
