@@ -18,7 +18,7 @@ export function lacksJoinLink(event: Pick<DeskEvent, 'mode' | 'joinUrl'>, past: 
 }
 
 /** The notice above a draft, a skipped or canceled event, or one without a link to join. */
-export function EventState({
+export function EventStatusNotice({
   event,
   past,
   acts,

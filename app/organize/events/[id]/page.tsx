@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
 import { EventLead } from '#app/organize/event-lead.tsx'
 import { EventFrame } from '#components/events/overview/event-frame.tsx'
-import { CallOff, EventState } from '#components/events/overview/event-standing.tsx'
+import { CallOff, EventStatusNotice } from '#components/events/overview/event-standing.tsx'
 import { EventSummary } from '#components/events/overview/event-summary.tsx'
 import { PlannedOffers } from '#components/people/offers/planned-offers.tsx'
 import { eventUrl } from '#lib/events/calendar/queries'
@@ -38,7 +38,7 @@ export default async function DeskEventPage({
         </h1>
       </EventLead>
       {edits ? (
-        <EventState
+        <EventStatusNotice
           event={event}
           past={past}
           acts={{ publish, restore }}
