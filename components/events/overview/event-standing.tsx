@@ -89,7 +89,7 @@ function NoLinkYet({ event }: { event: DeskEvent }): ReactNode {
 }
 
 /** Controls to cancel a published event, to unpublish it if no one has RSVP’d or was invited, or to delete a draft. */
-export function CallOff({
+export function CancelOrDeleteEvent({
   event,
   past,
   removing,

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
 import { EventLead } from '#app/organize/event-lead.tsx'
 import { EventFrame } from '#components/events/overview/event-frame.tsx'
-import { CallOff, EventStatusNotice } from '#components/events/overview/event-standing.tsx'
+import { CancelOrDeleteEvent, EventStatusNotice } from '#components/events/overview/event-standing.tsx'
 import { EventSummary } from '#components/events/overview/event-summary.tsx'
 import { PlannedOffers } from '#components/people/offers/planned-offers.tsx'
 import { eventUrl } from '#lib/events/calendar/queries'
@@ -54,7 +54,7 @@ export default async function DeskEventPage({
       />
       <PlannedOffers offers={await getPlannedOffers(actor, id)} />
       {edits ? (
-        <CallOff
+        <CancelOrDeleteEvent
           event={event}
           past={past}
           removing={await previewRemoval(actor, event)}
