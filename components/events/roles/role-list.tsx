@@ -8,7 +8,7 @@ import { type RoleView, roleNames, roleWords } from '#lib/events/roles/view'
 import { paths } from '#lib/paths'
 
 /** The server actions for a role: claim it, give it back, and show or hide the viewer's name. */
-export type RoleActs = { claim: FormAction; giveBack: FormAction; showName: FormAction }
+export type RoleActions = { claim: FormAction; giveBack: FormAction; showName: FormAction }
 
 /** The public list of an event's roles: who has them, and which are still open. */
 export function RoleList({
@@ -21,7 +21,7 @@ export function RoleList({
   event: { id: string; slug: string }
   roles: readonly RoleView[]
   /** Null for visitors, who have to sign in first. */
-  acts: RoleActs | null
+  acts: RoleActions | null
   /** Whether the event is past or canceled, so that no role can be given back. */
   over: boolean
   faces: boolean
@@ -92,7 +92,7 @@ function Mine({
   event: { id: string; slug: string }
   view: RoleView
   mine: NonNullable<RoleView['mine']>
-  acts: RoleActs
+  acts: RoleActions
   over: boolean
 }): ReactNode {
   const fields = fieldsOf(event, view)
