@@ -11,7 +11,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import type { InvitationView } from '#lib/events/announcements/view'
 import type { Draft } from '#lib/http/handler/drafts'
 import { paths } from '#lib/paths'
-import { InvitedSeat, NotYou } from './invited-seat.tsx'
+import { InvitedRsvpStatus, NotYou } from './invited-seat.tsx'
 import { SeatFields, seatAct } from './seat-fields.tsx'
 import { ZoneField } from './zone-field.tsx'
 
@@ -52,7 +52,7 @@ export function InvitationCard({
       </div>
       {state ? (
         <>
-          <InvitedSeat state={state} />
+          <InvitedRsvpStatus state={state} />
           {state === 'going' ? <BoardLink slug={event.slug} board={board} wide /> : null}
           <form method="post" action={paths.api.rsvpLink(event.slug)}>
             <input type="hidden" name="email" value={email} />

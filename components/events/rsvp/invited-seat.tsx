@@ -14,7 +14,7 @@ const words = {
 }
 
 /** The status of an RSVP, for a guest who is identified only by their invitation link. */
-export function InvitedSeat({ state }: { state: NonNullable<InvitationView['state']> }): ReactNode {
+export function InvitedRsvpStatus({ state }: { state: NonNullable<InvitationView['state']> }): ReactNode {
   return (
     <Notice tone={state === 'going' ? 'success' : 'info'} title={words[state].title}>
       {words[state].text}

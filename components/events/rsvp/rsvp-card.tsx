@@ -17,7 +17,7 @@ import { isFull } from '#lib/events/seats/view'
 import { type EventPageView, missingNotesText } from '#lib/events/view'
 import type { Draft } from '#lib/http/handler/drafts'
 import { paths } from '#lib/paths'
-import { InvitedSeat, NotYou } from './invited-seat.tsx'
+import { InvitedRsvpStatus, NotYou } from './invited-seat.tsx'
 import { LeaveButton } from './leave-button.tsx'
 import { LinkAgain } from './link-again.tsx'
 import { ModeChoice } from './mode-choice.tsx'
@@ -143,7 +143,7 @@ function Answer({
           </strong>
           . <NotYou slug={event.slug} />
         </div>
-        <InvitedSeat state={remembered.state} />
+        <InvitedRsvpStatus state={remembered.state} />
       </div>
     )
   // A member's rejected input has an email address only if they made the RSVP for someone else.
