@@ -11,7 +11,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import type { InvitationView } from '#lib/events/announcements/view'
 import type { Draft } from '#lib/http/handler/drafts'
 import { paths } from '#lib/paths'
-import { InvitedRsvpStatus, NotYou } from './invited-seat.tsx'
+import { InvitedRsvpStatus, NotYouButton } from './invited-seat.tsx'
 import { SeatFields, seatAct } from './seat-fields.tsx'
 import { ZoneField } from './zone-field.tsx'
 
@@ -43,7 +43,7 @@ export function InvitationCard({
         </strong>
         {name ? ` (${email})` : null}.{' '}
         {forwarded ? null : state ? (
-          <NotYou slug={event.slug} />
+          <NotYouButton slug={event.slug} />
         ) : (
           <TextLink href={`${paths.event(event.slug)}#rsvp`} className="whitespace-nowrap">
             Not you?

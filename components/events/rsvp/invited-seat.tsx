@@ -23,7 +23,7 @@ export function InvitedRsvpStatus({ state }: { state: NonNullable<InvitationView
 }
 
 /** A button that makes this browser forget the saved RSVP, and leads to the RSVP form. Works without JavaScript. */
-export function NotYou({ slug }: { slug: string }): ReactNode {
+export function NotYouButton({ slug }: { slug: string }): ReactNode {
   return (
     <form method="post" action={paths.api.forgetSeat(slug)} className="inline">
       <button type="submit" className="cursor-pointer whitespace-nowrap underline underline-offset-4">

@@ -17,7 +17,7 @@ import { isFull } from '#lib/events/seats/view'
 import { type EventPageView, missingNotesText } from '#lib/events/view'
 import type { Draft } from '#lib/http/handler/drafts'
 import { paths } from '#lib/paths'
-import { InvitedRsvpStatus, NotYou } from './invited-seat.tsx'
+import { InvitedRsvpStatus, NotYouButton } from './invited-seat.tsx'
 import { LeaveButton } from './leave-button.tsx'
 import { LinkAgain } from './link-again.tsx'
 import { ModeChoice } from './mode-choice.tsx'
@@ -141,7 +141,7 @@ function Answer({
           <strong>
             <bdi>{remembered.name}</bdi>
           </strong>
-          . <NotYou slug={event.slug} />
+          . <NotYouButton slug={event.slug} />
         </div>
         <InvitedRsvpStatus state={remembered.state} />
       </div>
