@@ -7,7 +7,7 @@ import { answerFields, judgeAnswers } from '#lib/events/rules-questions'
 import { freeSeatCount, isFull, seats } from '#lib/events/seats/view'
 import { type EventPageView, modeNames } from '#lib/events/view'
 import type { Draft } from '#lib/http/handler/drafts'
-import { KnownAddress, OtherAddress } from './known-address.tsx'
+import { KnownEmailNotice, OtherAddress } from './known-address.tsx'
 import { Action, NameAndTopic, SignInToEdit } from './link-fields.tsx'
 import { ModeChoice } from './mode-choice.tsx'
 import { NameBox } from './name-box.tsx'
@@ -75,7 +75,7 @@ export function ConfirmRsvp(props: Props): ReactNode {
   if (!known?.rsvp && !known?.otherName) return <ConfirmForm {...props} />
   return (
     <>
-      <KnownAddress name={link.name} {...known} />
+      <KnownEmailNotice name={link.name} {...known} />
       {known.rsvp && known.otherName ? (
         <>
           {canBringMore(link) ? (

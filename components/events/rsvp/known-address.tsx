@@ -8,7 +8,7 @@ import { paths } from '#lib/paths'
 // Components for a guest whose email address already has an RSVP, or is known under a different name.
 
 /** A notice above Confirm that says which person the email address belongs to. */
-export function KnownAddress({
+export function KnownEmailNotice({
   name,
   otherName,
   rsvp,
