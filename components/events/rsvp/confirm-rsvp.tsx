@@ -7,7 +7,7 @@ import { answerFields, judgeAnswers } from '#lib/events/rules-questions'
 import { freeSeatCount, isFull, seats } from '#lib/events/seats/view'
 import { type EventPageView, modeNames } from '#lib/events/view'
 import type { Draft } from '#lib/http/handler/drafts'
-import { KnownEmailNotice, OtherAddress } from './known-address.tsx'
+import { KnownEmailNotice, OtherEmailForm } from './known-address.tsx'
 import { Action, NameAndTopic, SignInToEdit } from './link-fields.tsx'
 import { ModeChoice } from './mode-choice.tsx'
 import { NameBox } from './name-box.tsx'
@@ -84,7 +84,7 @@ export function ConfirmRsvp(props: Props): ReactNode {
               <SubmitButton wide>Add a guest to my RSVP</SubmitButton>
             </Action>
           ) : null}
-          <OtherAddress link={link} open />
+          <OtherEmailForm link={link} open />
           <Action token={token} action="confirm">
             <SubmitButton variant="quiet" wide>
               Open my RSVP
@@ -94,7 +94,7 @@ export function ConfirmRsvp(props: Props): ReactNode {
       ) : (
         <>
           <ConfirmForm {...props} />
-          <OtherAddress link={link} open={false} />
+          <OtherEmailForm link={link} open={false} />
         </>
       )}
     </>

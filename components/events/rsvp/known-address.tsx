@@ -37,7 +37,7 @@ export function KnownEmailNotice({
 }
 
 /** The RSVP form for a second person. It is needed here because the event's page hides its form once signed in. */
-export function OtherAddress({
+export function OtherEmailForm({
   link: { known, event, topic },
   open,
 }: {
