@@ -6,7 +6,7 @@ import type { Draft } from '#lib/http/handler/drafts'
 import { paths } from '#lib/paths'
 
 /** A form that emails guests their RSVP link again. Works without JavaScript. */
-export function LinkAgain({
+export function ResendRsvpLink({
   slug,
   draft,
   known,

@@ -19,7 +19,7 @@ import type { Draft } from '#lib/http/handler/drafts'
 import { paths } from '#lib/paths'
 import { InvitedRsvpStatus, NotYouButton } from './invited-seat.tsx'
 import { LeaveButton } from './leave-button.tsx'
-import { LinkAgain } from './link-again.tsx'
+import { ResendRsvpLink } from './link-again.tsx'
 import { ModeChoice } from './mode-choice.tsx'
 import { RsvpForm } from './rsvp-form.tsx'
 import { SeatFields, seatAct } from './seat-fields.tsx'
@@ -109,7 +109,7 @@ export function RsvpCard(props: RsvpCardProps): ReactNode {
         <Closed event={event} over={past} />
       )}
       {asks && props.sent === null ? (
-        <LinkAgain slug={event.slug} draft={props.againDraft} known={props.remembered !== null} />
+        <ResendRsvpLink slug={event.slug} draft={props.againDraft} known={props.remembered !== null} />
       ) : null}
     </Card>
   )
