@@ -8,7 +8,7 @@ import { freeSeatCount, isFull, seats } from '#lib/events/seats/view'
 import { type EventPageView, modeNames } from '#lib/events/view'
 import type { Draft } from '#lib/http/handler/drafts'
 import { KnownEmailNotice, OtherEmailForm } from './known-address.tsx'
-import { Action, NameAndTopic, SignInToEdit } from './link-fields.tsx'
+import { NameAndTopic, RsvpActionForm, SignInToEdit } from './link-fields.tsx'
 import { ModeChoice } from './mode-choice.tsx'
 import { NameBox } from './name-box.tsx'
 import { PartyField, partyWords } from './party-field.tsx'
@@ -79,17 +79,17 @@ export function ConfirmRsvp(props: Props): ReactNode {
       {known.rsvp && known.otherName ? (
         <>
           {canBringMore(link) ? (
-            <Action token={token} action="confirm">
+            <RsvpActionForm token={token} action="confirm">
               <input type="hidden" name="asPlusOne" value="on" />
               <SubmitButton wide>Add a guest to my RSVP</SubmitButton>
-            </Action>
+            </RsvpActionForm>
           ) : null}
           <OtherEmailForm link={link} open />
-          <Action token={token} action="confirm">
+          <RsvpActionForm token={token} action="confirm">
             <SubmitButton variant="quiet" wide>
               Open my RSVP
             </SubmitButton>
-          </Action>
+          </RsvpActionForm>
         </>
       ) : (
         <>
@@ -109,7 +109,7 @@ function ConfirmForm({ token, link, draft, board, signedInAs }: Props): ReactNod
   const losesTopic = Boolean(link.topic) && board?.stage === 'closed'
   const shown = { ...link, ...(!isNew && { mode: null, plusOnes: 0 }), ...(losesTopic && { topic: '' }) }
   return (
-    <Action token={token} action="confirm">
+    <RsvpActionForm token={token} action="confirm">
       <ZoneField />
       <p>
         {isNew
@@ -172,6 +172,6 @@ function ConfirmForm({ token, link, draft, board, signedInAs }: Props): ReactNod
         />
       ) : null}
       <SubmitButton wide>{full && !link.event.approves ? 'Join the waitlist' : 'Confirm'}</SubmitButton>
-    </Action>
+    </RsvpActionForm>
   )
 }

@@ -8,7 +8,15 @@ import type { Draft } from '#lib/http/handler/drafts'
 import { paths } from '#lib/paths'
 
 /** A form that posts `action` for the RSVP that the link's `token` identifies. */
-export function Action({ token, action, children }: { token: string; action: string; children: ReactNode }): ReactNode {
+export function RsvpActionForm({
+  token,
+  action,
+  children,
+}: {
+  token: string
+  action: string
+  children: ReactNode
+}): ReactNode {
   return (
     <form method="post" action={paths.api.rsvp(token)} className="grid gap-5">
       <input type="hidden" name="action" value={action} />

@@ -19,7 +19,7 @@ import { paths } from '#lib/paths'
 import { ConfirmRsvp } from './confirm-rsvp.tsx'
 import { Deadline } from './deadline.tsx'
 import { LeaveButton } from './leave-button.tsx'
-import { Action, NameAndTopic, SignInToEdit } from './link-fields.tsx'
+import { NameAndTopic, RsvpActionForm, SignInToEdit } from './link-fields.tsx'
 import { NameBox } from './name-box.tsx'
 import { PartyField } from './party-field.tsx'
 import { QuestionFields } from './question-fields.tsx'
@@ -83,19 +83,19 @@ function Manage(props: RsvpLinkCardProps): ReactNode {
   const { token, link, done, changing, joinUrl, ticket } = props
   if (changing && link.speaks)
     return (
-      <Action token={token} action="change">
+      <RsvpActionForm token={token} action="change">
         <input type="hidden" name="id" value={props.changeId} />
         <NameAndTopic link={link} draft={props.draft} board={props.board} topicLabel="Another topic" />
         <SubmitButton wide>Save</SubmitButton>
         <TextLink href={paths.rsvp(token)}>Cancel</TextLink>
-      </Action>
+      </RsvpActionForm>
     )
   // Don't ask "Still coming?" right after the guest confirmed or changed something, or shortly before the start.
   const asksStillComing = link.asksStillComing && done === null && !props.soon
   const leave = (
-    <Action token={token} action="cancel">
+    <RsvpActionForm token={token} action="cancel">
       <LeaveButton state={link.state} roles={link.roles} />
-    </Action>
+    </RsvpActionForm>
   )
   // A waitlisted guest with a seat offer gets the decline button beside Accept, as the email says. A guest who only
   // wants to switch seats doesn't, since they can keep their current seat.
@@ -183,13 +183,13 @@ function Offer({
   if (!mine?.offeredUntil) return null
   const { offeredUntil, plusOnes, wanted } = mine
   return (
-    <Action token={token} action="accept">
+    <RsvpActionForm token={token} action="accept">
       <Notice title={`${freedSeatsText(1 + plusOnes, wanted)} opened up for you.`}>
         Accept by <Deadline until={offeredUntil} timeZone={timeZone} readerZone={readerZone} />.{' '}
         {wanted ? 'If you don’t, you keep the seat you have.' : 'After that, it goes to the next person.'}
       </Notice>
       <SubmitButton wide>{plusOnes === 0 ? 'Accept the seat' : 'Accept the seats'}</SubmitButton>
-    </Action>
+    </RsvpActionForm>
   )
 }
 
@@ -202,14 +202,14 @@ function Choices({ token, link, draft }: RsvpLinkCardProps): ReactNode {
   if (most === 0 && questions.length === 0 && !link.speaks) return null
   const named = draft?.values.named
   return (
-    <Action token={token} action="save">
+    <RsvpActionForm token={token} action="save">
       <PartyField most={most} chosen={draft?.values.plusOnes ?? along} errors={draft?.failure.fields?.plusOnes} />
       <QuestionFields questions={questions} answers={mine?.answers} draft={draft} />
       {link.speaks ? <NameBox checked={named ? named !== 'off' : link.named} /> : null}
       <SubmitButton variant="secondary" wide>
         Save
       </SubmitButton>
-    </Action>
+    </RsvpActionForm>
   )
 }
 
@@ -223,10 +223,10 @@ function Undo({ token, link: { undo, state } }: RsvpLinkCardProps): ReactNode {
     )
   const { title, text, button } = undoTexts(undo)
   return (
-    <Action token={token} action="undo">
+    <RsvpActionForm token={token} action="undo">
       <Notice title={`${title}.`}>{text}</Notice>
       <SubmitButton wide>{button}</SubmitButton>
-    </Action>
+    </RsvpActionForm>
   )
 }
 
