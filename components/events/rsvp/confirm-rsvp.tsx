@@ -10,7 +10,7 @@ import type { Draft } from '#lib/http/handler/drafts'
 import { KnownEmailNotice, OtherEmailForm } from './known-address.tsx'
 import { NameAndTopic, RsvpActionForm, SignInToEdit } from './link-fields.tsx'
 import { ModeChoice } from './mode-choice.tsx'
-import { NameBox } from './name-box.tsx'
+import { ShowNameCheckbox } from './name-box.tsx'
 import { PartyField, partyWords } from './party-field.tsx'
 import { QuestionFields } from './question-fields.tsx'
 import { ZoneField } from './zone-field.tsx'
@@ -148,7 +148,9 @@ function ConfirmForm({ token, link, draft, board, signedInAs }: Props): ReactNod
             {link.speaks ? (
               <NameAndTopic link={link} draft={draft} board={board} topicLabel="What should we talk about?" />
             ) : null}
-            {link.speaks ? <NameBox checked={draft?.values.named ? draft.values.named !== 'off' : link.named} /> : null}
+            {link.speaks ? (
+              <ShowNameCheckbox checked={draft?.values.named ? draft.values.named !== 'off' : link.named} />
+            ) : null}
             {link.subscribe ? (
               <>
                 {/* Sent if the checkbox is not checked. */}

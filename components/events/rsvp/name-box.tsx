@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { Checkbox } from '#components/ui/field.tsx'
 
 /** Lets a guest choose whether the event’s page shows their name. */
-export function NameBox({ checked }: { checked: boolean }): ReactNode {
+export function ShowNameCheckbox({ checked }: { checked: boolean }): ReactNode {
   return (
     <>
       {/* Sent if the checkbox is not checked. */}

@@ -20,7 +20,7 @@ import { ConfirmRsvp } from './confirm-rsvp.tsx'
 import { Deadline } from './deadline.tsx'
 import { LeaveButton } from './leave-button.tsx'
 import { NameAndTopic, RsvpActionForm, SignInToEdit } from './link-fields.tsx'
-import { NameBox } from './name-box.tsx'
+import { ShowNameCheckbox } from './name-box.tsx'
 import { PartyField } from './party-field.tsx'
 import { QuestionFields } from './question-fields.tsx'
 import { SeatSwitch } from './seat-switch.tsx'
@@ -205,7 +205,7 @@ function Choices({ token, link, draft }: RsvpLinkCardProps): ReactNode {
     <RsvpActionForm token={token} action="save">
       <PartyField most={most} chosen={draft?.values.plusOnes ?? along} errors={draft?.failure.fields?.plusOnes} />
       <QuestionFields questions={questions} answers={mine?.answers} draft={draft} />
-      {link.speaks ? <NameBox checked={named ? named !== 'off' : link.named} /> : null}
+      {link.speaks ? <ShowNameCheckbox checked={named ? named !== 'off' : link.named} /> : null}
       <SubmitButton variant="secondary" wide>
         Save
       </SubmitButton>
