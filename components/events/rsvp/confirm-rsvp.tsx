@@ -11,7 +11,7 @@ import { KnownEmailNotice, OtherEmailForm } from './known-address.tsx'
 import { NameAndTopic, RsvpActionForm, SignInToEdit } from './link-fields.tsx'
 import { ModeChoice } from './mode-choice.tsx'
 import { ShowNameCheckbox } from './name-box.tsx'
-import { PartyField, partyWords } from './party-field.tsx'
+import { PlusOnesField, partyWords } from './party-field.tsx'
 import { QuestionFields } from './question-fields.tsx'
 import { ZoneField } from './zone-field.tsx'
 
@@ -138,7 +138,7 @@ function ConfirmForm({ token, link, draft, board, signedInAs }: Props): ReactNod
                 errors={draft?.failure.fields?.mode}
               />
             ) : null}
-            <PartyField
+            <PlusOnesField
               most={isNew ? link.event.plusOnes : 0}
               seats={link.event}
               chosen={draft?.values.plusOnes ?? link.plusOnes}

@@ -5,7 +5,7 @@ import type { EventView } from '#lib/events/view'
 import { counted } from '#lib/wording'
 
 /** Asks a guest how many plus-ones they bring. Renders nothing if the event allows none. */
-export function PartyField({
+export function PlusOnesField({
   most,
   seats,
   scope,

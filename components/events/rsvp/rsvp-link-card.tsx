@@ -21,7 +21,7 @@ import { Deadline } from './deadline.tsx'
 import { LeaveButton } from './leave-button.tsx'
 import { NameAndTopic, RsvpActionForm, SignInToEdit } from './link-fields.tsx'
 import { ShowNameCheckbox } from './name-box.tsx'
-import { PartyField } from './party-field.tsx'
+import { PlusOnesField } from './party-field.tsx'
 import { QuestionFields } from './question-fields.tsx'
 import { SeatSwitch } from './seat-switch.tsx'
 import { StillComing } from './still-coming.tsx'
@@ -203,7 +203,7 @@ function Choices({ token, link, draft }: RsvpLinkCardProps): ReactNode {
   const named = draft?.values.named
   return (
     <RsvpActionForm token={token} action="save">
-      <PartyField most={most} chosen={draft?.values.plusOnes ?? along} errors={draft?.failure.fields?.plusOnes} />
+      <PlusOnesField most={most} chosen={draft?.values.plusOnes ?? along} errors={draft?.failure.fields?.plusOnes} />
       <QuestionFields questions={questions} answers={mine?.answers} draft={draft} />
       {link.speaks ? <ShowNameCheckbox checked={named ? named !== 'off' : link.named} /> : null}
       <SubmitButton variant="secondary" wide>

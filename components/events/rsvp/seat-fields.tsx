@@ -3,7 +3,7 @@ import { isFull } from '#lib/events/seats/view'
 import type { EventPageView } from '#lib/events/view'
 import type { Draft } from '#lib/http/handler/drafts'
 import { ModeChoice } from './mode-choice.tsx'
-import { PartyField } from './party-field.tsx'
+import { PlusOnesField } from './party-field.tsx'
 import { QuestionFields } from './question-fields.tsx'
 
 /** The label of the button that makes an RSVP. */
@@ -19,7 +19,7 @@ export function SeatFields({ event, draft }: { event: EventPageView; draft: Draf
       {event.pools ? (
         <ModeChoice pools={event.pools} scope="rsvp" chosen={draft?.values.mode} errors={errors?.mode} />
       ) : null}
-      <PartyField
+      <PlusOnesField
         most={event.plusOnes}
         seats={event}
         scope="rsvp"
