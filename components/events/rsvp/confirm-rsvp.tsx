@@ -11,7 +11,7 @@ import { KnownEmailNotice, OtherEmailForm } from './known-address.tsx'
 import { NameAndTopic, RsvpActionForm, SignInToEdit } from './link-fields.tsx'
 import { ModeChoice } from './mode-choice.tsx'
 import { ShowNameCheckbox } from './name-box.tsx'
-import { PlusOnesField, partyWords } from './party-field.tsx'
+import { PlusOnesField, plusOnesLabel } from './party-field.tsx'
 import { QuestionFields } from './question-fields.tsx'
 import { ZoneField } from './zone-field.tsx'
 
@@ -45,7 +45,7 @@ function summaryOf({
     [speaks ? name : ''],
     [email],
     [event.pools && mode ? modeNames[mode] : ''],
-    [plusOnes > 0 ? partyWords(plusOnes) : ''],
+    [plusOnes > 0 ? plusOnesLabel(plusOnes) : ''],
     ...(answers ?? []).map(({ question, answer }) => [question, answer]),
     ['Topic:', (speaks && topic) || ''],
     [subscribe ? 'Invitations to future events' : ''],

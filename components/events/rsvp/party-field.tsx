@@ -27,11 +27,11 @@ export function PlusOnesField({
     <Select scope={scope} name="plusOnes" label="Who’s coming?" defaultValue={chosen ?? 0} errors={errors}>
       {Array.from({ length: most + 1 }, (_, count) => count).map((count) => (
         <option key={count} value={count}>
-          {partyWords(count) + (free > 0 && count >= free ? ' (waitlist)' : '')}
+          {plusOnesLabel(count) + (free > 0 && count >= free ? ' (waitlist)' : '')}
         </option>
       ))}
     </Select>
   )
 }
 
-export const partyWords = (count: number) => (count === 0 ? 'Just me' : `Me and ${counted(count, 'guest')}`)
+export const plusOnesLabel = (count: number) => (count === 0 ? 'Just me' : `Me and ${counted(count, 'guest')}`)
