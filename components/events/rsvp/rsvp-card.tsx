@@ -27,7 +27,7 @@ import { TurnedAway, Unapproved } from './unapproved.tsx'
 import { ZoneField } from './zone-field.tsx'
 
 /** The server actions of a member’s buttons. */
-export type MemberActs = Readonly<Record<'rsvp' | 'cancel' | 'undo', (form: FormData) => Promise<void>>>
+export type MemberRsvpActions = Readonly<Record<'rsvp' | 'cancel' | 'undo', (form: FormData) => Promise<void>>>
 
 export type RsvpCardProps = {
   event: EventPageView
@@ -36,7 +36,7 @@ export type RsvpCardProps = {
   /** Null for visitors, who get the form. */
   member: {
     name: string
-    acts: MemberActs
+    acts: MemberRsvpActions
     subscribed: boolean
     /** The URL of the member’s RSVP, if they have one. */
     link: string | null
@@ -248,7 +248,15 @@ function MemberAnswer({
 }
 
 /** Lets a member who canceled restore their RSVP, instead of making a new one at the end of the waitlist. */
-function Undo({ event, undo, act }: { event: EventPageView; undo: UndoView; act: MemberActs['undo'] }): ReactNode {
+function Undo({
+  event,
+  undo,
+  act,
+}: {
+  event: EventPageView
+  undo: UndoView
+  act: MemberRsvpActions['undo']
+}): ReactNode {
   const { text, button } = undoTexts(undo)
   return (
     <form action={act} className="grid gap-4">
@@ -261,7 +269,15 @@ function Undo({ event, undo, act }: { event: EventPageView; undo: UndoView; act:
 }
 
 /** Moderators need no seat, so they are not offered the waitlist if the event is full. */
-function Moderating({ event, acts, full }: { event: EventPageView; acts: MemberActs; full: boolean }): ReactNode {
+function Moderating({
+  event,
+  acts,
+  full,
+}: {
+  event: EventPageView
+  acts: MemberRsvpActions
+  full: boolean
+}): ReactNode {
   return (
     <div className="grid gap-4">
       <p>You run the board, so you don’t need a seat.</p>
