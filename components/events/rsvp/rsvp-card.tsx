@@ -59,7 +59,7 @@ export type RsvpCardProps = {
 }
 
 /** The card's heading, and flags for what this viewer can do now. `isNew` is true if they can make a new RSVP. */
-export function rsvpStanding({ event, past, member, remembered }: RsvpCardProps) {
+export function rsvpCardState({ event, past, member, remembered }: RsvpCardProps) {
   // With approval, being full doesn't matter yet: an organizer decides before anyone goes on the waitlist.
   const full = isFull(event) && !event.approves
   const state = event.mine?.state ?? remembered?.state
@@ -87,7 +87,7 @@ export function rsvpStanding({ event, past, member, remembered }: RsvpCardProps)
 /** The RSVP card on an event’s page: the seats, and either the RSVP form or the viewer’s RSVP. */
 export function RsvpCard(props: RsvpCardProps): ReactNode {
   const { event, past } = props
-  const { full, undo, upcoming, open, title } = rsvpStanding(props)
+  const { full, undo, upcoming, open, title } = rsvpCardState(props)
   // Guests without an account may need their link after the deadline, too.
   const asks = props.member === null && upcoming
   return (

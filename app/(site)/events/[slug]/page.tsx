@@ -12,7 +12,7 @@ import { HighlightsCard } from '#components/events/highlights-card.tsx'
 import { PreviewNotice } from '#components/events/overview/preview-notice.tsx'
 import { RoleList } from '#components/events/roles/role-list.tsx'
 import { Deadline } from '#components/events/rsvp/deadline.tsx'
-import { RsvpCard, type RsvpCardProps, rsvpStanding } from '#components/events/rsvp/rsvp-card.tsx'
+import { RsvpCard, type RsvpCardProps, rsvpCardState } from '#components/events/rsvp/rsvp-card.tsx'
 import { TopicsSoFar } from '#components/events/topics-so-far.tsx'
 import { UploadedPicture } from '#components/events/uploaded-picture.tsx'
 import { WhenRow } from '#components/events/when.tsx'
@@ -156,7 +156,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
     later: said === 'later',
     mailbox: env().mode === 'local' ? paths.localMail() : null,
   }
-  const { isNew, title } = rsvpStanding(card)
+  const { isNew, title } = rsvpCardState(card)
   // A phone's first screen has room for one button only, so it links to the form below the description.
   const shortcut =
     isNew && !sent && !kept && !againDraft
