@@ -12,7 +12,7 @@ import type { InvitationView } from '#lib/events/announcements/view'
 import type { Draft } from '#lib/http/handler/drafts'
 import { paths } from '#lib/paths'
 import { InvitedRsvpStatus, NotYouButton } from './invited-seat.tsx'
-import { SeatFields, seatAct } from './seat-fields.tsx'
+import { rsvpButtonLabel, SeatFields } from './seat-fields.tsx'
 import { ZoneField } from './zone-field.tsx'
 
 /** Says whom an invitation is for, and shows its RSVP form or status. Works without JavaScript. */
@@ -78,7 +78,7 @@ export function InvitationCard({
             />
           )}
           <SeatFields event={event} draft={draft} />
-          <SubmitButton wide>{seatAct(event)}</SubmitButton>
+          <SubmitButton wide>{rsvpButtonLabel(event)}</SubmitButton>
           <div className="flex flex-wrap justify-center gap-2 empty:hidden">
             <Seats event={event} />
           </div>

@@ -22,7 +22,7 @@ import { LeaveButton } from './leave-button.tsx'
 import { ResendRsvpLink } from './link-again.tsx'
 import { ModeChoice } from './mode-choice.tsx'
 import { RsvpForm } from './rsvp-form.tsx'
-import { SeatFields, seatAct } from './seat-fields.tsx'
+import { rsvpButtonLabel, SeatFields } from './seat-fields.tsx'
 import { TurnedAway, Unapproved } from './unapproved.tsx'
 import { ZoneField } from './zone-field.tsx'
 
@@ -241,7 +241,7 @@ function MemberAnswer({
           hint="We’ll save you a seat at every event of this series."
         />
       ) : null}
-      <SubmitButton wide>{seatAct(event)}</SubmitButton>
+      <SubmitButton wide>{rsvpButtonLabel(event)}</SubmitButton>
       <p className="text-fine text-muted">We’ll email you the details. Got a topic? Add it on the board.</p>
     </form>
   )

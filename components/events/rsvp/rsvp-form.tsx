@@ -6,7 +6,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { EventPageView } from '#lib/events/view'
 import type { Draft } from '#lib/http/handler/drafts'
 import { paths } from '#lib/paths'
-import { SeatFields, seatAct } from './seat-fields.tsx'
+import { rsvpButtonLabel, SeatFields } from './seat-fields.tsx'
 
 /** The RSVP form for visitors, who confirm by email. Works without JavaScript. */
 export function RsvpForm({
@@ -64,7 +64,7 @@ export function RsvpForm({
         defaultChecked={draft?.values.subscribe === 'on'}
       />
       <div className="grid items-center gap-x-6 gap-y-3 @md:grid-cols-[auto_1fr]">
-        <SubmitButton>{seatAct(event)}</SubmitButton>
+        <SubmitButton>{rsvpButtonLabel(event)}</SubmitButton>
         <p className="text-muted text-fine">
           No password. We’ll email you a link to confirm.{event.approves ? ' An organizer approves each RSVP.' : null}
         </p>

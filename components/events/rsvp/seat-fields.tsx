@@ -7,7 +7,7 @@ import { PlusOnesField } from './party-field.tsx'
 import { QuestionFields } from './question-fields.tsx'
 
 /** The label of the button that makes an RSVP. */
-export function seatAct(event: EventPageView): string {
+export function rsvpButtonLabel(event: EventPageView): string {
   return event.approves ? 'Ask for a seat' : isFull(event) ? 'Join the waitlist' : 'Save my seat'
 }
 
