@@ -23,7 +23,7 @@ import { ResendRsvpLink } from './link-again.tsx'
 import { ModeChoice } from './mode-choice.tsx'
 import { RsvpForm } from './rsvp-form.tsx'
 import { rsvpButtonLabel, SeatFields } from './seat-fields.tsx'
-import { TurnedAway, Unapproved } from './unapproved.tsx'
+import { AwaitingApprovalNotice, TurnedAway } from './unapproved.tsx'
 import { ZoneField } from './zone-field.tsx'
 
 /** The server actions of a member’s buttons. */
@@ -190,7 +190,7 @@ function MemberAnswer({
             We’ve emailed you a calendar invite.
           </Notice>
         ) : mine.state === 'to-approve' ? (
-          <Unapproved />
+          <AwaitingApprovalNotice />
         ) : mine.state === 'offered' ? (
           <Notice title="A seat opened up for you.">Open your RSVP to accept it.</Notice>
         ) : (

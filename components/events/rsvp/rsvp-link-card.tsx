@@ -25,7 +25,7 @@ import { PlusOnesField } from './party-field.tsx'
 import { QuestionFields } from './question-fields.tsx'
 import { SeatSwitch } from './seat-switch.tsx'
 import { StillComing } from './still-coming.tsx'
-import { TurnedAway, Unapproved } from './unapproved.tsx'
+import { AwaitingApprovalNotice, TurnedAway } from './unapproved.tsx'
 
 export type RsvpLinkCardProps = {
   token: string
@@ -120,7 +120,7 @@ function Manage(props: RsvpLinkCardProps): ReactNode {
           {done === 'let-go' ? 'You dropped your topic.' : null}
         </Notice>
       ) : link.state === 'to-approve' ? (
-        <Unapproved />
+        <AwaitingApprovalNotice />
       ) : link.state === 'offered' ? null : (
         <Notice title={`You’re #${link.place ?? 1} on the waitlist.`}>
           {done === 'undo' ? 'Someone else has your seat now. ' : null}

@@ -3,7 +3,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import type { GuestState } from '#lib/events/guests/rules'
 
 /** Tells a guest that an organizer still has to approve their RSVP. */
-export function Unapproved(): ReactNode {
+export function AwaitingApprovalNotice(): ReactNode {
   return <Notice title="We got your RSVP.">An organizer still has to approve it. We’ll email you.</Notice>
 }
 
