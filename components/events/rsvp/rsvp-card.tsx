@@ -23,7 +23,7 @@ import { ResendRsvpLink } from './link-again.tsx'
 import { ModeChoice } from './mode-choice.tsx'
 import { RsvpForm } from './rsvp-form.tsx'
 import { rsvpButtonLabel, SeatFields } from './seat-fields.tsx'
-import { AwaitingApprovalNotice, TurnedAway } from './unapproved.tsx'
+import { AwaitingApprovalNotice, RsvpRejectedNotice } from './unapproved.tsx'
 import { ZoneField } from './zone-field.tsx'
 
 /** The server actions of a member’s buttons. */
@@ -218,7 +218,7 @@ function MemberAnswer({
       <ZoneField />
       <input type="hidden" name="eventId" value={event.id} />
       <input type="hidden" name="slug" value={event.slug} />
-      {mine && isEndedByOrganizer(mine.state) ? <TurnedAway state={mine.state} /> : null}
+      {mine && isEndedByOrganizer(mine.state) ? <RsvpRejectedNotice state={mine.state} /> : null}
       <p>
         You’re signed in as <strong dir="auto">{name}</strong>. One click does it.
       </p>

@@ -25,7 +25,7 @@ import { PlusOnesField } from './party-field.tsx'
 import { QuestionFields } from './question-fields.tsx'
 import { SeatSwitch } from './seat-switch.tsx'
 import { StillComing } from './still-coming.tsx'
-import { AwaitingApprovalNotice, TurnedAway } from './unapproved.tsx'
+import { AwaitingApprovalNotice, RsvpRejectedNotice } from './unapproved.tsx'
 
 export type RsvpLinkCardProps = {
   token: string
@@ -217,7 +217,7 @@ function Undo({ token, link: { undo, state } }: RsvpLinkCardProps): ReactNode {
   if (undo === null)
     return (
       <>
-        <TurnedAway state={state} />
+        <RsvpRejectedNotice state={state} />
         <ButtonLink href={paths.events()}>See upcoming events</ButtonLink>
       </>
     )

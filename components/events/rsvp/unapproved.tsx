@@ -8,6 +8,6 @@ export function AwaitingApprovalNotice(): ReactNode {
 }
 
 /** Tells a guest that an organizer declined or canceled their RSVP. */
-export function TurnedAway({ state }: { state: GuestState }): ReactNode {
+export function RsvpRejectedNotice({ state }: { state: GuestState }): ReactNode {
   return <Notice title={`An organizer ${state === 'declined' ? 'declined' : 'canceled'} your RSVP.`} />
 }
