@@ -12,7 +12,15 @@ import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 const scope = 'end'
 
 /** The form that ends a series. The first submit previews which events are canceled, and who gets an email. */
-export function EndForm({ who, action, seriesId }: { who: string; action: FormAction; seriesId: string }): ReactNode {
+export function EndSeriesForm({
+  who,
+  action,
+  seriesId,
+}: {
+  who: string
+  action: FormAction
+  seriesId: string
+}): ReactNode {
   const { state, failure, submit, field } = useForm(action, { scope })
   const { confirmation } = state
   return (

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
 import { ActionForm } from '#components/desk/action-form.tsx'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
-import { EndForm } from '#components/events/series/end-form.tsx'
+import { EndSeriesForm } from '#components/events/series/end-form.tsx'
 import { SeriesDates } from '#components/events/series/series-dates.tsx'
 import { SeriesDrafts } from '#components/events/series/series-drafts.tsx'
 import { SeriesForm } from '#components/events/series/series-form.tsx'
@@ -44,7 +44,7 @@ export default async function SeriesPage({
         <SeriesDates seriesId={id} dates={series.dates} now={new Date()} skip={skip} restore={restore} />
         {series.dates.some(({ event }) => event && event.status !== 'cancelled') || !pattern.until ? (
           <div className="mt-6">
-            <EndForm who={actor.id} key={String(at)} action={end} seriesId={id} />
+            <EndSeriesForm who={actor.id} key={String(at)} action={end} seriesId={id} />
           </div>
         ) : null}
       </Section>
