@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { type FormValues, initialFormState } from '#components/desk/form-state.ts'
 import { useForm } from '#components/desk/use-form.ts'
-import { inviteWords, SeriesOptions, seriesOptionNames } from '#components/events/series/series-options.tsx'
+import { inviteSummary, SeriesOptions, seriesOptionNames } from '#components/events/series/series-options.tsx'
 import { SeriesPreview } from '#components/events/series/series-preview.tsx'
 import type { SeriesAction } from '#components/events/series/series-values.ts'
 import { isRepeating, patternFrom, seriesDefaults } from '#components/events/series/series-values.ts'
@@ -124,7 +124,7 @@ export function EventForm({
               {confirmation ? null : (
                 <p className="max-w-[30rem] text-fine text-muted">
                   {repeats
-                    ? `${inviteWords(live)}${live.inviteDays?.trim() ? ', or right away if an event is closer' : ''}.`
+                    ? `${inviteSummary(live)}${live.inviteDays?.trim() ? ', or right away if an event is closer' : ''}.`
                     : hint}
                 </p>
               )}

@@ -41,7 +41,7 @@ export function SeriesOptions({ fields: { field } }: { fields: Fields }): ReactN
 }
 
 /** A short summary of when the series invites subscribers. */
-export function inviteWords({ inviteDays }: FormValues): string {
+export function inviteSummary({ inviteDays }: FormValues): string {
   return inviteDays?.trim()
     ? `Invites subscribers ${inviteDays} ${inviteDays === '1' ? 'day' : 'days'} before`
     : 'Invites no one'
