@@ -65,7 +65,7 @@ export function newSeriesValues(
 }
 
 /** Each field's name as used within a sentence, for messages about edit conflicts. */
-export const seriesWords = {
+export const seriesFieldLabels = {
   ...eventFieldLabels,
   repeat: 'rhythm',
   weekday: 'day of the week',

@@ -5,7 +5,7 @@ import { z } from 'zod'
 import { runForm } from '#app/run-form'
 import { type FormState, type FormValues, formValues } from '#components/desk/form-state.ts'
 import { stateAfterEditConflict } from '#components/events/edit/event-values.ts'
-import { type SeriesState, seriesValues, seriesWords } from '#components/events/series/series-values.ts'
+import { type SeriesState, seriesFieldLabels, seriesValues } from '#components/events/series/series-values.ts'
 import { currentActor } from '#lib/auth/current'
 import { choicesBody } from '#lib/events/changes/schema'
 import { getCoverAndVenue } from '#lib/events/form/queries'
@@ -54,7 +54,7 @@ async function meanwhile(typed: FormValues, seriesId: string, failure: Failure):
   const found = await getDeskSeries(await currentActor(), seriesId)
   if (!found.ok) return { failure: found.failure, values: typed, plan: null }
   const extras = await getCoverAndVenue(await currentActor(), { of: 'series', id: seriesId }, found.value.place)
-  return stateAfterEditConflict(failure, typed, { ...seriesValues(found.value), ...extras.values }, seriesWords)
+  return stateAfterEditConflict(failure, typed, { ...seriesValues(found.value), ...extras.values }, seriesFieldLabels)
 }
 
 // The timestamp gives each success its own URL, so that the page resets its forms.
