@@ -6,7 +6,7 @@ import { useForm } from '#components/desk/use-form.ts'
 import { inviteSummary, SeriesOptions, seriesOptionNames } from '#components/events/series/series-options.tsx'
 import { SeriesPreview } from '#components/events/series/series-preview.tsx'
 import type { SeriesAction } from '#components/events/series/series-values.ts'
-import { isRepeating, patternFrom, seriesDefaults } from '#components/events/series/series-values.ts'
+import { isRepeating, repeatPatternOfForm, seriesDefaults } from '#components/events/series/series-values.ts'
 import { TextArea } from '#components/ui/field.tsx'
 import { CollapsibleFields } from '#components/ui/form-fold.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
@@ -138,7 +138,7 @@ export function EventForm({
 
 function repeatWords(values: FormValues): string {
   if (!isRepeating(values)) return 'Never'
-  return values.date ? describePattern(patternFrom(values)) : 'Choose the first date'
+  return values.date ? describePattern(repeatPatternOfForm(values)) : 'Choose the first date'
 }
 
 const scope = 'event'

@@ -25,7 +25,7 @@ export const seriesDefaults: FormValues = { ahead: '3', publishes: 'true', invit
 export const isRepeating = ({ repeats: chosen = 'never' }: FormValues): boolean => chosen !== 'never'
 
 /** The repeat pattern chosen in the new-event form. Its date determines the weekday and the week of the month. */
-export function patternFrom({ repeats: chosen, date = '' }: FormValues): Pick<Pattern, 'repeat' | 'weekday'> {
+export function repeatPatternOfForm({ repeats: chosen, date = '' }: FormValues): Pick<Pattern, 'repeat' | 'weekday'> {
   const monthly = monthlyPatternOf(date)
   return { ...monthly, repeat: repeats.find((one) => one === chosen) ?? monthly.repeat }
 }

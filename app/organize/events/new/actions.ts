@@ -3,7 +3,7 @@
 import { redirect } from 'next/navigation'
 import { type FormState, formValues } from '#components/desk/form-state.ts'
 import type { SeriesState } from '#components/events/series/series-values.ts'
-import { isRepeating, patternFrom } from '#components/events/series/series-values.ts'
+import { isRepeating, repeatPatternOfForm } from '#components/events/series/series-values.ts'
 import { createEvent } from '#lib/events/commands'
 import { previewOrCreateSeries, readEventForm } from '#lib/events/form/submit'
 import { copiedFrom } from '#lib/events/pictures/schema'
@@ -26,7 +26,10 @@ export async function saveNewEvent(_before: FormState, form: FormData): Promise<
         failure: wrongField('links', 'A series has no links. Add them to its events afterward.').failure,
         values,
       }
-    const series = await previewOrCreateSeries({ ...values, ...patternFrom(values), from: event.value.date }, extras)
+    const series = await previewOrCreateSeries(
+      { ...values, ...repeatPatternOfForm(values), from: event.value.date },
+      extras,
+    )
     if (!series.ok) return { failure: series.failure, values }
     if ('plan' in series.value) return { failure: null, values, ...series.value }
     redirect(`${paths.organizeSeries(series.value.id)}?done=series-created`)
