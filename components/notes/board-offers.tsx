@@ -38,7 +38,7 @@ const mostUnfolded = 4
  * Lists the board's items that the saved notes lack, with buttons that insert them into the editor. Added rows stay, so
  * that nothing moves or loses focus.
  */
-export function BoardOffers({ offers, typed }: { offers: readonly MissingItem[]; typed: FormValues }): ReactNode {
+export function MissingBoardItems({ offers, typed }: { offers: readonly MissingItem[]; typed: FormValues }): ReactNode {
   const [markdown, setMarkdown] = useState(typed.markdown ?? '')
   const place = useFormData<HTMLDivElement>(typed, (data) => setMarkdown(String(data.get('markdown'))))
   const text = useDeferredValue(markdown)

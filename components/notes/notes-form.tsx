@@ -14,7 +14,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import type { BoardRecord } from '#lib/notes/board-privacy'
 import type { DeskNotes } from '#lib/notes/view'
 import type { TextHistory } from '#lib/site/versions/view'
-import { BoardOffers } from './board-offers.tsx'
+import { MissingBoardItems } from './board-offers.tsx'
 import { NamesNotice } from './names-notice.tsx'
 import { NotesReaders } from './notes-readers.tsx'
 import { notesValues } from './notes-values.ts'
@@ -84,7 +84,7 @@ export function NotesForm({
             Once it closes, you’ll find its topics and notes here.
           </Notice>
         ) : null}
-        {missing.length > 0 ? <BoardOffers offers={missing} typed={typed} /> : null}
+        {missing.length > 0 ? <MissingBoardItems offers={missing} typed={typed} /> : null}
         <div className="grid gap-1.5">
           <MarkdownEditor
             {...field('markdown')}
