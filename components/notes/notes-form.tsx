@@ -19,7 +19,7 @@ import { NamesNotice } from './names-notice.tsx'
 import { NotesReaders } from './notes-readers.tsx'
 import { notesValues } from './notes-values.ts'
 import { PhotosField } from './photos-field.tsx'
-import { RecordFields } from './record-fields.tsx'
+import { BoardPrivacyFields } from './record-fields.tsx'
 
 const scope = 'notes'
 
@@ -99,7 +99,7 @@ export function NotesForm({
         {state.preview ? <TextPreview tree={state.preview} /> : null}
       </div>
       <div className="grid gap-5 lg:row-span-2">
-        {record ? <RecordFields {...{ scope, record, typed, isPublished, mayPublish }} /> : null}
+        {record ? <BoardPrivacyFields {...{ scope, record, typed, isPublished, mayPublish }} /> : null}
         <PhotosField {...field('photos')} text={text} />
         <TextInput {...field('recordingUrl')} {...link} label="Recording" />
         <TextInput {...field('slidesUrl')} {...link} label="Slides" />

@@ -11,7 +11,7 @@ import { useFormData } from './use-form-data.ts'
  * Checkboxes for the board's privacy: who can read its notes, and the Chatham House Rule. `typed` has the form's
  * values.
  */
-export function RecordFields({
+export function BoardPrivacyFields({
   scope,
   record,
   typed,
