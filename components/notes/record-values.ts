@@ -6,7 +6,7 @@ import type { Privacy } from '#lib/board/model/state'
  * moderator may have changed the others meanwhile. Saving a draft never changes `notesHidden`, because that checkbox is
  * preselected.
  */
-export function privacyChanged(values: FormValues, isPublic: boolean): Partial<Privacy> {
+export function changedPrivacySettings(values: FormValues, isPublic: boolean): Partial<Privacy> {
   const names = isPublic ? (['notesHidden', 'chathamHouse'] as const) : (['chathamHouse'] as const)
   const changed = names.filter((name) => values[`${name}Was`] === String(values[name] !== 'on'))
   return Object.fromEntries(changed.map((name) => [name, values[name] === 'on']))

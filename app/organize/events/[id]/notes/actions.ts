@@ -8,7 +8,7 @@ import { runForm } from '#app/run-form'
 import { type FormState, type FormValues, formValues } from '#components/desk/form-state.ts'
 import type { TextFormState } from '#components/editor/text-state.ts'
 import { notesConflict, notesValues } from '#components/notes/notes-values.ts'
-import { privacyChanged } from '#components/notes/record-values.ts'
+import { changedPrivacySettings } from '#components/notes/record-values.ts'
 import { currentActor } from '#lib/auth/current'
 import { parse } from '#lib/http/handler/parse'
 import { runAction, runActionWithFile } from '#lib/http/run-action'
@@ -42,7 +42,7 @@ export async function writeNotes(_before: TextFormState, form: FormData): Promis
   if (badPhoto) return refused(badPhoto)
   const input = parse(notesBody, {
     ...values,
-    board: privacyChanged(values, intent !== 'draft'),
+    board: changedPrivacySettings(values, intent !== 'draft'),
     photos: values.photos === undefined ? undefined : picturesIn(values.photos),
   })
   if (!input.ok) return refused(input.failure)
