@@ -12,7 +12,7 @@ type Link = {
 }
 
 /** The page that confirms a change of email address. Both the old and the new address get a link to it. */
-export function AddressLink({ link, token }: { link: Link; token: string }): ReactNode {
+export function ConfirmEmailChange({ link, token }: { link: Link; token: string }): ReactNode {
   const { title, lead } = wordsOf(link)
   return (
     <>

@@ -2,7 +2,7 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { BrokenLink } from '#components/layout/broken-link.tsx'
 import { Page } from '#components/layout/page.tsx'
-import { AddressLink } from '#components/people/address/address-link.tsx'
+import { ConfirmEmailChange } from '#components/people/address/address-link.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { currentActor, currentDraft } from '#lib/auth/current'
 import { markTokenPage } from '#lib/http/context'
@@ -26,7 +26,7 @@ export default async function AddressPage({ params, searchParams }: PageProps<'/
   return (
     <Page width="narrow">
       <FormErrors failure={draft?.failure} />
-      <AddressLink link={link} token={token} />
+      <ConfirmEmailChange link={link} token={token} />
     </Page>
   )
 }
