@@ -6,7 +6,7 @@ import { ModeratedEvents } from '#components/events/roles/moderated-events.tsx'
 import { SeriesSwitches } from '#components/events/series/series-switches.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { AddressForm } from '#components/people/address/address-form.tsx'
-import { WaitingAddress } from '#components/people/address/waiting-address.tsx'
+import { PendingEmailChange } from '#components/people/address/waiting-address.tsx'
 import { FindableSwitch } from '#components/people/findable-switch.tsx'
 import { MyRsvps } from '#components/people/my-rsvps.tsx'
 import { ProfileForm } from '#components/people/profile-form.tsx'
@@ -68,7 +68,7 @@ export default async function SettingsPage(): Promise<ReactNode> {
       </Section>
       <Section title="Email address" id="address">
         {waiting ? (
-          <WaitingAddress change={waiting} callOff={callOffAddress} />
+          <PendingEmailChange change={waiting} callOff={callOffAddress} />
         ) : (
           <AddressForm action={askForAddress} />
         )}
