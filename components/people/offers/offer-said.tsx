@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { formFor, type OfferKind, saidIn } from '#lib/people/offers/view-forms'
 
 /** The answers in an offer’s form, as plain text. */
-export function OfferSaid({ kind, answers }: { kind: OfferKind; answers: Record<string, string> }): ReactNode {
+export function OfferDetails({ kind, answers }: { kind: OfferKind; answers: Record<string, string> }): ReactNode {
   return (
     <dl className="grid gap-5">
       {saidIn(kind, answers).map(({ label, value }) => (

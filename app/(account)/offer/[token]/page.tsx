@@ -2,7 +2,7 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { brokenLinkPage } from '#app/guard'
 import { Page, PageHeader } from '#components/layout/page.tsx'
-import { OfferSaid } from '#components/people/offers/offer-said.tsx'
+import { OfferDetails } from '#components/people/offers/offer-said.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
@@ -43,7 +43,7 @@ export default async function OfferLinkPage({ params, searchParams }: PageProps<
             <span className="wrap-anywhere">{email}</span>?
           </p>
         )}
-        <OfferSaid kind={kind} answers={answers} />
+        <OfferDetails kind={kind} answers={answers} />
         {done ? null : (
           <form method="post" action={paths.api.offer(token)}>
             <SubmitButton wide>Confirm and send</SubmitButton>

@@ -10,7 +10,7 @@ import { OfferAnswer } from '#components/people/offers/offer-answer.tsx'
 import { OfferEventForm } from '#components/people/offers/offer-event.tsx'
 import { OfferMessages } from '#components/people/offers/offer-messages.tsx'
 import { OfferNoteForm } from '#components/people/offers/offer-note-form.tsx'
-import { OfferNoun, OfferSaid } from '#components/people/offers/offer-said.tsx'
+import { OfferDetails, OfferNoun } from '#components/people/offers/offer-said.tsx'
 import { OfferBadge, OfferStates } from '#components/people/offers/offer-state.tsx'
 import { TalkMatches } from '#components/people/offers/talk-matches.tsx'
 import { TopicForm } from '#components/people/offers/topic-form.tsx'
@@ -80,7 +80,7 @@ export default async function OfferDeskPage({
           </p>
         ) : null}
       </div>
-      <OfferSaid kind={offer.kind} answers={offer.answers} />
+      <OfferDetails kind={offer.kind} answers={offer.answers} />
       {matches.length > 0 ? (
         <Section title={asksForTalk(offer.kind, offer.answers) ? 'Who can explain this' : 'Who wants to learn this'}>
           <TalkMatches matches={matches} fields={{ id }} zone={zone} action={match} />
