@@ -6,7 +6,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import type { ListedOffer } from '#lib/people/offers/view'
 import { inShort } from '#lib/people/offers/view-forms'
-import { OfferNoun } from './offer-said.tsx'
+import { OfferKindLabel } from './offer-said.tsx'
 
 export function OfferTable({
   caption,
@@ -40,7 +40,7 @@ export function OfferTable({
             </TextLink>
             <span className="block text-fine wrap-anywhere text-muted">{offer.email}</span>
           </span>,
-          <OfferNoun key="what" kind={offer.kind} answers={offer.answers} />,
+          <OfferKindLabel key="what" kind={offer.kind} answers={offer.answers} />,
           <bdi key="says" className="line-clamp-2 max-w-[24rem] wrap-anywhere">
             {inShort(offer.kind, offer.answers)}
           </bdi>,

@@ -10,7 +10,7 @@ import { OfferAnswer } from '#components/people/offers/offer-answer.tsx'
 import { OfferEventForm } from '#components/people/offers/offer-event.tsx'
 import { OfferMessages } from '#components/people/offers/offer-messages.tsx'
 import { OfferNoteForm } from '#components/people/offers/offer-note-form.tsx'
-import { OfferDetails, OfferNoun } from '#components/people/offers/offer-said.tsx'
+import { OfferDetails, OfferKindLabel } from '#components/people/offers/offer-said.tsx'
 import { OfferBadge, OfferStates } from '#components/people/offers/offer-state.tsx'
 import { TalkMatches } from '#components/people/offers/talk-matches.tsx'
 import { TopicForm } from '#components/people/offers/topic-form.tsx'
@@ -50,7 +50,7 @@ export default async function OfferDeskPage({
       <DeskNav active="offers" />
       <DoneNotice done={done} />
       <PageHeader
-        kicker={<OfferNoun kind={offer.kind} answers={offer.answers} />}
+        kicker={<OfferKindLabel kind={offer.kind} answers={offer.answers} />}
         title={offer.name}
         lead={
           <span className="flex flex-wrap items-center gap-x-4 gap-y-2 text-body">
