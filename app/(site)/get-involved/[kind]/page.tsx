@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { notFoundPage } from '#app/guard'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { OfferForm } from '#components/people/offers/offer-form.tsx'
-import { OfferKept, OfferSent } from '#components/people/offers/offer-sent.tsx'
+import { OfferReceived, OfferSent } from '#components/people/offers/offer-sent.tsx'
 import { TalkSides } from '#components/people/offers/talk-sides.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -33,7 +33,7 @@ export default async function OfferPage({ params, searchParams }: Props): Promis
     <Page width="text">
       <PageHeader kicker="Get involved" title={title} lead={lead} />
       {said === 'sent' ? <OfferSent kind={kind} side={side} mailbox={mailbox} /> : null}
-      {said === 'kept' ? <OfferKept /> : null}
+      {said === 'kept' ? <OfferReceived /> : null}
       {kind === 'speaker' && !said ? <TalkSides side={side} /> : null}
       {said ? null : (
         <Card tone="act" size="roomy">
