@@ -12,7 +12,15 @@ export function OfferBadge({ state }: { state: OfferState }): ReactNode {
 }
 
 /** Moves an offer to any other state with one click. */
-export function OfferStates({ id, state, action }: { id: string; state: OfferState; action: FormAction }): ReactNode {
+export function OfferStateButtons({
+  id,
+  state,
+  action,
+}: {
+  id: string
+  state: OfferState
+  action: FormAction
+}): ReactNode {
   return (
     <ActionForm action={action} fields={{ id, seenState: state }}>
       <fieldset className="flex flex-wrap items-center gap-2">

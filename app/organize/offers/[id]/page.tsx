@@ -11,7 +11,7 @@ import { OfferEventForm } from '#components/people/offers/offer-event.tsx'
 import { OfferMessages } from '#components/people/offers/offer-messages.tsx'
 import { OfferNoteForm } from '#components/people/offers/offer-note-form.tsx'
 import { OfferDetails, OfferKindLabel } from '#components/people/offers/offer-said.tsx'
-import { OfferBadge, OfferStates } from '#components/people/offers/offer-state.tsx'
+import { OfferBadge, OfferStateButtons } from '#components/people/offers/offer-state.tsx'
 import { TalkMatches } from '#components/people/offers/talk-matches.tsx'
 import { TopicForm } from '#components/people/offers/topic-form.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
@@ -61,7 +61,7 @@ export default async function OfferDeskPage({
         }
       />
       <div className="mb-10">
-        <OfferStates key={`state ${round}`} id={id} state={offer.state} action={change} />
+        <OfferStateButtons key={`state ${round}`} id={id} state={offer.state} action={change} />
         <OfferEventForm
           key={`plan ${round}`}
           id={id}
