@@ -6,7 +6,7 @@ import { Pager } from '#components/desk/pager.tsx'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { OfferFilter } from '#components/people/offers/offer-filter.tsx'
-import { NextState } from '#components/people/offers/offer-state.tsx'
+import { NextOfferStateButton } from '#components/people/offers/offer-state.tsx'
 import { OfferTable } from '#components/people/offers/offer-table.tsx'
 import { TalkMatches } from '#components/people/offers/talk-matches.tsx'
 import { paths } from '#lib/paths'
@@ -40,7 +40,7 @@ export default async function OffersPage({ searchParams }: PageProps<'/organize/
         caption={`${offerStateNames[wish.state]}, latest first`}
         offers={offers}
         zone={zone}
-        next={(offer) => <NextState offer={offer} shown={shown} action={move} />}
+        next={(offer) => <NextOfferStateButton offer={offer} shown={shown} action={move} />}
       />
       <Pager page={found.value.page} pages={pages} href={(page) => paths.organizeOffers({ ...wish, page })} />
       {matches.length > 0 ? (

@@ -42,7 +42,7 @@ const next: Partial<Record<OfferState, OfferState>> = { new: 'talking', talking:
 /**
  * A button that moves a listed offer to its next state. `shown` holds the list's filters, which the action preserves.
  */
-export function NextState({
+export function NextOfferStateButton({
   offer: { id, name, state },
   shown,
   action,
