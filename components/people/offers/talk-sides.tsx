@@ -3,7 +3,7 @@ import { FilterLinks } from '#components/desk/filter-links.tsx'
 import { paths } from '#lib/paths'
 
 /** The choice between offering a talk and asking for one. Plain links, since the forms differ. */
-export function TalkSides({ side }: { side: 'learn' | undefined }): ReactNode {
+export function OfferOrRequestTalk({ side }: { side: 'learn' | undefined }): ReactNode {
   return (
     <FilterLinks
       label="What would you like to do?"

@@ -4,7 +4,7 @@ import { notFoundPage } from '#app/guard'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { OfferForm } from '#components/people/offers/offer-form.tsx'
 import { OfferReceived, OfferSent } from '#components/people/offers/offer-sent.tsx'
-import { TalkSides } from '#components/people/offers/talk-sides.tsx'
+import { OfferOrRequestTalk } from '#components/people/offers/talk-sides.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { currentActor, currentDraft } from '#lib/auth/current'
@@ -34,7 +34,7 @@ export default async function OfferPage({ params, searchParams }: Props): Promis
       <PageHeader kicker="Get involved" title={title} lead={lead} />
       {said === 'sent' ? <OfferSent kind={kind} side={side} mailbox={mailbox} /> : null}
       {said === 'kept' ? <OfferReceived /> : null}
-      {kind === 'speaker' && !said ? <TalkSides side={side} /> : null}
+      {kind === 'speaker' && !said ? <OfferOrRequestTalk side={side} /> : null}
       {said ? null : (
         <Card tone="act" size="roomy">
           <OfferForm
