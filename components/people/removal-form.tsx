@@ -4,7 +4,7 @@ import type { FormAction } from '#components/desk/form-state.ts'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 
 /** Blocks or unblocks a person, and explains what that means. */
-export function RemovalForm({
+export function BlockPersonForm({
   action,
   personId,
   removed,

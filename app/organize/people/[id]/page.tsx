@@ -9,7 +9,7 @@ import { TagsForm } from '#components/desk/person-tags.tsx'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { MyRsvps } from '#components/people/my-rsvps.tsx'
-import { RemovalForm } from '#components/people/removal-form.tsx'
+import { BlockPersonForm } from '#components/people/removal-form.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Facts } from '#components/ui/facts.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -78,7 +78,7 @@ export default async function PersonPage({
         <NameForm person={person} changeName={changeName} />
       </Section>
       <Section title={removed ? 'Unblock' : 'Block'}>
-        <RemovalForm
+        <BlockPersonForm
           action={remove}
           personId={id}
           removed={removed !== null}
