@@ -4,7 +4,7 @@ import { inWords, type Kept } from '#lib/privacy/rules-retention'
 import type { KnownCookie } from '#lib/privacy/view'
 
 /** The table of what is deleted automatically, and when. Its rows are the same rules that the deletion uses. */
-export function KeptList({ kept }: { kept: readonly Kept[] }): ReactNode {
+export function RetentionTable({ kept }: { kept: readonly Kept[] }): ReactNode {
   return (
     <Table
       caption="What we delete automatically, and when"

@@ -2,7 +2,7 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { BackupText } from '#components/privacy/backup-text.tsx'
-import { CookieList, KeptList } from '#components/privacy/kept-list.tsx'
+import { CookieList, RetentionTable } from '#components/privacy/kept-list.tsx'
 import { LastingList } from '#components/privacy/lasting-list.tsx'
 import { Prose } from '#components/privacy/privacy-text.tsx'
 import { AboutText } from '#components/site/about-text.tsx'
@@ -62,7 +62,7 @@ export default async function PrivacyPage(): Promise<ReactNode> {
         </Prose>
       </Section>
       <Section title="What we delete automatically">
-        <KeptList kept={retention} />
+        <RetentionTable kept={retention} />
         <p className="mt-4 text-fine text-muted">We delete expired data once an hour.</p>
       </Section>
       <Section title="What stays until you delete it">
