@@ -26,7 +26,7 @@ export function RetentionTable({ kept }: { kept: readonly Kept[] }): ReactNode {
 }
 
 /** The table of the site's cookies, with purpose and lifetime. */
-export function CookieList({ cookies }: { cookies: readonly KnownCookie[] }): ReactNode {
+export function CookieTable({ cookies }: { cookies: readonly KnownCookie[] }): ReactNode {
   return (
     <Table
       caption="Our cookies"

@@ -2,7 +2,7 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { BackupText } from '#components/privacy/backup-text.tsx'
-import { CookieList, RetentionTable } from '#components/privacy/kept-list.tsx'
+import { CookieTable, RetentionTable } from '#components/privacy/kept-list.tsx'
 import { LastingList } from '#components/privacy/lasting-list.tsx'
 import { Prose } from '#components/privacy/privacy-text.tsx'
 import { AboutText } from '#components/site/about-text.tsx'
@@ -91,7 +91,7 @@ export default async function PrivacyPage(): Promise<ReactNode> {
         </Prose>
       </Section>
       <Section title="Cookies">
-        <CookieList cookies={cookies} />
+        <CookieTable cookies={cookies} />
         <p className="mt-4 text-fine text-muted">
           All of them are ours, only our server reads them, and the site needs every one. That’s why there’s no cookie
           banner.
