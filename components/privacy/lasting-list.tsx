@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import type { Lasting } from '#lib/privacy/rules-after-deletion'
 
 /** Lists the data that is not deleted automatically. */
-export function LastingList({ lasting }: { lasting: readonly Pick<Lasting, 'what'>[] }): ReactNode {
+export function RetainedDataList({ lasting }: { lasting: readonly Pick<Lasting, 'what'>[] }): ReactNode {
   return (
     <ul>
       {lasting.map(({ what }) => (

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { BackupText } from '#components/privacy/backup-text.tsx'
 import { CookieTable, RetentionTable } from '#components/privacy/kept-list.tsx'
-import { LastingList } from '#components/privacy/lasting-list.tsx'
+import { RetainedDataList } from '#components/privacy/lasting-list.tsx'
 import { Prose } from '#components/privacy/privacy-text.tsx'
 import { AboutText } from '#components/site/about-text.tsx'
 import { MailAddress } from '#components/ui/mail-address.tsx'
@@ -67,7 +67,7 @@ export default async function PrivacyPage(): Promise<ReactNode> {
       </Section>
       <Section title="What stays until you delete it">
         <Prose>
-          <LastingList lasting={lasting} />
+          <RetainedDataList lasting={lasting} />
           <p>
             If you joined a board as a guest, your name stays there until an organizer removes it. To ask for that,{' '}
             <Write contact={site.contactEmail} />.
@@ -82,7 +82,7 @@ export default async function PrivacyPage(): Promise<ReactNode> {
       </Section>
       <Section title="What stays after you delete your account">
         <Prose>
-          <LastingList lasting={afterDeletion} />
+          <RetainedDataList lasting={afterDeletion} />
         </Prose>
       </Section>
       <Section title="Backups">
