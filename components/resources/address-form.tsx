@@ -7,7 +7,7 @@ import { paths } from '#lib/paths'
 import type { LookUp } from '#lib/resources/suggestions/view'
 
 /** Asks for a URL. The page at `action` looks it up. */
-export function AddressForm({
+export function UrlLookupForm({
   action,
   typed,
   errors,

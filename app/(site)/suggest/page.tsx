@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { requireMember } from '#app/guard'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
-import { AddressForm, LookUpNotice } from '#components/resources/address-form.tsx'
+import { LookUpNotice, UrlLookupForm } from '#components/resources/address-form.tsx'
 import { ResourceForm } from '#components/resources/resource-form.tsx'
 import { OwnSuggestions } from '#components/resources/suggestion-lists.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -37,7 +37,7 @@ export default async function SuggestPage({ searchParams }: PageProps<'/suggest'
           isSuggestion
         />
       ) : (
-        <AddressForm
+        <UrlLookupForm
           action={paths.suggest()}
           typed={found?.ok ? '' : typed}
           errors={found && !found.ok ? [found.failure.message] : undefined}

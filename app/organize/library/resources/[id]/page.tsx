@@ -5,7 +5,7 @@ import { ActionForm } from '#components/desk/action-form.tsx'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
-import { AddressForm, LookUpNotice } from '#components/resources/address-form.tsx'
+import { LookUpNotice, UrlLookupForm } from '#components/resources/address-form.tsx'
 import { resourceValues } from '#components/resources/library-values.ts'
 import { MergeChoices } from '#components/resources/merge-choices.tsx'
 import { ResourceForm } from '#components/resources/resource-form.tsx'
@@ -104,7 +104,7 @@ async function NewResource({ actor, url, title }: { actor: Member; url: unknown;
         form
       ) : (
         <>
-          <AddressForm
+          <UrlLookupForm
             action={paths.organizeResource('new')}
             typed={found?.ok ? '' : typed}
             errors={found && !found.ok ? [found.failure.message] : undefined}
