@@ -78,7 +78,7 @@ export function AdoptionCurve({ tags }: { tags: readonly TagItem[] }): ReactNode
 }
 
 /** A small adoption curve that highlights and names one stage. */
-export function CurvePlace({ stage }: { stage: CurveStage | null }): ReactNode {
+export function AdoptionStage({ stage }: { stage: CurveStage | null }): ReactNode {
   if (!stage) return <p className="text-muted">Unknown. We haven’t placed it yet.</p>
   return (
     <div className="max-w-72">

@@ -4,7 +4,7 @@ import { notFoundPage } from '#app/guard'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
 import { escapeTitle } from '#components/layout/head.ts'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
-import { CurvePlace } from '#components/resources/adoption-curve.tsx'
+import { AdoptionStage } from '#components/resources/adoption-curve.tsx'
 import { ItemList } from '#components/resources/item-list.tsx'
 import { DiscussionList, TagDefinition } from '#components/resources/tag-parts.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
@@ -63,7 +63,7 @@ export default async function TagPage({ params, searchParams }: Props): Promise<
         <div className="grid gap-4 md:row-span-2">
           <Card as="section">
             <h2 className="eyebrow mb-3">Place on the adoption curve</h2>
-            <CurvePlace stage={tag.stage} />
+            <AdoptionStage stage={tag.stage} />
           </Card>
           {tag.uses > 0 ? (
             <ButtonLink href={paths.resources(undefined, { tag: tag.key })} variant="secondary">
