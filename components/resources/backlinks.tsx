@@ -24,7 +24,7 @@ export function BacklinkSection({
   const pathTo = (number: number) => `${path}${number > 1 ? `?page=${number}` : ''}#mentions`
   return (
     <Section id="mentions" title={title}>
-      <PlaceList places={items} />
+      <BacklinkList places={items} />
       {page > 1 || hasOlder ? (
         <nav aria-label="More mentions" className="mt-5 flex gap-6">
           {page > 1 ? <TextLink href={pathTo(items.length > 0 ? page - 1 : 1)}>Newer</TextLink> : null}
@@ -36,7 +36,7 @@ export function BacklinkSection({
 }
 
 /** Lists linking topics, notes, pages and events, each with its date and an excerpt. */
-export function PlaceList({ places }: { places: readonly Backlink[] }): ReactNode {
+export function BacklinkList({ places }: { places: readonly Backlink[] }): ReactNode {
   return (
     <ul className="card entry-rows max-w-[43.5rem]">
       {places.map((place) => (

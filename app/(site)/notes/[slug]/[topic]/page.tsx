@@ -6,7 +6,7 @@ import { EventCover } from '#components/events/event-cover.tsx'
 import { escapeTitle, linkPreviewMetadata } from '#components/layout/head.ts'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { TopicText } from '#components/notes/notes-text.tsx'
-import { BacklinkSection, dayInWords, PlaceList } from '#components/resources/backlinks.tsx'
+import { BacklinkList, BacklinkSection, dayInWords } from '#components/resources/backlinks.tsx'
 import { ProposeLink } from '#components/resources/propose-link.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -100,7 +100,7 @@ function Discussions({ title, topics }: { title: string; topics: readonly TopicI
   })
   return (
     <Section title={title}>
-      <PlaceList places={places} />
+      <BacklinkList places={places} />
     </Section>
   )
 }
