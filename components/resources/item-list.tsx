@@ -6,7 +6,7 @@ import { minutesToRead } from '#lib/resources/view-entry'
 import { itemKindName, itemPath, type LibraryItem } from '#lib/resources/view-library'
 
 /** A URL's hostname without "www.". Undefined if the URL is invalid. */
-export const siteOf = (url: string): string | undefined => URL.parse(url)?.hostname.replace(/^www\./, '')
+export const displayHostOf = (url: string): string | undefined => URL.parse(url)?.hostname.replace(/^www\./, '')
 
 /** A list of resources and pages. Each title links to the item's library page, and its hostname to the external URL. */
 export function ItemList({ items }: { items: readonly LibraryItem[] }): ReactNode {
@@ -40,7 +40,7 @@ export function ItemFacts({ item, url = item.url }: { item: LibraryItem; url?: s
         <>
           {' · '}
           <a href={url} rel="noopener" className="text-muted">
-            {siteOf(url)}
+            {displayHostOf(url)}
           </a>
         </>
       ) : null}{' '}

@@ -3,7 +3,7 @@ import { EntryRow } from '#components/search/entry-row.tsx'
 import { formatMonth } from '#lib/date-format'
 import { paths } from '#lib/paths'
 import type { Discussion, TagView } from '#lib/resources/tags/view'
-import { siteOf } from './item-list.tsx'
+import { displayHostOf } from './item-list.tsx'
 
 /** A tag's definition, which is plain text, and its source. */
 export function TagDefinition({ tag: { definition, source } }: { tag: TagView }): ReactNode {
@@ -16,7 +16,7 @@ export function TagDefinition({ tag: { definition, source } }: { tag: TagView })
         <p className="fact text-muted">
           Source:{' '}
           <a href={source} rel="noopener">
-            {siteOf(source)}
+            {displayHostOf(source)}
           </a>
         </p>
       ) : null}

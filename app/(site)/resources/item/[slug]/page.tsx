@@ -5,7 +5,7 @@ import { notFoundPage } from '#app/guard'
 import { escapeTitle } from '#components/layout/head.ts'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { BacklinkSection } from '#components/resources/backlinks.tsx'
-import { siteOf } from '#components/resources/item-list.tsx'
+import { displayHostOf } from '#components/resources/item-list.tsx'
 import { LibraryLinks } from '#components/resources/library-links.tsx'
 import { ProposeLink } from '#components/resources/propose-link.tsx'
 import { TagLinks } from '#components/resources/tag-links.tsx'
@@ -69,7 +69,7 @@ export default async function ResourcePage(props: Props): Promise<ReactNode> {
               <KindIcon kind={kind} large />
               <div className="min-w-0 wrap-anywhere">
                 <p className="heading text-lead">{resourceKinds[kind].one}</p>
-                <p className="text-muted">{[author, year, url && siteOf(url)].filter(Boolean).join(' · ')}</p>
+                <p className="text-muted">{[author, year, url && displayHostOf(url)].filter(Boolean).join(' · ')}</p>
               </div>
             </div>
             {line ? (
@@ -86,7 +86,7 @@ export default async function ResourcePage(props: Props): Promise<ReactNode> {
             <div className="flex flex-wrap items-center gap-3 border-line border-t pt-5">
               {url ? (
                 <ButtonLink href={url} plain className="wrap-anywhere">
-                  Open on {siteOf(url)}
+                  Open on {displayHostOf(url)}
                 </ButtonLink>
               ) : null}
               <ProposeLink title={title} next={next} variant={url ? 'secondary' : 'primary'}>
