@@ -11,7 +11,7 @@ export const chathamHouseBox = {
 } as const
 
 /** The settings of a board that are checkboxes, with their labels. */
-export const boardBoxes = [
+export const boardCheckboxes = [
   notesHiddenBox,
   chathamHouseBox,
   {

@@ -1,7 +1,7 @@
 import type { ComponentProps, ReactNode } from 'react'
 import { Checkbox, type FieldProps, Select, TextInput } from '#components/ui/field.tsx'
 import type { Admission } from '#lib/site/view'
-import { boardBoxes } from './board-boxes.ts'
+import { boardCheckboxes } from './board-boxes.ts'
 
 type FieldOf = (name: string) => Pick<FieldProps, 'scope' | 'name' | 'errors'> & { defaultValue?: string | undefined }
 
@@ -25,7 +25,7 @@ export function BoardRuleFields({
     const { defaultValue: _, ...rest } = field(name)
     return { ...rest, defaultChecked: values[name] === 'on' }
   }
-  const folded = ['romanVoteSeconds', 'noThumbLimit', 'admission', ...boardBoxes.map(({ name }) => name)]
+  const folded = ['romanVoteSeconds', 'noThumbLimit', 'admission', ...boardCheckboxes.map(({ name }) => name)]
   const wrong = folded.some((name) => field(name).errors?.length)
   return (
     <>
@@ -51,7 +51,7 @@ export function BoardRuleFields({
             label="No time limit on thumb votes"
             hint="They stay open until the moderator decides."
           />
-          {boardBoxes.map(({ name, ...words }) => (
+          {boardCheckboxes.map(({ name, ...words }) => (
             <Checkbox key={`${name} ${values[name]}`} {...box(name)} {...words} />
           ))}
         </div>

@@ -1,11 +1,11 @@
 import { formatTimeboxes } from '#lib/site/rules-ladder'
 import { type BoardDefaults, defaultBoard } from '#lib/site/view'
-import { boardBoxes } from './board-boxes.ts'
+import { boardCheckboxes } from './board-boxes.ts'
 
 /** The form’s values for a board’s settings. The first timebox has a field of its own. */
 export function boardRuleValues(board: BoardDefaults): Record<string, string> {
   const { votesEach, admission, ladder, romanVoteSeconds: seconds } = board
-  const checked = boardBoxes.filter(({ name }) => board[name]).map(({ name }) => [name, 'on'])
+  const checked = boardCheckboxes.filter(({ name }) => board[name]).map(({ name }) => [name, 'on'])
   return {
     votesEach: String(votesEach),
     admission,

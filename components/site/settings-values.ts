@@ -3,12 +3,12 @@ import { type Conflict, mergeConcurrentEdit } from '#components/desk/saved-value
 import type { HourCycle } from '#lib/date-format'
 import { defaultAccent } from '#lib/site/rules-accent'
 import { type Admission, type SiteTexts, type SiteView, siteTextKeys } from '#lib/site/view'
-import { boardBoxes } from './board-boxes.ts'
+import { boardCheckboxes } from './board-boxes.ts'
 import { admissionWords } from './board-rule-fields.tsx'
 import { boardRuleValues } from './board-rule-values.ts'
 
 /** The checkboxes of the form. Browsers send "on" for checked ones, and nothing for others. */
-export const settingsBoxes = ['noThumbLimit', ...boardBoxes.map(({ name }) => name)]
+export const settingsBoxes = ['noThumbLimit', ...boardCheckboxes.map(({ name }) => name)]
 
 export const hourCycleWords: Record<HourCycle, string> = { h12: '6:00 PM', h23: '18:00' }
 
@@ -37,7 +37,7 @@ const words: Record<string, string> = {
   extensions: 'list of minutes',
   romanVoteSeconds: 'number of seconds',
   noThumbLimit: 'choice “No time limit on thumb votes”',
-  ...Object.fromEntries(boardBoxes.map(({ name, label }) => [name, `choice “${label}”`])),
+  ...Object.fromEntries(boardCheckboxes.map(({ name, label }) => [name, `choice “${label}”`])),
 }
 
 /** Merges the submitted settings form with what another organizer saved in the meantime. */

@@ -1,5 +1,5 @@
 import type { Refusal } from '#components/board/live/outbox.ts'
-import { boardBoxes } from '#components/site/board-boxes.ts'
+import { boardCheckboxes } from '#components/site/board-boxes.ts'
 import type { Settings } from '#lib/board/model/state'
 import { parseTimeboxes, TIMEBOXES_FORMAT_ERROR } from '#lib/site/rules-ladder'
 
@@ -26,9 +26,9 @@ export function changedSettings(opened: Settings, typed: FormData): Partial<Sett
     ladder: ['ladder', 'extensions'].flatMap((name) => parseTimeboxes(text(name)) ?? []),
     romanVoteSeconds: typed.get('noThumbLimit') === null ? number('romanVoteSeconds') : 0,
     admission: text('admission') as Settings['admission'],
-    ...(Object.fromEntries(boardBoxes.map(({ name }) => [name, typed.get(name) !== null])) as Pick<
+    ...(Object.fromEntries(boardCheckboxes.map(({ name }) => [name, typed.get(name) !== null])) as Pick<
       Settings,
-      (typeof boardBoxes)[number]['name']
+      (typeof boardCheckboxes)[number]['name']
     >),
   }
   const changed = (Object.keys(next) as (keyof Settings)[]).filter(
