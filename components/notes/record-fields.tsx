@@ -2,7 +2,7 @@
 
 import { type ReactNode, useState } from 'react'
 import type { FormValues } from '#components/desk/form-state.ts'
-import { chathamHouseBox, notesHiddenBox } from '#components/site/board-boxes.ts'
+import { chathamHouseBox, notesHiddenCheckbox } from '#components/site/board-boxes.ts'
 import { Checkbox } from '#components/ui/field.tsx'
 import type { BoardRecord } from '#lib/notes/board-privacy'
 import { useFormData } from './use-form-data.ts'
@@ -43,14 +43,14 @@ export function BoardPrivacyFields({
           <Checkbox
             key={String(first.notesHidden)}
             scope={scope}
-            {...notesHiddenBox}
+            {...notesHiddenCheckbox}
             defaultChecked={first.notesHidden}
             hint={boardWords(record.notesHidden, willBeHidden, isPublished)}
           />
         </>
       ) : record.hasNotes ? (
         <p className="text-muted">
-          {record.notesHidden ? `${notesHiddenBox.label}.` : boardWords(false, false, false)}
+          {record.notesHidden ? `${notesHiddenCheckbox.label}.` : boardWords(false, false, false)}
         </p>
       ) : null}
       {was('chathamHouse')}
@@ -68,5 +68,5 @@ export function BoardPrivacyFields({
 function boardWords(isHidden: boolean, willBeHidden: boolean, isPublished: boolean): string {
   if (!willBeHidden) return 'Anyone can read the board’s notes, including what you edit out here.'
   const until = isHidden ? '' : ` This applies once you ${isPublished ? 'save' : 'publish'}.`
-  return `${notesHiddenBox.hint} Topics stay public.${until}`
+  return `${notesHiddenCheckbox.hint} Topics stay public.${until}`
 }

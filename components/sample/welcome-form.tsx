@@ -6,7 +6,7 @@ import type { FormAction } from '#components/desk/form-state.ts'
 import { PictureField } from '#components/desk/picture-field.tsx'
 import { useForm } from '#components/desk/use-form.ts'
 import { AccentField } from '#components/site/accent-field.tsx'
-import { notesHiddenBox } from '#components/site/board-boxes.ts'
+import { notesHiddenCheckbox } from '#components/site/board-boxes.ts'
 import { Checkbox, TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
@@ -74,7 +74,7 @@ export function WelcomeForm({
       />
       <PictureField name="logo" scope={scope} label="Logo" optional errors={failure?.fields?.logo} />
       <AccentField {...field('accent')} />
-      <Checkbox scope={scope} {...notesHiddenBox} defaultChecked={!failure || typed.notesHidden === 'on'} />
+      <Checkbox scope={scope} {...notesHiddenCheckbox} defaultChecked={!failure || typed.notesHidden === 'on'} />
       {backupFolder ? (
         <Notice silent title="This replaces the sample, and anything you added to it.">
           <p>

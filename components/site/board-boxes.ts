@@ -1,4 +1,4 @@
-export const notesHiddenBox = {
+export const notesHiddenCheckbox = {
   name: 'notesHidden',
   label: 'Only people who took part can read the board’s notes',
   hint: 'That’s everyone who is checked in, or joins the board during the event. Unless you limit who can join, anyone can, with just a name.',
@@ -12,7 +12,7 @@ export const chathamHouseBox = {
 
 /** The settings of a board that are checkboxes, with their labels. */
 export const boardCheckboxes = [
-  notesHiddenBox,
+  notesHiddenCheckbox,
   chathamHouseBox,
   {
     name: 'votesHidden',
