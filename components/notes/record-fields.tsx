@@ -2,7 +2,7 @@
 
 import { type ReactNode, useState } from 'react'
 import type { FormValues } from '#components/desk/form-state.ts'
-import { chathamHouseBox, notesHiddenCheckbox } from '#components/site/board-boxes.ts'
+import { chathamHouseCheckbox, notesHiddenCheckbox } from '#components/site/board-boxes.ts'
 import { Checkbox } from '#components/ui/field.tsx'
 import type { BoardRecord } from '#lib/notes/board-privacy'
 import { useFormData } from './use-form-data.ts'
@@ -57,7 +57,7 @@ export function BoardPrivacyFields({
       <Checkbox
         key={`rule ${first.chathamHouse}`}
         scope={scope}
-        {...chathamHouseBox}
+        {...chathamHouseCheckbox}
         defaultChecked={first.chathamHouse}
         hint="The board shows no names beside what was said, and we point out names in these notes."
       />

@@ -4,7 +4,7 @@ export const notesHiddenCheckbox = {
   hint: 'That’s everyone who is checked in, or joins the board during the event. Unless you limit who can join, anyone can, with just a name.',
 } as const
 
-export const chathamHouseBox = {
+export const chathamHouseCheckbox = {
   name: 'chathamHouse',
   label: 'Chatham House Rule',
   hint: 'No one sees who proposed, wrote, or voted for what.',
@@ -13,7 +13,7 @@ export const chathamHouseBox = {
 /** The settings of a board that are checkboxes, with their labels. */
 export const boardCheckboxes = [
   notesHiddenCheckbox,
-  chathamHouseBox,
+  chathamHouseCheckbox,
   {
     name: 'votesHidden',
     label: 'Hide vote counts until voting ends',
