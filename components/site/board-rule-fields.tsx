@@ -5,7 +5,7 @@ import { boardCheckboxes } from './board-boxes.ts'
 
 type FieldOf = (name: string) => Pick<FieldProps, 'scope' | 'name' | 'errors'> & { defaultValue?: string | undefined }
 
-export const admissionWords: Record<Admission, string> = {
+export const admissionLabels: Record<Admission, string> = {
   guests: 'Anyone, with just a name',
   code: 'Anyone with the code or an RSVP',
   members: 'Members who are signed in',
@@ -38,7 +38,7 @@ export function BoardRuleFields({
         <summary>More options</summary>
         <div className="grid gap-4 pt-3">
           <Select key={values.admission} {...input('admission')} label="Who can join">
-            {Object.entries(admissionWords).map(([value, words]) => (
+            {Object.entries(admissionLabels).map(([value, words]) => (
               <option key={value} value={value}>
                 {words}
               </option>

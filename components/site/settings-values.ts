@@ -4,7 +4,7 @@ import type { HourCycle } from '#lib/date-format'
 import { defaultAccent } from '#lib/site/rules-accent'
 import { type Admission, type SiteTexts, type SiteView, siteTextKeys } from '#lib/site/view'
 import { boardCheckboxes } from './board-boxes.ts'
-import { admissionWords } from './board-rule-fields.tsx'
+import { admissionLabels } from './board-rule-fields.tsx'
 import { boardRuleValues } from './board-rule-values.ts'
 
 /** The checkboxes of the form. Browsers send "on" for checked ones, and nothing for others. */
@@ -44,7 +44,7 @@ const words: Record<string, string> = {
 export function settingsConflict(typed: FormValues, saved: FormValues): Conflict {
   return mergeConcurrentEdit(words, typed, saved, (name, value) => {
     if (name === 'hourCycle') return hourCycleWords[value as HourCycle]
-    if (name === 'admission') return `“${admissionWords[value as Admission]}”`
+    if (name === 'admission') return `“${admissionLabels[value as Admission]}”`
     return settingsBoxes.some((box) => box === name) ? (value === 'on' ? 'yes' : 'no') : null
   })
 }
