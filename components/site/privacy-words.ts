@@ -9,7 +9,7 @@ export function privacyFacts({ chathamHouse, notesHidden }: Privacy): { label: s
 }
 
 /** A sentence that says which privacy settings a copied event inherits. Null if nothing is private. */
-export function keptPrivacy({ chathamHouse, notesHidden }: Privacy): string | null {
+export function inheritedPrivacyText({ chathamHouse, notesHidden }: Privacy): string | null {
   const kept = [chathamHouse && 'the Chatham House Rule', notesHidden && 'private notes on the board'].filter(Boolean)
   return kept.length > 0 ? `The copy keeps ${kept.join(' and ')}. You can change that in its board’s settings.` : null
 }

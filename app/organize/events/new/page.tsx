@@ -6,7 +6,7 @@ import { EventForm } from '#components/events/edit/event-form.tsx'
 import { copiedEventValues, newEventValues } from '#components/events/edit/event-values.ts'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
-import { keptPrivacy } from '#components/site/privacy-words.ts'
+import { inheritedPrivacyText } from '#components/site/privacy-words.ts'
 import { zoneOptions } from '#lib/dates'
 import { getCoverAndVenue } from '#lib/events/form/queries'
 import { mayEditEvents } from '#lib/events/policy'
@@ -34,7 +34,7 @@ export default async function NewEventPage({ searchParams }: PageProps<'/organiz
       <PageHeader
         kicker={copied?.ok ? `Copy of ${copied.value.title}` : null}
         title="New event"
-        lead={copied?.ok ? keptPrivacy(copied.value) : null}
+        lead={copied?.ok ? inheritedPrivacyText(copied.value) : null}
       />
       <EventForm
         who={actor.id}
