@@ -14,11 +14,11 @@ import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import { defaultHeadline } from '#lib/site/view'
 import { AccentField } from './accent-field.tsx'
 import { BoardRuleFields } from './board-rule-fields.tsx'
-import { hourCycleWords, settingsBoxes } from './settings-values.ts'
+import { hourCycleWords, settingsCheckboxNames } from './settings-values.ts'
 
 const scope = 'site'
 
-const boardFields = ['votesEach', 'ladder', 'extensions', 'admission', 'romanVoteSeconds', ...settingsBoxes]
+const boardFields = ['votesEach', 'ladder', 'extensions', 'admission', 'romanVoteSeconds', ...settingsCheckboxNames]
 
 type Text = { name: string; label: string; hint: string }
 const namesOf = (texts: Text[]) => texts.map(({ name }) => name)

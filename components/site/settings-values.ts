@@ -8,7 +8,7 @@ import { admissionLabels } from './board-rule-fields.tsx'
 import { boardRuleValues } from './board-rule-values.ts'
 
 /** The checkboxes of the form. Browsers send "on" for checked ones, and nothing for others. */
-export const settingsBoxes = ['noThumbLimit', ...boardCheckboxes.map(({ name }) => name)]
+export const settingsCheckboxNames = ['noThumbLimit', ...boardCheckboxes.map(({ name }) => name)]
 
 export const hourCycleWords: Record<HourCycle, string> = { h12: '6:00 PM', h23: '18:00' }
 
@@ -45,7 +45,7 @@ export function settingsConflict(typed: FormValues, saved: FormValues): Conflict
   return mergeConcurrentEdit(words, typed, saved, (name, value) => {
     if (name === 'hourCycle') return hourCycleWords[value as HourCycle]
     if (name === 'admission') return `“${admissionLabels[value as Admission]}”`
-    return settingsBoxes.some((box) => box === name) ? (value === 'on' ? 'yes' : 'no') : null
+    return settingsCheckboxNames.some((box) => box === name) ? (value === 'on' ? 'yes' : 'no') : null
   })
 }
 
