@@ -14,7 +14,7 @@ import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import { defaultHeadline } from '#lib/site/view'
 import { AccentField } from './accent-field.tsx'
 import { BoardRuleFields } from './board-rule-fields.tsx'
-import { hourCycleWords, settingsCheckboxNames } from './settings-values.ts'
+import { hourCycleLabels, settingsCheckboxNames } from './settings-values.ts'
 
 const scope = 'site'
 
@@ -109,7 +109,7 @@ export function SettingsForm({
             label="Time format"
             hint="For emails and previews. On the site, people see the format their browser uses."
           >
-            {Object.entries(hourCycleWords).map(([value, words]) => (
+            {Object.entries(hourCycleLabels).map(([value, words]) => (
               <option key={value} value={value}>
                 {words}
               </option>

@@ -10,7 +10,7 @@ import { boardRuleValues } from './board-rule-values.ts'
 /** The checkboxes of the form. Browsers send "on" for checked ones, and nothing for others. */
 export const settingsCheckboxNames = ['noThumbLimit', ...boardCheckboxes.map(({ name }) => name)]
 
-export const hourCycleWords: Record<HourCycle, string> = { h12: '6:00 PM', h23: '18:00' }
+export const hourCycleLabels: Record<HourCycle, string> = { h12: '6:00 PM', h23: '18:00' }
 
 const words: Record<string, string> = {
   name: 'name',
@@ -43,7 +43,7 @@ const words: Record<string, string> = {
 /** Merges the submitted settings form with what another organizer saved in the meantime. */
 export function settingsConflict(typed: FormValues, saved: FormValues): Conflict {
   return mergeConcurrentEdit(words, typed, saved, (name, value) => {
-    if (name === 'hourCycle') return hourCycleWords[value as HourCycle]
+    if (name === 'hourCycle') return hourCycleLabels[value as HourCycle]
     if (name === 'admission') return `“${admissionLabels[value as Admission]}”`
     return settingsCheckboxNames.some((box) => box === name) ? (value === 'on' ? 'yes' : 'no') : null
   })
