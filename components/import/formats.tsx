@@ -12,7 +12,7 @@ const formats = [
 ] as const
 
 /** What can be imported, and from which files. */
-export function Formats(): ReactNode {
+export function SupportedFormats(): ReactNode {
   return (
     <section aria-labelledby="formats" className="mt-4">
       <h2 id="formats" className="text-lead">

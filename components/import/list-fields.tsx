@@ -2,7 +2,7 @@ import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { Button } from '#components/ui/button.tsx'
 import { DropZone } from '#components/ui/drop-zone.tsx'
 import { TextArea } from '#components/ui/field.tsx'
-import { Formats } from './formats.tsx'
+import { SupportedFormats } from './formats.tsx'
 
 const peopleFiles = {
   hint: 'CSV or Excel, from Google Forms, Luma, Meetup, or Eventbrite. Up to 50,000 rows.',
@@ -54,7 +54,7 @@ export function ListFields({
       >
         Preview
       </Button>
-      {onlyPeople ? null : <Formats />}
+      {onlyPeople ? null : <SupportedFormats />}
     </div>
   )
 }
