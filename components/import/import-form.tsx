@@ -6,7 +6,7 @@ import { Button } from '#components/ui/button.tsx'
 import type { ImportOptions } from '#lib/import/schema'
 import { addedInWords, type Progress, peopleCount, type Report } from '#lib/import/view'
 import type { Failure } from '#lib/result'
-import { Imported } from './imported.tsx'
+import { ImportSummary } from './imported.tsx'
 import { Guesses, Publishing, Questions } from './item-fields.tsx'
 import { chosenOf, NewItems, Remarks } from './item-lists.tsx'
 import { ListFields } from './list-fields.tsx'
@@ -77,7 +77,7 @@ export function ImportForm({
   if (shown?.imported)
     return (
       <div ref={focus} tabIndex={-1} className="grid max-w-[44rem] gap-6 outline-none">
-        <Imported report={shown.report} options={options} />
+        <ImportSummary report={shown.report} options={options} />
       </div>
     )
 

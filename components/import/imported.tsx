@@ -8,7 +8,7 @@ import { Remarks } from './item-lists.tsx'
 import { Outcomes } from './preview.tsx'
 
 /** The summary of a finished import, with links to what it added. */
-export function Imported({
+export function ImportSummary({
   report,
   options: { consent, eventId },
 }: {
