@@ -9,7 +9,7 @@ import { FoldedList } from './item-lists.tsx'
 type Props = { report: Report; options: ImportOptions; onChange: (part: ImportOptions) => void }
 
 /** Fields for the import's questions: date order, time zone and board. They stay visible, so answers can be changed. */
-export function Questions({
+export function ImportQuestionFields({
   report: { boards },
   options,
   onChange,
