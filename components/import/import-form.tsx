@@ -7,7 +7,7 @@ import type { ImportOptions } from '#lib/import/schema'
 import { addedInWords, type Progress, peopleCount, type Report } from '#lib/import/view'
 import type { Failure } from '#lib/result'
 import { ImportSummary } from './imported.tsx'
-import { Guesses, ImportQuestionFields, Publishing } from './item-fields.tsx'
+import { GuessFields, ImportQuestionFields, Publishing } from './item-fields.tsx'
 import { chosenOf, NewItems, Remarks } from './item-lists.tsx'
 import { ListFields } from './list-fields.tsx'
 import { PeoplePreview } from './people-preview.tsx'
@@ -108,7 +108,7 @@ export function ImportForm({
               <div className="grid gap-2">
                 <NewItems report={report} skip={options.skip} onSkip={(skip) => keep({ skip })} />
                 <Remarks report={report} />
-                <Guesses {...fields} />
+                <GuessFields {...fields} />
               </div>
               <Publishing {...fields} />
             </>

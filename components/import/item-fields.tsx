@@ -72,7 +72,7 @@ export function ImportQuestionFields({
 }
 
 /** Fields to correct the import's guesses: the kind of each text file, and the mode of events without a place. */
-export function Guesses({ report: { files, added }, options: { as = [], mode }, onChange }: Props): ReactNode {
+export function GuessFields({ report: { files, added }, options: { as = [], mode }, onChange }: Props): ReactNode {
   if (files.length === 0 && added.event === 0) return null
   const kinds = textKinds.map((kind) => (
     <option key={kind} value={kind}>
