@@ -7,7 +7,7 @@ import type { ImportOptions } from '#lib/import/schema'
 import { addedInWords, type Progress, peopleCount, type Report } from '#lib/import/view'
 import type { Failure } from '#lib/result'
 import { ImportSummary } from './imported.tsx'
-import { GuessFields, ImportQuestionFields, Publishing } from './item-fields.tsx'
+import { GuessFields, ImportQuestionFields, PublishingFields } from './item-fields.tsx'
 import { chosenOf, NewItems, Remarks } from './item-lists.tsx'
 import { ListFields } from './list-fields.tsx'
 import { PeoplePreview } from './people-preview.tsx'
@@ -110,7 +110,7 @@ export function ImportForm({
                 <Remarks report={report} />
                 <GuessFields {...fields} />
               </div>
-              <Publishing {...fields} />
+              <PublishingFields {...fields} />
             </>
           )}
           <div className="flex flex-wrap gap-3">

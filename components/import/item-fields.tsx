@@ -129,7 +129,7 @@ export function GuessFields({ report: { files, added }, options: { as = [], mode
 }
 
 /** Checkboxes to replace the site's own texts, replace links to old tools, and import as drafts. */
-export function Publishing({ report, options, onChange }: Props): ReactNode {
+export function PublishingFields({ report, options, onChange }: Props): ReactNode {
   const { added, isExport, canReplaceTexts, canReplaceLinks } = report
   if (isExport) return null
   return (
