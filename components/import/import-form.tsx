@@ -8,7 +8,7 @@ import { addedInWords, type Progress, peopleCount, type Report } from '#lib/impo
 import type { Failure } from '#lib/result'
 import { ImportSummary } from './imported.tsx'
 import { GuessFields, ImportQuestionFields, PublishingFields } from './item-fields.tsx'
-import { chosenOf, NewItems, Remarks } from './item-lists.tsx'
+import { countSelected, NewItems, Remarks } from './item-lists.tsx'
 import { ListFields } from './list-fields.tsx'
 import { PeoplePreview } from './people-preview.tsx'
 import { encodeFiles, sendImport, type Upload } from './send-import.ts'
@@ -87,7 +87,7 @@ export function ImportForm({
     const isPeople = report.items.length === 0
     const hasNew = isPeople
       ? report.counts.new > 0
-      : addedInWords(chosenOf(report, options.skip)) !== '' || report.isExport
+      : addedInWords(countSelected(report, options.skip)) !== '' || report.isExport
     const board = report.boards[0] && { eventId: options.eventId ?? report.boards[0].id }
     return (
       <form
