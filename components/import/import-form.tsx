@@ -9,7 +9,7 @@ import type { Failure } from '#lib/result'
 import { ImportSummary } from './imported.tsx'
 import { GuessFields, ImportQuestionFields, PublishingFields } from './item-fields.tsx'
 import { countSelected, NewItems, Remarks } from './item-lists.tsx'
-import { ListFields } from './list-fields.tsx'
+import { UploadFields } from './list-fields.tsx'
 import { PeoplePreview } from './people-preview.tsx'
 import { encodeFiles, sendImport, type Upload } from './send-import.ts'
 
@@ -134,7 +134,7 @@ export function ImportForm({
     <div className="grid max-w-[44rem] gap-6">
       <ErrorSummary failure={failure} scope="field" />
       <div hidden={shown !== null}>
-        <ListFields onlyPeople={eventId !== undefined} onFiles={open} />
+        <UploadFields onlyPeople={eventId !== undefined} onFiles={open} />
       </div>
       {shown ? previewOf(shown) : null}
       {busy ? (

@@ -11,7 +11,7 @@ const peopleFiles = {
 const anyFiles = { hint: 'A folder goes in as a ZIP file. Up to 20 MB. You’ll see a preview first.', multiple: true }
 
 /** The first step of an import: a drop zone for files, and a box for pasted email addresses. */
-export function ListFields({
+export function UploadFields({
   onlyPeople,
   onFiles,
 }: {
