@@ -23,7 +23,7 @@ const valueLabels = new Map([
 const hasUnknown = ({ values }: StatusColumn) => values.some(({ known }) => !known)
 
 /** Lets the organizer say what each value means in the columns that may mark opt-outs or absences. */
-export function MeaningFields({
+export function StatusMeaningFields({
   columns,
   decisions = [],
   forGuests,

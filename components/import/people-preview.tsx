@@ -4,7 +4,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import type { ImportOptions } from '#lib/import/schema'
 import type { Report } from '#lib/import/view'
 import { ConsentFields } from './consent-fields.tsx'
-import { MeaningFields } from './meaning-fields.tsx'
+import { StatusMeaningFields } from './meaning-fields.tsx'
 import { ColumnFields, Outcomes } from './preview.tsx'
 
 /** The preview of a list of people. `onChange` also requests a new preview; `onText` only stores the options. */
@@ -31,7 +31,7 @@ export function PeoplePreview({
         chosen={options.columns}
         onChange={(columns) => onChange({ columns, meanings: undefined })}
       />
-      <MeaningFields
+      <StatusMeaningFields
         columns={report.statusColumns}
         decisions={options.meanings}
         forGuests={options.eventId !== undefined}
