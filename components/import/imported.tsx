@@ -5,7 +5,7 @@ import type { ImportOptions } from '#lib/import/schema'
 import { addedInWords, peopleCount, type Report } from '#lib/import/view'
 import { paths } from '#lib/paths'
 import { Remarks } from './item-lists.tsx'
-import { Outcomes } from './preview.tsx'
+import { PeopleByOutcome } from './preview.tsx'
 
 /** The summary of a finished import, with links to what it added. */
 export function ImportSummary({
@@ -43,7 +43,7 @@ export function ImportSummary({
         ))}
       </div>
       {isPeople ? (
-        <Outcomes report={report} />
+        <PeopleByOutcome report={report} />
       ) : (
         <div className="grid gap-2">
           <Remarks report={report} />

@@ -5,7 +5,7 @@ import type { ImportOptions } from '#lib/import/schema'
 import type { Report } from '#lib/import/view'
 import { ConsentFields } from './consent-fields.tsx'
 import { StatusMeaningFields } from './meaning-fields.tsx'
-import { ColumnFields, Outcomes } from './preview.tsx'
+import { ColumnFields, PeopleByOutcome } from './preview.tsx'
 
 /** The preview of a list of people. `onChange` also requests a new preview; `onText` only stores the options. */
 export function PeoplePreview({
@@ -48,7 +48,7 @@ export function PeoplePreview({
           <option value="online">Online</option>
         </Select>
       ) : null}
-      <Outcomes report={report} />
+      <PeopleByOutcome report={report} />
       {report.counts.new > 0 || options.consent || canAsk ? (
         <ConsentFields
           options={options}

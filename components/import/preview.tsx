@@ -42,7 +42,7 @@ export function ColumnFields({
 }
 
 /** Lists the people by outcome (new, known, repeated, left out, unusable), each with their line number. */
-export function Outcomes({ report: { counts, rows, problems } }: { report: Report }): ReactNode {
+export function PeopleByOutcome({ report: { counts, rows, problems } }: { report: Report }): ReactNode {
   const keyed = rows.map((row, key) => ({ ...row, key }))
   return (
     <div className="grid gap-2">
