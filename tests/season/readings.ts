@@ -10,7 +10,7 @@ import { getCheckInList, getWalkIns } from '#lib/events/check-in/queries'
 import { getAllGuests, getLatestGuests } from '#lib/events/guests/queries'
 import { getDeskEvent, getEvent } from '#lib/events/queries'
 import { getEventRoles } from '#lib/events/roles/queries'
-import { writeFiles } from '#lib/export/community/commands'
+import { writeExportFiles } from '#lib/export/community/commands'
 import { getBoardFile, getGuestsFile } from '#lib/export/queries'
 import { getActionsForBoard } from '#lib/notes/actions/queries'
 import { getBoardRecord } from '#lib/notes/board-privacy'
@@ -187,7 +187,7 @@ export async function readSite(world: World): Promise<Reading[]> {
 
 async function readExport(): Promise<{ public: string[]; private: string[] }> {
   const files = { public: [] as string[], private: [] as string[] }
-  await writeFiles(async ({ path, content }) => {
+  await writeExportFiles(async ({ path, content }) => {
     if (content instanceof Uint8Array) return
     files[path.startsWith('private/') ? 'private' : 'public'].push(
       typeof content === 'string' ? content : await textOf(content),

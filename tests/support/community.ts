@@ -1,7 +1,7 @@
 import sharp from 'sharp'
 import { db, transaction } from '#lib/db/client'
 import { createSeries } from '#lib/events/series/commands'
-import { writeFiles } from '#lib/export/community/commands'
+import { writeExportFiles } from '#lib/export/community/commands'
 import { newId } from '#lib/ids'
 import { mustRenderArticle } from '#lib/markdown/article'
 import { mustRender } from '#lib/markdown/render'
@@ -22,7 +22,7 @@ export type Files = Map<string, Buffer>
 /** Exports the test's database into memory. `meanwhile` runs after each file. */
 export async function exported(meanwhile: (path: string) => unknown = () => {}): Promise<Files> {
   const files: Files = new Map()
-  await writeFiles(async ({ path, content }) => {
+  await writeExportFiles(async ({ path, content }) => {
     const whole = typeof content === 'string' || content instanceof Uint8Array
     files.set(path, Buffer.from(whole ? content : (await Array.fromAsync(content)).join('')))
     await meanwhile(path)

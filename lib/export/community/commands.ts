@@ -24,12 +24,12 @@ export async function exportAsZip(actor: Actor): Promise<Result<{ name: string; 
   const community = slugFrom((await getSite(actor)).name, 40) || 'community'
   await record(actor)
   const name = `${community}-${new Date().toISOString().slice(0, 10)}.zip`
-  return ok({ name, body: NodeStream.from(zipOf(writeFiles)) as ReadableStream })
+  return ok({ name, body: NodeStream.from(zipOf(writeExportFiles)) as ReadableStream })
 }
 
 /** Writes the whole community into a new or empty folder, for the command line. Returns the number of files. */
 export async function exportToFolder(folder: string, signal?: AbortSignal): Promise<Result<number>> {
-  const saved = await saveFolder(folder, writeFiles, signal)
+  const saved = await saveFolder(folder, writeExportFiles, signal)
   // A failed audit entry must not fail a complete export, which may be how data is rescued from a full disk.
   if (saved.ok)
     await record(null).catch((error: unknown) => {
@@ -40,7 +40,7 @@ export async function exportToFolder(folder: string, signal?: AbortSignal): Prom
 }
 
 /** Passes each file of an export to `save`, all from one database snapshot. The same data gives the same bytes. */
-export function writeFiles(save: SaveFile): Promise<void> {
+export function writeExportFiles(save: SaveFile): Promise<void> {
   return inSnapshot(async (tx) => {
     await save({ path: 'README.txt', content: readme })
     for await (const file of publicFiles(tx)) await save({ ...file, path: `public/${file.path}` })
