@@ -323,7 +323,7 @@ export type Lists = { [Name in ListName]: RecordOf<Name>[] }
 export const listNames = Object.keys(records) as ListName[]
 
 /** The lists that earlier exports lack. */
-export const laterLists: readonly ListName[] = ['retired-emails']
+export const optionalLists: readonly ListName[] = ['retired-emails']
 
 /** The SQL table of each list. */
 export const tables = {

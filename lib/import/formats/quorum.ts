@@ -3,10 +3,10 @@ import { z } from 'zod'
 import {
   type ListName,
   type Lists,
-  laterLists,
   listNames,
   manifest,
   manifestFile,
+  optionalLists,
   pictureFile,
   records,
   siteRecord,
@@ -57,7 +57,7 @@ export async function readExport(files: readonly SourceFile[], root: string): Pr
 
 /** An empty substitute for a list that earlier releases didn't export. */
 function emptyList(folder: string, name: string): SourceFile | undefined {
-  if (!laterLists.some((list) => name === `${list}.json`)) return undefined
+  if (!optionalLists.some((list) => name === `${list}.json`)) return undefined
   return { path: folder + name, size: 2, read: async () => Buffer.from('[]') }
 }
 
