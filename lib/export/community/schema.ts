@@ -326,7 +326,7 @@ export const listNames = Object.keys(records) as ListName[]
 export const optionalLists: readonly ListName[] = ['retired-emails']
 
 /** The SQL table of each list. */
-export const tables = {
+export const sqlTables = {
   texts: 'SiteText',
   people: 'Person',
   subscribers: 'Subscription',

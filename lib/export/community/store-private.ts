@@ -2,7 +2,7 @@ import type { Root } from 'hast'
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { formerRank, mergedRank } from '#lib/resources/mentions/rules'
-import { type ListName, type RecordOf, records, type SiteRecord, siteRecord, tables } from './schema.ts'
+import { type ListName, type RecordOf, records, type SiteRecord, siteRecord, sqlTables } from './schema.ts'
 import { inBatches } from './store.ts'
 import type { PersonRow, RsvpRow } from './view-spreadsheets.ts'
 
@@ -136,7 +136,7 @@ export function listRecords<Name extends ListName>(
     columns.push(
       `CASE WHEN "${tree[0]}" ~ '<!--|\\]: ' THEN json_build_object('field', '${tree[0]}', 'tree', "${tree[1]}") END AS "shown"`,
     )
-  const query = `SELECT ${columns.join(', ')} FROM "${tables[name]}" t ${rest} ORDER BY ${order}`
+  const query = `SELECT ${columns.join(', ')} FROM "${sqlTables[name]}" t ${rest} ORDER BY ${order}`
   return inBatches(tx, Prisma.raw(query), tree ? 50 : 500)
 }
 
