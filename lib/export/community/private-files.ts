@@ -61,7 +61,7 @@ async function* lists(tx: Tx): AsyncGenerator<ExportFile> {
  * Completes a record from SQL: fills in an event's default UID, and strips hidden comments that an import would
  * publish.
  */
-function finished({ shown, ...found }: store.Found<ListName>): object {
+function finished({ shown, ...found }: store.RecordRow<ListName>): object {
   const record: Record<string, unknown> = found
   if (record.uid === null) record.uid = `${record.id}@${calendarHost()}`
   if (shown) record[shown.field] = withoutHiddenComments({ markdown: String(record[shown.field]), tree: shown.tree })

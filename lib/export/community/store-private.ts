@@ -115,7 +115,7 @@ const sources: Record<ListName, Source> = {
 }
 
 /** An exported record. If its Markdown may contain a hidden comment, `shown` has that field's name and parsed tree. */
-export type Found<Name extends ListName> = RecordOf<Name> & { shown?: { field: string; tree: Root } | null }
+export type RecordRow<Name extends ListName> = RecordOf<Name> & { shown?: { field: string; tree: Root } | null }
 
 /**
  * The records of a list, always in the same order.
@@ -125,7 +125,7 @@ export function listRecords<Name extends ListName>(
   tx: Tx,
   name: Name,
   came = Prisma.sql`NULL`,
-): AsyncGenerator<Found<Name>[]> {
+): AsyncGenerator<RecordRow<Name>[]> {
   const { order, rest = '', tree } = sources[name]
   const fields: Source['fields'] = {
     ...sources[name].fields,
