@@ -6,7 +6,7 @@ import type { EventItem, EventRow, PageItem, PageRow, ResourceRow, TagRow } from
 // Each query names its columns, so that a new column never becomes public by accident.
 
 /** Selects either published content or drafts. */
-export type Shown = 'published' | 'drafts'
+export type Visibility = 'published' | 'drafts'
 
 const eventColumns = Prisma.sql`e."id", e."slug", e."title", e."status", e."mode", e."date", e."startTime", e."startsAt", e."endsAt",
   e."timeZone", CASE WHEN e."mode" <> 'online' THEN e."place" END AS "place"`
@@ -24,7 +24,7 @@ export function listEventItems(tx: Tx): Promise<EventItem[]> {
  * Lists public events with their published notes, or, for `drafts`, events where the event or its notes are a draft.
  * @param came - the SQL for how many people came to the event `e`
  */
-export function listEvents(tx: Tx, shown: Shown, came: Prisma.Sql): AsyncGenerator<EventRow[]> {
+export function listEvents(tx: Tx, shown: Visibility, came: Prisma.Sql): AsyncGenerator<EventRow[]> {
   const notes = Prisma.sql`LEFT JOIN "Notes" n ON n."eventId" = e."id"`
   const which =
     shown === 'published'
@@ -50,7 +50,7 @@ export function listPageItems(tx: Tx): Promise<PageItem[]> {
 }
 
 /** The published or draft library pages with their texts, in batches. */
-export function listPages(tx: Tx, shown: Shown): AsyncGenerator<PageRow[]> {
+export function listPages(tx: Tx, shown: Visibility): AsyncGenerator<PageRow[]> {
   const status = shown === 'published' ? Prisma.sql`'published'` : Prisma.sql`'draft'`
   const query = Prisma.sql`
     SELECT ${pageColumns}, "sources", "ideas", "tags", json_build_object('markdown', "markdown", 'tree', "tree") AS "text"
