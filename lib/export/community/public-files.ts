@@ -12,7 +12,7 @@ import { pictureFile } from './schema.ts'
 import { readPicture } from './store.ts'
 import * as store from './store-public.ts'
 import { type ExportFile, inPieces, logoFile } from './view.ts'
-import { type Frame, htmlOf, picturesOf, placeOf } from './view-html.ts'
+import { type Frame, htmlOf, internalPathOf, picturesOf } from './view-html.ts'
 import { markdownOf } from './view-markdown.ts'
 import {
   type EventItem,
@@ -99,7 +99,7 @@ async function linkedFiles(
   known: ReadonlyMap<string, string>,
 ): Promise<Map<string, string>> {
   const links = sheets.flatMap(textsOf).flatMap(({ tree }) => linksIn(tree))
-  const places = [...new Set(links.flatMap((link) => placeOf(link) ?? []))]
+  const places = [...new Set(links.flatMap((link) => internalPathOf(link) ?? []))]
   const targets = places.length > 0 ? await findTargets(tx, places) : null
   const fileOf = (place: string) => {
     const target = targets?.get(place)

@@ -16,7 +16,7 @@ type Context = { up: string; files: ReadonlyMap<string, string> }
 const policy = "default-src 'none'; img-src 'self' file:; style-src 'self' file:"
 
 /** The path of an internal link; null for links to other sites or within the page. */
-export function placeOf(link: Element): string | null {
+export function internalPathOf(link: Element): string | null {
   const href = String(link.properties.href ?? '')
   if (/^(?:[a-z]+:|#)/.test(href)) return null
   // A relative link is the slug of another library page.
@@ -113,7 +113,7 @@ function adapted(node: RootContent, shift: number, context: Context): ElementCon
   if (level !== null) return [{ ...node, tagName: `h${Math.max(2, Math.min(6, level + shift))}`, children }]
   if (node.tagName === 'img') return picturesOf(node).map((picture) => pictureOf(picture, context.up))
   if (/^(?:pre|table)$/.test(node.tagName)) return [h('.scrolls', { tabIndex: 0 }, { ...node, children })]
-  const place = node.tagName === 'a' ? placeOf(node) : null
+  const place = node.tagName === 'a' ? internalPathOf(node) : null
   if (place === null) return [{ ...node, children }]
   const file = context.files.get(place)
   // Boards, forms and drafts have no exported file, so keep only the link's text.
