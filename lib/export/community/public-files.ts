@@ -12,7 +12,7 @@ import { pictureFile } from './schema.ts'
 import { readPicture } from './store.ts'
 import * as store from './store-public.ts'
 import { type ExportFile, inPieces, logoFile } from './view.ts'
-import { type Frame, htmlOf, internalPathOf, picturesOf } from './view-html.ts'
+import { htmlOf, internalPathOf, type PageLayout, picturesOf } from './view-html.ts'
 import { markdownOf } from './view-markdown.ts'
 import {
   type EventItem,
@@ -35,7 +35,7 @@ export async function* publicFiles(tx: Tx): AsyncGenerator<ExportFile> {
   const logo = await readLogo(tx)
   const events = await store.listEventItems(tx)
   const library = librarySheets(await store.listPageItems(tx), await store.listResources(tx), await store.listTags(tx))
-  const frame: Frame = { name: site.name, logo: logo && logoFile(logo.type), smallPrint: smallPrintSheets(texts) }
+  const frame: PageLayout = { name: site.name, logo: logo && logoFile(logo.type), smallPrint: smallPrintSheets(texts) }
   const known = knownFiles(library, frame)
   const pictures = new Set<string>()
 
@@ -63,7 +63,7 @@ export async function* publicFiles(tx: Tx): AsyncGenerator<ExportFile> {
 }
 
 /** Maps the site's fixed paths, and the ids of resources, to their exported files. */
-function knownFiles(library: readonly Sheet[], { smallPrint }: Frame): Map<string, string> {
+function knownFiles(library: readonly Sheet[], { smallPrint }: PageLayout): Map<string, string> {
   const resources = library.flatMap(({ path, sections }) =>
     sections
       .flatMap((section) => ('items' in section ? section.items : []))
