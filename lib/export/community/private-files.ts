@@ -9,7 +9,7 @@ import * as store from './store-private.ts'
 import { listEvents, listPages } from './store-public.ts'
 import { type ExportFile, inPieces, logoFile } from './view.ts'
 import { markdownOf } from './view-markdown.ts'
-import { eventSheet, fileNameOf, pageSheet, type Sheet } from './view-pages.ts'
+import { eventSheet, fileNameOf, pageSheet, type StaticPage } from './view-pages.ts'
 import { peopleCsv, rsvpsCsv, subscriptionsCsv } from './view-spreadsheets.ts'
 
 const pretty = (value: unknown) => `${JSON.stringify(value, null, 2)}\n`
@@ -32,7 +32,7 @@ export async function* privateFiles(tx: Tx): AsyncGenerator<ExportFile> {
   yield { path: manifestFile, content: pretty(manifest) }
 }
 
-function draft(name: string, sheet: Sheet): ExportFile {
+function draft(name: string, sheet: StaticPage): ExportFile {
   return { path: `drafts/${name}.md`, content: markdownOf({ ...sheet, path: `drafts/${name}` }) }
 }
 

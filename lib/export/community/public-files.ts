@@ -23,7 +23,7 @@ import {
   librarySheets,
   pagePath,
   pageSheet,
-  type Sheet,
+  type StaticPage,
   smallPrintSheets,
 } from './view-pages.ts'
 import { styleOf } from './view-style.ts'
@@ -39,7 +39,7 @@ export async function* publicFiles(tx: Tx): AsyncGenerator<ExportFile> {
   const known = knownFiles(library, frame)
   const pictures = new Set<string>()
 
-  async function* filesOf(written: Sheet[]): AsyncGenerator<ExportFile> {
+  async function* filesOf(written: StaticPage[]): AsyncGenerator<ExportFile> {
     const sheets = await Array.fromAsync(written, (sheet) => withBoundLinks(tx, sheet))
     const files = await linkedFiles(tx, sheets, known)
     for (const sheet of sheets) {
@@ -63,7 +63,7 @@ export async function* publicFiles(tx: Tx): AsyncGenerator<ExportFile> {
 }
 
 /** Maps the site's fixed paths, and the ids of resources, to their exported files. */
-function knownFiles(library: readonly Sheet[], { smallPrint }: PageLayout): Map<string, string> {
+function knownFiles(library: readonly StaticPage[], { smallPrint }: PageLayout): Map<string, string> {
   const resources = library.flatMap(({ path, sections }) =>
     sections
       .flatMap((section) => ('items' in section ? section.items : []))
@@ -82,7 +82,7 @@ function knownFiles(library: readonly Sheet[], { smallPrint }: PageLayout): Map<
 }
 
 /** Resolves the `[[links]]` in a page's texts to the paths of their targets. */
-async function withBoundLinks(tx: Tx, sheet: Sheet): Promise<Sheet> {
+async function withBoundLinks(tx: Tx, sheet: StaticPage): Promise<StaticPage> {
   const sections = await Array.fromAsync(sheet.sections, async (section) => {
     if (!('text' in section)) return section
     return { ...section, text: { ...section.text, tree: await resolveTree(tx, section.text.tree, section.source) } }
@@ -90,12 +90,12 @@ async function withBoundLinks(tx: Tx, sheet: Sheet): Promise<Sheet> {
   return { ...sheet, sections }
 }
 
-const textsOf = ({ sections }: Sheet) => sections.flatMap((section) => ('text' in section ? section.text : []))
+const textsOf = ({ sections }: StaticPage) => sections.flatMap((section) => ('text' in section ? section.text : []))
 
 /** Maps each internal link in these pages to its exported file. Links to anything that isn't public are left out. */
 async function linkedFiles(
   tx: Tx,
-  sheets: readonly Sheet[],
+  sheets: readonly StaticPage[],
   known: ReadonlyMap<string, string>,
 ): Promise<Map<string, string>> {
   const links = sheets.flatMap(textsOf).flatMap(({ tree }) => linksIn(tree))
@@ -114,7 +114,7 @@ async function linkedFiles(
   return files
 }
 
-function pictureIdsOf(sheet: Sheet): string[] {
+function pictureIdsOf(sheet: StaticPage): string[] {
   const placed = sheet.sections.flatMap((section) => ('pictures' in section ? section.pictures : []))
   const inTexts = textsOf(sheet).flatMap(({ tree }) => picturesOf(tree))
   return [sheet.cover, ...placed, ...inTexts].flatMap((picture) => picture?.id ?? [])

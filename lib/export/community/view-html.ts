@@ -3,12 +3,12 @@ import { toHtml } from 'hast-util-to-html'
 import { h } from 'hastscript'
 import { pictureIdOf } from '#lib/markdown/links'
 import { pictureFile } from './schema.ts'
-import { filledSections, type Item, type Picture, type Section, type Sheet, upFrom } from './view-pages.ts'
+import { filledSections, type Item, type Picture, type Section, type StaticPage, upFrom } from './view-pages.ts'
 
 // Pages are built as trees and then written out, so that user text never becomes HTML (rule 11).
 
 /** The header and footer data of all pages. `logo` is a file name. */
-export type PageLayout = { name: string; logo: string | null; smallPrint: readonly Sheet[] }
+export type PageLayout = { name: string; logo: string | null; smallPrint: readonly StaticPage[] }
 
 /** `up` is the relative path to the top folder. `files` maps the path of each internal link to its exported file. */
 type Context = { up: string; files: ReadonlyMap<string, string> }
@@ -31,7 +31,7 @@ export function picturesOf(node: Root | RootContent): Picture[] {
 }
 
 /** Renders a page as static HTML that needs no server and no script. */
-export function htmlOf(sheet: Sheet, frame: PageLayout, files: Context['files']): string {
+export function htmlOf(sheet: StaticPage, frame: PageLayout, files: Context['files']): string {
   const { title, lead, facts = [], cover } = sheet
   const up = upFrom(sheet)
   const link = (file: string, ...words: (string | Element | null)[]) => h('a', { href: up + file }, words)

@@ -22,7 +22,7 @@ export type Section = { heading?: string } & (
 )
 
 /** A page of the static site. `path` has no file extension. `data` is the front matter of its Markdown. */
-export type Sheet = {
+export type StaticPage = {
   path: string
   title: string
   lead?: string
@@ -74,7 +74,7 @@ function inParts<Row>(
   title: string,
   rows: readonly Row[],
   sectionsOf: (rows: Row[]) => Section[],
-): Sheet[] {
+): StaticPage[] {
   const length = Math.max(1, Math.ceil(rows.length / itemsPerSheet))
   const pathOf = (at: number) => (at === 0 ? path : `${path}-${at + 1}`)
   return Array.from({ length }, (_, at) => {
@@ -99,7 +99,7 @@ function eventItem(event: EventItem): Item {
 const siteText = (texts: SiteTexts, key: SiteTextKey) => ({ text: texts[key], source: `site:${key}` as const })
 
 /** The home page, which is also About. `events` are all public ones, latest first. */
-export function homeSheet(site: SiteView, texts: SiteTexts, events: readonly EventItem[]): Sheet {
+export function homeSheet(site: SiteView, texts: SiteTexts, events: readonly EventItem[]): StaticPage {
   const text = (key: SiteTextKey, heading: string) => ({ heading, ...siteText(texts, key) })
   return {
     path: 'index',
@@ -123,7 +123,7 @@ export function homeSheet(site: SiteView, texts: SiteTexts, events: readonly Eve
 }
 
 /** The code of conduct, privacy and imprint pages, if organizers have written them. */
-export function smallPrintSheets(texts: SiteTexts): Sheet[] {
+export function smallPrintSheets(texts: SiteTexts): StaticPage[] {
   const titles = [
     ['conduct', 'Code of conduct'],
     ['privacy', 'Privacy'],
@@ -135,7 +135,7 @@ export function smallPrintSheets(texts: SiteTexts): Sheet[] {
 }
 
 /** All events by year. */
-export function eventListSheets(events: readonly EventItem[]): Sheet[] {
+export function eventListSheets(events: readonly EventItem[]): StaticPage[] {
   return inParts('events', 'Events', events, (some) =>
     [...Map.groupBy(some, ({ date }) => date.slice(0, 4))].map(([heading, ofYear]) => ({
       heading,
@@ -145,7 +145,7 @@ export function eventListSheets(events: readonly EventItem[]): Sheet[] {
 }
 
 /** An event with its notes. */
-export function eventSheet(event: EventRow, hourCycle: HourCycle): Sheet {
+export function eventSheet(event: EventRow, hourCycle: HourCycle): StaticPage {
   const { title, date, timeZone, startTime, came, coverId, notes } = event
   const times = {
     startsAt: new Date(event.startsAt),
@@ -178,7 +178,7 @@ export function eventSheet(event: EventRow, hourCycle: HourCycle): Sheet {
 }
 
 /** A page of the library. */
-export function pageSheet({ title, description, author, day, tags, ...page }: PageRow): Sheet {
+export function pageSheet({ title, description, author, day, tags, ...page }: PageRow): StaticPage {
   return {
     path: pagePath(page),
     title,
@@ -215,7 +215,7 @@ export function librarySheets(
   pages: readonly PageItem[],
   resources: readonly ResourceRow[],
   tags: readonly TagRow[],
-): Sheet[] {
+): StaticPage[] {
   const shelf = <Row>(name: string, title: string, rows: readonly Row[], itemOf: (row: Row) => Item) => {
     if (rows.length === 0) return []
     const path = `library/${name}`
@@ -233,7 +233,7 @@ export function librarySheets(
 }
 
 /** The sections that have something to show. */
-export function filledSections({ sections }: Sheet): Section[] {
+export function filledSections({ sections }: StaticPage): Section[] {
   return sections.filter((section) => {
     if ('text' in section) return section.text.markdown.trim() !== ''
     return ('items' in section ? section.items : section.pictures).length > 0
@@ -241,6 +241,6 @@ export function filledSections({ sections }: Sheet): Section[] {
 }
 
 /** The relative path from a page's file to the top folder, such as `../`. */
-export function upFrom({ path }: Sheet): string {
+export function upFrom({ path }: StaticPage): string {
   return '../'.repeat(path.split('/').length - 1)
 }
