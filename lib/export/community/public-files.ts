@@ -19,12 +19,12 @@ import {
   eventListSheets,
   eventPath,
   eventSheet,
-  homeSheet,
   librarySheets,
   pagePath,
   pageSheet,
   type StaticPage,
   smallPrintSheets,
+  staticHomePage,
 } from './view-pages.ts'
 import { styleOf } from './view-style.ts'
 
@@ -49,7 +49,7 @@ export async function* publicFiles(tx: Tx): AsyncGenerator<ExportFile> {
     }
   }
 
-  yield* filesOf([homeSheet(site, texts, events), ...frame.smallPrint, ...eventListSheets(events), ...library])
+  yield* filesOf([staticHomePage(site, texts, events), ...frame.smallPrint, ...eventListSheets(events), ...library])
   for await (const batch of store.listEvents(tx, 'published', attendanceCount))
     yield* filesOf(batch.map((event) => eventSheet(event, site.hourCycle)))
   for await (const batch of store.listPages(tx, 'published')) yield* filesOf(batch.map(pageSheet))

@@ -99,7 +99,7 @@ function eventItem(event: EventItem): Item {
 const siteText = (texts: SiteTexts, key: SiteTextKey) => ({ text: texts[key], source: `site:${key}` as const })
 
 /** The home page, which is also About. `events` are all public ones, latest first. */
-export function homeSheet(site: SiteView, texts: SiteTexts, events: readonly EventItem[]): StaticPage {
+export function staticHomePage(site: SiteView, texts: SiteTexts, events: readonly EventItem[]): StaticPage {
   const text = (key: SiteTextKey, heading: string) => ({ heading, ...siteText(texts, key) })
   return {
     path: 'index',
