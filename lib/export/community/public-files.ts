@@ -23,8 +23,8 @@ import {
   pagePath,
   pageSheet,
   type StaticPage,
-  smallPrintSheets,
   staticHomePage,
+  staticLegalPages,
 } from './view-pages.ts'
 import { styleOf } from './view-style.ts'
 
@@ -35,7 +35,7 @@ export async function* publicFiles(tx: Tx): AsyncGenerator<ExportFile> {
   const logo = await readLogo(tx)
   const events = await store.listEventItems(tx)
   const library = librarySheets(await store.listPageItems(tx), await store.listResources(tx), await store.listTags(tx))
-  const frame: PageLayout = { name: site.name, logo: logo && logoFile(logo.type), smallPrint: smallPrintSheets(texts) }
+  const frame: PageLayout = { name: site.name, logo: logo && logoFile(logo.type), smallPrint: staticLegalPages(texts) }
   const known = knownFiles(library, frame)
   const pictures = new Set<string>()
 

@@ -123,7 +123,7 @@ export function staticHomePage(site: SiteView, texts: SiteTexts, events: readonl
 }
 
 /** The code of conduct, privacy and imprint pages, if organizers have written them. */
-export function smallPrintSheets(texts: SiteTexts): StaticPage[] {
+export function staticLegalPages(texts: SiteTexts): StaticPage[] {
   const titles = [
     ['conduct', 'Code of conduct'],
     ['privacy', 'Privacy'],
