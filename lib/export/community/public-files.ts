@@ -16,13 +16,13 @@ import { htmlOf, internalPathOf, type PageLayout, picturesOf } from './view-html
 import { markdownOf } from './view-markdown.ts'
 import {
   type EventItem,
-  eventListSheets,
   eventPath,
   eventSheet,
   librarySheets,
   pagePath,
   pageSheet,
   type StaticPage,
+  staticEventLists,
   staticHomePage,
   staticLegalPages,
 } from './view-pages.ts'
@@ -49,7 +49,7 @@ export async function* publicFiles(tx: Tx): AsyncGenerator<ExportFile> {
     }
   }
 
-  yield* filesOf([staticHomePage(site, texts, events), ...frame.smallPrint, ...eventListSheets(events), ...library])
+  yield* filesOf([staticHomePage(site, texts, events), ...frame.smallPrint, ...staticEventLists(events), ...library])
   for await (const batch of store.listEvents(tx, 'published', attendanceCount))
     yield* filesOf(batch.map((event) => eventSheet(event, site.hourCycle)))
   for await (const batch of store.listPages(tx, 'published')) yield* filesOf(batch.map(pageSheet))

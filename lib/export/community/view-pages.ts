@@ -135,7 +135,7 @@ export function staticLegalPages(texts: SiteTexts): StaticPage[] {
 }
 
 /** All events by year. */
-export function eventListSheets(events: readonly EventItem[]): StaticPage[] {
+export function staticEventLists(events: readonly EventItem[]): StaticPage[] {
   return inParts('events', 'Events', events, (some) =>
     [...Map.groupBy(some, ({ date }) => date.slice(0, 4))].map(([heading, ofYear]) => ({
       heading,
