@@ -17,12 +17,12 @@ import { markdownOf } from './view-markdown.ts'
 import {
   type EventItem,
   eventPath,
-  eventSheet,
   librarySheets,
   pagePath,
   pageSheet,
   type StaticPage,
   staticEventLists,
+  staticEventPage,
   staticHomePage,
   staticLegalPages,
 } from './view-pages.ts'
@@ -51,7 +51,7 @@ export async function* publicFiles(tx: Tx): AsyncGenerator<ExportFile> {
 
   yield* filesOf([staticHomePage(site, texts, events), ...frame.smallPrint, ...staticEventLists(events), ...library])
   for await (const batch of store.listEvents(tx, 'published', attendanceCount))
-    yield* filesOf(batch.map((event) => eventSheet(event, site.hourCycle)))
+    yield* filesOf(batch.map((event) => staticEventPage(event, site.hourCycle)))
   for await (const batch of store.listPages(tx, 'published')) yield* filesOf(batch.map(pageSheet))
   yield { path: 'calendar.ics', content: calendarOf(site.name, events) }
   yield { path: 'style.css', content: styleOf(site.accent) }

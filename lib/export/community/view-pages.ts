@@ -145,7 +145,7 @@ export function staticEventLists(events: readonly EventItem[]): StaticPage[] {
 }
 
 /** An event with its notes. */
-export function eventSheet(event: EventRow, hourCycle: HourCycle): StaticPage {
+export function staticEventPage(event: EventRow, hourCycle: HourCycle): StaticPage {
   const { title, date, timeZone, startTime, came, coverId, notes } = event
   const times = {
     startsAt: new Date(event.startsAt),
