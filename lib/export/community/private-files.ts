@@ -9,7 +9,7 @@ import * as store from './store-private.ts'
 import { listEvents, listPages } from './store-public.ts'
 import { type ExportFile, inPieces, logoFile } from './view.ts'
 import { markdownOf } from './view-markdown.ts'
-import { fileNameOf, pageSheet, type StaticPage, staticEventPage } from './view-pages.ts'
+import { fileNameOf, type StaticPage, staticEventPage, staticLibraryPage } from './view-pages.ts'
 import { peopleCsv, rsvpsCsv, subscriptionsCsv } from './view-spreadsheets.ts'
 
 const pretty = (value: unknown) => `${JSON.stringify(value, null, 2)}\n`
@@ -27,7 +27,7 @@ export async function* privateFiles(tx: Tx): AsyncGenerator<ExportFile> {
   for await (const batch of listEvents(tx, 'drafts', attendanceCount))
     yield* batch.map((event) => draft(`event-${fileNameOf(event)}`, staticEventPage(event, site?.hourCycle ?? 'h12')))
   for await (const batch of listPages(tx, 'drafts'))
-    yield* batch.map((page) => draft(`page-${fileNameOf(page)}`, pageSheet(page)))
+    yield* batch.map((page) => draft(`page-${fileNameOf(page)}`, staticLibraryPage(page)))
   // The manifest comes last, so that an incomplete export can't be imported.
   yield { path: manifestFile, content: pretty(manifest) }
 }

@@ -19,12 +19,12 @@ import {
   eventPath,
   librarySheets,
   pagePath,
-  pageSheet,
   type StaticPage,
   staticEventLists,
   staticEventPage,
   staticHomePage,
   staticLegalPages,
+  staticLibraryPage,
 } from './view-pages.ts'
 import { styleOf } from './view-style.ts'
 
@@ -52,7 +52,7 @@ export async function* publicFiles(tx: Tx): AsyncGenerator<ExportFile> {
   yield* filesOf([staticHomePage(site, texts, events), ...frame.smallPrint, ...staticEventLists(events), ...library])
   for await (const batch of store.listEvents(tx, 'published', attendanceCount))
     yield* filesOf(batch.map((event) => staticEventPage(event, site.hourCycle)))
-  for await (const batch of store.listPages(tx, 'published')) yield* filesOf(batch.map(pageSheet))
+  for await (const batch of store.listPages(tx, 'published')) yield* filesOf(batch.map(staticLibraryPage))
   yield { path: 'calendar.ics', content: calendarOf(site.name, events) }
   yield { path: 'style.css', content: styleOf(site.accent) }
   if (logo) yield { path: logoFile(logo.type), content: logo.bytes }

@@ -178,7 +178,7 @@ export function staticEventPage(event: EventRow, hourCycle: HourCycle): StaticPa
 }
 
 /** A page of the library. */
-export function pageSheet({ title, description, author, day, tags, ...page }: PageRow): StaticPage {
+export function staticLibraryPage({ title, description, author, day, tags, ...page }: PageRow): StaticPage {
   return {
     path: pagePath(page),
     title,
