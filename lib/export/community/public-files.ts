@@ -17,13 +17,13 @@ import { markdownOf } from './view-markdown.ts'
 import {
   type EventItem,
   eventPath,
-  librarySheets,
   pagePath,
   type StaticPage,
   staticEventLists,
   staticEventPage,
   staticHomePage,
   staticLegalPages,
+  staticLibraryLists,
   staticLibraryPage,
 } from './view-pages.ts'
 import { styleOf } from './view-style.ts'
@@ -34,7 +34,11 @@ export async function* publicFiles(tx: Tx): AsyncGenerator<ExportFile> {
   const texts = await readTexts(tx)
   const logo = await readLogo(tx)
   const events = await store.listEventItems(tx)
-  const library = librarySheets(await store.listPageItems(tx), await store.listResources(tx), await store.listTags(tx))
+  const library = staticLibraryLists(
+    await store.listPageItems(tx),
+    await store.listResources(tx),
+    await store.listTags(tx),
+  )
   const frame: PageLayout = { name: site.name, logo: logo && logoFile(logo.type), smallPrint: staticLegalPages(texts) }
   const known = knownFiles(library, frame)
   const pictures = new Set<string>()

@@ -211,7 +211,7 @@ function tagItem({ name, definition, source, stage }: TagRow): Item {
 }
 
 /** The library: an overview, and the lists of pages, of each kind of resource, and of tags. */
-export function librarySheets(
+export function staticLibraryLists(
   pages: readonly PageItem[],
   resources: readonly ResourceRow[],
   tags: readonly TagRow[],
