@@ -3,7 +3,7 @@ import { toHtml } from 'hast-util-to-html'
 import { h } from 'hastscript'
 import { pictureIdOf } from '#lib/markdown/links'
 import { pictureFile } from './schema.ts'
-import { filledSections, type Item, type Picture, type Section, type StaticPage, upFrom } from './view-pages.ts'
+import { type Item, nonEmptySections, type Picture, type Section, type StaticPage, upFrom } from './view-pages.ts'
 
 // Pages are built as trees and then written out, so that user text never becomes HTML (rule 11).
 
@@ -60,7 +60,7 @@ export function htmlOf(sheet: StaticPage, frame: PageLayout, files: Context['fil
               known.flatMap(([name, value]) => [h('dt', name), h('dd', value)]),
             )
           : null,
-        filledSections(sheet).map((section) =>
+        nonEmptySections(sheet).map((section) =>
           h('section', [section.heading ? h('h2', section.heading) : null, ...contentOf(section, { up, files })]),
         ),
       ].flat(),

@@ -3,7 +3,7 @@ import { withoutHiddenComments } from '#lib/markdown/comments'
 import { escapeMarkdown } from '#lib/markdown/escape'
 import { pictureMarkdown } from '#lib/markdown/links'
 import { pictureFile } from './schema.ts'
-import { filledSections, type Item, type Picture, type Section, type StaticPage, upFrom } from './view-pages.ts'
+import { type Item, nonEmptySections, type Picture, type Section, type StaticPage, upFrom } from './view-pages.ts'
 
 const label = (text: string) => text.replace(/\s+/g, ' ').replace(/[\\[\]*_`<&~]/g, '\\$&')
 
@@ -17,7 +17,7 @@ export function markdownOf(sheet: StaticPage): string {
     escapeMarkdown(lead),
     cover ? pictureLine(cover, up) : '',
     facts.flatMap(([name, value]) => (value ? `- **${name}:** ${escapeMarkdown(value)}` : [])).join('\n'),
-    ...filledSections(sheet).flatMap((section) => [
+    ...nonEmptySections(sheet).flatMap((section) => [
       section.heading ? `## ${section.heading}` : '',
       bodyOf(section, up),
     ]),

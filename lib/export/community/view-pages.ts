@@ -233,7 +233,7 @@ export function staticLibraryLists(
 }
 
 /** The sections that have something to show. */
-export function filledSections({ sections }: StaticPage): Section[] {
+export function nonEmptySections({ sections }: StaticPage): Section[] {
   return sections.filter((section) => {
     if ('text' in section) return section.text.markdown.trim() !== ''
     return ('items' in section ? section.items : section.pictures).length > 0
