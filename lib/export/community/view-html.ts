@@ -3,7 +3,7 @@ import { toHtml } from 'hast-util-to-html'
 import { h } from 'hastscript'
 import { pictureIdOf } from '#lib/markdown/links'
 import { pictureFile } from './schema.ts'
-import { type Item, nonEmptySections, type Picture, type Section, type StaticPage, upFrom } from './view-pages.ts'
+import { type Item, nonEmptySections, type Picture, pathToRoot, type Section, type StaticPage } from './view-pages.ts'
 
 // Pages are built as trees and then written out, so that user text never becomes HTML (rule 11).
 
@@ -33,7 +33,7 @@ export function picturesOf(node: Root | RootContent): Picture[] {
 /** Renders a page as static HTML that needs no server and no script. */
 export function htmlOf(sheet: StaticPage, frame: PageLayout, files: Context['files']): string {
   const { title, lead, facts = [], cover } = sheet
-  const up = upFrom(sheet)
+  const up = pathToRoot(sheet)
   const link = (file: string, ...words: (string | Element | null)[]) => h('a', { href: up + file }, words)
   const known = facts.filter(([, value]) => value)
   const head = h('head', [

@@ -3,14 +3,14 @@ import { withoutHiddenComments } from '#lib/markdown/comments'
 import { escapeMarkdown } from '#lib/markdown/escape'
 import { pictureMarkdown } from '#lib/markdown/links'
 import { pictureFile } from './schema.ts'
-import { type Item, nonEmptySections, type Picture, type Section, type StaticPage, upFrom } from './view-pages.ts'
+import { type Item, nonEmptySections, type Picture, pathToRoot, type Section, type StaticPage } from './view-pages.ts'
 
 const label = (text: string) => text.replace(/\s+/g, ' ').replace(/[\\[\]*_`<&~]/g, '\\$&')
 
 /** Renders a page as Markdown with front matter. Texts stay as typed, but pictures point at the exported files. */
 export function markdownOf(sheet: StaticPage): string {
   const { title, lead = '', facts = [], data, cover } = sheet
-  const up = upFrom(sheet)
+  const up = pathToRoot(sheet)
   const blocks = [
     `---\n${stringify({ title, ...data }, { lineWidth: 0 })}---`,
     `# ${escapeMarkdown(title)}`,

@@ -241,6 +241,6 @@ export function nonEmptySections({ sections }: StaticPage): Section[] {
 }
 
 /** The relative path from a page's file to the top folder, such as `../`. */
-export function upFrom({ path }: StaticPage): string {
+export function pathToRoot({ path }: StaticPage): string {
   return '../'.repeat(path.split('/').length - 1)
 }
