@@ -7,7 +7,7 @@ import { type ListName, listNames, manifest, manifestFile, pictureFile } from '.
 import { readPicture } from './store.ts'
 import * as store from './store-private.ts'
 import { listEvents, listPages } from './store-public.ts'
-import { type ExportFile, inPieces, logoFile } from './view.ts'
+import { type ExportFile, logoFile, streamBatches } from './view.ts'
 import { markdownOf } from './view-markdown.ts'
 import { fileNameOf, type StaticPage, staticEventPage, staticLibraryPage } from './view-pages.ts'
 import { peopleCsv, rsvpsCsv, subscriptionsCsv } from './view-spreadsheets.ts'
@@ -21,9 +21,9 @@ export async function* privateFiles(tx: Tx): AsyncGenerator<ExportFile> {
   yield { path: 'site.json', content: pretty(site && { ...site, logo: logo && logoFile(logo.type) }) }
   if (logo) yield { path: logoFile(logo.type), content: logo.bytes }
   yield* lists(tx)
-  yield { path: 'people.csv', content: inPieces(store.listPeople(tx), peopleCsv) }
-  yield { path: 'subscribers.csv', content: inPieces(store.listRecords(tx, 'subscribers'), subscriptionsCsv) }
-  yield { path: 'rsvps.csv', content: inPieces(store.listRsvps(tx), rsvpsCsv) }
+  yield { path: 'people.csv', content: streamBatches(store.listPeople(tx), peopleCsv) }
+  yield { path: 'subscribers.csv', content: streamBatches(store.listRecords(tx, 'subscribers'), subscriptionsCsv) }
+  yield { path: 'rsvps.csv', content: streamBatches(store.listRsvps(tx), rsvpsCsv) }
   for await (const batch of listEvents(tx, 'drafts', attendanceCount))
     yield* batch.map((event) => draft(`event-${fileNameOf(event)}`, staticEventPage(event, site?.hourCycle ?? 'h12')))
   for await (const batch of listPages(tx, 'drafts'))

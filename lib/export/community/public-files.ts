@@ -11,7 +11,7 @@ import { defaultSite } from '#lib/site/view'
 import { pictureFile } from './schema.ts'
 import { readPicture } from './store.ts'
 import * as store from './store-public.ts'
-import { type ExportFile, inPieces, logoFile } from './view.ts'
+import { type ExportFile, logoFile, streamBatches } from './view.ts'
 import { htmlOf, internalPathOf, type PageLayout, picturesOf } from './view-html.ts'
 import { markdownOf } from './view-markdown.ts'
 import {
@@ -131,7 +131,7 @@ function calendarOf(name: string, events: readonly EventItem[]): AsyncGenerator<
   async function* batches() {
     for (let at = 0; at < events.length; at += 100) yield nextTurn(events.slice(at, at + 100))
   }
-  return inPieces(batches(), (some) => toFeed(name, some.map(entryOf), null), 'END:VCALENDAR\r\n')
+  return streamBatches(batches(), (some) => toFeed(name, some.map(entryOf), null), 'END:VCALENDAR\r\n')
 }
 
 function entryOf(event: EventItem): FeedEvent {

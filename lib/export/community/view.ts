@@ -25,7 +25,7 @@ export function logoFile(type: string): string {
 /**
  * Streams batches as one file. `write` renders a complete file, so its header and its footer `end` are kept only once.
  */
-export async function* inPieces<Row>(
+export async function* streamBatches<Row>(
   batches: AsyncIterable<Row[]> | Iterable<Row[]>,
   write: (rows: Row[]) => string,
   end = '',
