@@ -12,7 +12,7 @@ import { privateFiles } from './private-files.ts'
 import { publicFiles } from './public-files.ts'
 import { inSnapshot } from './store.ts'
 import { readme, type SaveFile } from './view.ts'
-import { zipOf } from './zip.ts'
+import { streamZip } from './zip.ts'
 
 const record = (actor: Actor | null) =>
   transaction((tx) => recordAct(tx, actor, { act: 'community-exported', subject: 'site' }))
@@ -24,7 +24,7 @@ export async function exportAsZip(actor: Actor): Promise<Result<{ name: string; 
   const community = slugFrom((await getSite(actor)).name, 40) || 'community'
   await record(actor)
   const name = `${community}-${new Date().toISOString().slice(0, 10)}.zip`
-  return ok({ name, body: NodeStream.from(zipOf(writeExportFiles)) as ReadableStream })
+  return ok({ name, body: NodeStream.from(streamZip(writeExportFiles)) as ReadableStream })
 }
 
 /** Writes the whole community into a new or empty folder, for the command line. Returns the number of files. */

@@ -8,7 +8,7 @@ import type { SaveFile } from './view.ts'
  * Streams a ZIP file at the pace of its reader. `write` starts with the first read and stops if the reader disconnects.
  * If `write` fails, the stream fails before the end of the archive, so that it never looks complete.
  */
-export async function* zipOf(write: (save: SaveFile) => Promise<void>): AsyncGenerator<Buffer> {
+export async function* streamZip(write: (save: SaveFile) => Promise<void>): AsyncGenerator<Buffer> {
   const zip = new ZipFile()
   const output = zip.outputStream as PassThrough
   const left = new AbortController()

@@ -7,7 +7,7 @@ import { unzipSync } from 'fflate'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { saveFolder } from '#lib/export/community/folder'
 import type { SaveFile } from '#lib/export/community/view'
-import { zipOf } from '#lib/export/community/zip'
+import { streamZip } from '#lib/export/community/zip'
 import { allowLog } from '#tests/support/strict-log'
 
 function aFolder(): string {
@@ -76,7 +76,7 @@ describe('a folder', () => {
 
 describe('a ZIP file', () => {
   it('has the files', async () => {
-    const files = unzipSync(Buffer.concat(await Array.fromAsync(zipOf(threeFiles()))))
+    const files = unzipSync(Buffer.concat(await Array.fromAsync(streamZip(threeFiles()))))
     expect(Object.entries(files).map(([path, bytes]) => [path, Buffer.from(bytes).toString()])).toEqual([
       ['public/events/tea.html', 'Tea ☕'],
       ['public/cup.webp', '\x01\x02'],
@@ -89,7 +89,7 @@ describe('a ZIP file', () => {
     const endless = vi.fn(async (save: SaveFile) => {
       for (;;) await save({ path: `${made++}.webp`, content: randomBytes(500_000) })
     })
-    const reader = ReadableStream.from(zipOf(endless)).getReader()
+    const reader = ReadableStream.from(streamZip(endless)).getReader()
     expect(endless).not.toHaveBeenCalled()
     await reader.read()
     await reader.cancel()
@@ -99,7 +99,7 @@ describe('a ZIP file', () => {
 
   it('fails if a file does', async () => {
     allowLog('an export failed')
-    await expect(Array.fromAsync(zipOf(threeFiles(new Error('The database is gone'))))).rejects.toThrow(
+    await expect(Array.fromAsync(streamZip(threeFiles(new Error('The database is gone'))))).rejects.toThrow(
       'database is gone',
     )
   })
