@@ -1,7 +1,7 @@
 import { stringify } from 'csv-stringify/sync'
 
 /** An instant in a format that every spreadsheet recognizes: "2026-12-10 18:00:00". */
-export const inCell = (at: Date): string => at.toISOString().slice(0, 19).replace('T', ' ')
+export const spreadsheetTime = (at: Date): string => at.toISOString().slice(0, 19).replace('T', ' ')
 
 /**
  * A CSV file for spreadsheets: with a byte order mark, so that Excel reads it as UTF-8, and with an apostrophe before text

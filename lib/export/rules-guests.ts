@@ -1,7 +1,7 @@
 import type { RsvpState } from '#lib/events/guests/rules'
 import type { DeskGuest } from '#lib/events/guests/view'
 import { type Answer, answerTo, hasWording, type Question } from '#lib/events/rules-questions'
-import { inCell } from './rules-csv.ts'
+import { spreadsheetTime } from './rules-csv.ts'
 
 /** The spreadsheet label of each RSVP state. */
 export const stateWords: Record<RsvpState, string> = {
@@ -77,8 +77,8 @@ export function guestRows(list: GuestList): Record<string, unknown>[] {
     joins: mode ?? '',
     brings: plusOnes,
     answers: answers.map(({ question, answer }) => `${question} ${answer}`).join('\n'),
-    'checked in at (UTC)': cameAt && inCell(cameAt),
-    'RSVP’d at (UTC)': inCell(askedAt),
+    'checked in at (UTC)': cameAt && spreadsheetTime(cameAt),
+    'RSVP’d at (UTC)': spreadsheetTime(askedAt),
     ...cellsOf(answers),
   }))
   const others = walkIns.map(({ name, cameAt }) => ({
@@ -86,7 +86,7 @@ export function guestRows(list: GuestList): Record<string, unknown>[] {
     status: noRsvp,
     state: stateWords.going,
     ...cellsOf([]),
-    'checked in at (UTC)': inCell(cameAt),
+    'checked in at (UTC)': spreadsheetTime(cameAt),
   }))
   return [...listed, ...others]
 }

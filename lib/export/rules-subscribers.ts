@@ -1,5 +1,5 @@
 import { type Subscriber, sourceLabel } from '#lib/people/subscriptions/view'
-import { inCell, toSpreadsheet } from './rules-csv.ts'
+import { spreadsheetTime, toSpreadsheet } from './rules-csv.ts'
 
 const columns = [
   ...['email', 'state', 'asked at (UTC)', 'through'],
@@ -14,11 +14,11 @@ export function subscribersCsv(subscribers: readonly Subscriber[]): string {
   const rows = subscribers.map((one) => ({
     email: one.email,
     state: stateOf(one),
-    'asked at (UTC)': inCell(one.askedAt),
+    'asked at (UTC)': spreadsheetTime(one.askedAt),
     through: sourceLabel(one.source),
-    'confirmed at (UTC)': inCell(one.confirmedAt),
+    'confirmed at (UTC)': spreadsheetTime(one.confirmedAt),
     'confirmed from': one.confirmedFrom,
-    'ended at (UTC)': one.endedAt && inCell(one.endedAt),
+    'ended at (UTC)': one.endedAt && spreadsheetTime(one.endedAt),
     name: one.name,
     'imported from': one.importedFrom,
   }))

@@ -1,5 +1,5 @@
 import { guestState } from '#lib/events/guests/rules'
-import { inCell, toSpreadsheet } from '#lib/export/rules-csv'
+import { spreadsheetTime, toSpreadsheet } from '#lib/export/rules-csv'
 import { stateWords } from '#lib/export/rules-guests'
 import { subscribersCsv } from '#lib/export/rules-subscribers'
 import type { Subscriber } from '#lib/people/subscriptions/view'
@@ -21,7 +21,7 @@ export type RsvpRow = Pick<RecordOf<'events'>, 'title' | 'date' | 'slug'> &
   }
 
 const dateOf = (instant: string | null) => (instant === null ? null : new Date(instant))
-const cellOf = (instant: string | null) => instant && inCell(new Date(instant))
+const cellOf = (instant: string | null) => instant && spreadsheetTime(new Date(instant))
 
 function stateOf({ removedAt, unsubscribed, bounced }: PersonRow): string {
   if (removedAt) return 'blocked'
