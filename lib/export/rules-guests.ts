@@ -4,7 +4,7 @@ import { type Answer, answerTo, hasWording, type Question } from '#lib/events/ru
 import { spreadsheetTime } from './rules-csv.ts'
 
 /** The spreadsheet label of each RSVP state. */
-export const stateWords: Record<RsvpState, string> = {
+export const rsvpStateLabels: Record<RsvpState, string> = {
   going: 'going',
   offered: 'offered',
   waitlisted: 'waitlist',
@@ -72,8 +72,8 @@ export function guestRows(list: GuestList): Record<string, unknown>[] {
     name,
     email,
     // Programs rely on this column's small set of values, so the finer ones go into `state`.
-    status: stateWords[state === 'to-approve' ? state : status],
-    state: stateWords[state],
+    status: rsvpStateLabels[state === 'to-approve' ? state : status],
+    state: rsvpStateLabels[state],
     joins: mode ?? '',
     brings: plusOnes,
     answers: answers.map(({ question, answer }) => `${question} ${answer}`).join('\n'),
@@ -84,7 +84,7 @@ export function guestRows(list: GuestList): Record<string, unknown>[] {
   const others = walkIns.map(({ name, cameAt }) => ({
     name,
     status: noRsvp,
-    state: stateWords.going,
+    state: rsvpStateLabels.going,
     ...cellsOf([]),
     'checked in at (UTC)': spreadsheetTime(cameAt),
   }))

@@ -1,6 +1,6 @@
 import { guestState } from '#lib/events/guests/rules'
 import { spreadsheetTime, toSpreadsheet } from '#lib/export/rules-csv'
-import { stateWords } from '#lib/export/rules-guests'
+import { rsvpStateLabels } from '#lib/export/rules-guests'
 import { subscribersCsv } from '#lib/export/rules-subscribers'
 import type { Subscriber } from '#lib/people/subscriptions/view'
 import type { RecordOf } from './schema.ts'
@@ -64,7 +64,7 @@ export function rsvpsCsv(rsvps: readonly RsvpRow[]): string {
     ...rsvp,
     event: rsvp.title,
     state:
-      stateWords[
+      rsvpStateLabels[
         guestState({ ...rsvp, offeredUntil: dateOf(rsvp.offeredUntil) }, { removedAt: dateOf(rsvp.removedAt) })
       ],
     joins: rsvp.mode,
