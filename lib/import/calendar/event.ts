@@ -29,7 +29,7 @@ function descriptionOf(event: ical.Component, line: number, reading: Reading): s
 }
 
 /** Returns a function that builds the entry's event for a given start time. */
-export function eventsOf(
+export function eventBuilder(
   { event, line, start: first }: Entry,
   zones: Zones,
   reading: Reading,

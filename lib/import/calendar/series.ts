@@ -5,7 +5,7 @@ import { dateInWords } from '#lib/import/dates'
 import type { Item, PlannedEvent, PlannedSeries, Reading } from '#lib/import/model'
 import { giveWay } from '#lib/import/pace'
 import { seriesAhead } from '#lib/import/view'
-import { type Entry, eventsOf, textIn } from './event.ts'
+import { type Entry, eventBuilder, textIn } from './event.ts'
 import { type Moment, momentsOf, type Zones } from './moments.ts'
 import { expand, patternWith } from './recurrence.ts'
 
@@ -54,7 +54,7 @@ export async function readRepeating(
   const changed = new Map(
     changes.map((change) => [idOf(momentsOf(change.event, 'recurrence-id')[0] ?? change.start), change]),
   )
-  const eventAt = eventsOf(main, zones, reading)
+  const eventAt = eventBuilder(main, zones, reading)
   const slots: Slot[] = []
   for (const moment of starts) {
     await giveWay()
@@ -65,11 +65,11 @@ export async function readRepeating(
     const isOff = excluded.has(id) || excluded.has(moment.date)
     slots.push({
       planned,
-      actual: change ? eventsOf(change, zones, reading)(change.start, planned.key) : isOff ? null : planned,
+      actual: change ? eventBuilder(change, zones, reading)(change.start, planned.key) : isOff ? null : planned,
     })
   }
   const strays = [...changed.values()].map((change) =>
-    eventsOf(change, zones, reading)(change.start, `${key}:${change.start.date}`),
+    eventBuilder(change, zones, reading)(change.start, `${key}:${change.start.date}`),
   )
 
   const upcoming = slots.filter(({ planned }) => planned.date > today)

@@ -1,5 +1,5 @@
 import ical from 'ical.js'
-import { type Entry, eventsOf, isPrivateEntry, textIn } from '#lib/import/calendar/event'
+import { type Entry, eventBuilder, isPrivateEntry, textIn } from '#lib/import/calendar/event'
 import { momentsOf, Zones } from '#lib/import/calendar/moments'
 import { readRepeating } from '#lib/import/calendar/series'
 import type { Item, Reading } from '#lib/import/model'
@@ -48,12 +48,14 @@ async function readSameId(all: Entry[], key: string, zones: Zones, reading: Read
     (a, b) => Number(textIn(b.event, 'sequence')) - Number(textIn(a.event, 'sequence')),
   )
   if (!main)
-    return changes.map((change) => eventsOf(change, zones, reading)(change.start, `${key}:${change.start.date}`))
+    return changes.map((change) => eventBuilder(change, zones, reading)(change.start, `${key}:${change.start.date}`))
   if (isPrivateEntry(main.event)) for (const { event } of changes) event.updatePropertyWithValue('class', 'PRIVATE')
   for (const { line } of older)
     reading.warn(line, `This event has the same UID as the one in line ${main.line}, so we left it out.`)
   const repeats = changes.length > 0 || main.event.hasProperty('rrule') || main.event.hasProperty('rdate')
-  return repeats ? readRepeating(main, changes, key, zones, reading) : [eventsOf(main, zones, reading)(main.start, key)]
+  return repeats
+    ? readRepeating(main, changes, key, zones, reading)
+    : [eventBuilder(main, zones, reading)(main.start, key)]
 }
 
 /**
