@@ -12,19 +12,19 @@ export type Entry = { event: ical.Component; line: number; start: Moment }
 const dayMs = 86_400_000
 
 /** A property as text; empty if it's missing. */
-export function textIn(event: ical.Component, name: string): string {
+export function propertyText(event: ical.Component, name: string): string {
   return String(event.getFirstProperty(name)?.jCal.slice(3) ?? '').trim()
 }
 
 /** Whether an entry's CLASS is set to anything but PUBLIC. RFC 5545 says to treat an unknown class as private. */
-export const isPrivateEntry = (event: ical.Component): boolean => !/^(?:public)?$/i.test(textIn(event, 'class'))
+export const isPrivateEntry = (event: ical.Component): boolean => !/^(?:public)?$/i.test(propertyText(event, 'class'))
 
 /**
  * An entry's description as Markdown. Google writes HTML, Meetup Markdown, and others plain text, whose indents and
  * separator lines are dropped.
  */
 function descriptionOf(event: ical.Component, line: number, reading: Reading): string {
-  const text = textIn(event, 'description').slice(0, 20_000)
+  const text = propertyText(event, 'description').slice(0, 20_000)
   return tidyField(text.replace(/^[ \t]+(?![ \t]|[-*] )|^[-_:~=]{3,}$/gm, ''), line, reading)
 }
 
@@ -34,10 +34,10 @@ export function eventBuilder(
   zones: Zones,
   reading: Reading,
 ): (start: Moment, key: string) => PlannedEvent {
-  const title = textIn(event, 'summary') || 'Event without a title'
-  const location = textIn(event, 'location').slice(0, 2000)
+  const title = propertyText(event, 'summary') || 'Event without a title'
+  const location = propertyText(event, 'location').slice(0, 2000)
   const conference = ['conference', 'x-google-conference', 'x-microsoft-skypeteamsmeetingurl']
-    .map((name) => textIn(event, name))
+    .map((name) => propertyText(event, name))
     .find(isWebUrl)
   const description = descriptionOf(event, line, reading)
   const where = whereOf(title, location, description, conference)
@@ -47,12 +47,13 @@ export function eventBuilder(
     where.mode = 'in-person'
     where.place = /event page/i.test(address ?? '') ? undefined : address?.replaceAll('\n', ', ')
   }
-  const page = [textIn(event, 'url'), findAddresses(location).find(({ typed }) => typed.startsWith('http'))?.url].find(
-    (url) => url?.startsWith('http') && url !== where.joinUrl && !where.joinDetails?.includes(url),
-  )
+  const page = [
+    propertyText(event, 'url'),
+    findAddresses(location).find(({ typed }) => typed.startsWith('http'))?.url,
+  ].find((url) => url?.startsWith('http') && url !== where.joinUrl && !where.joinDetails?.includes(url))
   const isPrivate = isPrivateEntry(event)
   if (isPrivate) reading.warn(line, `“${title}” is private in this calendar, so it becomes a draft.`)
-  const status = isPrivate ? 'draft' : /cancel/i.test(textIn(event, 'status')) ? 'cancelled' : undefined
+  const status = isPrivate ? 'draft' : /cancel/i.test(propertyText(event, 'status')) ? 'cancelled' : undefined
 
   const [end] = momentsOf(event, 'dtend')
   const duration = event.getFirstPropertyValue('duration') as ical.Duration | null

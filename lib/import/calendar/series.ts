@@ -5,7 +5,7 @@ import { dateInWords } from '#lib/import/dates'
 import type { Item, PlannedEvent, PlannedSeries, Reading } from '#lib/import/model'
 import { giveWay } from '#lib/import/pace'
 import { seriesAhead } from '#lib/import/view'
-import { type Entry, eventBuilder, textIn } from './event.ts'
+import { type Entry, eventBuilder, propertyText } from './event.ts'
 import { type Moment, momentsOf, type Zones } from './moments.ts'
 import { expand, patternWith } from './recurrence.ts'
 
@@ -25,7 +25,7 @@ export async function readRepeating(
   reading: Reading,
 ): Promise<Item[]> {
   const { event, line, start } = main
-  const title = textIn(event, 'summary')
+  const title = propertyText(event, 'summary')
   const today = dayOf(reading.now, zones.shownIn(start))
   const rule = event.getFirstPropertyValue('rrule') as ical.Recur | null
   const until = rule?.until?.toString()

@@ -1,5 +1,5 @@
 import ical from 'ical.js'
-import { type Entry, eventBuilder, isPrivateEntry, textIn } from '#lib/import/calendar/event'
+import { type Entry, eventBuilder, isPrivateEntry, propertyText } from '#lib/import/calendar/event'
 import { momentsOf, Zones } from '#lib/import/calendar/moments'
 import { readRepeating } from '#lib/import/calendar/series'
 import type { Item, Reading } from '#lib/import/model'
@@ -15,7 +15,7 @@ export async function readCalendar(text: string, reading: Reading): Promise<Item
     const component = parse(source, line, reading)
     if (!component) continue
     const [start] = momentsOf(component, 'dtstart')
-    const title = textIn(component, 'summary')
+    const title = propertyText(component, 'summary')
     if (name === 'VTIMEZONE') zones.define(component)
     else if (name !== 'VEVENT') reading.warn(line, `“${title}” is a task or a journal entry, so we left it out.`)
     else if (start) entries.push({ event: component, line, start })
@@ -24,7 +24,7 @@ export async function readCalendar(text: string, reading: Reading): Promise<Item
   }
   const items: Item[] = []
   const idOf = ({ event, start }: Entry) =>
-    textIn(event, 'uid') || `${start.date}:${start.time}:${textIn(event, 'summary')}`
+    propertyText(event, 'uid') || `${start.date}:${start.time}:${propertyText(event, 'summary')}`
   for (const [id, all] of Map.groupBy(entries, idOf)) {
     await giveWay()
     // Stop early: an import with this many events is refused anyway.
@@ -45,7 +45,7 @@ async function readSameId(all: Entry[], key: string, zones: Zones, reading: Read
     event.hasProperty('recurrence-id') ? 'changes' : 'versions',
   )
   const [main, ...older] = versions.toSorted(
-    (a, b) => Number(textIn(b.event, 'sequence')) - Number(textIn(a.event, 'sequence')),
+    (a, b) => Number(propertyText(b.event, 'sequence')) - Number(propertyText(a.event, 'sequence')),
   )
   if (!main)
     return changes.map((change) => eventBuilder(change, zones, reading)(change.start, `${key}:${change.start.date}`))
