@@ -7,7 +7,7 @@ import { findAddresses, isWebUrl } from '#lib/markdown/addresses'
 import { type Moment, momentsOf, wallTimeOf, type Zones } from './moments.ts'
 
 /** A VEVENT, with the line on which it begins. */
-export type Entry = { event: ical.Component; line: number; start: Moment }
+export type CalendarEntry = { event: ical.Component; line: number; start: Moment }
 
 const dayMs = 86_400_000
 
@@ -30,7 +30,7 @@ function descriptionOf(event: ical.Component, line: number, reading: Reading): s
 
 /** Returns a function that builds the entry's event for a given start time. */
 export function eventBuilder(
-  { event, line, start: first }: Entry,
+  { event, line, start: first }: CalendarEntry,
   zones: Zones,
   reading: Reading,
 ): (start: Moment, key: string) => PlannedEvent {

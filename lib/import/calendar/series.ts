@@ -5,7 +5,7 @@ import { dateInWords } from '#lib/import/dates'
 import type { Item, PlannedEvent, PlannedSeries, Reading } from '#lib/import/model'
 import { giveWay } from '#lib/import/pace'
 import { seriesAhead } from '#lib/import/view'
-import { type Entry, eventBuilder, propertyText } from './event.ts'
+import { type CalendarEntry, eventBuilder, propertyText } from './event.ts'
 import { type Moment, momentsOf, type Zones } from './moments.ts'
 import { expand, patternWith } from './recurrence.ts'
 
@@ -18,8 +18,8 @@ type Slot = { planned: PlannedEvent; actual: PlannedEvent | null }
  * @param changes - the entries that replace single dates
  */
 export async function readRepeating(
-  main: Entry,
-  changes: Entry[],
+  main: CalendarEntry,
+  changes: CalendarEntry[],
   key: string,
   zones: Zones,
   reading: Reading,

@@ -1,5 +1,5 @@
 import ical from 'ical.js'
-import { type Entry, eventBuilder, isPrivateEntry, propertyText } from '#lib/import/calendar/event'
+import { type CalendarEntry, eventBuilder, isPrivateEntry, propertyText } from '#lib/import/calendar/event'
 import { momentsOf, Zones } from '#lib/import/calendar/moments'
 import { readRepeating } from '#lib/import/calendar/series'
 import type { Item, Reading } from '#lib/import/model'
@@ -9,7 +9,7 @@ import { limits } from '#lib/import/view'
 /** The events and series of an iCalendar file (RFC 5545). Guests and alarms are not imported. */
 export async function readCalendar(text: string, reading: Reading): Promise<Item[]> {
   const zones = new Zones(reading, /^X-WR-TIMEZONE[^:]*:(.+)/im.exec(text)?.[1]?.trim() ?? '')
-  const entries: Entry[] = []
+  const entries: CalendarEntry[] = []
   for (const { name, source, line } of componentsOf(text, reading)) {
     await giveWay()
     const component = parse(source, line, reading)
@@ -23,7 +23,7 @@ export async function readCalendar(text: string, reading: Reading): Promise<Item
     if (entries.length > limits.items.event) break
   }
   const items: Item[] = []
-  const idOf = ({ event, start }: Entry) =>
+  const idOf = ({ event, start }: CalendarEntry) =>
     propertyText(event, 'uid') || `${start.date}:${start.time}:${propertyText(event, 'summary')}`
   for (const [id, all] of Map.groupBy(entries, idOf)) {
     await giveWay()
@@ -40,7 +40,7 @@ export async function readCalendar(text: string, reading: Reading): Promise<Item
 }
 
 /** Reads the entries that share a UID: versions of one event, or changes to single dates of it. */
-async function readSameId(all: Entry[], key: string, zones: Zones, reading: Reading): Promise<Item[]> {
+async function readSameId(all: CalendarEntry[], key: string, zones: Zones, reading: Reading): Promise<Item[]> {
   const { changes = [], versions = [] } = Object.groupBy(all, ({ event }) =>
     event.hasProperty('recurrence-id') ? 'changes' : 'versions',
   )
