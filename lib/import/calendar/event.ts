@@ -4,10 +4,10 @@ import { whereOf } from '#lib/import/formats/gathering'
 import { tidyField } from '#lib/import/markdown/tidy'
 import type { PlannedEvent, Reading } from '#lib/import/model'
 import { findAddresses, isWebUrl } from '#lib/markdown/addresses'
-import { type Moment, momentsOf, wallTimeOf, type Zones } from './moments.ts'
+import { type CalendarTime, momentsOf, wallTimeOf, type Zones } from './moments.ts'
 
 /** A VEVENT, with the line on which it begins. */
-export type CalendarEntry = { event: ical.Component; line: number; start: Moment }
+export type CalendarEntry = { event: ical.Component; line: number; start: CalendarTime }
 
 const dayMs = 86_400_000
 
@@ -33,7 +33,7 @@ export function eventBuilder(
   { event, line, start: first }: CalendarEntry,
   zones: Zones,
   reading: Reading,
-): (start: Moment, key: string) => PlannedEvent {
+): (start: CalendarTime, key: string) => PlannedEvent {
   const title = propertyText(event, 'summary') || 'Event without a title'
   const location = propertyText(event, 'location').slice(0, 2000)
   const conference = ['conference', 'x-google-conference', 'x-microsoft-skypeteamsmeetingurl']

@@ -4,10 +4,10 @@ import { isDate, isTimeZone, readZone } from '#lib/dates'
 import type { Reading } from '#lib/import/model'
 
 /** A time as a calendar writes it. `time` is null for a whole day, and `zone` is empty if it has none. */
-export type Moment = { date: string; time: string | null; zone: string }
+export type CalendarTime = { date: string; time: string | null; zone: string }
 
 /** The valid times in all properties of this name. */
-export function momentsOf(event: ical.Component, name: string): Moment[] {
+export function momentsOf(event: ical.Component, name: string): CalendarTime[] {
   return event.getAllProperties(name).flatMap((property) =>
     (property.jCal.slice(3) as unknown[]).flatMap((value) => {
       const [, date = '', time = null, utc] =
@@ -51,12 +51,12 @@ export class Zones {
   }
 
   /** The zone in which an event that starts at this moment is shown. */
-  shownIn({ zone }: Moment): string {
+  shownIn({ zone }: CalendarTime): string {
     return this.#nameOf(zone) ?? this.#own ?? this.#reading.timeZone
   }
 
   /** Converts a calendar time to milliseconds since 1970. */
-  instantOf(moment: Moment, line: number): number {
+  instantOf(moment: CalendarTime, line: number): number {
     const { date, time, zone } = moment
     const wall = `${date}T${time ?? '00:00'}:00`
     if (time === null || /^(?:Etc\/)?(?:UTC|GMT)$/.test(zone)) return Date.parse(`${wall}Z`)

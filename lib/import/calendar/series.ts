@@ -6,7 +6,7 @@ import type { Item, PlannedEvent, PlannedSeries, Reading } from '#lib/import/mod
 import { giveWay } from '#lib/import/pace'
 import { seriesAhead } from '#lib/import/view'
 import { type CalendarEntry, eventBuilder, propertyText } from './event.ts'
-import { type Moment, momentsOf, type Zones } from './moments.ts'
+import { type CalendarTime, momentsOf, type Zones } from './moments.ts'
 import { expand, patternWith } from './recurrence.ts'
 
 /** One date of a recurrence rule. `actual` is the planned event, its changed version, or null if it is excluded. */
@@ -39,7 +39,7 @@ export async function readRepeating(
     return []
   }
   const goesOn = dates.goesOn && !endsSooner
-  const isInTime = (moment: Moment) =>
+  const isInTime = (moment: CalendarTime) =>
     !until ||
     (until.endsWith('Z') && moment.time ? zones.instantOf(moment, line) <= Date.parse(until) : moment.date <= until)
   if (!isInTime(start)) reading.warn(line, `“${title}” stops repeating before it starts. We kept its first date.`)
@@ -49,7 +49,7 @@ export async function readRepeating(
   ]
 
   // Calendars identify an occurrence by its day or by its instant, in any time zone.
-  const idOf = (moment: Moment) => (moment.time && start.time ? zones.instantOf(moment, line) : moment.date)
+  const idOf = (moment: CalendarTime) => (moment.time && start.time ? zones.instantOf(moment, line) : moment.date)
   const excluded = new Set(momentsOf(event, 'exdate').map(idOf))
   const changed = new Map(
     changes.map((change) => [idOf(momentsOf(change.event, 'recurrence-id')[0] ?? change.start), change]),
