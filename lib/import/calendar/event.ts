@@ -4,7 +4,7 @@ import { whereOf } from '#lib/import/formats/gathering'
 import { tidyField } from '#lib/import/markdown/tidy'
 import type { PlannedEvent, Reading } from '#lib/import/model'
 import { findAddresses, isWebUrl } from '#lib/markdown/addresses'
-import { type CalendarTime, momentsOf, wallTimeOf, type Zones } from './moments.ts'
+import { type CalendarTime, calendarTimesOf, wallTimeOf, type Zones } from './moments.ts'
 
 /** A VEVENT, with the line on which it begins. */
 export type CalendarEntry = { event: ical.Component; line: number; start: CalendarTime }
@@ -55,7 +55,7 @@ export function eventBuilder(
   if (isPrivate) reading.warn(line, `“${title}” is private in this calendar, so it becomes a draft.`)
   const status = isPrivate ? 'draft' : /cancel/i.test(propertyText(event, 'status')) ? 'cancelled' : undefined
 
-  const [end] = momentsOf(event, 'dtend')
+  const [end] = calendarTimesOf(event, 'dtend')
   const duration = event.getFirstPropertyValue('duration') as ical.Duration | null
   const length = end ? zones.instantOf(end, line) - zones.instantOf(first, line) : 1000 * (duration?.toSeconds() ?? 0)
   const isLong = first.time === null ? length > dayMs : length >= dayMs

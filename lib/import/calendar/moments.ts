@@ -7,7 +7,7 @@ import type { Reading } from '#lib/import/model'
 export type CalendarTime = { date: string; time: string | null; zone: string }
 
 /** The valid times in all properties of this name. */
-export function momentsOf(event: ical.Component, name: string): CalendarTime[] {
+export function calendarTimesOf(event: ical.Component, name: string): CalendarTime[] {
   return event.getAllProperties(name).flatMap((property) =>
     (property.jCal.slice(3) as unknown[]).flatMap((value) => {
       const [, date = '', time = null, utc] =

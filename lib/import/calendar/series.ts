@@ -6,7 +6,7 @@ import type { Item, PlannedEvent, PlannedSeries, Reading } from '#lib/import/mod
 import { giveWay } from '#lib/import/pace'
 import { seriesAhead } from '#lib/import/view'
 import { type CalendarEntry, eventBuilder, propertyText } from './event.ts'
-import { type CalendarTime, momentsOf, type Zones } from './moments.ts'
+import { type CalendarTime, calendarTimesOf, type Zones } from './moments.ts'
 import { expand, patternWith } from './recurrence.ts'
 
 /** One date of a recurrence rule. `actual` is the planned event, its changed version, or null if it is excluded. */
@@ -45,14 +45,14 @@ export async function readRepeating(
   if (!isInTime(start)) reading.warn(line, `“${title}” stops repeating before it starts. We kept its first date.`)
   const starts = [
     ...dates.days.map((date) => ({ ...start, date })).filter((moment, at) => at === 0 || isInTime(moment)),
-    ...momentsOf(event, 'rdate'),
+    ...calendarTimesOf(event, 'rdate'),
   ]
 
   // Calendars identify an occurrence by its day or by its instant, in any time zone.
   const idOf = (moment: CalendarTime) => (moment.time && start.time ? zones.instantOf(moment, line) : moment.date)
-  const excluded = new Set(momentsOf(event, 'exdate').map(idOf))
+  const excluded = new Set(calendarTimesOf(event, 'exdate').map(idOf))
   const changed = new Map(
-    changes.map((change) => [idOf(momentsOf(change.event, 'recurrence-id')[0] ?? change.start), change]),
+    changes.map((change) => [idOf(calendarTimesOf(change.event, 'recurrence-id')[0] ?? change.start), change]),
   )
   const eventAt = eventBuilder(main, zones, reading)
   const slots: Slot[] = []

@@ -1,6 +1,6 @@
 import ical from 'ical.js'
 import { type CalendarEntry, eventBuilder, isPrivateEntry, propertyText } from '#lib/import/calendar/event'
-import { momentsOf, Zones } from '#lib/import/calendar/moments'
+import { calendarTimesOf, Zones } from '#lib/import/calendar/moments'
 import { readRepeating } from '#lib/import/calendar/series'
 import type { Item, Reading } from '#lib/import/model'
 import { giveWay } from '#lib/import/pace'
@@ -14,7 +14,7 @@ export async function readCalendar(text: string, reading: Reading): Promise<Item
     await giveWay()
     const component = parse(source, line, reading)
     if (!component) continue
-    const [start] = momentsOf(component, 'dtstart')
+    const [start] = calendarTimesOf(component, 'dtstart')
     const title = propertyText(component, 'summary')
     if (name === 'VTIMEZONE') zones.define(component)
     else if (name !== 'VEVENT') reading.warn(line, `“${title}” is a task or a journal entry, so we left it out.`)
