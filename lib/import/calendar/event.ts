@@ -4,7 +4,7 @@ import { whereOf } from '#lib/import/formats/gathering'
 import { tidyField } from '#lib/import/markdown/tidy'
 import type { PlannedEvent, Reading } from '#lib/import/model'
 import { findAddresses, isWebUrl } from '#lib/markdown/addresses'
-import { type CalendarTime, calendarTimesOf, wallTimeOf, type Zones } from './moments.ts'
+import { type CalendarTime, type CalendarZones, calendarTimesOf, wallTimeOf } from './moments.ts'
 
 /** A VEVENT, with the line on which it begins. */
 export type CalendarEntry = { event: ical.Component; line: number; start: CalendarTime }
@@ -31,7 +31,7 @@ function descriptionOf(event: ical.Component, line: number, reading: Reading): s
 /** Returns a function that builds the entry's event for a given start time. */
 export function eventBuilder(
   { event, line, start: first }: CalendarEntry,
-  zones: Zones,
+  zones: CalendarZones,
   reading: Reading,
 ): (start: CalendarTime, key: string) => PlannedEvent {
   const title = propertyText(event, 'summary') || 'Event without a title'

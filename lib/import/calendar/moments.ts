@@ -19,7 +19,7 @@ export function calendarTimesOf(event: ical.Component, name: string): CalendarTi
 }
 
 /** Resolves the time zones of one calendar file. */
-export class Zones {
+export class CalendarZones {
   readonly #reading: Reading
   readonly #defined = new Map<string, ical.Timezone>()
   readonly #names = new Map<string, string | null>()

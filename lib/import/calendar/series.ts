@@ -6,7 +6,7 @@ import type { Item, PlannedEvent, PlannedSeries, Reading } from '#lib/import/mod
 import { giveWay } from '#lib/import/pace'
 import { seriesAhead } from '#lib/import/view'
 import { type CalendarEntry, eventBuilder, propertyText } from './event.ts'
-import { type CalendarTime, calendarTimesOf, type Zones } from './moments.ts'
+import { type CalendarTime, type CalendarZones, calendarTimesOf } from './moments.ts'
 import { expand, patternWith } from './recurrence.ts'
 
 /** One date of a recurrence rule. `actual` is the planned event, its changed version, or null if it is excluded. */
@@ -21,7 +21,7 @@ export async function readRepeating(
   main: CalendarEntry,
   changes: CalendarEntry[],
   key: string,
-  zones: Zones,
+  zones: CalendarZones,
   reading: Reading,
 ): Promise<Item[]> {
   const { event, line, start } = main

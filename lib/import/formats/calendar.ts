@@ -1,6 +1,6 @@
 import ical from 'ical.js'
 import { type CalendarEntry, eventBuilder, isPrivateEntry, propertyText } from '#lib/import/calendar/event'
-import { calendarTimesOf, Zones } from '#lib/import/calendar/moments'
+import { CalendarZones, calendarTimesOf } from '#lib/import/calendar/moments'
 import { readRepeating } from '#lib/import/calendar/series'
 import type { Item, Reading } from '#lib/import/model'
 import { giveWay } from '#lib/import/pace'
@@ -8,7 +8,7 @@ import { limits } from '#lib/import/view'
 
 /** The events and series of an iCalendar file (RFC 5545). Guests and alarms are not imported. */
 export async function readCalendar(text: string, reading: Reading): Promise<Item[]> {
-  const zones = new Zones(reading, /^X-WR-TIMEZONE[^:]*:(.+)/im.exec(text)?.[1]?.trim() ?? '')
+  const zones = new CalendarZones(reading, /^X-WR-TIMEZONE[^:]*:(.+)/im.exec(text)?.[1]?.trim() ?? '')
   const entries: CalendarEntry[] = []
   for (const { name, source, line } of componentsOf(text, reading)) {
     await giveWay()
@@ -40,7 +40,7 @@ export async function readCalendar(text: string, reading: Reading): Promise<Item
 }
 
 /** Reads the entries that share a UID: versions of one event, or changes to single dates of it. */
-async function readSameId(all: CalendarEntry[], key: string, zones: Zones, reading: Reading): Promise<Item[]> {
+async function readSameId(all: CalendarEntry[], key: string, zones: CalendarZones, reading: Reading): Promise<Item[]> {
   const { changes = [], versions = [] } = Object.groupBy(all, ({ event }) =>
     event.hasProperty('recurrence-id') ? 'changes' : 'versions',
   )
