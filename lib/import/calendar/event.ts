@@ -63,7 +63,7 @@ export function eventBuilder(
     reading.warn(line, `“${title}” lasts several days. It goes on its first day, and its text names the last.`)
 
   return (start, key) => {
-    const timeZone = zones.shownIn(start)
+    const timeZone = zones.displayZoneOf(start)
     const instant = zones.instantOf(start, line)
     const zone = start.time === null ? 'UTC' : timeZone
     const [from, to] = [wallTimeOf(instant, zone), wallTimeOf(instant + Math.max(0, length - Number(isLong)), zone)]

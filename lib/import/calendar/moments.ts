@@ -51,7 +51,7 @@ export class CalendarZones {
   }
 
   /** The zone in which an event that starts at this moment is shown. */
-  shownIn({ zone }: CalendarTime): string {
+  displayZoneOf({ zone }: CalendarTime): string {
     return this.#nameOf(zone) ?? this.#own ?? this.#reading.timeZone
   }
 
@@ -63,7 +63,7 @@ export class CalendarZones {
     const defined = this.#nameOf(zone) ? undefined : this.#defined.get(zone)
     if (defined) return Date.parse(`${wall}Z`) - 1000 * defined.utcOffset(ical.Time.fromDateTimeString(wall))
     if (!this.#nameOf(zone) && (zone || !this.#own)) this.#reading.ask('timeZone', line, `${time} ${zone}`.trim())
-    return Temporal.PlainDateTime.from(wall).toZonedDateTime(this.shownIn(moment)).epochMilliseconds
+    return Temporal.PlainDateTime.from(wall).toZonedDateTime(this.displayZoneOf(moment)).epochMilliseconds
   }
 }
 

@@ -26,7 +26,7 @@ export async function readRepeating(
 ): Promise<Item[]> {
   const { event, line, start } = main
   const title = propertyText(event, 'summary')
-  const today = dayOf(reading.now, zones.shownIn(start))
+  const today = dayOf(reading.now, zones.displayZoneOf(start))
   const rule = event.getFirstPropertyValue('rrule') as ical.Recur | null
   const until = rule?.until?.toString()
   const horizon = addDays(start.date.localeCompare(today) > 0 ? start.date : today, 366)
