@@ -7,7 +7,7 @@ import { giveWay } from '#lib/import/pace'
 import { seriesAhead } from '#lib/import/view'
 import { type CalendarEntry, eventBuilder, propertyText } from './event.ts'
 import { type CalendarTime, type CalendarZones, calendarTimesOf } from './moments.ts'
-import { expand, patternWith } from './recurrence.ts'
+import { expandRecurrence, patternWith } from './recurrence.ts'
 
 /** One date of a recurrence rule. `actual` is the planned event, its changed version, or null if it is excluded. */
 type Slot = { planned: PlannedEvent; actual: PlannedEvent | null }
@@ -32,7 +32,7 @@ export async function readRepeating(
   const horizon = addDays(start.date.localeCompare(today) > 0 ? start.date : today, 366)
   const endsSooner = until !== undefined && until < horizon
   const dates = rule
-    ? await expand(rule, start.date, endsSooner ? addDays(until.slice(0, 10), 1) : horizon)
+    ? await expandRecurrence(rule, start.date, endsSooner ? addDays(until.slice(0, 10), 1) : horizon)
     : { days: [start.date], goesOn: false }
   if (typeof dates === 'string') {
     reading.warn(line, `“${title}” ${dates}, so we left it out.`)
