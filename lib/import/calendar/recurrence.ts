@@ -51,7 +51,7 @@ export async function expandRecurrence(
 }
 
 /** Finds the series pattern that produces exactly these days; null if there is none. */
-export function patternWith(days: readonly string[], until: string | null): Pattern | null {
+export function findSeriesPattern(days: readonly string[], until: string | null): Pattern | null {
   const [first, second] = days
   if (!first || !second) return null
   const { repeat: inMonth, weekday } = monthlyPatternOf(first)

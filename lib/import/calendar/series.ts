@@ -7,7 +7,7 @@ import { giveWay } from '#lib/import/pace'
 import { seriesAhead } from '#lib/import/view'
 import { type CalendarEntry, eventBuilder, propertyText } from './event.ts'
 import { type CalendarTime, type CalendarZones, calendarTimesOf } from './moments.ts'
-import { expandRecurrence, patternWith } from './recurrence.ts'
+import { expandRecurrence, findSeriesPattern } from './recurrence.ts'
 
 /** One date of a recurrence rule. `actual` is the planned event, its changed version, or null if it is excluded. */
 type Slot = { planned: PlannedEvent; actual: PlannedEvent | null }
@@ -102,7 +102,7 @@ function seriesOf(upcoming: readonly Slot[], key: string, until: string | null):
   } = upcoming[0]?.planned ?? ({} as PlannedEvent)
   const keepsTime = upcoming.every(({ planned }) => planned.startTime === startTime)
   const days = upcoming.map(({ planned }) => planned.date)
-  const pattern = keepsTime && !status ? patternWith(days, until) : null
+  const pattern = keepsTime && !status ? findSeriesPattern(days, until) : null
   if (!pattern || !startTime || !endTime) return null
   const skipped = upcoming.filter(({ actual }) => !actual).map(({ planned }) => planned.date)
   return { ...same, kind: 'series', key: `series:${key}`, pattern, from, startTime, endTime, skipped }
