@@ -18,7 +18,7 @@ const publicPath =
 export type AddressKind = 'call' | 'room' | 'public' | 'unknown'
 
 /** Classifies a URL by itself. For an `unknown` one, the caller decides from the surrounding text. */
-export function kindOfAddress(url: string): AddressKind {
+export function classifyUrl(url: string): AddressKind {
   if (sureCall.test(url)) return 'call'
   const { hostname, pathname = '/', search, hash } = URL.parse(url) ?? {}
   if (!hostname || publicHost.test(hostname)) return 'public'

@@ -4,7 +4,7 @@ import { modeIn } from '#lib/import/formats/gathering'
 import type { Item, PlannedEvent, PlannedSeries, Problem, Remark } from '#lib/import/model'
 import { giveWay } from '#lib/import/pace'
 import { limits } from '#lib/import/view'
-import { kindOfAddress } from './addresses.ts'
+import { classifyUrl } from './addresses.ts'
 import { type Clues, type Finding, isCall, remember, withoutCall } from './lines.ts'
 
 /** Removes video call details from the fields of one item, and collects them in `findings`. */
@@ -72,7 +72,7 @@ function takeCall(item: Item, setting: Setting): Remark | null {
   if (
     item.kind === 'resource' &&
     item.url &&
-    (setting.secrets.has(item.url) || /call|room/.test(kindOfAddress(item.url)))
+    (setting.secrets.has(item.url) || /call|room/.test(classifyUrl(item.url)))
   ) {
     item.status ??= 'suggested'
     return { message: 'This may be the link to a call, so it goes to Suggestions.' }
@@ -119,7 +119,7 @@ function keepForGuests(
   const given = item.joinUrl && {
     text: item.joinUrl,
     url: item.joinUrl,
-    isSure: kindOfAddress(item.joinUrl) === 'call',
+    isSure: classifyUrl(item.joinUrl) === 'call',
   }
   if (given) remember(given, secrets)
   const isOnline = (item.mode ?? mode ?? 'in-person') !== 'in-person'
@@ -133,7 +133,7 @@ function keepForGuests(
   const lacksLink = (text = '') =>
     Boolean(isOnline && isInvitation && !given) &&
     !findings.some(({ url }) => url) &&
-    !text.match(/https?:[^\s<>)]+/g)?.some((url) => /call|room/.test(kindOfAddress(url)))
+    !text.match(/https?:[^\s<>)]+/g)?.some((url) => /call|room/.test(classifyUrl(url)))
   const summary = search.text(item.summary, {
     isInvitation: true,
     lacksLink: lacksLink(item.summary),
@@ -145,9 +145,7 @@ function keepForGuests(
 
   const urls = [...new Set(all.flatMap(({ url }) => url ?? []))]
   const joinUrl =
-    item.joinUrl ??
-    urls.find((url) => /call|room/.test(kindOfAddress(url))) ??
-    (urls.length === 1 ? urls[0] : undefined)
+    item.joinUrl ?? urls.find((url) => /call|room/.test(classifyUrl(url))) ?? (urls.length === 1 ? urls[0] : undefined)
   const where = place && (place === item.place || modeIn(place) !== 'online') ? place : undefined
   Object.assign(item, { title: title || 'Event without a title', summary, place: where, joinUrl })
   if (all.some(isCall) || modeIn(place ?? '') === 'online')

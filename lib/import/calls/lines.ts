@@ -1,5 +1,5 @@
 import { findAddresses } from '#lib/markdown/addresses'
-import { kindOfAddress } from './addresses.ts'
+import { classifyUrl } from './addresses.ts'
 
 /** A sentence that explains how to join a video call, as plain text. `url` is the link in it. */
 export type Finding = { text: string; url?: string | undefined; isSure: boolean }
@@ -67,9 +67,7 @@ export function withoutCall(markdown: string, clues: Clues): { rest: string; fin
   const isNear = (near: Set<number>, { row }: Line) =>
     near.size > 0 && Array.from({ length: 2 * reach + 1 }).some((_, at) => near.has(row + at - reach))
   const belowLinks = new Set(
-    sentences
-      .filter(({ urls }) => urls.some((url) => kindOfAddress(url) === 'unknown'))
-      .map(({ line }) => line.row + 1),
+    sentences.filter(({ urls }) => urls.some((url) => classifyUrl(url) === 'unknown')).map(({ line }) => line.row + 1),
   )
   // Scan forward, backward and forward again, since each finding makes the sentences around it suspect.
   for (const order of [sentences, sentences.toReversed(), sentences]) {
@@ -112,13 +110,13 @@ const codesIn = (text: string) => text.replace(/(?<=\d)[ -](?=\d{3})/g, '').matc
 /** Adds a call's link, host and codes to `secrets`, so that they are recognized elsewhere in the file. */
 export function remember({ text, url, isSure }: Finding, secrets: Set<string>): void {
   if (url) secrets.add(url)
-  if (url && (isSure || kindOfAddress(url) === 'room')) secrets.add(hostOf(url))
+  if (url && (isSure || classifyUrl(url) === 'room')) secrets.add(hostOf(url))
   const codes = url ? (url.match(/(?<=\/)\d{7,}|(?<=pwd=)\w{6,}/g) ?? []) : codesIn(text).slice(-1)
   for (const code of codes) secrets.add(code)
 }
 
 function linkIn({ text, urls, line }: Sentence, clues: Clues, isNearCode: boolean): Finding | undefined {
-  const sure = urls.find((url) => kindOfAddress(url) === 'call')
+  const sure = urls.find((url) => classifyUrl(url) === 'call')
   if (sure) return { text, url: sure, isSure: true }
   const words = withoutAddresses(text)
   const isJoining = remoteWord.test(words) || ((!clues.hasPlace || clues.hasCall) && joinWord.test(words))
@@ -128,7 +126,7 @@ function linkIn({ text, urls, line }: Sentence, clues: Clues, isNearCode: boolea
   const isSuspect =
     !line.isCode && !otherLink.test(words) && (clues.lacksLink || isInvited || (isNearCode && words.length < 60))
   const url = urls.find((one) => {
-    const kind = kindOfAddress(one)
+    const kind = classifyUrl(one)
     if (clues.secrets.has(one) || kind === 'room') return true
     return kind === 'unknown' && (isSuspect || mentionedCode.test(words) || clues.secrets.has(hostOf(one)))
   })

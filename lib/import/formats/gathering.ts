@@ -1,5 +1,5 @@
 import type { EventMode } from '#lib/events/schema'
-import { kindOfAddress } from '#lib/import/calls/addresses'
+import { classifyUrl } from '#lib/import/calls/addresses'
 import type { Gathering } from '#lib/import/model'
 import { findAddresses } from '#lib/markdown/addresses'
 
@@ -25,9 +25,9 @@ export function whereOf(
   conference = '',
 ): Omit<Gathering, 'timeZone'> {
   const addresses = findAddresses(location.replace(/[,;](?= )/g, ' ')).filter(
-    ({ typed, url }) => /^http/i.test(typed) || /call|room/.test(kindOfAddress(url)),
+    ({ typed, url }) => /^http/i.test(typed) || /call|room/.test(classifyUrl(url)),
   )
-  const calls = addresses.map(({ url }) => url).filter((url) => kindOfAddress(url) !== 'public')
+  const calls = addresses.map(({ url }) => url).filter((url) => classifyUrl(url) !== 'public')
   const joinUrl = calls[0] ?? (conference || undefined)
   const written = addresses
     .reduce((text, { typed }) => text.replace(typed, ''), location)
