@@ -15,10 +15,10 @@ const publicPath =
  * `call`: certainly a video call. `room`: looks like one. `public`: a page that anyone may see. `unknown`: anything
  * else.
  */
-export type AddressKind = 'call' | 'room' | 'public' | 'unknown'
+export type UrlKind = 'call' | 'room' | 'public' | 'unknown'
 
 /** Classifies a URL by itself. For an `unknown` one, the caller decides from the surrounding text. */
-export function classifyUrl(url: string): AddressKind {
+export function classifyUrl(url: string): UrlKind {
   if (sureCall.test(url)) return 'call'
   const { hostname, pathname = '/', search, hash } = URL.parse(url) ?? {}
   if (!hostname || publicHost.test(hostname)) return 'public'
