@@ -46,7 +46,7 @@ type Setting = { secrets: Set<string>; now: Date; mode: EventMode | undefined }
  * Removes the links, phone numbers and passcodes of video calls from the items' public fields, and reports that in
  * `problems`. An event keeps them in fields that only its guests see.
  */
-export async function takeCalls(
+export async function extractCallDetails(
   items: readonly Item[],
   site: Omit<Setting, 'secrets'>,
   problems: Problem[],

@@ -1,4 +1,4 @@
-import { takeCalls } from '#lib/import/calls/items'
+import { extractCallDetails } from '#lib/import/calls/items'
 import type { Exported, Item, Problem, Verdict } from '#lib/import/model'
 import { giveWay } from '#lib/import/pace'
 import type { ImportOptions } from '#lib/import/schema'
@@ -32,7 +32,7 @@ export async function settle(
 ): Promise<Verdict[]> {
   const isSkipped = skipper(options.skip)
   const wanted = all.filter((item) => !isSkipped(item))
-  await takeCalls(wanted, { now, mode: options.mode }, problems)
+  await extractCallDetails(wanted, { now, mode: options.mode }, problems)
   const leftOut = holdBack(wanted, privateFiles, { asDrafts: options.draft ?? false, now }, problems)
   namePages(all.filter((item) => item.kind === 'entry'))
   matchMeetings(all.filter((item) => item.kind === 'event'))
