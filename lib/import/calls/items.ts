@@ -5,18 +5,18 @@ import type { Item, PlannedEvent, PlannedSeries, Problem, Remark } from '#lib/im
 import { giveWay } from '#lib/import/pace'
 import { limits } from '#lib/import/view'
 import { classifyUrl } from './addresses.ts'
-import { type Clues, type Finding, isCall, remember, withoutCall } from './lines.ts'
+import { type CallClues, type Finding, isCall, remember, withoutCall } from './lines.ts'
 
 /** Removes video call details from the fields of one item, and collects them in `findings`. */
 class Search {
   readonly findings: Finding[] = []
-  readonly clues: Clues
+  readonly clues: CallClues
 
-  constructor(clues: Clues) {
+  constructor(clues: CallClues) {
     this.clues = clues
   }
 
-  text(markdown: string, more: Partial<Clues> = {}): string {
+  text(markdown: string, more: Partial<CallClues> = {}): string {
     if (!markdown) return markdown
     // Scan no further: longer text is truncated or rejected later.
     const most = 2 * limits.text
@@ -27,14 +27,14 @@ class Search {
   }
 
   /** Removes call details from a title or place, treating each of its parts as a line. */
-  line(text: string, more: Partial<Clues> = {}): string {
+  line(text: string, more: Partial<CallClues> = {}): string {
     const parts = text.slice(0, 2000).split(/(?<=[,;|] | [-–] )| (?=\(|https?:)/)
     const before = this.findings.length
     const rest = parts.length > 1 || /[\d:：/]/.test(text) ? this.text(parts.join('\n'), more) : text
     return this.findings.length === before ? text : rest.replace(/\s+/g, ' ').replace(/[\s,;|–:-]{1,9}$/, '')
   }
 
-  links<T extends { label: string; url: string | null }>(links: readonly T[], more: Partial<Clues> = {}): T[] {
+  links<T extends { label: string; url: string | null }>(links: readonly T[], more: Partial<CallClues> = {}): T[] {
     return links.filter(({ label, url }) => this.text(`[${label.replace(/[[\]\n]/g, '')}](${url ?? ''})`, more))
   }
 }

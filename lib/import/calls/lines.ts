@@ -5,7 +5,7 @@ import { classifyUrl } from './addresses.ts'
 export type Finding = { text: string; url?: string | undefined; isSure: boolean }
 
 /** The context that helps to decide whether a sentence has call details. */
-export type Clues = {
+export type CallClues = {
   /** The call links, hosts and passcodes found so far in the same file. The search adds to this set. */
   secrets: Set<string>
   /** Whether the item has a call. */
@@ -59,7 +59,7 @@ type Sentence = { written: string; text: string; urls: string[]; line: Line; fin
 type Line = { at: number; start: string; sentences: Sentence[]; row: number; isCode: boolean; isTop: boolean }
 
 /** Removes the sentences that explain how to join a call from Markdown or plain text. Everything else is unchanged. */
-export function withoutCall(markdown: string, clues: Clues): { rest: string; findings: Finding[] } {
+export function withoutCall(markdown: string, clues: CallClues): { rest: string; findings: Finding[] } {
   const lines = linesOf(markdown)
   const sentences = lines.flatMap((line) => line.sentences)
   const known = { ...clues }
@@ -115,7 +115,7 @@ export function remember({ text, url, isSure }: Finding, secrets: Set<string>): 
   for (const code of codes) secrets.add(code)
 }
 
-function linkIn({ text, urls, line }: Sentence, clues: Clues, isNearCode: boolean): Finding | undefined {
+function linkIn({ text, urls, line }: Sentence, clues: CallClues, isNearCode: boolean): Finding | undefined {
   const sure = urls.find((url) => classifyUrl(url) === 'call')
   if (sure) return { text, url: sure, isSure: true }
   const words = withoutAddresses(text)
@@ -135,7 +135,7 @@ function linkIn({ text, urls, line }: Sentence, clues: Clues, isNearCode: boolea
 
 function codeIn(
   { text, urls, line }: Sentence,
-  clues: Clues,
+  clues: CallClues,
   isNearCall: boolean,
   isBelowLink: boolean,
 ): Finding | undefined {
