@@ -5,11 +5,11 @@ import type { Item, PlannedEvent, PlannedSeries, Problem, Remark } from '#lib/im
 import { giveWay } from '#lib/import/pace'
 import { limits } from '#lib/import/view'
 import { classifyUrl } from './addresses.ts'
-import { type CallClues, type Finding, isCall, remember, withoutCall } from './lines.ts'
+import { type CallClues, type CallFinding, isCall, remember, withoutCall } from './lines.ts'
 
 /** Removes video call details from the fields of one item, and collects them in `findings`. */
 class Search {
-  readonly findings: Finding[] = []
+  readonly findings: CallFinding[] = []
   readonly clues: CallClues
 
   constructor(clues: CallClues) {
@@ -163,7 +163,7 @@ function keepForGuests(
   return { message, code: 'guests-only' }
 }
 
-function quoted(findings: readonly Finding[]): string {
+function quoted(findings: readonly CallFinding[]): string {
   const texts = [...new Set(findings.map(({ text }) => text))]
   const shown = texts.slice(0, 3).map((text) => `“${text.slice(0, 200).toWellFormed()}”`)
   return shown.join(', ') + (texts.length > 3 ? `, and ${texts.length - 3} more.` : '')

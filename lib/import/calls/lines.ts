@@ -2,7 +2,7 @@ import { findAddresses } from '#lib/markdown/addresses'
 import { classifyUrl } from './addresses.ts'
 
 /** A sentence that explains how to join a video call, as plain text. `url` is the link in it. */
-export type Finding = { text: string; url?: string | undefined; isSure: boolean }
+export type CallFinding = { text: string; url?: string | undefined; isSure: boolean }
 
 /** The context that helps to decide whether a sentence has call details. */
 export type CallClues = {
@@ -52,14 +52,14 @@ const dateOrAmount =
 /** A passcode belongs to a call if it is at most this many lines away. */
 const reach = 3
 
-type Sentence = { written: string; text: string; urls: string[]; line: Line; finding?: Finding }
+type Sentence = { written: string; text: string; urls: string[]; line: Line; finding?: CallFinding }
 /**
  * `row` counts only non-empty lines, and jumps ahead at a heading. `isTop` marks the first lines before any heading.
  */
 type Line = { at: number; start: string; sentences: Sentence[]; row: number; isCode: boolean; isTop: boolean }
 
 /** Removes the sentences that explain how to join a call from Markdown or plain text. Everything else is unchanged. */
-export function withoutCall(markdown: string, clues: CallClues): { rest: string; findings: Finding[] } {
+export function withoutCall(markdown: string, clues: CallClues): { rest: string; findings: CallFinding[] } {
   const lines = linesOf(markdown)
   const sentences = lines.flatMap((line) => line.sentences)
   const known = { ...clues }
@@ -101,21 +101,21 @@ export function withoutCall(markdown: string, clues: CallClues): { rest: string;
 }
 
 /** Whether a finding shows that there is a call. A password alone doesn't: it may be for the Wi-Fi. */
-export const isCall = ({ url, isSure }: Finding): boolean => isSure || url !== undefined
+export const isCall = ({ url, isSure }: CallFinding): boolean => isSure || url !== undefined
 
 const withoutAddresses = (text: string) => text.replace(/\S+/g, (word) => (/\/|www\./.test(word) ? '' : word))
 const hostOf = (url: string) => `host:${URL.parse(url)?.hostname}`
 const codesIn = (text: string) => text.replace(/(?<=\d)[ -](?=\d{3})/g, '').match(/\b(?=[a-z]*\d)[a-z\d]{6,}\b/gi) ?? []
 
 /** Adds a call's link, host and codes to `secrets`, so that they are recognized elsewhere in the file. */
-export function remember({ text, url, isSure }: Finding, secrets: Set<string>): void {
+export function remember({ text, url, isSure }: CallFinding, secrets: Set<string>): void {
   if (url) secrets.add(url)
   if (url && (isSure || classifyUrl(url) === 'room')) secrets.add(hostOf(url))
   const codes = url ? (url.match(/(?<=\/)\d{7,}|(?<=pwd=)\w{6,}/g) ?? []) : codesIn(text).slice(-1)
   for (const code of codes) secrets.add(code)
 }
 
-function linkIn({ text, urls, line }: Sentence, clues: CallClues, isNearCode: boolean): Finding | undefined {
+function linkIn({ text, urls, line }: Sentence, clues: CallClues, isNearCode: boolean): CallFinding | undefined {
   const sure = urls.find((url) => classifyUrl(url) === 'call')
   if (sure) return { text, url: sure, isSure: true }
   const words = withoutAddresses(text)
@@ -138,7 +138,7 @@ function codeIn(
   clues: CallClues,
   isNearCall: boolean,
   isBelowLink: boolean,
-): Finding | undefined {
+): CallFinding | undefined {
   const words = (urls.length > 0 ? withoutAddresses(text) : text).replace(/[.)\s]{1,9}$/, '')
   const isNear = isNearCall || (clues.hasCall && clues.isInvitation)
   if (dialIn.test(text) || (clues.secrets.size > 0 && codesIn(words).some((code) => clues.secrets.has(code))))
