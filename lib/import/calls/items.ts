@@ -5,7 +5,7 @@ import type { Item, PlannedEvent, PlannedSeries, Problem, Remark } from '#lib/im
 import { giveWay } from '#lib/import/pace'
 import { limits } from '#lib/import/view'
 import { classifyUrl } from './addresses.ts'
-import { type CallClues, type CallFinding, isCall, remember, withoutCall } from './lines.ts'
+import { type CallClues, type CallFinding, isCall, remember, removeCallDetails } from './lines.ts'
 
 /** Removes video call details from the fields of one item, and collects them in `findings`. */
 class Search {
@@ -20,7 +20,7 @@ class Search {
     if (!markdown) return markdown
     // Scan no further: longer text is truncated or rejected later.
     const most = 2 * limits.text
-    const { rest, findings } = withoutCall(markdown.slice(0, most), { ...this.clues, ...more })
+    const { rest, findings } = removeCallDetails(markdown.slice(0, most), { ...this.clues, ...more })
     for (const finding of findings) this.findings.push(finding)
     this.clues.hasCall ||= findings.some(isCall)
     return rest + markdown.slice(most)

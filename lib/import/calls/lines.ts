@@ -59,7 +59,7 @@ type Sentence = { written: string; text: string; urls: string[]; line: Line; fin
 type Line = { at: number; start: string; sentences: Sentence[]; row: number; isCode: boolean; isTop: boolean }
 
 /** Removes the sentences that explain how to join a call from Markdown or plain text. Everything else is unchanged. */
-export function withoutCall(markdown: string, clues: CallClues): { rest: string; findings: CallFinding[] } {
+export function removeCallDetails(markdown: string, clues: CallClues): { rest: string; findings: CallFinding[] } {
   const lines = linesOf(markdown)
   const sentences = lines.flatMap((line) => line.sentences)
   const known = { ...clues }
