@@ -5,7 +5,7 @@ import type { Item, PlannedEvent, PlannedSeries, Problem, Remark } from '#lib/im
 import { giveWay } from '#lib/import/pace'
 import { limits } from '#lib/import/view'
 import { classifyUrl } from './addresses.ts'
-import { type CallClues, type CallFinding, isCall, remember, removeCallDetails } from './lines.ts'
+import { type CallClues, type CallFinding, isCall, rememberSecrets, removeCallDetails } from './lines.ts'
 
 /** Removes video call details from the fields of one item, and collects them in `findings`. */
 class Search {
@@ -121,7 +121,7 @@ function keepForGuests(
     url: item.joinUrl,
     isSure: classifyUrl(item.joinUrl) === 'call',
   }
-  if (given) remember(given, secrets)
+  if (given) rememberSecrets(given, secrets)
   const isOnline = (item.mode ?? mode ?? 'in-person') !== 'in-person'
   clues.hasPlace = item.place !== undefined
   clues.hasCall = Boolean(given) || isOnline
