@@ -15,7 +15,7 @@ const row = (kind: ItemKind, key: string, title: string, ...details: (string | n
 })
 
 /** The rows of an export's preview. It lists only the open topics of boards that haven't started. */
-export function rowsOf(
+export function previewRowsOf(
   site: SiteRecord | null,
   lists: Lists,
   originOf: (list: ListName | 'site', at: number) => Origin,

@@ -11,7 +11,7 @@ import {
   records,
   siteRecord,
 } from '#lib/export/community/schema'
-import { emailsIn, findFlaw, rowsOf } from '#lib/import/community/rules'
+import { emailsIn, findFlaw, previewRowsOf } from '#lib/import/community/rules'
 import type { CommunityPlan } from '#lib/import/community/view'
 import { refusalAt } from '#lib/import/files/refusal'
 import type { Origin, SourceFile } from '#lib/import/model'
@@ -87,7 +87,7 @@ async function readCommunity(fileOf: (name: string) => SourceFile): Promise<Resu
   })
   const people = [lists.people, lists.subscribers, lists['opt-outs'], lists.bounces]
   return ok({
-    rows: rowsOf(site, lists, originOf),
+    rows: previewRowsOf(site, lists, originOf),
     people: emailsIn(lists).size,
     peopleKey: `quorum people ${createHash('sha256').update(JSON.stringify(people)).digest('base64url')}`,
     site,
