@@ -15,7 +15,7 @@ import { readTexts, saveLogo, saveText } from '#lib/site/store'
 import { siteTextKeys } from '#lib/site/view'
 import { writeEvents } from './events.ts'
 import { readLogoFile, writePictures } from './pictures.ts'
-import { emailsIn, remarksOn, withFreeSlugs, withoutPeople } from './rules.ts'
+import { emailsIn, peopleRemarksOf, withFreeSlugs, withoutPeople } from './rules.ts'
 import * as store from './store.ts'
 import { inSteps, renderStored } from './texts.ts'
 import { type CommunityPlan, type ExportPlan, keyOf } from './view.ts'
@@ -36,7 +36,7 @@ export async function importCommunity(
   if (!dryRun) await store.holdPeople(tx, [...emailsIn(whole.lists)])
   const retired = await retiredSince(tx, whole.lists)
   const community = { ...whole, lists: withoutPeople(whole.lists, retired) }
-  const problems = remarksOn(community.lists, retired.size, file)
+  const problems = peopleRemarksOf(community.lists, retired.size, file)
   const known = await findKnown(tx, community)
   const verdicts = wanted.map((one) =>
     one.outcome === 'new' && known.has(one.item.key) ? { ...one, outcome: 'known' as const } : one,

@@ -66,7 +66,7 @@ export function withoutPeople(lists: Lists, emails: ReadonlySet<string>): Lists 
 }
 
 /** The preview's remarks about an export's people. `retired` is the number already removed from the lists. */
-export function remarksOn(lists: Lists, retired: number, file: string): Problem[] {
+export function peopleRemarksOf(lists: Lists, retired: number, file: string): Problem[] {
   const { size } = emailsIn(lists)
   const organizers = lists.people.filter(({ role }) => role === 'organizer').map(({ email }) => email)
   return [
