@@ -112,7 +112,7 @@ const references: [from: ListName[], fields: string, to: ListName, by: string][]
 ]
 
 /** Finds the first duplicate record or broken reference; null if the lists are consistent. */
-export function findFlaw(lists: Lists): { list: ListName; at: number; cause: string } | null {
+export function findIntegrityError(lists: Lists): { list: ListName; at: number; cause: string } | null {
   const valuesOf = (list: ListName, fields: string) =>
     lists[list].map((record: Record<string, unknown>) => {
       const values = fields.split(' ').map((field) => record[field])

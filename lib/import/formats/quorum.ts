@@ -11,7 +11,7 @@ import {
   records,
   siteRecord,
 } from '#lib/export/community/schema'
-import { emailsIn, findFlaw, previewRowsOf } from '#lib/import/community/rules'
+import { emailsIn, findIntegrityError, previewRowsOf } from '#lib/import/community/rules'
 import type { CommunityPlan } from '#lib/import/community/view'
 import { refusalAt } from '#lib/import/files/refusal'
 import type { Origin, SourceFile } from '#lib/import/model'
@@ -80,7 +80,7 @@ async function readCommunity(fileOf: (name: string) => SourceFile): Promise<Resu
     file: fileOf(`${name}.json`).path,
     line: name === 'site' ? null : (read.get(name)?.lineOf(at) ?? null),
   })
-  const flaw = findFlaw(lists)
+  const flaw = findIntegrityError(lists)
   if (flaw) throw new Damage(originOf(flaw.list, flaw.at), flaw.cause)
   const pictures = lists.pictures.map(({ id, ...size }) => {
     return { id, ...size, large: fileOf(pictureFile(id)), small: fileOf(pictureFile(id, 'small')) }
