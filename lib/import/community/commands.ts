@@ -33,7 +33,7 @@ export async function importCommunity(
   dryRun: boolean,
   onProgress: OnProgress,
 ): Promise<Result<{ verdicts: ExportPlan['verdicts']; problems: Problem[] }>> {
-  if (!dryRun) await store.holdPeople(tx, [...emailsIn(whole.lists)])
+  if (!dryRun) await store.lockPeopleAgainstDeletion(tx, [...emailsIn(whole.lists)])
   const retired = await retiredSince(tx, whole.lists)
   const community = { ...whole, lists: withoutPeople(whole.lists, retired) }
   const problems = peopleRemarksOf(community.lists, retired.size, file)

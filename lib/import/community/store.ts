@@ -18,7 +18,7 @@ export async function insertRows(tx: Tx, table: Prisma.ModelName, rows: readonly
 }
 
 /** Locks these people until commit, only against deletion and a change of email address. */
-export async function holdPeople(tx: Tx, emails: string[]): Promise<void> {
+export async function lockPeopleAgainstDeletion(tx: Tx, emails: string[]): Promise<void> {
   await tx.$executeRaw`SELECT 1 FROM "Person" WHERE "email" IN (SELECT unnest(${emails}::text[])) ORDER BY "id" FOR KEY SHARE`
 }
 
