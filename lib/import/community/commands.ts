@@ -116,7 +116,7 @@ async function findKnown(tx: Tx, { rows, peopleKey, lists }: CommunityPlan): Pro
   ]
   for (const key of found) known.add(key)
   for (const topic of lists.topics) if (known.has(keyOf.event({ id: topic.eventId }))) known.add(keyOf.topic(topic))
-  if (await store.isBare(tx)) return known
+  if (await store.hasNoContent(tx)) return known
   const texts = await readTexts(tx)
   for (const text of lists.texts) if (texts[text.key].markdown !== '') known.add(keyOf.text(text))
   return known.add(keyOf.site)
