@@ -105,7 +105,7 @@ async function write(
  */
 async function findKnown(tx: Tx, { rows, peopleKey, lists }: CommunityPlan): Promise<Set<string>> {
   const known = await readImported(tx, [peopleKey, ...rows.map(({ key }) => key)])
-  const present = await store.findPresent(tx, lists)
+  const present = await store.findExistingIds(tx, lists)
   const sameAddress = await findResources(tx, lists.resources)
   const isPresent = ({ id }: { id: string }) => present.has(id)
   const found = [

@@ -30,7 +30,7 @@ export async function hasNoContent(tx: Tx): Promise<boolean> {
 }
 
 /** The ids of the exported series, events, resources and pages that the site already has, even under another id. */
-export async function findPresent(tx: Tx, { series, events, resources, pages }: Lists): Promise<Set<string>> {
+export async function findExistingIds(tx: Tx, { series, events, resources, pages }: Lists): Promise<Set<string>> {
   const given = (rows: readonly object[], fields: string[]) =>
     Prisma.sql`jsonb_to_recordset(${JSON.stringify(rows, fields)}::jsonb)
       AS g("id" uuid, "uid" text, "slug" text, "title" text, "date" text, "seriesId" uuid, "seriesDate" text)`
