@@ -17,7 +17,7 @@ import { writeEvents } from './events.ts'
 import { readLogoFile, writePictures } from './pictures.ts'
 import { emailsIn, peopleRemarksOf, withFreeSlugs, withoutPeople } from './rules.ts'
 import * as store from './store.ts'
-import { inSteps, renderStored } from './texts.ts'
+import { renderStored, toRowBatches } from './texts.ts'
 import { type CommunityPlan, type ExportPlan, keyOf } from './view.ts'
 
 type OnProgress = (progress: Progress) => void
@@ -210,5 +210,5 @@ async function writeLibrary(tx: Tx, lists: Lists, advance: (count: number) => vo
     const { tree } = renderStored(page.markdown, 'page')
     return { ...page, tree, words: Math.round(wordsIn(tree)) }
   }
-  for await (const rows of inSteps(pages, rowOf, advance)) await store.insertRows(tx, 'Entry', rows)
+  for await (const rows of toRowBatches(pages, rowOf, advance)) await store.insertRows(tx, 'Entry', rows)
 }

@@ -8,7 +8,7 @@ import { enqueueJob } from '#lib/jobs/queue'
 import { keepTopics } from '#lib/notes/topics/store'
 import { withFreeSlugs } from './rules.ts'
 import { insertRows, readJoinCodes, readPersonIds, readSeriesIds, readSlugs } from './store.ts'
-import { inSteps, renderStored } from './texts.ts'
+import { renderStored, toRowBatches } from './texts.ts'
 
 /** Writes new series and events, with their notes, guests and boards. */
 export async function writeEvents(tx: Tx, lists: Lists, advance: (count: number) => void): Promise<void> {
@@ -23,7 +23,7 @@ export async function writeEvents(tx: Tx, lists: Lists, advance: (count: number)
     ...(!series.has(event.seriesId ?? '') && { seriesId: null, skippedFrom: null }),
     ...(event.status !== 'draft' && { skippedFrom: null }),
   })
-  for await (const rows of inSteps(withFreeSlugs(lists.events, taken), eventRow, advance))
+  for await (const rows of toRowBatches(withFreeSlugs(lists.events, taken), eventRow, advance))
     await insertRows(tx, 'Event', rows)
   const former = lists.events.flatMap(({ id, formerSlugs }) => formerSlugs.map((slug) => ({ slug, eventId: id })))
   await insertRows(
@@ -35,7 +35,7 @@ export async function writeEvents(tx: Tx, lists: Lists, advance: (count: number)
     ...notes,
     ...renderStored(notes.markdown, 'event'),
   })
-  for await (const rows of inSteps(lists.notes, notesRow, advance)) {
+  for await (const rows of toRowBatches(lists.notes, notesRow, advance)) {
     await insertRows(
       tx,
       'Notes',

@@ -13,7 +13,7 @@ export function renderStored(markdown: string, kind: SiteTextKey | 'page' | 'eve
 const step = 50
 
 /** Converts records to rows in batches. Rendering is slow, so it yields to other requests after each record. */
-export async function* inSteps<From, To>(
+export async function* toRowBatches<From, To>(
   records: readonly From[],
   rowOf: (record: From) => To,
   advance: (count: number) => void,
