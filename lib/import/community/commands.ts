@@ -17,7 +17,7 @@ import { writeEvents } from './events.ts'
 import { readLogoFile, writePictures } from './pictures.ts'
 import { emailsIn, peopleRemarksOf, withFreeSlugs, withoutPeople } from './rules.ts'
 import * as store from './store.ts'
-import { renderStored, toRowBatches } from './texts.ts'
+import { renderExportedText, toRowBatches } from './texts.ts'
 import { type CommunityPlan, type ExportPlan, keyOf } from './view.ts'
 
 type OnProgress = (progress: Progress) => void
@@ -84,9 +84,9 @@ async function write(
     await saveLogo(tx, logo.value, new Date())
     // Clear the texts that the export lacks, so that they don't keep this site's defaults.
     for (const key of siteTextKeys)
-      if (!community.lists.texts.some((text) => text.key === key)) await saveText(tx, key, renderStored('', key))
+      if (!community.lists.texts.some((text) => text.key === key)) await saveText(tx, key, renderExportedText('', key))
   }
-  for (const { key, markdown } of lists.texts) await saveText(tx, key, renderStored(markdown, key))
+  for (const { key, markdown } of lists.texts) await saveText(tx, key, renderExportedText(markdown, key))
   if (isNew(community.peopleKey)) await writePeople(tx, lists)
   await writeLibrary(tx, lists, advance)
   await writeEvents(tx, lists, advance)
@@ -207,7 +207,7 @@ async function writeLibrary(tx: Tx, lists: Lists, advance: (count: number) => vo
   await store.insertRows(tx, 'LibraryKey', former)
   const pages = withFreeSlugs(lists.pages, await store.readSlugs(tx, 'Entry'))
   const rowOf = ({ boundLinks: _links, ...page }: (typeof pages)[number]) => {
-    const { tree } = renderStored(page.markdown, 'page')
+    const { tree } = renderExportedText(page.markdown, 'page')
     return { ...page, tree, words: Math.round(wordsIn(tree)) }
   }
   for await (const rows of toRowBatches(pages, rowOf, advance)) await store.insertRows(tx, 'Entry', rows)

@@ -8,7 +8,7 @@ import { enqueueJob } from '#lib/jobs/queue'
 import { keepTopics } from '#lib/notes/topics/store'
 import { withFreeSlugs } from './rules.ts'
 import { insertRows, readJoinCodes, readPersonIds, readSeriesIds, readSlugs } from './store.ts'
-import { renderStored, toRowBatches } from './texts.ts'
+import { renderExportedText, toRowBatches } from './texts.ts'
 
 /** Writes new series and events, with their notes, guests and boards. */
 export async function writeEvents(tx: Tx, lists: Lists, advance: (count: number) => void): Promise<void> {
@@ -19,7 +19,7 @@ export async function writeEvents(tx: Tx, lists: Lists, advance: (count: number)
   const eventRow = ({ formerSlugs: _slugs, boundLinks: _links, ...event }: RecordOf<'events'>) => ({
     ...event,
     ...privacyOf(event, boards.get(event.id)),
-    summaryTree: renderStored(event.summary, 'event').tree,
+    summaryTree: renderExportedText(event.summary, 'event').tree,
     ...(!series.has(event.seriesId ?? '') && { seriesId: null, skippedFrom: null }),
     ...(event.status !== 'draft' && { skippedFrom: null }),
   })
@@ -33,7 +33,7 @@ export async function writeEvents(tx: Tx, lists: Lists, advance: (count: number)
   )
   const notesRow = ({ boundLinks: _links, ...notes }: RecordOf<'notes'>) => ({
     ...notes,
-    ...renderStored(notes.markdown, 'event'),
+    ...renderExportedText(notes.markdown, 'event'),
   })
   for await (const rows of toRowBatches(lists.notes, notesRow, advance)) {
     await insertRows(

@@ -5,7 +5,7 @@ import { type Rendered, renderMarkdown } from '#lib/markdown/render'
 import { type SiteTextKey, siteTextKind } from '#lib/site/view'
 
 /** Renders an exported text. A text over the current limits is shown as preformatted plain text. */
-export function renderStored(markdown: string, kind: SiteTextKey | 'page' | 'event'): Rendered {
+export function renderExportedText(markdown: string, kind: SiteTextKey | 'page' | 'event'): Rendered {
   const rendered = kind === 'page' ? renderArticle(markdown) : renderMarkdown(markdown, siteTextKind(kind))
   return { markdown, tree: rendered.ok ? rendered.value.tree : h(null, h('pre', markdown)) }
 }
