@@ -32,7 +32,7 @@ export const isPrivateName = (name: string): boolean => /^(?:private?|confidenti
  * Returns why a file is private, going by its front matter or first lines; null if it is public. An unknown value
  * counts as private. Deletes the visibility keys from `data`.
  */
-export function takeDraft(data: FrontMatter, firstLines: readonly string[], now: Date): string | null {
+export function takePrivateReason(data: FrontMatter, firstLines: readonly string[], now: Date): string | null {
   const says = (test: (key: string, value: string) => boolean) =>
     [...data].find(([key, { values }]) => values.some((value) => test(key, value)))
   const isPublished = says((key, value) => shows.test(key) && yes.test(value))

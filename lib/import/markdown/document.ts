@@ -1,5 +1,5 @@
 import type { Heading, RootContent } from 'mdast'
-import { takeDraft } from '#lib/import/content/drafts'
+import { takePrivateReason } from '#lib/import/content/drafts'
 import { findDate, findMonth } from '#lib/import/dates'
 import type { Reading } from '#lib/import/model'
 import { giveWay } from '#lib/import/pace'
@@ -70,7 +70,11 @@ export async function parseDocument(
         .split('\n', 15)
         .filter((line, at) => at < 3 || /^\w+: /.test(line)),
     )
-  const reason = takeDraft(data, [nameOf(reading.file), ...top.filter((line) => line.length <= 100)], reading.now)
+  const reason = takePrivateReason(
+    data,
+    [nameOf(reading.file), ...top.filter((line) => line.length <= 100)],
+    reading.now,
+  )
   if (reason) reading.markPrivate(reason)
   return { data, body, blocks, root: outline(blocks), reading }
 }
