@@ -62,7 +62,7 @@ export function takePrivateReason(data: FrontMatter, firstLines: readonly string
  * @param reasons - why each file is private, by path
  * @param asDrafts - the organizer wants events and pages as drafts
  */
-export function holdBack(
+export function unpublishPrivateItems(
   items: readonly Item[],
   reasons: ReadonlyMap<string, string>,
   { asDrafts, now }: { asDrafts: boolean; now: Date },

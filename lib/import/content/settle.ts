@@ -3,7 +3,7 @@ import type { Exported, Item, Problem, Verdict } from '#lib/import/model'
 import { giveWay } from '#lib/import/pace'
 import type { ImportOptions } from '#lib/import/schema'
 import { kindNames, placeOf } from '#lib/import/view'
-import { holdBack } from './drafts.ts'
+import { unpublishPrivateItems } from './drafts.ts'
 import { fitToSite } from './fit.ts'
 import { findOldLinks } from './old-links.ts'
 import { joinFacts, matchMeetings } from './same-meeting.ts'
@@ -33,7 +33,7 @@ export async function settle(
   const isSkipped = skipper(options.skip)
   const wanted = all.filter((item) => !isSkipped(item))
   await extractCallDetails(wanted, { now, mode: options.mode }, problems)
-  const leftOut = holdBack(wanted, privateFiles, { asDrafts: options.draft ?? false, now }, problems)
+  const leftOut = unpublishPrivateItems(wanted, privateFiles, { asDrafts: options.draft ?? false, now }, problems)
   namePages(all.filter((item) => item.kind === 'entry'))
   matchMeetings(all.filter((item) => item.kind === 'event'))
   await linkPages(
