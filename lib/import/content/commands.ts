@@ -19,7 +19,7 @@ import { findResources } from '#lib/resources/store-batch'
 import { describeTags } from '#lib/resources/tags/store'
 import { fail, ok, type Result } from '#lib/result'
 import { lockSite } from '#lib/site/store'
-import { type Places, placeEvents, writePlaces, writeSeries } from './events.ts'
+import { type EventTargets, placeEvents, writePlaces, writeSeries } from './events.ts'
 import { pictureSaver } from './pictures.ts'
 import { judgeSuggestions, resourceRow, writeResources } from './resources.ts'
 import { compareTexts, writeTexts } from './texts.ts'
@@ -136,14 +136,14 @@ export async function importItems(
 const noBoard = 'Topics need the board of an upcoming event. Create the event first.'
 
 /** The plan's "only guests see the call" remarks that no longer apply, since only those events' notes are saved. */
-function remarksOnUnusedCalls({ verdicts, problems }: Plan, places: Places): Set<Problem> {
+function remarksOnUnusedCalls({ verdicts, problems }: Plan, places: EventTargets): Set<Problem> {
   const keys = new Set([...places].flatMap(([{ key }, { isThere }]) => (isThere ? key : [])))
   const origins = new Set(verdicts.flatMap(({ item }) => (keys.has(item.key) ? placeOf(item) : [])))
   return new Set(problems.filter((problem) => origins.has(placeOf(problem)) && problem.code === 'guests-only'))
 }
 
 /** Marks items as `known` if they were imported before or the site already has them, and matches events. */
-async function compare(tx: Tx, verdicts: readonly Verdict[], problems: Problem[]): Promise<Places> {
+async function compare(tx: Tx, verdicts: readonly Verdict[], problems: Problem[]): Promise<EventTargets> {
   const imported = await store.readImported(
     tx,
     verdicts.map(({ item }) => memoryOf(item)),
@@ -196,7 +196,7 @@ async function writeEntry({ tx, now, draft }: Writing, entry: PlannedEntry, site
 async function writeEvents(
   writing: Writing,
   verdicts: readonly Verdict[],
-  places: Places,
+  places: EventTargets,
   before: (item: Item) => Promise<void>,
 ): Promise<void> {
   const { tx, now } = writing

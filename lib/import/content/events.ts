@@ -22,7 +22,7 @@ import { accepted, inBatches, type Writing } from './writing.ts'
  * Maps each planned event to the event it is saved as. With `isThere`, that event already exists or is imported
  * earlier, and only gets the notes.
  */
-export type Places = Map<PlannedEvent, { id: string; isThere: boolean }>
+export type EventTargets = Map<PlannedEvent, { id: string; isThere: boolean }>
 
 /**
  * Matches planned events with those on the site or in an imported calendar. Notes rarely have the calendar's title, so
@@ -33,7 +33,7 @@ export async function placeEvents(
   tx: Tx,
   verdicts: readonly Verdict<PlannedEvent>[],
   problems: Problem[],
-): Promise<Places> {
+): Promise<EventTargets> {
   const byDay = Map.groupBy(
     await listEventsOn(
       tx,
@@ -42,7 +42,7 @@ export async function placeEvents(
     ({ date }) => date,
   )
   const waiting = await countOpenNotesRequests(tx)
-  const places: Places = new Map()
+  const places: EventTargets = new Map()
   const added: KnownEvent[] = []
   const { calendar = [], others = [] } = Object.groupBy(verdicts, ({ item }) =>
     item.fromCalendar ? 'calendar' : 'others',
@@ -83,7 +83,12 @@ export async function placeEvents(
  * Marks notes that must stay drafts, and reports why. The notes of a new event are also checked against the other
  * events of that day, since they may be about one that already has notes.
  */
-async function holdNotes(tx: Tx, places: Places, byDay: Map<string, KnownEvent[]>, problems: Problem[]): Promise<void> {
+async function holdNotes(
+  tx: Tx,
+  places: EventTargets,
+  byDay: Map<string, KnownEvent[]>,
+  problems: Problem[],
+): Promise<void> {
   const noted = [...places].flatMap(([item, { id, isThere }]) => {
     const others = isThere ? [] : (byDay.get(item.date) ?? [])
     return item.notes ? { item, notes: item.notes, ids: [id, ...others.map((event) => event.id)] } : []
@@ -144,7 +149,7 @@ export async function writeSeries(
  */
 export async function writePlaces(
   writing: Writing,
-  places: Places,
+  places: EventTargets,
   seriesIds: ReadonlyMap<string, string>,
   before: (event: PlannedEvent) => Promise<void>,
 ): Promise<void> {
