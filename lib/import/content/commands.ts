@@ -137,7 +137,7 @@ const noBoard = 'Topics need the board of an upcoming event. Create the event fi
 
 /** The plan's "only guests see the call" remarks that no longer apply, since only those events' notes are saved. */
 function remarksOnUnusedCalls({ verdicts, problems }: Plan, places: EventTargets): Set<Problem> {
-  const keys = new Set([...places].flatMap(([{ key }, { isThere }]) => (isThere ? key : [])))
+  const keys = new Set([...places].flatMap(([{ key }, { exists: isThere }]) => (isThere ? key : [])))
   const origins = new Set(verdicts.flatMap(({ item }) => (keys.has(item.key) ? placeOf(item) : [])))
   return new Set(problems.filter((problem) => origins.has(placeOf(problem)) && problem.code === 'guests-only'))
 }

@@ -19,10 +19,10 @@ import { withAnd } from '#lib/wording'
 import { accepted, inBatches, type Writing } from './writing.ts'
 
 /**
- * Maps each planned event to the event it is saved as. With `isThere`, that event already exists or is imported
+ * Maps each planned event to the event it is saved as. With `exists`, that event already exists or is imported
  * earlier, and only gets the notes.
  */
-export type EventTargets = Map<PlannedEvent, { id: string; isThere: boolean }>
+export type EventTargets = Map<PlannedEvent, { id: string; exists: boolean }>
 
 /**
  * Matches planned events with those on the site or in an imported calendar. Notes rarely have the calendar's title, so
@@ -59,11 +59,11 @@ export async function placeEvents(
       (only?.hasNotes && item.notes ? undefined : only)
     if (!same) {
       const id = newId()
-      places.set(item, { id, isThere: false })
+      places.set(item, { id, exists: false })
       added.push({ id, title, date, startTime, isCancelled: item.status === 'cancelled', hasNotes: false })
     } else if (item.notes && !same.hasNotes) {
       same.hasNotes = true
-      places.set(item, { id: same.id, isThere: true })
+      places.set(item, { id: same.id, exists: true })
       const asked = waiting.get(same.id)
       const advice = asked ? ` To email them to the ${asked} who asked, save them in Organize.` : ''
       verdict.note = `Its notes go to “${same.title}”${item.status === 'draft' ? ', as a draft' : ''}.${advice}`
@@ -89,7 +89,7 @@ async function holdNotes(
   byDay: Map<string, KnownEvent[]>,
   problems: Problem[],
 ): Promise<void> {
-  const noted = [...places].flatMap(([item, { id, isThere }]) => {
+  const noted = [...places].flatMap(([item, { id, exists: isThere }]) => {
     const others = isThere ? [] : (byDay.get(item.date) ?? [])
     return item.notes ? { item, notes: item.notes, ids: [id, ...others.map((event) => event.id)] } : []
   })
@@ -158,7 +158,7 @@ export async function writePlaces(
   const slugOf = await createSlugGenerator(tx)
   await inBatches([...places], {
     lengthOf: ([{ summary, notes = '' }]) => summary.length + notes.length,
-    async prepare([planned, { id, isThere }]) {
+    async prepare([planned, { id, exists: isThere }]) {
       await before(planned)
       const { event, notes } = rowsOf(writing, planned, id, seriesIds.get(planned.series?.key ?? ''))
       return { events: isThere ? [] : [{ ...event, slug: slugOf(event) }], notes }
