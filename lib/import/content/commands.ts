@@ -19,7 +19,7 @@ import { findResources } from '#lib/resources/store-batch'
 import { describeTags } from '#lib/resources/tags/store'
 import { fail, ok, type Result } from '#lib/result'
 import { lockSite } from '#lib/site/store'
-import { type EventTargets, placeEvents, writePlaces, writeSeries } from './events.ts'
+import { type EventTargets, matchEventsWithSite, writePlaces, writeSeries } from './events.ts'
 import { pictureSaver } from './pictures.ts'
 import { judgeSuggestions, resourceRow, writeResources } from './resources.ts'
 import { compareTexts, writeTexts } from './texts.ts'
@@ -182,7 +182,7 @@ async function compare(tx: Tx, verdicts: readonly Verdict[], problems: Problem[]
     for (const [index, verdict] of batch.entries()) if (found[index]) verdict.outcome = 'known'
   }
   judgeSuggestions(fresh(verdicts, 'resource'))
-  return placeEvents(tx, fresh(verdicts, 'event'), problems)
+  return matchEventsWithSite(tx, fresh(verdicts, 'event'), problems)
 }
 
 async function writeEntry({ tx, now, draft }: Writing, entry: PlannedEntry, siteZone: string): Promise<void> {

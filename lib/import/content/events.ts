@@ -29,7 +29,7 @@ export type EventTargets = Map<PlannedEvent, { id: string; exists: boolean }>
  * they go to the only uncanceled event of their day. That event stays as it is, so the rest of the notes' file is
  * reported in `problems`.
  */
-export async function placeEvents(
+export async function matchEventsWithSite(
   tx: Tx,
   verdicts: readonly Verdict<PlannedEvent>[],
   problems: Problem[],
