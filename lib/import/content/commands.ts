@@ -19,7 +19,7 @@ import { findResources } from '#lib/resources/store-batch'
 import { describeTags } from '#lib/resources/tags/store'
 import { fail, ok, type Result } from '#lib/result'
 import { lockSite } from '#lib/site/store'
-import { type EventTargets, matchEventsWithSite, writePlaces, writeSeries } from './events.ts'
+import { type EventTargets, matchEventsWithSite, writeEventsAndNotes, writeSeries } from './events.ts'
 import { pictureSaver } from './pictures.ts'
 import { judgeSuggestions, resourceRow, writeResources } from './resources.ts'
 import { compareTexts, writeTexts } from './texts.ts'
@@ -214,7 +214,7 @@ async function writeEvents(
         (leftOut.get(item.key) ?? []).map(({ date }) => date).filter((date) => date >= item.from),
       ),
     )
-  await writePlaces(writing, places, seriesIds, before)
+  await writeEventsAndNotes(writing, places, seriesIds, before)
   // Create the upcoming dates now. Otherwise the series job would do so within the hour, and trigger webhooks.
   for (const id of seriesIds.values()) {
     const locked = await lockSeriesAndEvents(tx, id)

@@ -147,7 +147,7 @@ export async function writeSeries(
  * @param seriesIds - the ids of the new series, by their keys
  * @param before - runs before an event's texts are rendered
  */
-export async function writePlaces(
+export async function writeEventsAndNotes(
   writing: Writing,
   places: EventTargets,
   seriesIds: ReadonlyMap<string, string>,
