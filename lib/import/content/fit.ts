@@ -164,7 +164,7 @@ class Fitting {
 }
 
 /** Brings an item within the site's limits and lists the changes, or returns why that is impossible. */
-export function fitToSite(item: Item, now: Date): { item: Item; changes: string[] } | { unfit: string } {
+export function fitToSiteLimits(item: Item, now: Date): { item: Item; changes: string[] } | { unfit: string } {
   const fitting = new Fitting()
   try {
     return { item: fitting.item(item, now), changes: fitting.changes }

@@ -4,7 +4,7 @@ import { giveWay } from '#lib/import/pace'
 import type { ImportOptions } from '#lib/import/schema'
 import { kindNames, placeOf } from '#lib/import/view'
 import { unpublishPrivateItems } from './drafts.ts'
-import { fitToSite } from './fit.ts'
+import { fitToSiteLimits } from './fit.ts'
 import { findOldLinks } from './old-links.ts'
 import { joinFacts, matchMeetings } from './same-meeting.ts'
 import { linkPages, namePages } from './titles.ts'
@@ -77,7 +77,7 @@ export async function settle(
     await giveWay()
     const { file, line, title } = verdict.item
     const name = `“${title.slice(0, 60).toWellFormed()}”`
-    const fitted = fitToSite(verdict.item, now)
+    const fitted = fitToSiteLimits(verdict.item, now)
     if ('unfit' in fitted) {
       Object.assign(verdict, { outcome: 'unusable', note: fitted.unfit })
       problems.push({ file, line, message: `We left out ${name}. ${fitted.unfit}` })
