@@ -1,6 +1,6 @@
 import { planExport } from '#lib/import/community/plan'
 import type { ExportPlan } from '#lib/import/community/view'
-import { readContent, type Surroundings } from '#lib/import/content/read'
+import { readContent, type SiteContext } from '#lib/import/content/read'
 import { settle, skipper } from '#lib/import/content/settle'
 import { orRefusal, refusalAt } from '#lib/import/files/refusal'
 import { formatOf, noEnding } from '#lib/import/formats/choose'
@@ -29,7 +29,7 @@ export type Plan = {
 export function readPlan(
   source: Source,
   options: ImportOptions,
-  site: Surroundings,
+  site: SiteContext,
   onProgress: (progress: Progress) => void = () => {},
 ): Promise<Result<Plan>> {
   const blank: Plan = { source, people: null, verdicts: [], problems: [], questions: [], files: [] }

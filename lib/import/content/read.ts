@@ -21,7 +21,7 @@ import {
 } from '#lib/import/view'
 
 /** What the format readers need to know about the site. */
-export type Surroundings = { now: Date; timeZone: string }
+export type SiteContext = { now: Date; timeZone: string }
 
 /** The result of reading all files. `pictures` are those that were embedded in the texts. */
 export type Content = {
@@ -47,7 +47,7 @@ export function isWithin(file: string, path: string): boolean {
 export async function readContent(
   source: Source,
   options: ImportOptions,
-  site: Surroundings,
+  site: SiteContext,
   onProgress: (progress: Progress) => void,
 ): Promise<Content> {
   const content: Content = {
