@@ -37,7 +37,7 @@ export function matchMeetings(events: readonly PlannedEvent[]): void {
 }
 
 /** Merges a duplicate's title, time, place, status and links into an event. The caller merges description and notes. */
-export function joinFacts(first: PlannedEvent, again: PlannedEvent): void {
+export function mergeEventFacts(first: PlannedEvent, again: PlannedEvent): void {
   if (!subjectOf(first) || (subjectOf(again) && again.title.length < first.title.length))
     Object.assign(first, { title: again.title, hasPlaceholderTitle: again.hasPlaceholderTitle })
   if (!first.startTime && again.startTime)

@@ -6,7 +6,7 @@ import { kindNames, placeOf } from '#lib/import/view'
 import { unpublishPrivateItems } from './drafts.ts'
 import { fitToSiteLimits } from './fit.ts'
 import { findOldLinks } from './old-links.ts'
-import { joinFacts, matchMeetings } from './same-meeting.ts'
+import { matchMeetings, mergeEventFacts } from './same-meeting.ts'
 import { linkPages, namePages } from './titles.ts'
 
 /** Returns a test for whether `skip` lists an item: by key, kind, file and line, file, or folder. */
@@ -100,6 +100,6 @@ function join(first: Item, again: Item): void {
   if (first.kind === 'event' && again.kind === 'event') {
     first.notes = both(first.notes, again.notes) || undefined
     first.summary = both(first.summary, again.summary)
-    joinFacts(first, again)
+    mergeEventFacts(first, again)
   }
 }
