@@ -1,7 +1,7 @@
 import { planExport } from '#lib/import/community/plan'
 import type { ExportPlan } from '#lib/import/community/view'
 import { readContent, type SiteContext } from '#lib/import/content/read'
-import { settle, skipper } from '#lib/import/content/settle'
+import { settle, skipMatcher } from '#lib/import/content/settle'
 import { orRefusal, refusalAt } from '#lib/import/files/refusal'
 import { formatOf, noEnding } from '#lib/import/formats/choose'
 import { isLinkTable } from '#lib/import/formats/link-table'
@@ -59,7 +59,7 @@ export function readPlan(
         problems[0] ?? { file: source.name ?? '', line: null, message: 'We found nothing to import here.' },
       )
     blank.source = { ...source, files: [...source.files, ...pictures.values()] }
-    const isSkipped = skipper(options.skip)
+    const isSkipped = skipMatcher(options.skip)
     const open = Map.groupBy(
       questions.filter(({ file }) => !isSkipped({ file, line: null })),
       ({ name }) => name,

@@ -1,4 +1,4 @@
-import { skipper } from '#lib/import/content/settle'
+import { skipMatcher } from '#lib/import/content/settle'
 import { readExport } from '#lib/import/formats/quorum'
 import type { Problem, Source } from '#lib/import/model'
 import type { ImportOptions } from '#lib/import/schema'
@@ -17,7 +17,7 @@ export async function planExport(
   const read = await readExport(source.files, root)
   if (!read.ok) return read
   const community = read.value
-  const isSkipped = skipper(options.skip)
+  const isSkipped = skipMatcher(options.skip)
   const verdicts = community.rows.map((item) => ({
     item,
     outcome: isSkipped(item) ? ('excluded' as const) : ('new' as const),

@@ -10,7 +10,7 @@ import { matchMeetings, mergeEventFacts } from './same-meeting.ts'
 import { linkPages, namePages } from './titles.ts'
 
 /** Returns a test for whether `skip` lists an item: by key, kind, file and line, file, or folder. */
-export function skipper(
+export function skipMatcher(
   skip: readonly string[] = [],
 ): (item: Pick<Exported, 'file' | 'line'> & Partial<Exported>) => boolean {
   const names = new Set(skip.map((name) => name.replace(/^\.\/|\/$/g, '')))
@@ -30,7 +30,7 @@ export async function settle(
   problems: Problem[],
   privateFiles: ReadonlyMap<string, string>,
 ): Promise<Verdict[]> {
-  const isSkipped = skipper(options.skip)
+  const isSkipped = skipMatcher(options.skip)
   const wanted = all.filter((item) => !isSkipped(item))
   await extractCallDetails(wanted, { now, mode: options.mode }, problems)
   const leftOut = unpublishPrivateItems(wanted, privateFiles, { asDrafts: options.draft ?? false, now }, problems)
