@@ -1,7 +1,7 @@
 import { planExport } from '#lib/import/community/plan'
 import type { ExportPlan } from '#lib/import/community/view'
 import { readContent, type SiteContext } from '#lib/import/content/read'
-import { settle, skipMatcher } from '#lib/import/content/settle'
+import { decideOutcomes, skipMatcher } from '#lib/import/content/settle'
 import { orRefusal, refusalAt } from '#lib/import/files/refusal'
 import { formatOf, noEnding } from '#lib/import/formats/choose'
 import { isLinkTable } from '#lib/import/formats/link-table'
@@ -64,7 +64,7 @@ export function readPlan(
       questions.filter(({ file }) => !isSkipped({ file, line: null })),
       ({ name }) => name,
     )
-    const verdicts = await settle(items, options, site.now, problems, privateFiles)
+    const verdicts = await decideOutcomes(items, options, site.now, problems, privateFiles)
     return ok({ ...blank, verdicts, problems, files, questions: [...open.values()].flatMap(([first]) => first ?? []) })
   })
 }

@@ -23,7 +23,7 @@ export function skipMatcher(
 }
 
 /** Merges duplicate items and decides which can be imported. Reports each change in `problems`. */
-export async function settle(
+export async function decideOutcomes(
   all: Item[],
   options: ImportOptions,
   now: Date,
