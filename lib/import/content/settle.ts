@@ -7,7 +7,7 @@ import { unpublishPrivateItems } from './drafts.ts'
 import { fitToSiteLimits } from './fit.ts'
 import { findOldLinks } from './old-links.ts'
 import { matchMeetings, mergeEventFacts } from './same-meeting.ts'
-import { linkPages, namePages } from './titles.ts'
+import { assignUniqueTitles, linkPages } from './titles.ts'
 
 /** Returns a test for whether `skip` lists an item: by key, kind, file and line, file, or folder. */
 export function skipMatcher(
@@ -34,7 +34,7 @@ export async function decideOutcomes(
   const wanted = all.filter((item) => !isSkipped(item))
   await extractCallDetails(wanted, { now, mode: options.mode }, problems)
   const leftOut = unpublishPrivateItems(wanted, privateFiles, { asDrafts: options.draft ?? false, now }, problems)
-  namePages(all.filter((item) => item.kind === 'entry'))
+  assignUniqueTitles(all.filter((item) => item.kind === 'entry'))
   matchMeetings(all.filter((item) => item.kind === 'event'))
   await linkPages(
     all,

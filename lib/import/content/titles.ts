@@ -6,7 +6,7 @@ import { entryKinds } from '#lib/resources/view-entry'
 import { clipped } from '#lib/text'
 
 /** Gives each page a key and a unique title, since `[[links]]` refer to pages by title. */
-export function namePages(pages: readonly PlannedEntry[]): void {
+export function assignUniqueTitles(pages: readonly PlannedEntry[]): void {
   const ways = [
     // Study notes get the suffix, so that a page on the same subject keeps the plain title.
     (page: PlannedEntry) => (page.type === 'study-notes' ? entryKinds[page.type].toLowerCase() : ''),
