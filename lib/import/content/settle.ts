@@ -7,7 +7,7 @@ import { unpublishPrivateItems } from './drafts.ts'
 import { fitToSiteLimits } from './fit.ts'
 import { findOldLinks } from './old-links.ts'
 import { matchMeetings, mergeEventFacts } from './same-meeting.ts'
-import { assignUniqueTitles, linkPages } from './titles.ts'
+import { assignUniqueTitles, resolveFileLinks } from './titles.ts'
 
 /** Returns a test for whether `skip` lists an item: by key, kind, file and line, file, or folder. */
 export function skipMatcher(
@@ -36,7 +36,7 @@ export async function decideOutcomes(
   const leftOut = unpublishPrivateItems(wanted, privateFiles, { asDrafts: options.draft ?? false, now }, problems)
   assignUniqueTitles(all.filter((item) => item.kind === 'entry'))
   matchMeetings(all.filter((item) => item.kind === 'event'))
-  await linkPages(
+  await resolveFileLinks(
     all,
     (item) =>
       isSkipped(item) || (item.kind !== 'text' && (options.draft || ('status' in item && item.status === 'draft'))),

@@ -32,7 +32,7 @@ export function assignUniqueTitles(pages: readonly PlannedEntry[]): void {
  * @param isHidden - whether an item is hidden from visitors. A public link to it becomes plain text, since its title is
  * private too.
  */
-export async function linkPages(items: readonly Item[], isHidden: (item: Item) => boolean): Promise<void> {
+export async function resolveFileLinks(items: readonly Item[], isHidden: (item: Item) => boolean): Promise<void> {
   const targets = items.filter((item) => item.kind === 'entry' || item.kind === 'event')
   const byTitle = Map.groupBy(targets, ({ title }) => title.toLowerCase())
   const byName = new Map<string, Item>()
