@@ -23,7 +23,7 @@ import { type EventTargets, matchEventsWithSite, writeEventsAndNotes, writeSerie
 import { pictureSaver } from './pictures.ts'
 import { judgeSuggestions, resourceRow, writeResources } from './resources.ts'
 import { compareTexts, writeTexts } from './texts.ts'
-import { accepted, type Writing } from './writing.ts'
+import { accepted, type WriteContext } from './writing.ts'
 
 type Of<K extends ItemKind> = Extract<Item, { kind: K }>
 
@@ -185,7 +185,7 @@ async function compare(tx: Tx, verdicts: readonly Verdict[], problems: Problem[]
   return matchEventsWithSite(tx, fresh(verdicts, 'event'), problems)
 }
 
-async function writeEntry({ tx, now, draft }: Writing, entry: PlannedEntry, siteZone: string): Promise<void> {
+async function writeEntry({ tx, now, draft }: WriteContext, entry: PlannedEntry, siteZone: string): Promise<void> {
   const { type: kind, title, description, author = null, day = dayOf(now, siteZone), sources, ideas, tags } = entry
   const publishedAt = draft || entry.status ? null : new Date(Math.min(Date.parse(`${day}T12:00Z`), now.getTime()))
   const text = accepted(entry, renderArticle(entry.markdown))
@@ -194,7 +194,7 @@ async function writeEntry({ tx, now, draft }: Writing, entry: PlannedEntry, site
 }
 
 async function writeEvents(
-  writing: Writing,
+  writing: WriteContext,
   verdicts: readonly Verdict[],
   places: EventTargets,
   before: (item: Item) => Promise<void>,

@@ -16,7 +16,7 @@ import { putManyNotes } from '#lib/notes/commands'
 import { judgePublish } from '#lib/notes/rules'
 import { type NewNotes, readConfidential } from '#lib/notes/store'
 import { withAnd } from '#lib/wording'
-import { accepted, inBatches, type Writing } from './writing.ts'
+import { accepted, inBatches, type WriteContext } from './writing.ts'
 
 /**
  * Maps each planned event to the event it is saved as. With `exists`, that event already exists or is imported
@@ -120,7 +120,7 @@ function takeAllButNotes(event: PlannedEvent): string {
  * @param leftOut - upcoming dates that were not imported, which the series must not create either
  */
 export async function writeSeries(
-  { tx, draft }: Writing,
+  { tx, draft }: WriteContext,
   series: PlannedSeries,
   leftOut: readonly string[],
 ): Promise<string> {
@@ -148,7 +148,7 @@ export async function writeSeries(
  * @param before - runs before an event's texts are rendered
  */
 export async function writeEventsAndNotes(
-  writing: Writing,
+  writing: WriteContext,
   places: EventTargets,
   seriesIds: ReadonlyMap<string, string>,
   before: (event: PlannedEvent) => Promise<void>,
@@ -172,7 +172,7 @@ export async function writeEventsAndNotes(
 }
 
 function rowsOf(
-  { now, draft }: Writing,
+  { now, draft }: WriteContext,
   event: PlannedEvent,
   id: string,
   seriesId?: string,

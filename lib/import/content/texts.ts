@@ -4,7 +4,7 @@ import { renderMarkdown } from '#lib/markdown/render'
 import { createSite, readSite, readTexts, saveSite, saveText } from '#lib/site/store'
 import { defaultSite, siteTextKind } from '#lib/site/view'
 import { defaultSiteTexts } from '#lib/site/view-default-texts'
-import { accepted, type Writing } from './writing.ts'
+import { accepted, type WriteContext } from './writing.ts'
 
 const words = (text: string) => text.replace(/\s+/g, ' ').trim()
 
@@ -30,7 +30,7 @@ export async function compareTexts(
 /**
  * Saves texts and settings as one revision, so that an open settings form detects the change. The site must be locked.
  */
-export async function writeTexts({ tx, now }: Writing, items: readonly PlannedText[]): Promise<void> {
+export async function writeTexts({ tx, now }: WriteContext, items: readonly PlannedText[]): Promise<void> {
   await createSite(tx, { name: defaultSite.name, stage: 'empty' })
   const {
     stage: _stage,

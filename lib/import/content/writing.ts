@@ -4,7 +4,7 @@ import type { Item } from '#lib/import/model'
 import type { Result } from '#lib/result'
 
 /** The context that all of an import's write functions share. */
-export type Writing = { tx: Tx; now: Date; draft: boolean }
+export type WriteContext = { tx: Tx; now: Date; draft: boolean }
 
 /** Unwraps a result. A refusal aborts the import with an error that names the item's file. */
 export function accepted<T>({ file, title }: Item, result: Result<T>): T {
