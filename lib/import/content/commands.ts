@@ -23,7 +23,7 @@ import { type EventTargets, matchEventsWithSite, writeEventsAndNotes, writeSerie
 import { pictureSaver } from './pictures.ts'
 import { judgeSuggestions, resourceRow, writeResources } from './resources.ts'
 import { compareTexts, writeTexts } from './texts.ts'
-import { accepted, type WriteContext } from './writing.ts'
+import { unwrapOrAbort, type WriteContext } from './writing.ts'
 
 type Of<K extends ItemKind> = Extract<Item, { kind: K }>
 
@@ -188,7 +188,7 @@ async function compare(tx: Tx, verdicts: readonly Verdict[], problems: Problem[]
 async function writeEntry({ tx, now, draft }: WriteContext, entry: PlannedEntry, siteZone: string): Promise<void> {
   const { type: kind, title, description, author = null, day = dayOf(now, siteZone), sources, ideas, tags } = entry
   const publishedAt = draft || entry.status ? null : new Date(Math.min(Date.parse(`${day}T12:00Z`), now.getTime()))
-  const text = accepted(entry, renderArticle(entry.markdown))
+  const text = unwrapOrAbort(entry, renderArticle(entry.markdown))
   const dates = { publishedAt, day, placeholderDay: entry.day ? null : day }
   await putEntry(tx, { id: newId(), ...dates, kind, title, description, author, sources, ideas, tags, text })
 }

@@ -16,7 +16,7 @@ import { putManyNotes } from '#lib/notes/commands'
 import { judgePublish } from '#lib/notes/rules'
 import { type NewNotes, readConfidential } from '#lib/notes/store'
 import { withAnd } from '#lib/wording'
-import { accepted, inBatches, type WriteContext } from './writing.ts'
+import { inBatches, unwrapOrAbort, type WriteContext } from './writing.ts'
 
 /**
  * Maps each planned event to the event it is saved as. With `exists`, that event already exists or is imported
@@ -179,7 +179,7 @@ function rowsOf(
 ): { event: Omit<CompleteEvent, 'slug'>; notes: NewNotes | null } {
   const isDraft = draft || event.status === 'draft'
   const { mode = 'in-person', date, timeZone, notes } = event
-  const row = accepted(event, toEventRow({ ...event, mode }))
+  const row = unwrapOrAbort(event, toEventRow({ ...event, mode }))
   // Backdate the event, so that feeds don't show old events and notes as news.
   const at = new Date(Math.min(row.endsAt.getTime(), now.getTime()))
   const inSeries = seriesId && event.series && { seriesId, seriesDate: event.series.date }
@@ -191,6 +191,6 @@ function rowsOf(
   const publishedAt = isDraft || event.notesHeld || date > dayOf(now, timeZone) ? null : at
   return {
     event: { ...row, id, uid: uidOf({ id }), ...inSeries, ...state },
-    notes: notes ? { eventId: id, text: accepted(event, renderMarkdown(notes)), publishedAt } : null,
+    notes: notes ? { eventId: id, text: unwrapOrAbort(event, renderMarkdown(notes)), publishedAt } : null,
   }
 }

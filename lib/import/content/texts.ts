@@ -4,7 +4,7 @@ import { renderMarkdown } from '#lib/markdown/render'
 import { createSite, readSite, readTexts, saveSite, saveText } from '#lib/site/store'
 import { defaultSite, siteTextKind } from '#lib/site/view'
 import { defaultSiteTexts } from '#lib/site/view-default-texts'
-import { accepted, type WriteContext } from './writing.ts'
+import { unwrapOrAbort, type WriteContext } from './writing.ts'
 
 const words = (text: string) => text.replace(/\s+/g, ' ').trim()
 
@@ -44,7 +44,7 @@ export async function writeTexts({ tx, now }: WriteContext, items: readonly Plan
     const { field, text } = item
     if (field === 'topics') row.topics = text.split('\n')
     else if (field === 'name' || field === 'frequency') row[field] = text
-    else await saveText(tx, field, accepted(item, renderMarkdown(text, siteTextKind(field))))
+    else await saveText(tx, field, unwrapOrAbort(item, renderMarkdown(text, siteTextKind(field))))
   }
   await saveSite(tx, { ...row, ...board }, now)
 }

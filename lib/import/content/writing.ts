@@ -7,7 +7,7 @@ import type { Result } from '#lib/result'
 export type WriteContext = { tx: Tx; now: Date; draft: boolean }
 
 /** Unwraps a result. A refusal aborts the import with an error that names the item's file. */
-export function accepted<T>({ file, title }: Item, result: Result<T>): T {
+export function unwrapOrAbort<T>({ file, title }: Item, result: Result<T>): T {
   if (result.ok) return result.value
   throw new Unreadable(file, `We can’t import “${title}”. ${result.failure.message} Or leave it out.`)
 }
