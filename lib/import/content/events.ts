@@ -16,7 +16,7 @@ import { putManyNotes } from '#lib/notes/commands'
 import { judgePublish } from '#lib/notes/rules'
 import { type NewNotes, readConfidential } from '#lib/notes/store'
 import { withAnd } from '#lib/wording'
-import { inBatches, unwrapOrAbort, type WriteContext } from './writing.ts'
+import { unwrapOrAbort, type WriteContext, writeInBatches } from './writing.ts'
 
 /**
  * Maps each planned event to the event it is saved as. With `exists`, that event already exists or is imported
@@ -156,7 +156,7 @@ export async function writeEventsAndNotes(
   if (places.size === 0) return
   const { tx } = writing
   const slugOf = await createSlugGenerator(tx)
-  await inBatches([...places], {
+  await writeInBatches([...places], {
     lengthOf: ([{ summary, notes = '' }]) => summary.length + notes.length,
     async prepare([planned, { id, exists: isThere }]) {
       await before(planned)

@@ -16,7 +16,7 @@ export function unwrapOrAbort<T>({ file, title }: Item, result: Result<T>): T {
 const batchLimits = { items: 10, characters: 50_000 }
 
 /** Prepares items and writes them in batches, in order. The next batch is prepared while the database writes the last. */
-export async function inBatches<From, To>(
+export async function writeInBatches<From, To>(
   items: readonly From[],
   steps: { lengthOf(item: From): number; prepare(item: From): Promise<To>; write(batch: To[]): Promise<void> },
 ): Promise<void> {

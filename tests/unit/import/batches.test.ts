@@ -1,6 +1,6 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { expect, it } from 'vitest'
-import { inBatches } from '#lib/import/content/writing'
+import { writeInBatches } from '#lib/import/content/writing'
 
 const lengthOf = (length: number) => length
 const prepare = async (length: number) => length
@@ -8,13 +8,13 @@ const prepare = async (length: number) => length
 it('writes all items in order, in batches of at most 10, and fewer if they are long', async () => {
   const lengths = [30_000, 30_001, ...Array.from({ length: 13 }, (_, at) => at)]
   const batches: number[][] = []
-  await inBatches(lengths, { lengthOf, prepare, write: async (batch) => void batches.push(batch) })
+  await writeInBatches(lengths, { lengthOf, prepare, write: async (batch) => void batches.push(batch) })
   expect([batches.map(({ length }) => length), batches.flat()]).toEqual([[2, 10, 3], lengths])
 })
 
 it('prepares the next batch during a write, and lets the write end before it fails', async () => {
   const steps: string[] = []
-  const done = inBatches([50_000, 1], {
+  const done = writeInBatches([50_000, 1], {
     lengthOf,
     async prepare(length) {
       steps.push(`prepare ${length}`)
@@ -31,5 +31,5 @@ it('prepares the next batch during a write, and lets the write end before it fai
 
 it('fails if a write does', async () => {
   const write = () => Promise.reject(new Error('Deadlock'))
-  await expect(inBatches([1], { lengthOf, prepare, write })).rejects.toThrow('Deadlock')
+  await expect(writeInBatches([1], { lengthOf, prepare, write })).rejects.toThrow('Deadlock')
 })
