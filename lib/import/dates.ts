@@ -7,7 +7,7 @@ import type { PlannedEvent, Reading } from './model.ts'
  * A date found in a text. `dates` is empty if no such day exists, and has two entries if day and month can be swapped.
  * With `onlyMonth`, the text names no day, and the date is the first of the month.
  */
-export type Written = { text: string; dates: string[]; onlyMonth?: true }
+export type FoundDate = { text: string; dates: string[]; onlyMonth?: true }
 
 export type When = Pick<PlannedEvent, 'date' | 'startTime' | 'endTime' | 'timeZone'>
 
@@ -20,7 +20,7 @@ const dayFrom = (year: string | number, month: string | number, day: string | nu
   [String(year).padStart(4, '20'), ...[month, day].map((part) => String(part).padStart(2, '0'))].join('-')
 
 /** The first full date in a line, in numbers or in words. */
-export function findDate(line: string): Written | null {
+export function findDate(line: string): FoundDate | null {
   const text = line.slice(0, 200).replace(/https?:\S+/g, '')
   const [iso, year = '', ...parts] = yearFirst.exec(text) ?? []
   const [month = '', day = ''] = parts.filter(Boolean)
@@ -41,7 +41,7 @@ export function findDate(line: string): Written | null {
 }
 
 /** Like `findDate`, for a value that is labeled as a date. There, 14.3.24 is a date rather than a version number. */
-export function findLabeledDate(value: string): Written | null {
+export function findLabeledDate(value: string): FoundDate | null {
   const [text, start, year] = /(?<![\d.])(\d\d?\.\d\d?\.)(\d\d)(?!\.?\d)/.exec(value.slice(0, 200)) ?? []
   const padded = text ? findDate(`${start}20${year}`) : null
   return findDate(value) ?? (text && padded ? { ...padded, text } : null)
@@ -82,7 +82,7 @@ function firstMatch(forms: readonly RegExp[], line: string) {
 }
 
 /** Finds a day and month without a year, such as "March 6", and places it in `year`. */
-export function findDay(line: string, year: number): Written | null {
+export function findDay(line: string, year: number): FoundDate | null {
   const numbers = /^(?:\p{L}+,? )?(\d\d?\/\d\d?)$/u.exec(line)?.[1]
   if (numbers) return { text: numbers, dates: findDate(`${numbers}/${year}`)?.dates ?? [] }
   const found = firstMatch(dayForms, line)
@@ -90,7 +90,7 @@ export function findDay(line: string, year: number): Written | null {
 }
 
 /** A month without a day, such as "June 2018" or "2018-06". If the year is known, also a line that is just "June". */
-export function findMonth(line: string, year?: number): Written | null {
+export function findMonth(line: string, year?: number): FoundDate | null {
   const found = firstMatch(year ? [...monthForms, ...onlyMonthName] : monthForms, line)
   return found
     ? { text: found.text, dates: [dayFrom(found.year ?? year ?? '', found.month, 1)], onlyMonth: true }
@@ -104,7 +104,7 @@ export function findYear(line: string): number | undefined {
 }
 
 /** The date in a file's name, or else in the names of its folders. */
-export function findDateInPath(path: string): Written | null {
+export function findDateInPath(path: string): FoundDate | null {
   const parts = path.replace(/\.[a-z]+$/i, '').split('/')
   const inWords = (text: string) => findDate(text) ?? findDate(text.replace(/[-_]/g, ' '))
   const year = parts.findLast((part) => /^(?:19|20)\d\d$/.test(part))
@@ -131,10 +131,10 @@ export function ordersIn(text: string): boolean[] {
  * @param other - another mention of the same day, which can show whether the day or the month comes first
  */
 export function settleDate(
-  written: Written,
+  written: FoundDate,
   line: number | null,
   reading: Reading,
-  other?: Written | null,
+  other?: FoundDate | null,
 ): string | null {
   const [monthFirst, dayFirst] = written.dates
   if (!monthFirst) {

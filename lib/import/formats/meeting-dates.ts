@@ -1,5 +1,6 @@
 import type { RootContent } from 'mdast'
 import {
+  type FoundDate,
   findDate,
   findDateInPath,
   findDay,
@@ -7,7 +8,6 @@ import {
   findMonth,
   findTimes,
   findYear,
-  type Written,
 } from '#lib/import/dates'
 import {
   blocksIn,
@@ -23,7 +23,7 @@ import { giveWay } from '#lib/import/pace'
 // Finds the dates of meetings in a text: for the whole file, and for each of its sections.
 
 export type Said = { text: string; line: number | null }
-export type Dated = Said & { written: Written }
+export type Dated = Said & { written: FoundDate }
 export type Facts = Partial<Record<keyof typeof labels, Said | undefined>>
 
 const labels = {
@@ -72,7 +72,7 @@ export function openingOf(blocks: readonly RootContent[]): (Said & { block: Root
     .toArray()
 }
 
-function firstDated(candidates: readonly (Said | undefined)[], find: (text: string) => Written | null): Dated | null {
+function firstDated(candidates: readonly (Said | undefined)[], find: (text: string) => FoundDate | null): Dated | null {
   for (const said of candidates) {
     const written = said && find(said.text)
     if (written) return { text: said.text, line: said.line, written }
@@ -81,7 +81,7 @@ function firstDated(candidates: readonly (Said | undefined)[], find: (text: stri
 }
 
 /** Finds the month in a name, unless the month is only its subject, as in "Plans for June 2024". */
-function monthOfName(name: string, year?: number): Written | null {
+function monthOfName(name: string, year?: number): FoundDate | null {
   const month = findMonth(name, year)
   const before = month ? name.slice(0, name.indexOf(month.text)) : ''
   return /(?:^\P{L}*|[(:,|–—] ?| - )$/u.test(before) || meetingWords.test(before) ? month : null
@@ -94,7 +94,7 @@ export function dateOfFile({ data, blocks, reading }: Document): Dated | null {
   const facts = factsIn(blocks)
   const [labeled, opening] = [front('event_date', 'start', 'when', 'date', 'datum'), openingOf(blocks)]
   const titles = [...front('title'), ...opening.slice(0, 1)]
-  const ofPath = (written: Written | null | undefined) => written && { text: '', line: null, written }
+  const ofPath = (written: FoundDate | null | undefined) => written && { text: '', line: null, written }
   const year = findYear(reading.file)
   const path = reading.file.replace(/\.[a-z]+$/i, '')
   // Use the archive's name only for a README or index: its month is often just when the archive was made.
@@ -118,9 +118,9 @@ type Above = { year?: number | undefined; date?: string | undefined }
 
 const halfYear = 183 * 86_400_000
 
-function dayBelow(text: string, { year, date }: Above): Written | null {
+function dayBelow(text: string, { year, date }: Above): FoundDate | null {
   if (year || !date) return year ? findDay(text, year) : null
-  const isNear = (written: Written | null) =>
+  const isNear = (written: FoundDate | null) =>
     Math.abs(Date.parse(written?.dates[0] ?? '') - Date.parse(date)) <= halfYear
   return [0, -1, 1].map((step) => findDay(text, Number(date.slice(0, 4)) + step)).find(isNear) ?? null
 }

@@ -2,6 +2,7 @@ import type { RootContent } from 'mdast'
 import { dayOf } from '#lib/dates'
 import {
   dateInWords,
+  type FoundDate,
   findDate,
   findDateInPath,
   findDay,
@@ -9,7 +10,6 @@ import {
   findYear,
   monthInWords,
   settleDate,
-  type Written,
   whenOf,
 } from '#lib/import/dates'
 import { coverOf } from '#lib/import/markdown/cover'
@@ -145,7 +145,7 @@ const labelOf = (name: string) =>
  * Strips the date and time from a title. If only generic words remain, generates a title from the date.
  * @param community - the name to put before a leading number, as in "03 Live Meet"
  */
-function titleOf(text: string, date: string, said: Written, community = ''): Title {
+function titleOf(text: string, date: string, said: FoundDate, community = ''): Title {
   const name = community || 'Meetup'
   const written = findDate(text)?.text ?? (text.includes(said.text) && said.text)
   const rest = written ? text.replace(written, ' ') : text
