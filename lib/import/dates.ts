@@ -9,7 +9,7 @@ import type { PlannedEvent, Reading } from './model.ts'
  */
 export type FoundDate = { text: string; dates: string[]; onlyMonth?: true }
 
-export type When = Pick<PlannedEvent, 'date' | 'startTime' | 'endTime' | 'timeZone'>
+export type EventTime = Pick<PlannedEvent, 'date' | 'startTime' | 'endTime' | 'timeZone'>
 
 const yearFirst =
   /(?<!\d)((?:19|20)\d\d)(?:[-./_年 ](\d\d?)[-./_月 ](\d\d?)日?(?![\d:])|(0[1-9]|1[0-2])([0-3]\d)(?![\da-su-z]))/i
@@ -180,7 +180,7 @@ export function findTimes(
 const clockOf = (minutes: number) => new Date(minutes * 60_000).toISOString().slice(11, 16)
 
 /** Combines a day with the times found in `text`, converted to the import's time zone. */
-export function whenOf(date: string, text: string, line: number | null, reading: Reading): When {
+export function whenOf(date: string, text: string, line: number | null, reading: Reading): EventTime {
   const { timeZone } = reading
   const times = findTimes(text, date)
   // Site generators write midnight when there is no time.
