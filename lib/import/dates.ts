@@ -130,7 +130,7 @@ export function dateOrdersIn(text: string): boolean[] {
  * Resolves a found date to one day, and asks the organizer if it is ambiguous. Warns and returns null if it is invalid.
  * @param other - another mention of the same day, which can show whether the day or the month comes first
  */
-export function settleDate(
+export function resolveDate(
   written: FoundDate,
   line: number | null,
   reading: Reading,

@@ -9,7 +9,7 @@ import {
   findTimes,
   findYear,
   monthInWords,
-  settleDate,
+  resolveDate,
   whenOf,
 } from '#lib/import/dates'
 import { coverOf } from '#lib/import/markdown/cover'
@@ -62,7 +62,7 @@ export function readMeeting(document: Document): PlannedEvent | null {
   const { data, blocks, reading, root } = document
   const said = dateOfFile(document)
   const inPath = findDateInPath(`${reading.root}/${reading.file}`)
-  const date = said && settleDate(said.written, said.line, reading, inPath)
+  const date = said && resolveDate(said.written, said.line, reading, inPath)
   if (!date) return null
   if (said.line !== null && said.line === factsIn(blocks).created?.line)
     reading.warn(
@@ -260,7 +260,7 @@ export function meetingOfSection(
   document: Document,
   community = '',
 ): PlannedEvent | null {
-  const date = settleDate(said.written, said.line, document.reading)
+  const date = resolveDate(said.written, said.line, document.reading)
   if (!date) return null
   // Drop trailing horizontal rules, which only separate this meeting from the next.
   const all = blocksIn(section)
@@ -293,7 +293,7 @@ export function meetingOfLine(item: Line, document: Document, community: string,
   const text = wordsOf(item.runs)
   const above = item.under.map(findYear).findLast(Boolean) ?? year
   const written = findDate(text) ?? (above ? findDay(text, above) : null)
-  const date = written && settleDate(written, item.line, document.reading)
+  const date = written && resolveDate(written, item.line, document.reading)
   if (!date) return null
   const { line } = item
   const event = eventOf(document, {

@@ -1,5 +1,5 @@
 import type { RootContent } from 'mdast'
-import { findDate, findDateInPath, findLabeledDate, settleDate } from '#lib/import/dates'
+import { findDate, findDateInPath, findLabeledDate, resolveDate } from '#lib/import/dates'
 import { coverOf } from '#lib/import/markdown/cover'
 import { type Document, nameOf, textOf } from '#lib/import/markdown/document'
 import { type FrontMatter, listOfRest, take } from '#lib/import/markdown/front-matter'
@@ -93,7 +93,7 @@ function dayOfPage({ data, reading }: Document): string | undefined {
   const inPath = findDateInPath(reading.file)
   const written = said ? findLabeledDate(said.text) : inPath
   if (said && !written) reading.warn(said.line, `We can’t read the date “${said.text}”. Write it as 2024-03-02.`)
-  return (written && settleDate(written, said?.line ?? null, reading, inPath)) ?? undefined
+  return (written && resolveDate(written, said?.line ?? null, reading, inPath)) ?? undefined
 }
 
 function tagsIn(data: FrontMatter, inVault: boolean): string[] {
