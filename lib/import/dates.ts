@@ -180,7 +180,7 @@ export function findTimes(
 const clockOf = (minutes: number) => new Date(minutes * 60_000).toISOString().slice(11, 16)
 
 /** Combines a day with the times found in `text`, converted to the import's time zone. */
-export function whenOf(date: string, text: string, line: number | null, reading: Reading): EventTime {
+export function eventTimeOf(date: string, text: string, line: number | null, reading: Reading): EventTime {
   const { timeZone } = reading
   const times = findTimes(text, date)
   // Site generators write midnight when there is no time.

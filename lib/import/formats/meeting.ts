@@ -2,6 +2,7 @@ import type { RootContent } from 'mdast'
 import { dayOf } from '#lib/dates'
 import {
   dateInWords,
+  eventTimeOf,
   type FoundDate,
   findDate,
   findDateInPath,
@@ -10,7 +11,6 @@ import {
   findYear,
   monthInWords,
   resolveDate,
-  whenOf,
 } from '#lib/import/dates'
 import { coverOf } from '#lib/import/markdown/cover'
 import { outsideCode } from '#lib/import/markdown/dialects'
@@ -179,7 +179,7 @@ function eventOf(
   { title, hasPlaceholderTitle, date, line, onlyMonth, facts, blocks, isAnnouncement, without }: Draft,
 ): PlannedEvent {
   const { reading } = document
-  const when = whenOf(date, facts.time?.text ?? facts.date?.text ?? '', facts.time?.line ?? line, reading)
+  const when = eventTimeOf(date, facts.time?.text ?? facts.date?.text ?? '', facts.time?.line ?? line, reading)
   if (onlyMonth)
     reading.warn(
       line,
