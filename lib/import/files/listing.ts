@@ -6,7 +6,7 @@ import { Unreadable } from './refusal.ts'
 const litter = /(?:^|\/)(?:\.|~\$|(?:__MACOSX|node_modules|_site|Thumbs\.db|desktop\.ini)(?:\/|$))/i
 
 /** Collects the files of a folder or an archive, within the limits. */
-export class Listing {
+export class FileListing {
   readonly #name: string
   readonly #files: SourceFile[] = []
   readonly #vaults = new Set<string>()

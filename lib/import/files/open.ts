@@ -3,7 +3,7 @@ import { basename, join } from 'node:path'
 import type { Source } from '#lib/import/model'
 import { mostBytes, tooManyBytes } from '#lib/import/view'
 import { fail, ok, type Result } from '#lib/result'
-import { Listing } from './listing.ts'
+import { FileListing } from './listing.ts'
 import { orRefusal, Unreadable } from './refusal.ts'
 import { openZip } from './zip.ts'
 
@@ -29,7 +29,7 @@ export function openPath(path: string): Promise<Result<Source>> {
   return orRefusal(async () => {
     const stats = await stat(path).catch(denied(path))
     if (stats.isDirectory()) {
-      const listing = new Listing(name)
+      const listing = new FileListing(name)
       await listFolder(path, '', listing)
       return ok(listing.source(false))
     }
@@ -54,7 +54,7 @@ async function startOf(path: string): Promise<Buffer> {
   return (await file.read(Buffer.alloc(4)).finally(() => file.close())).buffer
 }
 
-async function listFolder(root: string, folder: string, listing: Listing): Promise<void> {
+async function listFolder(root: string, folder: string, listing: FileListing): Promise<void> {
   for (const entry of await readdir(join(root, folder), { withFileTypes: true }).catch(denied(folder || root))) {
     const path = folder + entry.name
     const full = join(root, path)

@@ -4,7 +4,7 @@ import { crc32 } from 'node:zlib'
 import yauzl, { type Entry, type ZipFile } from 'yauzl'
 import type { Source } from '#lib/import/model'
 import { limits } from '#lib/import/view'
-import { Listing } from './listing.ts'
+import { FileListing } from './listing.ts'
 import { Unreadable } from './refusal.ts'
 
 const damaged = 'This archive is damaged. Make it again, or download it again.'
@@ -17,7 +17,7 @@ const [fileType, symbolicLink] = [0o170000, 0o120000]
  */
 export async function openZip(name: string, archive: Buffer | string): Promise<Source | null> {
   const options = { autoClose: false, decodeStrings: false }
-  const listing = new Listing(name)
+  const listing = new FileListing(name)
   try {
     const zip = await (typeof archive === 'string'
       ? yauzl.openPromise(archive, options)
