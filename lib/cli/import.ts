@@ -2,7 +2,7 @@ import { basename, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { isId } from '#lib/ids'
 import { openPath } from '#lib/import/files/open'
-import type { Located } from '#lib/import/files/refusal'
+import type { LocatedFailure } from '#lib/import/files/refusal'
 import type { Problem, Source } from '#lib/import/model'
 import { readPlan } from '#lib/import/plan'
 import { reportOf } from '#lib/import/report'
@@ -139,7 +139,7 @@ function progressPrinter(): (progress: Progress) => void {
 
 function accepted<T>(result: Result<T>): T {
   if (result.ok) return result.value
-  const { code, message, fields = {}, problem }: Located = result.failure
+  const { code, message, fields = {}, problem }: LocatedFailure = result.failure
   refusedAt = problem
   if (code === 'consent-needed')
     throw new Refusal(

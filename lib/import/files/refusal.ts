@@ -3,10 +3,10 @@ import { placeOf } from '#lib/import/view'
 import { type Failure, fail, type Result } from '#lib/result'
 
 /** A refusal with the file and line that caused it. */
-export type Located = Failure & { problem?: Problem }
+export type LocatedFailure = Failure & { problem?: Problem }
 
 /** Refuses the whole import because of one problem in its files. */
-export function refusalAt(problem: Problem, code = 'unreadable-file'): { ok: false; failure: Located } {
+export function refusalAt(problem: Problem, code = 'unreadable-file'): { ok: false; failure: LocatedFailure } {
   const message = problem.file ? `${placeOf(problem)}: ${problem.message}` : problem.message
   const { failure } = fail(code === 'import-too-large' ? 'too-large' : 'invalid', code, message)
   return { ok: false, failure: { ...failure, problem } }
