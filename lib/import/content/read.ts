@@ -1,7 +1,7 @@
 import { stripVTControlCharacters } from 'node:util'
 import { dateOrdersIn, zonesIn } from '#lib/import/dates'
 import { fileFinder } from '#lib/import/files/finder'
-import { Unreadable } from '#lib/import/files/refusal'
+import { UnreadableError } from '#lib/import/files/refusal'
 import { formatOf, hasKnownEnding } from '#lib/import/formats/choose'
 import { decodeText } from '#lib/import/formats/text'
 import { withoutEmbedded } from '#lib/import/markdown/embedded'
@@ -99,7 +99,7 @@ export async function readContent(
       content.items.push(item)
       if (++counts[item.kind] <= limits.items[item.kind]) continue
       const most = `${limits.items[item.kind].toLocaleString('en-US')} ${kindNames[item.kind].many}`
-      throw new Unreadable(
+      throw new UnreadableError(
         source.name ?? file,
         `This has more than ${most}. Split it, and import each part.`,
         'import-too-large',
@@ -119,7 +119,7 @@ async function loadTexts(source: Source, { problems, pictures }: Content) {
     return message === null
   })
   if (wanted.reduce((sum, { size }) => sum + size, 0) > limits.textBytes)
-    throw new Unreadable(
+    throw new UnreadableError(
       source.name ?? '',
       `This has more than ${megabytes(limits.textBytes)} of text. Split it, and import each part.`,
       'import-too-large',

@@ -1,5 +1,5 @@
 import type { Tx } from '#lib/db/client'
-import { Unreadable } from '#lib/import/files/refusal'
+import { UnreadableError } from '#lib/import/files/refusal'
 import type { Item } from '#lib/import/model'
 import type { Result } from '#lib/result'
 
@@ -9,7 +9,7 @@ export type WriteContext = { tx: Tx; now: Date; draft: boolean }
 /** Unwraps a result. A refusal aborts the import with an error that names the item's file. */
 export function unwrapOrAbort<T>({ file, title }: Item, result: Result<T>): T {
   if (result.ok) return result.value
-  throw new Unreadable(file, `We can’t import “${title}”. ${result.failure.message} Or leave it out.`)
+  throw new UnreadableError(file, `We can’t import “${title}”. ${result.failure.message} Or leave it out.`)
 }
 
 /** Serializing a batch blocks the event loop, so a batch must be small enough not to delay a live board. */

@@ -1,6 +1,6 @@
 import type { Problem, Source, SourceFile } from '#lib/import/model'
 import { limits, megabytes } from '#lib/import/view'
-import { Unreadable } from './refusal.ts'
+import { UnreadableError } from './refusal.ts'
 
 /** Matches hidden, temporary and generated files, which are ignored. */
 const litter = /(?:^|\/)(?:\.|~\$|(?:__MACOSX|node_modules|_site|Thumbs\.db|desktop\.ini)(?:\/|$))/i
@@ -30,7 +30,7 @@ export class FileListing {
       throw this.tooLarge(`This holds more than ${megabytes(limits.unpackedBytes)}.`)
     if (this.#files.length >= limits.files) throw this.tooMany()
     const tooLarge = `This file is over ${megabytes(limits.fileBytes)}. Import the rest without it.`
-    const refuse = () => Promise.reject(new Unreadable(path, tooLarge, 'import-too-large'))
+    const refuse = () => Promise.reject(new UnreadableError(path, tooLarge, 'import-too-large'))
     // Normalize the path, since macOS writes accents as separate characters.
     this.#files.push({ path: path.normalize(), size, read: size > limits.fileBytes ? refuse : read })
   }
@@ -41,12 +41,12 @@ export class FileListing {
     this.#problems.push({ file, line: null, message: 'This is a symbolic link, so we left it out.' })
   }
 
-  tooMany(): Unreadable {
+  tooMany(): UnreadableError {
     return this.tooLarge(`This has more than ${limits.files.toLocaleString('en-US')} files.`)
   }
 
-  tooLarge(what: string): Unreadable {
-    return new Unreadable(this.#name, `${what} Split it, and import each part.`, 'import-too-large')
+  tooLarge(what: string): UnreadableError {
+    return new UnreadableError(this.#name, `${what} Split it, and import each part.`, 'import-too-large')
   }
 
   /** @param unwraps - whether to treat a single top-level folder as the root, as most archives have one */

@@ -4,7 +4,7 @@ import type { Source } from '#lib/import/model'
 import { mostBytes, tooManyBytes } from '#lib/import/view'
 import { fail, ok, type Result } from '#lib/result'
 import { FileListing } from './listing.ts'
-import { orRefusal, Unreadable } from './refusal.ts'
+import { orRefusal, UnreadableError } from './refusal.ts'
 import { openZip } from './zip.ts'
 
 const isArchive = (name: string, start: Buffer) =>
@@ -43,7 +43,7 @@ export function openPath(path: string): Promise<Result<Source>> {
 
 const denied = (file: string) => (error: NodeJS.ErrnoException) => {
   const isMissing = error.code === 'ENOENT'
-  throw new Unreadable(
+  throw new UnreadableError(
     file,
     isMissing ? 'There is no file or folder by this name.' : `We can’t open this (${error.code}).`,
   )

@@ -13,7 +13,7 @@ export function refusalAt(problem: Problem, code = 'unreadable-file'): { ok: fal
 }
 
 /** Thrown to abort an import from deep inside, such as while unpacking a damaged archive. */
-export class Unreadable extends Error {
+export class UnreadableError extends Error {
   readonly refusal: ReturnType<typeof refusalAt>
   constructor(file: string, message: string, code?: 'import-too-large') {
     super(message)
@@ -26,7 +26,7 @@ export async function orRefusal<T>(work: () => Promise<Result<T>>): Promise<Resu
   try {
     return await work()
   } catch (error) {
-    if (error instanceof Unreadable) return error.refusal
+    if (error instanceof UnreadableError) return error.refusal
     throw error
   }
 }

@@ -5,7 +5,7 @@ import yauzl, { type Entry, type ZipFile } from 'yauzl'
 import type { Source } from '#lib/import/model'
 import { limits } from '#lib/import/view'
 import { FileListing } from './listing.ts'
-import { Unreadable } from './refusal.ts'
+import { UnreadableError } from './refusal.ts'
 
 const damaged = 'This archive is damaged. Make it again, or download it again.'
 const [fileType, symbolicLink] = [0o170000, 0o120000]
@@ -28,14 +28,15 @@ export async function openZip(name: string, archive: Buffer | string): Promise<S
       const path = pathOf(entry)
       if (path === '[Content_Types].xml') return null
       if (yauzl.validateFileName(path))
-        throw new Unreadable(name, `“${path}” leads out of this archive. Make it again from the folder itself.`)
+        throw new UnreadableError(name, `“${path}” leads out of this archive. Make it again from the folder itself.`)
       if (!listing.wants(path) || path.endsWith('/') || path === '') continue
-      if (entry.isEncrypted()) throw new Unreadable(name, 'This archive has a password. Make it again without one.')
+      if (entry.isEncrypted())
+        throw new UnreadableError(name, 'This archive has a password. Make it again without one.')
       if (((entry.externalFileAttributes >>> 16) & fileType) === symbolicLink) listing.skipLink(path)
       else listing.add({ path, size: entry.uncompressedSize, read: () => unpack(zip, entry, path) })
     }
   } catch (error) {
-    throw error instanceof Unreadable ? error : new Unreadable(name, damaged)
+    throw error instanceof UnreadableError ? error : new UnreadableError(name, damaged)
   }
   return listing.source(true)
 }
@@ -51,6 +52,6 @@ async function unpack(zip: ZipFile, entry: Entry, path: string): Promise<Buffer>
     .openReadStreamPromise(entry)
     .then(buffer)
     .catch(() => null)
-  if (!bytes || crc32(bytes) !== entry.crc32) throw new Unreadable(path, damaged)
+  if (!bytes || crc32(bytes) !== entry.crc32) throw new UnreadableError(path, damaged)
   return bytes
 }
