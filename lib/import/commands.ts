@@ -4,7 +4,7 @@ import { allOrNothing, clockTimestamp, db, type Tx } from '#lib/db/client'
 import { importCommunity } from '#lib/import/community/commands'
 import { importItems } from '#lib/import/content/commands'
 import { openUpload } from '#lib/import/files/open'
-import { orRefusal } from '#lib/import/files/refusal'
+import { catchUnreadable } from '#lib/import/files/refusal'
 import { importPeople } from '#lib/import/people/commands'
 import { judgeConsent } from '#lib/import/people/rules'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
@@ -66,7 +66,7 @@ export async function importSource(
     if (!options.dryRun && report.counts.new > 0) await record(tx, actor, plan, options, report.counts.new)
     return ok(report)
   }
-  return orRefusal(() => allOrNothing(work, { timeout }))
+  return catchUnreadable(() => allOrNothing(work, { timeout }))
 }
 
 function judgeAnswers({ questions }: Plan): Result<null> {

@@ -2,7 +2,7 @@ import { planExport } from '#lib/import/community/plan'
 import type { ExportPlan } from '#lib/import/community/view'
 import { readContent, type SiteContext } from '#lib/import/content/read'
 import { decideOutcomes, skipMatcher } from '#lib/import/content/settle'
-import { orRefusal, refusalAt } from '#lib/import/files/refusal'
+import { catchUnreadable, refusalAt } from '#lib/import/files/refusal'
 import { formatOf, noEnding } from '#lib/import/formats/choose'
 import { isLinkTable } from '#lib/import/formats/link-table'
 import { findExport } from '#lib/import/formats/quorum'
@@ -33,7 +33,7 @@ export function readPlan(
   onProgress: (progress: Progress) => void = () => {},
 ): Promise<Result<Plan>> {
   const blank: Plan = { source, people: null, verdicts: [], problems: [], questions: [], files: [] }
-  return orRefusal<Plan>(async () => {
+  return catchUnreadable<Plan>(async () => {
     const root = findExport(source.files.map(({ path }) => path))
     if (root !== null) {
       const read = await planExport(source, root, options)

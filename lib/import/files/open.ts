@@ -4,7 +4,7 @@ import type { Source } from '#lib/import/model'
 import { mostBytes, tooManyBytes } from '#lib/import/view'
 import { fail, ok, type Result } from '#lib/result'
 import { FileListing } from './listing.ts'
-import { orRefusal, UnreadableError } from './refusal.ts'
+import { catchUnreadable, UnreadableError } from './refusal.ts'
 import { openZip } from './zip.ts'
 
 const isArchive = (name: string, start: Buffer) =>
@@ -17,7 +17,7 @@ function oneFile(path: string, size: number, read: () => Promise<Buffer>): Resul
 
 /** Opens an uploaded file or archive. Pasted text has an empty name. */
 export function openUpload(name: string, bytes: Buffer): Promise<Result<Source>> {
-  return orRefusal(async () => {
+  return catchUnreadable(async () => {
     const archive = isArchive(name, bytes) && (await openZip(name, bytes))
     return archive ? ok(archive) : oneFile(name, bytes.length, async () => bytes)
   })
@@ -26,7 +26,7 @@ export function openUpload(name: string, bytes: Buffer): Promise<Result<Source>>
 /** A file, a folder or an archive on this machine. */
 export function openPath(path: string): Promise<Result<Source>> {
   const name = basename(path)
-  return orRefusal(async () => {
+  return catchUnreadable(async () => {
     const stats = await stat(path).catch(denied(path))
     if (stats.isDirectory()) {
       const listing = new FileListing(name)

@@ -22,7 +22,7 @@ export class UnreadableError extends Error {
 }
 
 /** Runs `work`, and converts a thrown `UnreadableError` into a refusal. */
-export async function orRefusal<T>(work: () => Promise<Result<T>>): Promise<Result<T>> {
+export async function catchUnreadable<T>(work: () => Promise<Result<T>>): Promise<Result<T>> {
   try {
     return await work()
   } catch (error) {
