@@ -3,7 +3,7 @@ import type { ExportPlan } from '#lib/import/community/view'
 import { readContent, type SiteContext } from '#lib/import/content/read'
 import { decideOutcomes, skipMatcher } from '#lib/import/content/settle'
 import { catchUnreadable, refusalAt } from '#lib/import/files/refusal'
-import { formatOf, noEnding } from '#lib/import/formats/choose'
+import { formatOf, noExtension } from '#lib/import/formats/choose'
 import { isLinkTable } from '#lib/import/formats/link-table'
 import { findExport } from '#lib/import/formats/quorum'
 import { decodeText } from '#lib/import/formats/text'
@@ -85,7 +85,7 @@ async function isPeople({ path, read }: SourceFile, source: Source, { consent, a
   const lines = text.split('\n').filter((line) => line.trim())
   const isAddresses =
     lines.filter((line) => /[^\s/]@\w/.test(line) && !/^\W*(?:\w+: |\[)/.test(line)).length >= lines.length / 3
-  if (noEnding.test(path) && !/^(?:#+ |[-*] |={3}|-{3})/m.test(text)) return true
-  const isPlain = /\.te?xt$/i.test(path) || noEnding.test(path)
+  if (noExtension.test(path) && !/^(?:#+ |[-*] |={3}|-{3})/m.test(text)) return true
+  const isPlain = /\.te?xt$/i.test(path) || noExtension.test(path)
   return isPlain ? isAddresses || consent !== undefined : isTable || !formatOf(path, text)
 }

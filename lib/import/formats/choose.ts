@@ -20,7 +20,7 @@ type Format = {
 }
 
 /** Matches a text file without an extension, except names like CNAME and Makefile, and scripts. */
-export const noEnding = /(?:^|\/)(?:README|(?![A-Z_-]+$|\w+file$)(?<!(?:^|\/)(?:bin|scripts?)\/)[^./]+)$/
+export const noExtension = /(?:^|\/)(?:README|(?![A-Z_-]+$|\w+file$)(?<!(?:^|\/)(?:bin|scripts?)\/)[^./]+)$/
 
 const formats: readonly Format[] = [
   {
@@ -41,7 +41,7 @@ const formats: readonly Format[] = [
   },
   { endings: htmlFile, start: htmlStart, read: readText },
   { endings: textFile, read: readText },
-  { endings: noEnding, read: readText },
+  { endings: noExtension, read: readText },
 ]
 
 /** Whether a file's extension is that of a format we can read. */
