@@ -2,7 +2,7 @@ import { stripVTControlCharacters } from 'node:util'
 import { dateOrdersIn, zonesIn } from '#lib/import/dates'
 import { fileFinder } from '#lib/import/files/finder'
 import { UnreadableError } from '#lib/import/files/refusal'
-import { formatOf, hasKnownEnding } from '#lib/import/formats/choose'
+import { formatOf, hasKnownExtension } from '#lib/import/formats/choose'
 import { decodeText } from '#lib/import/formats/text'
 import { withoutEmbedded } from '#lib/import/markdown/embedded'
 import { pictureFile, textFile } from '#lib/import/markdown/tidy'
@@ -149,7 +149,7 @@ async function loadTexts(source: Source, { problems, pictures }: Content) {
 function reasonAgainst(file: string, size: number, { vaults }: Source): string | null {
   if (pictureFile.test(file)) return ''
   if (/\.xlsx$/i.test(file)) return 'If this is a list of people, import it by itself, and say whether they agreed.'
-  if (!hasKnownEnding(file)) return 'We don’t read this kind of file, so we left it out.'
+  if (!hasKnownExtension(file)) return 'We don’t read this kind of file, so we left it out.'
   if (aboutRepository.test(file) && !vaults.some((vault) => isWithin(file, vault)))
     return 'This seems to be about the files, not the community. To import it, choose it by itself.'
   return size > mostBytes ? tooManyBytes : null

@@ -45,7 +45,7 @@ const formats: readonly Format[] = [
 ]
 
 /** Whether a file's extension is that of a format we can read. */
-export function hasKnownEnding(path: string): boolean {
+export function hasKnownExtension(path: string): boolean {
   return /\.xml$/i.test(path) || formats.some(({ endings }) => endings?.test(path))
 }
 
