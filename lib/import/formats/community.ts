@@ -34,7 +34,7 @@ const parts: readonly [RegExp, Part][] = [
 ]
 
 /** The part of a community's site that a heading or file name refers to; undefined if none. */
-export function partNamed(title: string): Part | undefined {
+export function sitePartOf(title: string): Part | undefined {
   const words = wordsOf([
     {
       text: title
@@ -58,9 +58,9 @@ export function readCommunity(document: Document, { dated, years }: Meetings): I
   const setting = (field: PlannedText['field'], text: string, line: number) =>
     items.push({ kind: 'text', key: `text:${field}`, file, line, title: textLabels[field], field, text })
 
-  const ofFile = partNamed(nameOf(file))
+  const ofFile = sitePartOf(nameOf(file))
   const [top] = root.children
-  const isName = !ofFile && top !== undefined && !partNamed(top.title) && !findDate(top.title)
+  const isName = !ofFile && top !== undefined && !sitePartOf(top.title) && !findDate(top.title)
   const name = isName ? top.title : ofFile ? '' : (take(data, 'title')?.text ?? '')
   if (name) setting('name', name, top?.line ?? 1)
   const community = name || 'Meetup'
@@ -103,11 +103,11 @@ export function readCommunity(document: Document, { dated, years }: Meetings): I
     const said = isWhole ? undefined : dated.get(section)
     // A date in the body doesn't turn the whole README, or a part such as About, into an event.
     const isPart = () =>
-      (section === top && isName) || (outer !== 'events' && (partNamed(section.title) ?? 'events') !== 'events')
+      (section === top && isName) || (outer !== 'events' && (sitePartOf(section.title) ?? 'events') !== 'events')
     const event =
       said && (said.line === section.line || !isPart()) && meetingOfSection(section, said, document, community)
     if (event) return void items.push(event)
-    const named = isWhole ? undefined : partNamed(section.title)
+    const named = isWhole ? undefined : sitePartOf(section.title)
     const part = named ?? outer
     const often = part === 'frequency' && howOften.exec(section.blocks.map(textOf).join(' '))?.[0]
     if (often) setting('frequency', often.toLowerCase(), section.line)
