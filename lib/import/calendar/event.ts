@@ -1,6 +1,6 @@
 import type ical from 'ical.js'
 import { dateInWords } from '#lib/import/dates'
-import { whereOf } from '#lib/import/formats/gathering'
+import { locationOf } from '#lib/import/formats/gathering'
 import { tidyField } from '#lib/import/markdown/tidy'
 import type { PlannedEvent, Reading } from '#lib/import/model'
 import { findAddresses, isWebUrl } from '#lib/markdown/addresses'
@@ -40,7 +40,7 @@ export function eventBuilder(
     .map((name) => propertyText(event, name))
     .find(isWebUrl)
   const description = descriptionOf(event, line, reading)
-  const where = whereOf(title, location, description, conference)
+  const where = locationOf(title, location, description, conference)
   // Luma puts its event page in LOCATION, and the street address in the description if it is public.
   const address = /^Address:\n((?:.+\n?){1,5})/m.exec(description)?.[1]?.trim()
   if (!where.place && !where.joinUrl && (address || event.hasProperty('geo'))) {

@@ -18,7 +18,7 @@ export function modeIn(text: string): EventMode | undefined {
  * such as a map.
  * @param conference - a call link from a separate field of the file
  */
-export function whereOf(
+export function locationOf(
   title: string,
   location: string,
   summary: string,

@@ -21,7 +21,7 @@ import { tidy } from '#lib/import/markdown/tidy'
 import type { Link, PlannedEvent } from '#lib/import/model'
 import { giveWay } from '#lib/import/pace'
 import { limits } from '#lib/import/view'
-import { modeIn, whereOf } from './gathering.ts'
+import { locationOf, modeIn } from './gathering.ts'
 import {
   type Dated,
   dateOfFile,
@@ -206,7 +206,7 @@ function eventOf(
   const isUpcoming = when.date > dayOf(reading.now, when.timeZone)
   const isSummary = (isAnnouncement || isUpcoming) && whole.length <= limits.summary
   const [, lead = '', notes = whole] = /^([^\n!#|*-][^\n]{0,500}[.!?])\n\n(## [\s\S]*)/.exec(whole) ?? []
-  const where = whereOf(title, facts.place?.text.replace(/ \(map\)$/i, '') ?? '', isSummary ? whole : lead)
+  const where = locationOf(title, facts.place?.text.replace(/ \(map\)$/i, '') ?? '', isSummary ? whole : lead)
   return {
     kind: 'event',
     key: `event:${date}:${title.toLowerCase()}:${when.startTime ?? ''}`,
