@@ -22,9 +22,9 @@ import { giveWay } from '#lib/import/pace'
 
 // Finds the dates of meetings in a text: for the whole file, and for each of its sections.
 
-export type Said = { text: string; line: number | null }
-export type Dated = Said & { written: FoundDate }
-export type Facts = Partial<Record<keyof typeof labels, Said | undefined>>
+export type SourceLine = { text: string; line: number | null }
+export type Dated = SourceLine & { written: FoundDate }
+export type Facts = Partial<Record<keyof typeof labels, SourceLine | undefined>>
 
 const labels = {
   date: /^(?:(?:event |meeting |meetup |session |start )?date(?: ?(?:and|&|\/) ?time)?|when|day|datum|wann|termin|fecha|data|quand|cuándo)$/i,
@@ -57,7 +57,7 @@ export function factsIn(blocks: readonly RootContent[]): Facts {
 }
 
 /** A text's opening lines, if they are short enough to be a title. */
-export function openingOf(blocks: readonly RootContent[]): (Said & { block: RootContent })[] {
+export function openingOf(blocks: readonly RootContent[]): (SourceLine & { block: RootContent })[] {
   return blocks
     .values()
     .filter((block) => textOf(block).trim())
@@ -72,7 +72,10 @@ export function openingOf(blocks: readonly RootContent[]): (Said & { block: Root
     .toArray()
 }
 
-function firstDated(candidates: readonly (Said | undefined)[], find: (text: string) => FoundDate | null): Dated | null {
+function firstDated(
+  candidates: readonly (SourceLine | undefined)[],
+  find: (text: string) => FoundDate | null,
+): Dated | null {
   for (const said of candidates) {
     const written = said && find(said.text)
     if (written) return { text: said.text, line: said.line, written }
