@@ -7,7 +7,7 @@ import { readCommunity, sitePartOf } from './community.ts'
 import { isLinkList, readLinkList } from './link-list.ts'
 import { isPlainTitle, readMeeting, readMeetings } from './meeting.ts'
 import {
-  type Dated,
+  type DateLine,
   dateOfFile,
   findMeetings,
   headingsWithoutYear,
@@ -61,7 +61,7 @@ function guessKind(document: Document, { dated }: Meetings): TextKind {
 
 /** Reads a text as meeting notes. Notes without a date can't be an event, so they become a page. */
 async function readNotes(document: Document, meetings: Meetings): Promise<Item[]> {
-  const hasDay = (said?: Dated | null) => Boolean(said && !said.written.onlyMonth)
+  const hasDay = (said?: DateLine | null) => Boolean(said && !said.written.onlyMonth)
   const isInSection = meetings.dated.values().some(hasDay) && dateOfFile(document)?.written.onlyMonth
   if (meetings.dated.size >= 2 || isInSection) return readMeetings(document, meetings)
   const event = readMeeting(document)

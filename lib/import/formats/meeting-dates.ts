@@ -23,7 +23,7 @@ import { giveWay } from '#lib/import/pace'
 // Finds the dates of meetings in a text: for the whole file, and for each of its sections.
 
 export type SourceLine = { text: string; line: number | null }
-export type Dated = SourceLine & { written: FoundDate }
+export type DateLine = SourceLine & { written: FoundDate }
 export type Facts = Partial<Record<keyof typeof labels, SourceLine | undefined>>
 
 const labels = {
@@ -75,7 +75,7 @@ export function openingOf(blocks: readonly RootContent[]): (SourceLine & { block
 function firstDated(
   candidates: readonly (SourceLine | undefined)[],
   find: (text: string) => FoundDate | null,
-): Dated | null {
+): DateLine | null {
   for (const said of candidates) {
     const written = said && find(said.text)
     if (written) return { text: said.text, line: said.line, written }
@@ -91,7 +91,7 @@ function monthOfName(name: string, year?: number): FoundDate | null {
 }
 
 /** Finds the date of a whole file in its front matter, text or path. A full date takes precedence over a month. */
-export function dateOfFile({ data, blocks, reading }: Document): Dated | null {
+export function dateOfFile({ data, blocks, reading }: Document): DateLine | null {
   const front = (...names: string[]) =>
     names.flatMap((name) => data.get(name) ?? []).map(({ values, line }) => ({ text: values.join(' '), line }))
   const facts = factsIn(blocks)
@@ -129,13 +129,13 @@ function dayBelow(text: string, { year, date }: Above): FoundDate | null {
 }
 
 /** Whether a line has nothing but a date and times. */
-function isOnlyDate({ text, written }: Dated): boolean {
+function isOnlyDate({ text, written }: DateLine): boolean {
   const rest = text.replace(written.text, ' ').replace(weekday, ' ')
   return !/\p{L}{4}/u.test(rest.replace(findTimes(rest, '2000-01-01')?.text ?? '', ''))
 }
 
 /** A section's own date: in its heading, in a labeled line, or alone in its first line. */
-function dateOfSection({ title, line, blocks }: Section, above: Above): Dated | null {
+function dateOfSection({ title, line, blocks }: Section, above: Above): DateLine | null {
   const heading = { text: title, line }
   const { date, time } = factsIn(blocks)
   const withDay = (text: string) => findDate(text) ?? dayBelow(text, above)
@@ -155,7 +155,7 @@ function dateOfSection({ title, line, blocks }: Section, above: Above): Dated | 
 
 /** The sections of a text that are meetings, with further information about its dates. */
 export type Meetings = {
-  dated: Map<Section, Dated>
+  dated: Map<Section, DateLine>
   /** The year that applies to each section, from a heading or line above it. */
   years: Map<Section, number | undefined>
   /** For each meeting and the root: how many subsections have other dates, but were not treated as meetings. */
@@ -171,12 +171,12 @@ export async function findMeetings(document: Document): Promise<Meetings> {
   const { years, within }: Omit<Meetings, 'dated'> = { years: new Map(), within: new Map() }
   const onlyYear = (text: string) => (/^\P{L}{4,8}$/u.test(text.trim()) ? findYear(text) : undefined)
 
-  const walk = async (section: Section, own: Dated | null, above: Above): Promise<[Section, Dated][]> => {
+  const walk = async (section: Section, own: DateLine | null, above: Above): Promise<[Section, DateLine][]> => {
     await giveWay()
     const year = (own?.written.onlyMonth === undefined && own ? undefined : findYear(section.title)) ?? above.year
     years.set(section, year)
     const inner: Above = { year, date: own?.written.dates[0] }
-    const below: [Section, Dated][] = []
+    const below: [Section, DateLine][] = []
     let before = section.blocks.at(-1)
     for (const child of section.children) {
       inner.year = onlyYear(child.title) ?? (before && onlyYear(textOf(before))) ?? inner.year

@@ -23,7 +23,7 @@ import { giveWay } from '#lib/import/pace'
 import { limits } from '#lib/import/view'
 import { locationOf, modeIn } from './gathering.ts'
 import {
-  type Dated,
+  type DateLine,
   dateOfFile,
   type Facts,
   factsIn,
@@ -256,7 +256,7 @@ function withHeadings(notes: string): string {
 /** The meeting that a dated section describes; null if its date is invalid. */
 export function meetingOfSection(
   section: Section,
-  said: Dated,
+  said: DateLine,
   document: Document,
   community = '',
 ): PlannedEvent | null {
