@@ -24,7 +24,7 @@ import { giveWay } from '#lib/import/pace'
 
 export type SourceLine = { text: string; line: number | null }
 export type DateLine = SourceLine & { written: FoundDate }
-export type Facts = Partial<Record<keyof typeof labels, SourceLine | undefined>>
+export type LabeledFacts = Partial<Record<keyof typeof labels, SourceLine | undefined>>
 
 const labels = {
   date: /^(?:(?:event |meeting |meetup |session |start )?date(?: ?(?:and|&|\/) ?time)?|when|day|datum|wann|termin|fecha|data|quand|cuándo)$/i,
@@ -42,8 +42,8 @@ export const weekday = /\b(?:mon|tues?|wed(?:nes)?|thu(?:rs)?|fri|sat(?:ur)?|sun
 const otherDate = /^(?:next|due|deadline|created|last (?:edited|updated|modified)|updated|modified)\b/i
 
 /** Labeled facts at the top of a text: in lines, list items or table rows such as "When: March 2, 2024". */
-export function factsIn(blocks: readonly RootContent[]): Facts {
-  const facts: Facts = {}
+export function factsIn(blocks: readonly RootContent[]): LabeledFacts {
+  const facts: LabeledFacts = {}
   const top = blocks.slice(0, 8)
   const end = top.findIndex((block, at) => at > 0 && block.type === 'heading' && otherDate.test(textOf(block)))
   for (const block of end < 0 ? top : top.slice(0, end))

@@ -25,8 +25,8 @@ import { locationOf, modeIn } from './gathering.ts'
 import {
   type DateLine,
   dateOfFile,
-  type Facts,
   factsIn,
+  type LabeledFacts,
   type Meetings,
   meetingWords,
   openingOf,
@@ -166,7 +166,7 @@ type Draft = Title & {
   date: string
   line: number | null
   onlyMonth?: true | undefined
-  facts: Facts
+  facts: LabeledFacts
   blocks: readonly RootContent[]
   /** Whether the text is the event’s description, and not its notes. */
   isAnnouncement: boolean
