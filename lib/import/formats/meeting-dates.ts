@@ -57,7 +57,7 @@ export function factsIn(blocks: readonly RootContent[]): LabeledFacts {
 }
 
 /** A text's opening lines, if they are short enough to be a title. */
-export function openingOf(blocks: readonly RootContent[]): (SourceLine & { block: RootContent })[] {
+export function openingLinesOf(blocks: readonly RootContent[]): (SourceLine & { block: RootContent })[] {
   return blocks
     .values()
     .filter((block) => textOf(block).trim())
@@ -95,7 +95,7 @@ export function dateOfFile({ data, blocks, reading }: Document): DateLine | null
   const front = (...names: string[]) =>
     names.flatMap((name) => data.get(name) ?? []).map(({ values, line }) => ({ text: values.join(' '), line }))
   const facts = factsIn(blocks)
-  const [labeled, opening] = [front('event_date', 'start', 'when', 'date', 'datum'), openingOf(blocks)]
+  const [labeled, opening] = [front('event_date', 'start', 'when', 'date', 'datum'), openingLinesOf(blocks)]
   const titles = [...front('title'), ...opening.slice(0, 1)]
   const ofPath = (written: FoundDate | null | undefined) => written && { text: '', line: null, written }
   const year = findYear(reading.file)
@@ -139,7 +139,7 @@ function dateOfSection({ title, line, blocks }: Section, above: Above): DateLine
   const heading = { text: title, line }
   const { date, time } = factsIn(blocks)
   const withDay = (text: string) => findDate(text) ?? dayBelow(text, above)
-  const first = firstDated(openingOf(blocks).slice(0, 1), withDay)
+  const first = firstDated(openingLinesOf(blocks).slice(0, 1), withDay)
   const listsDates = () =>
     blocks.some((block) => /^(?:list|table)$/.test(block.type) && textOf(block).split('\n', 2).some(withDay))
   const day =

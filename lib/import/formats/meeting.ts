@@ -29,7 +29,7 @@ import {
   type LabeledFacts,
   type Meetings,
   meetingWords,
-  openingOf,
+  openingLinesOf,
   weekday,
 } from './meeting-dates.ts'
 
@@ -83,7 +83,7 @@ export function readMeeting(document: Document): PlannedEvent | null {
 
   const isAnnouncement = announces(document, facts.place !== undefined)
 
-  const [first] = openingOf(blocks)
+  const [first] = openingLinesOf(blocks)
   const isHeading = first?.block.type === 'heading'
   const isOnlyTop = first?.block.type === 'heading' && first.block.depth === 1 && root.children.length === 1
   const isTitle =
