@@ -5,7 +5,7 @@ import type { Item, Reading, TextKind } from '#lib/import/model'
 import { textKindLabels } from '#lib/import/view'
 import { readCommunity, sitePartOf } from './community.ts'
 import { isLinkList, readLinkList } from './link-list.ts'
-import { isPlainTitle, readMeeting, readMeetings } from './meeting.ts'
+import { isGenericTitle, readMeeting, readMeetings } from './meeting.ts'
 import {
   type DateLine,
   dateOfFile,
@@ -49,9 +49,9 @@ function guessKind(document: Document, { dated }: Meetings): TextKind {
   const isHome = /^(?:readme|_?index)(?:\.\w+)?$/i.test(file)
   if (ownParts.length >= (isHome ? 1 : 3) && !/^awesome\b/i.test(top?.title ?? '')) return 'community'
   // An essay can have months as headings too.
-  const isEssay = root.children.length === 1 && !isPlainTitle(top?.title ?? '') && !isMeeting && !inMeetingFolder
+  const isEssay = root.children.length === 1 && !isGenericTitle(top?.title ?? '') && !isMeeting && !inMeetingFolder
   const hasMeetings = dated.size >= 2 && !goesByMonth && !(isEssay && onlyMonths)
-  const introduces = top && !dated.has(top) && top.blocks.length > 0 && !isPlainTitle(top.title)
+  const introduces = top && !dated.has(top) && top.blocks.length > 0 && !isGenericTitle(top.title)
   if (isHome && hasMeetings && introduces) return 'community'
   if (hasDate || hasMeetings) return 'notes'
   if (isLinkList(document)) return 'links'

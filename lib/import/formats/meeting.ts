@@ -39,7 +39,7 @@ const saysNotes = /(?<![a-z])(?:notes|minutes|recap|protokoll)(?![a-z])/i
 const saysAgenda = /(?<![a-z])(?:agendas?|tagesordnung)(?![a-z])/i
 
 /** Whether a title is one that any meeting could have, such as "Meeting notes". */
-export const isPlainTitle = (title: string): boolean => saysNothing.test(title)
+export const isGenericTitle = (title: string): boolean => saysNothing.test(title)
 
 /** Whether a file is the announcement of an event, rather than its notes. */
 function announces({ data, reading, root }: Document, hasPlace: boolean): boolean {
@@ -105,7 +105,7 @@ export function readMeeting(document: Document): PlannedEvent | null {
     said.written,
   )
 
-  const isLabel = isOnlyTop && isPlainTitle(first.text)
+  const isLabel = isOnlyTop && isGenericTitle(first.text)
   const rest = (usesFirst && isHeading) || isLabel ? blocks.filter((block) => block !== first.block) : blocks
   const event = eventOf(document, {
     ...titled,
@@ -157,7 +157,7 @@ function titleOf(text: string, date: string, said: FoundDate, community = ''): T
   const [, number, words] = /^#?(\d{1,3})\b[.:)\s\p{Pd}]*(.*)/u.exec(title) ?? []
   if (number && (community || !words)) return { title: `${name} #${number}${words ? `: ${words}` : ''}` }
   const when = said.onlyMonth ? `in ${monthInWords(date)}` : `on ${dateInWords(date)}`
-  return isPlainTitle(title) ? { title: `${name} ${when}`, hasPlaceholderTitle: name === 'Meetup' } : { title }
+  return isGenericTitle(title) ? { title: `${name} ${when}`, hasPlaceholderTitle: name === 'Meetup' } : { title }
 }
 
 type Title = Pick<PlannedEvent, 'title' | 'hasPlaceholderTitle'>
