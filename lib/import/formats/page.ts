@@ -10,7 +10,7 @@ import { wholeSentences } from '#lib/import/sentences'
 import { clipped } from '#lib/text'
 
 /** Removes `lead` from the start of a text, since a page already shows its description above the text. */
-export function afterLead(markdown: string, lead: string): string {
+export function withoutLead(markdown: string, lead: string): string {
   const rest = markdown.startsWith(lead) ? markdown.slice(lead.length) : ''
   return (/^\s/.test(rest) && rest.trim()) || markdown
 }
@@ -45,7 +45,7 @@ export function readPage(document: Document): Item[] {
     tags: [...tagsIn(data, inVault), ...(inVault ? hashtagsIn(blocks) : [])],
     ideas: isNote ? questionsIn(blocks) : [],
   }
-  entry.markdown = [coverOf(document), listOfRest(data), afterLead(text, entry.description)]
+  entry.markdown = [coverOf(document), listOfRest(data), withoutLead(text, entry.description)]
     .filter(Boolean)
     .join('\n\n')
   const lines = isNote && !inVault ? blocks.flatMap((block) => linesIn(block, document)) : []

@@ -6,7 +6,7 @@ import { wholeSentences } from '#lib/import/sentences'
 import { escapeMarkdown } from '#lib/markdown/escape'
 import { type CurveStage, stageOrder } from '#lib/resources/tags/view'
 import type { ResourceKind } from '#lib/resources/view'
-import { afterLead, entryOf } from './page.ts'
+import { entryOf, withoutLead } from './page.ts'
 import { kindNamed } from './resource.ts'
 
 const curve = /^(?:(?:position|place) on the )?adoption curve\b:? ?(.*)/i
@@ -71,7 +71,7 @@ export function readTopicPage(document: Document): Item[] {
     ...(/[[\]|#]/.test(resource.title) ? [] : [`[[${resource.title}]]`]),
   ])
   const lead = wholeSentences(definition[0] ?? '')
-  const markdown = afterLead([...definition.map(escapeMarkdown), ...quoted].join('\n\n'), lead)
+  const markdown = withoutLead([...definition.map(escapeMarkdown), ...quoted].join('\n\n'), lead)
   return [
     {
       ...entryOf(file, 'topic', title, markdown),
