@@ -1,6 +1,6 @@
 import { findYear } from '#lib/import/dates'
 import type { Reading } from '#lib/import/model'
-import { kindNamed, type Listed } from './resource.ts'
+import { kindNamed, type ListedLink } from './resource.ts'
 
 /** The names that JSON, CSV and bookmark files use for each field of a link. */
 export const linkFields = {
@@ -17,7 +17,7 @@ export const linkFields = {
 const known = new Set(Object.values(linkFields).flat())
 
 /** Builds a link from a record's fields, whose names must be in lower case. */
-export function linkOf(fields: ReadonlyMap<string, unknown>): Omit<Listed, 'file' | 'line'> {
+export function linkOf(fields: ReadonlyMap<string, unknown>): Omit<ListedLink, 'file' | 'line'> {
   const texts = (wanted: readonly string[]) =>
     wanted.flatMap((name) => fields.get(name)).filter((text): text is string => typeof text === 'string' && text !== '')
   const says = (answer: RegExp, wanted: readonly string[]) =>

@@ -22,7 +22,7 @@ const byAuthor = new RegExp(`^(.{3,}) by (${person}(?:(?:,| and| &) ${person})*)
 const commaAuthor = new RegExp(`^(.{3,}), (${person})$`, 'u')
 
 /** A link as a list or file describes it. */
-export type Listed = Origin & {
+export type ListedLink = Origin & {
   title: string
   url?: string | undefined
   description?: string | undefined
@@ -66,7 +66,7 @@ export function kindNamed(heading: string): ResourceKind | undefined {
  * Builds a resource from a link, taking the author and year from a title such as "A talk by Ana Lima (2017)". A link
  * with a meaningless title becomes a suggestion.
  */
-export function resourceOf({ title: written, description = '', tags, ...listed }: Listed): PlannedResource {
+export function resourceOf({ title: written, description = '', tags, ...listed }: ListedLink): PlannedResource {
   const type = listed.type ?? tags.map(kindNamed).findLast(Boolean)
   const [, dated = written, year] = /^(.+) \(((?:19|20)\d\d)\)$/.exec(written) ?? []
   const short = dated.slice(0, 300)
