@@ -8,7 +8,7 @@ import type { Item, PlannedText } from '#lib/import/model'
 import { textLabels } from '#lib/import/view'
 import { meetingOfLine, meetingOfSection } from './meeting.ts'
 import type { Meetings } from './meeting-dates.ts'
-import { kindNamed } from './resource.ts'
+import { resourceKindOfHeading } from './resource.ts'
 
 type Part = Exclude<PlannedText['field'], 'name'> | 'events' | 'resources'
 
@@ -43,7 +43,7 @@ export function sitePartOf(title: string): Part | undefined {
         .replace(/meet up/i, 'meetup'),
     },
   ])
-  return parts.find(([name]) => name.test(words))?.[1] ?? (kindNamed(words) && 'resources')
+  return parts.find(([name]) => name.test(words))?.[1] ?? (resourceKindOfHeading(words) && 'resources')
 }
 
 const howOften =
@@ -87,7 +87,7 @@ export function readCommunity(document: Document, { dated, years }: Meetings): I
       return events.length === worded.length ? [] : [block]
     }
     if (part === 'problems' || part === 'resources') {
-      const type = part === 'problems' ? 'problem' : kindNamed(section.title)
+      const type = part === 'problems' ? 'problem' : resourceKindOfHeading(section.title)
       const listed = lines.filter((line) => type || hasLink(line))
       for (const line of listed) items.push(resourceIn(line, document, { tags: [], type, inText: part === 'problems' }))
       return part === 'resources' && listed.length === lines.length ? [] : [block]

@@ -1,6 +1,6 @@
 import { findYear } from '#lib/import/dates'
 import type { Reading } from '#lib/import/model'
-import { kindNamed, type ListedLink } from './resource.ts'
+import { type ListedLink, resourceKindOfHeading } from './resource.ts'
 
 /** The names that JSON, CSV and bookmark files use for each field of a link. */
 export const linkFields = {
@@ -36,7 +36,7 @@ export function linkOf(fields: ReadonlyMap<string, unknown>): Omit<ListedLink, '
     description,
     author: texts(linkFields.author)[0],
     year: findYear(String(fields.get('year') ?? '')),
-    type: texts(linkFields.kind).map(kindNamed).find(Boolean),
+    type: texts(linkFields.kind).map(resourceKindOfHeading).find(Boolean),
     tags: texts(linkFields.tags)
       .flatMap((tags) => tags.split(isPinboard ? /[\s,]+/ : /[,|;]/))
       .map((tag) => tag.trim()),

@@ -2,7 +2,7 @@ import { type Document, type Section, sectionsIn } from '#lib/import/markdown/do
 import { hasLink, isPointer, linesIn, resourceIn, wordsOf } from '#lib/import/markdown/links'
 import type { PlannedResource } from '#lib/import/model'
 import { giveWay } from '#lib/import/pace'
-import { kindNamed } from './resource.ts'
+import { resourceKindOfHeading } from './resource.ts'
 
 /** Matches headings of sections about the list itself, such as its contents or license. */
 const housekeeping = /^(?:(?:table of )?contents|index|contribut.*|licen[cs]e|footnotes)$/i
@@ -42,7 +42,7 @@ export async function readLinkList(document: Document): Promise<PlannedResource[
         const isEntry = line.listed && !menus.has(block) && !housekeeping.test(heading)
         if (isEntry && !hasLink(line) && first?.url === '')
           warn(line.line, `“${first.text}” has no web address, so we left it out.`)
-        else if (isEntry && (hasLink(line) || kindNamed(heading) === 'book'))
+        else if (isEntry && (hasLink(line) || resourceKindOfHeading(heading) === 'book'))
           resources.push(resourceIn(line, document, { tags }))
         else prose.push(line.line)
       }

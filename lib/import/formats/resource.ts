@@ -58,7 +58,7 @@ function titleOfUrl(url: string): string {
 }
 
 /** The resource kind that a heading such as "Books" names; undefined if none. */
-export function kindNamed(heading: string): ResourceKind | undefined {
+export function resourceKindOfHeading(heading: string): ResourceKind | undefined {
   return kinds.find(([name]) => name.test(heading))?.[1]
 }
 
@@ -67,7 +67,7 @@ export function kindNamed(heading: string): ResourceKind | undefined {
  * with a meaningless title becomes a suggestion.
  */
 export function resourceOf({ title: written, description = '', tags, ...listed }: ListedLink): PlannedResource {
-  const type = listed.type ?? tags.map(kindNamed).findLast(Boolean)
+  const type = listed.type ?? tags.map(resourceKindOfHeading).findLast(Boolean)
   const [, dated = written, year] = /^(.+) \(((?:19|20)\d\d)\)$/.exec(written) ?? []
   const short = dated.slice(0, 300)
   const [, named = dated, author] = byAuthor.exec(short) ?? (type === 'book' ? commaAuthor.exec(short) : null) ?? []
@@ -83,6 +83,6 @@ export function resourceOf({ title: written, description = '', tags, ...listed }
     author: listed.author ?? author,
     year: year ? Number(year) : listed.year,
     description,
-    tags: tags.filter((tag) => !kindNamed(tag) && !vague.test(tag)),
+    tags: tags.filter((tag) => !resourceKindOfHeading(tag) && !vague.test(tag)),
   }
 }

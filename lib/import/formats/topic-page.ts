@@ -7,7 +7,7 @@ import { escapeMarkdown } from '#lib/markdown/escape'
 import { type CurveStage, stageOrder } from '#lib/resources/tags/view'
 import type { ResourceKind } from '#lib/resources/view'
 import { entryOf, withoutLead } from './page.ts'
-import { kindNamed } from './resource.ts'
+import { resourceKindOfHeading } from './resource.ts'
 
 const curve = /^(?:(?:position|place) on the )?adoption curve\b:? ?(.*)/i
 
@@ -41,7 +41,7 @@ export function readTopicPage(document: Document): Item[] {
       .join('')
       .trim()
     const place = curve.exec(text)?.[1]
-    const kind = kindNamed(text.replace(/ (?:about|on) .*/i, ''))
+    const kind = resourceKindOfHeading(text.replace(/ (?:about|on) .*/i, ''))
     const url = line.runs.find((run) => run.url)?.url
     if (kind) part = kind
     else if (place !== undefined || part === 'curve') {
