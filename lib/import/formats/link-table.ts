@@ -3,7 +3,7 @@ import { giveWay } from '#lib/import/pace'
 import { readCsv } from './csv.ts'
 import { linkFields, linkOf, warnOfOtherFields } from './link-fields.ts'
 import { resourceOf } from './resource.ts'
-import { best, looksLikeAddress, type Row, topRows } from './rules.ts'
+import { best, headerSearchRows, looksLikeAddress, type Row } from './rules.ts'
 
 const isUrl = (cell = '') => /^(?:https?:\/\/|www\.)[^\s"]+$/i.test(cell)
 const hasEmail = ({ cells }: Row) => cells.some((cell) => looksLikeAddress(cell) && !isUrl(cell))
@@ -28,7 +28,7 @@ function tableOf(all: readonly Row[]): Table | null {
   const first = all.findIndex(({ cells }) => cells.some(isUrl))
   if (first < 0) return null
   const above = all
-    .slice(0, Math.min(first, topRows))
+    .slice(0, Math.min(first, headerSearchRows))
     .filter(({ cells }) => cells.filter(Boolean).length >= Math.min(2, all[first]?.cells.length ?? 0))
   const header =
     above.find(({ cells }) => cells.some((cell) => linkFields.url.includes(cell.toLowerCase()))) ?? above[0]

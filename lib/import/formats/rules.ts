@@ -5,10 +5,10 @@ import { fail } from '#lib/result'
 export type Row = { line: number; cells: string[] }
 
 /** How many rows at the top are searched for the header. */
-export const topRows = 30
+export const headerSearchRows = 30
 
 /** Readers stop after this many rows. */
-export const mostRead = mostRows + topRows
+export const mostRead = mostRows + headerSearchRows
 
 /** The refusal of a list with too many rows. */
 export function tooLong(): ReturnType<typeof fail> {

@@ -1,4 +1,4 @@
-import { best, looksLikeAddress, type Row, topRows } from '#lib/import/formats/rules'
+import { best, headerSearchRows, looksLikeAddress, type Row } from '#lib/import/formats/rules'
 import type { Columns } from '#lib/import/view'
 import { lettersOf, readHeader, statusIn, words } from './rules-words.ts'
 
@@ -28,7 +28,7 @@ const hasAddress = ({ cells }: Row) => cells.some(looksLikeAddress)
 
 /** Finds the header row, which may be below a title row; undefined if there is none. */
 export function findHeader(rows: readonly Row[]): Row | undefined {
-  const top = rows.slice(0, topRows)
+  const top = rows.slice(0, headerSearchRows)
   // A title row can contain an email address too, but has fewer cells than the header.
   const isAboveData = (row: Row, at: number) =>
     !hasAddress(row) &&
