@@ -2,7 +2,7 @@ import { Readable } from 'node:stream'
 import { setImmediate as pause } from 'node:timers/promises'
 import { CsvError, parse } from 'csv-parse'
 import { ok, type Result } from '#lib/result'
-import { best, looksLikeAddress, mostRead, type Row, tooLong, unreadable } from './rules.ts'
+import { best, looksLikeAddress, maxRowsRead, type Row, tooLong, unreadable } from './rules.ts'
 
 const chunkSize = 64 * 1024
 
@@ -31,7 +31,7 @@ export async function readCsv(text: string, isKey = looksLikeAddress): Promise<R
   })
   // Parse in chunks, so that the server can answer other requests in between.
   async function* chunks(bytes: Buffer) {
-    for (let at = 0; at < bytes.length && rows.length <= mostRead; at += chunkSize)
+    for (let at = 0; at < bytes.length && rows.length <= maxRowsRead; at += chunkSize)
       yield await pause(bytes.subarray(at, at + chunkSize))
   }
   try {
@@ -40,9 +40,9 @@ export async function readCsv(text: string, isKey = looksLikeAddress): Promise<R
       .toArray()
   } catch (error) {
     if (!(error instanceof CsvError)) throw error
-    if (rows.length <= mostRead) return openQuote(lastLine + 1)
+    if (rows.length <= maxRowsRead) return openQuote(lastLine + 1)
   }
-  if (rows.length > mostRead) return tooLong()
+  if (rows.length > maxRowsRead) return tooLong()
   const broken = rows.find((row) => holdsOtherRows(row, delimiter))
   return broken ? openQuote(broken.line) : ok(rows)
 }

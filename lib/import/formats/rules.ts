@@ -8,7 +8,7 @@ export type Row = { line: number; cells: string[] }
 export const headerSearchRows = 30
 
 /** Readers stop after this many rows. */
-export const mostRead = mostRows + headerSearchRows
+export const maxRowsRead = mostRows + headerSearchRows
 
 /** The refusal of a list with too many rows. */
 export function tooLong(): ReturnType<typeof fail> {
