@@ -2,7 +2,7 @@ import { Readable } from 'node:stream'
 import { setImmediate as pause } from 'node:timers/promises'
 import { CsvError, parse } from 'csv-parse'
 import { ok, type Result } from '#lib/result'
-import { best, looksLikeAddress, maxRowsRead, type Row, tooLong, unreadable } from './rules.ts'
+import { looksLikeAddress, maxBy, maxRowsRead, type Row, tooLong, unreadable } from './rules.ts'
 
 const chunkSize = 64 * 1024
 
@@ -57,7 +57,7 @@ function delimiterOf(sample: string, isKey: (cell: string) => boolean): string {
     const cells = lines.flatMap((line) => line.split(delimiter))
     return cells.filter((cell) => isKey(cell.trim())).length + cells.length / chunkSize
   }
-  return best([',', ';', '\t', '|'], score) ?? ','
+  return maxBy([',', ';', '\t', '|'], score) ?? ','
 }
 
 /** Whether a stray quotation mark has merged several rows into one cell, up to the next quotation mark. */

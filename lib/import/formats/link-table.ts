@@ -3,7 +3,7 @@ import { giveWay } from '#lib/import/pace'
 import { readCsv } from './csv.ts'
 import { linkFields, linkOf, warnOfOtherFields } from './link-fields.ts'
 import { resourceOf } from './resource.ts'
-import { best, headerSearchRows, looksLikeAddress, type Row } from './rules.ts'
+import { headerSearchRows, looksLikeAddress, maxBy, type Row } from './rules.ts'
 
 const isUrl = (cell = '') => /^(?:https?:\/\/|www\.)[^\s"]+$/i.test(cell)
 const hasEmail = ({ cells }: Row) => cells.some((cell) => looksLikeAddress(cell) && !isUrl(cell))
@@ -40,7 +40,7 @@ function tableOf(all: readonly Row[]): Table | null {
   const columns = [...names.keys()]
   const urlsIn = (column: number) => sample.map(({ cells }) => cells[column] ?? '').filter(isUrl)
   const isNamed = (column: number) => linkFields.url.includes(names[column] ?? '')
-  const url = best(columns, (column) => urlsIn(column).length * (isNamed(column) ? 10 : 1)) ?? 0
+  const url = maxBy(columns, (column) => urlsIn(column).length * (isNamed(column) ? 10 : 1)) ?? 0
   if (urlsIn(url).length < sample.length / (isNamed(url) ? 10 : 2)) return null
   const isOfPeople =
     names.some((name) => aboutPeople.test(name)) ||

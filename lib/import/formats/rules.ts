@@ -27,6 +27,6 @@ export function looksLikeAddress(cell: string): boolean {
 }
 
 /** The item with the highest score; the first one in a tie. */
-export function best<T>(items: readonly T[], score: (item: T) => number): T | undefined {
+export function maxBy<T>(items: readonly T[], score: (item: T) => number): T | undefined {
   return items.map((item) => ({ item, score: score(item) })).sort((a, b) => b.score - a.score)[0]?.item
 }

@@ -1,6 +1,6 @@
 import { readCsv } from '#lib/import/formats/csv'
 import { readExcel, type Sheet } from '#lib/import/formats/excel'
-import { best, looksLikeAddress, unreadable } from '#lib/import/formats/rules'
+import { looksLikeAddress, maxBy, unreadable } from '#lib/import/formats/rules'
 import { decodeText } from '#lib/import/formats/text'
 import { otherFormat, saveAs } from '#lib/import/view'
 import { fail, ok, type Result } from '#lib/result'
@@ -30,7 +30,7 @@ async function fromWorkbook(bytes: Buffer, options: ListOptions): Promise<Result
   const sheets = await readExcel(bytes)
   if (!sheets.ok) return sheets
   const addressesIn = ({ rows }: Sheet) => rows.filter(({ cells }) => cells.some(looksLikeAddress)).length
-  const chosen = best(sheets.value, addressesIn)
+  const chosen = maxBy(sheets.value, addressesIn)
   const warnings = sheets.value
     .filter((sheet) => sheet !== chosen && addressesIn(sheet) > 0)
     .map((sheet) => `We read only the sheet “${chosen?.name}”. To import “${sheet.name}”, save it as its own file.`)

@@ -1,4 +1,4 @@
-import { best, headerSearchRows, looksLikeAddress, type Row } from '#lib/import/formats/rules'
+import { headerSearchRows, looksLikeAddress, maxBy, type Row } from '#lib/import/formats/rules'
 import type { Columns } from '#lib/import/view'
 import { lettersOf, readHeader, statusIn, words } from './rules-words.ts'
 
@@ -34,7 +34,7 @@ export function findHeader(rows: readonly Row[]): Row | undefined {
     !hasAddress(row) &&
     top.slice(0, at).every((above) => !hasAddress(above) || (widthOf(above) < widthOf(row) && row.cells.some(isKnown)))
   const named = top.filter((row, at) => isAboveData(row, at) && row.cells.some(mentionsEmail))
-  if (named.length > 0) return best(named, (row) => widthOf(row) + row.cells.filter(isKnown).length)
+  if (named.length > 0) return maxBy(named, (row) => widthOf(row) + row.cells.filter(isKnown).length)
   const first = top.find(hasAddress)
   if (!first || first.cells.some((cell) => cell.includes('<'))) return undefined
   const above = top.slice(0, top.indexOf(first))
@@ -62,7 +62,7 @@ export function guessColumns(headers: readonly string[], rows: readonly Row[], w
     all.filter((column) => headerWords[kind].includes(keyOf(headers[column - 1] ?? '')) && count(column, Boolean) > 0)
   const exact = titled('email')
   const weight = (column: number) => (exact.includes(column) ? 100 : mentionsEmail(headers[column - 1] ?? '') ? 10 : 1)
-  const email = best(all, (column) => count(column, (cell) => /[^\s/]@\S/.test(cell)) * weight(column)) ?? 0
+  const email = maxBy(all, (column) => count(column, (cell) => /[^\s/]@\S/.test(cell)) * weight(column)) ?? 0
   const namesStatus = (column: number) => count(column, (cell) => statusIn(cell, true) !== undefined) > 0
   const status =
     titled('status').find((column) => namesStatus(column) || readHeader(headers[column - 1] ?? '', true).yes) ??
