@@ -2,7 +2,7 @@ import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { decodeText } from '#lib/import/formats/text'
-import { outsideCode } from '#lib/import/markdown/dialects'
+import { mapOutsideCode } from '#lib/import/markdown/dialects'
 import { parseDocument } from '#lib/import/markdown/document'
 import { tidy } from '#lib/import/markdown/tidy'
 import type { Reading } from '#lib/import/model'
@@ -29,7 +29,7 @@ describe('real texts', options, () => {
       const { tree } = style === 'text' ? mustRender(markdown) : mustRenderArticle(markdown)
       // The body lacks front matter, comments and definitions. A `[[link]]` shows its words, and `List<String>` has no tag.
       const whole = [document.body, ...(text.match(/^\[[^\]^]+\]: http.*/gm) ?? [])].join('\n\n')
-      const shown = outsideCode(whole, (part) =>
+      const shown = mapOutsideCode(whole, (part) =>
         part
           .replace(/!\[\[.*?\]\]/g, '')
           .replace(/\[\[(?:[^[\]|\n]*\|)?([^[\]#\n]*)[^[\]\n]*\]\]/g, '$1')

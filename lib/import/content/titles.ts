@@ -1,4 +1,4 @@
-import { outsideCode } from '#lib/import/markdown/dialects'
+import { mapOutsideCode } from '#lib/import/markdown/dialects'
 import { wikiLink } from '#lib/import/markdown/tidy'
 import type { Item, PlannedEntry } from '#lib/import/model'
 import { giveWay } from '#lib/import/pace'
@@ -45,7 +45,7 @@ export async function resolveFileLinks(items: readonly Item[], isHidden: (item: 
   const linked = (markdown: string, from: Item) =>
     !markdown.includes('[[')
       ? markdown
-      : outsideCode(markdown, (text) =>
+      : mapOutsideCode(markdown, (text) =>
           text.replace(wikiLink, (all, _embeds, name: string, bar = '|', words: string = name) => {
             const target = byName.get(name.toLowerCase())
             const isSecret = target && target.title !== words && isHidden(target) && !isHidden(from)

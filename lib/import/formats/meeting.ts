@@ -13,7 +13,7 @@ import {
   resolveDate,
 } from '#lib/import/dates'
 import { coverOf } from '#lib/import/markdown/cover'
-import { outsideCode } from '#lib/import/markdown/dialects'
+import { mapOutsideCode } from '#lib/import/markdown/dialects'
 import { blocksIn, type Document, lineOf, nameOf, nodesIn, type Section, textOf } from '#lib/import/markdown/document'
 import { listOfRest, take } from '#lib/import/markdown/front-matter'
 import { type Line, linesIn, wordsOf } from '#lib/import/markdown/links'
@@ -238,7 +238,7 @@ const overview = /^(?:(?:all|proposed|other) topics|topics|agenda|attendees|part
 /** In notes without headings, turns each line right above a list into the heading of a topic. */
 function withHeadings(notes: string): string {
   if (/^#{1,6} /m.test(notes)) return notes
-  return outsideCode(notes, (text) =>
+  return mapOutsideCode(notes, (text) =>
     text.replace(/^(?![-*+] |\d+[.)] |[\s>|!])(.{2,140})\n\n?(?=[-*+] )/gm, (all, line: string) => {
       const title = line
         .trim()

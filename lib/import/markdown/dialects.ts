@@ -8,7 +8,7 @@ export const codePattern = [
 ].join('|')
 
 /** Applies `change` to the parts of a Markdown text that are not code, each with the number of its first line. */
-export function outsideCode(markdown: string, change: (text: string, line: number) => string): string {
+export function mapOutsideCode(markdown: string, change: (text: string, line: number) => string): string {
   let [changed, from, line] = ['', 0, 1]
   for (const { 0: code, index } of markdown.matchAll(new RegExp(codePattern, 'gm'))) {
     changed += change(markdown.slice(from, index), line) + code
@@ -28,7 +28,7 @@ export function withoutDialects(text: string, reading: Reading): string {
   const fenced = text
     .replace(/^\{% ?highlight (\w+) [^%\n]*%\}$/gm, '```$1')
     .replace(/^\{% ?endhighlight ?%\}$/gm, '```')
-  const markdown = outsideCode(fenced, (part, first) =>
+  const markdown = mapOutsideCode(fenced, (part, first) =>
     withoutTemplateTags(part, first, reading)
       .replace(/\{: ?[.#:\w][^{}\n]{0,100}\}|^\[\[?_?TOC_?\]\]?$/gim, '')
       .replace(/\] \((?=https?:)/g, '](')

@@ -4,7 +4,7 @@ import { findDate, findMonth } from '#lib/import/dates'
 import type { Reading } from '#lib/import/model'
 import { giveWay } from '#lib/import/pace'
 import { limits } from '#lib/import/view'
-import { outsideCode, withoutDialects, withoutTemplateTags } from './dialects.ts'
+import { mapOutsideCode, withoutDialects, withoutTemplateTags } from './dialects.ts'
 import { type FrontMatter, splitFrontMatter } from './front-matter.ts'
 import { withoutHidden } from './hidden.ts'
 import { lineOf, textOf } from './nodes.ts'
@@ -94,7 +94,7 @@ function shownIn(text: string, { warn }: Reading, isHtml: boolean): string {
 }
 
 function withoutDefinitions(text: string, urls: Map<string, string>): string {
-  return outsideCode(text, (part) =>
+  return mapOutsideCode(text, (part) =>
     // Quote bare `href` values: browsers accept them, but the Markdown parser doesn't.
     part.replace(/(?<=<a href=)https?:[^\s"<>]+/gi, '"$&"').replace(definition, (_, label: string, url: string) => {
       urls.set(labelOf(label), url.replace(/\\(?=\W|_)/g, ''))

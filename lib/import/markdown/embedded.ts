@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import type { SourceFile } from '#lib/import/model'
-import { outsideCode } from './dialects.ts'
+import { mapOutsideCode } from './dialects.ts'
 
 const dataUrl = /(?<=\]\(<?|\]: {0,9}<?|src=["']?)data:image\/(\w+)[\w+.;=-]{0,60};base64,([\w+/=%]+)/gi
 
@@ -9,7 +9,7 @@ const dataUrl = /(?<=\]\(<?|\]: {0,9}<?|src=["']?)data:image\/(\w+)[\w+.;=-]{0,6
  */
 export function withoutEmbedded(text: string, files: Map<string, SourceFile>): string {
   if (!text.includes(';base64,')) return text
-  return outsideCode(text, (part) =>
+  return mapOutsideCode(text, (part) =>
     part.replace(dataUrl, (_, type: string, data: string) => {
       const bytes = Buffer.from(data.replace(/%(?:2B|2F|3D)/gi, decodeURIComponent), 'base64')
       const path = `picture-${createHash('sha256').update(bytes).digest('hex').slice(0, 12)}.${type.toLowerCase()}`
