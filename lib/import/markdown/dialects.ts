@@ -24,7 +24,7 @@ const templateTag = /\{%[^%]{0,500}%\}|\{\{[<%][^{}]{0,500}[>%]\}\}/g
 /**
  * Converts the syntax of site generators, notes apps and plain text to standard Markdown. Line numbers are preserved.
  */
-export function withoutDialects(text: string, reading: Reading): string {
+export function toStandardMarkdown(text: string, reading: Reading): string {
   const fenced = text
     .replace(/^\{% ?highlight (\w+) [^%\n]*%\}$/gm, '```$1')
     .replace(/^\{% ?endhighlight ?%\}$/gm, '```')

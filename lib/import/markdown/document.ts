@@ -4,7 +4,7 @@ import { findDate, findMonth } from '#lib/import/dates'
 import type { Reading } from '#lib/import/model'
 import { giveWay } from '#lib/import/pace'
 import { limits } from '#lib/import/view'
-import { mapOutsideCode, withoutDialects, withoutTemplateTags } from './dialects.ts'
+import { mapOutsideCode, toStandardMarkdown, withoutTemplateTags } from './dialects.ts'
 import { type FrontMatter, splitFrontMatter } from './front-matter.ts'
 import { withoutHidden } from './hidden.ts'
 import { lineOf, textOf } from './nodes.ts'
@@ -51,7 +51,7 @@ export async function parseDocument(
   const urls = new Map<string, string>()
   const body = isHtml
     ? withoutTemplateTags(written, 1, reading)
-    : withoutDefinitions(withoutDialects(written, reading), urls)
+    : withoutDefinitions(toStandardMarkdown(written, reading), urls)
   const blocks = isHtml ? blocksOfPage(body, reading) : []
   const isNeeded = needOfPieces(partOf)
   for (const piece of isHtml ? [] : piecesOf(body)) {
