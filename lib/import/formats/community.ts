@@ -1,6 +1,6 @@
 import type { List, RootContent } from 'mdast'
 import { findDate } from '#lib/import/dates'
-import { type Document, lineOf, nameOf, type Section, textOf } from '#lib/import/markdown/document'
+import { baseNameOf, type Document, lineOf, type Section, textOf } from '#lib/import/markdown/document'
 import { take } from '#lib/import/markdown/front-matter'
 import { hasLink, isPointer, linesIn, resourceIn, wordsOf } from '#lib/import/markdown/links'
 import { fileAt, tidy } from '#lib/import/markdown/tidy'
@@ -58,7 +58,7 @@ export function readCommunity(document: Document, { dated, years }: Meetings): I
   const setting = (field: PlannedText['field'], text: string, line: number) =>
     items.push({ kind: 'text', key: `text:${field}`, file, line, title: textLabels[field], field, text })
 
-  const ofFile = sitePartOf(nameOf(file))
+  const ofFile = sitePartOf(baseNameOf(file))
   const [top] = root.children
   const isName = !ofFile && top !== undefined && !sitePartOf(top.title) && !findDate(top.title)
   const name = isName ? top.title : ofFile ? '' : (take(data, 'title')?.text ?? '')

@@ -1,6 +1,6 @@
 import { dayOf } from '#lib/dates'
 import { findYear } from '#lib/import/dates'
-import { type Document, nameOf, parseDocument, sectionsIn } from '#lib/import/markdown/document'
+import { baseNameOf, type Document, parseDocument, sectionsIn } from '#lib/import/markdown/document'
 import type { Item, Reading, TextKind } from '#lib/import/model'
 import { textKindLabels } from '#lib/import/view'
 import { readCommunity, sitePartOf } from './community.ts'
@@ -55,7 +55,7 @@ function guessKind(document: Document, { dated }: Meetings): TextKind {
   if (isHome && hasMeetings && introduces) return 'community'
   if (hasDate || hasMeetings) return 'notes'
   if (isLinkList(document)) return 'links'
-  if (isHome || ownParts.length >= 2 || /^(?!resources$)./.test(sitePartOf(nameOf(file)) ?? '')) return 'community'
+  if (isHome || ownParts.length >= 2 || /^(?!resources$)./.test(sitePartOf(baseNameOf(file)) ?? '')) return 'community'
   return inMeetingFolder && file.includes('/') ? 'notes' : 'page'
 }
 

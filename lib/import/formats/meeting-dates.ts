@@ -10,10 +10,10 @@ import {
   findYear,
 } from '#lib/import/dates'
 import {
+  baseNameOf,
   blocksIn,
   type Document,
   lineOf,
-  nameOf,
   type Section,
   sectionsIn,
   textOf,
@@ -199,7 +199,7 @@ export async function findMeetings(document: Document): Promise<Meetings> {
   const ofFile = dateOfFile(document)
   const isOfAll = ofFile && (ofFile.line ?? 0) < (root.children[0]?.line ?? 0)
   const named = [data.get('year'), data.get('title')].map((value) => value?.values.join(' ') ?? '')
-  const year = [...named, nameOf(reading.file), reading.file].map(findYear).find(Boolean)
+  const year = [...named, baseNameOf(reading.file), reading.file].map(findYear).find(Boolean)
   return { dated: new Map(await walk(root, isOfAll ? ofFile : null, { year })), years, within }
 }
 

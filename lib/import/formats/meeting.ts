@@ -14,7 +14,15 @@ import {
 } from '#lib/import/dates'
 import { coverOf } from '#lib/import/markdown/cover'
 import { mapOutsideCode } from '#lib/import/markdown/dialects'
-import { blocksIn, type Document, lineOf, nameOf, nodesIn, type Section, textOf } from '#lib/import/markdown/document'
+import {
+  baseNameOf,
+  blocksIn,
+  type Document,
+  lineOf,
+  nodesIn,
+  type Section,
+  textOf,
+} from '#lib/import/markdown/document'
 import { listOfRest, take } from '#lib/import/markdown/front-matter'
 import { type Line, linesIn, wordsOf } from '#lib/import/markdown/links'
 import { tidy } from '#lib/import/markdown/tidy'
@@ -46,7 +54,7 @@ function announces({ data, reading, root }: Document, hasPlace: boolean): boolea
   const [top] = root.children
   // Notes often begin with the section "Agenda".
   const heading = root.children.length === 1 && !/^agenda$/i.test(top?.title ?? '') ? top?.title : ''
-  const names = [nameOf(reading.file), `${data.get('title')?.values.join(' ') ?? ''} ${heading}`]
+  const names = [baseNameOf(reading.file), `${data.get('title')?.values.join(' ') ?? ''} ${heading}`]
   // The most specific name decides, since a folder of notes can hold agendas.
   const telling = [...names, ...reading.file.split('/').toReversed()].find(
     (name) => saysNotes.test(name) || saysAgenda.test(name),
@@ -94,8 +102,8 @@ export function readMeeting(document: Document): PlannedEvent | null {
   const named = take(data, 'title', 'name')?.text
   const usesFirst = isTitle && (!named || named === first.text)
   // If each meeting has its own folder with a README, the folder's name is the title.
-  const folder = /^(?:readme|index)$/i.test(nameOf(reading.file)) ? reading.file.split('/').at(-2) : undefined
-  const fromName = (folder ?? nameOf(reading.file))
+  const folder = /^(?:readme|index)$/i.test(baseNameOf(reading.file)) ? reading.file.split('/').at(-2) : undefined
+  const fromName = (folder ?? baseNameOf(reading.file))
     .replace(said.written.text, '')
     .replace(inPath?.text ?? '', '')
     .replace(/[-_]+/g, ' ')

@@ -1,7 +1,7 @@
 import type { RootContent } from 'mdast'
 import { findDate, findDateInPath, findLabeledDate, resolveDate } from '#lib/import/dates'
 import { coverOf } from '#lib/import/markdown/cover'
-import { type Document, nameOf, textOf } from '#lib/import/markdown/document'
+import { baseNameOf, type Document, textOf } from '#lib/import/markdown/document'
 import { type FrontMatter, listOfRest, take } from '#lib/import/markdown/front-matter'
 import { hasLink, linesIn, resourceIn, wordsOf } from '#lib/import/markdown/links'
 import { tidy } from '#lib/import/markdown/tidy'
@@ -32,7 +32,7 @@ export function readPage(document: Document): Item[] {
     first?.type === 'heading' && first.depth === 1 && root.children.length === 1 ? textOf(first).trim() : ''
   const lead = leadOf(blocks)
   // In Obsidian, the name of a file is its title.
-  const title = named ?? (inVault ? nameOf(file) : heading || titleOfFile(file, lead))
+  const title = named ?? (inVault ? baseNameOf(file) : heading || titleOfFile(file, lead))
   const text = tidy(heading === title ? blocks.slice(1) : blocks, document, isNote ? 'lines' : 'article')
   const entry: PlannedEntry = {
     ...entryOf(file, isNote ? 'study-notes' : 'article', title, ''),
@@ -79,13 +79,13 @@ function leadOf(blocks: readonly RootContent[]): string {
 
 /** A title from the file's name. For a meaningless name such as 004_d1cb694f, it uses the first words of the text. */
 function titleOfFile(file: string, lead: string): string {
-  const own = /^(?:index|readme)$/i.test(nameOf(file)) ? (file.split('/').at(-2) ?? '') : nameOf(file)
+  const own = /^(?:index|readme)$/i.test(baseNameOf(file)) ? (file.split('/').at(-2) ?? '') : baseNameOf(file)
   const words = own.replace(findDate(own)?.text ?? '', '').replace(/(?<![a-z])(?=[a-f]*\d)[a-f\d]{12,}/i, '')
   const name = wordsOf([{ text: words.includes(' ') ? words : words.replace(/[-_]+/g, ' ') }])
   const start = (lead.split(/ \p{Pd} |[.:\n]/u)[0] ?? '').replace(/\s+/g, ' ').trim()
   const short = start.length <= 80 ? start : `${clipped(start, 79).replace(/\s\S*$/, '')}…`
   const title = /\p{L}/u.test(name) ? name : short
-  return title.replace(/^\p{Ll}/u, (letter) => letter.toUpperCase()) || nameOf(file)
+  return title.replace(/^\p{Ll}/u, (letter) => letter.toUpperCase()) || baseNameOf(file)
 }
 
 function dayOfPage({ data, reading }: Document): string | undefined {

@@ -1,4 +1,4 @@
-import { type Document, lineOf, nameOf, textOf } from '#lib/import/markdown/document'
+import { baseNameOf, type Document, lineOf, textOf } from '#lib/import/markdown/document'
 import { take } from '#lib/import/markdown/front-matter'
 import { type Line, linesIn, resourceIn, wordsOf } from '#lib/import/markdown/links'
 import type { Item, PlannedResource } from '#lib/import/model'
@@ -28,7 +28,7 @@ export function readTopicPage(document: Document): Item[] {
       : linesIn(block, document),
   )
   const named = take(document.data, 'title')?.text
-  const title = named ?? (wordsOf(lines.shift()?.runs ?? []) || nameOf(file))
+  const title = named ?? (wordsOf(lines.shift()?.runs ?? []) || baseNameOf(file))
   const [definition, resources] = [[] as string[], [] as PlannedResource[]]
   const interviews: { resource: PlannedResource; title: string; text: string[] }[] = []
   let part: ResourceKind | 'definition' | 'curve' = 'definition'

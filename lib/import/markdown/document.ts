@@ -72,7 +72,7 @@ export async function parseDocument(
     )
   const reason = takePrivateReason(
     data,
-    [nameOf(reading.file), ...top.filter((line) => line.length <= 100)],
+    [baseNameOf(reading.file), ...top.filter((line) => line.length <= 100)],
     reading.now,
   )
   if (reason) reading.markPrivate(reason)
@@ -204,6 +204,6 @@ export function blocksIn({ blocks, children }: Section): RootContent[] {
 }
 
 /** A file's name without its folders and extension. */
-export function nameOf(path: string): string {
+export function baseNameOf(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1).replace(/\.[a-z]+$/i, '')
 }

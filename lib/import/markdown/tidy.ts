@@ -3,7 +3,7 @@ import type { Reading } from '#lib/import/model'
 import { limits } from '#lib/import/view'
 import { findAddresses } from '#lib/markdown/addresses'
 import { urlOf } from '#lib/markdown/links'
-import { htmlFile, nameOf, parseField } from './document.ts'
+import { baseNameOf, htmlFile, parseField } from './document.ts'
 import { holdsWords, joinTexts, lineOf, textNode, textOf, withChildren } from './nodes.ts'
 import { writeBlock } from './write.ts'
 
@@ -114,7 +114,7 @@ function linkOf(link: Link, line: number, context: Context): RootContent[] {
     return []
   }
   if (file && isPage(file))
-    return [raw(`[[/${file}|${words.replace(/[[\]|]/g, '').replace(/\s+/g, ' ') || nameOf(file)}]]`)]
+    return [raw(`[[/${file}|${words.replace(/[[\]|]/g, '').replace(/\s+/g, ' ') || baseNameOf(file)}]]`)]
   // The site turns these into links automatically.
   if (target === `mailto:${words}` || (words.startsWith('www.') && target === `http://${words}`))
     return [textNode(words)]
@@ -171,7 +171,7 @@ function wikiLinkOf(target: string, words: string, embeds: boolean, line: number
   const name = target.replace(/[#^].*/, '').trim()
   const file = context.reading.find(name)
   if (embeds && pictureFile.test(name)) {
-    const alt = /^[\dx]*$/.test(words) ? nameOf(name) : words
+    const alt = /^[\dx]*$/.test(words) ? baseNameOf(name) : words
     return pictureOf({ type: 'image', alt, url: encodeURI(name.toWellFormed()) }, line, context)
   }
   if (file && isPage(file)) return [raw(`[[/${file}|${words || name.split('/').at(-1)}]]`)]
