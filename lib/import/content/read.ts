@@ -4,7 +4,7 @@ import { fileFinder } from '#lib/import/files/finder'
 import { UnreadableError } from '#lib/import/files/refusal'
 import { formatOf, hasKnownExtension } from '#lib/import/formats/choose'
 import { decodeText } from '#lib/import/formats/text'
-import { withoutEmbedded } from '#lib/import/markdown/embedded'
+import { extractEmbeddedPictures } from '#lib/import/markdown/embedded'
 import { pictureFile, textFile } from '#lib/import/markdown/tidy'
 import type { Item, Problem, Question, Reading, Source, SourceFile } from '#lib/import/model'
 import { giveWay } from '#lib/import/pace'
@@ -127,7 +127,7 @@ async function loadTexts(source: Source, { problems, pictures }: Content) {
   const [texts, orders, zones] = [[] as { file: string; text: string }[], new Set<boolean>(), new Set<string>()]
   for (const { path: file, read } of wanted) {
     const decoded = decodeText(await read())
-    const text = decoded && (/\.(?:ics|json)$/i.test(file) ? decoded : withoutEmbedded(decoded, pictures))
+    const text = decoded && (/\.(?:ics|json)$/i.test(file) ? decoded : extractEmbeddedPictures(decoded, pictures))
     await giveWay()
     if (!text?.trim()) {
       problems.push({

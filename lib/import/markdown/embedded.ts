@@ -7,7 +7,7 @@ const dataUrl = /(?<=\]\(<?|\]: {0,9}<?|src=["']?)data:image\/(\w+)[\w+.;=-]{0,6
 /**
  * Moves pictures embedded as data URLs, as Google Docs exports them, to `files`, and puts their file names in the text.
  */
-export function withoutEmbedded(text: string, files: Map<string, SourceFile>): string {
+export function extractEmbeddedPictures(text: string, files: Map<string, SourceFile>): string {
   if (!text.includes(';base64,')) return text
   return mapOutsideCode(text, (part) =>
     part.replace(dataUrl, (_, type: string, data: string) => {
