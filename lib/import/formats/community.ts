@@ -1,7 +1,7 @@
 import type { List, RootContent } from 'mdast'
 import { findDate } from '#lib/import/dates'
 import { baseNameOf, type Document, lineOf, type Section, textOf } from '#lib/import/markdown/document'
-import { take } from '#lib/import/markdown/front-matter'
+import { takeFrontMatter } from '#lib/import/markdown/front-matter'
 import { hasLink, isPointer, linesIn, resourceIn, wordsOf } from '#lib/import/markdown/links'
 import { fileAt, tidy } from '#lib/import/markdown/tidy'
 import type { Item, PlannedText } from '#lib/import/model'
@@ -61,7 +61,7 @@ export function readCommunity(document: Document, { dated, years }: Meetings): I
   const ofFile = sitePartOf(baseNameOf(file))
   const [top] = root.children
   const isName = !ofFile && top !== undefined && !sitePartOf(top.title) && !findDate(top.title)
-  const name = isName ? top.title : ofFile ? '' : (take(data, 'title')?.text ?? '')
+  const name = isName ? top.title : ofFile ? '' : (takeFrontMatter(data, 'title')?.text ?? '')
   if (name) setting('name', name, top?.line ?? 1)
   const community = name || 'Meetup'
 

@@ -23,7 +23,7 @@ import {
   type Section,
   textOf,
 } from '#lib/import/markdown/document'
-import { listOfRest, take } from '#lib/import/markdown/front-matter'
+import { listOfRest, takeFrontMatter } from '#lib/import/markdown/front-matter'
 import { type Line, linesIn, wordsOf } from '#lib/import/markdown/links'
 import { tidy } from '#lib/import/markdown/tidy'
 import type { Link, PlannedEvent } from '#lib/import/model'
@@ -82,12 +82,16 @@ export function readMeeting(document: Document): PlannedEvent | null {
       said.line,
       `The text says ${dateInWords(date)}, and the name says ${inPath.text}. We went by the text.`,
     )
-  take(data, 'event_date', 'start', 'when')
-  take(data, 'date', 'datum')
+  takeFrontMatter(data, 'event_date', 'start', 'when')
+  takeFrontMatter(data, 'date', 'datum')
   const inText = factsIn(blocks)
-  const end = take(data, 'end_time', 'endtime', 'end')
-  const time = take(data, 'time', 'start_time', 'starttime') ?? inText.time
-  const facts = { date: said, time, place: take(data, 'location', 'venue', 'place', 'where') ?? inText.place }
+  const end = takeFrontMatter(data, 'end_time', 'endtime', 'end')
+  const time = takeFrontMatter(data, 'time', 'start_time', 'starttime') ?? inText.time
+  const facts = {
+    date: said,
+    time,
+    place: takeFrontMatter(data, 'location', 'venue', 'place', 'where') ?? inText.place,
+  }
 
   const isAnnouncement = announces(document, facts.place !== undefined)
 
@@ -99,7 +103,7 @@ export function readMeeting(document: Document): PlannedEvent | null {
     (isOnlyTop ||
       ((!inText.date || isHeading) &&
         (first.text.includes(said.written.text) || (isHeading && meetingWords.test(first.text)))))
-  const named = take(data, 'title', 'name')?.text
+  const named = takeFrontMatter(data, 'title', 'name')?.text
   const usesFirst = isTitle && (!named || named === first.text)
   // If each meeting has its own folder with a README, the folder's name is the title.
   const folder = /^(?:readme|index)$/i.test(baseNameOf(reading.file)) ? reading.file.split('/').at(-2) : undefined
@@ -132,7 +136,7 @@ export function readMeeting(document: Document): PlannedEvent | null {
   const cover = coverOf(document)
   for (const [key, { name, values }] of links)
     if (data.delete(key)) event.links.push({ label: labelOf(name), url: values.join('') })
-  const lead = take(data, 'description', 'summary')?.text
+  const lead = takeFrontMatter(data, 'description', 'summary')?.text
   const extra = listOfRest(data)
   const join = (...parts: (string | undefined)[]) => parts.filter(Boolean).join('\n\n')
   return {

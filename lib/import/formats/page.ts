@@ -2,7 +2,7 @@ import type { RootContent } from 'mdast'
 import { findDate, findDateInPath, findLabeledDate, resolveDate } from '#lib/import/dates'
 import { coverOf } from '#lib/import/markdown/cover'
 import { baseNameOf, type Document, textOf } from '#lib/import/markdown/document'
-import { type FrontMatter, listOfRest, take } from '#lib/import/markdown/front-matter'
+import { type FrontMatter, listOfRest, takeFrontMatter } from '#lib/import/markdown/front-matter'
 import { hasLink, linesIn, resourceIn, wordsOf } from '#lib/import/markdown/links'
 import { tidy } from '#lib/import/markdown/tidy'
 import type { Item, PlannedEntry } from '#lib/import/model'
@@ -27,7 +27,7 @@ export function readPage(document: Document): Item[] {
   const { file, inVault } = reading
   const isNote = inVault || (!data.has('title') && (/\.te?xt$/i.test(file) || document.body.includes('[[')))
   const [first] = blocks
-  const named = take(data, 'title')?.text
+  const named = takeFrontMatter(data, 'title')?.text
   const heading =
     first?.type === 'heading' && first.depth === 1 && root.children.length === 1 ? textOf(first).trim() : ''
   const lead = leadOf(blocks)
@@ -38,10 +38,11 @@ export function readPage(document: Document): Item[] {
     ...entryOf(file, isNote ? 'study-notes' : 'article', title, ''),
     // A note gets no generated description, since its first lines rarely summarize it.
     description:
-      take(data, 'description', 'summary', 'excerpt', 'subtitle')?.text ?? (isNote ? '' : descriptionOf(blocks)),
-    author: take(data, 'author', 'authors')?.text,
+      takeFrontMatter(data, 'description', 'summary', 'excerpt', 'subtitle')?.text ??
+      (isNote ? '' : descriptionOf(blocks)),
+    author: takeFrontMatter(data, 'author', 'authors')?.text,
     day: dayOfPage(document),
-    aliases: take(data, 'aliases', 'alias')?.values ?? [],
+    aliases: takeFrontMatter(data, 'aliases', 'alias')?.values ?? [],
     tags: [...tagsIn(data, inVault), ...(inVault ? hashtagsIn(blocks) : [])],
     ideas: isNote ? questionsIn(blocks) : [],
   }
@@ -89,7 +90,7 @@ function titleOfFile(file: string, lead: string): string {
 }
 
 function dayOfPage({ data, reading }: Document): string | undefined {
-  const said = take(data, 'date', 'pubdate', 'publishdate', 'published_at', 'created')
+  const said = takeFrontMatter(data, 'date', 'pubdate', 'publishdate', 'published_at', 'created')
   const inPath = findDateInPath(reading.file)
   const written = said ? findLabeledDate(said.text) : inPath
   if (said && !written) reading.warn(said.line, `We can’t read the date “${said.text}”. Write it as 2024-03-02.`)
@@ -97,8 +98,8 @@ function dayOfPage({ data, reading }: Document): string | undefined {
 }
 
 function tagsIn(data: FrontMatter, inVault: boolean): string[] {
-  const tags = take(data, 'tags', 'tag', 'keywords')?.values ?? []
-  const categories = take(data, 'categories', 'category')?.values ?? []
+  const tags = takeFrontMatter(data, 'tags', 'tag', 'keywords')?.values ?? []
+  const categories = takeFrontMatter(data, 'categories', 'category')?.values ?? []
   // In Jekyll and Obsidian, a single value can be a space-separated list.
   const split = (values: string[]) =>
     values.flatMap((value) =>

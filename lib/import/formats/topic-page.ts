@@ -1,5 +1,5 @@
 import { baseNameOf, type Document, lineOf, textOf } from '#lib/import/markdown/document'
-import { take } from '#lib/import/markdown/front-matter'
+import { takeFrontMatter } from '#lib/import/markdown/front-matter'
 import { type Line, linesIn, resourceIn, wordsOf } from '#lib/import/markdown/links'
 import type { Item, PlannedResource } from '#lib/import/model'
 import { wholeSentences } from '#lib/import/sentences'
@@ -27,7 +27,7 @@ export function readTopicPage(document: Document): Item[] {
       ? [{ line: lineOf(block), runs: [{ text: textOf(block) }], under: [], listed: false }]
       : linesIn(block, document),
   )
-  const named = take(document.data, 'title')?.text
+  const named = takeFrontMatter(document.data, 'title')?.text
   const title = named ?? (wordsOf(lines.shift()?.runs ?? []) || baseNameOf(file))
   const [definition, resources] = [[] as string[], [] as PlannedResource[]]
   const interviews: { resource: PlannedResource; title: string; text: string[] }[] = []

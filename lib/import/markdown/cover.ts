@@ -1,10 +1,18 @@
 import type { Document } from './document.ts'
-import { take } from './front-matter.ts'
+import { takeFrontMatter } from './front-matter.ts'
 import { tidy } from './tidy.ts'
 
 /** The picture that the front matter names, as Markdown; empty if there is none. */
 export function coverOf(document: Document): string {
-  const cover = take(document.data, 'image', 'cover', 'cover_image', 'heroimage', 'featured_image', 'thumbnail')
+  const cover = takeFrontMatter(
+    document.data,
+    'image',
+    'cover',
+    'cover_image',
+    'heroimage',
+    'featured_image',
+    'thumbnail',
+  )
   if (!cover) return ''
   const start = { line: cover.line, column: 1 }
   const picture = { type: 'image', alt: '', url: cover.values[0] ?? '', position: { start, end: start } } as const

@@ -58,7 +58,7 @@ function textsIn(value: unknown, depth: number): string[] {
 }
 
 /** Removes and returns the first of these keys that exists, so that `data` ends up with only the unused keys. */
-export function take(
+export function takeFrontMatter(
   data: FrontMatter,
   ...names: string[]
 ): { text: string; values: string[]; line: number } | undefined {
