@@ -23,7 +23,7 @@ import {
   type Section,
   textOf,
 } from '#lib/import/markdown/document'
-import { listOfRest, takeFrontMatter } from '#lib/import/markdown/front-matter'
+import { takeFrontMatter, unusedFrontMatterList } from '#lib/import/markdown/front-matter'
 import { type Line, linesIn, wordsOf } from '#lib/import/markdown/links'
 import { tidy } from '#lib/import/markdown/tidy'
 import type { Link, PlannedEvent } from '#lib/import/model'
@@ -137,7 +137,7 @@ export function readMeeting(document: Document): PlannedEvent | null {
   for (const [key, { name, values }] of links)
     if (data.delete(key)) event.links.push({ label: labelOf(name), url: values.join('') })
   const lead = takeFrontMatter(data, 'description', 'summary')?.text
-  const extra = listOfRest(data)
+  const extra = unusedFrontMatterList(data)
   const join = (...parts: (string | undefined)[]) => parts.filter(Boolean).join('\n\n')
   return {
     ...event,

@@ -2,7 +2,7 @@ import type { RootContent } from 'mdast'
 import { findDate, findDateInPath, findLabeledDate, resolveDate } from '#lib/import/dates'
 import { coverOf } from '#lib/import/markdown/cover'
 import { baseNameOf, type Document, textOf } from '#lib/import/markdown/document'
-import { type FrontMatter, listOfRest, takeFrontMatter } from '#lib/import/markdown/front-matter'
+import { type FrontMatter, takeFrontMatter, unusedFrontMatterList } from '#lib/import/markdown/front-matter'
 import { hasLink, linesIn, resourceIn, wordsOf } from '#lib/import/markdown/links'
 import { tidy } from '#lib/import/markdown/tidy'
 import type { Item, PlannedEntry } from '#lib/import/model'
@@ -46,7 +46,7 @@ export function readPage(document: Document): Item[] {
     tags: [...tagsIn(data, inVault), ...(inVault ? hashtagsIn(blocks) : [])],
     ideas: isNote ? questionsIn(blocks) : [],
   }
-  entry.markdown = [coverOf(document), listOfRest(data), withoutLead(text, entry.description)]
+  entry.markdown = [coverOf(document), unusedFrontMatterList(data), withoutLead(text, entry.description)]
     .filter(Boolean)
     .join('\n\n')
   const lines = isNote && !inVault ? blocks.flatMap((block) => linesIn(block, document)) : []

@@ -73,7 +73,7 @@ const technical =
   /^(?:layout|template|type|categor(?:y|ies)|permalink|slug|id|weight|order|toc|comments|lang(?:uage)?|cssclass(?:es)?|lastmod|updated|modified|(?:twitter|og|seo|nav|sidebar|redirect)[_:-].*)$/
 
 /** The unused front matter as a Markdown list, without technical keys. */
-export function listOfRest(data: FrontMatter): string {
+export function unusedFrontMatterList(data: FrontMatter): string {
   return [...data]
     .filter(([key]) => !technical.test(key))
     .map(([, { name, values }]) => `- **${name.replaceAll('_', ' ')}:** ${values.join(', ').replace(/\s+/g, ' ')}`)
