@@ -33,7 +33,7 @@ export function blocksOfHtml(html: string): RootContent[] | null {
 }
 
 /** Converts the inline HTML in a paragraph to Markdown nodes. The parser gives each tag as a separate node. */
-export function withoutTags(nodes: readonly RootContent[]): RootContent[] {
+export function convertInlineHtml(nodes: readonly RootContent[]): RootContent[] {
   const tags = nodes.flatMap((node) => (node.type === 'html' ? node.value : [])).join('')
   // In "the <table> element", the tag is meant as text.
   const isTag = (node: RootContent) => {

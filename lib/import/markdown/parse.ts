@@ -4,7 +4,7 @@ import remarkParse from 'remark-parse'
 import { unified } from 'unified'
 import type { Reading } from '#lib/import/model'
 import { costsTooMuch } from '#lib/markdown/limits'
-import { asWords, blocksOfHtml, isBlock, tagAt, withoutTags } from './html.ts'
+import { asWords, blocksOfHtml, convertInlineHtml, isBlock, tagAt } from './html.ts'
 import { holdsWords, joinTexts, lineOf, nodesIn, textNode, textOf, withChildren } from './nodes.ts'
 
 /** A part of a text, with the number of its first line. */
@@ -138,7 +138,7 @@ function wordsOf(nodes: readonly RootContent[], text: string, context: Context):
       return [wholeAddress(node, nodes[at + 1])]
     return ['children' in node ? withChildren(node, asWords(wordsOf(node.children, text, context))) : node]
   })
-  return joinTexts(withoutTags(words))
+  return joinTexts(convertInlineHtml(words))
 }
 
 /** Repairs a bare URL, in which the parser keeps backslash escapes and drops trailing underscores. */
