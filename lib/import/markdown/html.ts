@@ -70,11 +70,12 @@ export function convertInlineHtml(nodes: readonly RootContent[]): RootContent[] 
 }
 
 /** Flattens blocks to inline nodes separated by line breaks, for a parent that can't hold blocks. */
-export function asWords(nodes: readonly RootContent[]): RootContent[] {
+export function flattenToInline(nodes: readonly RootContent[]): RootContent[] {
   return nodes.flatMap((node, at): RootContent[] => {
     if (node.type === 'thematicBreak') return []
     if (!isBlock(node)) return isBlock(nodes[at - 1]) ? [{ type: 'break' }, node] : [node]
-    const words = 'children' in node ? asWords(node.children) : [{ type: 'inlineCode', value: textOf(node) } as const]
+    const words =
+      'children' in node ? flattenToInline(node.children) : [{ type: 'inlineCode', value: textOf(node) } as const]
     return at > 0 && words.length > 0 ? [{ type: 'break' }, ...words] : words
   })
 }
@@ -91,7 +92,7 @@ function convert(html: string, processor: typeof converter): RootContent[] | nul
   const { children } = processor.runSync(tree)
   for (const node of children.flatMap(nodesIn)) {
     if (node.type === 'paragraph' && summaries.has(node.position?.start.offset ?? -1)) node.data = { isSummary: true }
-    if (holdsWords(node) && 'children' in node) Object.assign(node, { children: asWords(node.children) })
+    if (holdsWords(node) && 'children' in node) Object.assign(node, { children: flattenToInline(node.children) })
   }
   return children
 }

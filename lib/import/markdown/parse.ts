@@ -4,7 +4,7 @@ import remarkParse from 'remark-parse'
 import { unified } from 'unified'
 import type { Reading } from '#lib/import/model'
 import { costsTooMuch } from '#lib/markdown/limits'
-import { asWords, blocksOfHtml, convertInlineHtml, isBlock, tagAt } from './html.ts'
+import { blocksOfHtml, convertInlineHtml, flattenToInline, isBlock, tagAt } from './html.ts'
 import { holdsWords, joinTexts, lineOf, nodesIn, textNode, textOf, withChildren } from './nodes.ts'
 
 /** A part of a text, with the number of its first line. */
@@ -92,7 +92,7 @@ function blocksOf(nodes: readonly RootContent[], text: string, context: Context)
     if (!('children' in node)) return [node]
     if (!holdsWords(node)) return [withChildren(node, blocksOf(node.children, text, context))]
     const words = wordsOf(node.children, text, context)
-    if (node.type !== 'paragraph') return [withChildren(node, asWords(words))]
+    if (node.type !== 'paragraph') return [withChildren(node, flattenToInline(words))]
     // Tags within a paragraph can make lists and other blocks.
     const blocks: RootContent[] = []
     for (const [at, word] of words.entries()) {
@@ -136,7 +136,7 @@ function wordsOf(nodes: readonly RootContent[], text: string, context: Context):
       return [textNode(sourceOf(node, text))]
     if (node.type === 'link' && node.url.endsWith(textOf(node)) && /^[hw]/i.test(sourceOf(node, text)))
       return [wholeAddress(node, nodes[at + 1])]
-    return ['children' in node ? withChildren(node, asWords(wordsOf(node.children, text, context))) : node]
+    return ['children' in node ? withChildren(node, flattenToInline(wordsOf(node.children, text, context))) : node]
   })
   return joinTexts(convertInlineHtml(words))
 }
