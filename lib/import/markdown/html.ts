@@ -18,7 +18,7 @@ const known = new Set([...blockTags, ...otherTags])
 const deepest = 200
 
 /** The name of the HTML tag that a text begins with; undefined if it is no known tag, such as `<String>`. */
-export function tagAt(text: string): string | undefined {
+export function leadingTagOf(text: string): string | undefined {
   const name = /^\s*<\/?([\w-]+)(?=[\s/>]|$)/.exec(text)?.[1]?.toLowerCase()
   return name && known.has(name) ? name : undefined
 }
@@ -37,7 +37,7 @@ export function convertInlineHtml(nodes: readonly RootContent[]): RootContent[] 
   const tags = nodes.flatMap((node) => (node.type === 'html' ? node.value : [])).join('')
   // In "the <table> element", the tag is meant as text.
   const isTag = (node: RootContent) => {
-    const name = node.type === 'html' && tagAt(node.value)
+    const name = node.type === 'html' && leadingTagOf(node.value)
     return (
       name && (/^<(?:\/|(?:a|br|hr|p|li|wbr)\b|[^>]*=)/i.test(textOf(node)) || tags.toLowerCase().includes(`</${name}`))
     )

@@ -4,7 +4,7 @@ import remarkParse from 'remark-parse'
 import { unified } from 'unified'
 import type { Reading } from '#lib/import/model'
 import { costsTooMuch } from '#lib/markdown/limits'
-import { blocksOfHtml, convertInlineHtml, flattenToInline, isBlock, tagAt } from './html.ts'
+import { blocksOfHtml, convertInlineHtml, flattenToInline, isBlock, leadingTagOf } from './html.ts'
 import { holdsWords, joinTexts, lineOf, nodesIn, textNode, textOf, withChildren } from './nodes.ts'
 
 /** A part of a text, with the number of its first line. */
@@ -75,7 +75,14 @@ function blocksOf(nodes: readonly RootContent[], text: string, context: Context)
     const last = joined.at(-1)
     // Rejoin HTML that the parser split: an empty line ends the block, and indented HTML after it becomes code.
     const goesOn = node.type === 'html' || (node.type === 'code' && !/^[`~]/.test(sourceOf(node, text)))
-    if (last?.type === 'html' && last.position && node.position && goesOn && tagAt(last.value) && tagAt(textOf(node))) {
+    if (
+      last?.type === 'html' &&
+      last.position &&
+      node.position &&
+      goesOn &&
+      leadingTagOf(last.value) &&
+      leadingTagOf(textOf(node))
+    ) {
       last.value += '\n'.repeat(lineOf(node) - last.position.end.line) + textOf(node)
       last.position.end = node.position.end
     } else joined.push(node)
@@ -112,7 +119,7 @@ const wrappers =
 function htmlBlock({ text, line }: Piece, context: Context): RootContent[] {
   const { depth = 0 } = context
   const inner = { ...context, depth: depth + 1 }
-  if (!tagAt(text))
+  if (!leadingTagOf(text))
     return depth < 2
       ? parseMarkdown({ text: `\\${text.trimStart()}`, line }, inner)
       : placed([{ type: 'paragraph', children: [textNode(text)] }], line)
