@@ -2,7 +2,7 @@ import type { List, RootContent } from 'mdast'
 import { findDate } from '#lib/import/dates'
 import { baseNameOf, type Document, lineOf, type Section, textOf } from '#lib/import/markdown/document'
 import { takeFrontMatter } from '#lib/import/markdown/front-matter'
-import { hasLink, isPointer, linesIn, resourceIn, wordsOf } from '#lib/import/markdown/links'
+import { hasLink, isPointer, linesIn, resourceIn, trimmedTextOf } from '#lib/import/markdown/links'
 import { fileAt, tidy } from '#lib/import/markdown/tidy'
 import type { Item, PlannedText } from '#lib/import/model'
 import { textLabels } from '#lib/import/view'
@@ -35,7 +35,7 @@ const parts: readonly [RegExp, Part][] = [
 
 /** The part of a community's site that a heading or file name refers to; undefined if none. */
 export function sitePartOf(title: string): Part | undefined {
-  const words = wordsOf([
+  const words = trimmedTextOf([
     {
       text: title
         .replace(/[-_](?=\w)/g, ' ')
@@ -83,7 +83,7 @@ export function readCommunity(document: Document, { dated, years }: Meetings): I
     if (part === 'events') {
       const events = lines.flatMap((line) => meetingOfLine(line, document, community, years.get(section)) ?? [])
       for (const event of events) items.push(event)
-      const worded = lines.filter(({ runs }) => !/^\d{4}$/.test(wordsOf(runs)))
+      const worded = lines.filter(({ runs }) => !/^\d{4}$/.test(trimmedTextOf(runs)))
       return events.length === worded.length ? [] : [block]
     }
     if (part === 'problems' || part === 'resources') {

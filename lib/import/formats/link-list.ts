@@ -1,5 +1,5 @@
 import { type Document, type Section, sectionsIn } from '#lib/import/markdown/document'
-import { hasLink, isPointer, linesIn, resourceIn, wordsOf } from '#lib/import/markdown/links'
+import { hasLink, isPointer, linesIn, resourceIn, trimmedTextOf } from '#lib/import/markdown/links'
 import type { PlannedResource } from '#lib/import/model'
 import { giveWay } from '#lib/import/pace'
 import { resourceKindOfHeading } from './resource.ts'
@@ -18,7 +18,8 @@ export function isLinkList(document: Document): boolean {
     .slice(0, sampleSize)
     .flatMap((block) => linesIn(block, document))
   const links = lines.filter((line) => line.listed && hasLink(line))
-  const lengthOf = (some: typeof lines) => some.reduce((sum, { runs }) => sum + Math.max(40, wordsOf(runs).length), 0)
+  const lengthOf = (some: typeof lines) =>
+    some.reduce((sum, { runs }) => sum + Math.max(40, trimmedTextOf(runs).length), 0)
   const isAwesome = /^awesome\b/i.test(document.root.children[0]?.title ?? '')
   return links.length >= 2 && lengthOf(links) > (isAwesome ? 0.2 : 0.6) * lengthOf(lines)
 }
@@ -33,11 +34,11 @@ export async function readLinkList(document: Document): Promise<PlannedResource[
   const hasLists = intro?.children.flatMap(sectionsIn).some(({ blocks }) => blocks.some(({ type }) => type === 'list'))
   const menus = new Set(hasLists ? intro?.blocks.filter(({ type }) => type === 'paragraph') : [])
   const read = async ({ title, blocks, children }: Section, above: string[]): Promise<void> => {
-    const heading = wordsOf([{ text: title }]).replace(/^awesome[ -]/i, '')
+    const heading = trimmedTextOf([{ text: title }]).replace(/^awesome[ -]/i, '')
     const tags = heading ? [...above, heading] : above
     for (const block of blocks) {
       await giveWay()
-      for (const line of linesIn(block, document).filter((one) => !isPointer(one) && wordsOf(one.runs))) {
+      for (const line of linesIn(block, document).filter((one) => !isPointer(one) && trimmedTextOf(one.runs))) {
         const [first] = line.runs
         const isEntry = line.listed && !menus.has(block) && !housekeeping.test(heading)
         if (isEntry && !hasLink(line) && first?.url === '')

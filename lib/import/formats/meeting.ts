@@ -24,7 +24,7 @@ import {
   textOf,
 } from '#lib/import/markdown/document'
 import { takeFrontMatter, unusedFrontMatterList } from '#lib/import/markdown/front-matter'
-import { type Line, linesIn, wordsOf } from '#lib/import/markdown/links'
+import { type Line, linesIn, trimmedTextOf } from '#lib/import/markdown/links'
 import { tidy } from '#lib/import/markdown/tidy'
 import type { Link, PlannedEvent } from '#lib/import/model'
 import { giveWay } from '#lib/import/pace'
@@ -162,10 +162,10 @@ function titleOf(text: string, date: string, said: FoundDate, community = ''): T
   const written = findDate(text)?.text ?? (text.includes(said.text) && said.text)
   const rest = written ? text.replace(written, ' ') : text
   const bare = written ? rest.replace(findTimes(rest, date)?.text ?? '', ' ').replace(weekday, ' ') : rest
-  const closed = wordsOf([{ text: bare.replace(/\([\s,]*\)|\[\s*\]/g, ' ') }])
+  const closed = trimmedTextOf([{ text: bare.replace(/\([\s,]*\)|\[\s*\]/g, ' ') }])
     .replace(/( [-–—|·@]|[,:])(?: (?:[-–—|·,@]|at(?= [-–—|·,]))(?= |$))+/g, '$1')
     .replaceAll(' ,', ',')
-  const title = wordsOf([{ text: closed.replace(/(?:(?:^| )(?:on|of|for|from|in|at|@|am|vom))+$/i, '') }])
+  const title = trimmedTextOf([{ text: closed.replace(/(?:(?:^| )(?:on|of|for|from|in|at|@|am|vom))+$/i, '') }])
   const [, number, words] = /^#?(\d{1,3})\b[.:)\s\p{Pd}]*(.*)/u.exec(title) ?? []
   if (number && (community || !words)) return { title: `${name} #${number}${words ? `: ${words}` : ''}` }
   const when = said.onlyMonth ? `in ${monthInWords(date)}` : `on ${dateInWords(date)}`
@@ -302,7 +302,7 @@ export function meetingOfSection(
  * @param year - the year mentioned above it
  */
 export function meetingOfLine(item: Line, document: Document, community: string, year?: number): PlannedEvent | null {
-  const text = wordsOf(item.runs)
+  const text = trimmedTextOf(item.runs)
   const above = item.under.map(findYear).findLast(Boolean) ?? year
   const written = findDate(text) ?? (above ? findDay(text, above) : null)
   const date = written && resolveDate(written, item.line, document.reading)

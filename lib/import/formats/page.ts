@@ -3,7 +3,7 @@ import { findDate, findDateInPath, findLabeledDate, resolveDate } from '#lib/imp
 import { coverOf } from '#lib/import/markdown/cover'
 import { baseNameOf, type Document, textOf } from '#lib/import/markdown/document'
 import { type FrontMatter, takeFrontMatter, unusedFrontMatterList } from '#lib/import/markdown/front-matter'
-import { hasLink, linesIn, resourceIn, wordsOf } from '#lib/import/markdown/links'
+import { hasLink, linesIn, resourceIn, trimmedTextOf } from '#lib/import/markdown/links'
 import { tidy } from '#lib/import/markdown/tidy'
 import type { Item, PlannedEntry } from '#lib/import/model'
 import { wholeSentences } from '#lib/import/sentences'
@@ -82,7 +82,7 @@ function leadOf(blocks: readonly RootContent[]): string {
 function titleOfFile(file: string, lead: string): string {
   const own = /^(?:index|readme)$/i.test(baseNameOf(file)) ? (file.split('/').at(-2) ?? '') : baseNameOf(file)
   const words = own.replace(findDate(own)?.text ?? '', '').replace(/(?<![a-z])(?=[a-f]*\d)[a-f\d]{12,}/i, '')
-  const name = wordsOf([{ text: words.includes(' ') ? words : words.replace(/[-_]+/g, ' ') }])
+  const name = trimmedTextOf([{ text: words.includes(' ') ? words : words.replace(/[-_]+/g, ' ') }])
   const start = (lead.split(/ \p{Pd} |[.:\n]/u)[0] ?? '').replace(/\s+/g, ' ').trim()
   const short = start.length <= 80 ? start : `${clipped(start, 79).replace(/\s\S*$/, '')}…`
   const title = /\p{L}/u.test(name) ? name : short

@@ -1,6 +1,6 @@
 import { baseNameOf, type Document, lineOf, textOf } from '#lib/import/markdown/document'
 import { takeFrontMatter } from '#lib/import/markdown/front-matter'
-import { type Line, linesIn, resourceIn, wordsOf } from '#lib/import/markdown/links'
+import { type Line, linesIn, resourceIn, trimmedTextOf } from '#lib/import/markdown/links'
 import type { Item, PlannedResource } from '#lib/import/model'
 import { wholeSentences } from '#lib/import/sentences'
 import { escapeMarkdown } from '#lib/markdown/escape'
@@ -28,14 +28,14 @@ export function readTopicPage(document: Document): Item[] {
       : linesIn(block, document),
   )
   const named = takeFrontMatter(document.data, 'title')?.text
-  const title = named ?? (wordsOf(lines.shift()?.runs ?? []) || baseNameOf(file))
+  const title = named ?? (trimmedTextOf(lines.shift()?.runs ?? []) || baseNameOf(file))
   const [definition, resources] = [[] as string[], [] as PlannedResource[]]
   const interviews: { resource: PlannedResource; title: string; text: string[] }[] = []
   let part: ResourceKind | 'definition' | 'curve' = 'definition'
   let source: string | null = null
   let stage: CurveStage | null = null
   for (const line of lines) {
-    const text = wordsOf(line.runs)
+    const text = trimmedTextOf(line.runs)
     const whole = line.runs
       .map((run) => (run.url && run.url !== run.text ? `${run.text} (${run.url})` : run.text))
       .join('')

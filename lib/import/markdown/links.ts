@@ -27,7 +27,7 @@ export function linesIn(node: RootContent, document: Document, under: string[] =
     return node.children.flatMap((item) => {
       const own = item.children.filter(({ type }) => type === 'paragraph')
       const runs = own.flatMap((paragraph) => [...runsOf(paragraph, document), { text: ' ' }])
-      const inner = runs.some(({ url }) => url !== undefined) ? under : [...under, wordsOf(runs)]
+      const inner = runs.some(({ url }) => url !== undefined) ? under : [...under, trimmedTextOf(runs)]
       const nested = item.children
         .filter(({ type }) => type === 'list')
         .flatMap((list) => linesIn(list, document, inner))
@@ -53,14 +53,14 @@ export function linesIn(node: RootContent, document: Document, under: string[] =
 
 /** Whether a line begins with a link, or has a bare URL. */
 function isOnlyLink({ runs }: Pick<Line, 'runs'>): boolean {
-  return runs.some(({ text, url }, at) => url && (isBare(text) || wordsOf(runs.slice(0, at)) === ''))
+  return runs.some(({ text, url }, at) => url && (isBare(text) || trimmedTextOf(runs.slice(0, at)) === ''))
 }
 
 export const hasLink = ({ runs }: Pick<Line, 'runs'>): boolean => runs.some(({ url }) => url)
 const isBare = (text: string) => /^(?:https?:\/\/|www\.)\S+$/.test(text)
 
 /** The text of these spans, without leading and trailing dashes and colons. */
-export function wordsOf(runs: readonly Run[]): string {
+export function trimmedTextOf(runs: readonly Run[]): string {
   const text = runs
     .map((run) => run.text)
     .join('')
@@ -73,7 +73,7 @@ export function wordsOf(runs: readonly Run[]): string {
 export function isPointer({ runs }: Line): boolean {
   const links = runs.filter(({ target }) => target !== undefined)
   const isInner = ({ target = '' }: Run) => target !== '' && !outerUrl(target)
-  return links.length > 0 && links.every(isInner) && wordsOf(runs.filter((run) => !links.includes(run))) === ''
+  return links.length > 0 && links.every(isInner) && trimmedTextOf(runs.filter((run) => !links.includes(run))) === ''
 }
 
 type Surrounding = {
@@ -111,7 +111,7 @@ function partsOf({ runs }: Line, type: ResourceKind | undefined): Parts {
   const at = runs.findIndex(({ url }) => url)
   const link = runs[at]
   if (!link) {
-    const [title = '', ...rest] = wordsOf(runs).split(/ \p{Pd} /u)
+    const [title = '', ...rest] = trimmedTextOf(runs).split(/ \p{Pd} /u)
     return { title, description: rest.join(' – ') }
   }
   const { url } = link
@@ -120,10 +120,10 @@ function partsOf({ runs }: Line, type: ResourceKind | undefined): Parts {
   const spelled = runs
     .slice(at + 1)
     .map((run) => (run.url && !isBare(run.text) ? { text: `${run.text} (${run.url})` } : run))
-  const [lead, after] = [wordsOf(before), wordsOf(spelled).replace(/^\(([^()]*)\)$/, '$1')]
+  const [lead, after] = [trimmedTextOf(before), trimmedTextOf(spelled).replace(/^\(([^()]*)\)$/, '$1')]
   if (isBare(link.text)) return { url, title: lead || after, description: lead && after }
   // The text before the colon is the title, as in "Two generals: [a video](…)".
   if (type && /:\s*$/.test(before.at(-1)?.text ?? '')) return { url, title: lead, description: link.text }
   if (!lead) return { url, title: link.text, description: after }
-  return { url, title: link.text, description: wordsOf([...before, link, ...spelled]), isAround: true }
+  return { url, title: link.text, description: trimmedTextOf([...before, link, ...spelled]), isAround: true }
 }
