@@ -2,7 +2,7 @@ import type { List, RootContent } from 'mdast'
 import { findDate } from '#lib/import/dates'
 import { baseNameOf, type Document, lineOf, type Section, textOf } from '#lib/import/markdown/document'
 import { takeFrontMatter } from '#lib/import/markdown/front-matter'
-import { hasLink, isPointer, linesIn, resourceIn, trimmedTextOf } from '#lib/import/markdown/links'
+import { hasLink, isInternalLinkLine, linesIn, resourceIn, trimmedTextOf } from '#lib/import/markdown/links'
 import { fileAt, tidy } from '#lib/import/markdown/tidy'
 import type { Item, PlannedText } from '#lib/import/model'
 import { textLabels } from '#lib/import/view'
@@ -68,7 +68,7 @@ export function readCommunity(document: Document, { dated, years }: Meetings): I
   /** Extracts events, resources and topics from a block, and returns what remains as site text. */
   const sift = (block: RootContent, before: RootContent | undefined, section: Section, part: Part): RootContent[] => {
     const lines = linesIn(block, document)
-    if (lines.length > 0 && lines.every(isPointer)) {
+    if (lines.length > 0 && lines.every(isInternalLinkLine)) {
       const missing = lines
         .flatMap(({ runs }) => runs)
         .filter(({ target }) => target && !target.startsWith('#') && !fileAt(target, document))

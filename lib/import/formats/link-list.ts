@@ -1,5 +1,5 @@
 import { type Document, type Section, sectionsIn } from '#lib/import/markdown/document'
-import { hasLink, isPointer, linesIn, resourceIn, trimmedTextOf } from '#lib/import/markdown/links'
+import { hasLink, isInternalLinkLine, linesIn, resourceIn, trimmedTextOf } from '#lib/import/markdown/links'
 import type { PlannedResource } from '#lib/import/model'
 import { giveWay } from '#lib/import/pace'
 import { resourceKindOfHeading } from './resource.ts'
@@ -38,7 +38,9 @@ export async function readLinkList(document: Document): Promise<PlannedResource[
     const tags = heading ? [...above, heading] : above
     for (const block of blocks) {
       await giveWay()
-      for (const line of linesIn(block, document).filter((one) => !isPointer(one) && trimmedTextOf(one.runs))) {
+      for (const line of linesIn(block, document).filter(
+        (one) => !isInternalLinkLine(one) && trimmedTextOf(one.runs),
+      )) {
         const [first] = line.runs
         const isEntry = line.listed && !menus.has(block) && !housekeeping.test(heading)
         if (isEntry && !hasLink(line) && first?.url === '')

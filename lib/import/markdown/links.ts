@@ -70,7 +70,7 @@ export function trimmedTextOf(runs: readonly Run[]): string {
 }
 
 /** Whether a line only links within its own file or to other files, as a table of contents does. */
-export function isPointer({ runs }: Line): boolean {
+export function isInternalLinkLine({ runs }: Line): boolean {
   const links = runs.filter(({ target }) => target !== undefined)
   const isInner = ({ target = '' }: Run) => target !== '' && !outerUrl(target)
   return links.length > 0 && links.every(isInner) && trimmedTextOf(runs.filter((run) => !links.includes(run))) === ''
