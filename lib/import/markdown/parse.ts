@@ -5,7 +5,7 @@ import { unified } from 'unified'
 import type { Reading } from '#lib/import/model'
 import { costsTooMuch } from '#lib/markdown/limits'
 import { blocksOfHtml, convertInlineHtml, flattenToInline, isBlock, leadingTagOf } from './html.ts'
-import { holdsWords, joinTexts, lineOf, nodesIn, textNode, textOf, withChildren } from './nodes.ts'
+import { holdsInline, joinTexts, lineOf, nodesIn, textNode, textOf, withChildren } from './nodes.ts'
 
 /** A part of a text, with the number of its first line. */
 export type Piece = { text: string; line: number }
@@ -97,7 +97,7 @@ function blocksOf(nodes: readonly RootContent[], text: string, context: Context)
       if (number >= 0) node.data = { number }
     }
     if (!('children' in node)) return [node]
-    if (!holdsWords(node)) return [withChildren(node, blocksOf(node.children, text, context))]
+    if (!holdsInline(node)) return [withChildren(node, blocksOf(node.children, text, context))]
     const words = wordsOf(node.children, text, context)
     if (node.type !== 'paragraph') return [withChildren(node, flattenToInline(words))]
     // Tags within a paragraph can make lists and other blocks.
@@ -174,7 +174,7 @@ function tidied(node: RootContent): RootContent[] {
   }
   children = joinTexts(children)
   const isKept = /^(?:tableCell|tableRow|link)$/.test(node.type)
-  if (!holdsWords(node)) {
+  if (!holdsInline(node)) {
     const isEmpty = node.type === 'table' && !children.flatMap(nodesIn).some((one) => 'value' in one || 'url' in one)
     return isKept || (children.length > 0 && !isEmpty) ? [withChildren(node, children)] : []
   }

@@ -4,7 +4,7 @@ import { limits } from '#lib/import/view'
 import { findAddresses } from '#lib/markdown/addresses'
 import { urlOf } from '#lib/markdown/links'
 import { baseNameOf, htmlFile, parseField } from './document.ts'
-import { holdsWords, joinTexts, lineOf, textNode, textOf, withChildren } from './nodes.ts'
+import { holdsInline, joinTexts, lineOf, textNode, textOf, withChildren } from './nodes.ts'
 import { writeBlock } from './write.ts'
 
 /**
@@ -62,7 +62,7 @@ function rewritten(node: RootContent, context: Context, outerLine: number): Root
   const all = isWrapped ? unwrapped(node.children) : node.children
   const children = joinTexts(all.flatMap((child) => rewritten(child, inner, line)))
   if (node.type === 'link') return linkOf(withChildren(node, children), line, context)
-  if (!holdsWords(node)) return [withChildren(node, children)]
+  if (!holdsInline(node)) return [withChildren(node, children)]
   const words = trimmed(children)
   return words.length > 0 || node.type === 'tableCell' ? [withChildren(node, words)] : []
 }
