@@ -8,7 +8,7 @@ import { mapOutsideCode, toStandardMarkdown, withoutTemplateTags } from './diale
 import { type FrontMatter, splitFrontMatter } from './front-matter.ts'
 import { withoutHidden } from './hidden.ts'
 import { lineOf, textOf } from './nodes.ts'
-import { labelOf, type Piece, parseHtml, parseMarkdown, unparsed } from './parse.ts'
+import { asCodeBlock, labelOf, type Piece, parseHtml, parseMarkdown } from './parse.ts'
 
 export { lineOf, nodesIn, textOf } from './nodes.ts'
 
@@ -57,7 +57,7 @@ export async function parseDocument(
   for (const piece of isHtml ? [] : piecesOf(body)) {
     await giveWay()
     const isWhole = isNeeded(piece)
-    if (!isWhole) blocks.push(unparsed(piece))
+    if (!isWhole) blocks.push(asCodeBlock(piece))
     for (const block of parseMarkdown(isWhole ? piece : linksOf(piece), { urls, warn: reading.warn }))
       blocks.push(block)
   }
@@ -107,7 +107,7 @@ function withoutDefinitions(text: string, urls: Map<string, string>): string {
 function blocksOfPage(html: string, reading: Reading): RootContent[] {
   const words = html.replace(/<(script|style|svg)\b[\s\S]*?(?:<\/\1>|$)|<[^<>]*>|\s/gi, '')
   // Skip parsing: a text this long is refused later.
-  if (words.length > 4 * limits.text) return [unparsed({ text: html, line: 1 })]
+  if (words.length > 4 * limits.text) return [asCodeBlock({ text: html, line: 1 })]
   const menu = html.search(/<nav[\s>]/i)
   if (menu >= 0) reading.warn(html.slice(0, menu).split('\n').length, 'We left out the menus of this page.')
   const text = html.replace(/<nav(?=[\s>])/gi, '<nav data-mdast="ignore"')

@@ -25,13 +25,13 @@ const longestPiece = 40_000
 export const labelOf = (text: string): string => text.trim().replace(/\s+/g, ' ').toLowerCase()
 
 /** Wraps a piece that isn't parsed in a code block. */
-export function unparsed({ text, line }: Piece): RootContent {
+export function asCodeBlock({ text, line }: Piece): RootContent {
   return { type: 'code', value: text.trimEnd(), position: { start: { line, column: 1 }, end: { line, column: 1 } } }
 }
 
 function tooNested(piece: Piece, { warn }: Context): RootContent[] {
   warn(piece.line, 'The text from here on has a paragraph, table, or list that’s too long or too nested to read.')
-  return [unparsed(piece)]
+  return [asCodeBlock(piece)]
 }
 
 /** Shifts the nodes' line numbers to those of the file. A node without a position gets that of the previous node. */
