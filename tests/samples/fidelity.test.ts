@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { decodeText } from '#lib/import/formats/text'
 import { mapOutsideCode } from '#lib/import/markdown/dialects'
 import { parseDocument } from '#lib/import/markdown/document'
-import { tidy } from '#lib/import/markdown/tidy'
+import { toSiteMarkdown } from '#lib/import/markdown/tidy'
 import type { Reading } from '#lib/import/model'
 import { mustRenderArticle } from '#lib/markdown/article'
 import { mustRender } from '#lib/markdown/render'
@@ -24,7 +24,7 @@ describe('real texts', options, () => {
       }
       const text = decodeText(readFileSync(join(folder, file))) ?? ''
       const document = await parseDocument(text, reading)
-      const markdown = tidy(document.blocks, document, style)
+      const markdown = toSiteMarkdown(document.blocks, document, style)
       if (markdown.length > 40_000) continue
       const { tree } = style === 'text' ? mustRender(markdown) : mustRenderArticle(markdown)
       // The body lacks front matter, comments and definitions. A `[[link]]` shows its words, and `List<String>` has no tag.

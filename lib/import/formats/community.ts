@@ -3,7 +3,7 @@ import { findDate } from '#lib/import/dates'
 import { baseNameOf, type Document, lineOf, type Section, textOf } from '#lib/import/markdown/document'
 import { takeFrontMatter } from '#lib/import/markdown/front-matter'
 import { hasLink, isInternalLinkLine, linesIn, resourceIn, trimmedTextOf } from '#lib/import/markdown/links'
-import { fileAt, tidy } from '#lib/import/markdown/tidy'
+import { fileAt, toSiteMarkdown } from '#lib/import/markdown/tidy'
 import type { Item, PlannedText } from '#lib/import/model'
 import { textLabels } from '#lib/import/view'
 import { meetingOfLine, meetingOfSection } from './meeting.ts'
@@ -127,7 +127,7 @@ export function readCommunity(document: Document, { dated, years }: Meetings): I
   read(root, ofFile ?? 'about')
 
   for (const [field, blocks] of texts) {
-    const text = tidy(blocks, document, field === 'conduct' ? 'article' : 'text')
+    const text = toSiteMarkdown(blocks, document, field === 'conduct' ? 'article' : 'text')
     if (text && blocks[0]) setting(field, text, lineOf(blocks[0]))
   }
   return items

@@ -25,7 +25,7 @@ import {
 } from '#lib/import/markdown/document'
 import { takeFrontMatter, unusedFrontMatterList } from '#lib/import/markdown/front-matter'
 import { type Line, linesIn, trimmedTextOf } from '#lib/import/markdown/links'
-import { tidy } from '#lib/import/markdown/tidy'
+import { toSiteMarkdown } from '#lib/import/markdown/tidy'
 import type { Link, PlannedEvent } from '#lib/import/model'
 import { giveWay } from '#lib/import/pace'
 import { limits } from '#lib/import/view'
@@ -208,7 +208,7 @@ function eventOf(
     (block) =>
       !linked.get(block) && !(block.type === 'paragraph' && block.data?.isSummary && saysNothing.test(textOf(block))),
   )
-  const written = tidy(text, document, 'text')
+  const written = toSiteMarkdown(text, document, 'text')
   const whole = without
     ? written
         .replace(without, '')

@@ -4,7 +4,7 @@ import { coverOf } from '#lib/import/markdown/cover'
 import { baseNameOf, type Document, textOf } from '#lib/import/markdown/document'
 import { type FrontMatter, takeFrontMatter, unusedFrontMatterList } from '#lib/import/markdown/front-matter'
 import { hasLink, linesIn, resourceIn, trimmedTextOf } from '#lib/import/markdown/links'
-import { tidy } from '#lib/import/markdown/tidy'
+import { toSiteMarkdown } from '#lib/import/markdown/tidy'
 import type { Item, PlannedEntry } from '#lib/import/model'
 import { wholeSentences } from '#lib/import/sentences'
 import { clipped } from '#lib/text'
@@ -33,7 +33,7 @@ export function readPage(document: Document): Item[] {
   const lead = leadOf(blocks)
   // In Obsidian, the name of a file is its title.
   const title = named ?? (inVault ? baseNameOf(file) : heading || titleOfFile(file, lead))
-  const text = tidy(heading === title ? blocks.slice(1) : blocks, document, isNote ? 'lines' : 'article')
+  const text = toSiteMarkdown(heading === title ? blocks.slice(1) : blocks, document, isNote ? 'lines' : 'article')
   const entry: PlannedEntry = {
     ...entryOf(file, isNote ? 'study-notes' : 'article', title, ''),
     // A note gets no generated description, since its first lines rarely summarize it.

@@ -1,6 +1,6 @@
 import type { Document } from './document.ts'
 import { takeFrontMatter } from './front-matter.ts'
-import { tidy } from './tidy.ts'
+import { toSiteMarkdown } from './tidy.ts'
 
 /** The picture that the front matter names, as Markdown; empty if there is none. */
 export function coverOf(document: Document): string {
@@ -16,5 +16,5 @@ export function coverOf(document: Document): string {
   if (!cover) return ''
   const start = { line: cover.line, column: 1 }
   const picture = { type: 'image', alt: '', url: cover.values[0] ?? '', position: { start, end: start } } as const
-  return tidy([{ type: 'paragraph', children: [picture] }], document, 'article')
+  return toSiteMarkdown([{ type: 'paragraph', children: [picture] }], document, 'article')
 }

@@ -26,7 +26,11 @@ export const plannedPicture = /!\[([^\]\n]*)\]\(import:([^)\s]+)\)/g
  * Writes blocks as Markdown that the site shows as the author meant it. Headings begin at level 2. A link to another
  * file becomes `[[/its/path|words]]`, since that file's title isn't known yet.
  */
-export function tidy(blocks: readonly RootContent[], { reading }: { reading: Reading }, style: Style): string {
+export function toSiteMarkdown(
+  blocks: readonly RootContent[],
+  { reading }: { reading: Reading },
+  style: Style,
+): string {
   const words = blocks.map(textOf).join('\n\n')
   // Skip the conversion: a text this long is refused later.
   if (words.length > 2 * limits.text) return words
@@ -47,7 +51,7 @@ export function tidy(blocks: readonly RootContent[], { reading }: { reading: Rea
 export function tidyField(text: string, line: number | null, outer: Reading): string {
   if (/^\p{L}[\p{L}\p{N} ,.!?'’]*$/u.test(text)) return text.trim()
   const reading: Reading = { ...outer, find: () => null, warn: (_, message) => outer.warn(line, message) }
-  return tidy(parseField(text, reading), { reading }, 'field')
+  return toSiteMarkdown(parseField(text, reading), { reading }, 'field')
 }
 
 function rewritten(node: RootContent, context: Context, outerLine: number): RootContent[] {
