@@ -1,7 +1,7 @@
 import type ical from 'ical.js'
 import { dateInWords } from '#lib/import/dates'
 import { locationOf } from '#lib/import/formats/gathering'
-import { tidyField } from '#lib/import/markdown/tidy'
+import { fieldToSiteMarkdown } from '#lib/import/markdown/tidy'
 import type { PlannedEvent, Reading } from '#lib/import/model'
 import { findAddresses, isWebUrl } from '#lib/markdown/addresses'
 import { type CalendarTime, type CalendarZones, calendarTimesOf, wallTimeOf } from './moments.ts'
@@ -25,7 +25,7 @@ export const isPrivateEntry = (event: ical.Component): boolean => !/^(?:public)?
  */
 function descriptionOf(event: ical.Component, line: number, reading: Reading): string {
   const text = propertyText(event, 'description').slice(0, 20_000)
-  return tidyField(text.replace(/^[ \t]+(?![ \t]|[-*] )|^[-_:~=]{3,}$/gm, ''), line, reading)
+  return fieldToSiteMarkdown(text.replace(/^[ \t]+(?![ \t]|[-*] )|^[-_:~=]{3,}$/gm, ''), line, reading)
 }
 
 /** Returns a function that builds the entry's event for a given start time. */

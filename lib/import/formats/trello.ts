@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { textNode } from '#lib/import/markdown/nodes'
-import { tidyField } from '#lib/import/markdown/tidy'
+import { fieldToSiteMarkdown } from '#lib/import/markdown/tidy'
 import { writeBlock } from '#lib/import/markdown/write'
 import type { PlannedTopic, Reading } from '#lib/import/model'
 import { giveWay } from '#lib/import/pace'
@@ -72,11 +72,11 @@ export async function readTrello(json: unknown, reading: Reading): Promise<Plann
       warn(null, `The files of “${card.name}” stay at Trello, where their links may need a sign-in.`)
     const labels = card.labels.flatMap(({ name }) => name || [])
     const details = [
-      tidyField(card.desc.slice(0, 20_000), null, reading),
+      fieldToSiteMarkdown(card.desc.slice(0, 20_000), null, reading),
       steps.map(({ name, state }) => `- [${state === 'complete' ? 'x' : ' '}] ${name}`).join('\n'),
       ...said
         .slice(0, 100)
-        .map(({ data }) => tidyField(data?.text.slice(0, 20_000) ?? '', null, reading).replace(/^/gm, '> ')),
+        .map(({ data }) => fieldToSiteMarkdown(data?.text.slice(0, 20_000) ?? '', null, reading).replace(/^/gm, '> ')),
       card.attachments.map(({ name, url }) => `- ${linkTo(name || url, url)}`).join('\n'),
       labels.length > 0 && `Labels: ${escapeMarkdown(labels.join(', '))}`,
     ]

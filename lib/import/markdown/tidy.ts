@@ -48,7 +48,7 @@ export function toSiteMarkdown(
 }
 
 /** Converts a short text embedded in another file to the site's Markdown. It can be plain, Markdown, HTML, or a mix. */
-export function tidyField(text: string, line: number | null, outer: Reading): string {
+export function fieldToSiteMarkdown(text: string, line: number | null, outer: Reading): string {
   if (/^\p{L}[\p{L}\p{N} ,.!?'’]*$/u.test(text)) return text.trim()
   const reading: Reading = { ...outer, find: () => null, warn: (_, message) => outer.warn(line, message) }
   return toSiteMarkdown(parseField(text, reading), { reading }, 'field')
