@@ -11,9 +11,9 @@ import { writeBlock } from './write.ts'
  * How line breaks are treated. The site keeps the line breaks of a `text` and a `field`, so wrapped lines are joined
  * here, except in a `field`. The site joins the lines of an `article`, so `lines` from a notes app get explicit breaks.
  */
-export type Style = 'text' | 'field' | 'article' | 'lines'
+export type LineBreakStyle = 'text' | 'field' | 'article' | 'lines'
 
-type Context = { reading: Reading; style: Style; inLink?: boolean }
+type Context = { reading: Reading; style: LineBreakStyle; inLink?: boolean }
 
 export const pictureFile = /\.(?:png|jpe?g|gif|webp)$/i
 export const textFile = /\.(?:md|markdown|mdown|mdx|txt|text)$/i
@@ -29,7 +29,7 @@ export const plannedPicture = /!\[([^\]\n]*)\]\(import:([^)\s]+)\)/g
 export function toSiteMarkdown(
   blocks: readonly RootContent[],
   { reading }: { reading: Reading },
-  style: Style,
+  style: LineBreakStyle,
 ): string {
   const words = blocks.map(textOf).join('\n\n')
   // Skip the conversion: a text this long is refused later.
