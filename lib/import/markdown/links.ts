@@ -4,7 +4,7 @@ import type { PlannedResource } from '#lib/import/model'
 import { wholeSentences } from '#lib/import/sentences'
 import type { ResourceKind } from '#lib/resources/view'
 import { type Document, lineOf, textOf } from './document.ts'
-import { outerUrl } from './tidy.ts'
+import { externalUrlOf } from './tidy.ts'
 
 /** A span of text and the URL it links to. The URL is empty if the link has none or points to an imported file. */
 type Run = { text: string; url?: string; target?: string }
@@ -15,7 +15,7 @@ export type Line = { line: number; runs: Run[]; under: string[]; listed: boolean
 function runsOf(node: Nodes, document: Document): Run[] {
   const target = node.type === 'link' ? node.url : undefined
   if (target !== undefined) {
-    const [text, url] = [textOf(node).trim(), outerUrl(target)]
+    const [text, url] = [textOf(node).trim(), externalUrlOf(target)]
     return text ? [{ text, target, url: url?.startsWith('http') ? url : '' }] : []
   }
   return 'children' in node ? node.children.flatMap((child) => runsOf(child, document)) : [{ text: textOf(node) }]
@@ -72,7 +72,7 @@ export function trimmedTextOf(runs: readonly Run[]): string {
 /** Whether a line only links within its own file or to other files, as a table of contents does. */
 export function isInternalLinkLine({ runs }: Line): boolean {
   const links = runs.filter(({ target }) => target !== undefined)
-  const isInner = ({ target = '' }: Run) => target !== '' && !outerUrl(target)
+  const isInner = ({ target = '' }: Run) => target !== '' && !externalUrlOf(target)
   return links.length > 0 && links.every(isInner) && trimmedTextOf(runs.filter((run) => !links.includes(run))) === ''
 }
 

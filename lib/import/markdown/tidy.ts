@@ -101,7 +101,7 @@ export function fileAt(target: string, { reading }: { reading: Reading }): strin
 }
 
 /** The URL of an external link; null if the target is relative or looks like a text file's name. */
-export function outerUrl(target: string): string | null {
+export function externalUrlOf(target: string): string | null {
   // Check for a file name first, or 2024.03.02.md would be read as a domain in Moldova.
   const url = textFile.test(target) && !target.includes('://') ? null : urlOf(target, false)
   return url && /^[a-z]+:/.test(url) ? url : null
@@ -112,7 +112,7 @@ const isPage = (file: string) => textFile.test(file) || htmlFile.test(file)
 
 function linkOf(link: Link, line: number, context: Context): RootContent[] {
   const { url: target, children } = link
-  const [file, url, words] = [fileAt(target, context), outerUrl(target), textOf(link)]
+  const [file, url, words] = [fileAt(target, context), externalUrlOf(target), textOf(link)]
   if (children.length === 0) {
     if (url) context.reading.warn(line, `The link to ${url} has no words, so we left it out.`)
     return []
@@ -130,7 +130,7 @@ function linkOf(link: Link, line: number, context: Context): RootContent[] {
 
 function pictureOf({ url: target, alt }: Image, line: number, context: Context): RootContent[] {
   const { warn } = context.reading
-  const [file, url, words] = [fileAt(target, context), outerUrl(target), (alt ?? '').replace(/[[\]\n]/g, '')]
+  const [file, url, words] = [fileAt(target, context), externalUrlOf(target), (alt ?? '').replace(/[[\]\n]/g, '')]
   if (file && pictureFile.test(file)) {
     const path = encodeURIComponent(file).replaceAll(')', '%29').replaceAll('(', '%28')
     return [{ type: 'image', alt: words, url: `import:${path}` }]
