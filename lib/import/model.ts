@@ -39,7 +39,7 @@ export type PlannedText = Planned<'text'> & {
 }
 
 /** What an event and a series have in common. */
-export type Gathering = {
+export type EventDetails = {
   summary: string
   timeZone: string
   /** Missing if the file doesn't say. */
@@ -50,7 +50,7 @@ export type Gathering = {
 }
 
 export type PlannedEvent = Planned<'event'> &
-  Gathering & {
+  EventDetails & {
     date: string
     startTime?: string | undefined
     endTime?: string | undefined
@@ -71,7 +71,7 @@ export type PlannedEvent = Planned<'event'> &
 
 /** An ongoing series. Its past dates and the next few are imported as separate events. */
 export type PlannedSeries = Planned<'series'> &
-  Gathering & { pattern: Pattern; from: string; startTime: string; endTime: string; skipped: string[] }
+  EventDetails & { pattern: Pattern; from: string; startTime: string; endTime: string; skipped: string[] }
 
 export type PlannedResource = Planned<'resource'> & {
   /** If missing, the kind is guessed from the URL. */

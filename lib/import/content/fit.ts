@@ -1,6 +1,6 @@
 import { dayOf, isDate } from '#lib/dates'
 import { timesOf } from '#lib/events/rules-row'
-import type { Gathering, Item, PlannedEvent } from '#lib/import/model'
+import type { EventDetails, Item, PlannedEvent } from '#lib/import/model'
 import { wholeSentences } from '#lib/import/sentences'
 import { limits } from '#lib/import/view'
 import { costsTooMuch } from '#lib/markdown/limits'
@@ -73,7 +73,7 @@ class Fitting {
     return tags
   }
 
-  gathering<T extends Gathering & { title: string }>(item: T): T {
+  gathering<T extends EventDetails & { title: string }>(item: T): T {
     return {
       ...item,
       title: this.title(item.title, 120),

@@ -1,6 +1,6 @@
 import type { EventMode } from '#lib/events/schema'
 import { classifyUrl } from '#lib/import/calls/addresses'
-import type { Gathering } from '#lib/import/model'
+import type { EventDetails } from '#lib/import/model'
 import { findAddresses } from '#lib/markdown/addresses'
 
 const online = /\b(?:virtual|online|remote|zoom|google meet|microsoft teams|jitsi|discord|webinar)\b/i
@@ -23,7 +23,7 @@ export function locationOf(
   location: string,
   summary: string,
   conference = '',
-): Omit<Gathering, 'timeZone'> {
+): Omit<EventDetails, 'timeZone'> {
   const addresses = findAddresses(location.replace(/[,;](?= )/g, ' ')).filter(
     ({ typed, url }) => /^http/i.test(typed) || /call|room/.test(classifyUrl(url)),
   )
