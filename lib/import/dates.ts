@@ -1,7 +1,7 @@
 import * as chrono from 'chrono-node'
 import { Temporal } from 'temporal-polyfill'
 import { isDate, isTimeZone, readZone } from '#lib/dates'
-import type { PlannedEvent, Reading } from './model.ts'
+import type { PlannedEvent, ReaderContext } from './model.ts'
 
 /**
  * A date found in a text. `dates` is empty if no such day exists, and has two entries if day and month can be swapped.
@@ -133,7 +133,7 @@ export function dateOrdersIn(text: string): boolean[] {
 export function resolveDate(
   written: FoundDate,
   line: number | null,
-  reading: Reading,
+  reading: ReaderContext,
   other?: FoundDate | null,
 ): string | null {
   const [monthFirst, dayFirst] = written.dates
@@ -180,7 +180,7 @@ export function findTimes(
 const clockOf = (minutes: number) => new Date(minutes * 60_000).toISOString().slice(11, 16)
 
 /** Combines a day with the times found in `text`, converted to the import's time zone. */
-export function eventTimeOf(date: string, text: string, line: number | null, reading: Reading): EventTime {
+export function eventTimeOf(date: string, text: string, line: number | null, reading: ReaderContext): EventTime {
   const { timeZone } = reading
   const times = findTimes(text, date)
   // Site generators write midnight when there is no time.

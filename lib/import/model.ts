@@ -133,7 +133,7 @@ export type Source = { name: string | null; files: SourceFile[]; vaults: string[
 export type Question = Problem & { name: 'dates' | 'timeZone' }
 
 /** The context of a format reader: facts about the import, and callbacks for warnings and questions. */
-export type Reading = {
+export type ReaderContext = {
   file: string
   /** The name of the folder or archive that was imported. */
   root: string

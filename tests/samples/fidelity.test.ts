@@ -5,7 +5,7 @@ import { decodeText } from '#lib/import/formats/text'
 import { mapOutsideCode } from '#lib/import/markdown/dialects'
 import { parseDocument } from '#lib/import/markdown/document'
 import { toSiteMarkdown } from '#lib/import/markdown/tidy'
-import type { Reading } from '#lib/import/model'
+import type { ReaderContext } from '#lib/import/model'
 import { mustRenderArticle } from '#lib/markdown/article'
 import { mustRender } from '#lib/markdown/render'
 import { faultsOf, seenIn, seenInHtml, seenInMarkdown } from '#tests/support/fidelity'
@@ -18,7 +18,7 @@ describe('real texts', options, () => {
     const faults: string[] = []
     for (const file of globSync('**/*.{md,markdown,txt,html}', { cwd: folder })) {
       const remarks: string[] = []
-      const reading: Reading = {
+      const reading: ReaderContext = {
         ...{ file, root: '', inVault: false, now: new Date(0), dayFirst: null, timeZone: 'UTC' },
         ...{ find: () => null, warn: (_line, message) => void remarks.push(message), ask() {}, markPrivate() {} },
       }

@@ -2,7 +2,7 @@ import type ical from 'ical.js'
 import { dateInWords } from '#lib/import/dates'
 import { locationOf } from '#lib/import/formats/gathering'
 import { fieldToSiteMarkdown } from '#lib/import/markdown/tidy'
-import type { PlannedEvent, Reading } from '#lib/import/model'
+import type { PlannedEvent, ReaderContext } from '#lib/import/model'
 import { findAddresses, isWebUrl } from '#lib/markdown/addresses'
 import { type CalendarTime, type CalendarZones, calendarTimesOf, wallTimeOf } from './moments.ts'
 
@@ -23,7 +23,7 @@ export const isPrivateEntry = (event: ical.Component): boolean => !/^(?:public)?
  * An entry's description as Markdown. Google writes HTML, Meetup Markdown, and others plain text, whose indents and
  * separator lines are dropped.
  */
-function descriptionOf(event: ical.Component, line: number, reading: Reading): string {
+function descriptionOf(event: ical.Component, line: number, reading: ReaderContext): string {
   const text = propertyText(event, 'description').slice(0, 20_000)
   return fieldToSiteMarkdown(text.replace(/^[ \t]+(?![ \t]|[-*] )|^[-_:~=]{3,}$/gm, ''), line, reading)
 }
@@ -32,7 +32,7 @@ function descriptionOf(event: ical.Component, line: number, reading: Reading): s
 export function eventBuilder(
   { event, line, start: first }: CalendarEntry,
   zones: CalendarZones,
-  reading: Reading,
+  reading: ReaderContext,
 ): (start: CalendarTime, key: string) => PlannedEvent {
   const title = propertyText(event, 'summary') || 'Event without a title'
   const location = propertyText(event, 'location').slice(0, 2000)

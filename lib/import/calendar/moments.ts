@@ -1,7 +1,7 @@
 import ical from 'ical.js'
 import { Temporal } from 'temporal-polyfill'
 import { isDate, isTimeZone, readZone } from '#lib/dates'
-import type { Reading } from '#lib/import/model'
+import type { ReaderContext } from '#lib/import/model'
 
 /** A time as a calendar writes it. `time` is null for a whole day, and `zone` is empty if it has none. */
 export type CalendarTime = { date: string; time: string | null; zone: string }
@@ -20,13 +20,13 @@ export function calendarTimesOf(event: ical.Component, name: string): CalendarTi
 
 /** Resolves the time zones of one calendar file. */
 export class CalendarZones {
-  readonly #reading: Reading
+  readonly #reading: ReaderContext
   readonly #defined = new Map<string, ical.Timezone>()
   readonly #names = new Map<string, string | null>()
   readonly #own: string | null
 
   /** @param own - the calendar's default time zone */
-  constructor(reading: Reading, own: string) {
+  constructor(reading: ReaderContext, own: string) {
     this.#reading = reading
     this.#own = this.#nameOf(own)
   }

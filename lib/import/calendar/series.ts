@@ -2,7 +2,7 @@ import type ical from 'ical.js'
 import { dayOf } from '#lib/dates'
 import { addDays } from '#lib/events/series/rules-days'
 import { dateInWords } from '#lib/import/dates'
-import type { Item, PlannedEvent, PlannedSeries, Reading } from '#lib/import/model'
+import type { Item, PlannedEvent, PlannedSeries, ReaderContext } from '#lib/import/model'
 import { giveWay } from '#lib/import/pace'
 import { seriesAhead } from '#lib/import/view'
 import { type CalendarEntry, eventBuilder, propertyText } from './event.ts'
@@ -22,7 +22,7 @@ export async function readRepeating(
   changes: CalendarEntry[],
   key: string,
   zones: CalendarZones,
-  reading: Reading,
+  reading: ReaderContext,
 ): Promise<Item[]> {
   const { event, line, start } = main
   const title = propertyText(event, 'summary')

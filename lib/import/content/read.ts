@@ -6,7 +6,7 @@ import { formatOf, hasKnownExtension } from '#lib/import/formats/choose'
 import { decodeText } from '#lib/import/formats/text'
 import { extractEmbeddedPictures } from '#lib/import/markdown/embedded'
 import { pictureFile, textFile } from '#lib/import/markdown/tidy'
-import type { Item, Problem, Question, Reading, Source, SourceFile } from '#lib/import/model'
+import type { Item, Problem, Question, ReaderContext, Source, SourceFile } from '#lib/import/model'
 import { giveWay } from '#lib/import/pace'
 import type { ImportOptions } from '#lib/import/schema'
 import {
@@ -69,7 +69,7 @@ export async function readContent(
     if (at % 100 === 99) onProgress({ done: at, total: texts.length, reading: true })
     const said = content.problems.length
     const asked = new Set<Question['name']>()
-    const reading: Reading = {
+    const reading: ReaderContext = {
       ...{ file, root: source.name ?? '', now: site.now, dayFirst, timeZone: zone ?? site.timeZone },
       inVault: source.vaults.some((vault) => isWithin(file, vault)),
       find: (target) => (content.pictures.has(target) ? target : find(target, file)),

@@ -1,6 +1,6 @@
 import { Parser } from 'htmlparser2'
 import { isPrivateName } from '#lib/import/content/drafts'
-import type { PlannedResource, Reading } from '#lib/import/model'
+import type { PlannedResource, ReaderContext } from '#lib/import/model'
 import { giveWay } from '#lib/import/pace'
 import { linkOf } from './link-fields.ts'
 import { resourceOf } from './resource.ts'
@@ -16,7 +16,7 @@ type Words = { text: string }
 type Bookmark = { line: number; attributes: Record<string, string>; folders: string[]; title: Words; note: Words }
 
 /** Reads the links in a bookmarks file. The folders that contain a link become its tags. */
-export async function readBookmarks(text: string, { file }: Reading): Promise<PlannedResource[]> {
+export async function readBookmarks(text: string, { file }: ReaderContext): Promise<PlannedResource[]> {
   const bookmarks: Bookmark[] = []
   const folders: string[] = []
   let heading: Words = { text: '' }

@@ -2,12 +2,12 @@ import ical from 'ical.js'
 import { type CalendarEntry, eventBuilder, isPrivateEntry, propertyText } from '#lib/import/calendar/event'
 import { CalendarZones, calendarTimesOf } from '#lib/import/calendar/moments'
 import { readRepeating } from '#lib/import/calendar/series'
-import type { Item, Reading } from '#lib/import/model'
+import type { Item, ReaderContext } from '#lib/import/model'
 import { giveWay } from '#lib/import/pace'
 import { limits } from '#lib/import/view'
 
 /** The events and series of an iCalendar file (RFC 5545). Guests and alarms are not imported. */
-export async function readCalendar(text: string, reading: Reading): Promise<Item[]> {
+export async function readCalendar(text: string, reading: ReaderContext): Promise<Item[]> {
   const zones = new CalendarZones(reading, /^X-WR-TIMEZONE[^:]*:(.+)/im.exec(text)?.[1]?.trim() ?? '')
   const entries: CalendarEntry[] = []
   for (const { name, source, line } of componentsOf(text, reading)) {
@@ -40,7 +40,12 @@ export async function readCalendar(text: string, reading: Reading): Promise<Item
 }
 
 /** Reads the entries that share a UID: versions of one event, or changes to single dates of it. */
-async function readSameId(all: CalendarEntry[], key: string, zones: CalendarZones, reading: Reading): Promise<Item[]> {
+async function readSameId(
+  all: CalendarEntry[],
+  key: string,
+  zones: CalendarZones,
+  reading: ReaderContext,
+): Promise<Item[]> {
   const { changes = [], versions = [] } = Object.groupBy(all, ({ event }) =>
     event.hasProperty('recurrence-id') ? 'changes' : 'versions',
   )
@@ -61,7 +66,10 @@ async function readSameId(all: CalendarEntry[], key: string, zones: CalendarZone
 /**
  * Splits a calendar into components to parse separately, so that a damaged one has a line number and affects no other.
  */
-function* componentsOf(text: string, reading: Reading): Generator<{ name: string; source: string; line: number }> {
+function* componentsOf(
+  text: string,
+  reading: ReaderContext,
+): Generator<{ name: string; source: string; line: number }> {
   const lines = text.split('\n')
   let open: number | null = null
   const unfinished = (at: number) => reading.warn(at + 1, 'This entry is cut off before its end, so we left it out.')
@@ -81,7 +89,7 @@ function* componentsOf(text: string, reading: Reading): Generator<{ name: string
 /** Matches a property that we don't use, and in which iCloud writes invalid line breaks. */
 const appleLocation = /^X-APPLE-STRUCTURED-LOCATION.*\n(?:(?![A-Z][A-Z-]+[:;]).*\n)*/gm
 
-function parse(source: string, line: number, reading: Reading): ical.Component | null {
+function parse(source: string, line: number, reading: ReaderContext): ical.Component | null {
   try {
     return new ical.Component(ical.parse(source.replace(appleLocation, '')))
   } catch (error) {

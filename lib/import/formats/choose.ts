@@ -1,6 +1,6 @@
 import { htmlFile, htmlStart, isHtmlPage } from '#lib/import/markdown/document'
 import { textFile } from '#lib/import/markdown/tidy'
-import type { Item, Reading, TextKind } from '#lib/import/model'
+import type { Item, ReaderContext, TextKind } from '#lib/import/model'
 import { limits, megabytes } from '#lib/import/view'
 import { bookmarksStart, readBookmarks } from './bookmarks.ts'
 import { readCalendar } from './calendar.ts'
@@ -16,7 +16,7 @@ type Format = {
   endings?: RegExp
   /** Matches the start of the content. It takes precedence over the extension, since file names often mislead. */
   start?: RegExp
-  read: (text: string, reading: Reading, chosen?: TextKind) => Promise<Read>
+  read: (text: string, reading: ReaderContext, chosen?: TextKind) => Promise<Read>
 }
 
 /** Matches a text file without an extension, except names like CNAME and Makefile, and scripts. */
@@ -55,7 +55,7 @@ export function formatOf(path: string, text: string): Format | undefined {
   return formats.find(({ start }) => start?.test(beginning)) ?? formats.find(({ endings }) => endings?.test(path))
 }
 
-async function readJson(text: string, reading: Reading): Promise<Read> {
+async function readJson(text: string, reading: ReaderContext): Promise<Read> {
   let json: unknown
   try {
     json = JSON.parse(text)
@@ -78,7 +78,7 @@ function lineOfError(text: string, message: string): number | null {
   return message.includes('end of JSON') ? lineAt(text.length) : null
 }
 
-async function readText(text: string, reading: Reading, chosen?: TextKind): Promise<Read> {
+async function readText(text: string, reading: ReaderContext, chosen?: TextKind): Promise<Read> {
   const most = isHtmlPage(reading.file, text) ? limits.htmlBytes : limits.markdownBytes
   if (text.length <= most) return readMarkdown(text, reading, chosen)
   reading.warn(null, `This text is over ${megabytes(most)}. Split it, and import each part.`)

@@ -1,5 +1,5 @@
 import { Parser } from 'htmlparser2'
-import type { PlannedResource, Reading } from '#lib/import/model'
+import type { PlannedResource, ReaderContext } from '#lib/import/model'
 import { giveWay } from '#lib/import/pace'
 import { linkOf, warnOfOtherFields } from './link-fields.ts'
 import { resourceOf } from './resource.ts'
@@ -10,7 +10,7 @@ const chunkSize = 64 * 1024
 const container = /^(?:items|links|children|entries|data|results|resources|bookmarks|roots)$/i
 
 /** Reads the links in an OPML outline, such as a feed reader's export. A link's parent outlines become its tags. */
-export async function readOpml(text: string, { file, warn }: Reading): Promise<PlannedResource[]> {
+export async function readOpml(text: string, { file, warn }: ReaderContext): Promise<PlannedResource[]> {
   const resources: PlannedResource[] = []
   const open: { title: string; line: number; before: number }[] = []
   let [line, seen, isWhole] = [1, 0, false]
@@ -50,7 +50,7 @@ export async function readOpml(text: string, { file, warn }: Reading): Promise<P
  * Reads the links in JSON: objects with a URL, at any depth. The names or keys of a link's parent objects become its
  * tags.
  */
-export async function readLinkJson(json: unknown, { file, warn }: Reading): Promise<PlannedResource[]> {
+export async function readLinkJson(json: unknown, { file, warn }: ReaderContext): Promise<PlannedResource[]> {
   const resources: PlannedResource[] = []
   const used = new Set<string>()
   const visit = async (value: unknown, groups: string[], depth: number): Promise<void> => {

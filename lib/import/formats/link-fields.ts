@@ -1,5 +1,5 @@
 import { findYear } from '#lib/import/dates'
-import type { Reading } from '#lib/import/model'
+import type { ReaderContext } from '#lib/import/model'
 import { type ListedLink, resourceKindOfHeading } from './resource.ts'
 
 /** The names that JSON, CSV and bookmark files use for each field of a link. */
@@ -45,7 +45,7 @@ export function linkOf(fields: ReadonlyMap<string, unknown>): Omit<ListedLink, '
 }
 
 /** Warns about the fields that `linkOf` doesn't read. */
-export function warnOfOtherFields(names: Iterable<string>, warn: Reading['warn']): void {
+export function warnOfOtherFields(names: Iterable<string>, warn: ReaderContext['warn']): void {
   const others = [...names].filter((name) => name && !known.has(name))
   if (others.length > 0)
     warn(null, `A resource has no place for these fields, so we left them out: ${others.slice(0, 12).join(', ')}.`)

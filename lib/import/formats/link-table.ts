@@ -1,4 +1,4 @@
-import type { PlannedResource, Reading } from '#lib/import/model'
+import type { PlannedResource, ReaderContext } from '#lib/import/model'
 import { giveWay } from '#lib/import/pace'
 import { readCsv } from './csv.ts'
 import { linkFields, linkOf, warnOfOtherFields } from './link-fields.ts'
@@ -76,7 +76,7 @@ export async function isLinkTable(text: string): Promise<boolean> {
  */
 export async function readLinkTable(
   text: string,
-  { file, warn }: Reading,
+  { file, warn }: ReaderContext,
   isChosen: boolean,
 ): Promise<PlannedResource[]> {
   if (!isChosen && !(await isLinkTable(text))) {

@@ -1,7 +1,7 @@
 import { dayOf } from '#lib/dates'
 import { findYear } from '#lib/import/dates'
 import { baseNameOf, type Document, parseDocument, sectionsIn } from '#lib/import/markdown/document'
-import type { Item, Reading, TextKind } from '#lib/import/model'
+import type { Item, ReaderContext, TextKind } from '#lib/import/model'
 import { textKindLabels } from '#lib/import/view'
 import { readCommunity, sitePartOf } from './community.ts'
 import { isLinkList, readLinkList } from './link-list.ts'
@@ -92,7 +92,7 @@ const readers: Record<TextKind, (document: Document, meetings: Meetings) => Item
 /** Reads Markdown or plain text as the chosen kind, or else as the guessed kind. */
 export async function readMarkdown(
   text: string,
-  reading: Reading,
+  reading: ReaderContext,
   chosen?: TextKind,
 ): Promise<{ as: TextKind; items: Item[] }> {
   const document = await parseDocument(text, reading, sitePartOf)

@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { textNode } from '#lib/import/markdown/nodes'
 import { fieldToSiteMarkdown } from '#lib/import/markdown/tidy'
 import { writeBlock } from '#lib/import/markdown/write'
-import type { PlannedTopic, Reading } from '#lib/import/model'
+import type { PlannedTopic, ReaderContext } from '#lib/import/model'
 import { giveWay } from '#lib/import/pace'
 import { escapeMarkdown } from '#lib/markdown/escape'
 
@@ -44,7 +44,7 @@ const linkTo = (words: string, url: string) =>
  * The cards of a Trello board as topics, in the board's order; null for other JSON. Checklists, comments, attachments and labels
  * become part of a topic's details. Members are not imported.
  */
-export async function readTrello(json: unknown, reading: Reading): Promise<PlannedTopic[] | null> {
+export async function readTrello(json: unknown, reading: ReaderContext): Promise<PlannedTopic[] | null> {
   const { file, warn } = reading
   const { data } = board.safeParse(json)
   if (!data) return null

@@ -1,5 +1,5 @@
 import { findDate } from '#lib/import/dates'
-import type { Reading } from '#lib/import/model'
+import type { ReaderContext } from '#lib/import/model'
 
 /** Matches fenced code, also within a list or a quotation, and inline code. */
 export const codePattern = [
@@ -24,7 +24,7 @@ const templateTag = /\{%[^%]{0,500}%\}|\{\{[<%][^{}]{0,500}[>%]\}\}/g
 /**
  * Converts the syntax of site generators, notes apps and plain text to standard Markdown. Line numbers are preserved.
  */
-export function toStandardMarkdown(text: string, reading: Reading): string {
+export function toStandardMarkdown(text: string, reading: ReaderContext): string {
   const fenced = text
     .replace(/^\{% ?highlight (\w+) [^%\n]*%\}$/gm, '```$1')
     .replace(/^\{% ?endhighlight ?%\}$/gm, '```')
@@ -58,7 +58,7 @@ const ownAddress =
   /\{\{ ?["']([^"'\n]{1,300})["'] ?\| ?(?:relative_url|absolute_url|prepend: ?site\.\w+) ?\}\}|\{%-? ?(?:post_url|link) (\S{1,300}) ?-?%\}|\{\{[<%] ?(?:rel)?ref "([^"\n]{1,300})" ?[>%]\}\}|\{\{ ?site\.(?:base)?url ?\}\}/g
 
 /** Removes a site generator's template tags. A tag that stands for a URL is replaced with that URL. */
-export function withoutTemplateTags(written: string, firstLine: number, reading: Reading): string {
+export function withoutTemplateTags(written: string, firstLine: number, reading: ReaderContext): string {
   const text = written.replace(ownAddress, '$1$2$3')
   let [line, seen] = [firstLine, 0]
   return text.replace(templateTag, (tag, at: number) => {

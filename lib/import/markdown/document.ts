@@ -1,7 +1,7 @@
 import type { Heading, RootContent } from 'mdast'
 import { takePrivateReason } from '#lib/import/content/drafts'
 import { findDate, findMonth } from '#lib/import/dates'
-import type { Reading } from '#lib/import/model'
+import type { ReaderContext } from '#lib/import/model'
 import { giveWay } from '#lib/import/pace'
 import { limits } from '#lib/import/view'
 import { mapOutsideCode, toStandardMarkdown, withoutTemplateTags } from './dialects.ts'
@@ -22,7 +22,7 @@ export type Section = {
 }
 
 /** A parsed Markdown, text or HTML file. Its blocks have line numbers, and no HTML, comments or reference links. */
-export type Document = { data: FrontMatter; body: string; blocks: RootContent[]; root: Section; reading: Reading }
+export type Document = { data: FrontMatter; body: string; blocks: RootContent[]; root: Section; reading: ReaderContext }
 
 export const htmlFile = /\.x?html?$/i
 export const htmlStart = /^(?:<\?xml[^>]*>\s*)?(?:<!doctype html|<html[\s>])/i
@@ -43,7 +43,7 @@ const definition = /^ {0,3}\[([^\]^\n]{1,200})\]:[ \t]{0,99}<?((?=\S*[./#])[^\s>
  */
 export async function parseDocument(
   text: string,
-  reading: Reading,
+  reading: ReaderContext,
   partOf: (title: string) => string | undefined = () => undefined,
 ): Promise<Document> {
   const isHtml = isHtmlPage(reading.file, text)
@@ -80,13 +80,13 @@ export async function parseDocument(
 }
 
 /** Parses a short text embedded in another file, such as a description in a calendar. */
-export function parseField(text: string, reading: Reading): RootContent[] {
+export function parseField(text: string, reading: ReaderContext): RootContent[] {
   const urls = new Map<string, string>()
   const body = withoutDefinitions(shownIn(text, reading, false), urls)
   return parseMarkdown({ text: body, line: 1 }, { urls, warn: reading.warn })
 }
 
-function shownIn(text: string, { warn }: Reading, isHtml: boolean): string {
+function shownIn(text: string, { warn }: ReaderContext, isHtml: boolean): string {
   const { shown, lines } = withoutHidden(text, isHtml)
   if (lines[0]) warn(lines[0], `We left out a hidden comment${lines[1] ? `, and ${lines.length - 1} more` : ''}.`)
   // Replace no-break spaces, which web pages also put after # and -. Drop a single trailing space, which means nothing.
@@ -104,7 +104,7 @@ function withoutDefinitions(text: string, urls: Map<string, string>): string {
 }
 
 /** Parses a whole HTML page, without its menus. Its `<title>` becomes the heading if it has no `<h1>`. */
-function blocksOfPage(html: string, reading: Reading): RootContent[] {
+function blocksOfPage(html: string, reading: ReaderContext): RootContent[] {
   const words = html.replace(/<(script|style|svg)\b[\s\S]*?(?:<\/\1>|$)|<[^<>]*>|\s/gi, '')
   // Skip parsing: a text this long is refused later.
   if (words.length > 4 * limits.text) return [asCodeBlock({ text: html, line: 1 })]

@@ -1,5 +1,5 @@
 import { parseDocument } from 'yaml'
-import type { Reading } from '#lib/import/model'
+import type { ReaderContext } from '#lib/import/model'
 
 /** A file's front matter by lowercase key, each with its line. A single value is stored as a list of one. */
 export type FrontMatter = Map<string, { name: string; values: string[]; line: number }>
@@ -7,7 +7,7 @@ export type FrontMatter = Map<string, { name: string; values: string[]; line: nu
 const fenced = /^(\s{0,100})(---|\+\+\+)[ \t]*\n([\s\S]{0,20000}?)^(?:\2|\.\.\.)[ \t]*$/my
 
 /** Splits YAML or Hugo's TOML front matter from a text. Empty lines replace it, so that line numbers stay correct. */
-export function splitFrontMatter(text: string, reading: Reading): { data: FrontMatter; body: string } {
+export function splitFrontMatter(text: string, reading: ReaderContext): { data: FrontMatter; body: string } {
   const [all, before = '', fence, inside = ''] = new RegExp(fenced).exec(text) ?? []
   const source = fence === '+++' ? asYaml(inside) : inside
   // Without a key, this is not front matter but text between two horizontal rules.

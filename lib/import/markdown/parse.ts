@@ -2,7 +2,7 @@ import type { Link, RootContent } from 'mdast'
 import remarkGfm from 'remark-gfm'
 import remarkParse from 'remark-parse'
 import { unified } from 'unified'
-import type { Reading } from '#lib/import/model'
+import type { ReaderContext } from '#lib/import/model'
 import { costsTooMuch } from '#lib/markdown/limits'
 import { blocksOfHtml, convertInlineHtml, flattenToInline, isBlock, leadingTagOf } from './html.ts'
 import { holdsInline, joinTexts, lineOf, nodesIn, textNode, textOf, withChildren } from './nodes.ts'
@@ -11,7 +11,7 @@ import { holdsInline, joinTexts, lineOf, nodesIn, textNode, textOf, withChildren
 export type Piece = { text: string; line: number }
 
 /** `urls` maps reference labels to URLs. `depth` is how deeply this Markdown is nested within HTML. */
-type Context = { urls: ReadonlyMap<string, string>; warn: Reading['warn']; depth?: number }
+type Context = { urls: ReadonlyMap<string, string>; warn: ReaderContext['warn']; depth?: number }
 
 const parser = unified()
   .data('micromarkExtensions', [{ disable: { null: ['emailAutolink'] } }])

@@ -1,5 +1,5 @@
 import type { Image, Link, RootContent } from 'mdast'
-import type { Reading } from '#lib/import/model'
+import type { ReaderContext } from '#lib/import/model'
 import { limits } from '#lib/import/view'
 import { findAddresses } from '#lib/markdown/addresses'
 import { urlOf } from '#lib/markdown/links'
@@ -13,7 +13,7 @@ import { writeBlock } from './write.ts'
  */
 export type LineBreakStyle = 'text' | 'field' | 'article' | 'lines'
 
-type Context = { reading: Reading; style: LineBreakStyle; inLink?: boolean }
+type Context = { reading: ReaderContext; style: LineBreakStyle; inLink?: boolean }
 
 export const pictureFile = /\.(?:png|jpe?g|gif|webp)$/i
 export const textFile = /\.(?:md|markdown|mdown|mdx|txt|text)$/i
@@ -28,7 +28,7 @@ export const plannedPicture = /!\[([^\]\n]*)\]\(import:([^)\s]+)\)/g
  */
 export function toSiteMarkdown(
   blocks: readonly RootContent[],
-  { reading }: { reading: Reading },
+  { reading }: { reading: ReaderContext },
   style: LineBreakStyle,
 ): string {
   const words = blocks.map(textOf).join('\n\n')
@@ -48,9 +48,9 @@ export function toSiteMarkdown(
 }
 
 /** Converts a short text embedded in another file to the site's Markdown. It can be plain, Markdown, HTML, or a mix. */
-export function fieldToSiteMarkdown(text: string, line: number | null, outer: Reading): string {
+export function fieldToSiteMarkdown(text: string, line: number | null, outer: ReaderContext): string {
   if (/^\p{L}[\p{L}\p{N} ,.!?'’]*$/u.test(text)) return text.trim()
-  const reading: Reading = { ...outer, find: () => null, warn: (_, message) => outer.warn(line, message) }
+  const reading: ReaderContext = { ...outer, find: () => null, warn: (_, message) => outer.warn(line, message) }
   return toSiteMarkdown(parseField(text, reading), { reading }, 'field')
 }
 
@@ -96,7 +96,7 @@ function decoded(target: string): string {
 }
 
 /** The path of the imported file that a link's target names; null if there is none. */
-export function fileAt(target: string, { reading }: { reading: Reading }): string | null {
+export function fileAt(target: string, { reading }: { reading: ReaderContext }): string | null {
   return /^[a-z]+:/i.test(target) ? null : reading.find(decoded(target))
 }
 
