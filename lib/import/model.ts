@@ -124,7 +124,7 @@ export type Item =
 export type ItemKind = Item['kind']
 
 /** A preview row for a record in a Quorum export. */
-export type Exported = Planned<ItemKind> & { date?: string | undefined; hasNotes?: boolean | undefined }
+export type ExportedItem = Planned<ItemKind> & { date?: string | undefined; hasNotes?: boolean | undefined }
 
 /** The files that someone chose. `name` is that of the folder or archive, and null for a single file. */
 export type Source = { name: string | null; files: SourceFile[]; vaults: string[]; problems: Problem[] }

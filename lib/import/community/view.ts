@@ -1,8 +1,8 @@
 import type { Lists, RecordOf, SiteRecord } from '#lib/export/community/schema'
-import type { Exported, Problem, SourceFile, Verdict } from '#lib/import/model'
+import type { ExportedItem, Problem, SourceFile, Verdict } from '#lib/import/model'
 
 /** A row of an export's preview. `detail` is a short description, such as a date or URL. */
-export type ExportRow = Exported & { detail: string }
+export type ExportRow = ExportedItem & { detail: string }
 
 /**
  * An export, and which of its rows the organizer selected. `remarks` describe its people before any comparison with the

@@ -1,5 +1,5 @@
 import { extractCallDetails } from '#lib/import/calls/items'
-import type { Exported, Item, Problem, Verdict } from '#lib/import/model'
+import type { ExportedItem, Item, Problem, Verdict } from '#lib/import/model'
 import { giveWay } from '#lib/import/pace'
 import type { ImportOptions } from '#lib/import/schema'
 import { kindNames, placeOf } from '#lib/import/view'
@@ -12,7 +12,7 @@ import { assignUniqueTitles, resolveFileLinks } from './titles.ts'
 /** Returns a test for whether `skip` lists an item: by key, kind, file and line, file, or folder. */
 export function skipMatcher(
   skip: readonly string[] = [],
-): (item: Pick<Exported, 'file' | 'line'> & Partial<Exported>) => boolean {
+): (item: Pick<ExportedItem, 'file' | 'line'> & Partial<ExportedItem>) => boolean {
   const names = new Set(skip.map((name) => name.replace(/^\.\/|\/$/g, '')))
   return ({ key, kind, file, line }) => {
     const paths = file.split('/').map((_, at, parts) => parts.slice(0, at + 1).join('/'))
