@@ -14,7 +14,7 @@ const signals = new AsyncLocalStorage<AbortSignal>()
  * Yields to the event loop if an import has been busy for a while, so that live boards stay responsive. Throws if
  * `untilAborted` has canceled the import.
  */
-export async function giveWay(): Promise<void> {
+export async function yieldIfBusy(): Promise<void> {
   signals.getStore()?.throwIfAborted()
   if (performance.now() - since < longestMs) return
   await pause()

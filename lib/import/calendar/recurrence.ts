@@ -1,7 +1,7 @@
 import ical from 'ical.js'
 import { daysOf } from '#lib/calendar/recurrence'
 import { monthlyPatternOf, type Pattern, recurrenceRuleOf } from '#lib/events/series/rules'
-import { giveWay } from '#lib/import/pace'
+import { yieldIfBusy } from '#lib/import/pace'
 import { limits } from '#lib/import/view'
 
 class Endless extends Error {}
@@ -42,7 +42,7 @@ export async function expandRecurrence(
       if (days.size === rule.count) break
       if (days.add(day.toString()).size > limits.dates) return tooMany
       iterator.steps = 0
-      await giveWay()
+      await yieldIfBusy()
     }
   } catch (error) {
     if (!(error instanceof Endless)) return 'has a rule for repeating that we can’t read'

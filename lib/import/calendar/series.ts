@@ -3,7 +3,7 @@ import { dayOf } from '#lib/dates'
 import { addDays } from '#lib/events/series/rules-days'
 import { dateInWords } from '#lib/import/dates'
 import type { Item, PlannedEvent, PlannedSeries, ReaderContext } from '#lib/import/model'
-import { giveWay } from '#lib/import/pace'
+import { yieldIfBusy } from '#lib/import/pace'
 import { seriesAhead } from '#lib/import/view'
 import { type CalendarEntry, eventBuilder, propertyText } from './event.ts'
 import { type CalendarTime, type CalendarZones, calendarTimesOf } from './moments.ts'
@@ -57,7 +57,7 @@ export async function readRepeating(
   const eventAt = eventBuilder(main, zones, reading)
   const slots: Slot[] = []
   for (const moment of starts) {
-    await giveWay()
+    await yieldIfBusy()
     const [id, planned] = [idOf(moment), eventAt(moment, `${key}:${moment.date}`)]
     const change = changed.get(id) ?? changed.get(moment.date)
     changed.delete(id)

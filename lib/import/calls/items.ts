@@ -2,7 +2,7 @@ import { dayOf } from '#lib/dates'
 import type { EventMode } from '#lib/events/schema'
 import { modeIn } from '#lib/import/formats/gathering'
 import type { Item, PlannedEvent, PlannedSeries, Problem, Remark } from '#lib/import/model'
-import { giveWay } from '#lib/import/pace'
+import { yieldIfBusy } from '#lib/import/pace'
 import { limits } from '#lib/import/view'
 import { classifyUrl } from './addresses.ts'
 import { type CallClues, type CallFinding, isCall, rememberSecrets, removeCallDetails } from './lines.ts'
@@ -55,7 +55,7 @@ export async function extractCallDetails(
     const setting = { ...site, secrets: new Set<string>() }
     const said = new Set<string>()
     for (const item of own) {
-      await giveWay()
+      await yieldIfBusy()
       const remark = takeCall(item, setting)
       // All dates of a recurring event come from one line of the file, so report each remark once.
       if (!remark || said.has(`${item.line} ${remark.message}`)) continue

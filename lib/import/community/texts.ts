@@ -1,5 +1,5 @@
 import { h } from 'hastscript'
-import { giveWay } from '#lib/import/pace'
+import { yieldIfBusy } from '#lib/import/pace'
 import { renderArticle } from '#lib/markdown/article'
 import { type Rendered, renderMarkdown } from '#lib/markdown/render'
 import { type SiteTextKey, siteTextKind } from '#lib/site/view'
@@ -22,7 +22,7 @@ export async function* toRowBatches<From, To>(
     const rows: To[] = []
     for (const record of records.slice(at, at + step)) {
       rows.push(rowOf(record))
-      await giveWay()
+      await yieldIfBusy()
     }
     yield rows
     advance(rows.length)

@@ -7,7 +7,7 @@ import { patternOf } from '#lib/events/series/rules'
 import { lockSeriesAndEvents } from '#lib/events/series/store'
 import { newId } from '#lib/ids'
 import type { Item, ItemKind, PlannedEntry, Problem, Verdict } from '#lib/import/model'
-import { giveWay } from '#lib/import/pace'
+import { yieldIfBusy } from '#lib/import/pace'
 import type { Plan } from '#lib/import/plan'
 import type { Compared } from '#lib/import/report'
 import type { ImportOptions } from '#lib/import/schema'
@@ -79,7 +79,7 @@ export async function importItems(
     const isNews = Math.floor(done / 50) !== Math.floor((done + count) / 50)
     done += count
     if (isNews) onProgress({ done, total })
-    await giveWay()
+    await yieldIfBusy()
   }
 
   // Resources come first, so that links in texts can be bound to them.

@@ -7,7 +7,7 @@ import { decodeText } from '#lib/import/formats/text'
 import { extractEmbeddedPictures } from '#lib/import/markdown/embedded'
 import { pictureFile, textFile } from '#lib/import/markdown/tidy'
 import type { Item, Problem, Question, ReaderContext, Source, SourceFile } from '#lib/import/model'
-import { giveWay } from '#lib/import/pace'
+import { yieldIfBusy } from '#lib/import/pace'
 import type { ImportOptions } from '#lib/import/schema'
 import {
   itemKinds,
@@ -65,7 +65,7 @@ export async function readContent(
   const find = fileFinder(source.files.map(({ path }) => path))
   const counts = Object.fromEntries(itemKinds.map((kind) => [kind, 0])) as Report['added']
   for (const [at, { file, text }] of texts.entries()) {
-    await giveWay()
+    await yieldIfBusy()
     if (at % 100 === 99) onProgress({ done: at, total: texts.length, reading: true })
     const said = content.problems.length
     const asked = new Set<Question['name']>()
@@ -128,7 +128,7 @@ async function loadTexts(source: Source, { problems, pictures }: Content) {
   for (const { path: file, read } of wanted) {
     const decoded = decodeText(await read())
     const text = decoded && (/\.(?:ics|json)$/i.test(file) ? decoded : extractEmbeddedPictures(decoded, pictures))
-    await giveWay()
+    await yieldIfBusy()
     if (!text?.trim()) {
       problems.push({
         file,

@@ -1,6 +1,6 @@
 import { extractCallDetails } from '#lib/import/calls/items'
 import type { ExportedItem, Item, Problem, Verdict } from '#lib/import/model'
-import { giveWay } from '#lib/import/pace'
+import { yieldIfBusy } from '#lib/import/pace'
 import type { ImportOptions } from '#lib/import/schema'
 import { kindNames, placeOf } from '#lib/import/view'
 import { unpublishPrivateItems } from './drafts.ts'
@@ -74,7 +74,7 @@ export async function decideOutcomes(
     })
   }
   for (const verdict of verdicts.filter(({ outcome }) => outcome === 'new')) {
-    await giveWay()
+    await yieldIfBusy()
     const { file, line, title } = verdict.item
     const name = `“${title.slice(0, 60).toWellFormed()}”`
     const fitted = fitToSiteLimits(verdict.item, now)

@@ -1,7 +1,7 @@
 import { mapOutsideCode } from '#lib/import/markdown/dialects'
 import { wikiLink } from '#lib/import/markdown/tidy'
 import type { Item, PlannedEntry } from '#lib/import/model'
-import { giveWay } from '#lib/import/pace'
+import { yieldIfBusy } from '#lib/import/pace'
 import { entryKinds } from '#lib/resources/view-entry'
 import { clipped } from '#lib/text'
 
@@ -55,7 +55,7 @@ export async function resolveFileLinks(items: readonly Item[], isHidden: (item: 
           }),
         )
   for (const item of items) {
-    await giveWay()
+    await yieldIfBusy()
     changeTexts(item, (markdown) => linked(markdown, item))
   }
 }

@@ -1,7 +1,7 @@
 import { Parser } from 'htmlparser2'
 import { isPrivateName } from '#lib/import/content/drafts'
 import type { PlannedResource, ReaderContext } from '#lib/import/model'
-import { giveWay } from '#lib/import/pace'
+import { yieldIfBusy } from '#lib/import/pace'
 import { linkOf } from './link-fields.ts'
 import { resourceOf } from './resource.ts'
 
@@ -49,12 +49,12 @@ export async function readBookmarks(text: string, { file }: ReaderContext): Prom
   })
   for (let at = 0; at < text.length; at += chunkSize) {
     parser.write(text.slice(at, at + chunkSize))
-    await giveWay()
+    await yieldIfBusy()
   }
   parser.end()
   const resources: PlannedResource[] = []
   for (const { line, attributes, folders, title, note } of bookmarks) {
-    await giveWay()
+    await yieldIfBusy()
     const link = linkOf(new Map(Object.entries({ ...attributes, title: title.text.trim(), note: note.text.trim() })))
     const status = folders.some(isPrivateName) ? 'draft' : link.status
     resources.push(resourceOf({ ...link, status, file, line, tags: [...folders, ...link.tags] }))

@@ -3,7 +3,7 @@ import { type CalendarEntry, eventBuilder, isPrivateEntry, propertyText } from '
 import { CalendarZones, calendarTimesOf } from '#lib/import/calendar/moments'
 import { readRepeating } from '#lib/import/calendar/series'
 import type { Item, ReaderContext } from '#lib/import/model'
-import { giveWay } from '#lib/import/pace'
+import { yieldIfBusy } from '#lib/import/pace'
 import { limits } from '#lib/import/view'
 
 /** The events and series of an iCalendar file (RFC 5545). Guests and alarms are not imported. */
@@ -11,7 +11,7 @@ export async function readCalendar(text: string, reading: ReaderContext): Promis
   const zones = new CalendarZones(reading, /^X-WR-TIMEZONE[^:]*:(.+)/im.exec(text)?.[1]?.trim() ?? '')
   const entries: CalendarEntry[] = []
   for (const { name, source, line } of componentsOf(text, reading)) {
-    await giveWay()
+    await yieldIfBusy()
     const component = parse(source, line, reading)
     if (!component) continue
     const [start] = calendarTimesOf(component, 'dtstart')
@@ -26,7 +26,7 @@ export async function readCalendar(text: string, reading: ReaderContext): Promis
   const idOf = ({ event, start }: CalendarEntry) =>
     propertyText(event, 'uid') || `${start.date}:${start.time}:${propertyText(event, 'summary')}`
   for (const [id, all] of Map.groupBy(entries, idOf)) {
-    await giveWay()
+    await yieldIfBusy()
     // Stop early: an import with this many events is refused anyway.
     if (items.length > limits.items.event) break
     try {

@@ -1,6 +1,6 @@
 import { Parser } from 'htmlparser2'
 import type { PlannedResource, ReaderContext } from '#lib/import/model'
-import { giveWay } from '#lib/import/pace'
+import { yieldIfBusy } from '#lib/import/pace'
 import { linkOf, warnOfOtherFields } from './link-fields.ts'
 import { resourceOf } from './resource.ts'
 
@@ -39,7 +39,7 @@ export async function readOpml(text: string, { file, warn }: ReaderContext): Pro
   )
   for (let at = 0; at < text.length; at += chunkSize) {
     parser.write(text.slice(at, at + chunkSize))
-    await giveWay()
+    await yieldIfBusy()
   }
   parser.end()
   if (!isWhole) warn(line, 'The file ends too early. Links after this line are missing.')
@@ -54,7 +54,7 @@ export async function readLinkJson(json: unknown, { file, warn }: ReaderContext)
   const resources: PlannedResource[] = []
   const used = new Set<string>()
   const visit = async (value: unknown, groups: string[], depth: number): Promise<void> => {
-    await giveWay()
+    await yieldIfBusy()
     if (typeof value === 'string' && /^https?:\/\/\S+$/.test(value))
       resources.push(resourceOf({ file, line: null, title: '', url: value, tags: groups }))
     if (typeof value !== 'object' || value === null || depth > deepest) return

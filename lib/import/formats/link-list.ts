@@ -1,7 +1,7 @@
 import { type Document, type Section, sectionsIn } from '#lib/import/markdown/document'
 import { hasLink, isInternalLinkLine, linesIn, resourceIn, trimmedTextOf } from '#lib/import/markdown/links'
 import type { PlannedResource } from '#lib/import/model'
-import { giveWay } from '#lib/import/pace'
+import { yieldIfBusy } from '#lib/import/pace'
 import { resourceKindOfHeading } from './resource.ts'
 
 /** Matches headings of sections about the list itself, such as its contents or license. */
@@ -37,7 +37,7 @@ export async function readLinkList(document: Document): Promise<PlannedResource[
     const heading = trimmedTextOf([{ text: title }]).replace(/^awesome[ -]/i, '')
     const tags = heading ? [...above, heading] : above
     for (const block of blocks) {
-      await giveWay()
+      await yieldIfBusy()
       for (const line of linesIn(block, document).filter(
         (one) => !isInternalLinkLine(one) && trimmedTextOf(one.runs),
       )) {

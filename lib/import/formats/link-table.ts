@@ -1,5 +1,5 @@
 import type { PlannedResource, ReaderContext } from '#lib/import/model'
-import { giveWay } from '#lib/import/pace'
+import { yieldIfBusy } from '#lib/import/pace'
 import { readCsv } from './csv.ts'
 import { linkFields, linkOf, warnOfOtherFields } from './link-fields.ts'
 import { resourceOf } from './resource.ts'
@@ -93,7 +93,7 @@ export async function readLinkTable(
   const { names = [], rows = [] } = (read.ok && tableOf(read.value)) || {}
   const resources: PlannedResource[] = []
   for (const { line, cells } of rows) {
-    await giveWay()
+    await yieldIfBusy()
     const link = linkOf(new Map(names.map((name, at) => [name, cells[at]])))
     const url = link.url?.replace(/^(?=[\w-]+(?:\.[\w-]+)+(?:\/|$))/, 'https://')
     if (url) resources.push(resourceOf({ ...link, url, file, line }))

@@ -18,7 +18,7 @@ import {
   sectionsIn,
   textOf,
 } from '#lib/import/markdown/document'
-import { giveWay } from '#lib/import/pace'
+import { yieldIfBusy } from '#lib/import/pace'
 
 // Finds the dates of meetings in a text: for the whole file, and for each of its sections.
 
@@ -172,7 +172,7 @@ export async function findMeetings(document: Document): Promise<Meetings> {
   const onlyYear = (text: string) => (/^\P{L}{4,8}$/u.test(text.trim()) ? findYear(text) : undefined)
 
   const walk = async (section: Section, own: DateLine | null, above: Above): Promise<[Section, DateLine][]> => {
-    await giveWay()
+    await yieldIfBusy()
     const year = (own?.written.onlyMonth === undefined && own ? undefined : findYear(section.title)) ?? above.year
     years.set(section, year)
     const inner: Above = { year, date: own?.written.dates[0] }

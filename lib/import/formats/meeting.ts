@@ -27,7 +27,7 @@ import { takeFrontMatter, unusedFrontMatterList } from '#lib/import/markdown/fro
 import { type Line, linesIn, trimmedTextOf } from '#lib/import/markdown/links'
 import { toSiteMarkdown } from '#lib/import/markdown/tidy'
 import type { Link, PlannedEvent } from '#lib/import/model'
-import { giveWay } from '#lib/import/pace'
+import { yieldIfBusy } from '#lib/import/pace'
 import { limits } from '#lib/import/view'
 import { locationOf, modeIn } from './gathering.ts'
 import {
@@ -325,7 +325,7 @@ export async function readMeetings(
   meetings: Meetings,
   section = document.root,
 ): Promise<PlannedEvent[]> {
-  await giveWay()
+  await yieldIfBusy()
   const said = meetings.dated.get(section)
   const event = said && meetingOfSection(section, said, document)
   if (event) return [event]

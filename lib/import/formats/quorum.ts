@@ -15,7 +15,7 @@ import { emailsIn, findIntegrityError, previewRowsOf } from '#lib/import/communi
 import type { CommunityPlan } from '#lib/import/community/view'
 import { refusalAt } from '#lib/import/files/refusal'
 import type { Origin, SourceFile } from '#lib/import/model'
-import { giveWay } from '#lib/import/pace'
+import { yieldIfBusy } from '#lib/import/pace'
 import { ok, type Result } from '#lib/result'
 
 // Reads the export of a Quorum site. Only its folder private/ is needed, since that has everything.
@@ -132,7 +132,7 @@ async function readList(file: SourceFile, schema: z.ZodType): Promise<List> {
   const lineOf = (at: number) => (hasLines ? at + 2 : null)
   const list: unknown[] = []
   for (const [at, record] of value.entries()) {
-    await giveWay()
+    await yieldIfBusy()
     list.push(checked(schema, record, { file: file.path, line: lineOf(at) }))
   }
   return { records: list, lineOf }

@@ -3,7 +3,7 @@ import { textNode } from '#lib/import/markdown/nodes'
 import { fieldToSiteMarkdown } from '#lib/import/markdown/tidy'
 import { writeBlock } from '#lib/import/markdown/write'
 import type { PlannedTopic, ReaderContext } from '#lib/import/model'
-import { giveWay } from '#lib/import/pace'
+import { yieldIfBusy } from '#lib/import/pace'
 import { escapeMarkdown } from '#lib/markdown/escape'
 
 const text = z.string().catch('')
@@ -57,7 +57,7 @@ export async function readTrello(json: unknown, reading: ReaderContext): Promise
   const placeOf = (card: { idList: string }) => lists.get(card.idList)?.pos ?? 0
   const topics: PlannedTopic[] = []
   for (const card of data.cards.toSorted((a, b) => placeOf(a) - placeOf(b) || a.pos - b.pos)) {
-    await giveWay()
+    await yieldIfBusy()
     const list = lists.get(card.idList)
     if (card.closed || list?.closed) {
       warn(null, `The card “${card.name}” is archived, so we left it out.`)

@@ -2,7 +2,7 @@ import type { Heading, RootContent } from 'mdast'
 import { takePrivateReason } from '#lib/import/content/drafts'
 import { findDate, findMonth } from '#lib/import/dates'
 import type { ReaderContext } from '#lib/import/model'
-import { giveWay } from '#lib/import/pace'
+import { yieldIfBusy } from '#lib/import/pace'
 import { limits } from '#lib/import/view'
 import { mapOutsideCode, toStandardMarkdown, withoutTemplateTags } from './dialects.ts'
 import { type FrontMatter, splitFrontMatter } from './front-matter.ts'
@@ -55,7 +55,7 @@ export async function parseDocument(
   const blocks = isHtml ? blocksOfPage(body, reading) : []
   const isNeeded = needOfPieces(partOf)
   for (const piece of isHtml ? [] : piecesOf(body)) {
-    await giveWay()
+    await yieldIfBusy()
     const isWhole = isNeeded(piece)
     if (!isWhole) blocks.push(asCodeBlock(piece))
     for (const block of parseMarkdown(isWhole ? piece : linksOf(piece), { urls, warn: reading.warn }))
