@@ -9,7 +9,7 @@ import { fail, ok, type Result } from '#lib/result'
 import { emailAddress, prose } from '#lib/text'
 import type { Entry } from './rules.ts'
 import { findHeader, guessColumns } from './rules-columns.ts'
-import { type ColumnStatuses, keyOf, outweighs, readStatuses } from './rules-statuses.ts'
+import { type ColumnStatuses, outweighs, readStatuses, valueKeyOf } from './rules-statuses.ts'
 import { readAsStatus, readHeader, statusIn } from './rules-words.ts'
 import type { StatusColumn } from './view.ts'
 
@@ -85,8 +85,8 @@ async function readColumns(
     const cells = rows.map((row) => row.cells[at] ?? '')
     const read = readStatuses(cells, reading, decisions, Boolean(eventId))
     if (!read) continue
-    const listed = new Set(read.values.map(({ value }) => keyOf(value)))
-    const stray = decisions.find(({ value }) => value !== undefined && !listed.has(keyOf(value)))
+    const listed = new Set(read.values.map(({ value }) => valueKeyOf(value)))
+    const stray = decisions.find(({ value }) => value !== undefined && !listed.has(valueKeyOf(value)))
     if (stray) return fail('invalid', 'no-such-value', `Column ${column} has no value “${stray.value}”.`)
     found.push({ column, header: shorten(title, 200), ...read })
   }
@@ -97,7 +97,7 @@ async function readColumns(
 function saidIn(cells: readonly string[], columns: readonly ReadColumn[]): Said {
   return columns.reduce((said, { column, header, statuses }) => {
     const cell = cells[column - 1] ?? ''
-    const status = statuses.get(keyOf(cell)) ?? 'unknown'
+    const status = statuses.get(valueKeyOf(cell)) ?? 'unknown'
     if (!outweighs(status, said.status)) return said
     const place = header ? `“${shorten(header)}”` : `Column ${column}`
     return { status, note: `${place} is ${cell ? `“${shorten(cell)}”` : 'empty'}` }

@@ -20,7 +20,7 @@ const isDate = (cell: string) => cell.length <= 60 && dateForms.some((form) => f
 const isWords = (cell: string) => !/@|:\/\/|^[[{]/.test(cell) && !(/\d/.test(cell) && /^\P{L}*$|^\w*$/u.test(cell))
 
 /** Normalizes a cell for comparison: lower case, and empty for blanks such as "n/a". */
-export function keyOf(cell: string): string {
+export function valueKeyOf(cell: string): string {
   return isBlank(cell) ? '' : cell.slice(0, longestValue).toWellFormed().toLowerCase()
 }
 
@@ -29,7 +29,7 @@ type Tally = { value: string; count: number }
 function tally(cells: readonly string[]): Map<string, Tally> {
   const values = new Map<string, Tally>()
   for (const cell of cells) {
-    const key = keyOf(cell)
+    const key = valueKeyOf(cell)
     const seen = values.get(key)
     if (seen) seen.count++
     else values.set(key, { value: key && cell.slice(0, longestValue).toWellFormed(), count: 1 })
@@ -104,7 +104,7 @@ export function readStatuses(
   }))
   if (!isStatus && decisions.length === 0 && guesses.every(({ guessed }) => !guessed || guessed[0] === 'yes'))
     return null
-  const decided = new Map(decisions.map(({ value, means }) => [value === undefined ? null : keyOf(value), means]))
+  const decided = new Map(decisions.map(({ value, means }) => [value === undefined ? null : valueKeyOf(value), means]))
   const hasMany = guesses.filter(({ guessed }) => guessed?.[1] !== anyDate).length > mostListed
   const listed = new Map<string, StatusValue>()
   const statuses = new Map<string, Status>()
@@ -112,10 +112,10 @@ export function readStatuses(
     const [usual, part] = guessed ?? [isStatus ? 'unknown' : 'yes', anyOther]
     const label = !decided.has(key) && (hasMany || part === anyDate) ? part : value
     const known = usual !== 'unknown'
-    const status = decided.get(keyOf(label)) ?? (known ? usual : (decided.get(null) ?? usual))
+    const status = decided.get(valueKeyOf(label)) ?? (known ? usual : (decided.get(null) ?? usual))
     const means = status === 'unknown' ? null : status === 'unsubscribed' ? 'no' : status
-    const before = listed.get(keyOf(label))
-    listed.set(keyOf(label), { value: before?.value ?? label, count: count + (before?.count ?? 0), known, means })
+    const before = listed.get(valueKeyOf(label))
+    listed.set(valueKeyOf(label), { value: before?.value ?? label, count: count + (before?.count ?? 0), known, means })
     statuses.set(key, status)
   }
   const values = [...listed.values()].sort((a, b) => b.count - a.count)
