@@ -1,21 +1,23 @@
 import { headerSearchRows, looksLikeAddress, maxBy, type Row } from '#lib/import/formats/rules'
 import type { Columns } from '#lib/import/view'
-import { lettersOf, readHeader, statusIn, words } from './rules-words.ts'
+import { lettersOf, normalizedWords, readHeader, statusIn } from './rules-words.ts'
 
-const emailWords = words(
+const emailWords = normalizedWords(
   'mail, correo, courriel, e-post, sähköposti, почт, пошт, メール, 邮箱, 邮件, 郵件, 이메일, بريد, ईमेल',
 )
 
 const headerWords = {
-  email: words('email, email address, e-mail-adresse, adresse e-mail, correo electrónico'),
-  name: words(`name, full name, display name, first and last name, vor- und nachname, nom, nom complet, nombre,
+  email: normalizedWords('email, email address, e-mail-adresse, adresse e-mail, correo electrónico'),
+  name: normalizedWords(`name, full name, display name, first and last name, vor- und nachname, nom, nom complet, nombre,
     nombre completo, nombre y apellidos, nome, nome completo, naam, namn, navn, nimi, imię i nazwisko, ad soyad, имя, фио,
     名前, お名前, 氏名, 姓名, 이름, الاسم, नाम`),
-  firstName: words('first name, first, given name, vorname, prénom, voornaam, förnamn, fornavn, etunimi, imię'),
+  firstName: normalizedWords(
+    'first name, first, given name, vorname, prénom, voornaam, förnamn, fornavn, etunimi, imię',
+  ),
   lastName:
-    words(`last name, last, surname, family name, nachname, nom de famille, apellido, apellidos, cognome, sobrenome,
+    normalizedWords(`last name, last, surname, family name, nachname, nom de famille, apellido, apellidos, cognome, sobrenome,
     achternaam, efternamn, etternavn, efternavn, sukunimi, nazwisko, фамилия`),
-  status: words('status, approval status, state, rsvp, rsvp status, attending, statut, estado, stato'),
+  status: normalizedWords('status, approval status, state, rsvp, rsvp status, attending, statut, estado, stato'),
 }
 
 const keyOf = (header: string) => lettersOf(header).replace(/^(?:whatisyour|whatsyour|your|attendee|guest|member)/, '')

@@ -12,11 +12,11 @@ export function lettersOf(text: string): string {
 }
 
 /** Splits a comma-separated list, and normalizes each entry with `lettersOf`. */
-export function words(list: string): string[] {
+export function normalizedWords(list: string): string[] {
   return list.split(',').map(lettersOf)
 }
 
-const meaningAll = <T>(meaning: T, list: string) => words(list).map((word) => [word, meaning] as const)
+const meaningAll = <T>(meaning: T, list: string) => normalizedWords(list).map((word) => [word, meaning] as const)
 
 const statusWords = new Map<string, Status>([
   ...meaningAll<Status>(
@@ -104,7 +104,7 @@ const isDetail =
 /**
  * Columns of Substack, Mailchimp and our export that sound like a status, but are about payment or the sign-up form.
  */
-const misleading = words('active_subscription, OPTIN_TIME, confirmed from')
+const misleading = normalizedWords('active_subscription, OPTIN_TIME, confirmed from')
 
 /** How to interpret a column's cells, going by its header. */
 export type Reading = {
