@@ -1,4 +1,4 @@
-import { answerIn, doubtIn, type Reading, type Status, statusIn } from './rules-words.ts'
+import { answerIn, type ColumnRules, doubtIn, type Status, statusIn } from './rules-words.ts'
 import { anyDate, anyOther, type Decision, longestValue, type StatusValue } from './view.ts'
 
 /** The most values that the preview lists for a column. Beyond that, unknown values are grouped as one. */
@@ -38,7 +38,7 @@ function tally(cells: readonly string[]): Map<string, Tally> {
 }
 
 /** Whether a column may mark opt-outs or absences, going by its header or the shape of its values. */
-function couldBeStatus({ asks, inverts }: Reading, values: Map<string, Tally>, forGuests: boolean): boolean {
+function couldBeStatus({ asks, inverts }: ColumnRules, values: Map<string, Tally>, forGuests: boolean): boolean {
   const filled = [...values.values()].filter(({ value }) => value)
   if (filled.length === 0 || asks === 'never') return false
   if (asks === 'always') return true
@@ -63,7 +63,7 @@ function couldBeStatus({ asks, inverts }: Reading, values: Map<string, Tally>, f
 }
 
 /** A value's default meaning, and the part of the value that it comes from. Null if the value is not recognized. */
-function guess(value: string, reading: Reading, isStatus: boolean, forGuests: boolean): [Status, string] | null {
+function guess(value: string, reading: ColumnRules, isStatus: boolean, forGuests: boolean): [Status, string] | null {
   if (!value) return [(isStatus && reading.empty) || 'yes', '']
   // In a list of tags, a single negative tag decides.
   for (const part of value.split(/[,;|]/)) {
@@ -92,7 +92,7 @@ export type ColumnStatuses = { values: StatusValue[]; statuses: Map<string, Stat
  */
 export function readStatuses(
   cells: readonly string[],
-  reading: Reading,
+  reading: ColumnRules,
   decisions: readonly Decision[],
   forGuests: boolean,
 ): ColumnStatuses | null {

@@ -107,7 +107,7 @@ const isDetail =
 const misleading = normalizedWords('active_subscription, OPTIN_TIME, confirmed from')
 
 /** How to interpret a column's cells, going by its header. */
-export type Reading = {
+export type ColumnRules = {
   /**
    * When the organizer is asked about unknown values. `if-mixed`: if they are a mix of yes and no, dates with gaps, or
    * a few repeated words. `if-any`: also if all are yes, or all no. `if-answers`: only for yes and no. `unless-codes`:
@@ -153,7 +153,7 @@ export function doubtIn(cell: string, forGuests: boolean): string | undefined {
  * Derives from a header how to interpret its cells. A yes or no gets a meaning only if every word of the header is
  * known.
  */
-export function readHeader(header: string, forGuests: boolean): Reading {
+export function readHeader(header: string, forGuests: boolean): ColumnRules {
   const all = wordsOf(header)
   const namesCode = isCode(all.at(-1) ?? '') && all.at(-2) !== 'yes'
   if (namesCode || misleading.includes(all.join(''))) return { asks: 'never' }
@@ -161,7 +161,7 @@ export function readHeader(header: string, forGuests: boolean): Reading {
   const only = (test: (word: string) => boolean) => core.length > 0 && core.every(test)
   const isFor = (word: string) => isJoining(word) || isMarketing(word)
   const isAgainst = (word: string) => isUnsubscribing(word) || isLeaving(word)
-  const against = (yes: Status): Reading => ({ asks: 'always', yes, date: yes, no: 'yes', inverts: true })
+  const against = (yes: Status): ColumnRules => ({ asks: 'always', yes, date: yes, no: 'yes', inverts: true })
   const negated = all.some(isNegation)
   const inverts = negated || core.some(isAgainst)
   const mayBePlace = all.includes('state') && all.every((word) => word === 'state' || isPlace(word))
@@ -183,7 +183,7 @@ export function readHeader(header: string, forGuests: boolean): Reading {
 }
 
 /** Like `readHeader`, for the column that the organizer chose as the status. */
-export function readAsStatus(header: string, forGuests: boolean): Reading {
+export function readAsStatus(header: string, forGuests: boolean): ColumnRules {
   const usual = readHeader(header, forGuests)
   return usual.asks === 'always' || usual.inverts ? { ...usual, asks: 'always' } : readHeader('status', forGuests)
 }
