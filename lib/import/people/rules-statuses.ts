@@ -1,4 +1,4 @@
-import { answerIn, type ColumnRules, doubtIn, type Status, statusIn } from './rules-words.ts'
+import { answerIn, type ColumnRules, findOptOutWords, type Status, statusIn } from './rules-words.ts'
 import { anyDate, anyOther, type Decision, longestValue, type StatusValue } from './view.ts'
 
 /** The most values that the preview lists for a column. Beyond that, unknown values are grouped as one. */
@@ -71,7 +71,7 @@ function guess(value: string, reading: ColumnRules, isStatus: boolean, forGuests
     if (status && isNo(status)) return [status, part.trim()]
   }
   if (!isStatus) {
-    const doubt = reading.asks !== 'if-answers' && isWords(value) && doubtIn(value, forGuests)
+    const doubt = reading.asks !== 'if-answers' && isWords(value) && findOptOutWords(value, forGuests)
     return doubt ? ['unknown', doubt] : null
   }
   if (isDate(value)) return [reading.date ?? 'unknown', anyDate]

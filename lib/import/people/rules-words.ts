@@ -142,7 +142,7 @@ const saysLeft = oneOf(
 )
 
 /** Finds words in a remark or tag that may mean an opt-out, as in "asked to be removed". Undefined if it has none. */
-export function doubtIn(cell: string, forGuests: boolean): string | undefined {
+export function findOptOutWords(cell: string, forGuests: boolean): string | undefined {
   const all = wordsOf(cell)
   const isRefused = (word: string) => isMail(word) || (!forGuests && isMarketing(word))
   const at = all.findIndex((word, at) => isRefused(word) && isNegation(all[at - 1] ?? ''))
