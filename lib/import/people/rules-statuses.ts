@@ -1,4 +1,4 @@
-import { answerIn, type ColumnRules, findOptOutWords, type Status, statusIn } from './rules-words.ts'
+import { type ColumnRules, findOptOutWords, type Status, statusIn, yesOrNoIn } from './rules-words.ts'
 import { anyDate, anyOther, type Decision, longestValue, type StatusValue } from './view.ts'
 
 /** The most values that the preview lists for a column. Beyond that, unknown values are grouped as one. */
@@ -50,7 +50,7 @@ function couldBeStatus({ asks, inverts }: ColumnRules, values: Map<string, Tally
   if (isFew && statuses.some((status) => status && status !== 'yes')) return true
   // A value that every row has doesn't distinguish anyone.
   const isMixed = values.size > 1
-  if (isFew && mostly((value) => answerIn(value) !== undefined)) return isMixed || asks === 'if-any'
+  if (isFew && mostly((value) => yesOrNoIn(value) !== undefined)) return isMixed || asks === 'if-any'
   if (asks === 'if-answers') return false
   if (mostly(isDate)) return values.has('') || inverts === true
   const rows = filled.reduce((sum, { count }) => sum + count, 0)
@@ -77,7 +77,7 @@ function guess(value: string, reading: ColumnRules, isStatus: boolean, forGuests
   if (isDate(value)) return [reading.date ?? 'unknown', anyDate]
   // Under a question, read only the start of an answer such as "Yes, see you there".
   const [start = ''] = reading.empty ? value.split(/[,!]/) : [value]
-  const answer = answerIn(start)
+  const answer = yesOrNoIn(start)
   if (answer !== undefined) return [(answer ? reading.yes : reading.no) ?? 'unknown', start]
   const status = statusIn(value, forGuests)
   return status && !reading.inverts ? [status, value] : null

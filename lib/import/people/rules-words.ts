@@ -57,7 +57,7 @@ const answers = new Map([
 ])
 
 /** Whether a cell says yes or no; undefined if it says something else. */
-export function answerIn(cell: string): boolean | undefined {
+export function yesOrNoIn(cell: string): boolean | undefined {
   if (cell === '1' || cell === '0') return cell === '1'
   return /[\d?]/.test(cell) ? undefined : answers.get(lettersOf(cell))
 }
