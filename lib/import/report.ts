@@ -1,6 +1,6 @@
 import { describePattern } from '#lib/events/series/rules'
 import type { ExportRow } from '#lib/import/community/view'
-import { countUndecided, type Entry } from '#lib/import/people/rules'
+import { countUndecided, type PersonEntry } from '#lib/import/people/rules'
 import { entryKinds } from '#lib/resources/view-entry'
 import { counted } from '#lib/wording'
 import { dateInWords } from './dates.ts'
@@ -14,7 +14,7 @@ const mostProblems = 1000
 
 /** A plan's people or items after they were compared with the site. */
 export type Compared = {
-  entries?: readonly Entry[]
+  entries?: readonly PersonEntry[]
   verdicts?: readonly Verdict<Item | ExportRow>[]
   boards?: Report['boards']
   problems?: Problem[]

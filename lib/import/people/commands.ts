@@ -6,18 +6,18 @@ import type { ImportOptions } from '#lib/import/schema'
 import type { Progress } from '#lib/import/view'
 import { enqueueMails, mailBatch } from '#lib/mail/outbox'
 import { fail, ok, type Result } from '#lib/result'
-import { type Entry, judgeEntry, seatEntries, type Target } from './rules.ts'
+import { judgeEntry, type PersonEntry, seatEntries, type Target } from './rules.ts'
 import * as store from './store.ts'
 
-const isNew = ({ outcome }: Entry) => outcome === 'new'
+const isNew = ({ outcome }: PersonEntry) => outcome === 'new'
 
 /** Compares people with the site and, except in a dry run, writes the new ones. Returns each person's outcome. */
 export async function importPeople(
   tx: Tx,
-  listed: readonly Entry[],
+  listed: readonly PersonEntry[],
   options: ImportOptions,
   onProgress: (progress: Progress) => void,
-): Promise<Result<Entry[]>> {
+): Promise<Result<PersonEntry[]>> {
   const { eventId = null, consent, dryRun } = options
   const emails = listed.filter(isNew).map(({ email }) => email)
   if (!dryRun) await store.lockPeople(tx, emails)
@@ -67,7 +67,7 @@ async function destinationOf(tx: Tx, options: ImportOptions): Promise<Result<Des
   })
 }
 
-async function write(tx: Tx, people: Entry[], options: ImportOptions, mode: string | null): Promise<void> {
+async function write(tx: Tx, people: PersonEntry[], options: ImportOptions, mode: string | null): Promise<void> {
   const { eventId = null, consent, source = '', message = '' } = options
   if (consent === 'agreed')
     return eventId ? store.addGuests(tx, people, source, eventId, mode) : store.addSubscribers(tx, people, source)

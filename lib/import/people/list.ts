@@ -7,19 +7,19 @@ import { type Columns, columnKinds, mostRows } from '#lib/import/view'
 import { personName } from '#lib/people/schema'
 import { fail, ok, type Result } from '#lib/result'
 import { emailAddress, prose } from '#lib/text'
-import type { Entry } from './rules.ts'
+import type { PersonEntry } from './rules.ts'
 import { findHeader, guessColumns } from './rules-columns.ts'
 import { type ColumnStatuses, outweighs, readStatuses, valueKeyOf } from './rules-statuses.ts'
 import { readAsStatus, readHeader, statusIn } from './rules-words.ts'
 import type { StatusColumn } from './view.ts'
 
 /** The people in a file, before they are compared with the site. */
-export type PeopleList = { headers: string[]; columns: Columns; statusColumns: StatusColumn[]; entries: Entry[] }
+export type PeopleList = { headers: string[]; columns: Columns; statusColumns: StatusColumn[]; entries: PersonEntry[] }
 
 /** With `eventId`, the list is a guest list. Otherwise it is a list of subscribers. */
 export type ListOptions = Pick<ImportOptions, 'columns' | 'meanings' | 'eventId'>
 
-type Said = Pick<Entry, 'status' | 'note'>
+type Said = Pick<PersonEntry, 'status' | 'note'>
 type Written = Mailbox & Said & { line: number }
 
 const nothingSaid: Said = { status: 'yes', note: '' }
@@ -132,10 +132,10 @@ export async function listFromText(text: string, options: ListOptions): Promise<
   return entries.ok ? ok({ headers: [], columns, statusColumns: [], entries: entries.value }) : entries
 }
 
-async function entriesOf(written: readonly Written[], { eventId }: ListOptions): Promise<Result<Entry[]>> {
+async function entriesOf(written: readonly Written[], { eventId }: ListOptions): Promise<Result<PersonEntry[]>> {
   if (written.length > mostRows) return tooLong()
-  const entries: Entry[] = []
-  const firsts = new Map<string, Entry>()
+  const entries: PersonEntry[] = []
+  const firsts = new Map<string, PersonEntry>()
   for (const one of written) {
     // Yield, so that the server can answer other requests.
     if (entries.length % 1000 === 999) await pause()
@@ -154,7 +154,7 @@ async function entriesOf(written: readonly Written[], { eventId }: ListOptions):
 const shorten = (text: string, most = 60) => (text.length > most ? `${text.slice(0, most - 1).toWellFormed()}…` : text)
 const cleanName = prose('The name', 60, 'one').pipe(personName)
 
-function entryOf({ line, name: given, address, status, note: said }: Written): Entry {
+function entryOf({ line, name: given, address, status, note: said }: Written): PersonEntry {
   // Other guests can see names, so drop a name that contains an email address.
   const name =
     !given || /\S@\S/.test(given)

@@ -7,7 +7,7 @@ import type { Status } from './rules-words.ts'
 import type { StatusColumn } from './view.ts'
 
 /** A person in a file, with their outcome. Initially, `note` quotes the cell that their status came from. */
-export type Entry = ReportRow & {
+export type PersonEntry = ReportRow & {
   status: Status
   /** The address has an @ but is invalid. */
   hasTypo?: boolean
@@ -45,7 +45,12 @@ export function judgeConsent({ consent, source, message }: ImportOptions): Resul
  * Decides a person's outcome from their status in the file and their standing on the site.
  * @param asks - whether the import asks people to confirm
  */
-export function judgeEntry(entry: Entry, standing: Standing | undefined, target: Target, asks = false): Entry {
+export function judgeEntry(
+  entry: PersonEntry,
+  standing: Standing | undefined,
+  target: Target,
+  asks = false,
+): PersonEntry {
   const as = (outcome: Outcome, note: string) => ({ ...entry, outcome, note })
   const { outcome, status } = entry
   if (outcome !== 'new') return entry
@@ -57,14 +62,14 @@ export function judgeEntry(entry: Entry, standing: Standing | undefined, target:
 }
 
 /** How many people have a status value whose meaning the organizer hasn't decided yet. */
-export function countUndecided(entries: readonly Entry[]): number {
+export function countUndecided(entries: readonly PersonEntry[]): number {
   return entries.filter(({ outcome, status }) => outcome === 'new' && status === 'unknown').length
 }
 
 /**
  * A message about how many people are left out until the organizer decides, and for which values. Null if no one is.
  */
-export function undecidedInWords(entries: readonly Entry[], columns: readonly StatusColumn[]): string | null {
+export function undecidedInWords(entries: readonly PersonEntry[], columns: readonly StatusColumn[]): string | null {
   const count = countUndecided(entries)
   if (count === 0) return null
   const places = columns.flatMap(({ column, header, values }) => {
@@ -77,8 +82,8 @@ export function undecidedInWords(entries: readonly Entry[], columns: readonly St
 /**
  * Gives the free seats to new guests in list order, with the file's waitlist last. Returns the entries in that order.
  */
-export function seatEntries(entries: readonly Entry[], free: number): Entry[] {
-  const waits = ({ outcome, status }: Entry) => Number(outcome === 'new' && status === 'waitlist')
+export function seatEntries(entries: readonly PersonEntry[], free: number): PersonEntry[] {
+  const waits = ({ outcome, status }: PersonEntry) => Number(outcome === 'new' && status === 'waitlist')
   let taken = 0
   return entries
     .toSorted((a, b) => waits(a) - waits(b))

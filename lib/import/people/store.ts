@@ -1,6 +1,6 @@
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import type { Entry, Standing } from './rules.ts'
+import type { PersonEntry, Standing } from './rules.ts'
 
 /** Locks the accounts with these email addresses until commit. */
 export async function lockPeople(tx: Tx, emails: string[]): Promise<void> {
@@ -57,12 +57,12 @@ export async function readStandings(
 }
 
 /** The people as the SQL table `a`, numbered from 1 in the column `place`. */
-const tableOf = (people: readonly Entry[]) => Prisma.sql`
+const tableOf = (people: readonly PersonEntry[]) => Prisma.sql`
   unnest(${people.map(({ email }) => email)}::text[], ${people.map(({ name }) => name)}::text[],
     ${people.map(({ status }) => status)}::text[]) WITH ORDINALITY a("email", "name", "status", "place")`
 
 /** Subscribes people as confirmed, because an organizer stated that they agreed. */
-export async function addSubscribers(tx: Tx, people: readonly Entry[], source: string): Promise<void> {
+export async function addSubscribers(tx: Tx, people: readonly PersonEntry[], source: string): Promise<void> {
   await tx.$executeRaw`
     INSERT INTO "Subscription" ("id", "email", "name", "source", "importedFrom", "askedAt", "confirmedAt")
     SELECT gen_random_uuid(), "email", nullif("name", ''), 'import', ${source}, now(), now() FROM ${tableOf(people)}
@@ -72,7 +72,7 @@ export async function addSubscribers(tx: Tx, people: readonly Entry[], source: s
 /** Adds guests in this order. The event must be locked. Known people keep their names. */
 export async function addGuests(
   tx: Tx,
-  people: readonly Entry[],
+  people: readonly PersonEntry[],
   source: string,
   eventId: string,
   mode: string | null,
@@ -91,7 +91,7 @@ export async function addGuests(
 /** Saves requests that these people can confirm: for a subscription, or for an RSVP to an event. */
 export async function addRequests(
   tx: Tx,
-  people: readonly Entry[],
+  people: readonly PersonEntry[],
   source: string,
   eventId: string | null,
   mode: string | null,
