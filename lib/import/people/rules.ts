@@ -25,7 +25,7 @@ const verdicts = {
 } as const satisfies Record<string, [Outcome, string]>
 
 /** Why the site does not import an address. */
-export type Standing = keyof typeof verdicts
+export type SkipReason = keyof typeof verdicts
 
 /** What the people are imported as. */
 export type Target = 'subscribers' | 'guests' | 'past-guests'
@@ -47,7 +47,7 @@ export function judgeConsent({ consent, source, message }: ImportOptions): Resul
  */
 export function judgeEntry(
   entry: PersonEntry,
-  standing: Standing | undefined,
+  standing: SkipReason | undefined,
   target: Target,
   asks = false,
 ): PersonEntry {

@@ -1,6 +1,6 @@
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import type { PersonEntry, Standing } from './rules.ts'
+import type { PersonEntry, SkipReason } from './rules.ts'
 
 /** Locks the accounts with these email addresses until commit. */
 export async function lockPeople(tx: Tx, emails: string[]): Promise<void> {
@@ -32,12 +32,12 @@ export async function readStandings(
   emails: string[],
   eventId: string | null,
   asks: boolean,
-): Promise<Map<string, Standing>> {
+): Promise<Map<string, SkipReason>> {
   const asked = eventId
     ? Prisma.sql`SELECT "email" FROM "RsvpRequest" WHERE "eventId" = ${eventId}::uuid`
     : Prisma.sql`SELECT "email" FROM "SubscriptionRequest" WHERE "importedFrom" IS NOT NULL`
   // Each lookup is by a unique key. Right after a large import, stale statistics could make a join quadratic.
-  const rows = await tx.$queryRaw<{ email: string; standing: Standing | null }[]>`
+  const rows = await tx.$queryRaw<{ email: string; standing: SkipReason | null }[]>`
     SELECT a."email", coalesce(
       (SELECT 'blocked' FROM "Person" WHERE "email" = a."email" AND "removedAt" IS NOT NULL),
       (SELECT 'bounced' FROM "SuppressedAddress" WHERE "email" = a."email"),
