@@ -6,7 +6,7 @@ import type { ImportOptions } from '#lib/import/schema'
 import type { Progress } from '#lib/import/view'
 import { enqueueMails, mailBatch } from '#lib/mail/outbox'
 import { fail, ok, type Result } from '#lib/result'
-import { judgeEntry, type PersonEntry, seatEntries, type Target } from './rules.ts'
+import { type ImportTarget, judgeEntry, type PersonEntry, seatEntries } from './rules.ts'
 import * as store from './store.ts'
 
 const isNew = ({ outcome }: PersonEntry) => outcome === 'new'
@@ -39,7 +39,7 @@ export async function importPeople(
 }
 
 /** `free` counts the seats that new guests of an upcoming event can have. */
-type Destination = { target: Target; mode: string | null; free?: number }
+type Destination = { target: ImportTarget; mode: string | null; free?: number }
 
 async function destinationOf(tx: Tx, options: ImportOptions): Promise<Result<Destination>> {
   if (!options.eventId) return ok({ target: 'subscribers', mode: null })

@@ -28,7 +28,7 @@ const verdicts = {
 export type SkipReason = keyof typeof verdicts
 
 /** What the people are imported as. */
-export type Target = 'subscribers' | 'guests' | 'past-guests'
+export type ImportTarget = 'subscribers' | 'guests' | 'past-guests'
 
 /** Refuses an import that does not say where the people are from, and whether they agreed. */
 export function judgeConsent({ consent, source, message }: ImportOptions): Result<null> {
@@ -48,7 +48,7 @@ export function judgeConsent({ consent, source, message }: ImportOptions): Resul
 export function judgeEntry(
   entry: PersonEntry,
   standing: SkipReason | undefined,
-  target: Target,
+  target: ImportTarget,
   asks = false,
 ): PersonEntry {
   const as = (outcome: Outcome, note: string) => ({ ...entry, outcome, note })
