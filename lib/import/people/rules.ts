@@ -82,7 +82,7 @@ export function undecidedInWords(entries: readonly PersonEntry[], columns: reado
 /**
  * Gives the free seats to new guests in list order, with the file's waitlist last. Returns the entries in that order.
  */
-export function seatEntries(entries: readonly PersonEntry[], free: number): PersonEntry[] {
+export function assignSeats(entries: readonly PersonEntry[], free: number): PersonEntry[] {
   const waits = ({ outcome, status }: PersonEntry) => Number(outcome === 'new' && status === 'waitlist')
   let taken = 0
   return entries
