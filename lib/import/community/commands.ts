@@ -2,7 +2,7 @@ import type { Tx } from '#lib/db/client'
 import type { Lists } from '#lib/export/community/schema'
 import { newId } from '#lib/ids'
 import type { Problem } from '#lib/import/model'
-import { findRetired, readStandings } from '#lib/import/people/store'
+import { findRetired, readSkipReasons } from '#lib/import/people/store'
 import { readImported, recordImported } from '#lib/import/store'
 import type { Progress } from '#lib/import/view'
 import { formerRank, mergedRank } from '#lib/resources/mentions/rules'
@@ -161,7 +161,7 @@ function chosen(lists: Lists, isNew: (key: string) => boolean): Lists {
  * a subscription.
  */
 async function writePeople(tx: Tx, lists: Lists): Promise<void> {
-  const standings = await readStandings(
+  const standings = await readSkipReasons(
     tx,
     lists.subscribers.map(({ email }) => email),
     null,

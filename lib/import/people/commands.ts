@@ -24,7 +24,7 @@ export async function importPeople(
   const destination = await destinationOf(tx, options)
   if (!destination.ok) return destination
   const { target, free, mode } = destination.value
-  const standings = await store.readStandings(tx, emails, eventId, consent === 'ask')
+  const standings = await store.readSkipReasons(tx, emails, eventId, consent === 'ask')
   for (const { email } of await store.findRetired(tx, await store.withoutAccount(tx, emails)))
     if (!standings.has(email)) standings.set(email, 'retired')
   const judged = listed.map((entry) => judgeEntry(entry, standings.get(entry.email), target, consent === 'ask'))

@@ -27,7 +27,7 @@ export function findRetired(tx: Tx, emails: string[]): Promise<{ email: string; 
  * The addresses that must not be imported as subscribers or as guests of an event, each with the reason.
  * @param asks - whether the import asks people to confirm; no one is asked twice
  */
-export async function readStandings(
+export async function readSkipReasons(
   tx: Tx,
   emails: string[],
   eventId: string | null,
