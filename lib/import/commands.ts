@@ -12,7 +12,7 @@ import { readSite } from '#lib/site/store'
 import type { Source } from './model.ts'
 import { untilAborted } from './pace.ts'
 import { type Plan, readPlan } from './plan.ts'
-import { type Compared, reportOf } from './report.ts'
+import { type Comparison, reportOf } from './report.ts'
 import type { ImportOptions } from './schema.ts'
 import { beginImport } from './store.ts'
 import { type Progress, placeOf, type Report } from './view.ts'
@@ -82,7 +82,7 @@ async function apply(
   plan: Plan,
   options: ImportOptions & { siteZone: string },
   onProgress: OnProgress,
-): Promise<Result<Compared>> {
+): Promise<Result<Comparison>> {
   if (plan.exported) return importCommunity(tx, plan.exported, options.dryRun ?? false, onProgress)
   if (!plan.people) return importItems(tx, plan, options, onProgress)
   const entries = await importPeople(tx, plan.people.entries, options, onProgress)

@@ -13,7 +13,7 @@ import { itemKinds, listedRows, type Report, type ReportItem } from './view.ts'
 const mostProblems = 1000
 
 /** A plan's people or items after they were compared with the site. */
-export type Compared = {
+export type Comparison = {
   entries?: readonly PersonEntry[]
   verdicts?: readonly Verdict<Item | ExportRow>[]
   boards?: Report['boards']
@@ -23,7 +23,7 @@ export type Compared = {
 }
 
 /** Builds the report on a plan, with the results of comparing it with the site if there are any. */
-export function reportOf(plan: Plan, compared: Compared = {}): Report {
+export function reportOf(plan: Plan, compared: Comparison = {}): Report {
   const planned: readonly Verdict<Item | ExportRow>[] = plan.exported?.verdicts ?? plan.verdicts
   const { entries = plan.people?.entries ?? [], verdicts = planned, boards = [] } = compared
   const having = (outcome: string) => entries.filter((entry) => entry.outcome === outcome)

@@ -9,7 +9,7 @@ import { newId } from '#lib/ids'
 import type { Item, ItemKind, PlannedEntry, Problem, Verdict } from '#lib/import/model'
 import { yieldIfBusy } from '#lib/import/pace'
 import type { Plan } from '#lib/import/plan'
-import type { Compared } from '#lib/import/report'
+import type { Comparison } from '#lib/import/report'
 import type { ImportOptions } from '#lib/import/schema'
 import * as store from '#lib/import/store'
 import { type Progress, placeOf } from '#lib/import/view'
@@ -51,7 +51,7 @@ export async function importItems(
   plan: Plan,
   options: ImportOptions & { siteZone: string },
   onProgress: (progress: Progress) => void,
-): Promise<Result<Compared>> {
+): Promise<Result<Comparison>> {
   const { dryRun, eventId = null } = options
   // Work on a copy, since the transaction may be retried and needs the unchanged plan.
   const verdicts = plan.verdicts.map((verdict) => ({ ...verdict, item: { ...verdict.item } }))
