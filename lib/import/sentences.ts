@@ -10,7 +10,7 @@ function isClosed(text: string): boolean {
 /**
  * The whole sentences at the start of a text that fit in `most` characters. Empty if it doesn't begin with a sentence.
  */
-export function wholeSentences(text: string, most = 300): string {
+export function leadingSentences(text: string, most = 300): string {
   const words = text
     .slice(0, 10 * most)
     .replace(/\s+/g, ' ')

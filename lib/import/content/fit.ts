@@ -1,7 +1,7 @@
 import { dayOf, isDate } from '#lib/dates'
 import { timesOf } from '#lib/events/rules-row'
 import type { EventDetails, Item, PlannedEvent } from '#lib/import/model'
-import { wholeSentences } from '#lib/import/sentences'
+import { leadingSentences } from '#lib/import/sentences'
 import { limits } from '#lib/import/view'
 import { costsTooMuch } from '#lib/markdown/limits'
 import { clipped, hasVisibleText, prose, tagLimits, webAddress } from '#lib/text'
@@ -29,7 +29,7 @@ class Fitting {
   description(text: string): string {
     const whole = cleaned(text.slice(0, 3000)).replace(/\s+/g, ' ')
     if (whole.length <= 300) return whole
-    const start = wholeSentences(whole)
+    const start = leadingSentences(whole)
     this.changes.push(`A description has room for 300 characters, so we left out “${whole.slice(start.length).trim()}”`)
     return start
   }

@@ -6,7 +6,7 @@ import { type FrontMatter, takeFrontMatter, unusedFrontMatterList } from '#lib/i
 import { hasLink, linesIn, resourceIn, trimmedTextOf } from '#lib/import/markdown/links'
 import { toSiteMarkdown } from '#lib/import/markdown/tidy'
 import type { Item, PlannedEntry } from '#lib/import/model'
-import { wholeSentences } from '#lib/import/sentences'
+import { leadingSentences } from '#lib/import/sentences'
 import { clipped } from '#lib/text'
 
 /** Removes `lead` from the start of a text, since a page already shows its description above the text. */
@@ -63,7 +63,7 @@ function descriptionOf(blocks: readonly RootContent[]): string {
   const paragraphs = blocks.slice(0, 20).filter(({ type }) => type === 'paragraph')
   const leads = paragraphs
     .slice(0, 3)
-    .map((block) => wholeSentences(withoutWikiMarks(textOf(block)).split(afterFragment, 1)[0] ?? ''))
+    .map((block) => leadingSentences(withoutWikiMarks(textOf(block)).split(afterFragment, 1)[0] ?? ''))
     .filter((lead) => lead && !/https?:/.test(lead))
   return leads.find((lead) => lead.length >= 30) ?? leads[0] ?? ''
 }

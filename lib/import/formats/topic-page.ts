@@ -2,7 +2,7 @@ import { baseNameOf, type Document, lineOf, textOf } from '#lib/import/markdown/
 import { takeFrontMatter } from '#lib/import/markdown/front-matter'
 import { type Line, linesIn, resourceIn, trimmedTextOf } from '#lib/import/markdown/links'
 import type { Item, PlannedResource } from '#lib/import/model'
-import { wholeSentences } from '#lib/import/sentences'
+import { leadingSentences } from '#lib/import/sentences'
 import { escapeMarkdown } from '#lib/markdown/escape'
 import { type CurveStage, stageOrder } from '#lib/resources/tags/view'
 import type { ResourceKind } from '#lib/resources/view'
@@ -70,7 +70,7 @@ export function readTopicPage(document: Document): Item[] {
     ...text,
     ...(/[[\]|#]/.test(resource.title) ? [] : [`[[${resource.title}]]`]),
   ])
-  const lead = wholeSentences(definition[0] ?? '')
+  const lead = leadingSentences(definition[0] ?? '')
   const markdown = withoutLead([...definition.map(escapeMarkdown), ...quoted].join('\n\n'), lead)
   return [
     {

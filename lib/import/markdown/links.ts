@@ -1,7 +1,7 @@
 import type { Nodes, RootContent } from 'mdast'
 import { resourceOf } from '#lib/import/formats/resource'
 import type { PlannedResource } from '#lib/import/model'
-import { wholeSentences } from '#lib/import/sentences'
+import { leadingSentences } from '#lib/import/sentences'
 import type { ResourceKind } from '#lib/resources/view'
 import { type Document, lineOf, textOf } from './document.ts'
 import { externalUrlOf } from './tidy.ts'
@@ -88,7 +88,7 @@ export function resourceIn(line: Line, { reading }: Document, { tags, type, inTe
   const { title, description, url, isAround } = partsOf(line, type)
   const common = { file: reading.file, line: line.line, type, title, url, tags: [...tags, ...line.under] }
   if (inText) {
-    const sentences = wholeSentences(description)
+    const sentences = leadingSentences(description)
     const status = url && !type && /^\p{Ll}/u.test(title) ? 'suggested' : undefined
     return resourceOf({ ...common, status, description: isAround && !sentences.includes(title) ? '' : sentences })
   }

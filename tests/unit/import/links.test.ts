@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { wholeSentences } from '#lib/import/sentences'
+import { leadingSentences } from '#lib/import/sentences'
 import { readFiles } from '#tests/support/imports'
 
 const [a, b] = ['https://example.org/a', 'https://example.org/b']
@@ -117,7 +117,7 @@ describe('a description', () => {
     ['It works (Mostly. Not always) and so on and on and on.', ''],
     ['“Never. Ever,” she said, and went on for a long while.', ''],
     ['お茶です。そして', 'お茶です。'],
-  ])('takes from %j the whole sentences %j', (text, start) => expect(wholeSentences(text, 40)).toBe(start))
+  ])('takes from %j the whole sentences %j', (text, start) => expect(leadingSentences(text, 40)).toBe(start))
 
   it('is never cut within a sentence, and the rest is reported', async () => {
     const long = `It goes ${'on and '.repeat(50)}on.`
