@@ -1,11 +1,11 @@
 import { lazy, type ReactNode, Suspense, useState } from 'react'
 import { outcomes } from '#lib/import/model'
 import {
+  formatOrigin,
   itemCount,
   itemKinds,
   listedRows,
   outcomeLabels,
-  placeOf,
   type Report,
   type ReportItem,
 } from '#lib/import/view'
@@ -45,7 +45,7 @@ function About({ item }: { item: ReportItem }): ReactNode {
   return (
     <span className="block text-muted">
       {[item.detail, item.note].filter(Boolean).join(' · ')}
-      <span className="block">From {placeOf(item)}</span>
+      <span className="block">From {formatOrigin(item)}</span>
     </span>
   )
 }
@@ -181,7 +181,7 @@ export function Remarks({ report: { items, counts, problems } }: { report: Repor
           {remarks.map(({ problem, at }) => (
             <li key={at}>
               {problem.message}
-              <span className="block text-muted">{placeOf(problem)}</span>
+              <span className="block text-muted">{formatOrigin(problem)}</span>
             </li>
           ))}
         </FoldedList>

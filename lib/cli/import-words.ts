@@ -4,12 +4,12 @@ import {
   addedInWords,
   columnKinds,
   columnLabels,
+  formatOrigin,
   itemCount,
   itemKinds,
   listedRows,
   outcomeLabels,
   peopleCount,
-  placeOf,
   type Report,
 } from '#lib/import/view'
 
@@ -80,5 +80,5 @@ function itemLines(
   })
   const offers = dryRun && canReplaceLinks
   const offer = offers ? ['Add --replace-links to link to this site’s own pages instead.'] : []
-  return [...listed, '', ...problems.map((problem) => `${placeOf(problem)}: ${problem.message}`), ...offer]
+  return [...listed, '', ...problems.map((problem) => `${formatOrigin(problem)}: ${problem.message}`), ...offer]
 }

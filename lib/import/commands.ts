@@ -15,7 +15,7 @@ import { type Plan, readPlan } from './plan.ts'
 import { type Comparison, reportOf } from './report.ts'
 import type { ImportOptions } from './schema.ts'
 import { beginImport } from './store.ts'
-import { type Progress, placeOf, type Report } from './view.ts'
+import { formatOrigin, type Progress, type Report } from './view.ts'
 
 type OnProgress = (progress: Progress) => void
 
@@ -72,7 +72,7 @@ export async function importSource(
 function judgeAnswers({ questions }: Plan): Result<null> {
   if (questions.length === 0) return ok(null)
   const fields = Object.fromEntries(
-    questions.map((question) => [question.name, [`${placeOf(question)}: ${question.message}`]]),
+    questions.map((question) => [question.name, [`${formatOrigin(question)}: ${question.message}`]]),
   )
   return fail('invalid', 'answer-needed', Object.values(fields).flat().join(' '), { fields })
 }

@@ -122,7 +122,7 @@ export function addedInWords(added: Report['added']): string {
 }
 
 /** Formats a file and line like "notes.md, line 3". */
-export function placeOf({ file, line }: Origin): string {
+export function formatOrigin({ file, line }: Origin): string {
   return line === null ? file : file ? `${file}, line ${line}` : `Line ${line}`
 }
 

@@ -12,7 +12,7 @@ import type { Plan } from '#lib/import/plan'
 import type { Comparison } from '#lib/import/report'
 import type { ImportOptions } from '#lib/import/schema'
 import * as store from '#lib/import/store'
-import { type Progress, placeOf } from '#lib/import/view'
+import { formatOrigin, type Progress } from '#lib/import/view'
 import { renderArticle } from '#lib/markdown/article'
 import { putEntry } from '#lib/resources/commands-entries'
 import { findResources } from '#lib/resources/store-batch'
@@ -138,8 +138,8 @@ const noBoard = 'Topics need the board of an upcoming event. Create the event fi
 /** The plan's "only guests see the call" remarks that no longer apply, since only those events' notes are saved. */
 function remarksOnUnusedCalls({ verdicts, problems }: Plan, places: EventTargets): Set<Problem> {
   const keys = new Set([...places].flatMap(([{ key }, { exists: isThere }]) => (isThere ? key : [])))
-  const origins = new Set(verdicts.flatMap(({ item }) => (keys.has(item.key) ? placeOf(item) : [])))
-  return new Set(problems.filter((problem) => origins.has(placeOf(problem)) && problem.code === 'guests-only'))
+  const origins = new Set(verdicts.flatMap(({ item }) => (keys.has(item.key) ? formatOrigin(item) : [])))
+  return new Set(problems.filter((problem) => origins.has(formatOrigin(problem)) && problem.code === 'guests-only'))
 }
 
 /** Marks items as `known` if they were imported before or the site already has them, and matches events. */

@@ -2,7 +2,7 @@ import { extractCallDetails } from '#lib/import/calls/items'
 import type { ExportedItem, Item, Problem, Verdict } from '#lib/import/model'
 import { yieldIfBusy } from '#lib/import/pace'
 import type { ImportOptions } from '#lib/import/schema'
-import { kindNames, placeOf } from '#lib/import/view'
+import { formatOrigin, kindNames } from '#lib/import/view'
 import { unpublishPrivateItems } from './drafts.ts'
 import { fitToSiteLimits } from './fit.ts'
 import { findOldLinks } from './old-links.ts'
@@ -53,11 +53,11 @@ export async function decideOutcomes(
         return { item, outcome: 'excluded', note: 'It can’t be a draft, and its file isn’t for the public yet.' }
       const first = firsts.get(item.key)
       if (first?.kind === 'text' && item.kind === 'text' && first.text !== item.text)
-        return { item, outcome: 'excluded', note: `We took this text from ${placeOf(first)}.` }
+        return { item, outcome: 'excluded', note: `We took this text from ${formatOrigin(first)}.` }
       if (first) join(first, item)
       else firsts.set(item.key, item)
       return first
-        ? { item, outcome: 'repeated', note: `Same as ${placeOf(first)}` }
+        ? { item, outcome: 'repeated', note: `Same as ${formatOrigin(first)}` }
         : { item, outcome: 'new', note: '' }
     })
   for (const problem of findOldLinks([...firsts.values()], options.replaceLinks ?? false, now)) problems.push(problem)
