@@ -9,8 +9,8 @@ export const mostBytes = 20_000_000
 export const tooManyRows = 'This list has more than 50,000 rows. Split it, and import each part.'
 export const tooManyBytes =
   'This file is over 20 MB. Take out what you don’t need, or split it. Import a larger ZIP, such as an export, on the command line.'
-export const saveAs = 'Save a list of people or links as CSV in UTF-8, and a text as Markdown or plain text.'
-export const otherFormat = `We can’t read this kind of file. ${saveAs}`
+export const saveAsAdvice = 'Save a list of people or links as CSV in UTF-8, and a text as Markdown or plain text.'
+export const otherFormat = `We can’t read this kind of file. ${saveAsAdvice}`
 
 /** The limits of one import. */
 export const limits = {

@@ -1,6 +1,6 @@
 import { unzipSync } from 'fflate'
 import readExcelFile from 'read-excel-file/node'
-import { saveAs } from '#lib/import/view'
+import { saveAsAdvice } from '#lib/import/view'
 import { fail, ok, type Result } from '#lib/result'
 import { maxRowsRead, type Row, tooLong, unreadable } from './rules.ts'
 
@@ -17,7 +17,7 @@ export async function readExcel(bytes: Buffer): Promise<Result<Sheet[]>> {
     const sheets = await readExcelFile(bytes)
     return ok(sheets.map(({ sheet, data }) => ({ name: sheet, rows: data.flatMap(asRow) })))
   } catch {
-    return unreadable(`This file is damaged, or isn’t an Excel workbook. ${saveAs}`)
+    return unreadable(`This file is damaged, or isn’t an Excel workbook. ${saveAsAdvice}`)
   }
 }
 

@@ -2,7 +2,7 @@ import { readCsv } from '#lib/import/formats/csv'
 import { readExcel, type Sheet } from '#lib/import/formats/excel'
 import { looksLikeAddress, maxBy, unreadable } from '#lib/import/formats/rules'
 import { decodeText } from '#lib/import/formats/text'
-import { otherFormat, saveAs } from '#lib/import/view'
+import { otherFormat, saveAsAdvice } from '#lib/import/view'
 import { fail, ok, type Result } from '#lib/result'
 import { type ListOptions, listFromTable, listFromText, type PeopleList } from './list.ts'
 import { undecidedInWords } from './rules.ts'
@@ -46,9 +46,9 @@ const otherStart = /^(?:%PDF|\{|\[\s*[{"]|<(?:!doctype|\?xml|html[ >]|table[ >])
 
 async function fromText(bytes: Buffer, options: ListOptions): Promise<Result<Read>> {
   if (bytes.toString('hex', 0, 4) === 'd0cf11e0')
-    return unreadable(`This is an old Excel file or Word file, or it has a password. ${saveAs}`)
+    return unreadable(`This is an old Excel file or Word file, or it has a password. ${saveAsAdvice}`)
   const text = decodeText(bytes)
-  if (text === null) return unreadable(`This file has bytes that aren’t text. ${saveAs}`)
+  if (text === null) return unreadable(`This file has bytes that aren’t text. ${saveAsAdvice}`)
   if (otherStart.test(text.trimStart())) return unreadable(otherFormat)
   const rows = await readCsv(text)
   if (!rows.ok) return rows
