@@ -4,7 +4,7 @@ import {
   formatOrigin,
   itemCount,
   itemKinds,
-  listedRows,
+  maxListedRows,
   outcomeLabels,
   type Report,
   type ReportItem,
@@ -146,7 +146,7 @@ export function NewItems({
             item={item}
           />
         ))}
-        {all > listedRows ? <li className="text-muted">These are the first {listedRows}.</li> : null}
+        {all > maxListedRows ? <li className="text-muted">These are the first {maxListedRows}.</li> : null}
       </FoldedList>
     )
   })

@@ -2,7 +2,14 @@ import type { ReactNode } from 'react'
 import { Select } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { outcomes } from '#lib/import/model'
-import { type ColumnChoice, columnKinds, columnLabels, listedRows, outcomeLabels, type Report } from '#lib/import/view'
+import {
+  type ColumnChoice,
+  columnKinds,
+  columnLabels,
+  maxListedRows,
+  outcomeLabels,
+  type Report,
+} from '#lib/import/view'
 import { FoldedList } from './item-lists.tsx'
 
 /** Selects for the columns that hold the email address, name and status. Nothing for a list without columns. */
@@ -74,7 +81,9 @@ export function PeopleByOutcome({ report: { counts, rows, problems } }: { report
                   </span>
                 </li>
               ))}
-            {counts[outcome] > listedRows ? <li className="text-muted">These are the first {listedRows}.</li> : null}
+            {counts[outcome] > maxListedRows ? (
+              <li className="text-muted">These are the first {maxListedRows}.</li>
+            ) : null}
           </FoldedList>
         ))}
     </div>

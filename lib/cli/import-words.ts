@@ -7,7 +7,7 @@ import {
   formatOrigin,
   itemCount,
   itemKinds,
-  listedRows,
+  maxListedRows,
   outcomeLabels,
   peopleCount,
   type Report,
@@ -75,7 +75,7 @@ function itemLines(
         ({ title, detail, note, file, line }) =>
           `  ${[title, note || detail].filter(Boolean).join(' · ')} (${line === null ? file : `${file}:${line}`})`,
       ),
-      ...(dryRun && added[kind] > listedRows ? [`  These are the first ${listedRows}.`] : []),
+      ...(dryRun && added[kind] > maxListedRows ? [`  These are the first ${maxListedRows}.`] : []),
     ]
   })
   const offers = dryRun && canReplaceLinks

@@ -8,7 +8,7 @@ import type { Item, ItemKind, Problem, Verdict } from './model.ts'
 import { outcomes } from './model.ts'
 import type { Plan } from './plan.ts'
 import { textLister } from './report-texts.ts'
-import { itemKinds, listedRows, type Report, type ReportItem } from './view.ts'
+import { itemKinds, maxListedRows, type Report, type ReportItem } from './view.ts'
 
 const mostProblems = 1000
 
@@ -55,10 +55,10 @@ export function reportOf(plan: Plan, compared: Comparison = {}): Report {
     ],
     questions: plan.questions,
     items: itemKinds
-      .flatMap((kind) => outcomes.flatMap((outcome) => group(kind, outcome).slice(0, listedRows)))
+      .flatMap((kind) => outcomes.flatMap((outcome) => group(kind, outcome).slice(0, maxListedRows)))
       .map((verdict) => rowOf(verdict, textsOf)),
     added: Object.fromEntries(itemKinds.map((kind) => [kind, group(kind, 'new').length])) as Report['added'],
-    files: plan.files.slice(0, listedRows),
+    files: plan.files.slice(0, maxListedRows),
     boards,
     isExport: plan.exported !== undefined,
     canReplaceTexts: verdicts.some(({ siteHasOwn }) => siteHasOwn),
@@ -74,7 +74,7 @@ export function reportOf(plan: Plan, compared: Comparison = {}): Report {
       ]),
     ) as Report['counts'],
     rows: outcomes
-      .flatMap((outcome) => having(outcome).slice(0, listedRows))
+      .flatMap((outcome) => having(outcome).slice(0, maxListedRows))
       .map(({ line, email, name, outcome, note }) => ({ line, email, name, outcome, note })),
   }
 }

@@ -92,7 +92,7 @@ export const outcomeLabels: Record<Outcome, string> = {
 }
 
 /** The most entries that a report lists: rows per outcome, items per kind and outcome, and files. */
-export const listedRows = 500
+export const maxListedRows = 500
 
 /** What an import did, or would do. */
 export type Report = z.infer<typeof importReport>
