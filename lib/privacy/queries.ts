@@ -108,7 +108,7 @@ export async function getOwnData(actor: Actor): Promise<Result<OwnData>> {
  * What the page for deleting one's account needs: whether the sign-in is recent, and whether the actor is the last
  * organizer or the contact. The command checks again.
  */
-export async function getForgetting(
+export async function getDeletionStatus(
   actor: Actor,
 ): Promise<{ recent: boolean; lastOrganizer: boolean; isContact: boolean }> {
   if (actor.kind !== 'member') return { recent: false, lastOrganizer: false, isContact: false }
