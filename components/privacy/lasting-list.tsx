@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
-import type { Lasting } from '#lib/privacy/rules-after-deletion'
+import type { StoredData } from '#lib/privacy/rules-after-deletion'
 
 /** Lists the data that is not deleted automatically. */
-export function RetainedDataList({ lasting }: { lasting: readonly Pick<Lasting, 'what'>[] }): ReactNode {
+export function RetainedDataList({ lasting }: { lasting: readonly Pick<StoredData, 'what'>[] }): ReactNode {
   return (
     <ul>
       {lasting.map(({ what }) => (
