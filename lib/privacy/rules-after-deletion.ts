@@ -8,7 +8,7 @@ export type StoredData = { what: string; columns: readonly string[] }
  * The data stored until deletion, in the privacy page's order. A column is `Table.column`, or `Table.*` for a whole SQL
  * table.
  */
-export const lasting: readonly StoredData[] = [
+export const storedUntilDeletion: readonly StoredData[] = [
   {
     what: 'Your email address, your name, and your time zone if you chose one.',
     columns: ['Person.email', 'Person.name', 'Person.timeZone'],

@@ -13,7 +13,7 @@ import { currentActor } from '#lib/auth/current'
 import { env } from '#lib/env'
 import { getBackupStatus } from '#lib/health/queries'
 import { paths } from '#lib/paths'
-import { afterDeletion, lasting } from '#lib/privacy/rules-after-deletion'
+import { afterDeletion, storedUntilDeletion } from '#lib/privacy/rules-after-deletion'
 import { retention } from '#lib/privacy/rules-retention'
 import { cookies } from '#lib/privacy/view'
 import { getLinkedSiteTexts } from '#lib/resources/mentions/queries'
@@ -67,7 +67,7 @@ export default async function PrivacyPage(): Promise<ReactNode> {
       </Section>
       <Section title="What stays until you delete it">
         <Prose>
-          <RetainedDataList lasting={lasting} />
+          <RetainedDataList lasting={storedUntilDeletion} />
           <p>
             If you joined a board as a guest, your name stays there until an organizer removes it. To ask for that,{' '}
             <Write contact={site.contactEmail} />.

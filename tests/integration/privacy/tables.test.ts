@@ -6,7 +6,7 @@ import { newId } from '#lib/ids'
 import { requestSubscription, switchSubscription } from '#lib/people/subscriptions/commands'
 import { forgetMe } from '#lib/privacy/commands'
 import { getOwnData } from '#lib/privacy/queries'
-import { afterDeletion, lasting } from '#lib/privacy/rules-after-deletion'
+import { afterDeletion, storedUntilDeletion } from '#lib/privacy/rules-after-deletion'
 import { retention } from '#lib/privacy/rules-retention'
 import { changeAddress } from '#tests/support/change-address'
 import { databaseUrl } from '#tests/support/database'
@@ -102,7 +102,11 @@ it('counts every table that refers to a person as personal', async () => {
 
 it('describes every stored column about a person on the privacy page', async () => {
   const tables = [...retention.flatMap(({ table, dependents = [] }) => [table, ...dependents]), ...staying]
-  const said = new Set([...lasting.flatMap((each) => each.columns), ...tables.map((table) => `${table}.*`), ...ties])
+  const said = new Set([
+    ...storedUntilDeletion.flatMap((each) => each.columns),
+    ...tables.map((table) => `${table}.*`),
+    ...ties,
+  ])
   expect((await personalColumns()).filter((column) => !said.has(column) && !said.has(`${tableOf(column)}.*`))).toEqual(
     [],
   )
@@ -111,7 +115,7 @@ it('describes every stored column about a person on the privacy page', async () 
 it('lists only columns that exist', async () => {
   const all = await columns()
   const known = new Set([...all, ...all.map((column) => `${tableOf(column)}.*`)])
-  expect(lasting.flatMap((each) => each.columns).filter((column) => !known.has(column))).toEqual([])
+  expect(storedUntilDeletion.flatMap((each) => each.columns).filter((column) => !known.has(column))).toEqual([])
 })
 
 it('has every personal table in the download', async () => {
