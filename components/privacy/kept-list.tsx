@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react'
 import { Table } from '#components/ui/table.tsx'
-import { inWords, type Kept } from '#lib/privacy/rules-retention'
+import { inWords, type RetentionRule } from '#lib/privacy/rules-retention'
 import type { KnownCookie } from '#lib/privacy/view'
 
 /** The table of what is deleted automatically, and when. Its rows are the same rules that the deletion uses. */
-export function RetentionTable({ kept }: { kept: readonly Kept[] }): ReactNode {
+export function RetentionTable({ kept }: { kept: readonly RetentionRule[] }): ReactNode {
   return (
     <Table
       caption="What we delete automatically, and when"

@@ -2,7 +2,7 @@ import type { Tx } from '#lib/db/client'
 import { transaction } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { deleteUnusedPictures } from '#lib/site/pictures/store'
-import type { Kept } from './rules-retention.ts'
+import type { RetentionRule } from './rules-retention.ts'
 import { retention } from './rules-retention.ts'
 
 /** Rows deleted per transaction, to keep each transaction short even after a long time without cleanup. */
@@ -20,12 +20,12 @@ export async function cleanUp(): Promise<void> {
   if (errors.length > 0) throw errors[0]
 }
 
-async function sweep(kept: Kept): Promise<void> {
+async function sweep(kept: RetentionRule): Promise<void> {
   for (let gone = atOnce; gone === atOnce; ) gone = await transaction((tx) => deleteExpired(tx, kept, atOnce))
 }
 
 /** Deletes up to `most` expired rows. Returns how many. */
-export async function deleteExpired(tx: Tx, kept: Kept, most: number): Promise<number> {
+export async function deleteExpired(tx: Tx, kept: RetentionRule, most: number): Promise<number> {
   const { table, since, only = 'true', seconds } = kept
   return tx.$executeRaw`
     DELETE FROM ${Prisma.raw(`"${table}"`)} WHERE ctid IN (

@@ -4,7 +4,7 @@ import { askedDays } from '#lib/people/subscriptions/rules'
 /**
  * Data that expires. The privacy page shows these entries and the hourly cleanup applies them, so that both always agree.
  */
-export type Kept = {
+export type RetentionRule = {
   what: string
   why: string
   /** Retention in seconds, starting at `since`. */
@@ -23,7 +23,7 @@ const day = 86_400
 const year = 365 * day
 
 /** All retention periods, the shortest first. */
-export const retention: readonly Kept[] = [
+export const retention: readonly RetentionRule[] = [
   {
     what: 'What you typed into a form that we couldn’t accept',
     why: 'so you don’t have to type it again. Only your own browser gets it back. If your browser blocks cookies, the page it’s sent to does.',
