@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { Table } from '#components/ui/table.tsx'
-import { inWords, type RetentionRule } from '#lib/privacy/rules-retention'
+import { formatRetention, type RetentionRule } from '#lib/privacy/rules-retention'
 import type { KnownCookie } from '#lib/privacy/view'
 
 /** The table of what is deleted automatically, and when. Its rows are the same rules that the deletion uses. */
@@ -14,7 +14,7 @@ export function RetentionTable({ kept }: { kept: readonly RetentionRule[] }): Re
         cells: [
           <span key="what">{what}</span>,
           <strong key="long" className="font-semibold sm:whitespace-nowrap">
-            {inWords(seconds)}
+            {formatRetention(seconds)}
           </strong>,
           <span key="why" className="text-muted">
             {why}

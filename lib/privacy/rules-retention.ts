@@ -213,7 +213,7 @@ const units: readonly [number, string][] = [
 ]
 
 /** A duration as the privacy page shows it: "10 minutes", "24 hours", "2 years". */
-export function inWords(seconds: number): string {
+export function formatRetention(seconds: number): string {
   if (seconds === day) return '24 hours'
   const [unit, name] = units.find(([size]) => seconds >= size && seconds % size === 0) ?? [1, 'second']
   const count = seconds / unit

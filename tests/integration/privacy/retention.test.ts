@@ -7,7 +7,7 @@ import { newId } from '#lib/ids'
 import { requestSignIn } from '#lib/people/commands'
 import { createSession } from '#lib/people/store'
 import { cleanUp } from '#lib/privacy/clean-up'
-import { inWords, keptBackups, retention } from '#lib/privacy/rules-retention'
+import { formatRetention, keptBackups, retention } from '#lib/privacy/rules-retention'
 import { anEvent, aPerson, fromNow } from '#tests/support/factories'
 
 afterAll(stopLimits)
@@ -197,7 +197,7 @@ describe('the table matches the code', () => {
 })
 
 it('formats durations', () => {
-  expect([600, 86_400, 7 * 86_400, 365 * 86_400, 730 * 86_400].map(inWords)).toEqual([
+  expect([600, 86_400, 7 * 86_400, 365 * 86_400, 730 * 86_400].map(formatRetention)).toEqual([
     '10 minutes',
     '24 hours',
     '7 days',
