@@ -158,7 +158,7 @@ export async function readMeetings(tx: Tx, ids: readonly string[]) {
 }
 
 /** The audit entries of a person's own actions as an organizer. */
-export async function readActs(tx: Tx, personId: string) {
+export async function readAuditEntriesBy(tx: Tx, personId: string) {
   return tx.auditEntry.findMany({
     where: { actorId: personId },
     select: { at: true, act: true, subject: true, subjectId: true, detail: true },
