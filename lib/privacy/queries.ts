@@ -99,7 +99,7 @@ export async function getOwnData(actor: Actor): Promise<Result<OwnData>> {
       whatYouWroteAboutOffers: offerMessages,
       reportsUnderYourAddress: reports,
       whatYouDidAtTheDesk: await store.readAuditEntriesBy(tx, actor.id),
-      whatWasDoneAboutYouAtTheDesk: await store.readActsAbout(tx, actor.id),
+      whatWasDoneAboutYouAtTheDesk: await store.readAuditEntriesAbout(tx, actor.id),
     })
   })
 }

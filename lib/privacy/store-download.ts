@@ -167,7 +167,7 @@ export async function readAuditEntriesBy(tx: Tx, personId: string) {
 }
 
 /** The audit entries that concern a person, without the names of the organizers who acted. */
-export async function readActsAbout(tx: Tx, personId: string) {
+export async function readAuditEntriesAbout(tx: Tx, personId: string) {
   return tx.auditEntry.findMany({
     where: {
       OR: [{ subject: 'person', subjectId: personId }, { detail: { path: ['personId'], equals: personId } }],
