@@ -53,7 +53,7 @@ export async function getOwnData(actor: Actor): Promise<Result<OwnData>> {
       undeliverable,
     } = byAddress
     const boards = await store.readBoards(tx, actor.id)
-    const records = await store.readRecords(tx, actor.id)
+    const records = await store.readBoardRecords(tx, actor.id)
     const titleOf = titleFor(actor.id)
     const carried = boards.flatMap(({ topics }) => topics.flatMap(({ carriedBoardId }) => carriedBoardId ?? []))
     const meetings = await store.readMeetings(tx, carried)

@@ -205,7 +205,7 @@ const readableBy = (personId: string) => ({
 })
 
 /** A person's records by board, without hidden and removed notes. */
-export async function readRecords(tx: Tx, personId: string): Promise<ReadonlyMap<string, BoardRecord>> {
+export async function readBoardRecords(tx: Tx, personId: string): Promise<ReadonlyMap<string, BoardRecord>> {
   const mine = await tx.participant.findMany({ where: { personId }, select: { boardId: true, id: true } })
   const commands = await tx.boardCommand.findMany({
     where: { OR: mine.map(({ boardId, id }) => ({ boardId, participantId: id })) },
