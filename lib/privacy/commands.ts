@@ -33,7 +33,7 @@ export async function forgetMe(actor: Actor, wish: { email: string; words: boole
   const mayGo = async (tx: Tx): Promise<Result<Person>> => {
     const organizers = await lockOrganizers(tx)
     const person = await store.lockForDeletion(tx, actor.id)
-    const began = await store.sessionBegan(tx, actor.sessionId)
+    const began = await store.readSessionStart(tx, actor.sessionId)
     if (!person || !began) return signInFirst()
     if (!isRecent(began, await clockTimestamp(tx))) return signInAgain()
     if (person.email !== wish.email) return otherAddress('That’s not your email address. Type the one shown above.')

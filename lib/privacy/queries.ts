@@ -7,7 +7,7 @@ import { ok, type Result, signInFirst } from '#lib/result'
 import { getSite } from '#lib/site/queries'
 import { isRecent, titleFor } from './rules.ts'
 import * as store from './store-download.ts'
-import { addressesOf, countOrganizers, sessionBegan } from './store-forget.ts'
+import { addressesOf, countOrganizers, readSessionStart } from './store-forget.ts'
 
 /** All stored data about a person, with readable names; dates in ISO 8601. */
 export type OwnData = Record<string, unknown> & { about: string; profile: object }
@@ -112,7 +112,7 @@ export async function getDeletionStatus(
   actor: Actor,
 ): Promise<{ recent: boolean; lastOrganizer: boolean; isContact: boolean }> {
   if (actor.kind !== 'member') return { recent: false, lastOrganizer: false, isContact: false }
-  const began = await sessionBegan(db(), actor.sessionId)
+  const began = await readSessionStart(db(), actor.sessionId)
   const last = actor.role === 'organizer' && (await countOrganizers(db())) === 1
   const isContact = (await getSite(actor)).contactEmail === actor.email
   return { recent: began !== null && isRecent(began, new Date()), lastOrganizer: last, isContact }

@@ -11,7 +11,7 @@ export async function lockForDeletion(tx: Tx, personId: string): Promise<Person 
 }
 
 /** When this session began; null if it has ended. */
-export async function sessionBegan(tx: Tx, sessionId: string): Promise<Date | null> {
+export async function readSessionStart(tx: Tx, sessionId: string): Promise<Date | null> {
   const session = await tx.session.findUnique({ where: { id: sessionId }, select: { createdAt: true } })
   return session?.createdAt ?? null
 }
