@@ -129,7 +129,7 @@ async function leaveBoard(tx: Tx, boardId: string, personId: string, words: bool
 /** Cancels RSVPs to future events. Returns the invitations to cancel in the person's calendar. */
 async function leaveEvents(tx: Tx, personId: string): Promise<{ eventId: string; sequence: number }[]> {
   const invited: { eventId: string; sequence: number }[] = []
-  for (const eventId of await store.eventsAhead(tx, personId, await clockTimestamp(tx))) {
+  for (const eventId of await store.listUpcomingRsvpEvents(tx, personId, await clockTimestamp(tx))) {
     const seats = await lockSeats(tx, eventId)
     const rsvp = seats && (await findRsvp(tx, eventId, personId))
     if (!rsvp) continue

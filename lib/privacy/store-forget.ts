@@ -17,7 +17,7 @@ export async function readSessionStart(tx: Tx, sessionId: string): Promise<Date 
 }
 
 /** The future events to which a person has an RSVP, in id order, which is the lock order. */
-export async function eventsAhead(tx: Tx, personId: string, now: Date): Promise<string[]> {
+export async function listUpcomingRsvpEvents(tx: Tx, personId: string, now: Date): Promise<string[]> {
   const rows = await tx.rsvp.findMany({
     where: { personId, status: { not: 'cancelled' }, event: { overAt: { gt: now } } },
     select: { eventId: true },
