@@ -110,7 +110,7 @@ async function forget(
     await releaseRoles(tx, person, { notOverAt: await clockTimestamp(tx) })
     // Also leave the boards that the person joined in the meantime.
     for (const boardId of await boardsOfPerson(tx, personId)) await leaveBoard(tx, boardId, personId, words)
-    await store.deleteEverywhere(tx, person)
+    await store.deletePersonRows(tx, person)
     await notify(tx, 'quorum_person', personId)
     for (const payload of seats) await enqueueMail(tx, { kind: 'seat-returned', to: person.email, payload })
     await enqueueMail(tx, { kind: 'farewell', to: person.email, payload: {} })

@@ -35,7 +35,7 @@ export async function deleteRsvp(tx: Tx, id: string): Promise<void> {
  * Deletes the person's row, with sessions, RSVPs, roles and address changes, and all other rows with one of their addresses.
  * `afterDeletion` (rules-after-deletion.ts) lists what stays.
  */
-export async function deleteEverywhere(tx: Tx, { id, email }: Person): Promise<void> {
+export async function deletePersonRows(tx: Tx, { id, email }: Person): Promise<void> {
   const addresses = await addressesOf(tx, id, email)
   await tx.localMail.deleteMany({ where: { recipient: { in: addresses } } })
   await tx.$executeRaw`
