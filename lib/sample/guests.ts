@@ -33,7 +33,7 @@ export function guestsOf(all: readonly Member[], nth: number): Member[] {
 }
 
 /** An RSVP with a seat. Two of three guests show their name. */
-export function seatOf(eventId: string, { id: personId }: Member, at: number, savedAt: Date) {
+export function rsvpRowOf(eventId: string, { id: personId }: Member, at: number, savedAt: Date) {
   const createdAt = new Date(savedAt.getTime() + at)
   return { id: newId(), eventId, personId, status: 'going' as const, named: at % 3 < 2, createdAt, queuedAt: createdAt }
 }
@@ -49,7 +49,7 @@ export function attendanceOf(
   const invited = guestsOf(all, nth)
   const weekBefore = new Date(event.startsAt.getTime() - 7 * 86_400_000)
   return [...invited, ...members].map((person, at) => {
-    const seat = seatOf(event.id, person, at, weekBefore)
+    const seat = rsvpRowOf(event.id, person, at, weekBefore)
     if (at < invited.length && (at + nth) % 5 === 4) return seat
     return {
       ...seat,

@@ -12,7 +12,7 @@ import { readSite } from '#lib/site/store'
 import { meetings } from '#prisma/seed/meetings'
 import { cafe, madeUp } from '#prisma/seed/site'
 import { topics } from '#prisma/seed/topics'
-import { ensureGuests, guestsOf, seatOf } from './guests.ts'
+import { ensureGuests, guestsOf, rsvpRowOf } from './guests.ts'
 import { type Member, runAs } from './played-board.ts'
 import * as store from './store.ts'
 
@@ -68,7 +68,7 @@ async function addGuests(tx: Tx, event: Event, guests: readonly Member[]): Promi
   })
   const free = (event.capacity ?? Infinity) - _count - (_sum.plusOnes ?? 0)
   const now = await clockTimestamp(tx)
-  const data = guests.slice(0, Math.max(0, free)).map((guest, at) => seatOf(event.id, guest, at, now))
+  const data = guests.slice(0, Math.max(0, free)).map((guest, at) => rsvpRowOf(event.id, guest, at, now))
   await tx.rsvp.createMany({ data, skipDuplicates: true })
 }
 
