@@ -12,7 +12,7 @@ import { cafe, madeUp } from '#prisma/seed/site'
 import type { SeedDiscussion, SeedMeeting } from '#prisma/seed/types'
 import { attendanceOf, ensureGuests } from './guests.ts'
 import { loadEvents, loadNotes } from './past-event.ts'
-import { type Member, PlayedBoard } from './played-board.ts'
+import { type Member, SimulatedBoard } from './played-board.ts'
 import * as store from './store.ts'
 
 const timeZone = 'America/Los_Angeles'
@@ -46,7 +46,7 @@ export async function loadPastMeetings(tx: Tx, now: Date): Promise<void> {
   for (const [at, event] of events.entries()) {
     const { meeting, nth } = event
     const carried: TopicRef | null = events[at - 1]?.nth === nth - 1 ? left : null
-    const board = await PlayedBoard.open(tx, event.id, event.startsAt)
+    const board = await SimulatedBoard.open(tx, event.id, event.startsAt)
     board.learn(await lockSources(tx, event.id, carried ? [carried] : []))
     const notReached = (dated[(nth + 1) % dated.length] ?? meeting).topics[2]
     left = { boardId: event.id, topicId: play(board, members, meeting, carried, notReached) }
@@ -80,7 +80,7 @@ function eventOf({ month, theme, about, date }: SeedMeeting & { date: string }) 
 
 /** Simulates the meeting from proposing to closing. Returns the id of the topic that was not discussed. */
 function play(
-  board: PlayedBoard,
+  board: SimulatedBoard,
   members: readonly [Member, ...Member[]],
   { month, topics, closing = [] }: SeedMeeting,
   carried: TopicRef | null,

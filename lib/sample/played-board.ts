@@ -24,7 +24,7 @@ export function runAs(
 }
 
 /** A new board with a simulated clock, so that a past meeting can be run in memory and saved in one step. */
-export class PlayedBoard {
+export class SimulatedBoard {
   readonly #id: string
   readonly #before: Board
   readonly #entries: CommandLogEntry[] = []
@@ -33,11 +33,11 @@ export class PlayedBoard {
   #sources: Sources = new Map()
 
   /** Creates the board of an event that other transactions can't see yet. */
-  static async open(tx: Tx, eventId: string, at: Date): Promise<PlayedBoard> {
+  static async open(tx: Tx, eventId: string, at: Date): Promise<SimulatedBoard> {
     await ensureBoard(tx, eventId, true)
     const found = await readBoard(tx, eventId)
     if (!found) throw new Error('A sample event got no board.')
-    return new PlayedBoard(eventId, found.board, at.getTime())
+    return new SimulatedBoard(eventId, found.board, at.getTime())
   }
 
   private constructor(id: string, board: Board, now: number) {
