@@ -47,7 +47,7 @@ export async function loadPastMeetings(tx: Tx, now: Date): Promise<void> {
     const { meeting, nth } = event
     const carried: TopicRef | null = events[at - 1]?.nth === nth - 1 ? left : null
     const board = await SimulatedBoard.open(tx, event.id, event.startsAt)
-    board.learn(await lockSources(tx, event.id, carried ? [carried] : []))
+    board.setCarrySources(await lockSources(tx, event.id, carried ? [carried] : []))
     const notReached = (dated[(nth + 1) % dated.length] ?? meeting).topics[2]
     left = { boardId: event.id, topicId: play(board, members, meeting, carried, notReached) }
     await board.save(tx)

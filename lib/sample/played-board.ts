@@ -50,7 +50,7 @@ export class SimulatedBoard {
   }
 
   /** Sets the topics of earlier boards that can be carried over. */
-  learn(sources: Sources): void {
+  setCarrySources(sources: Sources): void {
     this.#sources = sources
   }
 
