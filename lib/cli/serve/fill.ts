@@ -16,7 +16,7 @@ export async function ensureInitialData(env: Env): Promise<void> {
     setBackups({ folder, save: (before) => saveBackup(folder, env.directUrl, before) })
     // Imported here, because on a fresh clone the Prisma client was generated only a moment ago.
     const { ensureNextMeeting } = await import('#lib/sample/next-meeting')
-    const { isEmpty } = await import('#lib/sample/queries')
+    const { hasNoCommunity: isEmpty } = await import('#lib/sample/queries')
     if (await isEmpty()) {
       // Loaded lazily, because it imports all languages of the code highlighter.
       const { seedSample } = await import('#lib/sample/seed')

@@ -14,7 +14,7 @@ import { signInLocally } from '#lib/people/commands'
 import { listEntries } from '#lib/resources/queries'
 import { getResources } from '#lib/resources/queries-library'
 import { ensureNextMeeting } from '#lib/sample/next-meeting'
-import { isEmpty } from '#lib/sample/queries'
+import { hasNoCommunity } from '#lib/sample/queries'
 import { seedEmpty, seedSample } from '#lib/sample/seed'
 import { findEverywhere } from '#lib/search/queries'
 import { getSite, getSiteTexts } from '#lib/site/queries'
@@ -53,9 +53,9 @@ async function expectReplay(boardId: string, board: Board): Promise<void> {
 }
 
 it('loads the community with its events, notes, people and library', async () => {
-  expect(await isEmpty()).toBe(true)
+  expect(await hasNoCommunity()).toBe(true)
   await seedSample()
-  expect(await isEmpty()).toBe(false)
+  expect(await hasNoCommunity()).toBe(false)
   expect((await getSite(visitor)).name).toBe('Distributed Systems Coffee Chat')
   expect((await getSiteTexts(visitor)).format.tree.children.length).toBeGreaterThan(2)
   expect((await getResources(visitor, { limit: 1 })).total).toBe(resources.length)
