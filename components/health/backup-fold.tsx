@@ -5,7 +5,7 @@ import { formatTimestamp } from '#lib/date-format'
 import type { BackupStatus } from '#lib/health/queries'
 
 /** The collapsible settings section that shows when the last successful backup was made. */
-export function BackupFold({ daily, madeAt, zone }: BackupStatus & { zone: string }): ReactNode {
+export function BackupSection({ daily, madeAt, zone }: BackupStatus & { zone: string }): ReactNode {
   return (
     <CollapsibleFields
       title="Backups"

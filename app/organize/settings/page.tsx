@@ -4,7 +4,7 @@ import { forbiddenPage, requireMember } from '#app/guard'
 import { EmbedFold } from '#components/events/embed-fold.tsx'
 import { ReminderSwitches } from '#components/events/messages/reminder-switches.tsx'
 import { ExportFold } from '#components/export/export-fold.tsx'
-import { BackupFold } from '#components/health/backup-fold.tsx'
+import { BackupSection } from '#components/health/backup-fold.tsx'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { LogoForm } from '#components/site/logo-form.tsx'
@@ -62,7 +62,7 @@ export default async function SiteSettingsPage({ searchParams }: PageProps<'/org
           <ReminderSwitches reminders={(await getReminders(actor, null)).reminders} action={remind} />
         </CollapsibleFields>
         <EmbedFold name={site.name} siteUrl={env().siteUrl} />
-        <BackupFold {...backups} zone={site.timeZone} />
+        <BackupSection {...backups} zone={site.timeZone} />
         <ExportFold />
       </div>
     </Page>
