@@ -11,7 +11,7 @@ const most = 60
  * Refreshes the page while an email is being delivered. Its link is for browsers without JavaScript, and for after
  * polling stops.
  */
-export function FollowMail({ href }: { href: string }): ReactNode {
+export function DeliveryStatusPoller({ href }: { href: string }): ReactNode {
   const router = useRouter()
   useEffect(() => {
     let looks = 0

@@ -4,7 +4,7 @@ import { refusedPage, requireMember } from '#app/guard'
 import { mailKindLabel } from '#components/desk/mail-kinds.ts'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
-import { FollowMail } from '#components/mail/follow-mail.tsx'
+import { DeliveryStatusPoller } from '#components/mail/follow-mail.tsx'
 import { MailFateNotice } from '#components/mail/mail-fate.tsx'
 import { SenderRecords } from '#components/mail/sender-records.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -34,7 +34,7 @@ export default async function MailFatePage({ params }: PageProps<'/organize/mail
         }
       />
       <MailFateNotice mail={mail.value} mailbox={env().mode === 'local' ? paths.localMail() : null} />
-      {open ? <FollowMail href={paths.organizeMailFate(id)} /> : null}
+      {open ? <DeliveryStatusPoller href={paths.organizeMailFate(id)} /> : null}
       {kind === 'test' ? (
         <Section title="If it didn’t arrive">
           <SenderRecords {...sender.value} />
