@@ -9,7 +9,7 @@ import { counted } from '#lib/wording'
  * A warning that says why emails are waiting for a retry, with a button to retry now. Renders nothing if none are
  * waiting.
  */
-export function HeldMails({
+export function RetryingMailsNotice({
   held,
   tryNow,
 }: {

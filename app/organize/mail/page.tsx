@@ -7,7 +7,7 @@ import { Pager } from '#components/desk/pager.tsx'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { FailedMails, ResendAll } from '#components/mail/failed-mails.tsx'
-import { HeldMails } from '#components/mail/held-mails.tsx'
+import { RetryingMailsNotice } from '#components/mail/held-mails.tsx'
 import { InboundStatus } from '#components/mail/inbound-status.tsx'
 import { MailCounts } from '#components/mail/mail-counts.tsx'
 import { SuppressedList } from '#components/mail/suppressed-list.tsx'
@@ -39,7 +39,7 @@ export default async function MailPage({ searchParams }: PageProps<'/organize/ma
       <DeskNav active="mail" />
       <PageHeader title="Email" lead={mails.value.mails.length > 0 ? stopped : null} />
       <DoneNotice done={query.done} />
-      <HeldMails held={held.ok ? held.value : []} tryNow={tryNow} />
+      <RetryingMailsNotice held={held.ok ? held.value : []} tryNow={tryNow} />
       <ResendAll count={mails.value.resendable} action={allAgain} />
       <FailedMails mails={mails.value.mails} zone={zone} again={again} />
       <Pager page={mails.value.page} pages={mails.value.pages} href={(page) => paths.organizeMail({ page })} />
