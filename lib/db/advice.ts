@@ -51,7 +51,7 @@ export type Rights = {
 }
 
 /** What an administrator must grant before our tables can be created or changed; null if nothing is missing. */
-export function adviseOnRights(rights: Rights): string | null {
+export function missingPrivilegesAdvice(rights: Rights): string | null {
   const [role, database] = [quoteName(rights.role), quoteName(rights.database)]
   if (rights.trgm === 'missing')
     return `The server of ${database} has no pg_trgm, which finds similar topics. Install PostgreSQL's own extensions there (on Debian: apt-get install postgresql-contrib).`

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import type { Client } from 'pg'
-import { adviseOnRights, explainFailure, type Rights } from '#lib/db/advice'
+import { explainFailure, missingPrivilegesAdvice, type Rights } from '#lib/db/advice'
 import { newClient } from '#lib/db/connection'
 import { DatabaseError } from '#lib/db/errors'
 import { log } from '#lib/log'
@@ -105,7 +105,7 @@ export async function insistOnRights(client: Client): Promise<void> {
                  WHEN EXISTS (SELECT 1 FROM pg_available_extensions WHERE name = 'pg_trgm') THEN 'available'
                  ELSE 'missing' END AS trgm`,
   )
-  const advice = rows[0] && adviseOnRights(rows[0])
+  const advice = rows[0] && missingPrivilegesAdvice(rows[0])
   if (advice) throw new DatabaseError(advice)
   await insistOnTrigrams(client)
 }

@@ -1,6 +1,6 @@
 import dns from 'node:dns'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { adviseOnRights } from '#lib/db/advice'
+import { missingPrivilegesAdvice } from '#lib/db/advice'
 import { newClient } from '#lib/db/connection'
 import { checkMigratable, migrate } from '#lib/db/migrate/migrate'
 import { insistOnDatabase, refuseOldVersion } from '#lib/db/migrate/preconditions'
@@ -112,8 +112,8 @@ it('gives advice for an old server, and for one without pg_trgm', () => {
   )
   for (const version of ['13.1', '18.4', '19beta1']) refuseOldVersion(version, 'It')
   const rights = { role: 'a', database: 'Club', database_create: true, schema_create: true, owner: null, queue: false }
-  expect(adviseOnRights({ ...rights, trgm: 'missing' })).toMatch(
+  expect(missingPrivilegesAdvice({ ...rights, trgm: 'missing' })).toMatch(
     /^The server of "Club" has no pg_trgm.*postgresql-contrib/,
   )
-  expect(adviseOnRights({ ...rights, trgm: 'available' })).toBeNull()
+  expect(missingPrivilegesAdvice({ ...rights, trgm: 'available' })).toBeNull()
 })
