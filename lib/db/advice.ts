@@ -3,7 +3,7 @@ type Failure = { message?: string; code?: string; hostname?: string }
 const certificates = /CERT|ISSUER|SIGNATURE|ALTNAME|certificate/i
 
 /** Explains in one line why a connection failed, and what to do. Never includes the password. */
-export function explainFailure(error: unknown, url: string): string {
+export function explainConnectionFailure(error: unknown, url: string): string {
   const { message = '', code = '' } = error as Failure
   // The AggregateError of a refused `localhost` has no message of its own.
   const reason = (message || code || 'no answer').split('\n')[0]

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import type { Client } from 'pg'
-import { explainFailure, missingPrivilegesAdvice, type Rights } from '#lib/db/advice'
+import { explainConnectionFailure, missingPrivilegesAdvice, type Rights } from '#lib/db/advice'
 import { newClient } from '#lib/db/connection'
 import { DatabaseError } from '#lib/db/errors'
 import { log } from '#lib/log'
@@ -30,7 +30,7 @@ export async function insistOnDatabase(url: string, variable: string): Promise<v
     await insistOnUtc(client, where)
   } catch (error) {
     if (error instanceof DatabaseError) throw error
-    throw new DatabaseError(`${where} cannot be reached: ${explainFailure(error, url)}`)
+    throw new DatabaseError(`${where} cannot be reached: ${explainConnectionFailure(error, url)}`)
   } finally {
     await client?.end().catch(() => undefined)
   }
