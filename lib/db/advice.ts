@@ -36,7 +36,7 @@ function adviceOn({ message = '', code = '', hostname }: Failure, url: URL): str
 }
 
 /** The privileges that decide whether a database role can create and change our tables. */
-export type Rights = {
+export type RolePrivileges = {
   role: string
   database: string
   /** May create schemas and extensions. */
@@ -51,7 +51,7 @@ export type Rights = {
 }
 
 /** What an administrator must grant before our tables can be created or changed; null if nothing is missing. */
-export function missingPrivilegesAdvice(rights: Rights): string | null {
+export function missingPrivilegesAdvice(rights: RolePrivileges): string | null {
   const [role, database] = [quoteName(rights.role), quoteName(rights.database)]
   if (rights.trgm === 'missing')
     return `The server of ${database} has no pg_trgm, which finds similar topics. Install PostgreSQL's own extensions there (on Debian: apt-get install postgresql-contrib).`

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import type { Client } from 'pg'
-import { explainConnectionFailure, missingPrivilegesAdvice, type Rights } from '#lib/db/advice'
+import { explainConnectionFailure, missingPrivilegesAdvice, type RolePrivileges } from '#lib/db/advice'
 import { newClient } from '#lib/db/connection'
 import { DatabaseError } from '#lib/db/errors'
 import { log } from '#lib/log'
@@ -92,7 +92,7 @@ export async function insistOnOwnSession(client: Client, url: string): Promise<v
 
 /** @throws DatabaseError with the SQL to run, if the role may not create or change our tables */
 export async function insistOnRights(client: Client): Promise<void> {
-  const { rows } = await client.query<Rights>(
+  const { rows } = await client.query<RolePrivileges>(
     `SELECT current_user AS role, current_database() AS database,
             has_database_privilege(current_database(), 'CREATE') AS database_create,
             coalesce(has_schema_privilege(to_regnamespace('public')::oid, 'CREATE')
