@@ -11,7 +11,7 @@ import { appliedMigrations } from '#lib/db/migrate/migrate'
 // is truncated. We do not use pg_dump: it refuses a server that is newer than itself, and `DATABASE_URL` may name any.
 
 /** The first line of a backup. `migrations` identifies the schema of its rows. */
-export type BackupHead = { quorum: 1; madeAt: string; migrations: string[] }
+export type BackupHeader = { quorum: 1; madeAt: string; migrations: string[] }
 
 /** The line before a table's rows. */
 export type TableHead = { table: string; columns: string[] }
@@ -46,7 +46,7 @@ export async function writeBackup(databaseUrl: string, out: Writable): Promise<n
 }
 
 async function* dump(client: Client, sum: { tables: number; rows: number }): AsyncGenerator<string | Buffer> {
-  const head: BackupHead = {
+  const head: BackupHeader = {
     quorum: 1,
     madeAt: new Date().toISOString(),
     migrations: await appliedMigrations(client),
@@ -84,4 +84,4 @@ export async function readTables(client: Client): Promise<TableHead[]> {
   return rows
 }
 
-const line = (value: BackupHead | TableHead | BackupEnd) => `${JSON.stringify(value)}\n`
+const line = (value: BackupHeader | TableHead | BackupEnd) => `${JSON.stringify(value)}\n`

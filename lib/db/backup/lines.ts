@@ -1,7 +1,7 @@
 import { createReadStream } from 'node:fs'
 import { createGunzip } from 'node:zlib'
 import { BackupError } from '#lib/db/errors'
-import { type BackupEnd, type BackupHead, endOfRows, type TableHead } from './backup.ts'
+import { type BackupEnd, type BackupHeader, endOfRows, type TableHead } from './backup.ts'
 
 const newLine = 0x0a
 
@@ -15,10 +15,10 @@ export class BackupLines {
     this.#lines = linesOf(file)
   }
 
-  async head(): Promise<BackupHead> {
-    const head = (await this.#json()) as Partial<BackupHead>
+  async head(): Promise<BackupHeader> {
+    const head = (await this.#json()) as Partial<BackupHeader>
     if (head.quorum !== 1 || !Array.isArray(head.migrations)) throw this.#foreign()
-    return head as BackupHead
+    return head as BackupHeader
   }
 
   /** Reads the next table's header, or the backup's last line. All rows of the previous table must have been read. */

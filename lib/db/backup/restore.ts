@@ -6,7 +6,7 @@ import { appliedMigrations, applyMigrations, migrate, migrateQueue, withMigratio
 import { migrationNames } from '#lib/db/migrate/migrations'
 import { insistOnRights } from '#lib/db/migrate/preconditions'
 import { unlockAllJobs } from '#lib/db/queue-tables'
-import { type BackupEnd, type BackupHead, readTables, type TableHead } from './backup.ts'
+import { type BackupEnd, type BackupHeader, readTables, type TableHead } from './backup.ts'
 import { BackupLines } from './lines.ts'
 
 /**
@@ -50,7 +50,7 @@ async function listTokens(client: Client): Promise<RestoredToken[]> {
 }
 
 /** Reads a backup to its end, to detect a truncated or foreign file before anything is changed. */
-async function readThrough(file: string): Promise<{ head: BackupHead; end: BackupEnd }> {
+async function readThrough(file: string): Promise<{ head: BackupHeader; end: BackupEnd }> {
   const lines = new BackupLines(file)
   try {
     const head = await lines.head()
@@ -67,7 +67,7 @@ async function readThrough(file: string): Promise<{ head: BackupHead; end: Backu
   }
 }
 
-async function insistOnEmpty(client: Client, head: BackupHead): Promise<void> {
+async function insistOnEmpty(client: Client, head: BackupHeader): Promise<void> {
   const newer = (await appliedMigrations(client)).filter((name) => !head.migrations.includes(name))
   const { rows: tables } = await client.query<{ name: string }>(
     `SELECT format('%I.%I', schemaname, tablename) AS name FROM pg_tables
