@@ -14,7 +14,7 @@ import { appliedMigrations } from '#lib/db/migrate/migrate'
 export type BackupHeader = { quorum: 1; madeAt: string; migrations: string[] }
 
 /** The line before a table's rows. */
-export type TableHead = { table: string; columns: string[] }
+export type TableHeader = { table: string; columns: string[] }
 
 /** The last line of a backup. `rows` is the total over all tables. */
 export type BackupEnd = { sequences: { name: string; value: string }[]; tables: number; rows: number }
@@ -69,8 +69,8 @@ async function* dump(client: Client, sum: { tables: number; rows: number }): Asy
 }
 
 /** Our tables and those of the job queue, without migration records and generated columns. */
-export async function readTables(client: Client): Promise<TableHead[]> {
-  const { rows } = await client.query<TableHead>(
+export async function readTables(client: Client): Promise<TableHeader[]> {
+  const { rows } = await client.query<TableHeader>(
     `SELECT format('%I.%I', n.nspname, c.relname) AS "table",
             array_agg(quote_ident(a.attname) ORDER BY a.attnum) AS "columns"
        FROM pg_catalog.pg_class c
@@ -84,4 +84,4 @@ export async function readTables(client: Client): Promise<TableHead[]> {
   return rows
 }
 
-const line = (value: BackupHeader | TableHead | BackupEnd) => `${JSON.stringify(value)}\n`
+const line = (value: BackupHeader | TableHeader | BackupEnd) => `${JSON.stringify(value)}\n`

@@ -6,7 +6,7 @@ import { appliedMigrations, applyMigrations, migrate, migrateQueue, withMigratio
 import { migrationNames } from '#lib/db/migrate/migrations'
 import { insistOnRights } from '#lib/db/migrate/preconditions'
 import { unlockAllJobs } from '#lib/db/queue-tables'
-import { type BackupEnd, type BackupHeader, readTables, type TableHead } from './backup.ts'
+import { type BackupEnd, type BackupHeader, readTables, type TableHeader } from './backup.ts'
 import { BackupLines } from './lines.ts'
 
 /**
@@ -90,7 +90,7 @@ async function insistOnEmpty(client: Client, head: BackupHeader): Promise<void> 
  * Loads all tables in one transaction. Foreign keys are dropped first and added again at the end, which checks all
  * rows.
  */
-async function load(client: Client, file: string, known: TableHead[]): Promise<void> {
+async function load(client: Client, file: string, known: TableHeader[]): Promise<void> {
   await client.query("SET LOCAL search_path = ''; SET LOCAL timezone = 'UTC'; SET LOCAL datestyle = 'ISO'")
   const { rows: keys } = await client.query<{ table: string; name: string; definition: string }>(
     `SELECT conrelid::regclass::text AS "table", quote_ident(conname) AS "name", pg_get_constraintdef(oid) AS "definition"
@@ -124,7 +124,7 @@ async function load(client: Client, file: string, known: TableHead[]): Promise<v
  * Ends all sessions and sign-in links, so that none that ended after the backup becomes valid again. The rows of email
  * changes stay, because deleting a person finds their former addresses there.
  */
-async function endSessionsAndLinks(client: Client, known: TableHead[]): Promise<void> {
+async function endSessionsAndLinks(client: Client, known: TableHeader[]): Promise<void> {
   await client.query('DELETE FROM public."Session"')
   for (const { table } of known)
     if (['public."SignInRequest"', 'public."AddressChange"'].includes(table))
@@ -132,7 +132,7 @@ async function endSessionsAndLinks(client: Client, known: TableHead[]): Promise<
 }
 
 /** Names from the file become part of SQL, so only tables and columns of the newly created schema are allowed. */
-function insistOnKnown({ table, columns }: TableHead, known: TableHead[], file: string): void {
+function insistOnKnown({ table, columns }: TableHeader, known: TableHeader[], file: string): void {
   const own = known.find((other) => other.table === table)
   if (own && Array.isArray(columns) && columns.every((column) => own.columns.includes(column))) return
   throw new BackupError(`${file} holds a table that its version of this site does not have. Nothing was restored.`)
@@ -146,7 +146,7 @@ async function setSequence(client: Client, name: string, value: string): Promise
   )
 }
 
-async function loadTable(client: Client, lines: BackupLines, { table, columns }: TableHead): Promise<void> {
+async function loadTable(client: Client, lines: BackupLines, { table, columns }: TableHeader): Promise<void> {
   await client.query(`ALTER TABLE ${table} DISABLE TRIGGER USER`)
   await pipeline(lines.rows(), client.query(copyFrom(`COPY ${table} (${columns.join(', ')}) FROM STDIN`)))
   await client.query(`ALTER TABLE ${table} ENABLE TRIGGER USER`)
