@@ -17,7 +17,7 @@ export type BackupHeader = { quorum: 1; madeAt: string; migrations: string[] }
 export type TableHeader = { table: string; columns: string[] }
 
 /** The last line of a backup. `rows` is the total over all tables. */
-export type BackupEnd = { sequences: { name: string; value: string }[]; tables: number; rows: number }
+export type BackupFooter = { sequences: { name: string; value: string }[]; tables: number; rows: number }
 
 /** Marks the end of a table's rows. No row can look like it. */
 export const endOfRows = '\\.'
@@ -65,7 +65,7 @@ async function* dump(client: Client, sum: { tables: number; rows: number }): Asy
     `SELECT format('%I.%I', schemaname, sequencename) AS name, last_value::text AS value FROM pg_catalog.pg_sequences
       WHERE schemaname IN ('public', 'graphile_worker') AND last_value IS NOT NULL ORDER BY 1`,
   )
-  yield line({ sequences, ...sum } satisfies BackupEnd)
+  yield line({ sequences, ...sum } satisfies BackupFooter)
 }
 
 /** Our tables and those of the job queue, without migration records and generated columns. */
@@ -84,4 +84,4 @@ export async function readTables(client: Client): Promise<TableHeader[]> {
   return rows
 }
 
-const line = (value: BackupHeader | TableHeader | BackupEnd) => `${JSON.stringify(value)}\n`
+const line = (value: BackupHeader | TableHeader | BackupFooter) => `${JSON.stringify(value)}\n`

@@ -1,7 +1,7 @@
 import { createReadStream } from 'node:fs'
 import { createGunzip } from 'node:zlib'
 import { BackupError } from '#lib/db/errors'
-import { type BackupEnd, type BackupHeader, endOfRows, type TableHeader } from './backup.ts'
+import { type BackupFooter, type BackupHeader, endOfRows, type TableHeader } from './backup.ts'
 
 const newLine = 0x0a
 
@@ -22,8 +22,8 @@ export class BackupLines {
   }
 
   /** Reads the next table's header, or the backup's last line. All rows of the previous table must have been read. */
-  async next(): Promise<TableHeader | BackupEnd> {
-    return (await this.#json()) as TableHeader | BackupEnd
+  async next(): Promise<TableHeader | BackupFooter> {
+    return (await this.#json()) as TableHeader | BackupFooter
   }
 
   /** The rows of the current table, each with its line break. */

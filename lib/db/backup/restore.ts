@@ -6,7 +6,7 @@ import { appliedMigrations, applyMigrations, migrate, migrateQueue, withMigratio
 import { migrationNames } from '#lib/db/migrate/migrations'
 import { insistOnRights } from '#lib/db/migrate/preconditions'
 import { unlockAllJobs } from '#lib/db/queue-tables'
-import { type BackupEnd, type BackupHeader, readTables, type TableHeader } from './backup.ts'
+import { type BackupFooter, type BackupHeader, readTables, type TableHeader } from './backup.ts'
 import { BackupLines } from './lines.ts'
 
 /**
@@ -50,7 +50,7 @@ async function listTokens(client: Client): Promise<RestoredToken[]> {
 }
 
 /** Reads a backup to its end, to detect a truncated or foreign file before anything is changed. */
-async function readThrough(file: string): Promise<{ head: BackupHeader; end: BackupEnd }> {
+async function readThrough(file: string): Promise<{ head: BackupHeader; end: BackupFooter }> {
   const lines = new BackupLines(file)
   try {
     const head = await lines.head()
