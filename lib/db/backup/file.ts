@@ -11,7 +11,7 @@ import { writeBackup } from './backup.ts'
 export type SavedBackup = { file: string; rows: number; bytes: number }
 
 /** How many backups to keep of each kind: daily ones, those of `npm run backup`, and those made before migrations. */
-export const keptBackups = 14
+export const backupsToKeep = 14
 
 const partial = '.partial'
 /** Matches the file names of our backups and captures their kind. Other files in the folder are never deleted. */
@@ -118,7 +118,7 @@ function kindOf(name: string): string | null {
 
 async function forgetOldest(folder: string, kind: string | null): Promise<void> {
   const same = (await readdir(folder)).filter((name) => kind !== null && kindOf(name) === kind).sort()
-  for (const name of same.slice(0, -keptBackups)) await rm(join(folder, name), { force: true })
+  for (const name of same.slice(0, -backupsToKeep)) await rm(join(folder, name), { force: true })
 }
 
 const noRoom = (folder: string) =>

@@ -7,7 +7,7 @@ import { pipeline } from 'node:stream/promises'
 import { gunzipSync, gzipSync } from 'node:zlib'
 import { afterEach, beforeEach, expect, inject, it } from 'vitest'
 import { writeBackup } from '#lib/db/backup/backup'
-import { keptBackups, saveBackup, saveWhole } from '#lib/db/backup/file'
+import { backupsToKeep, saveBackup, saveWhole } from '#lib/db/backup/file'
 import { restoreBackup } from '#lib/db/backup/restore'
 import { db, transaction } from '#lib/db/client'
 import { applyMigrations, migrate, migrateQueue } from '#lib/db/migrate/migrate'
@@ -222,7 +222,7 @@ it('keeps the newest of each kind and the files of others, but no partial ones, 
   const ours = (day: number, kind = '') => `quorum-2020-01-${day}T030000.000Z${kind}.backup.gz`
   const others = ['letter.txt', 'video.mp4.partial', 'quorum-1-keep-this.backup.gz']
   for (const name of [...others, `${ours(10)}.partial`]) await writeFile(join(folder, name), '')
-  for (let day = 10; day < 10 + keptBackups; day++)
+  for (let day = 10; day < 10 + backupsToKeep; day++)
     for (const kind of ['', '-before-x']) await writeFile(join(folder, ours(day, kind)), '')
   const [one, two] = await Promise.all([saveBackup(folder, databaseUrl), saveBackup(folder, databaseUrl)])
   expect(one?.file).not.toBe(two?.file)

@@ -158,7 +158,7 @@ describe('the table matches the code', () => {
   const near = (at: Date | undefined, seconds: number) =>
     expect(Math.abs((at?.getTime() ?? 0) - fromNow(seconds * 1000).getTime())).toBeLessThan(minutes(1))
 
-  it('for backups', () => expect(keptBackups).toBe(saved.keptBackups))
+  it('for backups', () => expect(keptBackups).toBe(saved.backupsToKeep))
 
   it('for changes of address, which outlast delivery records by the day for confirmation', () => {
     const agreed = retention.find(({ table, only }) => table === 'AddressChange' && !only?.includes('IS NULL'))
