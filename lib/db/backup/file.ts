@@ -54,7 +54,7 @@ export function saveDailyBackup(
 async function save(folder: string, suffix: string, fill: (out: Writable) => Promise<number>): Promise<SavedBackup> {
   let rows = 0
   const nameNow = () => `quorum-${new Date().toISOString().replaceAll(':', '')}${suffix}.backup.gz`
-  const file = await saveWhole(folder, nameNow, async (out) => {
+  const file = await saveAtomically(folder, nameNow, async (out) => {
     rows = await fill(out)
   })
   await forgetOldest(folder, kindOf(basename(file)))
@@ -62,7 +62,7 @@ async function save(folder: string, suffix: string, fill: (out: Writable) => Pro
 }
 
 /** Writes a file atomically. Concurrent calls wait for each other; partial files of killed processes are deleted. */
-export async function saveWhole(
+export async function saveAtomically(
   folder: string,
   nameNow: () => string,
   fill: (out: Writable) => Promise<void>,

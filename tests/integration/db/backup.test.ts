@@ -7,7 +7,7 @@ import { pipeline } from 'node:stream/promises'
 import { gunzipSync, gzipSync } from 'node:zlib'
 import { afterEach, beforeEach, expect, inject, it } from 'vitest'
 import { writeBackup } from '#lib/db/backup/backup'
-import { backupsToKeep, saveBackup, saveWhole } from '#lib/db/backup/file'
+import { backupsToKeep, saveAtomically, saveBackup } from '#lib/db/backup/file'
 import { restoreBackup } from '#lib/db/backup/restore'
 import { db, transaction } from '#lib/db/client'
 import { applyMigrations, migrate, migrateQueue } from '#lib/db/migrate/migrate'
@@ -237,7 +237,7 @@ it('says what to do if the disk is full, and leaves no files', async () => {
     pipeline(async function* () {
       yield Buffer.alloc(100_000)
     }, createWriteStream('/dev/full')).finally(() => out.end())
-  await expect(saveWhole(folder, () => 'a.backup.gz', full)).rejects.toThrow(
+  await expect(saveAtomically(folder, () => 'a.backup.gz', full)).rejects.toThrow(
     /^There is no room left for a backup in .* try again\.$/,
   )
   expect(await readdir(folder)).toEqual([])
