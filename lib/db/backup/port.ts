@@ -8,22 +8,22 @@ export function backupsIn(dataFolder: string): string {
 /**
  * Makes backups in the site's data folder. `before` names the change that follows, and becomes part of the file name.
  */
-export type Backups = { folder: string; save: (before: string) => Promise<unknown> }
+export type BackupService = { folder: string; save: (before: string) => Promise<unknown> }
 
-const shared = globalThis as { __quorumBackups?: Backups }
+const shared = globalThis as { __quorumBackups?: BackupService }
 
 /**
  * Registers the backup service for pages. It is global, because Next bundles pages separately from the command that
  * knows the data folder.
  */
-export function setBackups(backups: Backups): void {
+export function setBackups(backups: BackupService): void {
   shared.__quorumBackups = backups
 }
 
 /**
  * The service that `setBackups` registered. Throws if the process was not started with `npm start` or `npm run dev`.
  */
-export function backups(): Backups {
+export function backups(): BackupService {
   if (!shared.__quorumBackups) throw new Error('There is no folder for backups; start with npm start or npm run dev.')
   return shared.__quorumBackups
 }
