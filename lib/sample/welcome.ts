@@ -1,6 +1,6 @@
 import { type Actor, isOrganizer, type Member } from '#lib/auth/actor'
 import { recordAct } from '#lib/auth/audit'
-import { backups } from '#lib/db/backup/port'
+import { backupService } from '#lib/db/backup/port'
 import { clockTimestamp, db, type Tx, transaction } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { log } from '#lib/log'
@@ -36,7 +36,7 @@ export type Welcome = {
  */
 export async function getWelcome(actor: Actor, local: boolean, tx: Tx = db()): Promise<Result<Welcome>> {
   const { stage = 'empty', name = '' } = (await readSite(tx)) ?? {}
-  if (stage === 'sample' && local) return ok({ organizer: null, backupFolder: backups().folder, name: '' })
+  if (stage === 'sample' && local) return ok({ organizer: null, backupFolder: backupService().folder, name: '' })
   if (stage !== 'empty')
     return fail('conflict', 'already-started', 'This community is already set up. You can change it in Site settings.')
   const organizer = isOrganizer(actor) ? actor : null
@@ -101,7 +101,7 @@ export async function startCommunity(
 
 async function backUpSample(): Promise<Result<null>> {
   try {
-    await backups().save('own-community')
+    await backupService().save('own-community')
     return ok(null)
   } catch (error) {
     log().warn({ err: error }, 'could not back up the sample')
