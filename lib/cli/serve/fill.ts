@@ -1,7 +1,7 @@
 import { backupFolder } from '#lib/cli/data-folder'
 import { printStep } from '#lib/cli/steps'
 import { saveBackup } from '#lib/db/backup/file'
-import { setBackups } from '#lib/db/backup/port'
+import { setBackupService } from '#lib/db/backup/port'
 import type { Env } from '#lib/env'
 
 /**
@@ -13,7 +13,7 @@ export async function ensureInitialData(env: Env): Promise<void> {
   if (env.mode === 'local') {
     // Lets “Start your own community” make a backup before it replaces the sample.
     const folder = backupFolder(env.mode)
-    setBackups({ folder, save: (before) => saveBackup(folder, env.directUrl, before) })
+    setBackupService({ folder, save: (before) => saveBackup(folder, env.directUrl, before) })
     // Imported here, because on a fresh clone the Prisma client was generated only a moment ago.
     const { ensureNextMeeting } = await import('#lib/sample/next-meeting')
     const { hasNoCommunity: isEmpty } = await import('#lib/sample/queries')

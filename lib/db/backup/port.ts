@@ -16,12 +16,12 @@ const shared = globalThis as { __quorumBackups?: BackupService }
  * Registers the backup service for pages. It is global, because Next bundles pages separately from the command that
  * knows the data folder.
  */
-export function setBackups(backupService: BackupService): void {
+export function setBackupService(backupService: BackupService): void {
   shared.__quorumBackups = backupService
 }
 
 /**
- * The service that `setBackups` registered. Throws if the process was not started with `npm start` or `npm run dev`.
+ * The service that `setBackupService` registered. Throws if the process was not started with `npm start` or `npm run dev`.
  */
 export function backupService(): BackupService {
   if (!shared.__quorumBackups) throw new Error('There is no folder for backups; start with npm start or npm run dev.')
