@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { existsSync, linkSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { backupsIn } from '#lib/db/backup/port'
+import { backupFolderOf } from '#lib/db/backup/port'
 
 /** The root folder of the repository, or of the unpacked package. */
 export const root: string = resolve(import.meta.dirname, '../..')
@@ -29,7 +29,7 @@ export function dataFolder(mode: 'local' | 'production'): string {
 
 /** The default folder for backups. */
 export function backupFolder(mode: 'local' | 'production'): string {
-  return backupsIn(dataFolder(mode))
+  return backupFolderOf(dataFolder(mode))
 }
 
 /** Whether the data folder is persistent. In a container it is only on a volume, which entrypoint.sh detects. */

@@ -1,5 +1,5 @@
 import { saveDailyBackup } from '#lib/db/backup/file'
-import { backupsIn } from '#lib/db/backup/port'
+import { backupFolderOf } from '#lib/db/backup/port'
 import { backupInterval, recordBackup } from '#lib/db/backup/record'
 import { measureDisk } from '#lib/db/disk'
 import { env } from '#lib/env'
@@ -26,7 +26,7 @@ export async function backUpIfDue(now: Date, signal: AbortSignal): Promise<void>
   const until = after(claimMs)
   if (!(await claimBackup(now, until, after(backupInterval.command + claimMs)))) return
   try {
-    const folder = backupsIn(data.folder)
+    const folder = backupFolderOf(data.folder)
     const disk = (await measureDisk(folder)) ?? (await measureDisk(data.folder))
     // Reserve only half of the low-disk threshold, so that backups continue after the warning.
     const spare = lowSpace(disk?.total ?? 0) / 2

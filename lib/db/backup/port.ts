@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 
 /** The folder for backups in a data folder. */
-export function backupsIn(dataFolder: string): string {
+export function backupFolderOf(dataFolder: string): string {
   return join(dataFolder, 'backups')
 }
 
