@@ -13,7 +13,7 @@ import { BackupLines } from './lines.ts'
  * The result of a restore. `migrated` lists the migrations applied afterwards. `tokens` lists the backup's access
  * tokens, which work again even if they were revoked after the backup.
  */
-export type Restored = { madeAt: string; rows: number; migrated: string[]; tokens: RestoredToken[] }
+export type RestoreResult = { madeAt: string; rows: number; migrated: string[]; tokens: RestoredToken[] }
 type RestoredToken = { name: string; owner: string }
 
 /**
@@ -21,7 +21,7 @@ type RestoredToken = { name: string; owner: string }
  * file is checked first. Waiting jobs are restored; sessions are not.
  * @throws BackupError with what to do
  */
-export async function restoreBackup(databaseUrl: string, file: string): Promise<Restored> {
+export async function restoreBackup(databaseUrl: string, file: string): Promise<RestoreResult> {
   const { head, end } = await readThrough(file)
   const known = await migrationNames()
   const unknown = head.migrations.filter((name) => !known.includes(name))
