@@ -4,7 +4,7 @@ import type pg from 'pg'
 import { type Prisma, PrismaClient } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import type { Failure, Result } from '#lib/result'
-import { connectionTo } from './connection.ts'
+import { connectionOptions } from './connection.ts'
 import { sqlState } from './errors.ts'
 import { OneByOne } from './one-by-one.ts'
 import { noteOutage } from './outage.ts'
@@ -32,7 +32,7 @@ function connect(max: number, name: string): PrismaClient {
   const settings = { max, connectionTimeoutMillis: 5_000, idleTimeoutMillis: 60_000 }
   const { databaseUrl, directUrl } = env()
   const [Pool, Client] = databaseUrl === directUrl ? [PreparingPool, PreparingClient] : [PatientPool, OneByOne]
-  const pool = new Pool({ ...connectionTo(databaseUrl, name), ...settings, Client })
+  const pool = new Pool({ ...connectionOptions(databaseUrl, name), ...settings, Client })
   openPools().set(name, pool)
   // Any query of a page can be the first to notice an outage, so all of them report it.
   return new PrismaClient({

@@ -33,7 +33,7 @@ type Connection = Required<Pick<pg.ClientConfig, 'connectionString' | 'applicati
  * Options common to all our connections, which only this file opens (rule 13). `name` is the application_name in
  * PostgreSQL.
  */
-export function connectionTo(url: string, name: string): Connection {
+export function connectionOptions(url: string, name: string): Connection {
   return {
     connectionString: withLibpqTls(url),
     application_name: name,
@@ -75,12 +75,12 @@ const noteLoss = ({ message, code }: Error & { code?: string }) =>
 
 /** A single connection, not yet open. When it breaks, its queries reject, and the process does not crash. */
 export function newClient(url: string, name: string): pg.Client {
-  return new UtcClient(connectionTo(url, name)).on('error', noteLoss)
+  return new UtcClient(connectionOptions(url, name)).on('error', noteLoss)
 }
 
 /** The time zone that the server gives a connection that doesn't request one. */
 export async function defaultTimeZone(url: string): Promise<string> {
-  const client = new pg.Client(connectionTo(url, 'quorum-migrate')).on('error', noteLoss)
+  const client = new pg.Client(connectionOptions(url, 'quorum-migrate')).on('error', noteLoss)
   await client.connect()
   try {
     const { rows } = await client.query<{ TimeZone: string }>('SHOW TimeZone')
@@ -92,7 +92,7 @@ export async function defaultTimeZone(url: string): Promise<string> {
 
 /** A pool of connections. Broken ones, idle or in use, are replaced and do not crash the process. */
 export function newPool(url: string, name: string, max: number): pg.Pool {
-  const pool = new pg.Pool({ ...connectionTo(url, name), max })
+  const pool = new pg.Pool({ ...connectionOptions(url, name), max })
   pool.on('error', noteLoss)
   pool.on('connect', (client) => void client.on('error', () => undefined))
   return pool

@@ -5,7 +5,7 @@ import {
   type SqlMigrationAwareDriverAdapterFactory,
 } from '@prisma/driver-adapter-utils'
 import type pg from 'pg'
-import { connectionTo } from '#lib/db/connection'
+import { connectionOptions } from '#lib/db/connection'
 
 /** Type ids of PostgreSQL's internal "char", which the catalog uses for flags, and of its array. */
 const INTERNAL_CHAR = 18
@@ -28,7 +28,7 @@ export function schemaAdapter(databaseUrl: string): SchemaAdapter {
     opened.push(adapter)
     return mend(adapter)
   }
-  const factory = new PrismaPg({ ...connectionTo(databaseUrl, 'quorum-migrate'), max: 2 })
+  const factory = new PrismaPg({ ...connectionOptions(databaseUrl, 'quorum-migrate'), max: 2 })
   return {
     provider: factory.provider,
     adapterName: factory.adapterName,

@@ -1,12 +1,12 @@
 import { expect, it, onTestFinished } from 'vitest'
-import { connectionTo } from '#lib/db/connection'
+import { connectionOptions } from '#lib/db/connection'
 import { PatientPool } from '#lib/db/patient-pool'
 import { databaseUrl } from '#tests/support/database'
 
 const limitMs = 100
 
 function aPool(): PatientPool {
-  const pool = new PatientPool({ ...connectionTo(databaseUrl, 'quorum-test'), max: 1 })
+  const pool = new PatientPool({ ...connectionOptions(databaseUrl, 'quorum-test'), max: 1 })
   onTestFinished(() => pool.end())
   return pool
 }
