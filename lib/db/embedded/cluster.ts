@@ -6,7 +6,7 @@ import { EmbeddedError } from './error.ts'
 import { giveFiles, launch, type Way } from './way.ts'
 
 /** PostgreSQL's own data folder. */
-export function clusterOf(way: Way): string {
+export function clusterFolderOf(way: Way): string {
   return join(way.home, 'postgres')
 }
 
@@ -27,7 +27,7 @@ export async function passwordOf(dataDir: string): Promise<string> {
 
 /** Creates the database files if there are none. Replaces the incomplete files of a killed start. */
 export async function ensureCluster(way: Way, password: string): Promise<void> {
-  const cluster = clusterOf(way)
+  const cluster = clusterFolderOf(way)
   giveFiles(way, cluster)
   if (existsSync(join(cluster, 'PG_VERSION'))) return
   const draft = `${cluster}.new`

@@ -4,7 +4,7 @@ import { realpath } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { Client } from 'pg'
-import { clusterOf } from './cluster.ts'
+import { clusterFolderOf } from './cluster.ts'
 import { EmbeddedError } from './error.ts'
 import { choosePort } from './port.ts'
 import { folderSetting, isAlive, processesIn, processesOn } from './processes.ts'
@@ -24,13 +24,13 @@ const STOP_MS = 8_000
 
 /** Reads postmaster.pid. Returns its process if that is a live postmaster of this folder; deletes a stale file. */
 export async function findPostmaster(way: Way): Promise<Postmaster | undefined> {
-  const cluster = await realpath(clusterOf(way))
+  const cluster = await realpath(clusterFolderOf(way))
   const file = join(cluster, 'postmaster.pid')
   const [pid, , , port] = readLines(file).map(Number)
   if (!pid || !isAlive(pid)) return undefined
   const family = processesIn(cluster)
   // In a container, even root may not see the working directory of another account's process.
-  const isOurs = !family || family.includes(pid) || processesOn(clusterOf(way)).includes(pid)
+  const isOurs = !family || family.includes(pid) || processesOn(clusterFolderOf(way)).includes(pid)
   if (isOurs) return port ? { pid, port } : undefined
   await until(() => processesIn(cluster)?.length === 0, LEFTOVER_MS)
   rmSync(file, { force: true })
@@ -110,7 +110,7 @@ async function tryStart(way: Way, dataDir: string, port: number, password: strin
   settings.push('log_error_verbosity=terse', 'log_min_error_statement=panic')
   if (!durable) settings.push('fsync=off', 'synchronous_commit=off', 'full_page_writes=off')
   const args = ['-p', String(port), ...settings.flatMap((setting) => ['-c', setting])]
-  const cluster = clusterOf(way)
+  const cluster = clusterFolderOf(way)
   const command = way.byPgCtl
     ? [way.binaries.pgCtl, 'start', '--silent', '-o', args.join(' ')]
     : [way.binaries.postgres, ...args, '-c', folderSetting(cluster)]
