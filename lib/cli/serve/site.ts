@@ -5,7 +5,7 @@ import { Refusal } from '#lib/cli/refusal'
 import { printStep } from '#lib/cli/steps'
 import type { Lifecycle } from '#lib/cli/stops'
 import { saveBackup } from '#lib/db/backup/file'
-import { isFree } from '#lib/db/embedded/port'
+import { isPortFree } from '#lib/db/embedded/port'
 import { migrate } from '#lib/db/migrate/migrate'
 import { insistOnDatabase, nameDatabase } from '#lib/db/migrate/preconditions'
 import { type Env, type EnvDefaults, modeOf, readEnv, setEnv } from '#lib/env'
@@ -45,7 +45,7 @@ export function requireExistingSite(env: Env): void {
 
 /** @throws Refusal if the port is in use */
 export async function checkPort(env: Env): Promise<void> {
-  if (await isFree(env.port, env.host)) return
+  if (await isPortFree(env.port, env.host)) return
   const other = `PORT=${env.port + 1}`
   throw new Refusal(
     `Port ${env.port} of ${env.host} cannot be had: another program listens there, or this account may not. ` +

@@ -9,13 +9,13 @@ export async function choosePort(dataDir: string, refused: ReadonlySet<number>):
   const file = join(dataDir, 'postgres-port')
   let port = existsSync(file) ? Number(readFileSync(file, 'utf8')) : 0
   const remembered = port
-  while (!port || refused.has(port) || !(await isFree(port))) port = randomInt(20_000, 32_000)
+  while (!port || refused.has(port) || !(await isPortFree(port))) port = randomInt(20_000, 32_000)
   if (port !== remembered) await writeFile(file, String(port))
   return port
 }
 
 /** Whether a server could listen on this port now. */
-export function isFree(port: number, host = '127.0.0.1'): Promise<boolean> {
+export function isPortFree(port: number, host = '127.0.0.1'): Promise<boolean> {
   return new Promise((resolve) => {
     const server = createServer()
     server.once('error', () => resolve(false))
