@@ -75,12 +75,12 @@ export async function stopPostmaster(pid: number, way?: Way): Promise<void> {
 /** Whether a running database answers within `BUSY_MS`. It may be busy, or recovering. */
 export async function answersSoon({ pid, port }: Postmaster, password: string): Promise<boolean> {
   for (const end = Date.now() + BUSY_MS; isAlive(pid) && Date.now() < end; await wait(100))
-    if (await answers(port, password)) return true
+    if (await acceptsConnections(port, password)) return true
   return false
 }
 
 /** Whether the database accepts a connection with this password. */
-export async function answers(port: number, password: string): Promise<boolean> {
+export async function acceptsConnections(port: number, password: string): Promise<boolean> {
   const client = new Client({ ...address(port), password, connectionTimeoutMillis: 2_000 })
   client.on('error', () => undefined)
   try {
@@ -128,7 +128,7 @@ async function tryStart(way: Way, dataDir: string, port: number, password: strin
   const serverPid = () => (way.byPgCtl ? Number(readLines(join(cluster, 'postmaster.pid'))[0]) : child.pid)
   const end = Date.now() + READY_MS
   while (ended === undefined && Date.now() < end) {
-    if (await answers(port, password)) return { pid: serverPid(), log: '', logFile }
+    if (await acceptsConnections(port, password)) return { pid: serverPid(), log: '', logFile }
     await wait(POLL_MS)
   }
   const stuck = ended === undefined && serverPid()

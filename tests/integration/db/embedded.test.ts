@@ -6,7 +6,7 @@ import { delimiter, join } from 'node:path'
 import { Client } from 'pg'
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
 import { ensureCluster, passwordOf } from '#lib/db/embedded/cluster'
-import { answers, startPostmaster, stopPostmaster } from '#lib/db/embedded/postmaster'
+import { acceptsConnections, startPostmaster, stopPostmaster } from '#lib/db/embedded/postmaster'
 import { isAlive } from '#lib/db/embedded/processes'
 import { type Embedded, startEmbedded } from '#lib/db/embedded/start'
 import { chooseWay } from '#lib/db/embedded/way'
@@ -111,9 +111,9 @@ it('starts and stops through pg_ctl, as on Windows', async () => {
   const password = await passwordOf(folder)
   const { pid, port } = await startPostmaster(way, folder, password, false)
   onTestFinished(() => stopPostmaster(pid))
-  expect(await answers(port, password)).toBe(true)
+  expect(await acceptsConnections(port, password)).toBe(true)
   await stopPostmaster(pid, way)
-  expect(await answers(port, password)).toBe(false)
+  expect(await acceptsConnections(port, password)).toBe(false)
 })
 
 it("prints initdb's error, not only its hint", async () => {
