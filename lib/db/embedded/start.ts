@@ -6,7 +6,13 @@ import { versionOf } from './binaries.ts'
 import { clusterFolderOf, ensureCluster, passwordOf } from './cluster.ts'
 import { EmbeddedError } from './error.ts'
 import { withLock } from './lock.ts'
-import { answersSoon, findPostmaster, type Postmaster, startPostmaster, stopPostmaster } from './postmaster.ts'
+import {
+  acceptsConnectionsSoon,
+  findPostmaster,
+  type Postmaster,
+  startPostmaster,
+  stopPostmaster,
+} from './postmaster.ts'
 import { processesOn } from './processes.ts'
 import { enter, leave } from './users.ts'
 import { chooseWay, type Way } from './way.ts'
@@ -88,7 +94,7 @@ function refuseStray(way: Way): void {
 async function joinRunning(way: Way, password: string): Promise<Postmaster | undefined> {
   const found = await findPostmaster(way)
   if (!found) return undefined
-  if (!isFromNpm(way) && (await answersSoon(found, password))) return found
+  if (!isFromNpm(way) && (await acceptsConnectionsSoon(found, password))) return found
   await stopPostmaster(found.pid, way)
   return undefined
 }
