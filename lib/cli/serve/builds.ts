@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, utimesSync,
 import { rm } from 'node:fs/promises'
 import { enableCompileCache } from 'node:module'
 import { join } from 'node:path'
-import { livesAs, signature } from '#lib/db/embedded/processes'
+import { livesAs, processSignature } from '#lib/db/embedded/processes'
 
 // Each build has its own folder, named after a hash of its sources. So a running site keeps its files during the next build,
 // and returning to an earlier commit reuses its build.
@@ -25,7 +25,7 @@ export function stampBuild(folder: string, hash: string): void {
 /** Registers this process as a user of the build. */
 export function markBuildInUse(folder: string): void {
   mkdirSync(join(folder, USERS), { recursive: true })
-  writeFileSync(join(folder, USERS, signature(process.pid)), '')
+  writeFileSync(join(folder, USERS, processSignature(process.pid)), '')
   utimesSync(join(folder, STAMP), new Date(), new Date())
 }
 

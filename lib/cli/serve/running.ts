@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { dataFolder, home } from '#lib/cli/data-folder'
-import { livesAs, signature } from '#lib/db/embedded/processes'
+import { livesAs, processSignature } from '#lib/db/embedded/processes'
 import { environmentNames, modeOf } from '#lib/env'
 
 /** A running site: the signatures of its process and its supervisor (null if it cannot be upgraded), and its build. */
@@ -22,7 +22,11 @@ export function registerRunningSite(port: number, build: string): () => void {
   // The variable may be inherited from another command, such as `npm test`, whose supervisor would restart that
   // command.
   const keeper = Number(process.env.QUORUM_KEEPER) === process.ppid ? process.ppid : 0
-  const site: RunningSite = { signature: signature(process.pid), keeper: keeper ? signature(keeper) : null, build }
+  const site: RunningSite = {
+    signature: processSignature(process.pid),
+    keeper: keeper ? processSignature(keeper) : null,
+    build,
+  }
   const file = fileOf(port)
   mkdirSync(dataFolder(modeOf(process.env)), { recursive: true })
   writeFileSync(`${file}.${process.pid}`, JSON.stringify(site))

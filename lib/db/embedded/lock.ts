@@ -2,7 +2,7 @@ import { link, readFile, readlink, rename, rm, symlink, writeFile } from 'node:f
 import { setTimeout as wait } from 'node:timers/promises'
 import { isDiskFull } from '#lib/db/disk'
 import { EmbeddedError } from './error.ts'
-import { livesAs, signature } from './processes.ts'
+import { livesAs, processSignature } from './processes.ts'
 
 const PATIENCE_MS = 60_000
 
@@ -29,7 +29,7 @@ export async function withLock<T>(file: string, work: () => Promise<T>, patience
  */
 async function take(file: string): Promise<boolean> {
   const draft = `${file}.${process.pid}.${Math.random().toString(36).slice(2)}`
-  const owner = signature(process.pid)
+  const owner = processSignature(process.pid)
   try {
     await writeFile(draft, owner).then(
       () => link(draft, file),

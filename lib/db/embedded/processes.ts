@@ -13,14 +13,14 @@ export function isAlive(pid: number): boolean {
 }
 
 /** Identifies a process by its id and, if available, its start time, because process ids are reused. */
-export function signature(pid: number): string {
+export function processSignature(pid: number): string {
   return `${pid}-${statFields(pid)?.startedAt ?? 0}`
 }
 
 /** Whether the process with this signature is alive. */
 export function livesAs(written: string): boolean {
   const pid = Number.parseInt(written, 10)
-  return pid > 0 && isAlive(pid) && signature(pid) === written
+  return pid > 0 && isAlive(pid) && processSignature(pid) === written
 }
 
 /**

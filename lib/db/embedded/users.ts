@@ -1,6 +1,6 @@
 import { mkdir, readdir, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { livesAs, signature } from './processes.ts'
+import { livesAs, processSignature } from './processes.ts'
 
 // `npm start` and commands such as `npm run seed` share one database. Each process keeps a marker file while it uses
 // the database, and the last to leave stops it. The files of killed processes are ignored.
@@ -8,12 +8,12 @@ import { livesAs, signature } from './processes.ts'
 /** Registers this process as a user of the database. */
 export async function enter(dataDir: string, key: string): Promise<void> {
   await mkdir(folder(dataDir), { recursive: true })
-  await writeFile(join(folder(dataDir), `${signature(process.pid)}.${key}`), '')
+  await writeFile(join(folder(dataDir), `${processSignature(process.pid)}.${key}`), '')
 }
 
 /** Unregisters this process. Returns true if no other process uses the database. */
 export async function leave(dataDir: string, key: string): Promise<boolean> {
-  await rm(join(folder(dataDir), `${signature(process.pid)}.${key}`), { force: true })
+  await rm(join(folder(dataDir), `${processSignature(process.pid)}.${key}`), { force: true })
   let others = 0
   for (const name of await readdir(folder(dataDir))) {
     if (livesAs(name.split('.')[0] ?? '')) others++

@@ -1,6 +1,6 @@
 import { mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
-import { livesAs, signature } from '#lib/db/embedded/processes'
+import { livesAs, processSignature } from '#lib/db/embedded/processes'
 import { fail, ok, type Result } from '#lib/result'
 import type { SaveFile } from './view.ts'
 
@@ -44,7 +44,7 @@ async function fill(
   write: (save: SaveFile) => Promise<void>,
   signal?: AbortSignal,
 ): Promise<number> {
-  await writeFile(join(draft, 'owner'), signature(process.pid))
+  await writeFile(join(draft, 'owner'), processSignature(process.pid))
   // Other accounts of this machine, such as a web server, must not read personal data.
   await mkdir(join(draft, 'private'), { mode: 0o700 })
   const tops = new Set<string>()

@@ -4,7 +4,7 @@ import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { beforeEach, expect, it, onTestFinished } from 'vitest'
-import { signature } from '#lib/db/embedded/processes'
+import { processSignature } from '#lib/db/embedded/processes'
 import { needs } from '#tests/support/needs'
 import { resolveSettings } from '../../../lib/cli/bootstrap/settings.mjs'
 
@@ -67,7 +67,7 @@ it('finds the settings of the running site', needs('Linux', process.platform ===
   const site = spawn(process.execPath, ['-e', 'console.log(1); setInterval(() => {}, 1000)'], { env })
   onTestFinished(() => void site.kill())
   await once(site.stdout, 'data')
-  const runs = { signature: signature(site.pid ?? 0), settings: ['SITE_URL'] }
+  const runs = { signature: processSignature(site.pid ?? 0), settings: ['SITE_URL'] }
   note(3000, { ...runs, data: '/var/lib/quorum' })
   const { OTHER, NODE_ENV, ...found } = env
   expect(ask('backup').env).toEqual(found)
