@@ -6,7 +6,7 @@ import { findRunningSite, pidOf } from '#lib/cli/serve/running'
 import { serve, versionFolder } from '#lib/cli/serve/serve'
 import { checkEnvironment, checkPort, openDatabase } from '#lib/cli/serve/site'
 import { upgrade } from '#lib/cli/serve/upgrade'
-import { livesAs } from '#lib/db/embedded/processes'
+import { isSignatureAlive } from '#lib/db/embedded/processes'
 import { binariesFor } from '#lib/db/embedded/way'
 import { checkMigratable } from '#lib/db/migrate/migrate'
 import { dataFolder, isNewFolder } from './data-folder.ts'
@@ -22,7 +22,11 @@ await runCommand(async (stops) => {
   const after = site && pidOf(site.signature) === Number(process.env.QUORUM_SUCCEEDS) ? site : null
   // Windows cannot upgrade a running site, because it has no SIGUSR2 to send to the supervisor.
   const upgrades =
-    process.platform !== 'win32' && site !== null && after === null && site.keeper !== null && livesAs(site.keeper)
+    process.platform !== 'win32' &&
+    site !== null &&
+    after === null &&
+    site.keeper !== null &&
+    isSignatureAlive(site.keeper)
   if (!after && !upgrades) await checkPort(given)
   if (given.databaseUrl) await checkMigratable(given.directUrl)
   // Downloads PostgreSQL during the build. A failure is reported when the database opens.

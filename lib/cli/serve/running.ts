@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { dataFolder, home } from '#lib/cli/data-folder'
-import { livesAs, processSignature } from '#lib/db/embedded/processes'
+import { isSignatureAlive, processSignature } from '#lib/db/embedded/processes'
 import { environmentNames, modeOf } from '#lib/env'
 
 /** A running site: the signatures of its process and its supervisor (null if it cannot be upgraded), and its build. */
@@ -11,7 +11,7 @@ export type RunningSite = { signature: string; keeper: string | null; build: str
 export function findRunningSite(port: number): RunningSite | null {
   try {
     const site = JSON.parse(readFileSync(fileOf(port), 'utf8')) as RunningSite
-    return livesAs(site.signature) ? site : null
+    return isSignatureAlive(site.signature) ? site : null
   } catch {
     return null
   }

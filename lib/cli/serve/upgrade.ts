@@ -5,7 +5,7 @@ import { home } from '#lib/cli/data-folder'
 import { Refusal } from '#lib/cli/refusal'
 import { printStep } from '#lib/cli/steps'
 import type { Lifecycle } from '#lib/cli/stops'
-import { livesAs } from '#lib/db/embedded/processes'
+import { isSignatureAlive } from '#lib/db/embedded/processes'
 import type { Env } from '#lib/env'
 import { siteLinks } from './closing.ts'
 import { findRunningSite, pidOf, type RunningSite } from './running.ts'
@@ -58,7 +58,7 @@ async function untilSucceeded(port: number, before: RunningSite, look: () => Kep
     if ((came && !lives) || Date.now() > end) break
     await wait(POLL_MS)
   }
-  const stays = livesAs(before.signature)
+  const stays = isSignatureAlive(before.signature)
   throw new Refusal(
     `The new version did not start. The output of the running site has its error. ` +
       (stays ? 'The old version is still running.' : 'The old version has stopped, too. Start it again.'),

@@ -2,7 +2,7 @@ import { link, readFile, readlink, rename, rm, symlink, writeFile } from 'node:f
 import { setTimeout as wait } from 'node:timers/promises'
 import { isDiskFull } from '#lib/db/disk'
 import { EmbeddedError } from './error.ts'
-import { livesAs, processSignature } from './processes.ts'
+import { isSignatureAlive, processSignature } from './processes.ts'
 
 const PATIENCE_MS = 60_000
 
@@ -55,7 +55,7 @@ const holderOf = (file: string) => readlink(file).catch(() => readFile(file, 'ut
 async function removeStale(file: string, aside: string): Promise<void> {
   try {
     const holder = await holderOf(file)
-    if (livesAs(holder)) return
+    if (isSignatureAlive(holder)) return
     await rename(file, aside)
     if ((await holderOf(aside)) !== holder) await link(aside, file)
   } catch {

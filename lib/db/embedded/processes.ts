@@ -18,7 +18,7 @@ export function processSignature(pid: number): string {
 }
 
 /** Whether the process with this signature is alive. */
-export function livesAs(written: string): boolean {
+export function isSignatureAlive(written: string): boolean {
   const pid = Number.parseInt(written, 10)
   return pid > 0 && isAlive(pid) && processSignature(pid) === written
 }

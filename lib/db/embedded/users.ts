@@ -1,6 +1,6 @@
 import { mkdir, readdir, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { livesAs, processSignature } from './processes.ts'
+import { isSignatureAlive, processSignature } from './processes.ts'
 
 // `npm start` and commands such as `npm run seed` share one database. Each process keeps a marker file while it uses
 // the database, and the last to leave stops it. The files of killed processes are ignored.
@@ -16,7 +16,7 @@ export async function leave(dataDir: string, key: string): Promise<boolean> {
   await rm(join(folder(dataDir), `${processSignature(process.pid)}.${key}`), { force: true })
   let others = 0
   for (const name of await readdir(folder(dataDir))) {
-    if (livesAs(name.split('.')[0] ?? '')) others++
+    if (isSignatureAlive(name.split('.')[0] ?? '')) others++
     else await rm(join(folder(dataDir), name), { force: true })
   }
   return others === 0

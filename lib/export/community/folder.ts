@@ -1,6 +1,6 @@
 import { mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
-import { livesAs, processSignature } from '#lib/db/embedded/processes'
+import { isSignatureAlive, processSignature } from '#lib/db/embedded/processes'
 import { fail, ok, type Result } from '#lib/result'
 import type { SaveFile } from './view.ts'
 
@@ -26,7 +26,7 @@ export async function saveFolder(
       return refuse(`${folder} is not empty. Name a new or empty folder, so that nothing is overwritten.`)
     const draft = join(folder, unfinished)
     const owner = await readFile(join(draft, 'owner'), 'utf8').catch(() => null)
-    if (owner && livesAs(owner))
+    if (owner && isSignatureAlive(owner))
       return refuse(`Another export is writing to ${folder}. Wait for it, or name another folder.`)
     await rm(draft, { recursive: true, force: true })
     await mkdir(draft, { mode: 0o700 })
