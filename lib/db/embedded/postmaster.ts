@@ -7,7 +7,7 @@ import { Client } from 'pg'
 import { clusterFolderOf } from './cluster.ts'
 import { EmbeddedError } from './error.ts'
 import { choosePort } from './port.ts'
-import { folderSetting, isAlive, processesIn, processesOn } from './processes.ts'
+import { folderSetting, isAlive, postmastersStartedOn, processesIn } from './processes.ts'
 import { launch, type Way } from './way.ts'
 
 export type Postmaster = { pid: number; port: number }
@@ -30,7 +30,7 @@ export async function findPostmaster(way: Way): Promise<Postmaster | undefined> 
   if (!pid || !isAlive(pid)) return undefined
   const family = processesIn(cluster)
   // In a container, even root may not see the working directory of another account's process.
-  const isOurs = !family || family.includes(pid) || processesOn(clusterFolderOf(way)).includes(pid)
+  const isOurs = !family || family.includes(pid) || postmastersStartedOn(clusterFolderOf(way)).includes(pid)
   if (isOurs) return port ? { pid, port } : undefined
   await until(() => processesIn(cluster)?.length === 0, LEFTOVER_MS)
   rmSync(file, { force: true })

@@ -47,7 +47,7 @@ export function folderSetting(folder: string): string {
 }
 
 /** Postmasters that were started on this path, even if its files have been moved since. Empty without /proc. */
-export function processesOn(folder: string): number[] {
+export function postmastersStartedOn(folder: string): number[] {
   const names = [folder, folderSetting(folder)]
   const started = (pid: number) => {
     const words = commandOf(pid)

@@ -13,7 +13,7 @@ import {
   startPostmaster,
   stopPostmaster,
 } from './postmaster.ts'
-import { processesOn } from './processes.ts'
+import { postmastersStartedOn } from './processes.ts'
 import { enter, leave } from './users.ts'
 import { chooseWay, type Way } from './way.ts'
 
@@ -83,7 +83,7 @@ export async function startEmbedded(dataDir: string, options: EmbeddedOptions = 
  */
 function refuseStray(way: Way): void {
   const cluster = clusterFolderOf(way)
-  const [stray] = existsSync(cluster) ? [] : processesOn(cluster)
+  const [stray] = existsSync(cluster) ? [] : postmastersStartedOn(cluster)
   if (stray)
     throw new EmbeddedError(
       `A PostgreSQL whose files were moved away from ${cluster} still runs. End it first: kill -QUIT ${stray}`,
