@@ -1,13 +1,13 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { stopPostmaster } from '#lib/db/embedded/postmaster'
-import { type Embedded, startEmbedded } from '#lib/db/embedded/start'
+import { type EmbeddedDatabase, startEmbedded } from '#lib/db/embedded/start'
 
 /** A separate PostgreSQL that can be restarted while in use. Committed data must survive. */
 export class OwnDatabase {
   readonly #folder: string
-  #running: Embedded
+  #running: EmbeddedDatabase
 
-  private constructor(folder: string, running: Embedded) {
+  private constructor(folder: string, running: EmbeddedDatabase) {
     this.#folder = folder
     this.#running = running
   }

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import { resolve } from 'node:path'
 import { Client } from 'pg'
 import type { TestProject } from 'vitest/node'
-import { type Embedded, startEmbedded } from '#lib/db/embedded/start'
+import { type EmbeddedDatabase, startEmbedded } from '#lib/db/embedded/start'
 import { migrate } from '#lib/db/migrate/migrate'
 import { readMigrations } from '#lib/db/migrate/migrations'
 
@@ -25,7 +25,7 @@ export default async function setup(project: TestProject): Promise<() => Promise
 }
 
 /** Creates the template for the current migrations. A lock lets two runs in one clone share it. */
-async function makeTemplate(server: Embedded): Promise<string> {
+async function makeTemplate(server: EmbeddedDatabase): Promise<string> {
   const { migrationDirectories } = await readMigrations()
   const hash = createHash('sha256').update(JSON.stringify(migrationDirectories)).digest('hex').slice(0, 12)
   const template = `quorum_template_${hash}`

@@ -1,10 +1,10 @@
-import { type Embedded, startEmbedded } from '#lib/db/embedded/start'
+import { type EmbeddedDatabase, startEmbedded } from '#lib/db/embedded/start'
 import { log } from '#lib/log'
 
 const LOOK_MS = 1_000
 
 /** The data folder's database, available as long as this process runs. */
-export type SupervisedDatabase = Pick<Embedded, 'url' | 'port' | 'version' | 'reused' | 'stop'>
+export type SupervisedDatabase = Pick<EmbeddedDatabase, 'url' | 'port' | 'version' | 'reused' | 'stop'>
 
 /**
  * Starts or joins the data folder's database, and restarts it after a crash, because nothing else would. It keeps its port,

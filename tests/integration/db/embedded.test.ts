@@ -8,7 +8,7 @@ import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
 import { ensureCluster, passwordOf } from '#lib/db/embedded/cluster'
 import { acceptsConnections, startPostmaster, stopPostmaster } from '#lib/db/embedded/postmaster'
 import { isAlive } from '#lib/db/embedded/processes'
-import { type Embedded, startEmbedded } from '#lib/db/embedded/start'
+import { type EmbeddedDatabase, startEmbedded } from '#lib/db/embedded/start'
 import { chooseWay } from '#lib/db/embedded/way'
 import { fakePrograms, offlineMicromamba } from '#tests/support/fake-programs'
 import { needs } from '#tests/support/needs'
@@ -23,13 +23,13 @@ beforeAll(async () => {
 
 afterAll(() => rm(folder, { recursive: true, force: true }))
 
-async function start(): Promise<Embedded> {
+async function start(): Promise<EmbeddedDatabase> {
   const database = await startEmbedded(folder)
   onTestFinished(() => database.stop())
   return database
 }
 
-async function ask(database: Embedded, text: string): Promise<unknown[]> {
+async function ask(database: EmbeddedDatabase, text: string): Promise<unknown[]> {
   const client = new Client({ connectionString: database.url })
   client.on('error', () => undefined)
   await client.connect()

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { writeBackup } from '#lib/db/backup/backup'
 import { boardDb, db, disconnect } from '#lib/db/client'
 import { newClient } from '#lib/db/connection'
-import { type Embedded, startEmbedded } from '#lib/db/embedded/start'
+import { type EmbeddedDatabase, startEmbedded } from '#lib/db/embedded/start'
 import { migrate } from '#lib/db/migrate/migrate'
 import { insistOnDatabase } from '#lib/db/migrate/preconditions'
 import { env, setEnv } from '#lib/env'
@@ -25,7 +25,7 @@ allowOutageLog()
 describe('with a private certificate', () => {
   const given = env()
   let folder: string
-  let server: Embedded
+  let server: EmbeddedDatabase
 
   beforeAll(async () => {
     folder = await mkdtemp(join(tmpdir(), 'quorum-tls-'))

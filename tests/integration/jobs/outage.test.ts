@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest'
 import { db, disconnect, transaction } from '#lib/db/client'
-import { type Embedded, startEmbedded } from '#lib/db/embedded/start'
+import { type EmbeddedDatabase, startEmbedded } from '#lib/db/embedded/start'
 import { migrate } from '#lib/db/migrate/migrate'
 import { env, setEnv } from '#lib/env'
 import { readHealth } from '#lib/health/queries'
@@ -26,7 +26,7 @@ const program = findPgBouncer()
 const given = env()
 const shared = globalThis as { __quorumMail?: unknown }
 let folder: string
-let server: Embedded
+let server: EmbeddedDatabase
 let pooler: PgBouncer | undefined
 let worker: RunningWorker
 
