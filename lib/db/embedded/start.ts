@@ -14,7 +14,7 @@ import {
   stopPostmaster,
 } from './postmaster.ts'
 import { postmastersStartedOn } from './processes.ts'
-import { enter, leave } from './users.ts'
+import { leave, registerProcess } from './users.ts'
 import { chooseWay, type Way } from './way.ts'
 
 export type EmbeddedDatabase = {
@@ -56,7 +56,7 @@ export async function startEmbedded(dataDir: string, options: EmbeddedOptions = 
       await ensureCluster(way, password)
       const running = await joinRunning(way, password)
       const { pid, port } = running ?? (await startPostmaster(way, folder, password, options.durable ?? true))
-      await enter(folder, key)
+      await registerProcess(folder, key)
       const giveBack = async () => {
         if (!(await leave(folder, key))) return
         const last = await findPostmaster(way)

@@ -6,7 +6,7 @@ import { isSignatureAlive, processSignature } from './processes.ts'
 // the database, and the last to leave stops it. The files of killed processes are ignored.
 
 /** Registers this process as a user of the database. */
-export async function enter(dataDir: string, key: string): Promise<void> {
+export async function registerProcess(dataDir: string, key: string): Promise<void> {
   await mkdir(folder(dataDir), { recursive: true })
   await writeFile(join(folder(dataDir), `${processSignature(process.pid)}.${key}`), '')
 }
