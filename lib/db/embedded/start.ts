@@ -14,7 +14,7 @@ import {
   stopPostmaster,
 } from './postmaster.ts'
 import { postmastersStartedOn } from './processes.ts'
-import { leave, registerProcess } from './users.ts'
+import { registerProcess, unregisterProcess } from './users.ts'
 import { chooseWay, type Way } from './way.ts'
 
 export type EmbeddedDatabase = {
@@ -58,7 +58,7 @@ export async function startEmbedded(dataDir: string, options: EmbeddedOptions = 
       const { pid, port } = running ?? (await startPostmaster(way, folder, password, options.durable ?? true))
       await registerProcess(folder, key)
       const giveBack = async () => {
-        if (!(await leave(folder, key))) return
+        if (!(await unregisterProcess(folder, key))) return
         const last = await findPostmaster(way)
         if (last) await stopPostmaster(last.pid, way)
       }

@@ -12,7 +12,7 @@ export async function registerProcess(dataDir: string, key: string): Promise<voi
 }
 
 /** Unregisters this process. Returns true if no other process uses the database. */
-export async function leave(dataDir: string, key: string): Promise<boolean> {
+export async function unregisterProcess(dataDir: string, key: string): Promise<boolean> {
   await rm(join(folder(dataDir), `${processSignature(process.pid)}.${key}`), { force: true })
   let others = 0
   for (const name of await readdir(folder(dataDir))) {
