@@ -3,10 +3,10 @@ import { existsSync } from 'node:fs'
 import { chown, mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { EmbeddedError } from './error.ts'
-import { giveFiles, launch, type Way } from './way.ts'
+import { giveFiles, type LaunchConfig, launch } from './way.ts'
 
 /** PostgreSQL's own data folder. */
-export function clusterFolderOf(way: Way): string {
+export function clusterFolderOf(way: LaunchConfig): string {
   return join(way.home, 'postgres')
 }
 
@@ -26,7 +26,7 @@ export async function passwordOf(dataDir: string): Promise<string> {
 }
 
 /** Creates the database files if there are none. Replaces the incomplete files of a killed start. */
-export async function ensureCluster(way: Way, password: string): Promise<void> {
+export async function ensureCluster(way: LaunchConfig, password: string): Promise<void> {
   const cluster = clusterFolderOf(way)
   giveFiles(way, cluster)
   if (existsSync(join(cluster, 'PG_VERSION'))) return
@@ -58,7 +58,7 @@ function localeOptions(): string[] {
   return ['--locale=C.UTF-8']
 }
 
-function initdb(way: Way, folder: string, passwordFile: string): Promise<void> {
+function initdb(way: LaunchConfig, folder: string, passwordFile: string): Promise<void> {
   const args = ['--no-sync', ...localeOptions(), '--encoding=UTF8', '--username=postgres', '--auth=scram-sha-256']
   const child = launch(
     way,

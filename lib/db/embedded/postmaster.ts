@@ -8,7 +8,7 @@ import { clusterFolderOf } from './cluster.ts'
 import { EmbeddedError } from './error.ts'
 import { choosePort } from './port.ts'
 import { folderSetting, isAlive, postmastersStartedOn, processesIn } from './processes.ts'
-import { launch, type Way } from './way.ts'
+import { type LaunchConfig, launch } from './way.ts'
 
 export type Postmaster = { pid: number; port: number }
 
@@ -23,7 +23,7 @@ const BUSY_MS = 30_000
 const STOP_MS = 8_000
 
 /** Reads postmaster.pid. Returns its process if that is a live postmaster of this folder; deletes a stale file. */
-export async function findPostmaster(way: Way): Promise<Postmaster | undefined> {
+export async function findPostmaster(way: LaunchConfig): Promise<Postmaster | undefined> {
   const cluster = await realpath(clusterFolderOf(way))
   const file = join(cluster, 'postmaster.pid')
   const [pid, , , port] = readLines(file).map(Number)
@@ -41,7 +41,7 @@ export async function findPostmaster(way: Way): Promise<Postmaster | undefined> 
  * Starts PostgreSQL in its own process group, so that Ctrl-C reaches only us, and waits until it accepts connections.
  */
 export async function startPostmaster(
-  way: Way,
+  way: LaunchConfig,
   dataDir: string,
   password: string,
   durable: boolean,
@@ -61,7 +61,7 @@ export async function startPostmaster(
 }
 
 /** Fast shutdown: ends sessions and writes everything to disk. Resolves when the process has exited. */
-export async function stopPostmaster(pid: number, way?: Way): Promise<void> {
+export async function stopPostmaster(pid: number, way?: LaunchConfig): Promise<void> {
   for (const signal of ['INT', 'QUIT']) {
     if (!isAlive(pid)) return
     if (way?.byPgCtl) {
@@ -100,7 +100,13 @@ function address(port: number): { host: string; port: number; user: string; data
 
 type Attempt = { pid?: number | undefined; log: string; logFile: string }
 
-async function tryStart(way: Way, dataDir: string, port: number, password: string, durable: boolean): Promise<Attempt> {
+async function tryStart(
+  way: LaunchConfig,
+  dataDir: string,
+  port: number,
+  password: string,
+  durable: boolean,
+): Promise<Attempt> {
   const logFile = join(dataDir, 'postgres.log')
   const size = statSync(logFile, { throwIfNoEntry: false })?.size ?? 0
   const log = openSync(logFile, size > LOG_LIMIT ? 'w' : 'a', 0o600)

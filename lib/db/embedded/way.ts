@@ -8,7 +8,7 @@ import { copyPrograms } from './copy.ts'
 import { EmbeddedError } from './error.ts'
 
 /** How to launch PostgreSQL: which programs, and as which account. PostgreSQL refuses to run as root. */
-export type Way = {
+export type LaunchConfig = {
   binaries: Binaries
   /** A wrapper command, such as `unshare`, that goes before the program on the command line. */
   prefix: readonly string[]
@@ -29,7 +29,7 @@ const UNSHARE = ['unshare', '--user', '--map-user=1000', '--map-group=1000']
  * or `nobody`. If that account cannot reach the folder or the programs, root uses a user namespace. Without namespaces, the
  * account gets a copy of the programs in `copies`, and the folder as an open file (see `launch`).
  */
-export async function chooseWay(dataDir: string, copies = '/var/lib'): Promise<Way> {
+export async function chooseWay(dataDir: string, copies = '/var/lib'): Promise<LaunchConfig> {
   const binaries = await binariesFor(dataDir)
   const home = homeOf(dataDir)
   const byPgCtl = process.platform === 'win32'
@@ -77,7 +77,7 @@ function namespacesWork(binaries: Binaries): boolean {
 }
 
 /** Changes the owner of a folder and its files. The previous start may have used another account. */
-export function giveFiles(way: Way, folder: string): void {
+export function giveFiles(way: LaunchConfig, folder: string): void {
   if (!way.files || !existsSync(folder) || statSync(folder).uid === way.files.uid) return
   spawnSync('chown', ['-R', `${way.files.uid}:${way.files.gid}`, folder])
 }
@@ -88,7 +88,7 @@ export function giveFiles(way: Way, folder: string): void {
  * need not change.
  */
 export function launch(
-  way: Way,
+  way: LaunchConfig,
   command: (reach: (path: string) => string) => string[],
   { output = ['ignore', 'ignore'], detached = false }: { output?: (IOType | number)[]; detached?: boolean } = {},
 ): ChildProcess {
