@@ -3,7 +3,7 @@ import { mkdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { ensureCluster } from '#lib/db/embedded/cluster'
 import { startPostmaster, stopPostmaster } from '#lib/db/embedded/postmaster'
-import { chooseWay } from '#lib/db/embedded/way'
+import { chooseLaunchConfig } from '#lib/db/embedded/way'
 import type { Bench, Findings } from '#tests/bench/bench'
 import { cloneEnv, freshClone, shellEnv } from '#tests/bench/clone'
 import { monotonicMs } from '#tests/bench/numbers'
@@ -65,7 +65,7 @@ async function startBare(bench: Bench, clone: string): Promise<number> {
   const folder = join(clone, '.data')
   await mkdir(folder, { recursive: true })
   const password = 'bench'
-  const way = await chooseWay(folder)
+  const way = await chooseLaunchConfig(folder)
   await ensureCluster(way, password)
   const database = await timed(() =>
     bench.stops.open(

@@ -15,7 +15,7 @@ import {
 } from './postmaster.ts'
 import { postmastersStartedOn } from './processes.ts'
 import { registerProcess, unregisterProcess } from './users.ts'
-import { chooseWay, type LaunchConfig } from './way.ts'
+import { chooseLaunchConfig, type LaunchConfig } from './way.ts'
 
 export type EmbeddedDatabase = {
   url: string
@@ -50,7 +50,7 @@ export async function startEmbedded(dataDir: string, options: EmbeddedOptions = 
   const key = randomUUID()
   try {
     return await withLock(lock, async () => {
-      const way = await chooseWay(folder, options.copies)
+      const way = await chooseLaunchConfig(folder, options.copies)
       const password = await passwordOf(folder)
       refuseStray(way)
       await ensureCluster(way, password)

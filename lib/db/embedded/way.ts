@@ -29,7 +29,7 @@ const UNSHARE = ['unshare', '--user', '--map-user=1000', '--map-group=1000']
  * or `nobody`. If that account cannot reach the folder or the programs, root uses a user namespace. Without namespaces, the
  * account gets a copy of the programs in `copies`, and the folder as an open file (see `launch`).
  */
-export async function chooseWay(dataDir: string, copies = '/var/lib'): Promise<LaunchConfig> {
+export async function chooseLaunchConfig(dataDir: string, copies = '/var/lib'): Promise<LaunchConfig> {
   const binaries = await binariesFor(dataDir)
   const home = homeOf(dataDir)
   const byPgCtl = process.platform === 'win32'

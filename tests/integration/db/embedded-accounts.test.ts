@@ -8,7 +8,7 @@ import { findBinaries } from '#lib/db/embedded/binaries'
 import { copyPrograms } from '#lib/db/embedded/copy'
 import { isAlive } from '#lib/db/embedded/processes'
 import { startEmbedded } from '#lib/db/embedded/start'
-import { chooseWay } from '#lib/db/embedded/way'
+import { chooseLaunchConfig } from '#lib/db/embedded/way'
 import { fakePrograms } from '#tests/support/fake-programs'
 import { needs } from '#tests/support/needs'
 import { rowsOf } from '#tests/support/rows'
@@ -49,7 +49,7 @@ describe('as root', needs('root', isRoot), () => {
     needs('a folder that other accounts can reach', open),
     async () => {
       const folder = await makeFolder(0o755)
-      expect((await chooseWay(folder)).runAs?.uid).toBeGreaterThan(0)
+      expect((await chooseLaunchConfig(folder)).runAs?.uid).toBeGreaterThan(0)
       await startAndStop(folder)
     },
   )
@@ -57,7 +57,7 @@ describe('as root', needs('root', isRoot), () => {
   // The databases of embedded.test.ts run so: their folder is such a one.
   it('runs in place if only root can enter the folder', needs('user namespaces', namespaces), async () => {
     const folder = await makeFolder(0o700)
-    const { prefix, home } = await chooseWay(folder)
+    const { prefix, home } = await chooseLaunchConfig(folder)
     expect([prefix[0], home]).toEqual(['unshare', folder])
   })
 

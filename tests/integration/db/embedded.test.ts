@@ -9,7 +9,7 @@ import { ensureCluster, passwordOf } from '#lib/db/embedded/cluster'
 import { acceptsConnections, startPostmaster, stopPostmaster } from '#lib/db/embedded/postmaster'
 import { isAlive } from '#lib/db/embedded/processes'
 import { type EmbeddedDatabase, startEmbedded } from '#lib/db/embedded/start'
-import { chooseWay } from '#lib/db/embedded/way'
+import { chooseLaunchConfig } from '#lib/db/embedded/way'
 import { fakePrograms, offlineMicromamba } from '#tests/support/fake-programs'
 import { needs } from '#tests/support/needs'
 import { runEmbedded } from '#tests/support/run-embedded'
@@ -107,7 +107,7 @@ it('requires a password, readable only by this account', async () => {
 
 it('starts and stops through pg_ctl, as on Windows', async () => {
   await (await start()).stop()
-  const way = { ...(await chooseWay(folder)), byPgCtl: true }
+  const way = { ...(await chooseLaunchConfig(folder)), byPgCtl: true }
   const password = await passwordOf(folder)
   const { pid, port } = await startPostmaster(way, folder, password, false)
   onTestFinished(() => stopPostmaster(pid))
@@ -120,7 +120,7 @@ it("prints initdb's error, not only its hint", async () => {
   const home = fakePrograms({
     initdb: 'echo "initdb: error: no space left" >&2; echo "initdb: hint: Retry." >&2; exit 1',
   })
-  const way = await chooseWay(home)
+  const way = await chooseLaunchConfig(home)
   const failing = { ...way, binaries: { ...way.binaries, initdb: join(home, 'initdb') } }
   await expect(ensureCluster(failing, 'password')).rejects.toThrow('initdb: error: no space left\ninitdb: hint: Retry.')
 })
