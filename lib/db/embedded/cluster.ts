@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs'
 import { chown, mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { EmbeddedError } from './error.ts'
-import { giveFiles, type LaunchConfig, launch } from './way.ts'
+import { type LaunchConfig, launch, setOwner } from './way.ts'
 
 /** PostgreSQL's own data folder. */
 export function clusterFolderOf(way: LaunchConfig): string {
@@ -28,7 +28,7 @@ export async function passwordOf(dataDir: string): Promise<string> {
 /** Creates the database files if there are none. Replaces the incomplete files of a killed start. */
 export async function ensureCluster(way: LaunchConfig, password: string): Promise<void> {
   const cluster = clusterFolderOf(way)
-  giveFiles(way, cluster)
+  setOwner(way, cluster)
   if (existsSync(join(cluster, 'PG_VERSION'))) return
   const draft = `${cluster}.new`
   const passwordFile = `${cluster}.pw`
@@ -39,7 +39,7 @@ export async function ensureCluster(way: LaunchConfig, password: string): Promis
   await rm(passwordFile, { force: true })
   await writeFile(passwordFile, password, { mode: 0o600 })
   try {
-    giveFiles(way, draft)
+    setOwner(way, draft)
     if (way.files) await chown(passwordFile, way.files.uid, way.files.gid)
     await initdb(way, draft, passwordFile)
     await rename(draft, cluster)

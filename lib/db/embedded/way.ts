@@ -77,7 +77,7 @@ function namespacesWork(binaries: Binaries): boolean {
 }
 
 /** Changes the owner of a folder and its files. The previous start may have used another account. */
-export function giveFiles(way: LaunchConfig, folder: string): void {
+export function setOwner(way: LaunchConfig, folder: string): void {
   if (!way.files || !existsSync(folder) || statSync(folder).uid === way.files.uid) return
   spawnSync('chown', ['-R', `${way.files.uid}:${way.files.gid}`, folder])
 }
