@@ -37,7 +37,7 @@ type Definition = { create: string; drop: string; identity: string }
  * @param scratchUrl - a migrated database; `tableChanges` may commit in it
  * @throws DatabaseError that names the file that PostgreSQL rejects
  */
-export async function migrationTo(scratchUrl: string, files: readonly Script[], tableChanges = ''): Promise<string> {
+export async function buildMigration(scratchUrl: string, files: readonly Script[], tableChanges = ''): Promise<string> {
   const client = newClient(scratchUrl, 'quorum-migrate')
   await client.connect()
   try {

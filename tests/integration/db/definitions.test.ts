@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { migrationTo, readDefinitions, type Script } from '#lib/db/migrate/definitions'
+import { buildMigration, readDefinitions, type Script } from '#lib/db/migrate/definitions'
 import { diffSchema } from '#lib/db/migrate/diff'
 import { indexedAs, itemKinds } from '#lib/search/rules-kinds'
 import { databaseUrl } from '#tests/support/database'
@@ -42,7 +42,7 @@ it('writes new, changed and removed definitions around the changes to tables', a
      create trigger kept after insert on "cup" for each statement execute function tell();
      CREATE TRIGGER changed AFTER UPDATE OF new ON cup EXECUTE FUNCTION tell()`,
   ]
-  const migration = await migrationTo(url, [wanted], 'ALTER TABLE cup DROP old, ADD new int;')
+  const migration = await buildMigration(url, [wanted], 'ALTER TABLE cup DROP old, ADD new int;')
   expect(firstLines(migration)).toEqual([
     'DROP TRIGGER changed ON cup;',
     'DROP TRIGGER gone ON cup;',
@@ -55,7 +55,7 @@ it('writes new, changed and removed definitions around the changes to tables', a
     'CREATE TRIGGER changed AFTER UPDATE OF new ON public.cup FOR EACH STATEMENT EXECUTE FUNCTION tell();',
   ])
   await rowsOf(url, migration)
-  expect(await migrationTo(url, [wanted])).toBe('')
+  expect(await buildMigration(url, [wanted])).toBe('')
   expect(await rowsOf(url, `SELECT price(2), to_regclass('cup_price') AS index`)).toEqual([
     { price: 4, index: 'cup_price' },
   ])
@@ -65,19 +65,19 @@ it('finds no change after a trigger that compares rows was migrated', async () =
   const when = '(OLD."title", OLD."details", OLD."rank") IS DISTINCT FROM (NEW."title", NEW."details", NEW."rank")'
   const trigger = `CREATE TRIGGER rows AFTER UPDATE ON "Topic" FOR EACH ROW WHEN (${when}) EXECUTE FUNCTION pages_changed()`
   const wanted = [...files, ['rows.sql', trigger] as const]
-  await rowsOf(databaseUrl, await migrationTo(databaseUrl, wanted))
-  const again = await migrationTo(databaseUrl, wanted)
+  await rowsOf(databaseUrl, await buildMigration(databaseUrl, wanted))
+  const again = await buildMigration(databaseUrl, wanted)
   await rowsOf(databaseUrl, 'DROP TRIGGER rows ON "Topic"')
   expect(again).toBe('')
 })
 
 it('finds a definition that only the database has', async () => {
   const others = files.filter(([name]) => !name.endsWith('pictures.sql'))
-  expect(await migrationTo(databaseUrl, others)).toBe('DROP FUNCTION picture_ids(text);\n')
+  expect(await buildMigration(databaseUrl, others)).toBe('DROP FUNCTION picture_ids(text);\n')
 })
 
 it('names the file that has a mistake', async () => {
-  await expect(migrationTo(databaseUrl, [['cups.sql', 'CREATE FUNKTION']])).rejects.toThrow(
+  await expect(buildMigration(databaseUrl, [['cups.sql', 'CREATE FUNKTION']])).rejects.toThrow(
     'PostgreSQL rejects cups.sql: syntax error at or near "FUNKTION"',
   )
 })
