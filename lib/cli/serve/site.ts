@@ -7,7 +7,7 @@ import type { Lifecycle } from '#lib/cli/stops'
 import { saveBackup } from '#lib/db/backup/file'
 import { isPortFree } from '#lib/db/embedded/port'
 import { migrate } from '#lib/db/migrate/migrate'
-import { insistOnDatabase, nameDatabase } from '#lib/db/migrate/preconditions'
+import { databaseLabel, insistOnDatabase } from '#lib/db/migrate/preconditions'
 import { type Env, type EnvDefaults, modeOf, readEnv, setEnv } from '#lib/env'
 import { counted } from '#lib/wording'
 import { superviseDatabase } from './database.ts'
@@ -30,7 +30,7 @@ export const otherSiteHint =
 /** Describes the database without its password. */
 export function describeDatabase({ mode, databaseUrl }: Env): string {
   if (!process.env.DATABASE_URL) return `the database in ${dataFolder(mode)}`
-  return nameDatabase(databaseUrl, 'DATABASE_URL')
+  return databaseLabel(databaseUrl, 'DATABASE_URL')
 }
 
 /**

@@ -9,7 +9,7 @@ import { log } from '#lib/log'
 const oldest = 13
 
 /** Describes a database without its password. `variable` is the setting with its URL. */
-export function nameDatabase(url: string, variable: string): string {
+export function databaseLabel(url: string, variable: string): string {
   const { hostname, port, pathname } = new URL(url)
   return `the database of ${variable} (${hostname}:${port || 5432}${pathname})`
 }
@@ -20,7 +20,7 @@ export function nameDatabase(url: string, variable: string): string {
  * @throws DatabaseError with what to do
  */
 export async function insistOnDatabase(url: string, variable: string): Promise<void> {
-  const where = nameDatabase(url, variable).replace('the', 'The')
+  const where = databaseLabel(url, variable).replace('the', 'The')
   let client: Client | undefined
   try {
     client = newClient(url, 'quorum-start')
