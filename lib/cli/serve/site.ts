@@ -7,7 +7,7 @@ import type { Lifecycle } from '#lib/cli/stops'
 import { saveBackup } from '#lib/db/backup/file'
 import { isPortFree } from '#lib/db/embedded/port'
 import { migrate } from '#lib/db/migrate/migrate'
-import { databaseLabel, insistOnDatabase } from '#lib/db/migrate/preconditions'
+import { assertDatabaseUsable, databaseLabel } from '#lib/db/migrate/preconditions'
 import { type Env, type EnvDefaults, modeOf, readEnv, setEnv } from '#lib/env'
 import { counted } from '#lib/wording'
 import { superviseDatabase } from './database.ts'
@@ -18,8 +18,8 @@ import { superviseDatabase } from './database.ts'
  */
 export async function checkEnvironment(): Promise<Env> {
   const env = judge(null)
-  if (env.databaseUrl) await insistOnDatabase(env.databaseUrl, 'DATABASE_URL')
-  if (env.directUrl !== env.databaseUrl) await insistOnDatabase(env.directUrl, 'DIRECT_URL')
+  if (env.databaseUrl) await assertDatabaseUsable(env.databaseUrl, 'DATABASE_URL')
+  if (env.directUrl !== env.databaseUrl) await assertDatabaseUsable(env.directUrl, 'DIRECT_URL')
   return env
 }
 

@@ -19,7 +19,7 @@ export function databaseLabel(url: string, variable: string): string {
  * @param variable - the setting with the database's URL
  * @throws DatabaseError with what to do
  */
-export async function insistOnDatabase(url: string, variable: string): Promise<void> {
+export async function assertDatabaseUsable(url: string, variable: string): Promise<void> {
   const where = databaseLabel(url, variable).replace('the', 'The')
   let client: Client | undefined
   try {

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { db, disconnect } from '#lib/db/client'
 import { migrate } from '#lib/db/migrate/migrate'
-import { insistOnDatabase } from '#lib/db/migrate/preconditions'
+import { assertDatabaseUsable } from '#lib/db/migrate/preconditions'
 import { prepared } from '#lib/db/prepared'
 import { tryWrite } from '#lib/db/try-write'
 import { env, setEnv } from '#lib/env'
@@ -59,7 +59,7 @@ describe('behind a pooler', needs('PgBouncer', program), () => {
   })
 
   it('works in UTC, while other clients of the pooler keep the server’s time zone', async () => {
-    await insistOnDatabase(pooler.url, 'DATABASE_URL')
+    await assertDatabaseUsable(pooler.url, 'DATABASE_URL')
     for (let turn = 0; turn < 3; turn++) {
       expect(await rowsOf(pooler.url, 'SHOW TimeZone')).toEqual([{ TimeZone: 'America/Los_Angeles' }])
       expect(await db().$queryRaw`SELECT to_timestamp(0) AS at`).toEqual([{ at: new Date(0) }])

@@ -3,7 +3,7 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { missingPrivilegesAdvice } from '#lib/db/advice'
 import { newClient } from '#lib/db/connection'
 import { checkMigratable, migrate } from '#lib/db/migrate/migrate'
-import { insistOnDatabase, refuseOldVersion } from '#lib/db/migrate/preconditions'
+import { assertDatabaseUsable, refuseOldVersion } from '#lib/db/migrate/preconditions'
 import { log } from '#lib/log'
 import { databaseUrl } from '#tests/support/database'
 import { rowsOf } from '#tests/support/rows'
@@ -100,7 +100,7 @@ it.each([
     .mockImplementation(((hostname: string, _: unknown, done: (error: Error) => void) =>
       done(Object.assign(new Error(`getaddrinfo ENOTFOUND ${hostname}`), { code: 'ENOTFOUND', hostname }))) as never)
   onTestFinished(() => lookup.mockRestore())
-  const refused = insistOnDatabase(Object.assign(new URL(databaseUrl), change).href, 'DATABASE_URL')
+  const refused = assertDatabaseUsable(Object.assign(new URL(databaseUrl), change).href, 'DATABASE_URL')
   await expect(refused).rejects.toThrow(advice)
   await expect(refused).rejects.toThrow(/^The database of DATABASE_URL \(\S+\) cannot be reached: [^\n]+$/)
   await expect(refused).rejects.not.toThrow(new URL(databaseUrl).password)

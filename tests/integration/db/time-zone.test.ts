@@ -3,7 +3,7 @@ import { restoreBackup } from '#lib/db/backup/restore'
 import { boardDb, db } from '#lib/db/client'
 import { defaultTimeZone, newClient, newPool, UtcClient } from '#lib/db/connection'
 import { migrate } from '#lib/db/migrate/migrate'
-import { insistOnDatabase } from '#lib/db/migrate/preconditions'
+import { assertDatabaseUsable } from '#lib/db/migrate/preconditions'
 import { correctShiftedTimes } from '#lib/db/migrate/shifted-times'
 import { databaseUrl } from '#tests/support/database'
 import { fingerprint } from '#tests/support/dump'
@@ -35,7 +35,7 @@ it.each([
   ["timezone = 'UTC'", '?options=-c%20timezone%3DAsia/Kolkata'],
 ])('reads and writes times correctly with %s %s', async (setting, query) => {
   const url = (await databaseWith(setting)) + query
-  await insistOnDatabase(url, 'DATABASE_URL')
+  await assertDatabaseUsable(url, 'DATABASE_URL')
   await switchDatabase(url)
   const at = new Date(0)
   for (const client of [db(), boardDb()])
@@ -55,10 +55,10 @@ it.each(["timezone = 'Europe/London'", "datestyle = 'German'"])(
     const startup = { user: 'postgres', database: new URL(url).pathname.slice(1) }
     const ignoring = vi.spyOn(UtcClient.prototype, 'getStartupConf').mockReturnValue(startup)
     onTestFinished(() => ignoring.mockRestore())
-    const [reason, ...commands] = String(await insistOnDatabase(url, 'DATABASE_URL').catch(String)).split('\n')
+    const [reason, ...commands] = String(await assertDatabaseUsable(url, 'DATABASE_URL').catch(String)).split('\n')
     expect(reason).toContain('The site needs UTC and ISO')
     for (const command of commands) await rowsOf(url, command)
-    await insistOnDatabase(url, 'DATABASE_URL')
+    await assertDatabaseUsable(url, 'DATABASE_URL')
   },
 )
 

@@ -8,7 +8,7 @@ import { boardDb, db, disconnect } from '#lib/db/client'
 import { newClient } from '#lib/db/connection'
 import { type EmbeddedDatabase, startEmbedded } from '#lib/db/embedded/start'
 import { migrate } from '#lib/db/migrate/migrate'
-import { insistOnDatabase } from '#lib/db/migrate/preconditions'
+import { assertDatabaseUsable } from '#lib/db/migrate/preconditions'
 import { env, setEnv } from '#lib/env'
 import { limitMail, stopLimits } from '#lib/http/limits'
 import { startWorker } from '#lib/jobs/worker'
@@ -42,7 +42,7 @@ describe('with a private certificate', () => {
   })
 
   const address = (query: string) => `${server.url}?${query}`
-  const start = (query: string) => insistOnDatabase(address(query), 'DATABASE_URL')
+  const start = (query: string) => assertDatabaseUsable(address(query), 'DATABASE_URL')
 
   it('encrypts every connection with sslmode=require', async () => {
     // Earlier files left connections to the usual database.
@@ -74,7 +74,7 @@ describe('with a private certificate', () => {
     await expect(start('ssl=true')).rejects.toThrow('Write sslmode=require')
     await expect(start('')).rejects.toThrow('Add ?sslmode=require')
     await expect(start('sslmode=require&sslrootcert=/nowhere.pem')).rejects.toThrow('Check the path')
-    await expect(insistOnDatabase(`${given.databaseUrl}?sslmode=require`, 'DATABASE_URL')).rejects.toThrow(
+    await expect(assertDatabaseUsable(`${given.databaseUrl}?sslmode=require`, 'DATABASE_URL')).rejects.toThrow(
       'Write sslmode=disable',
     )
   })
