@@ -26,7 +26,7 @@ export async function assertDatabaseUsable(url: string, variable: string): Promi
     client = newClient(url, 'quorum-start')
     await client.connect()
     const { rows } = await client.query<{ version: string }>("SELECT current_setting('server_version') AS version")
-    refuseOldVersion(rows[0]?.version ?? '', where)
+    assertSupportedVersion(rows[0]?.version ?? '', where)
     await insistOnUtc(client, where)
   } catch (error) {
     if (error instanceof DatabaseError) throw error
@@ -57,7 +57,7 @@ async function insistOnUtc(client: Client, where: string): Promise<void> {
 }
 
 /** @throws DatabaseError if this version is too old for our tables */
-export function refuseOldVersion(version: string, where: string): void {
+export function assertSupportedVersion(version: string, where: string): void {
   if (Number.parseInt(version, 10) >= oldest) return
   throw new DatabaseError(`${where} is PostgreSQL ${version}. The site needs ${oldest} or newer: upgrade the server.`)
 }

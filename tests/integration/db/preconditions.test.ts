@@ -3,7 +3,7 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { missingPrivilegesAdvice } from '#lib/db/advice'
 import { newClient } from '#lib/db/connection'
 import { checkMigratable, migrate } from '#lib/db/migrate/migrate'
-import { assertDatabaseUsable, refuseOldVersion } from '#lib/db/migrate/preconditions'
+import { assertDatabaseUsable, assertSupportedVersion } from '#lib/db/migrate/preconditions'
 import { log } from '#lib/log'
 import { databaseUrl } from '#tests/support/database'
 import { rowsOf } from '#tests/support/rows'
@@ -107,10 +107,10 @@ it.each([
 })
 
 it('gives advice for an old server, and for one without pg_trgm', () => {
-  expect(() => refuseOldVersion('12.22 (Debian 12.22-0)', 'It')).toThrow(
+  expect(() => assertSupportedVersion('12.22 (Debian 12.22-0)', 'It')).toThrow(
     'It is PostgreSQL 12.22 (Debian 12.22-0). The site needs 13',
   )
-  for (const version of ['13.1', '18.4', '19beta1']) refuseOldVersion(version, 'It')
+  for (const version of ['13.1', '18.4', '19beta1']) assertSupportedVersion(version, 'It')
   const rights = { role: 'a', database: 'Club', database_create: true, schema_create: true, owner: null, queue: false }
   expect(missingPrivilegesAdvice({ ...rights, trgm: 'missing' })).toMatch(
     /^The server of "Club" has no pg_trgm.*postgresql-contrib/,
