@@ -4,7 +4,7 @@ import type { Client } from 'pg'
 import { defaultTimeZone, newClient, newPool } from '#lib/db/connection'
 import { DatabaseError } from '#lib/db/errors'
 import { migrationNames, readScript } from './migrations.ts'
-import { insistOnOwnSession, insistOnRights, warnOfPublicTables } from './preconditions.ts'
+import { assertNoTransactionPooler, insistOnRights, warnOfPublicTables } from './preconditions.ts'
 
 /** If two processes start at once, this advisory lock lets one migrate while the other waits. */
 const LOCK = [0x71756f, 1]
@@ -46,7 +46,7 @@ export async function checkMigratable(databaseUrl: string): Promise<void> {
   const client = newClient(databaseUrl, 'quorum-migrate')
   await client.connect()
   try {
-    await insistOnOwnSession(client, databaseUrl)
+    await assertNoTransactionPooler(client, databaseUrl)
     await pendingMigrations(client)
   } finally {
     await client.end()
@@ -75,7 +75,7 @@ export async function withMigrationLock<T>(databaseUrl: string, work: (client: C
   const client = newClient(databaseUrl, 'quorum-migrate')
   await client.connect()
   try {
-    await insistOnOwnSession(client, databaseUrl)
+    await assertNoTransactionPooler(client, databaseUrl)
     await client.query('SELECT pg_advisory_lock($1, $2)', LOCK)
     return await work(client)
   } finally {

@@ -66,7 +66,7 @@ export function assertSupportedVersion(version: string, where: string): void {
  * Checks that the connection keeps its session between transactions, which locks, LISTEN and prepared statements need.
  * @throws DatabaseError behind a pooler in transaction mode
  */
-export async function insistOnOwnSession(client: Client, url: string): Promise<void> {
+export async function assertNoTransactionPooler(client: Client, url: string): Promise<void> {
   const mark = randomUUID()
   const isMarked = async (asked: Client) => {
     const { rows } = await asked.query("SELECT current_setting('quorum.session', true) AS mark")
