@@ -4,7 +4,7 @@ import { from as copyFrom } from 'pg-copy-streams'
 import { BackupError } from '#lib/db/errors'
 import { appliedMigrations, applyMigrations, migrate, migrateQueue, withMigrationLock } from '#lib/db/migrate/migrate'
 import { migrationNames } from '#lib/db/migrate/migrations'
-import { insistOnRights } from '#lib/db/migrate/preconditions'
+import { assertPrivileges } from '#lib/db/migrate/preconditions'
 import { unlockAllJobs } from '#lib/db/queue-tables'
 import { type BackupFooter, type BackupHeader, readTables, type TableHeader } from './backup.ts'
 import { BackupLines } from './lines.ts'
@@ -30,7 +30,7 @@ export async function restoreBackup(databaseUrl: string, file: string): Promise<
       `${file} was made by a newer version (${unknown.at(-1)}). Bring this clone up to that version and try again.`,
     )
   await withMigrationLock(databaseUrl, async (client) => {
-    await insistOnRights(client)
+    await assertPrivileges(client)
     await insistOnEmpty(client, head)
     await applyMigrations(databaseUrl, head.migrations)
     await migrateQueue(databaseUrl)

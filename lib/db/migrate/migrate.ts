@@ -4,7 +4,7 @@ import type { Client } from 'pg'
 import { defaultTimeZone, newClient, newPool } from '#lib/db/connection'
 import { DatabaseError } from '#lib/db/errors'
 import { migrationNames, readScript } from './migrations.ts'
-import { assertNoTransactionPooler, insistOnRights, warnOfPublicTables } from './preconditions.ts'
+import { assertNoTransactionPooler, assertPrivileges, warnOfPublicTables } from './preconditions.ts'
 
 /** If two processes start at once, this advisory lock lets one migrate while the other waits. */
 const LOCK = [0x71756f, 1]
@@ -57,7 +57,7 @@ export async function checkMigratable(databaseUrl: string): Promise<void> {
 async function pendingMigrations(client: Client): Promise<{ isNew: boolean; pending: string[] }> {
   const done = await adviseWhereDenied(client, () => appliedMigrations(client))
   const pending = (await migrationNames()).filter((name) => !done.includes(name))
-  if (pending.length > 0) await insistOnRights(client)
+  if (pending.length > 0) await assertPrivileges(client)
   return { isNew: done.length === 0, pending }
 }
 
@@ -65,7 +65,7 @@ async function adviseWhereDenied<T>(client: Client, work: () => Promise<T>): Pro
   try {
     return await work()
   } catch (error) {
-    if ((error as { code?: string }).code === '42501') await insistOnRights(client)
+    if ((error as { code?: string }).code === '42501') await assertPrivileges(client)
     throw error
   }
 }

@@ -91,7 +91,7 @@ export async function assertNoTransactionPooler(client: Client, url: string): Pr
 }
 
 /** @throws DatabaseError with the SQL to run, if the role may not create or change our tables */
-export async function insistOnRights(client: Client): Promise<void> {
+export async function assertPrivileges(client: Client): Promise<void> {
   const { rows } = await client.query<RolePrivileges>(
     `SELECT current_user AS role, current_database() AS database,
             has_database_privilege(current_database(), 'CREATE') AS database_create,
