@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { buildMigration, readDefinitions } from './definitions.ts'
 import { applyMigrations } from './migrate.ts'
 import { migrationsFolder, readMigrations, readSchema } from './migrations.ts'
-import { everything, withSchemaEngine } from './schema-engine.ts'
+import { emptySchemaFilter, withSchemaEngine } from './schema-engine.ts'
 
 /**
  * The SQL that turns prisma/migrations into prisma/schema and prisma/sql; null if they match.
@@ -18,7 +18,7 @@ export async function diffSchema(scratchUrl: string): Promise<string | null> {
       to: { tag: 'schemaDatamodel', files },
       script: true,
       exitCode: true,
-      filters: { ...everything, externalTables: ['public._prisma_migrations'] },
+      filters: { ...emptySchemaFilter, externalTables: ['public._prisma_migrations'] },
     }),
   )
   return (await buildMigration(scratchUrl, await readDefinitions(), exitCode === 0 ? '' : (stdout ?? ''))) || null

@@ -8,7 +8,7 @@ import { schemaAdapter } from './schema-adapter.ts'
 export type SchemaEngine = bindings.SchemaEngine
 
 /** Excludes nothing from a diff. */
-export const everything: bindings.SchemaFilter = { externalTables: [], externalEnums: [] }
+export const emptySchemaFilter: bindings.SchemaFilter = { externalTables: [], externalEnums: [] }
 
 /**
  * Runs `work` with a schema engine connected to the database.

@@ -31,7 +31,7 @@ it('keeps a history that Prisma accepts, also after our modules were loaded agai
   const migrationsList = await readMigrations()
   for (let load = 0; load < 2; load++) {
     vi.resetModules()
-    const { everything, withSchemaEngine } = await import('#lib/db/migrate/schema-engine')
+    const { emptySchemaFilter: everything, withSchemaEngine } = await import('#lib/db/migrate/schema-engine')
     const diagnosis = await withSchemaEngine(databaseUrl, (engine) =>
       engine.diagnoseMigrationHistory({ migrationsList, optInToShadowDatabase: false, filters: everything }),
     )
