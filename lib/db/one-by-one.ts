@@ -11,7 +11,7 @@ const begin = { text: 'BEGIN ISOLATION LEVEL READ COMMITTED' }
  * A connection that runs its queries one at a time. In a transaction, Prisma sends queries for several relations at
  * once; pg queues them with a warning, and version 9 will reject them (prisma#29979).
  */
-export class OneByOne extends UtcClient {
+export class SequentialClient extends UtcClient {
   #last: Promise<unknown> = Promise.resolve()
 
   // Calls with a callback need no queue. They come from the pool, which gives a connection to one caller at a time.

@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto'
 import pg from 'pg'
 import { Prisma } from '#lib/db/generated/client'
-import { OneByOne } from './one-by-one.ts'
+import { SequentialClient } from './one-by-one.ts'
 import { PatientPool } from './patient-pool.ts'
 
 // PostgreSQL keeps a prepared statement on one connection. A pooler such as PgBouncer may switch connections between
@@ -42,7 +42,7 @@ async function runNamed<T>(query: pg.QueryConfig, run: (named: pg.QueryConfig) =
  * Runs queries marked with `prepared` as prepared statements inside a transaction. If one is outdated, `transaction`
  * retries.
  */
-export class PreparingClient extends OneByOne {
+export class PreparingClient extends SequentialClient {
   override query(...args: unknown[]): never {
     return (isMarked(args) ? runNamed(args[0], (named) => super.query(named)) : super.query(...args)) as never
   }
