@@ -7,7 +7,7 @@ import type { Failure, Result } from '#lib/result'
 import { connectionOptions } from './connection.ts'
 import { sqlState } from './errors.ts'
 import { SequentialClient } from './one-by-one.ts'
-import { noteOutage } from './outage.ts'
+import { publishOutage } from './outage.ts'
 import { PatientPool } from './patient-pool.ts'
 import { mayBeOutdated, PreparingClient, PreparingPool } from './prepared.ts'
 
@@ -41,7 +41,7 @@ function connect(max: number, name: string): PrismaClient {
     errorFormat: 'minimal',
     transactionOptions: { maxWait: 10_000, timeout: 10_000 },
   }).$extends({
-    query: { $allOperations: ({ args, query }) => noteOutage(query(args)) },
+    query: { $allOperations: ({ args, query }) => publishOutage(query(args)) },
   }) as unknown as PrismaClient
 }
 
@@ -92,7 +92,7 @@ export async function transaction<T>(
 ): Promise<T> {
   for (let attempt = 1; ; attempt++) {
     try {
-      return await noteOutage(client.$transaction(work, options))
+      return await publishOutage(client.$transaction(work, options))
     } catch (error) {
       if (attempt === tries || !mayRetry(error)) throw error
       await wait(attempt * 20 * (1 + Math.random()))
