@@ -8,7 +8,7 @@ import { connectionOptions } from './connection.ts'
 import { sqlState } from './errors.ts'
 import { SequentialClient } from './one-by-one.ts'
 import { publishOutage } from './outage.ts'
-import { PatientPool } from './patient-pool.ts'
+import { RetryingPool } from './patient-pool.ts'
 import { mayBeOutdated, PreparingClient, PreparingPool } from './prepared.ts'
 
 /** The client of a transaction, which every store function takes. */
@@ -31,7 +31,7 @@ function connect(max: number, name: string): PrismaClient {
   // traffic.
   const settings = { max, connectionTimeoutMillis: 5_000, idleTimeoutMillis: 60_000 }
   const { databaseUrl, directUrl } = env()
-  const [Pool, Client] = databaseUrl === directUrl ? [PreparingPool, PreparingClient] : [PatientPool, SequentialClient]
+  const [Pool, Client] = databaseUrl === directUrl ? [PreparingPool, PreparingClient] : [RetryingPool, SequentialClient]
   const pool = new Pool({ ...connectionOptions(databaseUrl, name), ...settings, Client })
   openPools().set(name, pool)
   // Any query of a page can be the first to notice an outage, so all of them report it.

@@ -23,7 +23,7 @@ const timedOut = /timeout exceeded when trying to connect|due to connection time
  * A pool that retries after a connection timeout if this process was busy. After a start, loading the code of many
  * routes can keep the process from reading the database's responses for seconds, which would look like an outage.
  */
-export class PatientPool extends pg.Pool {
+export class RetryingPool extends pg.Pool {
   override connect(): Promise<pg.PoolClient>
   override connect(callback: Callback): void
   override connect(callback?: Callback): Promise<pg.PoolClient> | undefined {

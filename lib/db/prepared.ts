@@ -2,7 +2,7 @@ import { hash } from 'node:crypto'
 import pg from 'pg'
 import { Prisma } from '#lib/db/generated/client'
 import { SequentialClient } from './one-by-one.ts'
-import { PatientPool } from './patient-pool.ts'
+import { RetryingPool } from './patient-pool.ts'
 
 // PostgreSQL keeps a prepared statement on one connection. A pooler such as PgBouncer may switch connections between
 // transactions, so client.ts uses these classes only without a pooler.
@@ -51,7 +51,7 @@ export class PreparingClient extends SequentialClient {
 /**
  * Runs queries marked with `prepared` as prepared statements outside transactions, and retries one that is outdated.
  */
-export class PreparingPool extends PatientPool {
+export class PreparingPool extends RetryingPool {
   override query(...args: unknown[]): never {
     if (!isMarked(args)) return super.query(...(args as [pg.QueryConfig])) as never
     return runNamed(args[0], (named) => super.query(named)).catch((error: unknown) => {

@@ -1,18 +1,18 @@
 import { expect, it, onTestFinished } from 'vitest'
 import { connectionOptions } from '#lib/db/connection'
-import { PatientPool } from '#lib/db/patient-pool'
+import { RetryingPool } from '#lib/db/patient-pool'
 import { databaseUrl } from '#tests/support/database'
 
 const limitMs = 100
 
-function aPool(): PatientPool {
-  const pool = new PatientPool({ ...connectionOptions(databaseUrl, 'quorum-test'), max: 1 })
+function aPool(): RetryingPool {
+  const pool = new RetryingPool({ ...connectionOptions(databaseUrl, 'quorum-test'), max: 1 })
   onTestFinished(() => pool.end())
   return pool
 }
 
 /** Starts the work with a short time limit for its first try only, and blocks the event loop past that limit. */
-function whileBusy<T>(pool: PatientPool, work: () => Promise<T>): Promise<T> {
+function whileBusy<T>(pool: RetryingPool, work: () => Promise<T>): Promise<T> {
   const usual = pool.options.connectionTimeoutMillis
   pool.options.connectionTimeoutMillis = limitMs
   const started = work()
