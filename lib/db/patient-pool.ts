@@ -11,7 +11,7 @@ const busy = 0.9
  * Returns a function that says whether the event loop has been busy since this call. If so, a timeout isn't the
  * database's fault.
  */
-export function watchLoad(): () => boolean {
+export function watchEventLoopLoad(): () => boolean {
   const before = performance.eventLoopUtilization()
   return () => performance.eventLoopUtilization(before).utilization > busy
 }
@@ -34,7 +34,7 @@ export class RetryingPool extends pg.Pool {
   }
 
   #connect(callback: Callback, left: number): void {
-    const wasBusy = watchLoad()
+    const wasBusy = watchEventLoopLoad()
     super.connect((error, client, release) => {
       const again = left > 1 && error && timedOut.test(error.message)
       if (again && wasBusy()) this.#connect(callback, left - 1)

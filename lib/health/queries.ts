@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { measureDisk } from '#lib/db/disk'
-import { watchLoad } from '#lib/db/patient-pool'
+import { watchEventLoopLoad } from '#lib/db/patient-pool'
 import { tryWrite } from '#lib/db/try-write'
 import { env } from '#lib/env'
 import { isStopping } from '#lib/http/server/stopping'
@@ -106,7 +106,7 @@ function takesJobs({ workers, untaken, taken }: QueueRow): boolean {
 async function inTime<T>(asked: Promise<T>, ms: number): Promise<T | null> {
   const answer = asked.catch(() => null)
   for (let tries = 0; tries < 3; tries++) {
-    const wasBusy = watchLoad()
+    const wasBusy = watchEventLoopLoad()
     const first = await Promise.race([answer, wait(ms, 'late' as const, { ref: false })])
     if (first !== 'late') return first
     if (!wasBusy()) break
