@@ -9,7 +9,7 @@ import { sqlState } from './errors.ts'
 import { SequentialClient } from './one-by-one.ts'
 import { publishOutage } from './outage.ts'
 import { RetryingPool } from './patient-pool.ts'
-import { mayBeOutdated, PreparingClient, PreparingPool } from './prepared.ts'
+import { mayBeStalePreparedStatement, PreparingClient, PreparingPool } from './prepared.ts'
 
 /** The client of a transaction, which every store function takes. */
 export type Tx = Prisma.TransactionClient
@@ -76,7 +76,7 @@ const tries = 4
 // just deleted, so a retry no longer finds it.
 const passing = ['40P01', '40001', '23503', 'P2034', 'P2003']
 const mayRetry = (error: unknown) =>
-  mayBeOutdated(sqlState(error)) ||
+  mayBeStalePreparedStatement(sqlState(error)) ||
   passing.includes(sqlState(error) ?? '') ||
   passing.includes((error as { code?: string }).code ?? '')
 

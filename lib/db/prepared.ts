@@ -16,7 +16,7 @@ const mark = '/* prepared */'
 export const prepared = Prisma.raw(mark)
 
 /** Whether this error code can mean that a prepared statement is gone, or that a migration has changed its types. */
-export function mayBeOutdated(sqlState: string | null | undefined): boolean {
+export function mayBeStalePreparedStatement(sqlState: string | null | undefined): boolean {
   return /^(?:0A|26|42)/.test(sqlState ?? '')
 }
 
@@ -33,7 +33,7 @@ async function runNamed<T>(query: pg.QueryConfig, run: (named: pg.QueryConfig) =
   try {
     return await run({ ...query, name: `${generation}:${hash('sha1', query.text)}` })
   } catch (error) {
-    if (error instanceof pg.DatabaseError && mayBeOutdated(error.code)) generation += 1
+    if (error instanceof pg.DatabaseError && mayBeStalePreparedStatement(error.code)) generation += 1
     throw error
   }
 }
@@ -55,7 +55,7 @@ export class PreparingPool extends RetryingPool {
   override query(...args: unknown[]): never {
     if (!isMarked(args)) return super.query(...(args as [pg.QueryConfig])) as never
     return runNamed(args[0], (named) => super.query(named)).catch((error: unknown) => {
-      if (error instanceof pg.DatabaseError && mayBeOutdated(error.code)) return super.query(args[0])
+      if (error instanceof pg.DatabaseError && mayBeStalePreparedStatement(error.code)) return super.query(args[0])
       throw error
     }) as never
   }
