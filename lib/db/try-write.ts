@@ -13,7 +13,7 @@ let last: { at: number; answer: Promise<Outcome> } | null = null
  * Whether the database accepts writes, tested with a temporary table of some hundred KB. A single row would not show a
  * full disk, because existing pages have free space. Cached for five seconds.
  */
-export function tryWrite(): Promise<Outcome> {
+export function checkWritable(): Promise<Outcome> {
   const now = performance.now()
   if (!last || now - last.at > holds) last = { at: now, answer: write() }
   return last.answer

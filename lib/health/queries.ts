@@ -2,7 +2,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { measureDisk } from '#lib/db/disk'
 import { watchEventLoopLoad } from '#lib/db/patient-pool'
-import { tryWrite } from '#lib/db/try-write'
+import { checkWritable } from '#lib/db/try-write'
 import { env } from '#lib/env'
 import { isStopping } from '#lib/http/server/stopping'
 import { openStreams } from '#lib/realtime/streams'
@@ -42,7 +42,7 @@ export async function takeReadings(patienceMs: number, now: Date): Promise<Readi
   const ask = <T>(asked: Promise<T>) => inTime(asked, patienceMs)
   const [rows, write, disk] = await Promise.all([
     ask(readQueue()),
-    ask(tryWrite()),
+    ask(checkWritable()),
     data && ask(measureDisk(data.folder)),
   ])
   const queue = rows?.[0]

@@ -4,7 +4,7 @@ import { db, disconnect } from '#lib/db/client'
 import { migrate } from '#lib/db/migrate/migrate'
 import { assertDatabaseUsable } from '#lib/db/migrate/preconditions'
 import { prepared } from '#lib/db/prepared'
-import { tryWrite } from '#lib/db/try-write'
+import { checkWritable } from '#lib/db/try-write'
 import { env, setEnv } from '#lib/env'
 import { getEvent } from '#lib/events/queries'
 import { requestRsvp } from '#lib/events/rsvp/commands'
@@ -48,7 +48,7 @@ describe('behind a pooler', needs('PgBouncer', program), () => {
       }),
     )
     expect(await db().rsvpRequest.count()).toBe(61)
-    expect(await tryWrite()).toBe('up')
+    expect(await checkWritable()).toBe('up')
   })
 
   it('prepares no statement', async () => {
