@@ -30,7 +30,7 @@ export type Health = {
 const idle = 60
 
 /** The timeout in ms for health checks that no load balancer is waiting for. */
-export const ampleTime = 10_000
+export const longHealthTimeoutMs = 10_000
 
 /** The input of the health checks, and the queue and backup rows that `Health` also reports. */
 type Readings = { facts: Facts; queue: QueueRow | undefined; backup: BackupFacts | null }
@@ -78,7 +78,7 @@ export async function readHealth(patienceMs = 2_000, now = new Date()): Promise<
 
 /** The failed health checks. Empty unless the actor is an organizer. */
 export async function getProblems(actor: Actor): Promise<Problem[]> {
-  return isOrganizer(actor) ? (await readHealth(ampleTime)).problems : []
+  return isOrganizer(actor) ? (await readHealth(longHealthTimeoutMs)).problems : []
 }
 
 /** Whether the site makes daily backups, and when the last successful one was made. Only organizers get the time. */
