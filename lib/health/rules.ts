@@ -12,7 +12,7 @@ export type CheckName = (typeof checkNames)[number]
 export type Problem = { check: CheckName; title: string; advice: string }
 
 /** A group of emails that failed in the same way and are waiting for a retry. */
-export type Refusal = {
+export type MailFailureGroup = {
   /** The text for people, from one of the emails. */
   reason: string
   cause: DeliveryCause | null
@@ -40,7 +40,7 @@ export type Facts = {
   database: 'up' | 'disk-full' | 'read-only' | 'down'
   /** `oldest` is the longest wait of a due job, in seconds. */
   jobs: { worker: 'up' | 'down'; oldest: number } | null
-  refusals: readonly Refusal[]
+  refusals: readonly MailFailureGroup[]
   /** Also null if backups are turned off. */
   backup: BackupFacts | null
 }
@@ -125,7 +125,7 @@ function checkMail(facts: Facts): Finding {
 }
 
 /** The refusal that shows a lasting failure of a mail server. The main server comes first. */
-function findMailOutage({ refusals, now }: Facts): Refusal | undefined {
+function findMailOutage({ refusals, now }: Facts): MailFailureGroup | undefined {
   const longAgo = (at: Date | null) => at === null || now.getTime() - at.getTime() >= tooLong
   const serious = refusals.filter(
     ({ cause, command, since, recipients }) =>
@@ -135,7 +135,7 @@ function findMailOutage({ refusals, now }: Facts): Refusal | undefined {
   return serious.find((refusal) => !isBroadcast(refusal) && longAgo(refusal.lastSentAt)) ?? serious.find(isBroadcast)
 }
 
-const isBroadcast = ({ setting }: Refusal) => setting === 'MAIL_BROADCAST_URL'
+const isBroadcast = ({ setting }: MailFailureGroup) => setting === 'MAIL_BROADCAST_URL'
 
 /** Whether a worker runs and the main mail server works. */
 export function canEmailOrganizers(facts: Facts): boolean {

@@ -2,7 +2,7 @@ import { db, type Tx } from '#lib/db/client'
 import { type BackupState, Prisma } from '#lib/db/generated/client'
 import { attemptedMailIdsSql, queueStatsSql } from '#lib/db/queue-tables'
 import { livenessSpace } from '#lib/jobs/liveness'
-import type { Problem, Refusal } from './rules.ts'
+import type { MailFailureGroup, Problem } from './rules.ts'
 
 /**
  * Statistics of the job queue, with times in seconds. `oldest` and `untaken` are the waits of the oldest due job and
@@ -31,8 +31,8 @@ export function readQueue(): Promise<QueueRow[]> {
  * reply code counts, because the rest often has an id for each email. Starts from the failed jobs, so that a healthy
  * site reads no emails.
  */
-export function readRefusals(): Promise<Refusal[]> {
-  return db().$queryRaw<Refusal[]>`
+export function readRefusals(): Promise<MailFailureGroup[]> {
+  return db().$queryRaw<MailFailureGroup[]>`
     WITH sent AS (SELECT max("sentAt") AS at FROM "OutgoingMail")
     SELECT min("lastError") AS "reason", count(*)::int AS "count", min("createdAt") AS "since",
            "errorCause" AS "cause", "errorSetting" AS "setting", "errorCommand" AS "command",

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { type BackupFacts, backsUpDaily, type Facts, findProblems, type Refusal } from '#lib/health/rules'
+import { type BackupFacts, backsUpDaily, type Facts, findProblems, type MailFailureGroup } from '#lib/health/rules'
 
 const now = new Date('2027-03-14T12:00:00Z')
 const hoursAgo = (hours: number) => new Date(now.getTime() - hours * 3_600_000)
@@ -45,8 +45,8 @@ it.each<[Partial<Facts>, RegExp]>([
 
 it('reports the server for subscribers while other email goes out, and the main server first', () => {
   const failure = { cause: 'password', command: 'AUTH PLAIN', count: 2, since: hoursAgo(1), recipients: 0 } as const
-  const main: Refusal = { ...failure, setting: 'MAIL_URL', reason: 'One.', lastSentAt: now }
-  const broadcast: Refusal = { ...main, setting: 'MAIL_BROADCAST_URL', reason: 'Other.' }
+  const main: MailFailureGroup = { ...failure, setting: 'MAIL_URL', reason: 'One.', lastSentAt: now }
+  const broadcast: MailFailureGroup = { ...main, setting: 'MAIL_BROADCAST_URL', reason: 'Other.' }
   expect(said({ refusals: [main] })).toEqual([])
   expect(said({ refusals: [broadcast] })).toEqual([
     `mail: Email to subscribers isn’t going out (2 emails waiting). ${broadcast.reason}`,
