@@ -6,7 +6,7 @@ import { checkWritable } from '#lib/db/try-write'
 import { env } from '#lib/env'
 import { isStopping } from '#lib/http/server/stopping'
 import { openStreams } from '#lib/realtime/streams'
-import { type BackupFacts, backsUpDaily, type Facts, findProblems, type Problem } from './rules.ts'
+import { type BackupFacts, backsUpDaily, findProblems, type HealthFacts, type Problem } from './rules.ts'
 import { type QueueRow, readBackupState, readQueue, readRefusals } from './store.ts'
 
 /** The site's health, for monitoring. Ages are in seconds; queue counts exclude jobs scheduled for later. */
@@ -33,7 +33,7 @@ const idle = 60
 export const longHealthTimeoutMs = 10_000
 
 /** The input of the health checks, and the queue and backup rows that `Health` also reports. */
-type Readings = { facts: Facts; queue: QueueRow | undefined; backup: BackupFacts | null }
+type Readings = { facts: HealthFacts; queue: QueueRow | undefined; backup: BackupFacts | null }
 
 /** Reads the state of the database, disk, queue and backups, without retries. A database slower than `patienceMs` counts as down. */
 export async function takeReadings(patienceMs: number, now: Date): Promise<Readings> {
@@ -47,7 +47,7 @@ export async function takeReadings(patienceMs: number, now: Date): Promise<Readi
   ])
   const queue = rows?.[0]
   const [refusals, backup] = queue ? await Promise.all([ask(readRefusals()), ask(readBackupFacts())]) : [null, null]
-  const facts: Facts = {
+  const facts: HealthFacts = {
     now,
     uptime,
     disk,

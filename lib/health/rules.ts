@@ -30,7 +30,7 @@ export type MailFailureGroup = {
 export type BackupFacts = { madeAt: Date | null; byWorker: boolean; error: string | null; onVolume: boolean }
 
 /** The input of the health checks. A field is null if it does not apply or could not be read. */
-export type Facts = {
+export type HealthFacts = {
   now: Date
   /** How long this process has run, in seconds. */
   uptime: number
@@ -59,7 +59,7 @@ export function lowSpace(total: number): number {
 }
 
 /** All problems, in the order of `checkNames`. */
-export function findProblems(facts: Facts): Problem[] {
+export function findProblems(facts: HealthFacts): Problem[] {
   return checkNames.flatMap((check) => {
     const found = checks[check](facts)
     return found ? [{ check, ...found }] : []
@@ -67,13 +67,13 @@ export function findProblems(facts: Facts): Problem[] {
 }
 
 /** Whether daily backups work. They also count if a separate worker makes them on a volume that this server lacks. */
-export function backsUpDaily(facts: Pick<Facts, 'now' | 'uptime' | 'backup'>): boolean {
+export function backsUpDaily(facts: Pick<HealthFacts, 'now' | 'uptime' | 'backup'>): boolean {
   return facts.backup !== null && (facts.backup.onVolume || facts.backup.byWorker) && checkBackup(facts) === null
 }
 
 type Finding = Omit<Problem, 'check'> | null
 
-const checks: Record<CheckName, (facts: Facts) => Finding> = {
+const checks: Record<CheckName, (facts: HealthFacts) => Finding> = {
   disk: checkDisk,
   database: checkDatabase,
   jobs: checkJobs,
@@ -81,7 +81,7 @@ const checks: Record<CheckName, (facts: Facts) => Finding> = {
   backup: checkBackup,
 }
 
-function checkDisk({ disk, embedded, database }: Facts): Finding {
+function checkDisk({ disk, embedded, database }: HealthFacts): Finding {
   const next = 'Delete files that you don’t need, or enlarge the disk.'
   if (database === 'disk-full' && !(embedded && disk))
     return { title: 'The database’s disk is full', advice: `Changes can’t be saved. ${next}` }
@@ -93,7 +93,7 @@ function checkDisk({ disk, embedded, database }: Facts): Finding {
   }
 }
 
-function checkDatabase({ database }: Facts): Finding {
+function checkDatabase({ database }: HealthFacts): Finding {
   if (database === 'down')
     return { title: 'We can’t reach our database', advice: 'Check that PostgreSQL runs, and read its log.' }
   if (database !== 'read-only') return null
@@ -103,7 +103,7 @@ function checkDatabase({ database }: Facts): Finding {
   }
 }
 
-function checkJobs({ jobs }: Facts): Finding {
+function checkJobs({ jobs }: HealthFacts): Finding {
   if (jobs?.worker === 'down')
     return {
       title: 'Emails and reminders have stopped',
@@ -116,7 +116,7 @@ function checkJobs({ jobs }: Facts): Finding {
   }
 }
 
-function checkMail(facts: Facts): Finding {
+function checkMail(facts: HealthFacts): Finding {
   const outage = findMailOutage(facts)
   if (!outage) return null
   const waiting = facts.refusals.reduce((sum, { count }) => sum + count, 0)
@@ -125,7 +125,7 @@ function checkMail(facts: Facts): Finding {
 }
 
 /** The refusal that shows a lasting failure of a mail server. The main server comes first. */
-function findMailOutage({ refusals, now }: Facts): MailFailureGroup | undefined {
+function findMailOutage({ refusals, now }: HealthFacts): MailFailureGroup | undefined {
   const longAgo = (at: Date | null) => at === null || now.getTime() - at.getTime() >= tooLong
   const serious = refusals.filter(
     ({ cause, command, since, recipients }) =>
@@ -138,12 +138,12 @@ function findMailOutage({ refusals, now }: Facts): MailFailureGroup | undefined 
 const isBroadcast = ({ setting }: MailFailureGroup) => setting === 'MAIL_BROADCAST_URL'
 
 /** Whether a worker runs and the main mail server works. */
-export function canEmailOrganizers(facts: Facts): boolean {
+export function canEmailOrganizers(facts: HealthFacts): boolean {
   const outage = findMailOutage(facts)
   return facts.jobs?.worker === 'up' && (!outage || isBroadcast(outage))
 }
 
-function checkBackup({ backup, now, uptime }: Pick<Facts, 'now' | 'uptime' | 'backup'>): Finding {
+function checkBackup({ backup, now, uptime }: Pick<HealthFacts, 'now' | 'uptime' | 'backup'>): Finding {
   if (!backup) return null
   if (backup.error)
     return { title: 'The daily backup failed', advice: `${backup.error} We try again every five minutes.` }

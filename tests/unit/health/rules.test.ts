@@ -1,10 +1,16 @@
 import { expect, it } from 'vitest'
-import { type BackupFacts, backsUpDaily, type Facts, findProblems, type MailFailureGroup } from '#lib/health/rules'
+import {
+  type BackupFacts,
+  backsUpDaily,
+  findProblems,
+  type HealthFacts,
+  type MailFailureGroup,
+} from '#lib/health/rules'
 
 const now = new Date('2027-03-14T12:00:00Z')
 const hoursAgo = (hours: number) => new Date(now.getTime() - hours * 3_600_000)
 const backup: BackupFacts = { madeAt: hoursAgo(1), byWorker: true, error: null, onVolume: true }
-const healthy: Facts = {
+const healthy: HealthFacts = {
   now,
   uptime: 3_600,
   disk: { folder: '/data', free: 5e9, total: 1e11 },
@@ -15,10 +21,10 @@ const healthy: Facts = {
   backup,
 }
 const disk = (free: number, total: number) => ({ disk: { folder: '/data', free, total } })
-const said = (change: Partial<Facts>) =>
+const said = (change: Partial<HealthFacts>) =>
   findProblems({ ...healthy, ...change }).map(({ check, title, advice }) => `${check}: ${title}. ${advice}`)
 
-it.each<[string, Partial<Facts>]>([
+it.each<[string, Partial<HealthFacts>]>([
   ['a healthy site', {}],
   ['1 GB free on a large disk', disk(1e9, 1e12)],
   ['a tenth free on a small disk', disk(1e8, 1e9)],
@@ -27,7 +33,7 @@ it.each<[string, Partial<Facts>]>([
   ['backups that are turned off', { backup: null }],
 ])('finds nothing in %s', (_name, change) => expect(said(change)).toEqual([]))
 
-it.each<[Partial<Facts>, RegExp]>([
+it.each<[Partial<HealthFacts>, RegExp]>([
   [disk(9e8, 1e12), /^disk: The disk is almost full\. The disk with \/data has 900 MB left\. Delete/],
   [disk(0, 1e9), /^disk: The disk is full\. The disk with \/data has 0 MB/],
   [{ database: 'disk-full' }, /^disk: The disk is full\. The disk with \/data/],
