@@ -4,7 +4,7 @@ import { backupInterval, recordBackup } from '#lib/db/backup/record'
 import { measureDisk } from '#lib/db/disk'
 import { env } from '#lib/env'
 import { log } from '#lib/log'
-import { lowSpace } from './rules.ts'
+import { lowDiskThreshold } from './rules.ts'
 import { claimBackup, releaseBackup } from './store.ts'
 
 const minute = 60_000
@@ -29,7 +29,7 @@ export async function backUpIfDue(now: Date, signal: AbortSignal): Promise<void>
     const folder = backupFolderOf(data.folder)
     const disk = (await measureDisk(folder)) ?? (await measureDisk(data.folder))
     // Reserve only half of the low-disk threshold, so that backups continue after the warning.
-    const spare = lowSpace(disk?.total ?? 0) / 2
+    const spare = lowDiskThreshold(disk?.total ?? 0) / 2
     const { file, bytes } = await saveDailyBackup(folder, directUrl, { spare, signal })
     log().info({ file, bytes }, 'made the daily backup')
   } catch (error) {

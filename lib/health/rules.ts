@@ -54,7 +54,7 @@ const backupAge = 27 * 60 * minute
 const manyRecipients = 3
 
 /** The number of free bytes below which a disk counts as almost full: a tenth of its size, but at most 1 GB. */
-export function lowSpace(total: number): number {
+export function lowDiskThreshold(total: number): number {
   return Math.min(1e9, total / 10)
 }
 
@@ -85,7 +85,7 @@ function checkDisk({ disk, embedded, database }: HealthFacts): Finding {
   const next = 'Delete files that you don’t need, or enlarge the disk.'
   if (database === 'disk-full' && !(embedded && disk))
     return { title: 'The database’s disk is full', advice: `Changes can’t be saved. ${next}` }
-  if (!disk || (database !== 'disk-full' && disk.free >= lowSpace(disk.total))) return null
+  if (!disk || (database !== 'disk-full' && disk.free >= lowDiskThreshold(disk.total))) return null
   const megabytes = Math.floor(disk.free / 1e6)
   return {
     title: database === 'disk-full' || megabytes === 0 ? 'The disk is full' : 'The disk is almost full',
