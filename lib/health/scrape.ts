@@ -14,7 +14,7 @@ export function hasMetricsToken(header: string | null): boolean {
 }
 
 /** All metrics in Prometheus's text format. */
-export async function scrape(): Promise<{ text: string; contentType: string }> {
+export async function renderMetrics(): Promise<{ text: string; contentType: string }> {
   const all = meters()
   // Measure the pools first, so that the queries below are not counted.
   measurePools(all)

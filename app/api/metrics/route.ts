@@ -1,4 +1,4 @@
-import { hasMetricsToken, scrape } from '#lib/health/scrape'
+import { hasMetricsToken, renderMetrics } from '#lib/health/scrape'
 import { requestContext } from '#lib/http/context'
 import { handle } from '#lib/http/handler/handle'
 import { fail } from '#lib/result'
@@ -8,6 +8,6 @@ import * as api from '#lib/site/api'
 export const GET = handle(api.readMetrics, async ({ request }) => {
   if (!requestContext().loopback && !hasMetricsToken(request.headers.get('authorization')))
     return fail('unauthenticated', 'wrong-secret', 'Send the secret in METRICS_TOKEN as a bearer token.')
-  const { text, contentType } = await scrape()
+  const { text, contentType } = await renderMetrics()
   return new Response(text, { headers: { 'content-type': contentType, 'cache-control': 'no-store' } })
 })

@@ -17,7 +17,7 @@ import { subscriberFooter } from '#lib/events/mail-parts'
 import { alertOrganizers } from '#lib/health/alerts'
 import { backUpIfDue } from '#lib/health/daily-backup'
 import { getBackupStatus, getProblems, readHealth } from '#lib/health/queries'
-import { scrape } from '#lib/health/scrape'
+import { renderMetrics } from '#lib/health/scrape'
 import { startWatch } from '#lib/health/watch'
 import { livenessSpace } from '#lib/jobs/liveness'
 import { enqueueMail } from '#lib/mail/outbox'
@@ -82,7 +82,7 @@ describe('the daily backup', () => {
     await backUp(24 * hour - 1)
     expect(files()).toEqual([expect.stringMatching(/Z-daily\.backup\.gz$/)])
     expect(await readHealth(60_000)).toMatchObject({ status: 'ok', lastBackupAt: after(0).toISOString() })
-    expect((await scrape()).text).toContain(`\nquorum_last_backup_timestamp_seconds ${start / 1000}\n`)
+    expect((await renderMetrics()).text).toContain(`\nquorum_last_backup_timestamp_seconds ${start / 1000}\n`)
     await backUp(24 * hour)
     expect(files()).toHaveLength(2)
   })
@@ -129,7 +129,7 @@ describe('the daily backup', () => {
     const problems = await getProblems(await aMember('Olga', 'organizer'))
     expect(renderToStaticMarkup(createElement(ProblemList, { problems }))).toContain(`${backups()} is not a folder`)
     expect(await getProblems(await aMember('Ana'))).toEqual([])
-    expect((await scrape()).text).toMatch(/\{check="mail"\} 0\n.*\{check="backup"\} 1\n[\s\S]*_free_bytes \d+\n/)
+    expect((await renderMetrics()).text).toMatch(/\{check="mail"\} 0\n.*\{check="backup"\} 1\n[\s\S]*_free_bytes \d+\n/)
     repair()
     await backUp(4)
     expect(files()).toEqual([])

@@ -4,7 +4,7 @@ import { afterEach, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
 import { sessionCookie } from '#lib/auth/session'
 import { db, disconnect, transaction } from '#lib/db/client'
 import { readHealth } from '#lib/health/queries'
-import { scrape } from '#lib/health/scrape'
+import { renderMetrics } from '#lib/health/scrape'
 import { withContext } from '#lib/http/context'
 import { markStopping } from '#lib/http/server/stopping'
 import { newId } from '#lib/ids'
@@ -143,7 +143,7 @@ it('is degraded while the disk is full', async () => {
     CREATE EVENT TRIGGER disk_full ON ddl_command_start EXECUTE FUNCTION disk_full()`)
   try {
     expect(await readLater()).toMatchObject({ ...refused, problems: [{ check: 'disk' }] })
-    expect((await scrape()).text).toContain('\nquorum_database_writable 0\n')
+    expect((await renderMetrics()).text).toContain('\nquorum_database_writable 0\n')
     expect((await ask(false)).said).toEqual({ status: 'degraded' })
   } finally {
     await asOwner('DROP EVENT TRIGGER disk_full; DROP FUNCTION disk_full')
