@@ -9,7 +9,7 @@ import { organizerAddresses } from '#lib/people/reports/store'
 import { getSite } from '#lib/site/queries'
 import { longHealthTimeoutMs, takeReadings } from './queries.ts'
 import { canEmailOrganizers, findProblems } from './rules.ts'
-import { markTold, saveProblems } from './store.ts'
+import { markProblemReported, saveProblems } from './store.ts'
 
 const minute = 60_000
 /** How long a problem must last before the organizers get an email, in ms. */
@@ -29,7 +29,7 @@ export async function alertOrganizers(now: Date): Promise<void> {
   await transaction(async (tx) => {
     await saveProblems(tx, problems, now, before(recoveryMs))
     for (const { check } of canEmailOrganizers(facts) ? problems : []) {
-      if (!(await markTold(tx, check, now, before(lastingMs)))) continue
+      if (!(await markProblemReported(tx, check, now, before(lastingMs)))) continue
       const organizers = await organizerAddresses(tx)
       await enqueueMails(
         tx,

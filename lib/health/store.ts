@@ -82,7 +82,7 @@ export async function saveProblems(tx: Tx, problems: readonly Problem[], now: Da
  * Marks a problem as reported to the organizers if it was found no later than `foundBy`. Returns true only the first
  * time.
  */
-export async function markTold(tx: Tx, name: string, now: Date, foundBy: Date): Promise<boolean> {
+export async function markProblemReported(tx: Tx, name: string, now: Date, foundBy: Date): Promise<boolean> {
   const where = { name, toldAt: null, foundAt: { lte: foundBy } }
   return (await tx.siteProblem.updateMany({ where, data: { toldAt: now } })).count === 1
 }
