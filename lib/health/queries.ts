@@ -7,7 +7,7 @@ import { env } from '#lib/env'
 import { isStopping } from '#lib/http/server/stopping'
 import { openStreams } from '#lib/realtime/streams'
 import { type BackupFacts, backsUpDaily, findProblems, type HealthFacts, type Problem } from './rules.ts'
-import { type QueueRow, readBackupState, readQueue, readRefusals } from './store.ts'
+import { type QueueRow, readBackupState, readMailFailureGroups, readQueue } from './store.ts'
 
 /** The site's health, for monitoring. Ages are in seconds; queue counts exclude jobs scheduled for later. */
 export type Health = {
@@ -46,7 +46,9 @@ export async function takeReadings(patienceMs: number, now: Date): Promise<Readi
     data && ask(measureDisk(data.folder)),
   ])
   const queue = rows?.[0]
-  const [refusals, backup] = queue ? await Promise.all([ask(readRefusals()), ask(readBackupFacts())]) : [null, null]
+  const [refusals, backup] = queue
+    ? await Promise.all([ask(readMailFailureGroups()), ask(readBackupFacts())])
+    : [null, null]
   const facts: HealthFacts = {
     now,
     uptime,

@@ -31,7 +31,7 @@ export function readQueue(): Promise<QueueRow[]> {
  * reply code counts, because the rest often has an id for each email. Starts from the failed jobs, so that a healthy
  * site reads no emails.
  */
-export function readRefusals(): Promise<MailFailureGroup[]> {
+export function readMailFailureGroups(): Promise<MailFailureGroup[]> {
   return db().$queryRaw<MailFailureGroup[]>`
     WITH sent AS (SELECT max("sentAt") AS at FROM "OutgoingMail")
     SELECT min("lastError") AS "reason", count(*)::int AS "count", min("createdAt") AS "since",
