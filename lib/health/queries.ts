@@ -7,7 +7,7 @@ import { env } from '#lib/env'
 import { isStopping } from '#lib/http/server/stopping'
 import { openStreams } from '#lib/realtime/streams'
 import { type BackupFacts, backsUpDaily, findProblems, type HealthFacts, type Problem } from './rules.ts'
-import { type QueueRow, readBackupState, readMailFailureGroups, readQueue } from './store.ts'
+import { type QueueRow, readBackupState, readMailFailureGroups, readQueueStats } from './store.ts'
 
 /** The site's health, for monitoring. Ages are in seconds; queue counts exclude jobs scheduled for later. */
 export type Health = {
@@ -41,7 +41,7 @@ export async function takeReadings(patienceMs: number, now: Date): Promise<Readi
   const uptime = Math.floor(process.uptime())
   const ask = <T>(asked: Promise<T>) => inTime(asked, patienceMs)
   const [rows, write, disk] = await Promise.all([
-    ask(readQueue()),
+    ask(readQueueStats()),
     ask(checkWritable()),
     data && ask(measureDisk(data.folder)),
   ])

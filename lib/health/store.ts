@@ -18,7 +18,7 @@ export type QueueRow = {
 }
 
 /** Counts the live workers and the due jobs. Returns one row. */
-export function readQueue(): Promise<QueueRow[]> {
+export function readQueueStats(): Promise<QueueRow[]> {
   // Every live worker, in any process, holds an advisory lock (lib/jobs/liveness.ts).
   return db().$queryRaw<QueueRow[]>`
     SELECT (SELECT count(*)::int FROM pg_locks WHERE locktype = 'advisory' AND classid = ${livenessSpace}::oid AND objsubid = 2 AND granted
