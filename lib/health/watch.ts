@@ -9,7 +9,7 @@ const everyMs = 60_000
  * Runs the checks every minute, and in a worker's process also the daily backup. These are not jobs: each server has to check
  * its own disk, and a long backup must not look like a job that hangs. `stop` aborts a backup and waits until its file is removed.
  */
-export function startWatch({ hasWorker }: { hasWorker: boolean }): { stop(): Promise<void> } {
+export function startHealthMonitor({ hasWorker }: { hasWorker: boolean }): { stop(): Promise<void> } {
   const stopping = new AbortController()
   const tasks = hasWorker ? [alertOrganizers, backUpIfDue] : [alertOrganizers]
   const running = new Map<unknown, Promise<unknown>>()

@@ -18,7 +18,7 @@ import { alertOrganizers } from '#lib/health/alerts'
 import { backUpIfDue } from '#lib/health/daily-backup'
 import { getBackupStatus, getProblems, readHealth } from '#lib/health/queries'
 import { renderMetrics } from '#lib/health/scrape'
-import { startWatch } from '#lib/health/watch'
+import { startHealthMonitor } from '#lib/health/watch'
 import { livenessSpace } from '#lib/jobs/liveness'
 import { enqueueMail } from '#lib/mail/outbox'
 import { getHeldMails } from '#lib/mail/queries'
@@ -173,7 +173,7 @@ describe('the daily backup', () => {
   it('begins a minute after the start, and only beside a worker', async () => {
     const watchFor = (ms: number, hasWorker: boolean) => {
       vi.useFakeTimers({ toFake: ['setInterval'] })
-      const watch = startWatch({ hasWorker })
+      const watch = startHealthMonitor({ hasWorker })
       vi.advanceTimersByTime(ms)
       vi.useRealTimers()
       return watch
