@@ -1,6 +1,6 @@
 import { cookies, headers } from 'next/headers'
 import { cache } from 'react'
-import { knownBrowser } from '#lib/http/browser'
+import { browserHashOf } from '#lib/http/browser'
 import { currentContext } from '#lib/http/context'
 import { type Draft, readCookielessDraft, readDraft } from '#lib/http/handler/drafts'
 import { themeOf } from '#lib/http/theme'
@@ -18,14 +18,14 @@ export const currentActor: () => Promise<Actor> = cache(async () => {
 
 /** The hash of the cookie that identifies this request's browser, or null if there is no such cookie. */
 export async function currentBrowser(): Promise<string | null> {
-  return knownBrowser((await headers()).get('cookie'))
+  return browserHashOf((await headers()).get('cookie'))
 }
 
 /** The input and errors of a rejected form, so that the page can show the form again. Also works without cookies. */
 export async function currentDraft(form: string, id: string | string[] | undefined): Promise<Draft | null> {
   if (id === undefined) return null
   const header = (await headers()).get('cookie')
-  return header === null ? readCookielessDraft(form, id) : readDraft(knownBrowser(header), form, id)
+  return header === null ? readCookielessDraft(form, id) : readDraft(browserHashOf(header), form, id)
 }
 
 /** The Cookie header of this request. */

@@ -19,7 +19,7 @@ export function browserOf(header: string | null): Browser {
 }
 
 /** The hash of the browser's identity cookie. Null if it has none. */
-export function knownBrowser(header: string | null): string | null {
+export function browserHashOf(header: string | null): string | null {
   const browser = browserOf(header)
   return browser.cookie === null ? browser.hash : null
 }

@@ -2,7 +2,7 @@ import { ServerResponse } from 'node:http'
 import { expect, it } from 'vitest'
 import { z } from 'zod'
 import { db } from '#lib/db/client'
-import { knownBrowser } from '#lib/http/browser'
+import { browserHashOf } from '#lib/http/browser'
 import { withContext } from '#lib/http/context'
 import { keepDraft, readCookielessDraft, readDraft } from '#lib/http/handler/drafts'
 import { handle } from '#lib/http/handler/handle'
@@ -45,7 +45,7 @@ async function call(
 
 const done = form(async () => ok({ to: '/done', json: { said: 'yes' }, status: 202, cookies: ['a=b'] }))
 const refused = form(async () => fail('conflict', 'no', 'Not today.'))
-const browserIn = (answer: Response) => knownBrowser(answer.headers.getSetCookie().at(0)?.split(';')[0] ?? null)
+const browserIn = (answer: Response) => browserHashOf(answer.headers.getSetCookie().at(0)?.split(';')[0] ?? null)
 const draftIn = (answer: Response) =>
   new URL(answer.headers.get('location') ?? '', 'http://here').searchParams.get('draft') ?? undefined
 

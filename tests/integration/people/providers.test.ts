@@ -5,7 +5,7 @@ import { isKnownHere } from '#lib/auth/known'
 import { actorOf } from '#lib/auth/session'
 import { db } from '#lib/db/client'
 import { env, type SignInProvider, setEnv } from '#lib/env'
-import { knownBrowser } from '#lib/http/browser'
+import { browserHashOf } from '#lib/http/browser'
 import { withContext } from '#lib/http/context'
 import { type Draft, readCookielessDraft, readDraft } from '#lib/http/handler/drafts'
 import { log } from '#lib/log'
@@ -88,7 +88,7 @@ class Browser {
 
   /** What the form at this address shows. */
   async draft({ searchParams }: URL, form = 'sign-in'): Promise<Draft | null> {
-    return readDraft(knownBrowser(this.cookies), form, searchParams.get('draft') ?? undefined)
+    return readDraft(browserHashOf(this.cookies), form, searchParams.get('draft') ?? undefined)
   }
 }
 

@@ -1,5 +1,5 @@
 import { beforeEach, expect, it } from 'vitest'
-import { browserOf, knownBrowser } from '#lib/http/browser'
+import { browserHashOf, browserOf } from '#lib/http/browser'
 import { cookieName, readCookie, setCookie } from '#lib/http/cookies'
 import { useEnv } from '#tests/support/env'
 
@@ -37,6 +37,6 @@ it('identifies browsers by a value that is stored only as a hash', () => {
   expect(again).toEqual({ hash: fresh.hash, cookie: null })
   expect(fresh.cookie).not.toContain(fresh.hash)
   expect(browserOf(null).hash).not.toBe(fresh.hash)
-  expect(knownBrowser(null)).toBeNull()
-  expect(knownBrowser('quorum-test0000-browser=short')).toBeNull()
+  expect(browserHashOf(null)).toBeNull()
+  expect(browserHashOf('quorum-test0000-browser=short')).toBeNull()
 })

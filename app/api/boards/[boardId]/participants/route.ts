@@ -3,7 +3,7 @@ import * as api from '#lib/board/api'
 import { joinBoard } from '#lib/board/commands'
 import { claimOf, guestCookie } from '#lib/board/identity'
 import { linkRememberedSeat } from '#lib/events/announcements/invitation'
-import { knownBrowser } from '#lib/http/browser'
+import { browserHashOf } from '#lib/http/browser'
 import { handle } from '#lib/http/handler/handle'
 import { countWrongCode, limitCodes, limitGuests, limitJoin } from '#lib/http/limits'
 import { ok } from '#lib/result'
@@ -22,7 +22,7 @@ export const POST = handle(api.joinBoard, async ({ request, params: { boardId },
     const { code, ...name } = body
     const codes = code === undefined ? ok(null) : await limitCodes(boardId, address)
     const claim = await claimOf(cookies, boardId)
-    const joined = await joinBoard(claim, boardId, codes.ok ? body : name, knownBrowser(cookies))
+    const joined = await joinBoard(claim, boardId, codes.ok ? body : name, browserHashOf(cookies))
     if (!joined.ok) {
       if (joined.failure.code === 'wrong-code') await countWrongCode(boardId, address)
       return joined.failure.code === 'code-needed' && !codes.ok ? codes : joined
