@@ -8,7 +8,7 @@ import { ensureBoard } from '#lib/board/store/write'
 import type { StreamPosition } from '#lib/board/view/place'
 import { noSuchBoard } from '#lib/board/write/entrance'
 import { db } from '#lib/db/client'
-import type { Connection } from '#lib/http/connection'
+import type { StreamConnection } from '#lib/http/connection'
 import { trackStream } from '#lib/realtime/streams'
 import { ok, type Result } from '#lib/result'
 import { mergeSignedInGuest } from './commands.ts'
@@ -22,7 +22,7 @@ export type StreamRequest = {
   address: string
   place: StreamPosition | null
   signal: AbortSignal
-  connection: Connection | null
+  connection: StreamConnection | null
 }
 
 /**

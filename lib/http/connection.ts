@@ -1,7 +1,7 @@
 import type { ServerResponse } from 'node:http'
 
 /** The socket of a streamed response. */
-export type Connection = {
+export type StreamConnection = {
   /** Whether the response headers are sent and the socket is there, so that the body can be written. */
   isOpen(): boolean
   /** Writes to the body. `bytes` must not be empty, because an empty chunk ends the body. */
@@ -16,7 +16,7 @@ export type Connection = {
  * Wraps a response to write straight to its socket. `response.write` would pass each piece through Next's compression
  * and encode it as a chunk again for each client, which costs as much as sending it.
  */
-export function connectionOf(response: ServerResponse): Connection {
+export function connectionOf(response: ServerResponse): StreamConnection {
   return {
     isOpen: () => response.headersSent && response.socket !== null,
     write: (bytes) => {

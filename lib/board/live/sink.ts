@@ -1,4 +1,4 @@
-import type { Connection } from '#lib/http/connection'
+import type { StreamConnection } from '#lib/http/connection'
 import type { Sink } from './reader.ts'
 
 /** How many bytes a stream buffers before it applies backpressure. */
@@ -12,7 +12,7 @@ type Controller = ReadableStreamDefaultController<Uint8Array>
  */
 export function sinkOf(
   controller: Controller,
-  connection: Connection | null,
+  connection: StreamConnection | null,
   finish: () => void,
 ): Sink & { close(): void } {
   let over = false

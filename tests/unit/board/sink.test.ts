@@ -1,7 +1,7 @@
 import { setImmediate as turn } from 'node:timers/promises'
 import { expect, it } from 'vitest'
 import { highWaterMark, sinkOf } from '#lib/board/live/sink'
-import type { Connection } from '#lib/http/connection'
+import type { StreamConnection } from '#lib/http/connection'
 
 const bytes = (text: string) => new TextEncoder().encode(text)
 
@@ -9,7 +9,7 @@ const bytes = (text: string) => new TextEncoder().encode(text)
 function aStream() {
   const written: string[] = []
   let waiting = 0
-  const connection: Connection = {
+  const connection: StreamConnection = {
     isOpen: () => written.length > 0,
     write: (chunk) => void written.push(`direct ${new TextDecoder().decode(chunk)}`),
     backlog: () => waiting,
