@@ -16,7 +16,7 @@ export function matchesEtag(header: string | null | undefined, etag: string): bo
 }
 
 /** A plain-text response, for programs that cannot show a page. */
-export function plainAnswer(status: number, text: string, headers: Record<string, string> = {}): Response {
+export function plainTextResponse(status: number, text: string, headers: Record<string, string> = {}): Response {
   const all = { 'content-type': 'text/plain; charset=utf-8', 'cache-control': 'no-store', ...headers }
   return new Response(`${text}\n`, { status, headers: all })
 }
@@ -25,14 +25,14 @@ export function plainAnswer(status: number, text: string, headers: Record<string
 export function retryLater(error: unknown): Response {
   if (!isOutage(error)) throw error
   const headers = { 'retry-after': String(outageRetry) }
-  return plainAnswer(503, outageMessage(error), headers)
+  return plainTextResponse(503, outageMessage(error), headers)
 }
 
 /** Answers with a feed, or 304 if the client has this version. */
 export async function answerWithFeed(request: Request, read: () => Promise<Feed | null>): Promise<Response> {
   try {
     const feed = await read()
-    if (!feed) return plainAnswer(404, 'This address no longer works.')
+    if (!feed) return plainTextResponse(404, 'This address no longer works.')
     const etag = `"${createHash('sha256').update(feed.text).digest('base64url').slice(0, 22)}"`
     const cacheControl = feed.own ? 'private, no-cache' : 'public, max-age=300'
     const headers = { etag, 'cache-control': cacheControl, ...(feed.own && { 'x-robots-tag': 'noindex' }) }

@@ -1,6 +1,6 @@
 import { actorOf } from '#lib/auth/session'
 import { getEventCalendar } from '#lib/events/queries'
-import { plainAnswer, retryLater } from '#lib/http/feed'
+import { plainTextResponse, retryLater } from '#lib/http/feed'
 import { slugParams } from '#lib/slugs'
 
 type Context = { params: Promise<{ slug: string }> }
@@ -19,7 +19,7 @@ async function answer(request: Request, { params }: Context): Promise<Response> 
   const actor = await actorOf(request.headers.get('cookie'))
   const token = new URL(request.url).searchParams.get('rsvp') ?? undefined
   const file = parsed.success ? await getEventCalendar(actor, parsed.data.slug, token) : null
-  if (!file) return plainAnswer(404, 'We can’t find that event.')
+  if (!file) return plainTextResponse(404, 'We can’t find that event.')
   return new Response(file.text, {
     headers: {
       'content-type': `text/calendar; charset=utf-8; method=${file.method}`,
