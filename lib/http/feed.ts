@@ -22,7 +22,7 @@ export function plainTextResponse(status: number, text: string, headers: Record<
 }
 
 /** Returns 503 for a database outage, so that programs retry. Rethrows other errors. */
-export function retryLater(error: unknown): Response {
+export function outageResponse(error: unknown): Response {
   if (!isOutage(error)) throw error
   const headers = { 'retry-after': String(outageRetry) }
   return plainTextResponse(503, outageMessage(error), headers)
@@ -39,6 +39,6 @@ export async function answerWithFeed(request: Request, read: () => Promise<Feed 
     if (isKnown(request, etag)) return new Response(null, { status: 304, headers })
     return new Response(feed.text, { headers: { ...headers, 'content-type': feed.type } })
   } catch (error) {
-    return retryLater(error)
+    return outageResponse(error)
   }
 }

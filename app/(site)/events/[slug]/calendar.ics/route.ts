@@ -1,6 +1,6 @@
 import { actorOf } from '#lib/auth/session'
 import { getEventCalendar } from '#lib/events/queries'
-import { plainTextResponse, retryLater } from '#lib/http/feed'
+import { outageResponse, plainTextResponse } from '#lib/http/feed'
 import { slugParams } from '#lib/slugs'
 
 type Context = { params: Promise<{ slug: string }> }
@@ -10,7 +10,7 @@ export async function GET(request: Request, context: Context): Promise<Response>
   try {
     return await answer(request, context)
   } catch (error) {
-    return retryLater(error)
+    return outageResponse(error)
   }
 }
 
