@@ -2,12 +2,12 @@ import { visitor } from '#lib/auth/actor'
 import { env } from '#lib/env'
 import { getUpcomingEvents } from '#lib/events/queries-lists'
 import { embeddedEventCount, embedPage } from '#lib/events/view-embed'
-import { answerWithFeed } from '#lib/http/feed'
+import { feedResponse } from '#lib/http/feed'
 import { externalSiteName, getSite } from '#lib/site/queries'
 
 /** The next events, for an iframe on another site. It is a route and not a page, so that it has no scripts. */
 export function GET(request: Request): Promise<Response> {
-  return answerWithFeed(request, async () => {
+  return feedResponse(request, async () => {
     const [site, events] = await Promise.all([getSite(visitor), getUpcomingEvents(visitor, embeddedEventCount)])
     const named = { ...site, name: externalSiteName(site) }
     const theme = new URL(request.url).searchParams.get('theme')

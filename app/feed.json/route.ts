@@ -1,13 +1,13 @@
 import { visitor } from '#lib/auth/actor'
 import { env } from '#lib/env'
-import { answerWithFeed } from '#lib/http/feed'
+import { feedResponse } from '#lib/http/feed'
 import { getFeed } from '#lib/notes/queries-feeds'
 import { toJsonFeed } from '#lib/notes/view-feed'
 import { paths } from '#lib/paths'
 
 /** The latest events and notes as JSON Feed. */
 export function GET(request: Request): Promise<Response> {
-  return answerWithFeed(request, async () => ({
+  return feedResponse(request, async () => ({
     type: 'application/feed+json; charset=utf-8',
     text: toJsonFeed(await getFeed(visitor), env().siteUrl + paths.jsonFeed()),
   }))

@@ -1,13 +1,13 @@
 import { visitor } from '#lib/auth/actor'
 import { env } from '#lib/env'
-import { answerWithFeed } from '#lib/http/feed'
+import { feedResponse } from '#lib/http/feed'
 import { getFeed } from '#lib/notes/queries-feeds'
 import { toAtom } from '#lib/notes/view-feed'
 import { paths } from '#lib/paths'
 
 /** The latest events and notes as Atom. */
 export function GET(request: Request): Promise<Response> {
-  return answerWithFeed(request, async () => ({
+  return feedResponse(request, async () => ({
     type: 'application/atom+xml; charset=utf-8',
     text: toAtom(await getFeed(visitor), env().siteUrl + paths.atomFeed()),
   }))

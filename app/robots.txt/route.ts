@@ -1,5 +1,5 @@
 import { env } from '#lib/env'
-import { answerWithFeed } from '#lib/http/feed'
+import { feedResponse } from '#lib/http/feed'
 import { paths } from '#lib/paths'
 
 // Next would make this file during the build, which knows neither the site's address nor its database.
@@ -14,5 +14,5 @@ export function GET(request: Request): Promise<Response> {
     '',
     `Sitemap: ${env().siteUrl}${paths.sitemap()}`,
   ]
-  return answerWithFeed(request, async () => ({ type: 'text/plain; charset=utf-8', text: `${lines.join('\n')}\n` }))
+  return feedResponse(request, async () => ({ type: 'text/plain; charset=utf-8', text: `${lines.join('\n')}\n` }))
 }

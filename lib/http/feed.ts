@@ -29,7 +29,7 @@ export function outageResponse(error: unknown): Response {
 }
 
 /** Answers with a feed, or 304 if the client has this version. */
-export async function answerWithFeed(request: Request, read: () => Promise<Feed | null>): Promise<Response> {
+export async function feedResponse(request: Request, read: () => Promise<Feed | null>): Promise<Response> {
   try {
     const feed = await read()
     if (!feed) return plainTextResponse(404, 'This address no longer works.')

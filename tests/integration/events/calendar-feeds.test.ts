@@ -6,7 +6,7 @@ import type { Event } from '#lib/db/generated/client'
 import { getOwnCalendar, getPublicCalendar } from '#lib/events/calendar/queries-feeds'
 import { cancelEvent } from '#lib/events/commands'
 import { cancelAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
-import { answerWithFeed } from '#lib/http/feed'
+import { feedResponse } from '#lib/http/feed'
 import { replaceCalendarAddress } from '#lib/people/calendar/commands'
 import { getCalendarToken } from '#lib/people/calendar/queries'
 import { aMember, anEvent, codeOf, day, fromNow, hour, valued } from '#tests/support/factories'
@@ -93,7 +93,7 @@ it('stops serving an address that was replaced, cut short, or belongs to someone
 it('answers 304 until an event changes', async () => {
   const event: Event = await anEvent({ title: 'Next' })
   const ask = (headers: Record<string, string> = {}) =>
-    answerWithFeed(new Request('http://here/', { headers }), async () => ({
+    feedResponse(new Request('http://here/', { headers }), async () => ({
       type: 'text/calendar',
       text: await getPublicCalendar(visitor),
     }))

@@ -1,12 +1,12 @@
 import { visitor } from '#lib/auth/actor'
 import { getOwnCalendar } from '#lib/events/calendar/queries-feeds'
-import { answerWithFeed } from '#lib/http/feed'
+import { feedResponse } from '#lib/http/feed'
 
 type Context = { params: Promise<{ token: string }> }
 
 /** A member's own events, behind the secret address in their settings. */
 export function GET(request: Request, { params }: Context): Promise<Response> {
-  return answerWithFeed(request, async () => {
+  return feedResponse(request, async () => {
     const text = await getOwnCalendar(visitor, (await params).token)
     return text === null ? null : { type: 'text/calendar; charset=utf-8', text, own: true }
   })
