@@ -8,7 +8,7 @@ const [mostRedirects, maxHeaderSize] = [20, 262_144]
 const redirects = new Set([301, 302, 303, 307, 308])
 
 /** The limits of a request to another site. */
-export type Reach = {
+export type FetchLimits = {
   /** Which IP addresses are allowed. */
   allows: (address: string) => boolean
   resolve: Resolve
@@ -18,7 +18,7 @@ export type Reach = {
   mostRead: number
 }
 
-const usual: Reach = { allows: isPublicAddress, resolve: resolveName, patienceMs: 5_000, mostRead: 1_000_000 }
+const usual: FetchLimits = { allows: isPublicAddress, resolve: resolveName, patienceMs: 5_000, mostRead: 1_000_000 }
 
 /** The final response after redirects. `body` is the start of an HTML page, and empty for other types. */
 export type OutsidePage = { status: number; contentType: string; body: Buffer }
@@ -29,7 +29,7 @@ const coded = (message: string, code: string) => Object.assign(new Error(message
  * Fetches a URL that a member entered. Connects only to public IP addresses, also after each redirect.
  * @throws an error with a `code`, such as NOT_PUBLIC, ETIMEDOUT, BAD_REDIRECT or ENOTFOUND
  */
-export async function getOutside(url: string, reach: Partial<Reach> = {}): Promise<OutsidePage> {
+export async function getOutside(url: string, reach: Partial<FetchLimits> = {}): Promise<OutsidePage> {
   const { patienceMs, mostRead, ...guard } = { ...usual, ...reach }
   const signal = AbortSignal.timeout(patienceMs)
   const cookies: Cookies = new Map()
@@ -83,7 +83,7 @@ const cookiesFor = (cookies: Cookies, host: string) =>
 
 function ask(
   target: URL,
-  { allows, resolve }: Pick<Reach, 'allows' | 'resolve'>,
+  { allows, resolve }: Pick<FetchLimits, 'allows' | 'resolve'>,
   cookie: string,
   signal: AbortSignal,
 ): Promise<IncomingMessage> {

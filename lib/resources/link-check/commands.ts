@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { recordAct } from '#lib/auth/audit'
 import { db, type Tx, transaction } from '#lib/db/client'
-import { getOutside, type Reach } from '#lib/http/get-outside'
+import { type FetchLimits, getOutside } from '#lib/http/get-outside'
 import { enqueueJob } from '#lib/jobs/queue'
 import { notYours } from '#lib/resources/commands-entries'
 import { mayEditLibrary } from '#lib/resources/policy'
@@ -39,7 +39,7 @@ export async function stopLinkCheck(actor: Actor): Promise<Result<null>> {
 }
 
 /** The job `check-links`: checks a few URLs, then enqueues itself for the rest. Idempotent. */
-export async function checkLinks(reach?: Partial<Reach>): Promise<void> {
+export async function checkLinks(reach?: Partial<FetchLimits>): Promise<void> {
   const unchecked = await store.listUnchecked(db(), atOnce)
   const again = unchecked[0]?.again
   await Promise.all(unchecked.filter((link) => link.again === again).map((link) => checkLink(link, reach)))
@@ -47,7 +47,7 @@ export async function checkLinks(reach?: Partial<Reach>): Promise<void> {
   if (next) await enqueueCheck(db(), next.again && !again ? new Date(Date.now() + secondTry.pauseMs) : undefined)
 }
 
-async function checkLink(link: store.Unchecked, reach?: Partial<Reach>): Promise<void> {
+async function checkLink(link: store.Unchecked, reach?: Partial<FetchLimits>): Promise<void> {
   const patience = link.again ? { patienceMs: secondTry.patienceMs } : {}
   const problem = await getOutside(link.url, { ...patience, ...reach, mostRead: 0 }).then(
     ({ status }) => problemOf(status),

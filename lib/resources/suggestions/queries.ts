@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { getOutside, type Reach } from '#lib/http/get-outside'
+import { type FetchLimits, getOutside } from '#lib/http/get-outside'
 import { limitFetches } from '#lib/http/limits'
 import { notYours } from '#lib/resources/commands-entries'
 import { findResourceByUrl, listLooseLinks } from '#lib/resources/mentions/store'
@@ -22,7 +22,11 @@ const byImports = { personId: null }
  * Looks up a URL in the library and in suggestions, or else fetches its page to prefill the form. If the fetch fails,
  * the form starts empty.
  */
-export async function lookUpAddress(actor: Actor, typed: string, reach?: Partial<Reach>): Promise<Result<LookUp>> {
+export async function lookUpAddress(
+  actor: Actor,
+  typed: string,
+  reach?: Partial<FetchLimits>,
+): Promise<Result<LookUp>> {
   if (actor.kind !== 'member') return signInFirst()
   const said = addressBody.safeParse({ url: typed })
   if (!said.success) return fail('invalid', 'bad-address', said.error.issues[0]?.message ?? '')
@@ -43,7 +47,7 @@ export async function lookUpAddress(actor: Actor, typed: string, reach?: Partial
 const nothing: PageFacts = { title: '', author: '', year: '' }
 
 /** Fetches a page's metadata. All failures give the same result, so that no one can probe the server's own network. */
-async function readPage(url: string, reach?: Partial<Reach>): Promise<PageFacts> {
+async function readPage(url: string, reach?: Partial<FetchLimits>): Promise<PageFacts> {
   const page = await getOutside(url, reach).catch(() => null)
   return page?.status === 200 ? readPageFacts(page.body, page.contentType) : nothing
 }
