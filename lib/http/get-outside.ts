@@ -15,10 +15,10 @@ export type FetchLimits = {
   /** The timeout for the whole request, including redirects, in ms. */
   patienceMs: number
   /** How much of a page is read, in bytes. */
-  mostRead: number
+  maxBytes: number
 }
 
-const usual: FetchLimits = { allows: isPublicAddress, resolve: resolveName, patienceMs: 5_000, mostRead: 1_000_000 }
+const usual: FetchLimits = { allows: isPublicAddress, resolve: resolveName, patienceMs: 5_000, maxBytes: 1_000_000 }
 
 /** The final response after redirects. `body` is the start of an HTML page, and empty for other types. */
 export type OutsidePage = { status: number; contentType: string; body: Buffer }
@@ -30,7 +30,7 @@ const coded = (message: string, code: string) => Object.assign(new Error(message
  * @throws an error with a `code`, such as NOT_PUBLIC, ETIMEDOUT, BAD_REDIRECT or ENOTFOUND
  */
 export async function getOutside(url: string, reach: Partial<FetchLimits> = {}): Promise<OutsidePage> {
-  const { patienceMs, mostRead, ...guard } = { ...usual, ...reach }
+  const { patienceMs, maxBytes: mostRead, ...guard } = { ...usual, ...reach }
   const signal = AbortSignal.timeout(patienceMs)
   const cookies: Cookies = new Map()
   try {

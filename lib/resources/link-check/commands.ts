@@ -49,7 +49,7 @@ export async function checkLinks(reach?: Partial<FetchLimits>): Promise<void> {
 
 async function checkLink(link: store.Unchecked, reach?: Partial<FetchLimits>): Promise<void> {
   const patience = link.again ? { patienceMs: secondTry.patienceMs } : {}
-  const problem = await getOutside(link.url, { ...patience, ...reach, mostRead: 0 }).then(
+  const problem = await getOutside(link.url, { ...patience, ...reach, maxBytes: 0 }).then(
     ({ status }) => problemOf(status),
     (error: { code?: unknown }) => problemOf(String(error.code)),
   )
