@@ -21,7 +21,7 @@ export type FetchLimits = {
 const usual: FetchLimits = { allows: isPublicAddress, resolve: resolveName, patienceMs: 5_000, maxBytes: 1_000_000 }
 
 /** The final response after redirects. `body` is the start of an HTML page, and empty for other types. */
-export type OutsidePage = { status: number; contentType: string; body: Buffer }
+export type ExternalPage = { status: number; contentType: string; body: Buffer }
 
 const coded = (message: string, code: string) => Object.assign(new Error(message), { code })
 
@@ -29,7 +29,7 @@ const coded = (message: string, code: string) => Object.assign(new Error(message
  * Fetches a URL that a member entered. Connects only to public IP addresses, also after each redirect.
  * @throws an error with a `code`, such as NOT_PUBLIC, ETIMEDOUT, BAD_REDIRECT or ENOTFOUND
  */
-export async function getOutside(url: string, reach: Partial<FetchLimits> = {}): Promise<OutsidePage> {
+export async function getOutside(url: string, reach: Partial<FetchLimits> = {}): Promise<ExternalPage> {
   const { patienceMs, maxBytes: mostRead, ...guard } = { ...usual, ...reach }
   const signal = AbortSignal.timeout(patienceMs)
   const cookies: Cookies = new Map()
