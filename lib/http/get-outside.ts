@@ -29,7 +29,7 @@ const coded = (message: string, code: string) => Object.assign(new Error(message
  * Fetches a URL that a member entered. Connects only to public IP addresses, also after each redirect.
  * @throws an error with a `code`, such as NOT_PUBLIC, ETIMEDOUT, BAD_REDIRECT or ENOTFOUND
  */
-export async function getOutside(url: string, reach: Partial<FetchLimits> = {}): Promise<ExternalPage> {
+export async function fetchExternalPage(url: string, reach: Partial<FetchLimits> = {}): Promise<ExternalPage> {
   const { patienceMs, maxBytes: mostRead, ...guard } = { ...usual, ...reach }
   const signal = AbortSignal.timeout(patienceMs)
   const cookies: Cookies = new Map()

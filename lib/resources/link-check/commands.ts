@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { recordAct } from '#lib/auth/audit'
 import { db, type Tx, transaction } from '#lib/db/client'
-import { type FetchLimits, getOutside } from '#lib/http/get-outside'
+import { type FetchLimits, fetchExternalPage } from '#lib/http/get-outside'
 import { enqueueJob } from '#lib/jobs/queue'
 import { notYours } from '#lib/resources/commands-entries'
 import { mayEditLibrary } from '#lib/resources/policy'
@@ -49,7 +49,7 @@ export async function checkLinks(reach?: Partial<FetchLimits>): Promise<void> {
 
 async function checkLink(link: store.Unchecked, reach?: Partial<FetchLimits>): Promise<void> {
   const patience = link.again ? { patienceMs: secondTry.patienceMs } : {}
-  const problem = await getOutside(link.url, { ...patience, ...reach, maxBytes: 0 }).then(
+  const problem = await fetchExternalPage(link.url, { ...patience, ...reach, maxBytes: 0 }).then(
     ({ status }) => problemOf(status),
     (error: { code?: unknown }) => problemOf(String(error.code)),
   )

@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { type FetchLimits, getOutside } from '#lib/http/get-outside'
+import { type FetchLimits, fetchExternalPage } from '#lib/http/get-outside'
 import { limitFetches } from '#lib/http/limits'
 import { notYours } from '#lib/resources/commands-entries'
 import { findResourceByUrl, listLooseLinks } from '#lib/resources/mentions/store'
@@ -48,7 +48,7 @@ const nothing: PageFacts = { title: '', author: '', year: '' }
 
 /** Fetches a page's metadata. All failures give the same result, so that no one can probe the server's own network. */
 async function readPage(url: string, reach?: Partial<FetchLimits>): Promise<PageFacts> {
-  const page = await getOutside(url, reach).catch(() => null)
+  const page = await fetchExternalPage(url, reach).catch(() => null)
   return page?.status === 200 ? readPageFacts(page.body, page.contentType) : nothing
 }
 

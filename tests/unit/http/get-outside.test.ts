@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { getOutside } from '#lib/http/get-outside'
+import { fetchExternalPage } from '#lib/http/get-outside'
 import { resolveName } from '#lib/http/names'
 import { aNameServer } from '#tests/support/name-server'
 import { aWebServer, onlyLoopback } from '#tests/support/web-pages'
@@ -16,14 +16,14 @@ it('reads a page, also after a relative redirect', async () => {
   const { url, asked } = await aWebServer((request, response) =>
     request.url === '/old' ? response.writeHead(301, { location: 'new?a=1' }).end() : response.end('Here'),
   )
-  const { status, body } = await getOutside(`${url}/old`, onlyLoopback)
+  const { status, body } = await fetchExternalPage(`${url}/old`, onlyLoopback)
   expect([status, String(body), asked]).toEqual([200, 'Here', ['/old', '/new?a=1']])
 })
 
 it('does not connect to this machine, by address or by name', async () => {
   const { url, asked } = await aWebServer((_, response) => response.end())
   for (const each of [url, url.replace('127.0.0.1', 'localhost')])
-    await expect(getOutside(each)).rejects.toMatchObject({ code: 'NOT_PUBLIC' })
+    await expect(fetchExternalPage(each)).rejects.toMatchObject({ code: 'NOT_PUBLIC' })
   expect(asked).toEqual([])
 })
 
@@ -34,7 +34,7 @@ it.each(['127.0.0.1', 'localhost', 'inner.example.org'])(
     const outer = await redirectTo(inner.url.replace('127.0.0.1', host))
     const onlyTheFirst = () => outer.asked.length === 0
     const reach = { ...(await withNames()), allows: onlyTheFirst }
-    await expect(getOutside(outer.url, reach)).rejects.toMatchObject({ code: 'NOT_PUBLIC' })
+    await expect(fetchExternalPage(outer.url, reach)).rejects.toMatchObject({ code: 'NOT_PUBLIC' })
     expect([outer.asked, inner.asked]).toEqual([['/'], []])
   },
 )
@@ -45,7 +45,7 @@ it.each([
   ['http://', 1],
 ])('gives up on a redirect to %s', async (location, requests) => {
   const { url, asked } = await redirectTo(location)
-  await expect(getOutside(url, onlyLoopback)).rejects.toMatchObject({ code: 'BAD_REDIRECT' })
+  await expect(fetchExternalPage(url, onlyLoopback)).rejects.toMatchObject({ code: 'BAD_REDIRECT' })
   expect(asked).toHaveLength(requests)
 })
 
@@ -55,20 +55,20 @@ it('stops reading a page after 1 MB, and reads nothing of other files', async ()
     // It never ends.
     response.write('x'.repeat(1_500_000))
   })
-  expect((await getOutside(url, onlyLoopback)).body.length).toBe(1_000_000)
-  expect((await getOutside(`${url}/file`, onlyLoopback)).body.length).toBe(0)
+  expect((await fetchExternalPage(url, onlyLoopback)).body.length).toBe(1_000_000)
+  expect((await fetchExternalPage(`${url}/file`, onlyLoopback)).body.length).toBe(0)
 })
 
 it.each(['/silent', '/unfinished'])('gives up on a page that is %s', async (path) => {
   const { url } = await aWebServer((request, response) => request.url === '/unfinished' && response.write('<title>'))
-  await expect(getOutside(url + path, { ...onlyLoopback, patienceMs: 100 })).rejects.toMatchObject({
+  await expect(fetchExternalPage(url + path, { ...onlyLoopback, patienceMs: 100 })).rejects.toMatchObject({
     code: 'ETIMEDOUT',
   })
 })
 
 it('reads a page with large headers', async () => {
   const { url } = await aWebServer((_, response) => response.writeHead(200, { link: 'x'.repeat(100_000) }).end())
-  expect((await getOutside(url, onlyLoopback)).status).toBe(200)
+  expect((await fetchExternalPage(url, onlyLoopback)).status).toBe(200)
 })
 
 it.each([
@@ -78,7 +78,7 @@ it.each([
   const { url, asked } = await aWebServer(({ url, socket }, response) =>
     url === '/' ? socket.end('HTTP/1.1 302 Found\r\nLocation: /café\r\n\r\n', encoding) : response.end(),
   )
-  await getOutside(url, onlyLoopback)
+  await fetchExternalPage(url, onlyLoopback)
   expect(asked).toEqual(['/', path])
 })
 
@@ -91,6 +91,6 @@ it('returns cookies along the redirects, to the hosts that they are for', async 
     if (cookies.length === 1) response.setHeader('set-cookie', set)
     response.writeHead(next ? 302 : 200, { location: `http://${next}:${socket.localPort}/` }).end()
   })
-  await getOutside(url.replace('127.0.0.1', 'www.site.example.org'), await withNames())
+  await fetchExternalPage(url.replace('127.0.0.1', 'www.site.example.org'), await withNames())
   expect(cookies).toEqual([undefined, 'own=1; wide=2', 'wide=2', undefined])
 })
