@@ -2,7 +2,7 @@ import { log } from '#lib/log'
 import { fail, ok, type Result } from '#lib/result'
 
 /** Default size limit of a body, in bytes. */
-export const usualLimit = 64 * 1024
+export const defaultBodyLimit = 64 * 1024
 
 const unreadable = () => fail('malformed', 'malformed-body', 'We couldn’t read that. Reload the page and try again.')
 const tooLarge = () =>
@@ -49,7 +49,11 @@ export function bodyKind(request: Request): 'json' | 'form' | null {
 }
 
 /** Parses a body without validating it. Refuses one that is too large, not UTF-8, or not JSON. */
-export async function readBody(request: Request, kind: 'json' | 'form', limit = usualLimit): Promise<Result<unknown>> {
+export async function readBody(
+  request: Request,
+  kind: 'json' | 'form',
+  limit = defaultBodyLimit,
+): Promise<Result<unknown>> {
   const bytes = await readBytes(request, limit)
   if (!bytes.ok) return bytes
   try {

@@ -1,5 +1,5 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
-import { usualLimit } from '#lib/http/handler/body'
+import { defaultBodyLimit } from '#lib/http/handler/body'
 import type { Handler as Route } from '#lib/http/handler/operation'
 import type { Handler } from './front.ts'
 
@@ -25,7 +25,7 @@ export function serveDirectly(route: Route): void {
  */
 export function withDirectRoutes(handler: Handler): Handler {
   return (request, response) => {
-    if (request.method === 'POST' && Number(request.headers['content-length']) <= usualLimit)
+    if (request.method === 'POST' && Number(request.headers['content-length']) <= defaultBodyLimit)
       for (const [route, pattern] of routes) {
         const found = pattern.exec(request.url ?? '')
         if (found) return answer(route, { ...found.groups }, request, response)

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { bodyKind, readBody, usualLimit } from '#lib/http/handler/body'
+import { bodyKind, defaultBodyLimit, readBody } from '#lib/http/handler/body'
 
 const url = 'http://127.0.0.1:3000/api/x'
 
@@ -37,12 +37,12 @@ it('counts a body without Content-Length, and stops at the limit', async () => {
   const piece = new Uint8Array(1024).fill(32)
   const { request, pulled } = chunked(Array(1000).fill(piece))
   expect(await codeOf(request)).toBe('body-too-large')
-  expect(pulled()).toBeLessThan(usualLimit / 1024 + 5)
+  expect(pulled()).toBeLessThan(defaultBodyLimit / 1024 + 5)
 })
 
 it('distrusts a length that is too small, and refuses one over the limit unread', async () => {
   expect(await codeOf(chunked(['"', 'x'.repeat(200), '"'], 3).request, 'json', 100)).toBe('body-too-large')
-  const { request, pulled } = chunked(['{}'], usualLimit + 1)
+  const { request, pulled } = chunked(['{}'], defaultBodyLimit + 1)
   expect(await codeOf(request)).toBe('body-too-large')
   expect(pulled()).toBeLessThanOrEqual(1)
 })

@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { usualLimit } from '#lib/http/handler/body'
+import { defaultBodyLimit } from '#lib/http/handler/body'
 import { operation } from '#lib/http/handler/operation'
 import { serveDirectly, withDirectRoutes } from '#lib/http/server/direct-routes'
 
@@ -39,7 +39,7 @@ it.each([
   ['another path', '/api/cups/1/sips/2', { body: '{}' }],
   ['a query', '/api/cups/1/sips?x', { body: '{}' }],
   ['an encoded parameter', '/api/cups/%31/sips', { body: '{}' }],
-  ['a long body', '/api/cups/1/sips', { body: 'x'.repeat(usualLimit + 1) }],
+  ['a long body', '/api/cups/1/sips', { body: 'x'.repeat(defaultBodyLimit + 1) }],
   ['a body of unknown length', '/api/cups/1/sips', { body: new Blob(['{}']).stream(), duplex: 'half' }],
 ])('leaves a request with %s to Next', async (_, path, init) => {
   expect(await (await send(path, init)).text()).toBe('Next')
