@@ -1,7 +1,7 @@
 import { type Member, visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
-import { keepDraft } from '#lib/http/handler/drafts'
+import { saveRejectedForm } from '#lib/http/handler/drafts'
 import { newId } from '#lib/ids'
 import { requestSignIn } from '#lib/people/commands'
 import { fileReport } from '#lib/people/reports/commands'
@@ -35,7 +35,7 @@ export async function aLife() {
   await db().offer.create({ data: { id: newId(), ...offer } })
   await db().offer.create({ data: { id: newId(), ...offer, name: 'Bo', email: bo.email, answeredById: ana.id } })
   valued(await fileReport(visitor, { what: 'Something', contact: ana.email }))
-  await keepDraft('b', 'rsvp', {
+  await saveRejectedForm('b', 'rsvp', {
     values: { email: ana.email },
     failure: { kind: 'invalid', code: 'invalid', message: 'x' },
   })

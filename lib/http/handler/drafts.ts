@@ -21,7 +21,12 @@ const mostOfBrowser = 20
  * browser's oldest ones. Returns the id for `?draft=`.
  * @param cookieless - the form came without cookies. If the browser rejects ours too, the id alone opens the draft.
  */
-export async function keepDraft(browser: string, form: string, draft: Draft, cookieless = false): Promise<string> {
+export async function saveRejectedForm(
+  browser: string,
+  form: string,
+  draft: Draft,
+  cookieless = false,
+): Promise<string> {
   const now = new Date()
   const owner = ownerOf(browser, form)
   await db().$executeRaw`

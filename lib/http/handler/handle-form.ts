@@ -7,7 +7,7 @@ import { limitDrafts } from '#lib/http/limits'
 import { leavePage, readableFor, waitPage } from '#lib/http/server/wait-page'
 import { type Failure, fail, ok, type Result } from '#lib/result'
 import { bodyKind, readBody } from './body.ts'
-import { keepDraft } from './drafts.ts'
+import { saveRejectedForm } from './drafts.ts'
 import { fieldNames } from './fields.ts'
 import { checkOrigin, checkParams, judge, type Out, unexpected } from './handle.ts'
 import type { Handler, Operation } from './operation.ts'
@@ -89,7 +89,7 @@ export async function sendBack<P extends Schema, B extends z.ZodType>(
       .filter(([key]) => !spec.neverKeep?.includes(key))
       .map(([key, value]) => [key, cut(value, spec.long?.includes(key) ? mostOf.long : mostOf.value)]),
   )
-  const draft = await keepDraft(browser.hash, spec.name, { values: kept, failure }, cookieless)
+  const draft = await saveRejectedForm(browser.hash, spec.name, { values: kept, failure }, cookieless)
   url.searchParams.set('draft', draft)
   if (failure.retryAfter !== undefined) return waitPage(failure, back(), browser.cookie)
   return reply(303, [browser.cookie], back())

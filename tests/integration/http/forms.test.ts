@@ -4,7 +4,7 @@ import { z } from 'zod'
 import { db } from '#lib/db/client'
 import { browserHashOf } from '#lib/http/browser'
 import { withContext } from '#lib/http/context'
-import { keepDraft, readCookielessDraft, readDraft } from '#lib/http/handler/drafts'
+import { readCookielessDraft, readDraft, saveRejectedForm } from '#lib/http/handler/drafts'
 import { handle } from '#lib/http/handler/handle'
 import { type FormDone, handleForm } from '#lib/http/handler/handle-form'
 import { operation } from '#lib/http/handler/operation'
@@ -73,7 +73,10 @@ it('returns a refused form with its values, for this browser and ten minutes', a
 
 it("does not link a report to the browser's other forms", async () => {
   const draft = { values: { what: 'x' }, failure: { kind: 'invalid', code: 'x', message: 'x' } } as const
-  const [report, offer] = [await keepDraft('a browser', 'report', draft), await keepDraft('a browser', 'offer', draft)]
+  const [report, offer] = [
+    await saveRejectedForm('a browser', 'report', draft),
+    await saveRejectedForm('a browser', 'offer', draft),
+  ]
   expect(await db().formDraft.findMany({ where: { browser: 'a browser' } })).toMatchObject([{ id: offer }])
   expect(await readDraft('a browser', 'report', report)).toMatchObject({ values: { what: 'x' } })
   expect(await readDraft('another', 'report', report)).toBeNull()
@@ -193,7 +196,7 @@ it('keeps errors in the order of the fields', async () => {
   const fields = { venue: ['Missing.'], city: ['Missing.'], name: ['Missing.'] }
   const failure = { kind: 'invalid', code: 'invalid', message: 'Check the marked fields.', fields } as const
   const browser = newId()
-  const id = await keepDraft(browser, 'a-form', { values: {}, failure })
+  const id = await saveRejectedForm(browser, 'a-form', { values: {}, failure })
   const kept = await readDraft(browser, 'a-form', id)
   expect(Object.keys(kept?.failure.fields ?? {})).toEqual(['venue', 'city', 'name'])
 })

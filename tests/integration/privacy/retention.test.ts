@@ -1,7 +1,7 @@
 import { afterAll, describe, expect, it } from 'vitest'
 import * as saved from '#lib/db/backup/file'
 import { db, transaction } from '#lib/db/client'
-import { keepDraft } from '#lib/http/handler/drafts'
+import { saveRejectedForm } from '#lib/http/handler/drafts'
 import { limitDrafts, limitJoin, limitMail, limitReports, stopLimits } from '#lib/http/limits'
 import { newId } from '#lib/ids'
 import { requestSignIn } from '#lib/people/commands'
@@ -166,7 +166,7 @@ describe('the table matches the code', () => {
   })
 
   it('for drafts and sessions', async () => {
-    await keepDraft('b', 'f', { values: {}, failure: { kind: 'invalid', code: 'x', message: 'x' } })
+    await saveRejectedForm('b', 'f', { values: {}, failure: { kind: 'invalid', code: 'x', message: 'x' } })
     near((await db().formDraft.findFirst())?.expiresAt, secondsOf('FormDraft'))
     const { id } = await aPerson('Ana')
     await transaction((tx) => createSession(tx, id, '', new Date()))

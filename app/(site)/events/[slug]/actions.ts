@@ -16,7 +16,7 @@ import type { SeatChoices } from '#lib/events/rsvp/commands-admit'
 import { answers, seatModes } from '#lib/events/schema'
 import { plusOnes } from '#lib/events/schema-settings'
 import { setOwnRegularStatus } from '#lib/events/series/commands-regulars'
-import { keepDraft } from '#lib/http/handler/drafts'
+import { saveRejectedForm } from '#lib/http/handler/drafts'
 import { runAction } from '#lib/http/run-action'
 import { paths } from '#lib/paths'
 import { switchSubscription } from '#lib/people/subscriptions/commands'
@@ -82,7 +82,9 @@ async function answer(
   if (!done.ok && done.failure.kind === 'invalid' && browser) {
     // The organizer changed the choices while the form was open.
     const values = Object.fromEntries(Object.entries(read.data).map(([name, value]) => [name, String(value ?? '')]))
-    redirect(`${paths.event(slug)}?draft=${await keepDraft(browser, 'rsvp', { values, failure: done.failure })}#rsvp`)
+    redirect(
+      `${paths.event(slug)}?draft=${await saveRejectedForm(browser, 'rsvp', { values, failure: done.failure })}#rsvp`,
+    )
   }
   // The redirect needs a different URL, not just a hash (#rsvp): browsers would only scroll, and show the old page.
   redirect(paths.eventAnswered(slug, !done.ok && done.failure.kind === 'limited' ? 'later' : said))

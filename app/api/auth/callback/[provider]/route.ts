@@ -4,7 +4,7 @@ import { sessionCookie } from '#lib/auth/session'
 import type { SignInProvider } from '#lib/env'
 import { acceptModeratorInvitations } from '#lib/events/moderators/commands'
 import { browserOf } from '#lib/http/browser'
-import { keepDraft } from '#lib/http/handler/drafts'
+import { saveRejectedForm } from '#lib/http/handler/drafts'
 import { handle } from '#lib/http/handler/handle'
 import { reply, sendBack } from '#lib/http/handler/handle-form'
 import { limitProviders } from '#lib/http/limits'
@@ -59,7 +59,7 @@ export const GET = handle(finishProviderSignIn, async ({ params, query, request,
   if (!done.ok) return refuse(done.failure)
   if ('link' in done.value) {
     const values = { name: judged.value.name ?? '' }
-    const draft = await keepDraft(browser.hash, 'provider-name', { values, failure: nameNeeded().failure })
+    const draft = await saveRejectedForm(browser.hash, 'provider-name', { values, failure: nameNeeded().failure })
     return reply(303, [forgetPending()], `${done.value.link}?draft=${draft}`)
   }
   const { sessionId, email, to: next } = done.value
