@@ -42,7 +42,7 @@ export type FormCall<P extends Schema, B extends z.ZodType> = {
  * The result of a form. `to` is where a browser goes next (by a 303, or by a forwarding page for another site), `json`
  * is for programs, and both get the Set-Cookie lines.
  */
-export type FormDone = { to: string; status?: number; json?: unknown; cookies?: string[] }
+export type FormResult = { to: string; status?: number; json?: unknown; cookies?: string[] }
 
 const textValues = (data: unknown): Record<string, string> =>
   Object.fromEntries(
@@ -102,7 +102,7 @@ export async function sendBack<P extends Schema, B extends z.ZodType>(
 export function handleForm<B extends z.ZodType, P extends Schema = undefined>(
   operation: Operation<P, undefined, B>,
   form: FormSpec<P>,
-  work: (call: FormCall<P, B>) => Promise<Result<FormDone>>,
+  work: (call: FormCall<P, B>) => Promise<Result<FormResult>>,
 ): Handler {
   if (!operation.form || !operation.body)
     throw new Error(`${operation.path} needs a body and \`form: true\` for handleForm.`)

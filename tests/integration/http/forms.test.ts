@@ -6,7 +6,7 @@ import { browserHashOf } from '#lib/http/browser'
 import { withContext } from '#lib/http/context'
 import { readCookielessDraft, readDraft, saveRejectedForm } from '#lib/http/handler/drafts'
 import { handle } from '#lib/http/handler/handle'
-import { type FormDone, handleForm } from '#lib/http/handler/handle-form'
+import { type FormResult, handleForm } from '#lib/http/handler/handle-form'
 import { operation } from '#lib/http/handler/operation'
 import { newId } from '#lib/ids'
 import { fail, ok, type Result } from '#lib/result'
@@ -20,7 +20,7 @@ const body = z.object({ name: label('Your name', 20), code: z.string().optional(
 const usual = { path: '/api/x', method: 'POST', tag: 'a', summary: 'b', body, answers: {} } as const
 const taking = operation({ ...usual, form: true })
 
-const form = (work: (name: string) => Promise<Result<FormDone>>) =>
+const form = (work: (name: string) => Promise<Result<FormResult>>) =>
   handleForm(
     taking,
     { name: 'a-form', back: () => '/somewhere#form', neverKeep: ['code'], long: ['topic'] },
